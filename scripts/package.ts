@@ -25,6 +25,7 @@ const next = `dist.${process.pid}`
 const ENTRY = 'services/cli/src/main.ts'
 /** The exports of the package `nexus`. */
 const LIBRARY = 'services/lib/src/index.ts'
+const PAYMENTS = 'services/lib/src/payments.ts'
 const TESTING = 'services/lib/src/testing.ts'
 /** Files that are read at run time. Models and parsers stay TypeScript: feeds name the hashes of these files. */
 const DATA = [
@@ -44,7 +45,7 @@ const DATA = [
   'services/chain/generated/compiler.json',
   'services/chain/generated/delegation.json',
   'services/kit/data/style.css',
-  'services/payments/data/*.{json,css}',
+  'services/payments/data/*.{json,css,js}',
   'services/payments/providers/**/*.json',
   'standards/*.{json,md}',
   'standards/vectors/*.json',
@@ -77,7 +78,7 @@ const toJs = (file: string) => file.replace(/\.ts$/, '.js')
 rmSync(next, { recursive: true, force: true })
 for (const file of globSync(DATA)) cpSync(file, join(next, file))
 
-const sources = new Set([ENTRY, LIBRARY, TESTING])
+const sources = new Set([ENTRY, LIBRARY, TESTING, PAYMENTS])
 for (const file of sources) {
   const rewrite = (all: string, before: string, specifier: string) => {
     const source = sourceOf(file, specifier)
@@ -91,7 +92,7 @@ for (const file of sources) {
   write(join(next, toJs(file)), code)
 }
 
-writeDeclarations([LIBRARY, BROWSER_ENTRY, TESTING], join(next, 'types'))
+writeDeclarations([LIBRARY, BROWSER_ENTRY, TESTING, PAYMENTS], join(next, 'types'))
 const types = relative(dirname(LIBRARY), join('types', toJs(LIBRARY)))
 write(join(next, LIBRARY.replace(/\.ts$/, '.d.ts')), `export * from '${types}'\n`)
 writeContractTypes(next)

@@ -5,14 +5,17 @@ import { hasLogins } from './approvers.ts'
 import { type Finding, findingText } from './finding.ts'
 import { type ImportRow, importOf, type Payment, paymentsOf, plainText } from './ledger.ts'
 import { limitFindings } from './limit-findings.ts'
+import { findBatch, refuseBatch } from './payouts/batches.ts'
 import { personal } from './personal.ts'
 import type { Rate } from './rates.ts'
+import { reviewRate } from './review/rate.ts'
 import { currentRules } from './rules/adopt.ts'
 import { checkRules } from './rules/check.ts'
 
 /** What an import must pass besides the programme's rules. */
 const CHECKS: readonly ((store: Store, number: number, at: string) => Finding[])[] = [
   (store, number) => limitFindings(store, number) ?? [],
+  (store, number, at) => reviewRate(store, number, at)?.findings ?? [],
 ]
 
 export interface ApprovalCheck {
@@ -79,6 +82,7 @@ export function markApproved(store: Store, number: number, by: string, at: strin
   // INV-PAY-40: transactions run one after the other, so the check sees every earlier approval.
   store.atomically(() => {
     const found = requireApprovable(store, number, by)
+    if (!findBatch(store, number)?.approval) refuseBatch(store, number)
     const { rules } = requirePassed(number, checkApproval(store, number, at))
     if (isOnlyAgents(found)) return void store.run('UPDATE imports SET importedBy = ? WHERE number = ?', by, number)
     store.run(

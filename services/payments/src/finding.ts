@@ -1,6 +1,6 @@
 /** A reason why an import cannot be approved. It names rows, never people. */
 export interface Finding {
-  check: 'rule' | 'provider'
+  check: 'rule' | 'provider' | 'rate' | 'register'
   /** The rule's sentence, or the provider's limit. */
   text: string
   /** Why the check could not be made, such as a missing exchange rate. Null if it was made and failed. */
@@ -16,6 +16,6 @@ export const MAX_FINDING_ROWS = 20
 export function findingText({ check, text, problem, count, rows }: Finding): string {
   const more = count > rows.length ? ` and ${(count - rows.length).toLocaleString('en')} more` : ''
   const where = rows.length === 0 ? '' : ` (${count === 1 ? 'row' : 'rows'} ${rows.join(', ')}${more})`
-  if (check === 'provider') return `${text}${where}${problem === null ? '' : `: ${problem}`}`
+  if (check !== 'rule') return `${text}${where}${problem === null ? '' : `: ${problem}`}`
   return problem === null ? `Breaks the rule "${text}"${where}` : `Cannot check the rule "${text}"${where}: ${problem}`
 }

@@ -10,6 +10,7 @@ import { findListed, planPayments } from './lists/plan-payments.ts'
 import { corrects, keepSource, type ListSource } from './lists/source.ts'
 import { keepHeld } from './owed/held.ts'
 import { paymentId } from './payment-id.ts'
+import { refuseBatch } from './payouts/batches.ts'
 import type { PeopleRead, Person, Problem } from './people.ts'
 import { personal } from './personal.ts'
 import { requireNotErased } from './records.ts'
@@ -95,7 +96,10 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
     'SELECT * FROM imports WHERE purpose = ? AND approvedAt IS NOT NULL ORDER BY number',
     purpose,
   )
-  const waiting = unapproved.filter(one => request.isAgent || corrects(store, one, request))
+  for (const { number } of [...approved, ...unapproved]) refuseBatch(store, number)
+  const waiting = unapproved.filter(
+    one => request.isAgent || isFromList(store, one, request.list) || corrects(store, one, request),
+  )
   const beside = unapproved.filter(one => !waiting.includes(one))
   const plan = planPayments(store, [...approved, ...beside], request)
   const { replaced: places, known, missing, problems } = plan
@@ -197,6 +201,9 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   keepOrigin(number)
   return { number, ...result, waves, replaced }
 }
+
+const isFromList = (store: Store, { number }: ImportRow, list = 0): boolean =>
+  store.get('SELECT list FROM desk_imports WHERE import = ? AND list = ?', number, list) !== undefined
 
 const countCompletions = (store: Store, id: string): number =>
   store.all("SELECT id FROM payments WHERE completes = ? AND state <> 'imported'", id).length

@@ -6,7 +6,7 @@ import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { agentsMigration } from './agent-drafts.ts'
 import { approversMigration } from './approvers.ts'
 import { cashMigration, missingListsMigration } from './cash/tables.ts'
-import { deskMigration } from './desk/tables.ts'
+import { cashStepsMigration, deskMigration } from './desk/tables.ts'
 import { convert } from './encryption/convert.ts'
 import { chosenKeyFile, keyMigration, readKeyRecord } from './encryption/key.ts'
 import { closePayouts, requireLostKey } from './encryption/lost-key.ts'
@@ -21,6 +21,7 @@ import { identityMigration } from './ledger-identity.ts'
 import { limitsMigration } from './limit-findings.ts'
 import { listsMigration } from './lists/mappings.ts'
 import type { NameCheck, NameResult } from './name-check.ts'
+import { payoutsMigration } from './payouts/batches.ts'
 import { personal } from './personal.ts'
 import { ratesMigration } from './rates.ts'
 import { registerMigration } from './register/tables.ts'
@@ -158,6 +159,8 @@ export const migrations = [
   missingListsMigration,
   journalMigration,
   registerMigration,
+  payoutsMigration,
+  cashStepsMigration,
 ]
 
 const FILE = 'payments.db'

@@ -4,6 +4,8 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals, moneyText } from './currency.ts'
 import { eachPayment, type ImportRow, importOf, nameBook, type Payment } from './ledger.ts'
 import { countNames, type NameResult } from './name-check.ts'
+import { isOtherName as isOtherPerson } from './register/identity.ts'
+import { findUnusual } from './review/unusual.ts'
 import { maskAccount, personKey, plainText, targetKey } from './same-person.ts'
 
 /** A payment as the second person sees it before the approval. */
@@ -23,8 +25,11 @@ export interface View {
   typed: ReadonlyMap<number, readonly string[]>
   /** Whether a number that changed is shown in full: the change can be in the hidden digits. */
   showsChangedNumbers: boolean
+  /** By person: the number that the register had before, for those who were never paid. */
+  earlierNumbers?: ReadonlyMap<string, string | undefined> | undefined
 }
 
+const UNUSUAL = 'unusual amount'
 const TYPED_URGENCY = Number.MAX_VALUE / 2
 
 type Earlier = [number: number, currency: string, amount: string, name: string, destination: string, bank: string]
@@ -51,8 +56,9 @@ function compare(
   const isOtherNumber = targetKey(destination, bank) !== targetKey(payment.destination, payment.bank)
   const isOtherAmount = paidIn !== currency || amount !== payment.amount
   // A provider that takes no names may have had a list without them.
-  const isOtherName =
-    !isOtherNumber && name !== '' && payment.name !== '' && plainText(name) !== plainText(payment.name)
+  const isOtherName = isOtherNumber
+    ? isOtherPerson(name, payment.name)
+    : name !== '' && payment.name !== '' && plainText(name) !== plainText(payment.name)
   const changes = [
     isOtherNumber && `another number than ${isFull ? destination : maskAccount(destination)}`,
     isOtherAmount && `another amount than ${moneyText(BigInt(amount), paidIn)}`,
@@ -73,19 +79,29 @@ export function* listImport(
   const last = lastPayments(store, number)
   const { currency } = importOf(store, number)
   const isFull = view?.showsChangedNumbers === true
+  const unusual = findUnusual(store, number).amounts
   for (const payment of eachPayment(store, number)) {
     const { row, person, name, destination, amount } = payment
     const before = last.get(personKey(person))
-    const { change, urgency } = before
+    let { change, urgency } = before
       ? compare(payment, currency, JSON.parse(before), isFull)
       : { change: last.size === 0 ? '' : 'new', urgency: 0 }
+    const registered = before ? undefined : view?.earlierNumbers?.get(person)
+    if (registered) {
+      change = `another number than ${isFull ? registered : maskAccount(registered)} before`
+      urgency = Number.MAX_VALUE
+    }
+    if (unusual.has(amount)) {
+      change = change ? `${change}; ${UNUSUAL}` : UNUSUAL
+      urgency = Math.max(urgency, TYPED_URGENCY / 2)
+    }
     const to = isFull && change.startsWith('another number') ? destination : maskAccount(destination)
     const rank = view?.typed.has(row) ? Math.max(urgency, TYPED_URGENCY) : urgency
     yield { row, name: name || person, to, amount, change, payment, urgency: rank }
   }
 }
 
-export const isWarning = ({ change }: Listed): boolean => change.startsWith('another')
+export const isWarning = ({ change }: Listed): boolean => change.startsWith('another') || change.endsWith(UNUSUAL)
 export const hasOtherAmount = ({ change }: Pick<Listed, 'change'>): boolean => change.includes('another amount')
 export const hasOtherPayee = ({ change }: Pick<Listed, 'change'>): boolean => /another (number|name)/.test(change)
 

@@ -23,6 +23,7 @@ export const personalColumns: Record<string, readonly string[]> = {
   waves: ['place'],
   desk_lists: ['bytes', 'answers'],
   desk_imports: ['changes'],
+  desk_releases: ['reason'],
   desk_decisions: ['reason'],
   cash_office: ['secret'],
   cash_cells: ['reason'],

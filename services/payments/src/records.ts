@@ -1,8 +1,11 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { VOUCHER_SUFFIX } from './cash/tables.ts'
+import { moneyText } from './currency.ts'
 import { contradictionsIn } from './heard.ts'
 import { ledgerTables } from './ledger-tables.ts'
+import { balances } from './owed/balances.ts'
+import { countRest, findParts } from './owed/parts.ts'
 import { TEXT_SUFFIX } from './paid-texts.ts'
 import { plainText } from './same-person.ts'
 
@@ -13,27 +16,37 @@ export interface Erased {
   payments: number
   /** Payments without a result, for which all of the payout stays. */
   open: number
+  /** What is still owed, for which it stays too. */
+  owed?: string
 }
 
 /**
  * Erases payouts whose last import is older than `before`: names, numbers, amounts and answers. A payout goes as a whole, or people who got their money
- * could be paid again, and stays while the result of a payment is unknown.
+ * could be paid again, and stays while the result of a payment is unknown. People with cover are in the vault, which age does not erase.
+ * @param keepsOwed also keeps payouts that still owe money
  */
-export function eraseBefore(store: Store, before: string, at: string): Erased[] {
+export function eraseBefore(store: Store, before: string, at: string, keepsOwed = false): Erased[] {
   const old = store.all<{ purpose: string }>(
     'SELECT purpose FROM imports WHERE erasedAt IS NULL GROUP BY purpose HAVING max(importedAt) < ? ORDER BY min(number)',
     before,
   )
   store.run('DELETE FROM desk_lists WHERE changedAt < ?', before) // also uploads that nobody submitted
   const unclear = contradictionsIn(store)
+  const completed = [...findParts(store).values()].filter(
+    part => part.state === 'unknown' && countRest(part, ['paid']) <= 0n,
+  )
   return old.map(({ purpose }) => {
     const count = (where: string, ...values: string[]) =>
       store.get<{ count: number }>(`SELECT count(*) AS count FROM ${PAYMENTS} ${where}`, purpose, ...values)?.count ?? 0
     const open = unclear.reduce(
       (sum, id) => sum + count(`AND id = ? AND state NOT IN ${OPEN}`, id),
-      count(`AND state IN ${OPEN}`),
+      count(`AND state IN ${OPEN}`) - completed.filter(({ id }) => count('AND id = ?', id) > 0).length,
     )
     if (open > 0) return { purpose, payments: 0, open }
+    const owing =
+      keepsOwed && count("AND state <> 'imported'") > 0 ? balances(store, purpose).filter(one => one.open > 0n) : []
+    if (owing.length > 0)
+      return { purpose, payments: 0, open, owed: owing.map(one => moneyText(one.open, one.currency)).join(' and ') }
     const payments = count('')
     erasePayout(store, purpose)
     store.run('UPDATE imports SET erasedAt = ? WHERE purpose = ?', at, purpose)

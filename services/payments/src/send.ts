@@ -9,6 +9,7 @@ import { transfersText } from './iso20022/transfers.ts'
 import { heldParts, holdPayment, type Leaving, recordImport, requireJournal } from './journal/payments.ts'
 import { eachPayment, type ImportRow, importOf, type Payment, paymentsOf } from './ledger.ts'
 import { leaveOutOverpayments } from './owed/parts.ts'
+import { refuseBatch } from './payouts/batches.ts'
 import { type ColumnValue, isBank, paysCash, type TableTemplate } from './template.ts'
 import { daysOf } from './waves.ts'
 
@@ -55,6 +56,7 @@ export function markSent(
 ): { files: ProviderFile[]; readonly payments: Payment[]; isRepeated: boolean } {
   return store.atomically(() => {
     const found = importOf(store, number)
+    refuseBatch(store, number)
     requireApproved(found)
     if (found.sentAt === null) {
       leaveOutPaid(store, number)

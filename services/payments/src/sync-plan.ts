@@ -11,7 +11,7 @@ import { providerFiles, send } from './send.ts'
 export function unboundImports(store: Store, connection: Connection): number[] {
   return store
     .all<{ number: number }>(
-      `SELECT number FROM imports WHERE approvedAt IS NOT NULL AND number NOT IN (SELECT import FROM handovers)
+      `SELECT number FROM imports WHERE approvedAt IS NOT NULL AND number NOT IN (SELECT import FROM handovers UNION SELECT import FROM payout_batches)
        AND EXISTS (SELECT 1 FROM payments WHERE import = number AND state IN ('approved', 'sent', 'unknown')) ORDER BY number`,
     )
     .map(({ number }) => number)

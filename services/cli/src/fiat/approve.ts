@@ -1,20 +1,27 @@
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
 import { planApproval } from '@nexus/payments/fiat-bridge/approve-orders'
 import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { type OrderFile, readOrderFile } from '@nexus/payments/fiat-bridge/order-file'
+import { findingText } from '@nexus/payments/finding'
 import { countNames } from '@nexus/payments/name-check'
+import { journalOrders } from '@nexus/payments/payouts/journal'
+import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
+import { reviewWarnings } from '@nexus/payments/review/review'
 import { maskAccount } from '@nexus/payments/same-person'
-import { namesText, writePrivate } from '../pay/shared.ts'
+import { readTemplate } from '@nexus/payments/template'
+import { ledgerOptions } from '../pay/fields.ts'
+import { namesText, now, writePrivate } from '../pay/shared.ts'
 import { optional, required } from '../shared/fields.ts'
 import { readJson, requireAbsent } from '../shared/files.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import { vaultOptions } from './fields.ts'
-import { type Known, vaultOf } from './shared.ts'
+import { type Known, vaultOf, withProgramme } from './shared.ts'
 
 const MAX_SHOWN = 20
 
@@ -23,12 +30,12 @@ function listOf(orders: OrderFile['orders'], known: readonly Known[]) {
   const byPayee = new Map(known.map(one => [one.payee, one]))
   const byPerson = Map.groupBy(known, ({ person }) => person)
   return orders.map(({ orderId, order }) => {
-    const { person = '', name = '', to = '', at = '' } = byPayee.get(order.payee) ?? {}
+    const { person = '', name = '', listedName = '', to = '', at = '' } = byPayee.get(order.payee) ?? {}
     const before = byPerson.get(person)?.findLast(one => one.at < at && one.to !== to)
     return {
       orderId,
       person,
-      name,
+      name: name || listedName,
       to: maskAccount(to),
       amount: order.amount,
       currency: currencyCode(order.currency),
@@ -70,6 +77,8 @@ export const approve = transaction({
   args: { file: required('file', 'File from `nexus fiat order`') },
   options: {
     people: optional('file', 'New table (CSV) of whom it pays, for you and for the page for staff'),
+    template: optional('name', 'How the provider pays, as for `nexus fiat order`, if a rule asks about the provider'),
+    ledger: ledgerOptions.ledger,
     ...vaultOptions,
   },
   requires: ordersAt,
@@ -82,6 +91,16 @@ export const approve = transaction({
     const { calls, orders: open } = await planApproval(network, { name, file, approver: account.address, vault })
     const [first] = open
     if (!first) return { calls: [], effects: { orders: 0 }, text: 'all orders of this file were sent already' }
+    const template = input.template === undefined ? undefined : readTemplate(input.template)
+    const review = await withProgramme(input, store =>
+      reviewOrderFile({ store, vault, network }, { ...file, orders: open }, now(), template),
+    )
+    const { findings, exchange } = review
+    if (findings.length > 0)
+      throw inputError('not-allowed', `${name} cannot be approved. ${findings.map(findingText).join('. ')}`, {
+        findings,
+      })
+    const cautions = reviewWarnings(review)
     const list = listOf(open, vault.all())
     if (people) await writePrivate(people, tableOf(list))
     const warnings = list.filter(({ change }) => change !== '').length
@@ -90,12 +109,16 @@ export const approve = transaction({
     const asset = await assetAt(network, first.order.asset)
     return {
       calls,
-      effects: { orders: open.length, assets: sum('assets'), amount: sum('amount'), names },
+      before: () => withProgramme(input, store => journalOrders(store, open)),
+      effects: { orders: open.length, assets: sum('assets'), amount: sum('amount'), names, exchange, cautions },
       text: rows('Approve payment orders', [
         ['people', `${open.length}`],
         ['they get', moneyText(sum('amount'), currencyCode(first.order.currency))],
         ['for', amountText(sum('assets'), asset)],
         ...(names.unchecked < open.length ? [['names at the bank', namesText(names)] as const] : []),
+        ['rate', exchange ?? ''],
+        ...(review.rules?.sentences ?? []).map(sentence => ['passes the rule', sentence] as const),
+        ...cautions.map(caution => ['look at', caution] as const),
         ['provider', first.order.provider],
         ['signed by', first.recipient.initiator],
         ...(process.stderr.isTTY ? listText(list) : []), // logs must not name people

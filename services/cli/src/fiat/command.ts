@@ -1,6 +1,6 @@
 import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
 import type { Command } from 'commander'
-import { connectionField, screenOptions } from '../pay/fields.ts'
+import { connectionField, ledgerOptions, screenOptions } from '../pay/fields.ts'
 import { action, build, group } from '../shared/define.ts'
 import { flag, jsonOption, optional, required } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
@@ -127,6 +127,7 @@ const commands = {
     args: { id: personArgument },
     options: {
       dryRun: flag('Show what would happen, but erase nothing'),
+      ledger: ledgerOptions.ledger,
       ...vaultOptions,
       ...jsonOption,
     },

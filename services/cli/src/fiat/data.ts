@@ -1,8 +1,10 @@
 import { inputError } from '@nexus/kit/errors'
-import { count, writePrivate } from '../pay/shared.ts'
+import { scrub } from '@nexus/payments/encryption/convert'
+import { erasePayouts } from '@nexus/payments/payouts/record'
+import { count, folderOf, using, writePrivate } from '../pay/shared.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
-import { type VaultOptions, vaultOf } from './shared.ts'
+import { openProgramme, type VaultOptions, vaultOf } from './shared.ts'
 
 const unknown = (person: string) =>
   inputError('no-such-person', 'the vault has nobody with this ID: use the ID of the spreadsheet', {
@@ -28,11 +30,18 @@ export async function exportPerson(
 }
 
 /** Removes all that the vault knows of a person. */
-export function erasePerson(person: string, options: VaultOptions & { dryRun?: true; json?: true }): void {
+export function erasePerson(
+  person: string,
+  options: VaultOptions & { dryRun?: true; ledger?: string; json?: true },
+): void {
   const vault = vaultOf(options)
   const entries = vault.all().filter(one => one.person === person).length
   if (entries === 0) throw unknown(person)
-  if (!options.dryRun) vault.erase(person)
+  if (!options.dryRun)
+    using(openProgramme(options), store => {
+      if (erasePayouts(store, person) > 0) scrub(store, folderOf(options))
+      vault.erase(person)
+    })
   emit(options.json === true, { entries, dryRun: options.dryRun === true }, () =>
     options.dryRun
       ? `Would erase ${count(entries, 'entry', 'entries')}`

@@ -1,4 +1,4 @@
-import { byField } from '../pay/fields.ts'
+import { byField, ledgerOptions } from '../pay/fields.ts'
 import { listOptions } from '../pay/list-options.ts'
 import { flag, jsonOption, optional, optionalRepeated, required, withDefault } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
@@ -52,6 +52,7 @@ export const orderOptions = {
   wholeUnits: flag(
     'Round each amount down to a whole unit, for phone companies that take no decimals. The rest stays owed',
   ),
+  ledger: ledgerOptions.ledger,
   retry: flag('Pay also those again whose payment was refused and whose account is still the same'),
   dryRun: flag('Show what would happen, but write nothing'),
   ...networkOptions,

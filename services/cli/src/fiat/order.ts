@@ -3,12 +3,14 @@ import { readDueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import { liveVouchers } from '@nexus/payments/cash/account'
 import { moneyText } from '@nexus/payments/currency'
 import { orderFileText } from '@nexus/payments/fiat-bridge/order-file'
 import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
+import { findingText } from '@nexus/payments/finding'
+import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
+import { listPayees } from '@nexus/payments/register/payees'
 import { readTemplate } from '@nexus/payments/template'
-import { count, lines, people, writePrivate } from '../pay/shared.ts'
+import { count, lines, now, people, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { readDocument, readJson, requireAbsent } from '../shared/files.ts'
 import { openNetwork } from '../shared/network.ts'
@@ -16,7 +18,7 @@ import { emit } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { orderOptions } from './fields.ts'
-import { newestOf, tokenOf, vaultOf } from './shared.ts'
+import { tokenOf, vaultOf, withProgramme } from './shared.ts'
 
 type OrderOptions = Input<typeof orderOptions>
 
@@ -38,14 +40,11 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const [network, account] = await Promise.all([openNetwork(options), signerOf(options)])
   const asset = await tokenOf(network, options.asset ?? due?.asset)
   const vault = vaultOf(options)
-  const vouchers = liveVouchers(vault.all(), options.unpaidVouchers ? await readDocument(options.unpaidVouchers) : '')
+  const unpaid = options.unpaidVouchers ? await readDocument(options.unpaidVouchers) : ''
+  const payees = await withProgramme(options, store => listPayees(store, vault, unpaid))
+  const held = payees.flatMap(({ person, held }) => (held ? [{ person, reason: held }] : []))
   const { file, refusedBefore, belowVoucher, heldForVoucher, notInVault } = await signOwedOrders(network, account, {
-    people: newestOf(vault).map(({ person, payee, to }) => ({
-      payee,
-      to,
-      id: vault.recipientKey(person),
-      liveVoucher: vouchers.get(person)?.payee,
-    })),
+    people: payees.filter(({ held }) => held === null),
     approver: parseAddress(named),
     provider: parseAddress(options.provider),
     template,
@@ -57,6 +56,11 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     retry: options.retry === true,
     due,
   })
+  const review =
+    file.orders.length === 0
+      ? null
+      : await withProgramme(options, store => reviewOrderFile({ store, vault, network }, file, now(), template))
+  const breaches = review?.findings.map(findingText) ?? []
   const sum = (field: 'assets' | 'amount') => file.orders.reduce((total, { order }) => total + order[field], 0n)
   const isWritten = !dryRun && file.orders.length > 0
   if (isWritten) await writePrivate(out, orderFileText(file))
@@ -69,6 +73,8 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     ...(belowVoucher > 0 && { belowVoucher }),
     ...(heldForVoucher > 0 && { heldForVoucher }),
     ...(due && { notInVault }),
+    ...(held.length > 0 && { held }),
+    ...(breaches.length > 0 && { breaches }),
     dryRun,
   }
   emit(options.json === true, document, () =>
@@ -81,6 +87,8 @@ export async function signOrders(options: OrderOptions): Promise<void> {
         `${people(heldForVoucher)} with a cash voucher that may be paid: no order without --unpaid-vouchers`,
       notInVault > 0 &&
         `${people(notInVault)} of ${options.due} not in this vault: import them, or name another --vault`,
+      ...held.map(({ person, reason }) => `ID ${person} gets no order: ${reason}`),
+      ...breaches.map(breach => `Nobody can approve this. ${breach}`),
       isWritten ? `Next, by the approver: nexus fiat approve ${out}` : 'Nothing was written',
     ),
   )

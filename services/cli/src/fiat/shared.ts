@@ -4,7 +4,10 @@ import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { openVault, type Vault, type VaultEntry } from '@nexus/payments/fiat-bridge/vault'
+import { hasLedger, openLedger } from '@nexus/payments/ledger'
+import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
+import { folderOf, openLedgerOf } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { vaultOptions } from './fields.ts'
@@ -37,4 +40,20 @@ export function tokenOf(network: Readable, named: string | undefined): Promise<A
   if (!known && named === undefined)
     throw inputError('which-asset', `give --asset with an address or one of: ${Object.keys(assets).join(', ')}`, {})
   return assetAt(network, known ?? (parseAddress(`${named}`) as Address))
+}
+
+/** The programme's ledger, with its rules, rates and exclusions. A programme without one is reviewed against an empty one. */
+export const openProgramme = (options: { ledger?: string }): Store =>
+  options.ledger !== undefined || hasLedger(folderOf(options)) ? openLedgerOf(options) : openLedger(null)
+
+export async function withProgramme<T>(
+  options: { ledger?: string },
+  work: (store: Store) => T | Promise<T>,
+): Promise<T> {
+  const store = openProgramme(options)
+  try {
+    return await work(store)
+  } finally {
+    store.close()
+  }
 }

@@ -4,7 +4,6 @@ import { printable } from '@nexus/kit/printable'
 import {
   type ApprovalCheck,
   approveImport as approveInLedger,
-  checkApproval,
   requireApprovable,
   requireNoLogin,
   requirePassed,
@@ -14,6 +13,7 @@ import { importOf } from '@nexus/payments/ledger'
 import { needsLimitCheck } from '@nexus/payments/limit-findings'
 import { listingTable, overviewOf } from '@nexus/payments/listing'
 import { rateText } from '@nexus/payments/rates'
+import { reviewImport, reviewWarnings } from '@nexus/payments/review/review'
 import { hitsWarning } from '@nexus/payments/sanctions/hits'
 import { paysCash } from '@nexus/payments/template'
 import { requireAbsent } from '../shared/files.ts'
@@ -46,7 +46,8 @@ export async function approveImport(
   const seen = withLedgerOf(options, store => {
     if (!dryRun) requireNoLogin(store, number)
     requireApprovable(store, number, by)
-    const check = requirePassed(number, checkApproval(store, number, now()))
+    const check = reviewImport(store, number, now())
+    requirePassed(number, check)
     return {
       ...overviewOf(store, number, MAX_SHOWN),
       check,
@@ -60,6 +61,10 @@ export async function approveImport(
   if (out && seen.table) await writePrivate(out, seen.table)
   const whom = `${people(seen.people)}, ${moneyText(total, currency)}`
   const namesLine = names.unchecked < seen.people && `Names at the bank: ${namesText(names)}`
+  const cautions = reviewWarnings(seen.check)
+  const { numbersFrom } = seen.check
+  if (!json && numbersFrom) console.error(lines(`The numbers are from the column "${numbersFrom}"`))
+  for (const caution of cautions) console.error(lines(caution))
   if (seen.hits) console.error(seen.hits)
   if (seen.isUnchecked)
     console.error(`The amounts were not checked against pawaPay's limits: add --connection FILE to check them`)
@@ -74,6 +79,8 @@ export async function approveImport(
     currency,
     rules: seen.check.rules,
     rates: seen.check.rates,
+    numbersFrom,
+    cautions,
   }
   emit(
     json === true,

@@ -175,6 +175,7 @@ const commands = {
       'Erase payouts that you have kept long enough: names, numbers, amounts and answers. A payout with a payment that has no clear result stays.',
     example: '--older-than 7y --dry-run',
     options: {
+      writeOff: flag('Also erase payouts that still owe money to people who were refused or held'),
       olderThan: required('time', 'Months or years since the last import of a payout, such as 18m or 7y'),
       ...trialOptions,
     },

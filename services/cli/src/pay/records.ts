@@ -40,7 +40,7 @@ export async function exportLedger(
 }
 
 /** Erases payouts that were kept long enough. */
-export function eraseOld(options: TrialOptions & { olderThan: string }): void {
+export function eraseOld(options: TrialOptions & { olderThan: string; writeOff?: true }): void {
   const [, number, unit] = /^(\d{1,4})([my])$/.exec(options.olderThan) ?? []
   if (number === undefined)
     throw inputError(
@@ -51,16 +51,18 @@ export function eraseOld(options: TrialOptions & { olderThan: string }): void {
   before.setUTCMonth(before.getUTCMonth() - Number(number) * (unit === 'y' ? 12 : 1))
   const { dryRun = false } = options
   const erased = withLedgerOf(options, store => {
-    const all = attempt(store, dryRun, () => eraseBefore(store, before.toISOString(), now()))
+    const all = attempt(store, dryRun, () => eraseBefore(store, before.toISOString(), now(), !options.writeOff))
     if (!dryRun && all.some(({ open }) => open === 0)) scrub(store, folderOf(options))
     return all
   })
   emit(options.json === true, { before: before.toISOString(), erased, dryRun }, () =>
     lines(
-      ...erased.map(({ purpose, payments, open }) =>
-        open > 0
-          ? `${purpose}: kept, because ${count(open, 'payment')} ${open === 1 ? 'has' : 'have'} no clear result`
-          : `${purpose}: ${count(payments, 'payment')} ${dryRun ? 'would be erased' : 'erased'}`,
+      ...erased.map(({ purpose, payments, open, owed }) =>
+        owed
+          ? `${purpose}: kept, because ${owed} are still owed. If they will never be paid, add --write-off`
+          : open > 0
+            ? `${purpose}: kept, because ${count(open, 'payment')} ${open === 1 ? 'has' : 'have'} no clear result`
+            : `${purpose}: ${count(payments, 'payment')} ${dryRun ? 'would be erased' : 'erased'}`,
       ),
       erased.length === 0 && `No payout is older than ${before.toISOString().slice(0, 10)}`,
     ),

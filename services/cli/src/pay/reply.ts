@@ -117,6 +117,9 @@ function appliedText(
   const { states, unmatched, unanswered, earlier, ambiguous, contradictions, problems, unknownWords } = applied
   return lines(
     statesText(states),
+    applied.choice !== null &&
+      !applied.choice.amount &&
+      'Amounts were not compared, so a fee or a reversal can pass for a payment: add --amount-column NAME',
     unanswered > 0 && `${count(unanswered, 'payment')} not in the results: unknown until the provider answers`,
     unknownWords.length > 0 && `Neither paid nor refused: ${unknownWords.map(word => `"${word}"`).join(', ')}`,
     unmatched.length > 0 && `Not of import ${number}: ${rowsText(unmatched)} of ${name}`,

@@ -28,7 +28,12 @@ export async function servePage(options: ServeOptions): Promise<void> {
       import('@nexus/runtime/metrics'),
       import('@nexus/runtime/log'),
     ])
-  const settings = options.config === undefined ? undefined : readSettings(options.config, process.env)
+  const settings =
+    options.config === undefined
+      ? undefined
+      : readSettings(options.config, process.env, async chain =>
+          (await import('../shared/network.ts')).openNetwork(chain),
+        )
   const folder = folderOf(options)
   const isNew = !hasLedger(folder)
   // Without a configuration, importers on other computers may share a database, and have no key.

@@ -1,4 +1,5 @@
 /** What the server does by itself: it sends what officers released, fetches results, and texts those who were paid. */
+
 import { NexusError } from '@nexus/kit/errors'
 import { httpGateway } from '@nexus/runtime/notify/sms'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -7,6 +8,7 @@ import { textPaid } from '../paid-texts.ts'
 import { syncPayments } from '../sync.ts'
 import { readDeskImport } from './imports.ts'
 import { discardOldLists } from './lists.ts'
+import { type ChainContact, followPayouts } from './payouts.ts'
 import type { Provider, Settings } from './settings.ts'
 import type { WithLedger } from './shared-ledger.ts'
 
@@ -40,6 +42,7 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
   let queued: Promise<void> | undefined
   let timer: NodeJS.Timeout | undefined
   let isStopped = false
+  let chain: ChainContact = { problems: [] }
 
   /** One failure stops nothing else. */
   function explain(error: unknown): string {
@@ -95,6 +98,7 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
     withLedger(async store => {
       discardOldLists(store, now())
       for (const provider of settings.providers) await sync(store, provider)
+      if (settings.payouts) chain = await followPayouts(store, settings, now(), explain)
       if (settings.sms) await sendTexts(store, settings.sms)
     })
 
@@ -133,6 +137,7 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
     },
     isRunning: (): boolean => running !== undefined,
     lastContact: (provider: string): Contact | undefined => contacts.get(provider),
+    chainContact: (): ChainContact => chain,
     textProblem: (number: number): string => textProblems.get(number) ?? '',
     async stop(): Promise<void> {
       isStopped = true

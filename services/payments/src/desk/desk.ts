@@ -1,13 +1,17 @@
+import { readFileSync } from 'node:fs'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { type Background, createBackground } from './background.ts'
 import { readStylesheet } from './layout.ts'
 import { addApproval } from './pages/approval.ts'
+import { addCash } from './pages/cash.ts'
 import { addFollow } from './pages/follow.ts'
 import { addHome } from './pages/home.ts'
 import { addList } from './pages/list.ts'
 import { addLog } from './pages/log.ts'
 import { addPayment } from './pages/payment.ts'
+import { addPayouts } from './pages/payouts.ts'
 import { addRefused } from './pages/refused.ts'
+import { addRegister } from './pages/register.ts'
 import { addReply } from './pages/reply.ts'
 import { addReport } from './pages/report.ts'
 import { addRules } from './pages/rules.ts'
@@ -38,6 +42,9 @@ const PAGES = [
   addList,
   addApproval,
   addSanctions,
+  addPayouts,
+  addRegister,
+  addCash,
   addSend,
   addFollow,
   addReply,
@@ -51,7 +58,7 @@ const PAGES = [
   addLog,
 ]
 
-/** The pages run no script. */
+/** The pages run no script, but for the one that asks a wallet where there are payouts on chain. */
 const HEADERS = {
   'content-security-policy':
     "default-src 'none'; style-src 'self'; img-src data:; form-action 'self'; frame-ancestors 'none'; base-uri 'none'",
@@ -66,7 +73,13 @@ export function addDesk(server: FastifyInstance, deps: DeskDeps): Background {
   const background = createBackground({ withLedger, now, settings, onError })
   const desk = { withLedger, now, settings, background, sessions: createSessions() }
   const stylesheet = readStylesheet()
-  server.addHook('onRequest', async (_, reply) => void reply.headers(HEADERS))
+  const headers = { ...HEADERS }
+  if (settings.payouts) {
+    const script = readFileSync(new URL('../../data/wallet.js', import.meta.url), 'utf8')
+    headers['content-security-policy'] += "; script-src 'self'; connect-src 'self'"
+    server.get('/wallet.js', async (_, reply) => reply.type('text/javascript; charset=utf-8').send(script))
+  }
+  server.addHook('onRequest', async (_, reply) => void reply.headers(headers))
   server.addHook('onClose', () => background.stop())
   server.get('/style.css', async (_, reply) =>
     reply.type('text/css; charset=utf-8').header('cache-control', 'max-age=3600').send(stylesheet),

@@ -1,10 +1,12 @@
 /** What the page knows of an import besides the ledger's own record. */
+
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { importOf, type PaymentState } from '../ledger.ts'
 import type { Column } from '../lists/columns.ts'
 import type { Wording } from '../paid-texts.ts'
+import { findBatch } from '../payouts/batches.ts'
 import { personal } from '../personal.ts'
 import type { Provider, Settings } from './settings.ts'
 import { isSameName } from './team.ts'
@@ -109,6 +111,17 @@ export function chooseRoute(store: Store, number: number, route: Route, provider
 export function keepWording(store: Store, number: number, wording: Wording | null): void {
   keepOrigin(store, number, readDeskImport(store, number))
   store.run('UPDATE desk_imports SET texts = ? WHERE import = ?', wording && JSON.stringify(wording), number)
+}
+
+/** With `automatic`, an approval also starts the payments and their texts. @returns whether the server now sends the import */
+export function startAutomatically(store: Store, settings: Settings, number: number): boolean {
+  const { automatic } = settings
+  if (!automatic) return false
+  if (automatic !== true) keepWording(store, number, automatic)
+  const provider = findProvider(store, settings, number)
+  if (!provider?.connection || findBatch(store, number)) return false
+  chooseRoute(store, number, 'connection', provider.name)
+  return true
 }
 
 export function lastWording(store: Store): Wording | undefined {

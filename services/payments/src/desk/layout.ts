@@ -17,6 +17,7 @@ export const LOG_READERS: readonly Role[] = ['approver', 'auditor', 'administrat
 
 const SECTIONS = [
   { href: '/', label: 'Payments', roles: READERS },
+  { href: '/register', label: 'Register', roles: READERS },
   { href: '/rules', label: 'Rules', roles: ROLES },
   { href: '/sealing', label: 'Sealing', roles: ['officer'] },
   { href: '/team', label: 'Team', roles: ROLES },

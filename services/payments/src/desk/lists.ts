@@ -1,12 +1,16 @@
 /** Uploaded lists. INV-PAY-33: they are kept only in an encrypted ledger, and for a limited time. */
+
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { importList, type ListOutcome, type ListRequest, originalTable } from '../import-list.ts'
-import { attempt } from '../ledger.ts'
+import { attempt, importOf } from '../ledger.ts'
 import type { ListQuestion } from '../lists/question.ts'
 import type { Problem } from '../people.ts'
 import { personal, requireEncrypted } from '../personal.ts'
+import { exclude } from '../register/exclusions.ts'
+import { scopedId } from '../register/identity.ts'
 import { findRepeats, type Repeat } from '../repeats.ts'
+import { personKey } from '../same-person.ts'
 import { type Changes, keepOrigin } from './imports.ts'
 import type { Provider, Settings } from './settings.ts'
 
@@ -16,7 +20,7 @@ const MAX_OMITTED = 200
 /** All that officers have said about a file. */
 export type Answers = Pick<
   ListRequest,
-  'columns' | 'amount' | 'encoding' | 'decimalMark' | 'sheet' | 'firstDay' | 'retry' | 'rests'
+  'columns' | 'amount' | 'encoding' | 'decimalMark' | 'sheet' | 'firstDay' | 'retry' | 'cooperative' | 'rests'
 > & {
   corrections: NonNullable<ListRequest['corrections']>
   leftOut: number[]
@@ -122,10 +126,14 @@ export interface Reading {
   at: string
 }
 
-function toRequest({ bytes, file, purpose, provider, answers }: List, { settings, by, at }: Reading): ListRequest {
+function toRequest(
+  { number, bytes, file, purpose, provider, answers }: List,
+  { settings, by, at }: Reading,
+): ListRequest {
   return {
     ...answers,
     bytes,
+    list: number,
     file,
     purpose,
     template: requireProvider(settings, provider).template,
@@ -191,6 +199,30 @@ function describeChanges(store: Store, number: number, request: ListRequest, pro
   return changes
 }
 
+/** Whom the officer left out stays out of the next export too. Leaving out one of a person's two rows excludes nobody. */
+function keepExclusions(store: Store, { number, answers }: List, request: ListRequest, purpose: string): void {
+  store.run('DELETE FROM exclusions WHERE list = ? AND endedAt IS NULL', number)
+  if (answers.leftOut.length === 0) return
+  const rows = new Set(answers.leftOut)
+  const names = new Map<string, string>()
+  const { eachRow } = originalTable(store, request)
+  eachRow(
+    ({ row, cell }) => rows.has(row) && cell('person') !== '' && names.set(personKey(cell('person')), cell('name')),
+  )
+  eachRow(({ row, cell }) => rows.has(row) || names.delete(personKey(cell('person'))))
+  const { by, at, cooperative } = request
+  for (const [id, name] of names)
+    exclude(store, {
+      person: scopedId(cooperative, id),
+      name,
+      purpose,
+      reason: `left out of list ${number}`,
+      list: number,
+      by,
+      at,
+    })
+}
+
 /** Imports a list, which then waits for an approver. @returns the import's number */
 export function submitList(store: Store, list: List, reading: Reading): number {
   return store.atomically(() => {
@@ -204,6 +236,7 @@ export function submitList(store: Store, list: List, reading: Reading): number {
       editors: [...list.editors, reading.by],
       changes: describeChanges(store, outcome.number, request, outcome.problems),
     })
+    keepExclusions(store, list, request, importOf(store, outcome.number).purpose)
     // Paying a refused number again is a decision for one import.
     changeList(store, list, { retry: false, rests: undefined }, reading.by, reading.at)
     store.run('UPDATE desk_lists SET import = ?, isOpen = 0 WHERE number = ?', outcome.number, list.number)

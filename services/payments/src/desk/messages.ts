@@ -8,6 +8,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/, such as --source .*$/, ''],
   [/import the list again with --retry/, 'try again'],
   [/import the list again with --rests/, 'upload the list again, and tick "Pay the rests"'],
+  [/name its cooperative with --cooperative/, 'upload it with the name of its cooperative'],
   [/correct --currency/, 'use a provider with another currency'],
   [/another --purpose/, 'another purpose'],
   [/see decisions\.csv in the manual/, 'open the payment'],

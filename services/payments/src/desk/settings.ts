@@ -4,8 +4,11 @@ import { readGateway } from '@nexus/runtime/notify/sms'
 import { z } from 'zod'
 import { type Connection, readConnection } from '../connection.ts'
 import { chooseTemplate } from '../lists/choose-template.ts'
+import type { Wording } from '../paid-texts.ts'
 import { connectionKind, providerKind } from '../provider-kind.ts'
+import { smsLanguages } from '../sms/text.ts'
 import { readJson, readTemplate, type Template } from '../template.ts'
+import { type OpenNetwork, type PayoutSettings, payoutsSchema, readPayoutSettings } from './payout-settings.ts'
 
 const name = z.string().min(1)
 const schema = z.strictObject({
@@ -20,7 +23,12 @@ const schema = z.strictObject({
         connection: name.optional(),
       }),
     )
-    .refine(all => Object.keys(all).length > 0, 'at least one provider'),
+    .refine(all => Object.keys(all).length > 0, 'at least one provider')
+    .optional(),
+  payouts: payoutsSchema.optional(),
+  automatic: z
+    .union([z.boolean(), z.strictObject({ payer: name, ask: name, language: z.enum(smsLanguages).optional() })])
+    .default(false),
   screening: name.optional(),
   sms: name.optional(),
   syncSeconds: z.int().min(1).max(86_400).default(60),
@@ -38,6 +46,9 @@ export interface Settings {
   providers: Provider[]
   sms: { gateway: ReturnType<typeof readGateway>; env: NodeJS.ProcessEnv } | undefined
   syncSeconds: number
+  payouts?: PayoutSettings | undefined
+  /** Whether an approval also sends the import, and in which words people are then texted. */
+  automatic?: boolean | Wording
 }
 
 export const defaultSettings = (): Settings => ({
@@ -47,11 +58,16 @@ export const defaultSettings = (): Settings => ({
 })
 
 /** Reads all files that it names, so that a mistake shows at the start. @throws NexusError `bad-config` */
-export function readSettings(file: string, env: NodeJS.ProcessEnv): Settings {
-  const { providers, screening, sms, syncSeconds } = parseConfig(readJson(file), schema, file)
+export function readSettings(file: string, env: NodeJS.ProcessEnv, openNetwork?: OpenNetwork): Settings {
+  const { providers = {}, payouts, automatic, screening, sms, syncSeconds } = parseConfig(readJson(file), schema, file)
   const at = resolveFrom(file)
   if (screening !== undefined) readConnection(at(screening))
-  return {
+  if (!payouts && Object.keys(providers).length === 0)
+    throw inputError('bad-config', `${file}: add "providers", "payouts" or both`, { file })
+  if (typeof automatic === 'object' && sms === undefined)
+    throw inputError('bad-config', `${file}: the texts of "automatic" need a gateway in "sms"`, { file })
+  const settings: Settings = {
+    automatic,
     providers: Object.entries(providers).map(([name, { template, connection, ...changes }]) => {
       const read = chooseTemplate(/\.json$/i.test(template) ? at(template) : template, changes)
       const reached = connection === undefined ? undefined : readConnection(at(connection))
@@ -70,4 +86,12 @@ export function readSettings(file: string, env: NodeJS.ProcessEnv): Settings {
     sms: sms === undefined ? undefined : { gateway: readGateway(at(sms)), env },
     syncSeconds,
   }
+  if (!payouts) return settings
+  if (!openNetwork)
+    throw inputError(
+      'bad-config',
+      `${file}: "payouts" needs a connection to the chain: start it with \`nexus pay serve\``,
+      { file },
+    )
+  return { ...settings, payouts: readPayoutSettings(payouts, { file, providers: settings.providers, openNetwork }) }
 }

@@ -30,3 +30,7 @@ export const deskMigration = `
     payment TEXT PRIMARY KEY, result TEXT NOT NULL, reason TEXT NOT NULL, proposedBy TEXT NOT NULL,
     proposedAt TEXT NOT NULL, answers INTEGER NOT NULL
   ) STRICT`
+
+/** An officer's request to release an import's cash, until an approver agrees. */
+export const cashStepsMigration = `
+  CREATE TABLE desk_releases (import INTEGER NOT NULL, cell TEXT NOT NULL, reason TEXT NOT NULL, proposedBy TEXT NOT NULL, PRIMARY KEY (import, cell)) STRICT`

@@ -5,10 +5,12 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, type LocalAccount, zeroHash } from 'viem'
 import { REPORT_DAYS, readVoucherAccount, type VoucherTerms } from '../cash/account.ts'
 import { currencyDecimals } from '../currency.ts'
+import type { DraftOrder } from '../payouts/batches.ts'
+import { readAllOwed, readOrders } from '../payouts/chain.ts'
 import { paysVouchers, type Template } from '../template.ts'
-import { ordersAt, readOwed } from './contract.ts'
+import { ordersAt } from './contract.ts'
 import { railOf } from './files.ts'
-import { knownOrders, type Network } from './known-orders.ts'
+import type { Network } from './known-orders.ts'
 import { currencyHex, exchange, type Order, orderIdOf, orderTypedData, railHex, recipientIdOf } from './order.ts'
 import type { OrderFile } from './order-file.ts'
 
@@ -50,36 +52,62 @@ export async function signOwedOrders(
   initiator: LocalAccount,
   request: OrderRequest,
 ): Promise<SignedOrders> {
+  const { orders, ...leftOut } = await draftOrders(network, initiator.address, request)
+  const file: OrderFile = {
+    chainId: network.manifest.chainId,
+    contract: ordersAt(network.manifest).address,
+    orders: [],
+  }
+  for (const draft of orders)
+    file.orders.push({
+      ...draft,
+      signature: await initiator.signTypedData(orderTypedData(file.chainId, file.contract, draft.order)),
+    })
+  return { file, ...leftOut }
+}
+
+/** The same orders without signatures. */
+export async function draftOrders(
+  network: Network,
+  initiator: Address,
+  request: OrderRequest,
+): Promise<Omit<SignedOrders, 'file'> & { orders: DraftOrder[] }> {
   const { approver, provider, template, asset, due } = request
   const { chainId } = network.manifest
   const contract = ordersAt(network.manifest).address
-  if (approver === initiator.address)
+  if (approver === initiator)
     throw inputError('same-person', 'the approver must be another account than the one that signs the orders', {
       approver,
     })
-  if (due) requireOwn(due, { chainId, contract, asset: asset.address, initiator: initiator.address, approver })
+  if (due) requireOwn(due, { chainId, contract, asset: asset.address, initiator, approver })
   const { timestamp } = await reading(() => network.client.getBlock())
   const sendBy = Number(timestamp) + request.sendSeconds
   const wanted = due && new Set(due.owed.map(({ recipientId }) => recipientId))
   const chosen = request.people
     .map(({ payee, id, to = '', liveVoucher }) => {
-      const recipient = { initiator: initiator.address, approver, id }
+      const recipient = { initiator, approver, id }
       return { payee, liveVoucher, voucher: readVoucherAccount(to), recipient, recipientId: recipientIdOf(recipient) }
     })
     .filter(({ recipientId }) => wanted?.has(recipientId) ?? true)
-  const file: OrderFile = { chainId, contract, orders: [] }
+  const orders: DraftOrder[] = []
+  const allOwed = await readAllOwed(
+    network,
+    chosen.map(({ recipient }) => recipient),
+    asset.address,
+  )
+  const history = Map.groupBy((await readOrders(network)).values(), ({ order }) => order.recipientId)
   const decimals = currencyDecimals(template.currency)
   const paidDecimals = request.wholeUnits && !paysVouchers(template) ? 0 : decimals
   let refusedBefore = 0
   let belowVoucher = 0
   let heldForVoucher = 0
-  for (const { payee, liveVoucher, voucher, recipient, recipientId } of chosen) {
+  for (const [n, { payee, liveVoucher, voucher, recipient, recipientId }] of chosen.entries()) {
     if (paysVouchers(template) !== (voucher !== null)) continue
-    const owed = await readOwed(network, recipientId, asset.address)
+    const owed = allOwed[n] ?? 0n
     const { assets, amount: steps } = exchange(owed, request.rateWad, asset.decimals, paidDecimals, voucher?.amount)
     const amount = steps * 10n ** BigInt(decimals - paidDecimals)
     if (amount === 0n && !voucher) continue
-    const earlier = await reading(() => knownOrders(network, recipientId))
+    const earlier = history.get(recipientId) ?? []
     const hasOrder = (some: Hex) => earlier.some(({ order, state }) => order.payee === some && state !== 'returned')
     // INV-CASH-6: an order also returns when its cell stays silent, and that proves nothing.
     if (!voucher && liveVoucher && !hasOrder(liveVoucher)) {
@@ -113,10 +141,9 @@ export async function signOwedOrders(
       answerBy: sendBy + request.answerSeconds,
       replaces: isReturned ? last.orderId : zeroHash,
     }
-    const signature = await initiator.signTypedData(orderTypedData(chainId, contract, order))
-    file.orders.push({ orderId: orderIdOf(chainId, contract, order), recipient, order, signature })
+    orders.push({ orderId: orderIdOf(chainId, contract, order), recipient, order })
   }
-  return { file, refusedBefore, belowVoucher, heldForVoucher, notInVault: wanted ? wanted.size - chosen.length : 0 }
+  return { orders, refusedBefore, belowVoucher, heldForVoucher, notInVault: wanted ? wanted.size - chosen.length : 0 }
 }
 
 /** INV-CASH-5 @throws NexusError `wrong-template`, `voucher-outlasts-order` */

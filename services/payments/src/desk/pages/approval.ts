@@ -1,16 +1,18 @@
 import { html } from '@nexus/evidence/aep/html'
 import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { isOnlyAgents, refuseDraft } from '../../agent-drafts.ts'
-import { approveImport, checkApproval, rejectImport, rejectionReason } from '../../approval.ts'
+import { approveImport, rejectImport, rejectionReason } from '../../approval.ts'
 import { checkLimits } from '../../limits.ts'
 import { isWarning, type Listed, listingTable, overviewOf, type View } from '../../listing.ts'
 import { wordOf } from '../../lists/columns.ts'
 import { rateText } from '../../rates.ts'
-import { findRepeats } from '../../repeats.ts'
+import { listPayees } from '../../register/payees.ts'
+import { reviewImport } from '../../review/review.ts'
 import { button } from '../forms.ts'
-import { findProvider, isEditor, requireNoEditor } from '../imports.ts'
+import { findProvider, isEditor, requireNoEditor, startAutomatically } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
 import { hasNewerList } from '../lists.ts'
+import { pageMessage } from '../messages.ts'
 import {
   actions,
   badge,
@@ -35,20 +37,27 @@ import {
 import type { Routes, Visit } from '../routes.ts'
 import { findingList, type OpenImport, openImport, repeatNotice, withdrawalForm } from './import-frame.ts'
 import { countOpenHits, sanctionsCards, screeningFact } from './sanctions.ts'
+import { walletForm } from './wallet.ts'
 
 const PREVIEW_ROWS = 5
 
 const NEWER_LIST = 'an officer has changed the list since, and must submit it again before anybody approves'
 
 /** Auditors see that a cell was typed, but not its text, and no full number. */
-function viewFor({ user }: Visit, { desk }: OpenImport): View {
+function viewFor({ store, settings, user }: Visit, { desk, isOnChain, approvedAt }: OpenImport): View {
   const isFull = user.role !== 'auditor'
   const typed = new Map<number, string[]>()
   for (const { row, column, was, now } of desk.changes.cells) {
     const values = isFull && now !== undefined ? `: was ${was || 'empty'}, now ${now}` : ''
     typed.set(row, [...(typed.get(row) ?? []), `${wordOf(column)} typed by the officer${values}`])
   }
-  return { typed, showsChangedNumbers: isFull }
+  const payees =
+    isOnChain && approvedAt === null && settings.payouts ? listPayees(store, settings.payouts.openVault()) : []
+  return {
+    typed,
+    showsChangedNumbers: isFull,
+    earlierNumbers: new Map(payees.map(one => [one.person, one.earlierNumber])),
+  }
 }
 
 function peopleTable({ store }: Visit, { number, money }: OpenImport, list: readonly Listed[], view: View): Content {
@@ -128,14 +137,15 @@ const approveForm = ({ forms, user }: Visit, { number, money, sums, desk }: Open
 export function waitingCard(visit: Visit, one: OpenImport): Content {
   const { store, at, log } = visit
   log('saw', `saw the people of import ${one.number}`)
-  const check = checkApproval(store, one.number, at)
+  const check = reviewImport(store, one.number, at)
   const view = viewFor(visit, one)
   const overview = overviewOf(store, one.number, PREVIEW_ROWS, 0, view)
-  const repeats = findRepeats(store, one.number, at)
+  const repeats = check.repeats
   const isOutdated = hasNewerList(store, one.number)
   const hits = countOpenHits(store, one.number)
   const isAllowed = check.findings.length === 0
-  const isShownWhole = overview.people <= PREVIEW_ROWS && hits === 0 && repeats.length === 0 && !isOutdated
+  const isShownWhole =
+    !one.isOnChain && overview.people <= PREVIEW_ROWS && hits === 0 && repeats.length === 0 && !isOutdated
   return card(
     text(one.headline),
     [
@@ -144,6 +154,8 @@ export function waitingCard(visit: Visit, one: OpenImport): Content {
       when(hits, () => note(`${count(hits, 'sanctions question')} to answer.`)),
       when(isOutdated, () => note(`${capital(NEWER_LIST)}.`)),
       repeatNotice(repeats, overview.people),
+      check.warnings.map(warning => note(text(pageMessage(warning)))),
+      when(check.numbersFrom, () => quiet(text(`Numbers from the column "${check.numbersFrom}".`))),
       warnings(visit, one, overview),
       peopleTable(visit, one, overview.list, view),
       actions(
@@ -169,7 +181,9 @@ function endedPage({ store }: Visit, one: OpenImport): Page {
         when(one.isOfficer, () =>
           actions(
             when(listPath, () => linkButton(listPath ?? '', 'Change the list', true)),
-            linkButton(`/lists/new?${new URLSearchParams({ purpose })}`, 'Upload another file'),
+            one.isOnChain
+              ? linkButton('/payouts', 'Prepare again')
+              : linkButton(`/lists/new?${new URLSearchParams({ purpose })}`, 'Upload another file'),
           ),
         ),
       ],
@@ -183,8 +197,14 @@ function answerCard(visit: Visit, one: OpenImport, isAllowed: boolean): Content 
   if (one.approvedAt !== null)
     return card('Approved', [
       html`<p>By ${text(one.approvedBy ?? '')} on ${day(one.approvedAt)}.</p>`,
+      when(one.isOnChain, () => walletForm(visit, one.number)),
       actions(linkButton(one.path, 'Go on', true)),
       withdrawalForm(visit, one),
+    ])
+  if (one.isOnChain && user.role !== 'approver')
+    return card('Signatures', [
+      when(isAllowed, () => walletForm(visit, one.number)),
+      when(one.isOfficer, () => actions(linkButton('/payouts', 'Prepare again'))),
     ])
   if (user.role !== 'approver')
     return card('Waits for an approver', [
@@ -193,7 +213,7 @@ function answerCard(visit: Visit, one: OpenImport, isAllowed: boolean): Content 
     ])
   return card('Your answer', [
     quiet('Compare the people with a list that you trust, such as the signed one.'),
-    when(isAllowed, () => actions(approveForm(visit, one))),
+    when(isAllowed, () => (one.isOnChain ? walletForm(visit, one.number) : actions(approveForm(visit, one)))),
     folded(
       'Reject, and ask for changes',
       forms.form(`/reject/${one.number}`, forms.field('changes', 'What must change'), actions(button('Reject'))),
@@ -201,13 +221,13 @@ function answerCard(visit: Visit, one: OpenImport, isAllowed: boolean): Content 
   ])
 }
 
-function approvalPage(visit: Visit): Page {
+export function approvalPage(visit: Visit): Page {
   const { store, at, query, log, settings } = visit
   const one = openImport(visit)
   if (one.isReplaced) return endedPage(visit, one)
   log('saw', `saw the people of import ${one.number}`)
   const isWaiting = one.approvedAt === null
-  const check = checkApproval(store, one.number, at)
+  const check = reviewImport(store, one.number, at)
   const isAllowed = check.findings.length === 0
   const { offset, links } = paginate(`${one.path}/approve`, query, one.sums.all.people)
   const view = viewFor(visit, one)
@@ -218,6 +238,8 @@ function approvalPage(visit: Visit): Page {
   const checks = facts(
     ['Provider', text(findProvider(store, settings, one.number)?.name ?? one.layout.title)],
     ['File', text(one.file)],
+    check.numbersFrom !== null && ['Numbers from the column', text(check.numbersFrom)],
+    check.exchange !== null && ['Exchange', text(check.exchange)],
     one.desk.changes.leftOut > 0 && ['Rows left out', one.desk.changes.leftOut.toLocaleString('en')],
     isWaiting && ['Rules', rules ?? 'none'],
     ...check.rates.map(rate => ['Rate', text(rateText(rate))] as const),
@@ -234,8 +256,9 @@ function approvalPage(visit: Visit): Page {
       ),
     ),
     when(isOutdated, () => note(`${capital(NEWER_LIST)}.`)),
-    when(one.sentAt === null, () => repeatNotice(findRepeats(store, one.number, at), overview.people)),
+    when(one.sentAt === null, () => repeatNotice(check.repeats, overview.people)),
     sanctionsCards(visit, one),
+    when(isWaiting, () => check.warnings.map(warning => note(text(pageMessage(warning))))),
     when(isWaiting, () => warnings(visit, one, overview)),
     html`<div class="columns">${card('Checks', checks)}${answerCard(visit, one, isAllowed && !isOutdated)}</div>`,
     card('People', [
@@ -259,8 +282,13 @@ async function approve(visit: Visit, { number, approvedAt, isReplaced }: OpenImp
     })
   const result = change(`approved import ${number}`, () => {
     if (approvedAt === null && !isReplaced && hasNewerList(store, number)) throw inputError('outdated', NEWER_LIST)
-    return approveImport(store, { number, by: user.name, at, hasLogin: true })
+    const answer = approveImport(store, { number, by: user.name, at, hasLogin: true })
+    return answer === 'approved' && startAutomatically(store, settings, number) ? 'started' : answer
   })
+  if (result === 'started') {
+    await visit.background.nudge()
+    return 'is approved, and the server sends it'
+  }
   return result === 'approved' ? 'is approved. An officer can send it now' : 'needs one more approver'
 }
 

@@ -4,6 +4,7 @@ import { moneyText } from '../../currency.ts'
 import { contradictionsIn } from '../../heard.ts'
 import { eachPayment, type Payment } from '../../ledger.ts'
 import { plainText } from '../../same-person.ts'
+import { paysCash } from '../../template.ts'
 import { button } from '../forms.ts'
 import { countStillRefused, findProvider, hasUntakenFiles } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
@@ -172,9 +173,17 @@ function followPage(visit: Visit): Page {
       ),
     when(one.isOfficer, () =>
       actions(
-        when(refused, () => linkButton(`${path}/refused`, `Correct ${refused.toLocaleString('en')} refused`, true)),
+        when(refused, () =>
+          linkButton(
+            one.isOnChain ? '/payouts' : `${path}/refused`,
+            `Correct ${refused.toLocaleString('en')} refused`,
+            true,
+          ),
+        ),
         when(connected, () => forms.form(`${path}/refresh`, button('Check now'))),
-        linkButton(`${path}/reply`, 'Add a reply'),
+        paysCash(one.layout)
+          ? linkButton(`${path}/send`, 'Cells and their reports')
+          : when(!one.isOnChain, () => linkButton(`${path}/reply`, 'Add a reply')),
         when(settings.sms, () => linkButton(`${path}/texts`, 'Text people')),
       ),
     ),

@@ -1,6 +1,7 @@
 import { html } from '@nexus/evidence/aep/html'
 import { rejectionReason } from '../../approval.ts'
 import { ROLES } from '../../approvers.ts'
+import { findLists } from '../../cash/office.ts'
 import { moneyText } from '../../currency.ts'
 import type { ImportRow, Payment } from '../../ledger.ts'
 import { isEncrypted } from '../../personal.ts'
@@ -27,6 +28,7 @@ import { listProposals } from '../proposals.ts'
 import type { Outcome, Routes, Visit } from '../routes.ts'
 import { waitingCard } from './approval.ts'
 import { importPath, openImport } from './import-frame.ts'
+import { payoutsCard } from './payouts.ts'
 import { countOpenHits } from './sanctions.ts'
 import { confirmationCards, teamNews } from './team.ts'
 
@@ -53,7 +55,7 @@ function standing({ store }: Visit, one: ImportRow & { sums: Sums }): Content {
 const linkList = (all: readonly { href: string; title: string; side: string }[]): Content =>
   html`<ul class="list">${all.map(({ href, title, side }) => html`<li><a href="${href}"><strong>${text(title)}</strong> <span>${text(side)}</span></a></li>`)}</ul>`
 
-function officerCards({ store }: Visit): Content {
+function officerCards({ store, settings }: Visit): Content {
   const lists = openLists(store).map(({ number, purpose, file, changedAt }) => ({
     href: `/lists/${number}`,
     title: purpose,
@@ -69,7 +71,7 @@ function officerCards({ store }: Visit): Content {
       side: `${one.refusedBy}: ${rejectionReason(store, one.number)}`,
     }))
   return [
-    actions(linkButton('/lists/new', 'Upload a list', true)),
+    when(settings.providers.length, () => actions(linkButton('/lists/new', 'Upload a list', true))),
     when(rejected.length, () => card('Rejected: change and submit again', linkList(rejected), 'bad')),
     when(lists.length, () => card('Not submitted yet', linkList(lists))),
   ]
@@ -91,12 +93,21 @@ function approverCards(visit: Visit): Content {
     'SELECT * FROM imports WHERE approvedAt IS NULL AND isReplaced = 0 AND erasedAt IS NULL ORDER BY number DESC LIMIT ?',
     MAX_WAITING,
   )
+  const releases = store
+    .all<{ import: number; cell: string; proposedBy: string }>('SELECT import, cell, proposedBy FROM desk_releases')
+    .filter(one =>
+      findLists(store, 'import', one.import).some(
+        ({ list, releasedAt, closedAt }) => list.cell === one.cell && !releasedAt && !closedAt,
+      ),
+    )
+    .map(one => ({ href: `/imports/${one.import}/send`, title: one.cell, side: `${one.proposedBy} asks` }))
   const proposals = listProposals(store).map(({ payment, result, proposedBy }) => ({
     href: `/payments/${payment}`,
     title: paymentTitle(visit, payment),
     side: `${proposedBy} says: ${result}`,
   }))
   return [
+    when(releases.length, () => card('Cash to release', linkList(releases), 'warm')),
     when(proposals.length, () => card('Decisions that need a second person', linkList(proposals), 'warm')),
     waiting.map(({ number }) => waitingCard(visit, openImport(visit, number))),
   ]
@@ -138,6 +149,7 @@ function homePage(visit: Visit): Outcome {
         ),
       ),
       confirmationCards(visit),
+      payoutsCard(visit),
       when(user.role === 'officer', () => officerCards(visit)),
       when(user.role === 'approver', () => approverCards(visit)),
       card('All imports', total === 0 ? quiet('No list has been submitted yet.') : [all, links]),

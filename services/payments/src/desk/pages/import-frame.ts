@@ -1,8 +1,10 @@
 /** What the pages of one import share. */
+
 import { html } from '@nexus/evidence/aep/html'
 import { moneyText } from '../../currency.ts'
 import { type Finding, findingText } from '../../finding.ts'
 import { type ImportRow, importOf, type Payment, type PaymentState } from '../../ledger.ts'
+import { findBatch } from '../../payouts/batches.ts'
 import type { Repeat } from '../../repeats.ts'
 import { maskAccount } from '../../same-person.ts'
 import { button } from '../forms.ts'
@@ -82,6 +84,7 @@ export function openImport({ store, id, user }: Visit, number = readNumber(id)) 
     ...found,
     sums,
     desk,
+    isOnChain: findBatch(store, number) !== undefined,
     path,
     listPath,
     isOfficer,

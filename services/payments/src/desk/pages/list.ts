@@ -1,4 +1,5 @@
 /** A list before it is submitted: its problems, which the officer corrects in place. */
+
 import { hash } from 'node:crypto'
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
@@ -9,6 +10,7 @@ import { checkLimits } from '../../limits.ts'
 import { COLUMNS, type Column, columnsOf, wordOf } from '../../lists/columns.ts'
 import { type Problem, targetColumn } from '../../people.ts'
 import type { Correction } from '../../people-table.ts'
+import { differencesText } from '../../register/compare.ts'
 import type { Repeat } from '../../repeats.ts'
 import { screenImport } from '../../screen-import.ts'
 import { button, choiceButton, hidden, type Submission } from '../forms.ts'
@@ -27,6 +29,7 @@ import {
   submitList,
   tryList,
 } from '../lists.ts'
+import { pageWords } from '../messages.ts'
 import {
   actions,
   type Content,
@@ -94,7 +97,7 @@ function problemsCard({ forms, query, settings }: Visit, list: List, { problems,
         kind: 'lead',
         cell: ({ row }) => html`${text(byRow.get(row)?.name ?? '')} <small>Row ${row}</small>`,
       },
-      { title: 'Problem', kind: 'wide', cell: ({ problem }) => text(capital(problem)) },
+      { title: 'Problem', kind: 'wide', cell: ({ problem }) => text(pageWords(problem)) },
       { title: 'Correction', kind: 'wide', cell: correction },
       {
         title: 'Or drop it',
@@ -213,6 +216,11 @@ function summary(visit: Visit, list: List, outcome: ListImported, repeats: reado
     outcome.warnings.map(({ message }) => note(`${capital(message)}.`)),
     repeatNotice(repeats, outcome.people),
     unsubmittedNote(visit, list),
+    outcome.differences ? note(`${differencesText(outcome.differences)}.`) : '',
+    when(outcome.beside, () =>
+      note(`Import ${outcome.beside?.join(', ')} has other people, and still waits for approval.`),
+    ),
+    when(outcome.dropped, () => note(`${people(outcome.dropped ?? 0)} of the waiting import will not be paid.`)),
     when(outcome.breaches.length, () => card('It cannot be approved yet', findingList(outcome.breaches), 'bad')),
     when(missing, () => note(`${people(missing)} of this purpose no longer in the list: their earlier payments stay.`)),
     when(replaced.length, () => note(`This replaces import ${replaced.join(', ')}, which nobody has approved.`)),

@@ -4,11 +4,13 @@ import { withdrawApproval } from '../../approval.ts'
 import { releaseFile } from '../../handovers.ts'
 import { screenBeforeSend } from '../../screen-import.ts'
 import { send } from '../../send.ts'
+import { paysCash } from '../../template.ts'
 import { button } from '../forms.ts'
 import { chooseRoute, findProvider, keepOrigin } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
 import { actions, type Content, card, count, day, folded, linkButton, note, quiet, text, when } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
+import { cashPage } from './cash.ts'
 import { contactNotes, untakenNote } from './follow.ts'
 import { type OpenImport, openImport, withdrawalForm } from './import-frame.ts'
 import { sanctionsCards } from './sanctions.ts'
@@ -48,6 +50,7 @@ function readyCard(visit: Visit, one: OpenImport): Content {
 function sendPage(visit: Visit): Page {
   const one = openImport(visit)
   if (one.approvedAt === null) return one.page('Send', note('This import is not approved.'))
+  if (paysCash(one.layout)) return cashPage(visit)
   if (one.sentAt === null)
     return one.page(
       'Send',

@@ -29,6 +29,13 @@ function uploadPage({ store, forms, settings, query }: Visit): Page {
       }),
       forms.select('provider', 'Provider', providers),
       folded(
+        'The list has IDs of its own',
+        forms.field('cooperative', 'Cooperative', {
+          hint: 'If each cooperative numbers its own members. Give the same name each time.',
+          isOptional: true,
+        }),
+      ),
+      folded(
         'Pay one place a day',
         forms.field('firstDay', 'First day', {
           type: 'date',
@@ -67,6 +74,7 @@ export function addUpload(routes: Routes): void {
           answers: {
             corrections: [],
             leftOut: [],
+            cooperative: sent.text('cooperative') || undefined,
             rests: sent.fields.has('rests') || undefined,
             ...(firstDay ? { firstDay } : {}),
           },

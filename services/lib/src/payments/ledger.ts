@@ -1,0 +1,47 @@
+import { inputError } from '@nexus/kit/errors'
+import { hasLedger, openLedger } from '@nexus/payments/ledger'
+import { chooseTemplate } from '@nexus/payments/lists/choose-template'
+import type { Template } from '@nexus/payments/template'
+import type { Store } from '@nexus/runtime/sqlite'
+
+export interface LedgerParameters {
+  /** The programme's ledger: a folder, or the URL of a PostgreSQL database. One action at a time can use a folder. */
+  ledger: string
+  /** Default: NEXUS_LEDGER_KEY_FILE, or ~/.nexus/ledger.key */
+  keyFile?: string | undefined
+}
+
+/** @throws NexusError `usage`, `no-ledger` */
+export async function withLedger<T>(
+  parameters: LedgerParameters,
+  work: (store: Store, at: string) => T | Promise<T>,
+  mayCreate = false,
+): Promise<T> {
+  const ledger = parameters?.ledger
+  if (typeof ledger !== 'string')
+    throw inputError('usage', 'expected { ledger }: the folder of the ledger, or the URL of its database')
+  if (!mayCreate && !hasLedger(ledger))
+    throw inputError('no-ledger', `there is no ledger in ${ledger}: import a list first`)
+  const store = openLedger(ledger, { keyFile: parameters.keyFile })
+  try {
+    return await work(store, new Date().toISOString())
+  } finally {
+    store.close()
+  }
+}
+
+export function requireName({ by }: { by: string }): string {
+  if (typeof by !== 'string' || by.trim() === '')
+    throw inputError('usage', 'expected { by }: the name of the person who acts')
+  return by.trim()
+}
+
+export const readListTemplate = ({
+  template,
+  country,
+  currency,
+}: {
+  template: string
+  country?: string
+  currency?: string
+}): Template => chooseTemplate(template, { ...(country && { country }), ...(currency && { currency }) })

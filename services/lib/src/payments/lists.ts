@@ -1,0 +1,145 @@
+import { approveImport, rejectImport } from '@nexus/payments/approval'
+import { readConnection } from '@nexus/payments/connection'
+import { findingText } from '@nexus/payments/finding'
+import { importList } from '@nexus/payments/import-list'
+import { overviewOf } from '@nexus/payments/listing'
+import { type Balance, balances } from '@nexus/payments/owed/balances'
+import { stateRate } from '@nexus/payments/rates'
+import { reviewImport, reviewWarnings } from '@nexus/payments/review/review'
+import { syncPayments } from '@nexus/payments/sync'
+import { type LedgerParameters, readListTemplate, requireName, withLedger } from './ledger.ts'
+
+export type { Balance }
+
+export interface ListParameters {
+  /** The content of a CSV or Excel file. */
+  bytes: Uint8Array
+  /** A template's name, such as `pawapay`, or its file. */
+  template: string
+  country?: string
+  currency?: string
+  /** Whose IDs the list has, if each cooperative numbers its own members. */
+  cooperative?: string
+  sheet?: string
+  /** Headers by field, such as `{ person: 'Member', phone: 'M-Pesa line' }`. */
+  columns?: Record<string, string>
+  /** One amount for everybody. */
+  amount?: string
+  by: string
+}
+
+export interface RowProblem {
+  row: number
+  kind: string
+  problem: string
+}
+
+/**
+ * Makes a list's amounts owed. Importing it again adds only what has changed.
+ * @returns the import that waits for approval, or null if nobody is left to pay. `total` is in the currency's smallest unit
+ */
+export function importPayments(
+  parameters: LedgerParameters & ListParameters & { file: string; purpose: string; retry?: boolean; rests?: boolean },
+): Promise<{
+  number: number | null
+  people: number
+  total: bigint
+  known: number
+  replaced: number[]
+  problems: RowProblem[]
+}> {
+  return withLedger(
+    parameters,
+    (store, at) => {
+      const outcome = importList(store, {
+        ...parameters,
+        template: readListTemplate(parameters),
+        by: requireName(parameters),
+        at,
+      })
+      if (outcome.kind === 'question') throw outcome.error
+      const { number, people, total, known, replaced, problems } = outcome
+      return { number, people, total, known, replaced, problems }
+    },
+    true,
+  )
+}
+
+export interface PaymentReview {
+  people: number
+  total: bigint
+  currency: string
+  /** Each one stops the approval. */
+  findings: string[]
+  warnings: string[]
+  numbersFrom: string | null
+  exchange: string | null
+  /** The first 100, with changed numbers and unusual amounts on top. */
+  list: { row: number; name: string; to: string; amount: string; change: string }[]
+}
+
+/** What an approver sees of a list or a batch of payouts. */
+export function reviewPayments(parameters: LedgerParameters & { number: number }): Promise<PaymentReview> {
+  return withLedger(parameters, (store, at) => {
+    const review = reviewImport(store, parameters.number, at)
+    const { people, total, currency, list } = overviewOf(store, parameters.number, 100)
+    const { numbersFrom, exchange } = review
+    return {
+      people,
+      total,
+      currency,
+      findings: review.findings.map(findingText),
+      warnings: reviewWarnings(review),
+      numbersFrom,
+      exchange,
+      list,
+    }
+  })
+}
+
+/** Approves a list as its second person. @throws NexusError `not-allowed`, `same-person`; `needs-login` once the desk has logins */
+export function approvePayments(parameters: LedgerParameters & { number: number; by: string }): Promise<void> {
+  return withLedger(
+    parameters,
+    (store, at) =>
+      void approveImport(store, { number: parameters.number, by: requireName(parameters), at, hasLogin: false }),
+  )
+}
+
+/** Rejects a list or a batch of which nothing has left. */
+export function rejectPayments(
+  parameters: LedgerParameters & { number: number; by: string; reason: string },
+): Promise<void> {
+  return withLedger(parameters, (store, at) =>
+    rejectImport(store, { ...parameters, by: requireName(parameters), at, hasLogin: false }),
+  )
+}
+
+/** Sends approved lists through a connection file, and reads the answers. Repeat it until nothing is in flight. */
+export function sendPayments(
+  parameters: LedgerParameters & { connection: string; number?: number },
+): Promise<{ problems: string[]; isUnclear: boolean; balances: Balance[] }> {
+  return withLedger(parameters, async store => {
+    const { problems, isUnclear } = await syncPayments(store, {
+      connection: readConnection(parameters.connection),
+      number: parameters.number,
+    })
+    return { problems, isUnclear, balances: balances(store) }
+  })
+}
+
+/** What is owed in each currency, and where that money is. */
+export function getBalances(parameters: LedgerParameters & { purpose?: string }): Promise<Balance[]> {
+  return withLedger(parameters, store => balances(store, parameters.purpose))
+}
+
+/** Records today's exchange rate, such as `1 USD = 129.50 KES`, for the rules and the review. */
+export function stateExchangeRate(
+  parameters: LedgerParameters & { rate: string; source: string; by: string },
+): Promise<void> {
+  return withLedger(
+    parameters,
+    (store, at) => void stateRate(store, { ...parameters, by: requireName(parameters), day: at.slice(0, 10), at }),
+    true,
+  )
+}

@@ -1,0 +1,153 @@
+import { existsSync } from 'node:fs'
+import { findAsset } from '@nexus/cover/onchain/asset'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { inputError } from '@nexus/kit/errors'
+import { readInbox } from '@nexus/payments/fiat-bridge/contract'
+import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
+import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
+import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
+import { type Balance, balances } from '@nexus/payments/owed/balances'
+import { followOrders, type PayoutDeps } from '@nexus/payments/payouts/follow'
+import { listMessages, type Officer } from '@nexus/payments/payouts/messages'
+import { preparePayouts } from '@nexus/payments/payouts/prepare'
+import { relayOrders } from '@nexus/payments/payouts/relay'
+import { approvePayouts, signPayouts } from '@nexus/payments/payouts/sign'
+import { enrol } from '@nexus/payments/register/enrol'
+import { type Address, type Client, getAddress, type Hex } from 'viem'
+import { signTypedData } from 'viem/actions'
+import { connect, type NetworkParameters } from '../connect.ts'
+import { connectSender, type WriteParameters } from '../write.ts'
+import { type LedgerParameters, readListTemplate, requireName, withLedger } from './ledger.ts'
+import type { ListParameters, RowProblem } from './lists.ts'
+
+export interface VaultParameters extends NetworkParameters {
+  /** The register's people with an account on chain. Their accounts follow from this key. */
+  vault: { folder: string; keyFile: string }
+}
+
+export interface Officers {
+  initiator: Address
+  approver: Address
+}
+
+export type OrderParameters = LedgerParameters & VaultParameters & WriteParameters
+
+/** Registers a list's people for payouts on chain. @returns each one's account, which can hold a cover */
+export async function registerPeople(
+  client: Client,
+  parameters: VaultParameters & ListParameters & Officers & { consent: string },
+): Promise<{ people: { person: string; account: Address }[]; problems: RowProblem[] }> {
+  const network = await connect(client, parameters?.manifest)
+  const {
+    vault: { folder, keyFile },
+    bytes,
+    consent,
+    initiator,
+    approver,
+  } = parameters
+  if (!consent?.trim())
+    throw inputError('no-consent', 'say in `consent` how these people agreed that you keep their data')
+  if (getAddress(initiator) === getAddress(approver))
+    throw inputError('same-person', 'the initiator and the approver must be two accounts')
+  try {
+    const { read } = readPayees(folder, bytes, readListTemplate(parameters), parameters)
+    if (!existsSync(keyFile) && !existsSync(folder)) createVaultKey(keyFile)
+    const vault = openVault(folder, keyFile)
+    const done = await enrol(vault, {
+      people: read.people,
+      consent,
+      by: requireName(parameters),
+      now: () => new Date().toISOString(),
+    })
+    const people: { person: string; account: Address }[] = []
+    for (const { person } of done.people)
+      people.push({
+        person,
+        account: await readInbox(network, recipientIdOf({ initiator, approver, id: vault.recipientKey(person) })),
+      })
+    return { people, problems: [...read.problems, ...done.held] }
+  } catch (error) {
+    throw refusalAsInputError(error, { file: 'the list' })
+  }
+}
+
+async function withPayouts<T>(
+  client: Client,
+  parameters: OrderParameters,
+  work: (deps: PayoutDeps, at: string) => Promise<T>,
+): Promise<T> {
+  const network = await connect(client, parameters?.manifest)
+  const vault = openVault(parameters.vault.folder, parameters.vault.keyFile)
+  return withLedger(parameters, (store, at) => work({ store, vault, network }, at), true)
+}
+
+export interface DraftOrdersParameters
+  extends Officers,
+    Pick<ListParameters, 'template' | 'country' | 'currency' | 'by'> {
+  provider: Address
+  /** The token's symbol or address. */
+  asset: string
+  /** Units of the currency for one token, such as `129.50`. */
+  rate: string
+  wholeUnits?: boolean
+  retry?: boolean
+}
+
+/** Drafts an order for everybody whom the chain owes money. @throws NexusError `nobody-to-pay` */
+export function draftOrders(
+  client: Client,
+  parameters: OrderParameters & DraftOrdersParameters,
+): Promise<{ number: number }> {
+  return withPayouts(client, parameters, async (deps, at) => {
+    const terms = {
+      ...parameters,
+      template: readListTemplate(parameters),
+      asset: await findAsset(deps.network, parameters.asset),
+    }
+    return { number: await preparePayouts(deps, terms, { ...parameters, by: requireName(parameters), at }) }
+  })
+}
+
+function signAs(
+  officer: Officer,
+  client: Client,
+  parameters: OrderParameters & { number: number; by: string },
+): Promise<void> {
+  return withPayouts(client, parameters, async (deps, at) => {
+    const { account } = await connectSender(client, parameters)
+    const answer = { number: parameters.number, by: requireName(parameters), at, hasLogin: false }
+    const signatures: Hex[] = []
+    for (const message of listMessages(deps.store, answer.number, officer).messages)
+      signatures.push(await signTypedData(client, { ...message, account }))
+    await (officer === 'initiator' ? signPayouts : approvePayouts)(deps, answer, signatures)
+  })
+}
+
+/** Signs a batch as its initiator. @throws NexusError `not-allowed`, `bad-signature` */
+export function signOrders(
+  client: Client,
+  parameters: OrderParameters & { number: number; by: string },
+): Promise<void> {
+  return signAs('initiator', client, parameters)
+}
+
+/** Signs it as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`; `needs-login` once the desk has logins */
+export function approveOrders(
+  client: Client,
+  parameters: OrderParameters & { number: number; by: string },
+): Promise<void> {
+  return signAs('approver', client, parameters)
+}
+
+/** Sends approved orders to the escrow, and reads what became of all. Any account can; only the approver on a contract of an earlier release. */
+export function sendOrders(
+  client: Client,
+  parameters: OrderParameters,
+): Promise<{ problems: string[]; balances: Balance[] }> {
+  return withPayouts(client, parameters, async (deps, at) => {
+    await followOrders(deps, at)
+    const problems = await relayOrders(deps, (await connectSender(client, parameters)).account)
+    await followOrders(deps, at)
+    return { problems, balances: balances(deps.store) }
+  })
+}

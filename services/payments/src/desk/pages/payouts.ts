@@ -1,0 +1,178 @@
+/** Payouts on chain: from the money that people are owed to the two signatures. */
+import { amountText } from '@nexus/cover/onchain/asset'
+import { checkLimits } from '../../limits.ts'
+import { listPending } from '../../payouts/batches.ts'
+import { findOrdered, type OwedPayout, preparePayouts } from '../../payouts/prepare.ts'
+import { approvePayouts, signPayouts } from '../../payouts/sign.ts'
+import { findReference, formatRate } from '../../review/rate.ts'
+import { maskAccount } from '../../same-person.ts'
+import { screenImport } from '../../screen-import.ts'
+import { button } from '../forms.ts'
+import { findProvider, keepOrigin, readDeskImport, requireNoEditor, startAutomatically } from '../imports.ts'
+import { type Page, READERS } from '../layout.ts'
+import { pageMessage } from '../messages.ts'
+import {
+  actions,
+  type Content,
+  card,
+  linkButton,
+  note,
+  PAGE_ROWS,
+  paginate,
+  people,
+  quiet,
+  table,
+  text,
+  when,
+} from '../parts.ts'
+import { connectPayouts } from '../payouts.ts'
+import { describeFailure, type Routes, readNumber, type Visit } from '../routes.ts'
+import { approvalPage } from './approval.ts'
+import { walletRequests } from './wallet.ts'
+
+const MAX_PROBLEMS = 5
+const sumAssets = (owed: readonly OwedPayout[]): bigint => owed.reduce((sum, { assets }) => sum + assets, 0n)
+
+const problemNotes = ({ background }: Visit): Content =>
+  background
+    .chainContact()
+    .problems.slice(0, MAX_PROBLEMS)
+    .map(problem => note(text(pageMessage(problem))))
+
+/** On the first page, as soon as the chain owes somebody money. */
+export function payoutsCard(visit: Visit): Content {
+  const { store, background } = visit
+  const { found, problems } = background.chainContact()
+  const ordered = new Set([...findOrdered(store, 'imported'), ...findOrdered(store, 'sent')])
+  const owed = found?.owed.filter(({ id }) => !ordered.has(id)) ?? []
+  const pending = [...listPending(store, 'imported'), ...listPending(store, 'sent')]
+  return when(owed.length + problems.length + pending.length, () =>
+    card(
+      'Payouts on chain',
+      [
+        problemNotes(visit),
+        found && owed.length > 0
+          ? note(`${amountText(sumAssets(owed), found.terms.asset)} are owed to ${people(owed.length)}.`)
+          : '',
+        actions(
+          when(owed.length, () => linkButton('/payouts', 'Review the payouts', true)),
+          pending.map(number => linkButton(`/payouts/${number}`, `Go on with import ${number}`)),
+        ),
+      ],
+      'warm',
+    ),
+  )
+}
+
+function payoutsPage(visit: Visit): Page {
+  const { store, background, user, forms, query, at, log } = visit
+  const title = 'Payouts on chain'
+  const { found } = background.chainContact()
+  if (!found) return { title, content: [problemNotes(visit), quiet('The server has not read the chain yet.')] }
+  log('saw', 'saw who is owed payouts')
+  const ordered = findOrdered(store, 'sent')
+  const owed = found.owed
+    .filter(({ id }) => !ordered.has(id))
+    .sort((a, b) => Number(a.held === null) - Number(b.held === null))
+  if (owed.length === 0) return { title, content: [problemNotes(visit), quiet('Nobody waits for an order.')] }
+  const { asset, template } = found.terms
+  const reference = findReference(store, { asset }, template.currency, at)
+  const { offset, links } = paginate('/payouts', query, owed.length)
+  const form = () =>
+    forms.form(
+      '/payouts',
+      forms.field('rate', 'Rate', {
+        hint: `${template.currency} for one ${asset.symbol}, as agreed with the provider.`,
+        value: reference ? formatRate(reference.rate) : '',
+      }),
+      forms.checkbox('retry', 'Try refused numbers again'),
+      actions(button('Prepare the orders', true)),
+    )
+  const rows = table<OwedPayout>(
+    'People',
+    [
+      { title: 'Name', kind: 'lead', cell: one => text(one.name || one.person) },
+      { title: 'ID', kind: 'labelled', cell: one => text(one.person) },
+      { title: 'Number', cell: one => text(maskAccount(one.to)) },
+      { title: 'Held', kind: 'wide', cell: one => text(one.held ?? '') },
+      { title: 'Owed', kind: 'side', cell: one => amountText(one.assets, asset) },
+    ],
+    owed.slice(offset, offset + PAGE_ROWS),
+  )
+  return {
+    title,
+    about: `${people(owed.length)}, ${amountText(sumAssets(owed), asset)}`,
+    content: [
+      problemNotes(visit),
+      card('Orders', user.role === 'officer' ? form() : quiet('An officer prepares them.')),
+      card('People', [rows, links]),
+    ],
+  }
+}
+
+const readSignatures = ({ sent }: Visit): string[] => sent.fields.get('signatures')?.match(/0x[0-9a-fA-F]*/g) ?? []
+
+async function askLimits({ store, settings }: Visit, number: number): Promise<void> {
+  const connection = findProvider(store, settings, number)?.connection
+  if (connection) await checkLimits(store, number, connection)
+}
+
+export function addPayouts(routes: Routes): void {
+  const again = { again: approvalPage }
+  routes.get('/payouts', READERS, payoutsPage)
+  routes.get('/payouts/:id', READERS, approvalPage)
+  routes.get('/payouts/:id/requests', ['officer', 'approver'], walletRequests)
+  routes.post(
+    '/payouts',
+    ['officer'],
+    async visit => {
+      const { store, settings, user, at, sent, log } = visit
+      const deps = await connectPayouts(store, settings)
+      const number = await preparePayouts(deps, deps.terms, {
+        rate: sent.required('rate', 'the rate'),
+        retry: sent.fields.has('retry'),
+        by: user.name,
+        at,
+      })
+      keepOrigin(store, number, { ...readDeskImport(store, number), editors: [user.name] })
+      log('changed', `prepared the orders of import ${number}`)
+      // The approval makes both checks again.
+      await askLimits(visit, number).catch(describeFailure)
+      if (deps.terms.template.screening) await screenImport(store, number, at).catch(describeFailure)
+      return { to: `/payouts/${number}` }
+    },
+    { again: payoutsPage },
+  )
+  routes.post(
+    '/payouts/:id/sign',
+    ['officer'],
+    async visit => {
+      const { store, settings, user, at, log } = visit
+      const number = readNumber(visit.id)
+      await signPayouts(await connectPayouts(store, settings), { number, by: user.name, at }, readSignatures(visit))
+      log('changed', `signed import ${number}`)
+      return { to: `/payouts/${number}`, done: `Import ${number} is signed.` }
+    },
+    again,
+  )
+  routes.post(
+    '/payouts/:id/approve',
+    ['approver'],
+    async visit => {
+      const { store, settings, user, at, background, change } = visit
+      const number = readNumber(visit.id)
+      const deps = await connectPayouts(store, settings)
+      requireNoEditor(store, number, user.name)
+      await askLimits(visit, number)
+      await approvePayouts(deps, { number, by: user.name, at, hasLogin: true }, readSignatures(visit))
+      change(`approved import ${number}`, () => startAutomatically(store, settings, number))
+      await background.nudge()
+      return { to: `/payouts/${number}`, done: `Import ${number} is approved.` }
+    },
+    again,
+  )
+  routes.post('/payouts/:id/open', ['approver'], async ({ id, background }) => {
+    await background.nudge()
+    return { to: `/imports/${readNumber(id)}/follow`, done: 'Your wallet has sent the orders.' }
+  })
+}

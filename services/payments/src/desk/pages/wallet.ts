@@ -1,0 +1,88 @@
+/** The steps of a batch that need an officer's wallet. */
+import { html } from '@nexus/evidence/aep/html'
+import { inputError } from '@nexus/kit/errors'
+import { encodeFunctionData, getTypesForEIP712Domain, toHex } from 'viem'
+import { importOf } from '../../ledger.ts'
+import { bigintJson, listPending, requireBatch } from '../../payouts/batches.ts'
+import { listMessages, planOpening } from '../../payouts/messages.ts'
+import { button, hidden } from '../forms.ts'
+import { actions, type Content, folded, link, quiet } from '../parts.ts'
+import { type Download, readNumber, type Visit } from '../routes.ts'
+
+const STEPS = {
+  sign: { role: 'officer', label: 'Sign in your wallet', waits: 'An officer signs it first.' },
+  approve: { role: 'approver', label: 'Approve in your wallet', waits: 'It is signed, and waits for an approver.' },
+  open: { role: 'approver', label: 'Send from your wallet', waits: 'The approver has yet to send it to the chain.' },
+} as const
+
+function nextStep({ store, settings }: Visit, number: number): keyof typeof STEPS | null {
+  const { signatures, signsOnce } = requireBatch(store, number)
+  if (importOf(store, number).approvedAt === null) return signatures ? 'approve' : 'sign'
+  const isRelayed = signsOnce && settings.payouts?.hasAccount
+  return !isRelayed && listPending(store, 'sent').includes(number) ? 'open' : null
+}
+
+export function walletForm(visit: Visit, number: number): Content {
+  const step = nextStep(visit, number)
+  if (step === null) return ''
+  const { role, label, waits } = STEPS[step]
+  const { forms, user } = visit
+  if (user.role !== role) return quiet(waits)
+  const path = `/payouts/${number}`
+  const elsewhere =
+    step === 'open'
+      ? html`<p>Load ${link(`${path}/requests?file`, 'the next transaction')} into the Safe's Transaction Builder, until none is left.</p>`
+      : forms.form(
+          `${path}/${step}`,
+          html`<p>Sign ${link(`${path}/requests?file`, 'the message')} as typed data (EIP-712).</p>`,
+          forms.field('signatures', 'Signature'),
+          actions(button('Add the signature')),
+        )
+  return [
+    forms.form(
+      `${path}/${step}`,
+      hidden('signatures', ''),
+      actions(html`<button type="button" class="main" data-requests="${path}/requests">${label}</button>`),
+      html`<p role="status"></p>`,
+    ),
+    folded('With a Safe or another device', elsewhere),
+    html`<script type="module" src="/wallet.js"></script>`,
+  ]
+}
+
+/** The next step as requests to a wallet; with `?file`, as a file for another device. */
+export function walletRequests(visit: Visit): Download {
+  const { store, user, query } = visit
+  const number = readNumber(visit.id)
+  const step = nextStep(visit, number)
+  if (step === null || STEPS[step].role !== user.role)
+    throw inputError('outdated', `import ${number} does not wait for your wallet`)
+  const { chainId } = requireBatch(store, number)
+  const { signer, messages } = listMessages(store, number, step === 'sign' ? 'initiator' : 'approver')
+  const answer = (file: unknown, requests: unknown[]) => ({
+    name: `${step}-${number}.json`,
+    body: bigintJson(query.has('file') ? file : { signer, chainId: toHex(chainId), requests }),
+  })
+  if (step === 'open') {
+    const calls = planOpening(store, number).map(({ call }) => ({ to: call.address, data: encodeFunctionData(call) }))
+    const transactions = calls.slice(0, 1).map(call => ({ ...call, value: '0' })) // a Safe would join more into one that is too large
+    return answer(
+      {
+        version: '1.0',
+        chainId: `${chainId}`,
+        createdAt: Date.parse(visit.at),
+        meta: { name: `Import ${number}` },
+        transactions,
+      },
+      calls.map(call => ({ method: 'eth_sendTransaction', params: [{ from: signer, ...call }] })),
+    )
+  }
+  const typed = messages.map(one => ({
+    ...one,
+    types: { EIP712Domain: getTypesForEIP712Domain({ domain: one.domain }), ...one.types },
+  }))
+  return answer(
+    typed.length === 1 ? typed[0] : typed,
+    typed.map(one => ({ method: 'eth_signTypedData_v4', params: [signer, bigintJson(one)] })),
+  )
+}

@@ -1,0 +1,98 @@
+import { existsSync } from 'node:fs'
+import { readManifest } from '@nexus/chain/manifest'
+import { findAsset } from '@nexus/cover/onchain/asset'
+import { inputError } from '@nexus/kit/errors'
+import { address, resolveFrom, url } from '@nexus/runtime/config'
+import { addressIn, openKey } from '@nexus/runtime/keystore'
+import { type Account, getAddress } from 'viem'
+import { z } from 'zod'
+import { readBridgeConfig } from '../fiat-bridge/config.ts'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+import { createVaultKey, type OpenVault, openVault } from '../fiat-bridge/vault.ts'
+import type { PayoutTerms } from '../payouts/prepare.ts'
+import { readTemplate, type Template } from '../template.ts'
+
+const vault = z.strictObject({ folder: z.string(), keyFile: z.string() })
+
+/** docs/desk.md explains each field. */
+export const payoutsSchema = z
+  .strictObject({
+    bridge: z.string(),
+    manifest: z.string(),
+    rpcUrls: z.array(url).min(1),
+    vault,
+    initiator: address,
+    approver: address,
+    provider: address,
+    through: z.string(),
+    asset: z.string(),
+    wholeUnits: z.boolean(),
+    account: z.strictObject({ keystoreFile: z.string(), passphraseFile: z.string() }),
+    providerVault: vault,
+  })
+  .partial()
+
+export interface PayoutSettings {
+  /** `account` only pays gas. Without one, the approver's wallet sends the orders. */
+  connect(): Promise<{ network: Network; terms: PayoutTerms; account?: Account | undefined }>
+  openVault(): OpenVault
+  openProviderVault?: (() => OpenVault) | undefined
+  hasAccount: boolean
+}
+
+export type OpenNetwork = (options: { rpc: string; manifest: string }) => Promise<Network>
+
+interface Context {
+  file: string
+  providers: readonly { name: string; template: Template }[]
+  openNetwork: OpenNetwork
+}
+
+/** A programme that is its own provider names its bridge's file, which has most of the fields. @throws NexusError `bad-config` */
+export function readPayoutSettings(
+  given: z.infer<typeof payoutsSchema>,
+  { file, providers, openNetwork }: Context,
+): PayoutSettings {
+  const at = resolveFrom(file)
+  const refuse = (problem: string) => inputError('bad-config', `${file}: ${problem}`, { file })
+  const need = <T>(field: string, value: T | undefined): T => {
+    if (value === undefined) throw refuse(`payouts.${field} is missing: see docs/desk.md`)
+    return value
+  }
+  const bridge = given.bridge === undefined ? undefined : readBridgeConfig(at(given.bridge))
+  const manifest = at(need('manifest', given.manifest ?? bridge?.premiums?.manifest))
+  const rpc = need('rpcUrls', given.rpcUrls ?? bridge?.chain.rpcUrls).join(',')
+  const own = need('vault', given.vault ?? bridge?.vault)
+  const initiator = getAddress(need('initiator', given.initiator ?? bridge?.premiums?.initiator))
+  const approver = getAddress(need('approver', given.approver ?? bridge?.premiums?.approver))
+  if (initiator === approver) throw refuse('payouts.initiator and payouts.approver must be two accounts')
+  const payer = need('provider', given.provider ?? bridge?.account)
+  const named = providers.find(({ name }) => name === given.through)
+  if (given.through !== undefined && !named)
+    throw refuse(`payouts.through is "${given.through}", and "providers" has no such name`)
+  const template = need('through', named?.template ?? (bridge && readTemplate(bridge.payments.template)))
+  const symbols = Object.keys(readManifest(manifest).assets)
+  const token = need('asset', given.asset ?? (symbols.length === 1 ? symbols[0] : undefined))
+  const { account: key, providerVault: theirs, wholeUnits } = given
+
+  async function connect() {
+    const provider = getAddress(typeof payer === 'string' ? payer : await addressIn(payer))
+    const network = await openNetwork({ rpc, manifest })
+    const asset = await findAsset(network, token)
+    const account =
+      key && (await openKey({ keystoreFile: at(key.keystoreFile), passphraseFile: at(key.passphraseFile) })).account
+    if (account && [initiator, approver, provider].includes(getAddress(account.address)))
+      throw refuse(
+        "payouts.account is an officer's or the provider's key: give the desk one of its own, which only pays gas",
+      )
+    return { network, account, terms: { initiator, approver, provider, template, asset, wholeUnits } }
+  }
+  let connected: Awaited<ReturnType<typeof connect>> | undefined
+  if (theirs && !existsSync(at(theirs.keyFile)) && !existsSync(at(theirs.folder))) createVaultKey(at(theirs.keyFile))
+  return {
+    connect: async () => (connected ??= await connect()),
+    openVault: () => openVault(at(own.folder), at(own.keyFile)),
+    openProviderVault: theirs && (() => openVault(at(theirs.folder), at(theirs.keyFile))),
+    hasAccount: key !== undefined,
+  }
+}

@@ -1,0 +1,45 @@
+import { inputError } from '@nexus/kit/errors'
+import type { Store } from '@nexus/runtime/sqlite'
+import { listPending } from '../payouts/batches.ts'
+import { followOrders } from '../payouts/follow.ts'
+import { listOwedPayouts, type OwedPayout, type PayoutTerms } from '../payouts/prepare.ts'
+import { relayOrders, sharePayees } from '../payouts/relay.ts'
+import type { Settings } from './settings.ts'
+
+/** What the last round found on chain. Without `found`, nothing is known. */
+export interface ChainContact {
+  found?: { terms: PayoutTerms; owed: OwedPayout[] }
+  problems: string[]
+}
+
+/** @throws NexusError `no-such-page` */
+export async function connectPayouts(store: Store, { payouts }: Settings) {
+  if (!payouts) throw inputError('no-such-page', 'this desk follows no chain: add "payouts" to its configuration')
+  return { store, vault: payouts.openVault(), ...(await payouts.connect()) }
+}
+
+/** One round: follows the orders, sends the approved ones, and looks for new payouts. A step that fails stops no other. */
+export async function followPayouts(
+  store: Store,
+  settings: Settings,
+  at: string,
+  explain: (error: unknown) => string,
+): Promise<ChainContact> {
+  const problems: string[] = []
+  const note = (error: unknown) => void problems.push(explain(error))
+  try {
+    const deps = await connectPayouts(store, settings)
+    const { terms, account } = deps
+    await followOrders(deps, at, terms.template)
+    const theirs = settings.payouts?.openProviderVault?.()
+    if (theirs) await sharePayees(deps, terms.provider, theirs).catch(note)
+    if (account && listPending(store, 'sent').length > 0) {
+      await relayOrders(deps, account).then(refusals => problems.push(...refusals), note)
+      await followOrders(deps, at, terms.template)
+    }
+    return { found: { terms, owed: await listOwedPayouts(deps, terms) }, problems }
+  } catch (error) {
+    note(error)
+    return { problems }
+  }
+}

@@ -1,0 +1,98 @@
+/** Payouts on chain in the ledger. A batch of orders is an import, and each order is a payment that is in no file. */
+import type { Asset } from '@nexus/cover/onchain/asset'
+import { inputError } from '@nexus/kit/errors'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import type { Order, Recipient } from '../fiat-bridge/order.ts'
+
+/** `payout_orders` has only what the chain shows anyone. It outlives an erased payout, which the chain would otherwise bring back. */
+export const payoutsMigration = `
+  CREATE TABLE payout_batches (import INTEGER PRIMARY KEY, terms TEXT NOT NULL, signatures TEXT, approval TEXT) STRICT;
+  CREATE TABLE payout_orders (
+    orderId TEXT PRIMARY KEY, paymentId TEXT NOT NULL, batch INTEGER NOT NULL, terms TEXT NOT NULL, isOpened INTEGER NOT NULL
+  ) STRICT;
+  CREATE INDEX payout_orders_batch ON payout_orders (batch)`
+
+export interface BatchTerms {
+  chainId: number
+  contract: Hex
+  asset: Asset
+  /** False for a contract of an earlier release, which takes one signature for each order. */
+  signsOnce: boolean
+  /** What a token cost at the last sale to one of these people, such as `129.50 KES`. */
+  saleRate?: string | undefined
+}
+
+export interface Batch extends BatchTerms {
+  number: number
+  /** The initiator's. Null until she has signed. */
+  signatures: Hex[] | null
+  /** The approver's signature. */
+  approval: Hex | null
+}
+
+export interface DraftOrder {
+  orderId: Hex
+  recipient: Recipient
+  order: Order
+}
+
+export function findBatch(store: Store, number: number): Batch | undefined {
+  const found = store.get<{ terms: string; signatures: string | null; approval: Hex | null }>(
+    'SELECT * FROM payout_batches WHERE import = ?',
+    number,
+  )
+  return (
+    found && {
+      ...JSON.parse(found.terms),
+      number,
+      signatures: JSON.parse(found.signatures ?? 'null'),
+      approval: found.approval,
+    }
+  )
+}
+
+/** @throws NexusError `no-such-import` */
+export function requireBatch(store: Store, number: number): Batch {
+  const batch = findBatch(store, number)
+  if (!batch) throw inputError('no-such-import', `import ${number} has no payouts on chain`, { number })
+  return batch
+}
+
+/** A payout on chain leaves only through its order. @throws NexusError `paid-by-order` */
+export function refuseBatch(store: Store, number: number): void {
+  if (!findBatch(store, number)) return
+  throw inputError(
+    'paid-by-order',
+    `import ${number} has payouts on chain: they leave only as orders that both officers sign`,
+    { number },
+  )
+}
+
+export const bigintJson = (value: unknown): string =>
+  JSON.stringify(value, (_, one) => (typeof one === 'bigint' ? `${one}` : one))
+
+export const parseOrder = (terms: string): DraftOrder =>
+  JSON.parse(terms, (key, value) => (key === 'assets' || key === 'amount' ? BigInt(value) : value))
+
+/** In the order of their rows. */
+export const listOrders = (store: Store, number: number): (DraftOrder & { row: number; isPending: boolean })[] =>
+  store
+    .all<{ terms: string; row: number; isOpened: number; state: string }>(
+      'SELECT terms, row, isOpened, state FROM payout_orders JOIN payments ON id = paymentId WHERE batch = ? ORDER BY row',
+      number,
+    )
+    .map(({ terms, row, isOpened, state }) => ({
+      ...parseOrder(terms),
+      row,
+      isPending: isOpened === 0 && state !== 'refused',
+    }))
+
+/** Batches with orders that are not on chain: `imported` ones wait for the officers, `sent` ones for a transaction. */
+export const listPending = (store: Store, state: 'imported' | 'sent'): number[] =>
+  store
+    .all<{ batch: number }>(
+      'SELECT DISTINCT batch FROM payout_orders JOIN payments ON id = paymentId WHERE isOpened = 0 AND state = ? ORDER BY batch',
+      state,
+    )
+    .map(({ batch }) => batch)

@@ -1,0 +1,59 @@
+/** What the chain says of many people at once. */
+import { reading } from '@nexus/cover/onchain/reading'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, encodeFunctionData, type Hex, zeroAddress } from 'viem'
+import { ordersAt, readOwed } from '../fiat-bridge/contract.ts'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+import { type Order, type Recipient, recipientIdOf } from '../fiat-bridge/order.ts'
+
+export interface ChainOrder {
+  orderId: Hex
+  order: Order
+  state: 'open' | 'paid' | 'returned'
+  blockNumber: bigint
+}
+
+/** All orders, oldest first. `open` includes those that a provider has taken. */
+export async function readOrders({ client, manifest }: Network): Promise<Map<Hex, ChainOrder>> {
+  const fromBlock = BigInt(manifest.deployedAtBlock)
+  const events = await reading(() => readEvents(client, { ...ordersAt(manifest), fromBlock, strict: true }))
+  const orders = new Map<Hex, ChainOrder>()
+  for (const event of events) {
+    if (event.eventName === 'OrderOpened') {
+      const { orderId, order } = event.args
+      orders.set(orderId, { orderId, order, state: 'open', blockNumber: event.blockNumber })
+    } else if (event.eventName === 'OrderPaid' || event.eventName === 'OrderReturned') {
+      const known = orders.get(event.args.orderId)
+      if (known) known.state = event.eventName === 'OrderPaid' ? 'paid' : 'returned'
+    }
+  }
+  return orders
+}
+
+/** About 7 million gas if each of them has money. */
+const PEOPLE_AT_ONCE = 50
+
+/** The base units that each recipient is owed. One simulated call collects and reads them for many. */
+export async function readAllOwed(
+  network: Network,
+  recipients: readonly Recipient[],
+  asset: Address,
+): Promise<bigint[]> {
+  const at = ordersAt(network.manifest)
+  const owed: bigint[] = []
+  for (let first = 0; first < recipients.length; first += PEOPLE_AT_ONCE) {
+    const some = recipients.slice(first, first + PEOPLE_AT_ONCE)
+    const calls = some.flatMap(recipient => [
+      encodeFunctionData({ abi: at.abi, functionName: 'collect', args: [recipient, asset] }),
+      encodeFunctionData({ abi: at.abi, functionName: 'owedOf', args: [recipientIdOf(recipient), asset] }),
+    ])
+    const read = await unlessRefused(() =>
+      network.client.simulateContract({ ...at, functionName: 'multicall', args: [calls], account: zeroAddress }),
+    )
+    if ('value' in read) owed.push(...read.value.result.filter((_, n) => n % 2 === 1).map(BigInt))
+    // A token can block one account.
+    else for (const recipient of some) owed.push(await readOwed(network, recipientIdOf(recipient), asset))
+  }
+  return owed
+}

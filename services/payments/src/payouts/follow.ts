@@ -1,0 +1,113 @@
+import { assetAt } from '@nexus/cover/onchain/asset'
+import { reading } from '@nexus/cover/onchain/reading'
+import type { Store } from '@nexus/runtime/sqlite'
+import { type Hex, zeroAddress, zeroHash } from 'viem'
+import { ordersAt } from '../fiat-bridge/contract.ts'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+import { currencyCode } from '../fiat-bridge/order.ts'
+import type { Vault } from '../fiat-bridge/vault.ts'
+import { personal } from '../personal.ts'
+import type { Template } from '../template.ts'
+import { findBatch, listOrders, listPending, parseOrder } from './batches.ts'
+import { type ChainOrder, readOrders } from './chain.ts'
+import { dropBatch, recordBatch } from './record.ts'
+
+export interface PayoutDeps {
+  store: Store
+  vault: Vault
+  network: Network
+}
+
+const ON_CHAIN = 'the officers on chain'
+/** An event does not name the officers, and nobody signs such an order again. */
+const NO_RECIPIENT = { initiator: zeroAddress, approver: zeroAddress, id: zeroHash }
+const STATES = {
+  open: ['sent', ''],
+  paid: ['paid', ''],
+  returned: ['refused', 'its order was returned'],
+  expired: ['refused', 'its order did not reach the chain in time'],
+} as const
+
+/**
+ * Makes the ledger say what the chain says of the register's orders. It also takes in those that the ledger lacks: from commands, from an earlier release,
+ * or from after a backup. It only reads the vault, and is safe to repeat and to stop at any moment.
+ */
+export async function followOrders(
+  { store, vault, network }: PayoutDeps,
+  at: string,
+  template?: Template,
+): Promise<void> {
+  const { client, manifest } = network
+  const { chainId } = manifest
+  const contract = ordersAt(manifest).address
+  const { timestamp } = await reading(() => client.getBlock())
+  const orders = await readOrders(network)
+  store.atomically(() => {
+    // Its money has left another way, so it must be prepared again.
+    for (const number of listPending(store, 'imported'))
+      if (listOrders(store, number).some(({ orderId }) => orders.has(orderId))) dropBatch(store, number)
+    for (const { batch } of store.all<{ batch: number }>('SELECT DISTINCT batch FROM payout_orders')) {
+      const terms = findBatch(store, batch)
+      if (terms?.chainId === chainId && terms.contract === contract)
+        updateBatch(store, batch, orders, Number(timestamp))
+    }
+  })
+  const currencies = new Set(Intl.supportedValuesOf('currency'))
+  const isNew = ({ orderId }: ChainOrder) =>
+    !store.get('SELECT batch FROM payout_orders WHERE orderId = ? AND isOpened = 1', orderId)
+  // Anyone can copy a payee's hash into an order of her own. The first order with it names the true recipient.
+  const owners = new Map<Hex, Hex>()
+  for (const { order } of orders.values()) if (!owners.has(order.payee)) owners.set(order.payee, order.recipientId)
+  const isOwn = ({ order }: ChainOrder) =>
+    owners.get(order.payee) === order.recipientId &&
+    currencies.has(currencyCode(order.currency)) &&
+    vault.get(order.payee) !== null
+  const groups = Map.groupBy(
+    orders.values().filter(isNew).filter(isOwn),
+    ({ order }) => `${order.sendBy} ${order.asset} ${order.currency}`,
+  )
+  for (const group of groups.values()) {
+    const [first] = group
+    if (!first) continue
+    const asset = await assetAt(network, first.order.asset)
+    const block = await reading(() => client.getBlock({ blockNumber: first.blockNumber }))
+    const openedAt = new Date(Math.min(Number(block.timestamp) * 1_000, Date.parse(at))).toISOString()
+    store.atomically(() => {
+      const drafts = group.filter(isNew).map(({ orderId, order }) => ({ orderId, order, recipient: NO_RECIPIENT }))
+      if (drafts.length === 0) return
+      const number = recordBatch(store, vault, {
+        orders: drafts,
+        template,
+        by: ON_CHAIN,
+        at: openedAt,
+        chainId,
+        contract,
+        asset,
+        signsOnce: false,
+      })
+      store.run(
+        'UPDATE imports SET approvedBy = importedBy, approvedAt = importedAt, sentAt = importedAt WHERE number = ?',
+        number,
+      )
+      updateBatch(store, number, orders, Number(timestamp))
+    })
+  }
+}
+
+function updateBatch(store: Store, number: number, orders: ReadonlyMap<Hex, ChainOrder>, nowSeconds: number): void {
+  const rows = store.all<{ orderId: Hex; id: string; terms: string; state: string; isOpened: number }>(
+    'SELECT orderId, id, terms, state, isOpened FROM payout_orders JOIN payments ON id = paymentId WHERE batch = ?',
+    number,
+  )
+  for (const row of rows) {
+    const found = orders.get(row.orderId)
+    if (!found && row.state === 'imported') continue
+    const [state, reason] =
+      STATES[found?.state ?? (parseOrder(row.terms).order.sendBy <= nowSeconds ? 'expired' : 'open')]
+    if (state !== row.state)
+      store.run('UPDATE payments SET state = ?, reason = ? WHERE id = ?', state, personal(store, reason), row.id)
+    const isOpened = found ? 1 : 0
+    if (isOpened !== row.isOpened)
+      store.run('UPDATE payout_orders SET isOpened = ? WHERE orderId = ?', isOpened, row.orderId)
+  }
+}

@@ -1,0 +1,111 @@
+import type { Asset } from '@nexus/cover/onchain/asset'
+import { hasFunction } from '@nexus/cover/onchain/has-function'
+import { scaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/sqlite'
+import { type Address, getAbiItem, type Hex, toFunctionSignature } from 'viem'
+import { ordersAt } from '../fiat-bridge/contract.ts'
+import { draftOrders } from '../fiat-bridge/sign-orders.ts'
+import { listPayees, type RegisteredPayee } from '../register/payees.ts'
+import type { Template } from '../template.ts'
+import { listOrders, listPending } from './batches.ts'
+import { readAllOwed } from './chain.ts'
+import { followOrders, type PayoutDeps } from './follow.ts'
+import { dropBatch, recordBatch } from './record.ts'
+
+/** Who acts for a programme's people, and who pays them. */
+export interface PayoutTerms {
+  initiator: Address
+  approver: Address
+  provider: Address
+  template: Template
+  asset: Asset
+  wholeUnits?: boolean | undefined
+}
+
+export interface OwedPayout extends RegisteredPayee {
+  assets: bigint
+}
+
+/** The people with an order that is not on chain yet, by their ID there. */
+export const findOrdered = (store: Store, state: 'imported' | 'sent'): Set<Hex> =>
+  new Set(
+    listPending(store, state).flatMap(number =>
+      listOrders(store, number)
+        .filter(one => one.isPending)
+        .map(one => one.recipient.id),
+    ),
+  )
+
+/** Who has money on chain, without the two cents or less that rounding leaves behind. */
+export async function listOwedPayouts(
+  { store, vault, network }: PayoutDeps,
+  { initiator, approver, asset }: PayoutTerms,
+): Promise<OwedPayout[]> {
+  const payees = listPayees(store, vault)
+  const owed = await readAllOwed(
+    network,
+    payees.map(({ id }) => ({ initiator, approver, id })),
+    asset.address,
+  )
+  const dust = 10n ** BigInt(asset.decimals) / 50n
+  return payees.map((payee, n) => ({ ...payee, assets: owed[n] ?? 0n })).filter(({ assets }) => assets > dust)
+}
+
+export interface Preparation {
+  /** Units of the currency for one token, such as `129.50`. */
+  rate: string
+  /** Also orders for people whose last order to the same number was returned. */
+  retry?: boolean | undefined
+  by: string
+  at: string
+}
+
+/** Drafts an order for everybody who is owed money, in place of a batch that waits. @returns its import @throws NexusError `bad-rate`, `nobody-to-pay` */
+export async function preparePayouts(
+  deps: PayoutDeps,
+  terms: PayoutTerms,
+  { rate, retry = false, by, at }: Preparation,
+): Promise<number> {
+  const { store, vault, network } = deps
+  const { template, asset } = terms
+  if (!/^\d{1,12}(\.\d{1,18})?$/.test(rate) || !/[1-9]/.test(rate))
+    throw inputError('bad-rate', `invalid rate "${rate}": write it like 129.50, with a decimal point and no commas`)
+  await followOrders(deps, at, template)
+  const ordered = findOrdered(store, 'sent')
+  const people = listPayees(store, vault).filter(({ id, held }) => held === null && !ordered.has(id))
+  const request = {
+    ...terms,
+    people,
+    rateWad: scaleDecimal(rate, 18),
+    retry,
+    sendSeconds: 7 * DAY,
+    answerSeconds: 21 * DAY,
+  }
+  const drafted = await draftOrders(network, terms.initiator, request)
+  const { address: contract, abi } = ordersAt(network.manifest)
+  const signsOnce = await hasFunction(network, contract, toFunctionSignature(getAbiItem({ abi, name: 'openBatch' })))
+  return store.atomically(() => {
+    const approvedSince = findOrdered(store, 'sent')
+    const orders = drafted.orders.filter(({ recipient }) => !approvedSince.has(recipient.id))
+    if (orders.length === 0) {
+      const why =
+        drafted.refusedBefore > 0
+          ? `: ${drafted.refusedBefore} were refused before. Correct their numbers, or try the same ones again`
+          : ''
+      throw inputError('nobody-to-pay', `nobody can get an order now${why}`)
+    }
+    for (const number of listPending(store, 'imported')) dropBatch(store, number)
+    return recordBatch(store, vault, {
+      orders,
+      template,
+      by,
+      at,
+      chainId: network.manifest.chainId,
+      contract,
+      asset,
+      signsOnce,
+    })
+  })
+}

@@ -1,0 +1,108 @@
+import { canonicalJson } from '@nexus/kit/canonical'
+import type { Store } from '@nexus/runtime/sqlite'
+import { currencyCode } from '../fiat-bridge/order.ts'
+import type { Vault } from '../fiat-bridge/vault.ts'
+import { TEXT_SUFFIX } from '../paid-texts.ts'
+import { personal } from '../personal.ts'
+import { knownName } from '../register/identity.ts'
+import { readTemplate, type Template } from '../template.ts'
+import { type BatchTerms, bigintJson, type DraftOrder, parseOrder } from './batches.ts'
+
+export interface NewBatch extends Omit<BatchTerms, 'saleRate'> {
+  /** Of one token and currency. The vault has each payee. */
+  orders: readonly DraftOrder[]
+  /** Orders do not name theirs. Without it, the rules know nothing of the provider. */
+  template?: Template | undefined
+  by: string
+  at: string
+}
+
+const DETAILS = [
+  'person',
+  'name',
+  'destination',
+  'bank',
+  'town',
+  'country',
+  'phone',
+  'language',
+  'birthDate',
+  'nationality',
+] as const
+
+/** Makes an import of orders, which waits for approval. Call it in a transaction. @returns its number */
+export function recordBatch(store: Store, vault: Vault, { orders, template, by, at, ...terms }: NewBatch): number {
+  const currency = currencyCode(orders[0]?.order.currency ?? '0x')
+  const entries = orders.map(({ order }) => vault.get(order.payee))
+  const generic = entries[0]?.to.startsWith('+') ? 'mobile-money' : 'bank'
+  const layout =
+    template?.currency === currency ? template : { ...readTemplate(generic), title: 'Payment orders', currency }
+  store.run(
+    "INSERT INTO imports (purpose, file, template, currency, importedBy, importedAt) VALUES (?, 'the chain', ?, ?, ?, ?)",
+    `Payouts on chain ${at.slice(0, 7)}`,
+    canonicalJson(layout),
+    currency,
+    by,
+    at,
+  )
+  const number = Number(store.get<{ last: number }>('SELECT max(number) AS last FROM imports')?.last)
+  const sales = entries.flatMap(entry => (entry?.saleRate?.endsWith(currency) ? entry : []))
+  const saleRate = sales.sort((a, b) => a.at.localeCompare(b.at)).at(-1)?.saleRate
+  store.run('INSERT INTO payout_batches (import, terms) VALUES (?, ?)', number, JSON.stringify({ ...terms, saleRate }))
+  const refused = findRefused(store)
+  for (const [n, { orderId, recipient, order }] of orders.entries()) {
+    const entry = entries[n]
+    if (!entry) throw new Error(`the vault has no payee of ${orderId}`)
+    const id = `N${orderId.slice(2, 21).toUpperCase()}`
+    const details = { ...entry, name: knownName(entry), destination: entry.to }
+    store.run(
+      `INSERT INTO payments (id, import, row, amount, state, replaces, ${DETAILS.join(', ')}) VALUES (?, ?, ?, ?, 'imported', ?, ${DETAILS.map(() => '?').join(', ')})`,
+      id,
+      number,
+      n + 1,
+      `${order.amount}`,
+      refused.get(order.recipientId) ?? null,
+      ...DETAILS.map(detail => personal(store, details[detail] ?? '')),
+    )
+    store.run('DELETE FROM payout_orders WHERE orderId = ?', orderId) // of a batch that was rejected
+    store.run(
+      'INSERT INTO payout_orders (orderId, paymentId, batch, terms, isOpened) VALUES (?, ?, ?, ?, 0)',
+      orderId,
+      id,
+      number,
+      bigintJson({ orderId, recipient, order }),
+    )
+    // The seller texts its own buyers, with the trigger and the reading.
+    if (entry.saleRate) store.run("INSERT OR IGNORE INTO sms VALUES (?, 'sent', 'seller')", id + TEXT_SUFFIX)
+  }
+  return number
+}
+
+/** By recipient: the payment whose money is owed again, and that no order has taken up. */
+const findRefused = (store: Store): Map<string, string> =>
+  new Map(
+    store
+      .all<{ id: string; terms: string }>(
+        `SELECT id, terms FROM payout_orders JOIN payments ON id = paymentId
+         WHERE state = 'refused' AND id NOT IN (SELECT replaces FROM payments WHERE replaces IS NOT NULL AND state <> 'imported') ORDER BY batch`,
+      )
+      .map(({ id, terms }) => [parseOrder(terms).order.recipientId, id]),
+  )
+
+/** Takes a batch that nobody has approved out of the ledger. */
+export function dropBatch(store: Store, number: number): void {
+  store.run('DELETE FROM payout_orders WHERE batch = ?', number)
+  store.run('DELETE FROM payments WHERE import = ?', number)
+  store.run('UPDATE imports SET isReplaced = 1 WHERE number = ?', number)
+}
+
+/** Removes a person from her payouts. Their amounts stay, as they do on chain. */
+export function erasePayouts(store: Store, person: string): number {
+  const own = 'person = ? AND id IN (SELECT paymentId FROM payout_orders)'
+  const blanks = DETAILS.map(detail => `${detail} = ''`).join(', ')
+  return store.atomically(() => {
+    for (const table of ['screenings', 'screening_decisions'])
+      store.run(`DELETE FROM ${table} WHERE payment IN (SELECT id FROM payments WHERE ${own})`, personal(store, person))
+    return store.run(`UPDATE payments SET ${blanks} WHERE ${own}`, personal(store, person)).changes
+  })
+}

@@ -1,0 +1,123 @@
+/** The two signatures of a batch. They come from the officers' own wallets, and are only checked and kept here. */
+
+import { reading } from '@nexus/cover/onchain/reading'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, type Hex, hashTypedData, isAddressEqual, isHex, parseAbi, recoverAddress } from 'viem'
+import { type Answer, approveImport, checkApproval, requireApprovable, requirePassed } from '../approval.ts'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+import { importOf } from '../ledger.ts'
+import { listPayees } from '../register/payees.ts'
+import { screenImport } from '../screen-import.ts'
+import { listOrders, requireBatch } from './batches.ts'
+import { readAllOwed } from './chain.ts'
+import type { PayoutDeps } from './follow.ts'
+import { journalOrders } from './journal.ts'
+import { listMessages, type Officer } from './messages.ts'
+
+const erc1271Abi = parseAbi(['function isValidSignature(bytes32, bytes) view returns (bytes4)'])
+
+/** @returns the signature as the contract takes it, or null if it is not the signer's */
+async function checkSignature({ client }: Network, signer: Address, hash: Hex, signature: Hex): Promise<Hex | null> {
+  const recovered = await recoverAddress({ hash, signature }).catch(() => null)
+  // Some hardware wallets end with 0 or 1 in place of 27 or 28.
+  if (recovered && isAddressEqual(recovered, signer))
+    return `0x${signature.slice(2).replace(/00$/, '1b').replace(/01$/, '1c')}`
+  if (!(await reading(() => client.getCode({ address: signer })))) return null
+  const answer = await unlessRefused(() =>
+    client.readContract({
+      address: signer,
+      abi: erc1271Abi,
+      functionName: 'isValidSignature',
+      args: [hash, signature],
+    }),
+  )
+  return 'value' in answer && answer.value === '0x1626ba7e' ? signature : null
+}
+
+async function requireSigned(
+  { store, network }: PayoutDeps,
+  number: number,
+  officer: Officer,
+  given: readonly string[],
+): Promise<Hex[]> {
+  const { signer, messages } = listMessages(store, number, officer)
+  const signatures: Hex[] = []
+  for (const [n, message] of messages.entries()) {
+    const text = given[n]
+    const signature = isHex(text) && (await checkSignature(network, signer, hashTypedData(message), text))
+    if (!signature)
+      throw inputError(
+        'bad-signature',
+        `${signer} has not signed import ${number}: choose that account in the wallet. A Safe needs all its confirmations first`,
+        { number },
+      )
+    signatures.push(signature)
+  }
+  return signatures
+}
+
+/** The register, the chain and the lists of sanctions can all change while a batch waits. */
+async function requireCurrent({ store, vault, network }: PayoutDeps, number: number, at: string): Promise<void> {
+  const orders = listOrders(store, number)
+  const payable = new Set(listPayees(store, vault).flatMap(({ payee, held }) => (held ? [] : payee)))
+  const { timestamp } = await reading(() => network.client.getBlock())
+  const owed = await readAllOwed(
+    network,
+    orders.map(({ recipient }) => recipient),
+    requireBatch(store, number).asset.address,
+  )
+  for (const [n, { row, order }] of orders.entries()) {
+    const problem = [
+      order.sendBy <= timestamp && 'its order is too old',
+      !payable.has(order.payee) && 'the person was changed or left out in the register',
+      (owed[n] ?? 0n) < order.assets && 'another order has taken its money',
+    ].find(Boolean)
+    if (problem)
+      throw inputError('outdated', `row ${row} of import ${number}: ${problem}. Prepare the orders again`, { number })
+  }
+  if (importOf(store, number).layout.screening === undefined) return
+  const { clear, cleared } = await screenImport(store, number, at)
+  if (clear + cleared < orders.length)
+    throw inputError(
+      'not-screened',
+      `${orders.length - clear - cleared} people of import ${number} have not passed the sanctions check: answer its questions, or leave them out in the register and prepare the orders again`,
+    )
+}
+
+/** Keeps the initiator's signature. @throws NexusError `bad-signature`, `not-allowed`, `replaced`, `already-approved` */
+export async function signPayouts(
+  deps: PayoutDeps,
+  { number, by, at }: Omit<Answer, 'hasLogin'>,
+  given: readonly string[],
+): Promise<void> {
+  const { store } = deps
+  const signatures = await requireSigned(deps, number, 'initiator', given)
+  store.atomically(() => {
+    requireApprovable(store, number, '')
+    requirePassed(number, checkApproval(store, number, at))
+    store.run('UPDATE payout_batches SET signatures = ? WHERE import = ?', JSON.stringify(signatures), number)
+    store.run('UPDATE imports SET importedBy = ? WHERE number = ?', by, number)
+  })
+}
+
+/**
+ * Approves a batch as any import is approved. From then on its orders can reach the chain, so they count as sent.
+ * @throws NexusError `not-signed`, `bad-signature`, `outdated`, `not-screened`, and as `approveImport`
+ */
+export async function approvePayouts(deps: PayoutDeps, answer: Answer, given: readonly string[]): Promise<void> {
+  const { store } = deps
+  const { number, by, at } = answer
+  requireApprovable(store, number, by)
+  if (!requireBatch(store, number).signatures)
+    throw inputError('not-signed', `an officer must sign import ${number} first`, { number })
+  const [approval = null] = await requireSigned(deps, number, 'approver', given)
+  await requireCurrent(deps, number, at)
+  journalOrders(store, listOrders(store, number))
+  store.atomically(() => {
+    store.run('UPDATE payout_batches SET approval = ? WHERE import = ?', approval, number)
+    approveImport(store, answer)
+    store.run('UPDATE imports SET sentAt = ? WHERE number = ?', at, number)
+    store.run("UPDATE payments SET state = 'sent' WHERE import = ?", number)
+  })
+}

@@ -1,0 +1,55 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import { moneyText } from '../currency.ts'
+import type { Vault } from '../fiat-bridge/vault.ts'
+import { eachPayment, type ImportRow } from '../ledger.ts'
+import { personKey } from '../same-person.ts'
+import type { Exclusion } from './exclusions.ts'
+import { knownName, memberId } from './identity.ts'
+
+export interface RegisterEvent {
+  at: string
+  by: string
+  person: string
+  name: string
+  /** Empty for an exclusion. */
+  to: string
+  what: string
+}
+
+/** All that the register has of an ID, oldest first. A member's own number finds her in each cooperative. */
+export function readHistory(store: Store, vault: Vault | undefined, id: string): RegisterEvent[] {
+  const key = personKey(id)
+  const isWanted = ({ person }: { person: string }) => personKey(person) === key || memberId(person) === key
+  const events: RegisterEvent[] = []
+  for (const entry of vault?.all().filter(isWanted) ?? [])
+    events.push({
+      at: entry.at,
+      by: entry.by,
+      person: entry.person,
+      name: knownName(entry),
+      to: entry.to,
+      what: 'registered for payouts on chain',
+    })
+  const columns = 'row, person, name, destination, amount, state'
+  for (const one of store.all<ImportRow>('SELECT * FROM imports WHERE isReplaced = 0'))
+    for (const { person, name, destination, amount, state } of eachPayment(store, one.number, { columns }).filter(
+      isWanted,
+    )) {
+      const what = `${one.purpose}, import ${one.number}: ${moneyText(BigInt(amount), one.currency)}, ${state}`
+      events.push({ at: one.importedAt, by: one.importedBy, person, name, to: destination, what })
+    }
+  for (const one of store.all<Exclusion>('SELECT * FROM exclusions').filter(isWanted)) {
+    const { person, name } = one
+    events.push({
+      at: one.excludedAt,
+      by: one.excludedBy,
+      person,
+      name,
+      to: '',
+      what: `left out of ${one.purpose || 'all payouts'}: ${one.reason}`,
+    })
+    if (one.endedAt)
+      events.push({ at: one.endedAt, by: one.endedBy ?? '', person, name, to: '', what: 'included again' })
+  }
+  return events.sort((a, b) => a.at.localeCompare(b.at))
+}

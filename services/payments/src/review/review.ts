@@ -1,0 +1,59 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import { type ApprovalCheck, checkApproval } from '../approval.ts'
+import { moneyText } from '../currency.ts'
+import { importOf } from '../ledger.ts'
+import { readSource } from '../lists/source.ts'
+import { listHeld } from '../owed/held.ts'
+import { findRepeats, type Repeat } from '../repeats.ts'
+import { reviewRate } from './rate.ts'
+import { findUnusual } from './unusual.ts'
+
+/** All that an approver must know of a list or a batch of orders. Findings stop the approval; repeats and warnings are hers to judge. It names no payee. */
+export interface Review extends ApprovalCheck {
+  repeats: Repeat[]
+  warnings: string[]
+  /** The header of the column that gave the numbers. */
+  numbersFrom: string | null
+  /** At which tokens become local money. */
+  exchange: string | null
+}
+
+const counted = (n: number, noun: string): string => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' : 's'}`
+
+/** The one review of the desk, the commands and the SDK. It changes nothing. */
+export function reviewImport(store: Store, number: number, at: string): Review {
+  const { currency } = importOf(store, number)
+  const source = readSource(store, number)
+  const rate = reviewRate(store, number, at)
+  const unusual = findUnusual(store, number)
+  const held = listHeld(store).filter(row => row.import === number)
+  const heldUnits = held.reduce((sum, { amount }) => sum + BigInt(amount), 0n)
+  const rests = store
+    .all<{ import: number }>('SELECT import FROM payments WHERE completes IS NOT NULL')
+    .filter(one => one.import === number).length
+  const warnings = [
+    rate?.warning,
+    unusual.people > 0 &&
+      `${counted(unusual.people, 'unusual amount')}: the typical one is ${moneyText(unusual.median, currency)}`,
+    ...(source?.otherPhones ?? []).map(header => `The column "${header}" has other phone numbers, which are not paid`),
+    rests > 0 &&
+      `${counted(rests, 'payment')} for the rest of a part: the provider must have confirmed that no more is coming`,
+    held.length > 0 && `${counted(held.length, 'row')} held: ${moneyText(heldUnits, currency)} stay owed`,
+  ]
+  return {
+    ...checkApproval(store, number, at),
+    repeats: findRepeats(store, number, at),
+    warnings: warnings.filter(text => typeof text === 'string'),
+    numbersFrom: source?.numbers || null,
+    exchange: rate?.text ?? null,
+  }
+}
+
+/** Repeats and warnings, as sentences. */
+export const reviewWarnings = ({ repeats, warnings }: Review): string[] => [
+  ...repeats.map(
+    ({ other, people }) =>
+      `This may pay people twice: import ${other.number} ("${other.purpose}") has ${counted(people, 'payment')} with the same number and amount`,
+  ),
+  ...warnings,
+]

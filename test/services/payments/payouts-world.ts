@@ -1,0 +1,75 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { findAsset } from '@nexus/cover/onchain/asset'
+import { connect } from '@nexus/lib/connect'
+import { registerPeople } from '@nexus/lib/payments'
+import { deployNexus, mintTokens } from '@nexus/lib/testing'
+import type { Settings } from '@nexus/payments/desk/settings'
+import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
+import { readTemplate } from '@nexus/payments/template'
+import { createHardhatRuntimeEnvironment } from 'hardhat/hre'
+import { zeroAddress } from 'viem'
+import { getAddresses } from 'viem/actions'
+import type { TestBrowser } from './desk-world.ts'
+
+/** A network in this process, whose node is also the officers' wallet. */
+export async function startPayouts() {
+  const connection = await (await createHardhatRuntimeEnvironment({})).network.create()
+  const { client, manifest } = await deployNexus(connection.provider)
+  const network = await connect(client, manifest)
+  const [, initiator = zeroAddress, approver = zeroAddress, provider = zeroAddress] = await getAddresses(client)
+  const terms = {
+    initiator,
+    approver,
+    provider,
+    template: readTemplate('pawapay'),
+    asset: await findAsset(network, 'nxUSD'),
+  }
+  const root = mkdtempSync(path.join(tmpdir(), 'nexus-payouts-'))
+
+  /** Each has a vault, and so accounts, of its own. */
+  function newProgramme(hasAccount = true) {
+    const folder = mkdtempSync(path.join(root, 'programme-'))
+    const newVault = (name: string) => {
+      const files = { folder: path.join(folder, name), keyFile: path.join(folder, `${name}.key`) }
+      createVaultKey(files.keyFile)
+      return { files, open: () => openVault(files.folder, files.keyFile) }
+    }
+    const own = newVault('payees')
+    const theirs = newVault('provider')
+    const payouts = {
+      connect: async () => ({ network, terms, account: hasAccount ? client.account : undefined }),
+      openVault: own.open,
+      openProviderVault: theirs.open,
+      hasAccount,
+    }
+    const settings: Settings = { providers: [], sms: undefined, syncSeconds: 3_600, payouts }
+    /** Registers people as `ID,NAME,PHONE`, and pays each so many dollars. */
+    async function register(rows: readonly string[], dollars = 0, more: { cooperative?: string } = {}) {
+      const bytes = Buffer.from(['id,name,phone', ...rows].join('\n'))
+      const list = { bytes, amount: '1', template: 'pawapay', consent: 'forms', by: 'Olive', ...more }
+      const done = await registerPeople(client, { manifest, vault: own.files, initiator, approver, ...list })
+      if (dollars > 0)
+        for (const { account } of done.people)
+          await mintTokens(client, { manifest, to: account, assets: BigInt(dollars * 1e6) })
+      return done
+    }
+    return { folder, own, theirs, settings, register }
+  }
+
+  /** Does what the page's script does. */
+  async function useWallet(browser: TestBrowser, number: number, step: 'sign' | 'approve' | 'open') {
+    const answers: unknown[] = []
+    for (const request of (await browser.get(`/payouts/${number}/requests`)).json().requests)
+      answers.push(await connection.provider.request(request))
+    const { body } = await browser.post(`/payouts/${number}/${step}`, { signatures: answers.join(' ') })
+    return { body, answers }
+  }
+
+  async function stop() {
+    await connection.close()
+    rmSync(root, { recursive: true })
+  }
+  return { client, manifest, network, terms, wallet: connection.provider, newProgramme, useWallet, stop }
+}

@@ -1,0 +1,213 @@
+import path from 'node:path'
+import {
+  approveOrders,
+  draftOrders,
+  reviewPayments,
+  sendOrders,
+  signOrders,
+  stateExchangeRate,
+} from '@nexus/lib/payments'
+import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
+import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
+import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
+import { openLedger, paymentsOf } from '@nexus/payments/ledger'
+import { balances } from '@nexus/payments/owed/balances'
+import { followOrders } from '@nexus/payments/payouts/follow'
+import { erasePayouts } from '@nexus/payments/payouts/record'
+import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
+import { listPayees } from '@nexus/payments/register/payees'
+import { send } from '@nexus/payments/send'
+import { expect } from 'chai'
+import { mnemonicToAccount } from 'viem/accounts'
+import { writeContract } from 'viem/actions'
+import { openDesk } from './desk-world.ts'
+import { startPayouts } from './payouts-world.ts'
+import { programme } from './programme-world.ts'
+
+const THREE = ['1,Ann Moraa,0712345021', '2,Ben Kiptoo,0712345022', '3,Cara Njeri,0712345023']
+const now = () => new Date().toISOString()
+
+describe('payouts on chain', () => {
+  let w: Awaited<ReturnType<typeof startPayouts>>
+  const closing: (() => Promise<void>)[] = []
+  before(async () => {
+    w = await startPayouts()
+  })
+  after(async () => {
+    for (const close of closing) await close()
+    await w.stop()
+  })
+
+  /** Three people who are owed 10 dollars each. */
+  async function start(hasAccount = true) {
+    const p = w.newProgramme(hasAccount)
+    await p.register(THREE, 10)
+    const store = openLedger(null)
+    programme(store).rate('1 USD = 129.50 KES', now().slice(0, 10))
+    const desk = openDesk(store, p.settings)
+    closing.push(() => desk.server.close().then(store.close))
+    const officer = await desk.logIn('Olive', 'officer')
+    const approver = await desk.logIn('Peter', 'approver')
+    await desk.background.run()
+    const prepare = async (rate = '129.50') => (await officer.post('/payouts', { rate })).body
+    const orders = async () => (await knownOrders(w.network)).filter(({ order }) => p.own.open().get(order.payee))
+    const approve = async (number: number) => {
+      await w.useWallet(officer, number, 'sign')
+      return (await w.useWallet(approver, number, 'approve')).body
+    }
+    return { ...p, store, desk, officer, approver, prepare, orders, approve }
+  }
+
+  it('appear by themselves, and leave only by one signature of each officer', async () => {
+    const { store, desk, officer, approver, prepare, orders, register, theirs } = await start()
+    await register(['4,Dan Ouma,0712345024'])
+    expect((await officer.get('/')).body).to.contain('30 nxUSD are owed to 3 people')
+    expect(await prepare()).to.contain('1 nxUSD = 129.5 KES')
+    const { answers } = await w.useWallet(officer, 1, 'sign')
+    expect(answers).to.have.length(1)
+    expect((await approver.post('/approve/1')).body).to.contain('leave only as orders')
+    expect((await approver.post('/payouts/1/approve', { signatures: `${answers}` })).body).to.contain('has not signed')
+    expect(await orders()).to.deep.equal([])
+    await w.useWallet(approver, 1, 'approve')
+    await desk.background.run()
+    expect((await orders()).map(({ order }) => [order.amount, order.assets])).to.deep.equal(
+      Array(3).fill([129_500n, 10_000_000n]),
+    )
+    expect(() => send(store, 1, now())).to.throw('leave only as orders')
+    expect(await prepare()).to.contain('Nobody can get an order')
+    expect(
+      theirs
+        .open()
+        .all()
+        .map(({ to }) => to),
+    ).to.have.members(['+254712345021', '+254712345022', '+254712345023'])
+    for (const page of ['follow', 'send', 'report'])
+      expect((await officer.get(`/imports/1/${page}`)).statusCode).to.equal(200)
+    expect(desk.errors).to.deep.equal([])
+  })
+
+  it('stop at a wrong rate, a broken rule, or a number that changed since', async () => {
+    const { store, officer, prepare, approve, register, orders } = await start()
+    expect(await prepare('12.95')).to.contain('10 % below')
+    expect((await w.useWallet(officer, 1, 'sign')).body).to.contain('Import 1 cannot be approved')
+    expect(await prepare('1295')).to.contain('10 % above')
+    await prepare()
+    await register(['1,Ann Moraa,0712345099'])
+    expect(await approve(3)).to.contain('changed or left out in the register')
+    programme(store).adopt('// Little.\nhousehold.month <= money("10 KES")\n')
+    expect(await prepare())
+      .to.contain('another number than +254712345021')
+      .and.contain('Breaks the rule')
+    expect(await orders()).to.deep.equal([])
+  })
+
+  it('owe a returned order again, and come back into a ledger that never had them', async () => {
+    const { store, desk, prepare, approve, register, orders, own } = await start()
+    await prepare()
+    await approve(1)
+    await desk.background.run()
+    const { order } = (await orders()).find(one => own.open().get(one.order.payee)?.person === '2') ?? expect.fail()
+    await writeContract(w.client, {
+      ...ordersAt(w.manifest),
+      functionName: 'giveBack',
+      args: [order],
+      account: w.terms.provider,
+    })
+    expect(await prepare()).to.contain('1 were refused before')
+    expect(balances(store)[0]).to.include({ owed: 388_500n, inFlight: 259_000n, open: 129_500n })
+    await register(['2,Ben Kiptoo,0712345088'])
+    await prepare()
+    await approve(2)
+    await desk.background.run()
+    const other = openLedger(null)
+    for (const ledger of [store, other, other]) {
+      await followOrders({ store: ledger, vault: own.open(), network: w.network }, now())
+      expect(balances(ledger)[0]).to.include({ owed: 388_500n, inFlight: 388_500n })
+    }
+    expect(erasePayouts(other, '2')).to.equal(2)
+    expect(JSON.stringify([1, 2].map(number => paymentsOf(other, number)))).not.to.match(/Kiptoo|345022|345088/)
+    other.close()
+  })
+
+  for (const signsOnce of [true, false])
+    it(`go from the approver's wallet, with a signature for each ${signsOnce ? 'batch' : 'order'}`, async () => {
+      const { store, approver, prepare, approve, orders } = await start(false)
+      await prepare()
+      store.run("UPDATE payout_batches SET terms = json_set(terms, '$.signsOnce', json(?))", `${signsOnce}`)
+      expect(await approve(1)).to.contain('Send from your wallet')
+      expect(await prepare()).to.contain('Nobody can get an order')
+      await w.useWallet(approver, 1, 'open')
+      expect(await orders()).to.have.length(3)
+    })
+
+  it('never go to a stranger with the same ID, also where a stored vault has both', async () => {
+    const { store, register, own, prepare } = await start()
+    expect((await register(['1,Zed Barasa,0733000090'])).problems[0]?.problem).to.contain('another name and number')
+    expect((await register(['1,Zed Barasa,0733000090'], 0, { cooperative: 'Bridge' })).people[0]?.person).to.equal(
+      'bridge::1',
+    )
+    expect((await register(THREE, 0, { cooperative: 'Island' })).problems).to.have.length(3)
+    await own
+      .open()
+      .add({
+        person: '2',
+        name: 'Yusuf Ali',
+        to: '+254733000091',
+        bank: '',
+        town: '',
+        country: '',
+        consent: 'forms',
+        by: 'Olive',
+        at: now(),
+      })
+    await prepare()
+    expect(paymentsOf(store, 1).map(({ destination }) => destination)).to.have.members([
+      '+254712345021',
+      '+254712345023',
+    ])
+  })
+
+  it('pass the same review as a file of orders', async () => {
+    const { store, own } = await start()
+    programme(store).adopt('// Little.\nhousehold.month <= money("10 KES")\n')
+    const vault = own.open()
+    const initiator = mnemonicToAccount(`${'test '.repeat(11)}junk`, { addressIndex: 1 })
+    const request = {
+      ...w.terms,
+      people: listPayees(store, vault),
+      rateWad: 1_295n * 10n ** 16n,
+      retry: false,
+      sendSeconds: 99,
+      answerSeconds: 99,
+    }
+    const { file } = await signOwedOrders(w.network, initiator, request)
+    const { findings } = await reviewOrderFile({ store, vault, network: w.network }, file, now())
+    expect(findings.map(({ check }) => check)).to.deep.equal(['rule', 'rate'])
+    expect(balances(store)).to.deep.equal([])
+  })
+
+  it('have their steps in the SDK, for more orders than one transaction takes', async () => {
+    const { folder, own, register } = w.newProgramme()
+    await register(
+      Array.from({ length: 53 }, (_, n) => `${n},Ann Moraa,0712345${100 + n}`),
+      1,
+    )
+    const { client, manifest, terms } = w
+    const at = {
+      manifest,
+      vault: own.files,
+      ledger: path.join(folder, 'ledger'),
+      keyFile: path.join(folder, 'ledger.key'),
+      by: 'Olive',
+    }
+    const { number } = await draftOrders(client, { ...at, ...terms, template: 'pawapay', asset: 'nxUSD', rate: '130' })
+    expect((await reviewPayments({ ...at, number })).warnings.join()).to.contain('No rate')
+    await stateExchangeRate({ ...at, rate: '1 KES = 0.0077 USD', source: 'Central Bank' })
+    expect(await reviewPayments({ ...at, number })).to.deep.include({ warnings: [], findings: [] })
+    await signOrders(client, { ...at, number, account: terms.initiator })
+    await approveOrders(client, { ...at, number, account: terms.approver, by: 'Peter' })
+    const before = (await knownOrders(w.network)).length
+    expect((await sendOrders(client, at)).balances[0]).to.include({ inFlight: 53n * 13_000n })
+    expect(await knownOrders(w.network)).to.have.length(before + 53)
+  })
+})
