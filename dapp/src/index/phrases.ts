@@ -5,6 +5,7 @@ import * as formats from '../words/formats.ts'
 import type { MessageKey, Words } from '../words/words.tsx'
 import { datasetTitle, unitOf } from './catalogue.ts'
 import { placeOf } from './places.ts'
+import { askSheetWords } from './sheet-words.ts'
 import type { Trigger } from './trigger.ts'
 
 const names: Readonly<Record<string, MessageKey>> = {
@@ -27,7 +28,8 @@ const names: Readonly<Record<string, MessageKey>> = {
 
 /** The name of an index with its place, such as "Strongest earthquake within 50 km, near Hualien City (Taiwan)". */
 export function indexName(words: Words, feed: FeedSpec): string {
-  const name = kindOf(words, feed)
+  const sheet = feed.params['expression'] === undefined ? null : askSheetWords()
+  const name = sheet?.capitalise(sheet.indexWords(feed.params, words.language)) ?? kindOf(words, feed)
   const place = placeOf(words.locale, feed)
   return place === null ? name : words.say('index.near', { name, place })
 }

@@ -21,6 +21,7 @@ export function Findings({ findings }: { findings: readonly Finding[] }) {
   return [...severities].map(
     ([code, severity]) =>
       code !== 'too-late' &&
+      code !== 'index-known' &&
       code !== 'underpriced' && (
         <p key={code} role={severity === 'error' ? 'note' : undefined}>
           {say(`sale.${code}`)}

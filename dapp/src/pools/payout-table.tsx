@@ -2,7 +2,9 @@ import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer
 import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import { minOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { type PayoutStep, payoutSteps } from '@nexus/cover/terms/payout-steps'
+import { isCumulative } from '@nexus/runtime/pools/windows'
 import { indexName, indexValue } from '../index/phrases.ts'
+import { askSheetWords } from '../index/sheet-words.ts'
 import { Bar } from '../ui/bar.tsx'
 import { Card } from '../ui/layout.tsx'
 import { Table } from '../ui/table.tsx'
@@ -59,15 +61,20 @@ function PayoutTable({ offer, part }: { offer: OfferDescription; part: PartDescr
       </>
     )
   }
+  const rules =
+    feed?.model === 'expression' && askSheetWords()?.feedWords(feed, isCumulative(part.windows), words.language)
   return (
-    <Table
-      label={say('pays.title')}
-      rows={payoutSteps(part.formula)}
-      rowKey={({ from }) => `${from}`}
-      columns={[
-        { title: feed ? indexName(words, feed) : say('index.other', { model: '?' }), cell: rangeText },
-        { title: say('pays.example', { amount: money(insuredAssets) }), cell: bar },
-      ]}
-    />
+    <>
+      <Table
+        label={say('pays.title')}
+        rows={payoutSteps(part.formula)}
+        rowKey={({ from }) => `${from}`}
+        columns={[
+          { title: feed ? indexName(words, feed) : say('index.other', { model: '?' }), cell: rangeText },
+          { title: say('pays.example', { amount: money(insuredAssets) }), cell: bar },
+        ]}
+      />
+      {rules && <p>{rules.join(' ')}</p>}
+    </>
   )
 }

@@ -1,4 +1,13 @@
-import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useState } from 'react'
+import {
+  createContext,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useState,
+  useSyncExternalStore,
+} from 'react'
+import { loadedSheetWords, onSheetWords } from '../index/sheet-words.ts'
 import { storage } from '../ui/storage.ts'
 import { formatMessage } from './format-message.ts'
 import {
@@ -44,6 +53,7 @@ const Reload = () => (
 export function WordsProvider({ children }: { children: ReactNode }) {
   const [language, setLanguage] = useState(preferredLanguage)
   const [loaded, setLoaded] = useState<{ language: Language; messages: Messages }>()
+  useSyncExternalStore(onSheetWords, loadedSheetWords, loadedSheetWords)
   const [isLost, setLost] = useState(false)
   useEffect(() => {
     let isCurrent = true

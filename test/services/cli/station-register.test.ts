@@ -181,8 +181,13 @@ describe('stations in the register on chain, by command', () => {
     expect(written.json().design.gauges).to.deep.equal({ register, sites, metric: 'rain' })
     await w.act(owner, 'cover', 'deploy', w.file('rain.json'), '--year', '2027', '--asset', 'nxUSD', '--min-eql', '1')
     const { source } = JSON.parse(await readFile(w.file('rain-2027/rain-terms.json'), 'utf8')).feed
-    expect(source).to.deep.include({ adapter: 'stations', dataset: 'rain' })
-    expect(source.options).to.deep.equal({ register, sites: sites.join(), metric: 'rain' })
+    expect(source).to.deep.include({ adapter: 'variables', dataset: 'rain' })
+    expect(source.options).to.deep.include({
+      'rain.reader': 'stations',
+      'rain.register': register,
+      'rain.sites': sites.join(),
+      'rain.metric': 'rain',
+    })
   })
 
   it('are refused with what to do', async () => {

@@ -19,6 +19,8 @@ export const SUM_ASSETS = 80n * USD
 /** The words by which a user knows each finding. */
 const WORDS: Record<FindingCode, RegExp> = {
   'too-late': /so its sale ends at/,
+  'index-known': /buyers would know a part of it/,
+  underpriced: /expected loss/,
   'not-measured': /will not measure|"village\\?" is not listed/,
   'never-pays': /pays nothing at any possible index/,
   'feed-capped': /is capped/,

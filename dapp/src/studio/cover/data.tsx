@@ -12,7 +12,7 @@ import { PlacePicker } from '../parts/map.tsx'
 import { Failure, useTask } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
 import { useSources } from './sources.ts'
-import { firstPhase, type StepProps, withoutRules } from './state.ts'
+import { firstPhase, type StepProps, withoutRules, withSheet } from './state.ts'
 import { TemplateCard } from './template.tsx'
 
 const EXAMPLE = 'date,rain (mm)\n1990-03-01,0.0\n1990-03-02,12.5'
@@ -23,7 +23,8 @@ export function DataStep({ state, history, change, open }: StepProps & { open(hi
   const { template, phases } = state
   function choose(chosen: OfferedTemplate): void {
     if (history?.publisher) open(null) // it was fetched for the other template
-    change({ template: chosen, needs: {}, phases: [firstPhase(chosen)] })
+    const start = chosen.design ? withSheet(chosen.design) : { sheet: null, phases: [firstPhase(chosen)] }
+    change({ template: chosen, needs: {}, ...start })
   }
   function opened(file: HistoryFile, coordinates: Coordinates | null): void {
     open(file)

@@ -6,6 +6,7 @@ import { Notes } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
 import { KeyFigures, PriceParts } from './figures.tsx'
 import { PhasesCard } from './phases.tsx'
+import { SheetCard } from './sheet.tsx'
 import type { StepProps } from './state.ts'
 import type { Price } from './use-price.ts'
 
@@ -31,7 +32,7 @@ export function DesignStep(props: DesignProps) {
           </div>
         )}
         <Split aside={<PriceCard {...props} />}>
-          <PhasesCard {...props} />
+          {props.state.sheet ? <SheetCard {...props} sheet={props.state.sheet} /> : <PhasesCard {...props} />}
           {history?.publisher?.hasStopped && <p role="note">{say('data.stopped')}</p>}
           {priced && !error && <Notes notes={[...priced.implausible, ...priced.doubts]} />}
         </Split>
@@ -123,16 +124,19 @@ function FileCard({ state, history, change, price: { priced, error } }: DesignPr
   return (
     <Card title={say('file.title')}>
       <p lang="en" dir="ltr" translate="no">
-        <strong>{history?.publisher?.title ?? history?.name}</strong> <small>{priced?.backtest.understood}</small>
+        <strong>{history?.publisher?.title ?? history?.name}</strong>{' '}
+        <small>{[priced?.backtest.understood, priced?.backtest.gapSummary].filter(Boolean).join('. ')}</small>
       </p>
       <div className="fields">
-        <NumberField
-          label={say('file.missing')}
-          decimals={0}
-          max={366}
-          value={state.maxMissingDays}
-          changed={maxMissingDays => change({ maxMissingDays })}
-        />
+        {!priced?.backtest.gaps && (
+          <NumberField
+            label={say('file.missing')}
+            decimals={0}
+            max={366}
+            value={state.maxMissingDays}
+            changed={maxMissingDays => change({ maxMissingDays })}
+          />
+        )}
         {!history?.publisher && (
           <Field
             label={say('file.options')}

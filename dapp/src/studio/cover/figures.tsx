@@ -60,7 +60,7 @@ export function PriceParts({ expectedLoss, loadings, premium, buyerPays, currenc
   )
 }
 
-export function YearsTable({ backtest: { years, index }, currency }: Priced) {
+export function YearsTable({ backtest: { years, index, phases: all }, currency }: Priced) {
   const { say, locale } = useStudioWords()
   return (
     <Table
@@ -70,7 +70,7 @@ export function YearsTable({ backtest: { years, index }, currency }: Priced) {
       columns={[
         { title: say('sale.year'), cell: ({ year }) => year },
         {
-          title: index.unit,
+          title: [...new Set(all.map(phase => (phase.index ?? index).unit || say('phase.index')))].join(' · '),
           cell: ({ phases }) =>
             phases.map(phase => (phase.index ? formats.number(locale, phase.index) : '?')).join(' · '),
           isNumeric: true,

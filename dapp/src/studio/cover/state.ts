@@ -1,4 +1,6 @@
+import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
 import { templates } from '@nexus/cover/design/templates'
+import type { TermSheet } from '@nexus/cover/sheet/schema'
 import type { CoverDraft, HistoryFile, OfferedTemplate, PhaseDraft } from '../engine/draft.ts'
 import type { CheckedPool } from '../engine/publishing.ts'
 import type { TypedDates } from '../parts/dates.tsx'
@@ -33,6 +35,14 @@ export function firstPhase({ index }: OfferedTemplate): PhaseDraft {
   return { name: '', from, to, limit: '', rule: null }
 }
 
+export const withSheet = (sheet: TermSheet): Pick<CoverDraft, 'sheet' | 'phases'> => ({
+  sheet,
+  phases: sheet.phases.map(({ name = '', season }) => {
+    const [from = '', to = ''] = seasonText(parseSeason(season)).split('..')
+    return { name, from, to, limit: '', rule: null }
+  }),
+})
+
 export function newCover(asset: string): CoverState {
   const [template] = builtInTemplates
   if (template === undefined) throw new Error('there is no template')
@@ -42,6 +52,7 @@ export function newCover(asset: string): CoverState {
     needs: {},
     options: '',
     maxMissingDays: '0',
+    hasGapRule: true,
     dataset: '',
     name: '',
     place: '',

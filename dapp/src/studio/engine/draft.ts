@@ -5,6 +5,8 @@ import { DEFAULT_OPERATORS_PERCENT, type WrittenDesign, type WrittenFeed } from 
 import type { Template } from '@nexus/cover/design/template'
 import { templateSettings } from '@nexus/cover/design/templates'
 import type { CertifiedTemplates } from '@nexus/cover/marketplace/catalogue'
+import { applyTemplate } from '@nexus/cover/sheet/from-template'
+import type { TermSheet } from '@nexus/cover/sheet/schema'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
@@ -46,6 +48,10 @@ export interface CoverDraft {
   /** How to read the file: `name=value`, one a line. */
   options: string
   maxMissingDays: string
+  /** Drafts of earlier releases lack it, and keep their simple model. */
+  hasGapRule?: boolean
+  /** A whole template, as the user has changed it. */
+  sheet?: TermSheet | null
   /** The operators' name of the station. */
   dataset: string
   name: string
@@ -87,7 +93,7 @@ export const moneyIn = (asset: string, decimal: string): string =>
 export function readSettings({ template, needs, options }: CoverDraft, { publisher }: HistoryFile) {
   const lines = publisher ? [] : options.split('\n').filter(line => line.trim() !== '')
   const typed = lines.map((line): [string, string] => {
-    const [, name, value = ''] = /^\s*(\w+)\s*=(.*)$/.exec(line) ?? []
+    const [, name, value = ''] = /^\s*([\w.]+)\s*=(.*)$/.exec(line) ?? []
     if (name === undefined)
       throw inputError('bad-param', `invalid option "${line}": expected name=value, such as unit=in`)
     return [name, value.trim()]
@@ -109,19 +115,23 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
     ...(publisher && { source: publisher.title, feed: publisher.feed }),
     station: `${draft.dataset}${/\.\w+$/.exec(history.name)?.[0] ?? '.csv'}`,
     ...(template.pack && { pack: template.pack.design.pack }),
-    index: template.index,
-    settings: readSettings(draft, history),
-    limit,
-    phases: draft.phases.map((phase, n) => {
-      const { trigger = '', exit = '' } = rules[n] ?? {}
-      return {
-        ...(phase.name.trim() !== '' && { name: phase.name }),
-        season: `${phase.from}..${phase.to}`,
-        pays: `${unambiguous(trigger)} ${unit}: 0 %, ${unambiguous(exit)} ${unit}: 100 %`,
-        ...(phase.limit !== '' && { limit: moneyIn(asset, phase.limit) }),
-      }
-    }),
-    ...(!isZero(maxMissingDays) && { maxMissingDays: Number(maxMissingDays) }),
+    ...(draft.sheet
+      ? applyTemplate(draft.sheet, { limit, settings: readSettings(draft, history) })
+      : {
+          index: template.index,
+          settings: readSettings(draft, history),
+          limit,
+          phases: draft.phases.map((phase, n) => {
+            const { trigger = '', exit = '' } = rules[n] ?? {}
+            return {
+              ...(phase.name.trim() !== '' && { name: phase.name }),
+              season: `${phase.from}..${phase.to}`,
+              pays: `${unambiguous(trigger)} ${unit}: 0 %, ${unambiguous(exit)} ${unit}: 100 %`,
+              ...(phase.limit !== '' && { limit: moneyIn(asset, phase.limit) }),
+            }
+          }),
+          ...(!isZero(maxMissingDays) && { maxMissingDays: Number(maxMissingDays) }),
+        }),
     operatorsPercent: DEFAULT_OPERATORS_PERCENT,
     loadings: {
       ...(!isZero(margin) && { margin: `${margin} % of limit` }),

@@ -1,9 +1,11 @@
 import { designText } from '@nexus/cover/design/write'
+import { takesCumulativeReadings } from '@nexus/cover/onchain/pools/version'
 import { createFloodPlan, type FloodPlanInput } from '@nexus/cover/plan/flood-plan'
 import { prepareDeposit } from '@nexus/lib/actions/deposit'
 import { prepareFundSubsidy } from '@nexus/lib/actions/fund-subsidy'
 import { getPackTemplates } from '@nexus/lib/actions/get-pack-templates'
 import { getCatalogue } from '@nexus/lib/catalogue'
+import { connect } from '@nexus/lib/connect'
 import type { Address, Hex } from 'viem'
 import type { CoverDraft, CoverSale, HistoryFile, OfferedTemplate } from './draft.ts'
 import { prepareBatch, readBatches } from './members.ts'
@@ -27,7 +29,11 @@ export function createEngine() {
     price: (draft: CoverDraft) => current().price(draft),
     async checkCover(site: Site, draft: CoverDraft, sale: CoverSale) {
       const { history, price } = current()
-      return checkPool(site, await draftCoverPool({ draft, history, priced: await price(draft) }, sale))
+      const priced = await price(draft)
+      const isEarly = priced.backtest.phases.some(({ paysEarly }) => paysEarly)
+      if (isEarly && !(await takesCumulativeReadings(await connect(clientFor(site), site.manifest))))
+        priced.design.early = false
+      return checkPool(site, await draftCoverPool({ draft, history, priced }, sale))
     },
     /** The description of each setting that a template needs. */
     describeNeeds({ index, needs }: OfferedTemplate): string[] {

@@ -37,6 +37,7 @@ export async function draftCoverPool(
     year,
     waitingDays,
   })
+  const { unit } = priced.backtest.index
   const commission = payee('commission', draft.commission, sale.agent)
   const sponsor = payee('subsidy', draft.subsidy, sale.sponsor)
   return {
@@ -50,7 +51,7 @@ export async function draftCoverPool(
       offers: offers.map(offer => (sponsor ? { ...offer, sponsor } : offer)),
     },
     seasons: history.publisher ? [] : pricedSeasons(priced),
-    unit: priced.backtest.index.unit,
+    unit: priced.backtest.phases.some(({ index }) => index && index.unit !== unit) ? '' : unit,
     warnings: [...priced.implausible, ...priced.doubts],
     budgets: [],
   }
@@ -65,7 +66,9 @@ function payee(what: string, percent: string, account: Address | null) {
 function pricedSeasons({ design, backtest }: Priced): PricedSeason[][] {
   const seasons = (design.phases ?? []).map(({ season }) => parseSeason(`${season}`))
   return seasons.map((season, n) =>
-    backtest.years.flatMap(({ year, phases }) => {
+    backtest.years.flatMap(({ year, phases, missingDays }) => {
+      // With gaps, a term sheet's index is only one of those that pay the same.
+      if (backtest.gaps && missingDays > 0) return []
       const value = phases[n]?.index
       const { first, end } = seasonDays(season, year + yearsAfter(seasons[0] ?? season, season))
       return value ? { from: first * DAY, to: end * DAY, value } : []

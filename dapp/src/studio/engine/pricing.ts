@@ -1,9 +1,11 @@
+import { openStudy } from '@nexus/cover/backtest/open-study'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { suggestPays } from '@nexus/cover/design/templates'
 import { designVersions } from '@nexus/cover/design/versions'
 import { subsidyOf } from '@nexus/cover/onchain/pools/shares'
+import { fitToHistory } from '@nexus/cover/sheet/fit-history'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { PriceCoverReturnType } from '@nexus/lib/actions/price-cover'
@@ -22,6 +24,23 @@ export interface Priced extends PriceCoverReturnType {
 /** Prices drafts on one history. The function throws NexusError `rule-reversed`, and as `priceCover`. */
 export function openHistory(history: HistoryFile) {
   const price = createPricer(history.bytes)
+  let fit: { key: string; fields: Partial<WrittenDesign> } | undefined
+  /** As `nexus cover new` does. A dragged trigger changes nothing here. */
+  async function fitted(design: WrittenDesign, { hasGapRule, sheet, template }: CoverDraft): Promise<WrittenDesign> {
+    if (!sheet && (!hasGapRule || template.pack)) return design
+    const key = JSON.stringify([
+      design.index,
+      design.settings,
+      design.variables,
+      design.phases?.map(one => [one.season, one.index]),
+    ])
+    if (fit?.key !== key) {
+      const study = await openStudy(getCatalogue(), { design, history: history.bytes })
+      const { gaps, variables } = (await fitToHistory(design, study)).design
+      fit = { key, fields: { ...(gaps && { gaps }), ...(variables && { variables }) } }
+    }
+    return { ...design, ...fit.fields }
+  }
   return async (draft: CoverDraft): Promise<Priced> => {
     const { template, phases } = draft
     const model = template.index === RAIN ? null : template.index
@@ -30,11 +49,11 @@ export function openHistory(history: HistoryFile) {
     // Any rule of the right direction gives the indexes of the past.
     const trial = template.side === 'less' ? { trigger: '2', exit: '1' } : { trigger: '1', exit: '2' }
     let rules = phases.map(({ rule }) => rule ?? trial)
-    if (rules.includes(trial)) {
+    if (!draft.sheet && rules.includes(trial)) {
       const { backtest } = await price(withCode(toDesign(draft, history, rules, unit)))
       rules = phases.map(({ rule }, n) => rule ?? suggestRule(backtest, n, template.side))
     }
-    const design = withCode(toDesign(draft, history, rules, unit))
+    const design = withCode(await fitted(toDesign(draft, history, rules, unit), draft))
     const priced = await price(design, draft.losses ?? undefined)
     const premium = priced.premium.minorUnits
     const subsidy = subsidyOf(premium, Number(scaleDecimal(draft.subsidy || '0', 2)))

@@ -33,6 +33,9 @@ export async function backtestHistory(study: Study): Promise<Report> {
     ],
     station: study.station ?? null,
     premium: found.counted === 0 ? null : premiumOf(found.expectedLoss.assets, limit.assets, loadings),
-    fittedLoss: index.unit === 'mm' ? fittedLoss(counted) : null,
+    fittedLoss:
+      index.unit === 'mm' && design.phases.every(phase => (phase.index ?? index).unit === 'mm')
+        ? fittedLoss(counted)
+        : null,
   }
 }

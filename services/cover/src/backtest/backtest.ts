@@ -116,10 +116,13 @@ export function payoutTogether({ phases, combination, limit }: Cover, payouts: r
   }
 }
 
-/** Of a year in which one phase has no result, nobody knows what the cover pays. */
+const NOTHING: Payout = { wad: 0n, assets: 0n }
+
+/** Of a year in which one phase has no result, nobody knows what the cover pays, unless that phase returns its premium. */
 function yearOf(cover: BacktestInput, results: readonly PhaseYear[]): YearResult {
   const { phases } = cover
-  const payouts = results.flatMap(({ payout }) => payout ?? [])
+  const othersPay = cover.combination !== 'smallest' && results.some(({ payout }) => payout !== null)
+  const payouts = results.flatMap(({ payout, gap }) => payout ?? (othersPay && gap === 'refund' ? NOTHING : []))
   const reasons = results.flatMap(({ reason }, n) =>
     reason === '' ? [] : [phases.length === 1 ? reason : `${phases[n]?.name}: ${reason}`],
   )
@@ -128,7 +131,7 @@ function yearOf(cover: BacktestInput, results: readonly PhaseYear[]): YearResult
     first: results.reduce((least, { first }) => Math.min(least, first), Infinity),
     end: results.reduce((most, { end }) => Math.max(most, end), -Infinity),
     missingDays: results.reduce((sum, { missingDays }) => sum + missingDays, 0),
-    reason: reasons.join('; '),
+    reason: payouts.length === results.length ? '' : reasons.join('; '),
     payout: payouts.length === results.length ? payoutTogether(cover, payouts) : null,
     phases: results,
   }

@@ -1,5 +1,6 @@
 import type { Dataset } from '@nexus/kit/observation'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
+import { type DesignPhase, phaseIndex } from '../design/phase.ts'
 import { type DayValue, type Jump, jumpOf, type StuckSpan, stuckSpans } from './anomalies.ts'
 import { observationDay } from './history/day-of.ts'
 import { moneyText } from './money.ts'
@@ -28,7 +29,7 @@ export const isStuckIn = (stuck: readonly StuckSpan[], { first, end }: YearResul
 /** Signs of a broken or moved instrument in the history, and their effect on the price: a sentence each. */
 export function doubtsText(report: Report): string[] {
   const { stuck, years, design, trends } = report
-  const unit = design.index.unit === 'mm' ? 'mm' : report.unitOfData
+  const unit = design.index.unit === 'mm' && !design.sheet ? 'mm' : report.unitOfData
   const isDoubtful = (year: YearResult) => isStuckIn(stuck, year)
   const longest = [...stuck].sort((a, b) => b.days - a.days).slice(0, MAX_NAMED)
   const named = longest.map(
@@ -48,18 +49,19 @@ export function doubtsText(report: Report): string[] {
           const x = phases[n]?.x ?? null
           return x === null || years.some(one => one.year === year && isDoubtful(one))
             ? []
-            : [{ year, value: Number(x) / 10 ** design.index.decimals }]
+            : [{ year, value: Number(x) / 10 ** phase.formula.xDecimals }]
         }),
       )
-      return jump === null ? [] : [jumpText(report, jump, design.phases.length === 1 ? '' : ` of ${phase.name}`)]
+      return jump === null ? [] : [jumpText(report, jump, phase)]
     }),
   ]
 }
 
 const MAX_NAMED = 3
 
-function jumpText(report: Report, { year, before, after }: Jump, of: string): string {
-  const { decimals, unit } = report.design.index
+function jumpText(report: Report, { year, before, after }: Jump, phase: DesignPhase): string {
+  const { decimals, unit } = phaseIndex(report.design, phase)
+  const of = report.design.phases.length === 1 ? '' : ` of ${phase.name}`
   const old = report.years.filter(one => one.year < year)
   return `Moved or new instrument? From ${year} on, the index${of} is ${after.toFixed(decimals)} ${unit} on average, and ${before.toFixed(decimals)} before. ${without(report, old)}`
 }

@@ -13,7 +13,7 @@ export async function orThirdRelease<T>(
   run: (study: Study) => Promise<T>,
   isFinal: (result: T) => boolean,
 ): Promise<T> {
-  if (study.design.versions !== undefined) return run(study)
+  if (study.design.versions !== undefined || study.design.sheet) return run(study)
   const first = study.isNew
     ? run(withNewestReaders(study))
     : run(study).catch(error => {

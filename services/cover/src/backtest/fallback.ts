@@ -78,7 +78,7 @@ function fillMissingDays(station: HistoryData, { dataset: { observations: others
   }
 }
 
-const pairYears = (station: Backtest, fallback: Backtest) =>
+export const pairYears = (station: Backtest, fallback: Backtest) =>
   station.years.flatMap(({ year, payout }, n) => {
     const instead = fallback.years[n]?.payout
     return payout && instead ? [{ year, station: payout, fallback: instead }] : []

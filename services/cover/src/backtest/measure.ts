@@ -2,6 +2,7 @@ import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import { inputError } from '@nexus/kit/errors'
 import { designVersions } from '../design/versions.ts'
+import { measureSheet } from '../sheet/measure.ts'
 import { codeWarnings, skipsMissingDays } from './earlier-code.ts'
 import { withFallback } from './fallback.ts'
 import { inspectData } from './history/inspect.ts'
@@ -17,6 +18,7 @@ const SERIES = 'series'
 
 /** Reads the history of one place, and computes the index of each phase in each year. */
 export async function measureHistory(study: Study): Promise<Measured> {
+  if (study.design.sheet) return measureSheet(study, study.design.sheet)
   const { file, historyHash, losses, memo = NO_MEMO } = study
   const { index, adapter, settings, versions } = study.design
   const catalogue = withVersions(study.catalogue, versions)

@@ -21,5 +21,7 @@ export interface Measured {
     | 'versions'
     | 'codeWarnings'
     | 'fallback'
+    | 'readers'
+    | 'gaps'
   >
 }

@@ -5,6 +5,8 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Params } from '@nexus/kit/observation'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
 import type { Design, DesignPhase } from '../design/design.ts'
+import { phaseIndex } from '../design/phase.ts'
+import type { GapResult, Reader } from '../sheet/schema.ts'
 import { WAD } from '../terms/formula.ts'
 import type { Coordinates } from '../terms/offer-document.ts'
 import { triggerOf } from '../terms/trigger.ts'
@@ -33,6 +35,9 @@ export interface Report extends Backtest {
     model: Pick<CatalogueModel, 'id' | 'version' | 'codeHash' | 'paramSchema'>
     params: Readonly<Record<string, unknown>>
   }
+  /** Of a term sheet: how each variable was read, and the phases that had gaps. */
+  readers?: Readonly<Record<string, Reader>>
+  gaps?: readonly GapResult[]
   /** What its design must name to keep this result. */
   versions?: Versions
   /** Known weaknesses of that code, a sentence each. */
@@ -100,15 +105,20 @@ export function yearName({ years }: Report, year: number): string {
   return last === year ? `${year}` : `${year}/${last}`
 }
 
-export const indexText = ({ design }: Report, { x }: Pick<PhaseYear, 'x'>): string =>
-  x === null ? '' : unscaleDecimal(x, design.index.decimals)
+export const indexText = ({ design }: Report, { x }: Pick<PhaseYear, 'x'>, phase = 0): string =>
+  x === null ? '' : unscaleDecimal(x, phaseIndex(design, design.phases[phase]).decimals)
 
 /** A share of the limit in money, without its currency. */
 export const shareAmountText = ({ design: { limit } }: Report, share: number): string =>
   amountText((limit.assets * BigInt(Math.round(share * 1e9))) / 1_000_000_000n, limit)
 
 /** The payout of one phase, in a sentence. */
-export const paysText = ({ index }: Design, { formula }: DesignPhase): string => triggerOf(formula, index.unit)
+export const paysText = (design: Design, phase: DesignPhase): string =>
+  design.sheet
+    ? triggerOf(phase.formula, phase.index?.unit || null, wad =>
+        moneyText((phase.limit.assets * wad) / WAD, phase.limit),
+      )
+    : triggerOf(phase.formula, design.index.unit)
 
 /** How the phases pay together; null for one phase. */
 export function combinationText({ phases, combination, limit }: Design): string | null {
@@ -157,13 +167,17 @@ export function methodText(report: Report, isPortfolio = false): string[] {
   const named = name?.includes('/')
     ? ` A season belongs to the year in which it begins: ${name} begins in ${years[0]?.year}.`
     : ''
-  const missing = !hasDailyIndex(report)
-    ? 'A season that the data do not cover has no result.'
-    : maxMissingDays === 0
-      ? 'A season with a missing day has no result.'
-      : `A season with more than ${maxMissingDays} missing ${maxMissingDays === 1 ? 'day' : 'days'} has no result; with fewer, ${missingDayText(design)}.`
+  const missing = design.sheet
+    ? 'Seasons with gaps are decided as the wording says, by the code that operators run. Their index is one that pays the same. A phase whose premium returns pays nothing.'
+    : !hasDailyIndex(report)
+      ? 'A season that the data do not cover has no result.'
+      : maxMissingDays === 0
+        ? 'A season with a missing day has no result.'
+        : `A season with more than ${maxMissingDays} missing ${maxMissingDays === 1 ? 'day' : 'days'} has no result; with fewer, ${missingDayText(design)}.`
   return [
-    `${index.title}, ${phases.map(({ when }) => when).join(' and ')} (month and day, both included), in ${index.unit}.${named}`,
+    design.sheet
+      ? `${phases.map(({ when, params }) => `${when}: ${params['expression']}`).join('. ')}. Dates are month and day, both included.${named}`
+      : `${index.title}, ${phases.map(({ when }) => when).join(' and ')} (month and day, both included), in ${index.unit}.${named}`,
     `${missing} Seasons without a result are in none of the figures.`,
     `Payout: ${rules}. ${together === null ? '' : `It pays ${together}. `}Exact, then rounded down to the smallest unit of ${limit.currency}, as a policy with this formula pays.`,
     'Expected loss: the mean payout of all years with a result. The range in brackets holds the true mean in 9 of 10 cases, if years are independent and the climate stays the same. It is a bootstrap that also considers one year without a payout, or with a full one, that has not been seen yet (Gaffke 2005). It gives the same range each time.',

@@ -2,6 +2,7 @@ import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { narrowGrid, withGrid } from '../design/grid.ts'
+import { withCertainPayouts } from '../sheet/certain-payouts.ts'
 import { backtestHistory } from './backtest-history.ts'
 import { orThirdRelease, UNKNOWN_UNIT, withNewestReaders } from './earlier-code.ts'
 import { findSetting, hasOwnPlaceName, hasSeveralStations, stationTables } from './history/station-tables.ts'
@@ -72,7 +73,7 @@ async function backtestOneHistory(study: Study): Promise<Report | null> {
     if (await hasSeveralStations(error, study)) return null
     throw error
   })
-  return report && requireEffect(report)
+  return report && withCertainPayouts(study, requireEffect(report))
 }
 
 const START_BYTES = 262_144
@@ -158,7 +159,7 @@ export async function backtestPlace(study: Omit<Study, 'bytes'>, { place, table 
   try {
     if (design.station !== null && table === null) throw noStation(file, station)
     const own = table
-      ? { bytes: tableBytes(table), station: table.name }
+      ? { bytes: tableBytes(table), station: table.name, stationColumn: table.column }
       : await study.host.readHistory(station, design.file ?? file)
     const settings = table && design.index.model === SERIES ? withPlace(design.settings, table) : design.settings
     const losses = lossesAt(study.losses, [name, table?.name ?? null])

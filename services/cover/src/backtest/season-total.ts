@@ -3,6 +3,7 @@ import { lostDayUnits, readTotals, seasonOf } from '../../../../oracles/models/d
 import { firstDayOfMonth, monthOfDay } from '../../../../oracles/shared/calendar.ts'
 import { rescale, scale } from '../../../../oracles/shared/decimal.ts'
 import type { Dataset } from '../../../../oracles/types.ts'
+import type { GapResult } from '../sheet/schema.ts'
 import { COLUMN_DECIMALS, columnsOf, rowFrom } from './history/rain-columns.ts'
 import type { SeasonDays } from './season.ts'
 
@@ -15,6 +16,8 @@ export interface SeasonIndex {
   date?: string | null
   /** Why there is no index; empty if there is one. */
   reason: string
+  /** How a term sheet has decided a season with gaps. */
+  gap?: GapResult['step']
 }
 
 export const TOTAL_DECIMALS = 1

@@ -26,6 +26,8 @@ export interface Study extends History {
   design: Design
   /** The station of these measurements, in a file with several. */
   station?: string
+  /** The column with its name; null if each station has a column of its own. */
+  stationColumn?: string | null
   losses: Losses | null
   /** The design was never stored, so the newest adapters read its history. */
   isNew?: boolean
@@ -37,7 +39,7 @@ export interface Study extends History {
 
 /** A history that may hold several stations, with the settings that say how to read it. */
 export interface StationsInput extends Pick<History, 'bytes' | 'parts'> {
-  design: Pick<Design, 'settings'> & { index: Pick<Design['index'], 'model'> }
+  design: Pick<Design, 'settings' | 'sheet'> & { index: Pick<Design['index'], 'model'> }
 }
 
 /** A place of a design, or a station of a file. */

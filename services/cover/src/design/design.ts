@@ -3,6 +3,8 @@ import type { Versions } from '@nexus/evidence/packs/versions'
 import { parseChange } from '../backtest/detrend.ts'
 import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { type Loading, parseLoading } from '../backtest/premium.ts'
+import { readSheet } from '../sheet/read.ts'
+import { isSheet, type Sheet } from '../sheet/schema.ts'
 import { combinations } from '../terms/covers/formula.ts'
 import { readJsonText } from './json-text.ts'
 import type { DesignIndex, DesignPhase } from './phase.ts'
@@ -43,7 +45,10 @@ export interface Design {
   grid?: GridOrigin
   /** The sealed code that computes it. */
   versions?: Versions
+  /** Of the first phase, if each has its own. */
   index: DesignIndex
+  /** Only if its indexes are expressions. */
+  sheet?: Sheet
   /** `name=value`: parameters of the model, and how to read the history. */
   settings: readonly string[]
   phases: readonly DesignPhase[]
@@ -94,19 +99,26 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
   const { starts } = written
   const start = starts === undefined ? null : at(['starts'], () => parseStart(starts))
   const model = starts !== undefined ? START_MODEL : written.index === RAIN ? null : written.index
+  const hasExpressions = isSheet(written)
   const index = at(['index'], () => {
+    if (hasExpressions) return null
     if (starts !== undefined && written.index !== RAIN)
       throw refuse(`index must be ${RAIN}, or left out, for a season that starts with rain`)
     return { model, ...indexOf(model, written.settings) }
   })
   const limit = at(['limit'], () => parseMoney(written.limit, 'limit'))
   const combination = at(['combine'], () => combinationOf(written.combine))
-  const when = written.fallback && at(['fallback', 'when'], () => missingDaysIn(written.fallback?.when ?? ''))
+  const missing = written.fallback?.when
+  const when = missing === undefined ? undefined : at(['fallback', 'when'], () => missingDaysIn(missing))
   if (when !== undefined && written.maxMissingDays !== undefined)
     at(['maxMissingDays'], () => {
       throw refuse('remove maxMissingDays: the fallback already says from when on the station does not count')
     })
-  const { phases, phasesFor } = readPhases(written, { index, start, at })
+  const { phases, phasesFor, indexes } = readPhases(written, { index, start, at })
+  const isRead = hasExpressions && indexes.length > 0 && indexes.every(one => one !== null)
+  const sheet = isRead && at(['variables'], () => readSheet(written, indexes, written.maxMissingDays))
+  const taken = indexes.flatMap(one => one?.taken ?? [])
+  if (!hasExpressions) at(['fallback'], () => requireNoSheetFields(written))
   const placesIn = (): WrittenPlace[] =>
     typeof written.places === 'string'
       ? readPlacesTable(tableIn(written.places), written.places, phases)
@@ -136,15 +148,16 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
       throw refuse('station is missing: write the file with the history, such as "kisumu.csv"')
     })
 
-  if (written.fallback?.history !== undefined && written.places !== undefined)
+  const hasSimpleFallback = !hasExpressions && written.fallback !== undefined
+  if (hasSimpleFallback && written.fallback?.history !== undefined && written.places !== undefined)
     at(['fallback', 'history'], () => {
       throw refuse('history: leave it out, since it can only stand in for one place')
     })
-  if (written.gauges !== undefined && (written.places !== undefined || written.fallback !== undefined))
+  if (written.gauges !== undefined && (written.places !== undefined || hasSimpleFallback))
     at(['gauges'], () => {
       throw refuse('gauges: remove them, or places and fallback: they can only measure one place, alone')
     })
-  if (written.feed !== undefined && (written.gauges !== undefined || written.fallback !== undefined))
+  if (written.feed !== undefined && (written.gauges !== undefined || hasSimpleFallback))
     at(['feed'], () => {
       throw refuse('feed: remove it, or gauges and fallback: a named source measures alone')
     })
@@ -163,8 +176,9 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
     adapter: written.format ?? null,
     gauges: written.gauges ?? null,
     ...(written.versions && { versions: written.versions }),
-    index,
-    settings: settingsIn(written),
+    index: indexes[0]?.index ?? index,
+    ...(sheet && { sheet }),
+    settings: settingsIn(written).filter(text => !taken.some(name => text.startsWith(`${name}=`))),
     phases: written.places === undefined ? phasesFor(limit) : (places[0]?.phases ?? []),
     combination,
     limit,
@@ -182,6 +196,17 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
 
 const settingsIn = ({ settings }: Pick<Written, 'settings'>): string[] =>
   Object.entries(settings).map(([name, value]) => `${name}=${value}`)
+
+function requireNoSheetFields({ phases = [], fallback, gauges, language, early }: Written): void {
+  const fields = [{ language, early, feed: fallback?.feed, lastsMinutes: gauges?.lastsMinutes }, ...phases].flatMap(
+    Object.entries,
+  )
+  const [name] =
+    fields.find(([key, value]) => value !== undefined && !['name', 'season', 'pays', 'limit'].includes(key)) ?? []
+  const advice = 'write the index as an expression, such as "sum(rain)"'
+  if (name) throw refuse(`${name} is only for term sheets: ${advice}`)
+  if (fallback && fallback.when === undefined) throw refuse(`fallback.when is missing: add it, or ${advice}`)
+}
 
 function combinationOf(text: string): Design['combination'] {
   const known = COMBINATIONS[text.toLowerCase()]

@@ -1,4 +1,5 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { readSettings } from '@nexus/evidence/packs/index-run'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
@@ -14,13 +15,25 @@ const WITH_FALLBACK = 'csv-or-fallback'
  * @throws NexusError `fallback` if the two cannot be read together
  */
 export function feedSource(
-  { design, code, station }: Report,
+  { design, code, station, readers }: Report,
   catalogue: Catalogue,
 ): { adapter: string; options: Params } {
+  if (readers) {
+    const own = Object.entries(readers).filter(([name]) => design.sheet?.variables[name])
+    const dataset = `${design.written.feed?.source}`
+    const { adapter, options } = variablesSource(
+      Object.fromEntries(own.map(([name, reader]) => [name, { ...reader, dataset }])),
+    )
+    return { adapter, options }
+  }
   const { fallback, gauges } = design
   const model = catalogue.model(code.model.id, code.model.version)
   const source = catalogue.source(code.source.adapter, code.source.codeHash)
-  if (gauges !== null) return { adapter: 'stations', options: { ...gauges, sites: gauges.sites.join() } }
+  if (gauges !== null)
+    return {
+      adapter: 'stations',
+      options: { register: gauges.register, metric: gauges.metric, sites: gauges.sites.join() },
+    }
   // a table without stations passes over this option; a series has its place in `where`
   const hasStations = Object.hasOwn(source.optionSchema.properties ?? {}, 'station')
   const ofStation = station === null || !hasStations ? {} : { station }

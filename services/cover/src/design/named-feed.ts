@@ -1,8 +1,10 @@
 /** The feed of a design whose values operators get from a named source. */
+
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { type BoundSource, bindSource, type NamedSource, namedSource } from '@nexus/evidence/packs/named-sources'
 import { MAX_WAIT_DAYS } from '@nexus/evidence/packs/revisions'
 import { inputError } from '@nexus/kit/errors'
+import { EXPRESSION } from '../sheet/schema.ts'
 import type { Design } from './design.ts'
 import type { WrittenFeed } from './schema.ts'
 
@@ -48,11 +50,13 @@ export function bindFeed(
   if (bound.variable.forecast)
     throw refuse(`${what} lies ahead, so it suits a plan and no cover: see \`nexus plan new\``)
   const model = reading.model ?? 'rain-sum'
-  const unit = model === SERIES ? reading.unit : DAILY_UNITS[model]
+  // An expression converts the unit, and checks the calendar itself.
+  const unit =
+    model === EXPRESSION ? (bound.options['unit'] ?? null) : model === SERIES ? reading.unit : DAILY_UNITS[model]
   if (unit === undefined) throw refuse(`the index ${model} cannot be computed from ${name}`)
-  if (model !== SERIES && (bound.variable.step ?? source.service.step) !== 'day')
+  if (model !== SERIES && model !== EXPRESSION && (bound.variable.step ?? source.service.step) !== 'day')
     throw refuse(`the index ${model} needs one value a day, which ${name} does not give: use the index series`)
-  if (unit !== bound.options['unit'])
+  if (model !== EXPRESSION && unit !== bound.options['unit'])
     throw refuse(`${what} is in ${bound.options['unit']}, and the design reads its history in ${unit ?? 'no unit'}`)
   const { delayDays } = source.service
   if (delayDays + Number(bound.options['finalAfterDays'] ?? 0) > MAX_WAIT_DAYS)

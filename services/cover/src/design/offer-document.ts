@@ -1,4 +1,5 @@
 import { describeProduct } from '@nexus/evidence/packs/grid-origin'
+import type { Windows } from '@nexus/runtime/pools/windows'
 import { offerWording } from '../backtest/documents/wording.ts'
 import type { Report } from '../backtest/report.ts'
 import { MAX_LISTED_YEARS, type OfferDraft, renderPart } from '../terms/offer-document.ts'
@@ -16,7 +17,7 @@ const PPM = 1_000_000n
 export function draftDocument(
   whole: Design,
   report: Report,
-  parts: readonly (TermsDocument & { name: string })[],
+  parts: readonly (TermsDocument & { name: string; windows?: Windows | null })[],
 ): OfferDraft {
   const { design } = report
   const grid = gridOfReport(report)
@@ -30,7 +31,7 @@ export function draftDocument(
     source: design.source ?? (grid ? describeProduct(grid) : `the station whose data are in ${report.source}`),
     combine: design.combination,
     limit: `${design.limit.assets}`,
-    parts: parts.map(part => renderPart(part.name, part, null)),
+    parts: parts.map(part => renderPart(part.name, part, part.windows ?? null)),
     wording: offerWording(report),
     backtest: summarise(report),
   }

@@ -9,8 +9,9 @@ import { type CoverPrice, premiumPercent, priceDoubts } from '../backtest/price.
 import type { Report } from '../backtest/report.ts'
 import { backtestEveryPlace } from '../backtest/run.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
-import { type Combine, combineBasket } from '../onchain/pools/basket.ts'
+import { type Combine, combineBasket, type Windows } from '../onchain/pools/basket.ts'
 import type { PricedHistory } from '../rehearsal/result.ts'
+import { withWindows } from '../sheet/early.ts'
 import type { OfferDraft } from '../terms/offer-document.ts'
 import type { TermsDocument, TermsJson } from '../terms/terms.ts'
 import type { Design } from './design.ts'
@@ -30,13 +31,14 @@ export type Offer = (Single | Basket) & {
 
 interface Single {
   terms: TermsJson
+  windows?: Windows
   parts?: never
 }
 
 /** Limits are in the smallest unit of the design's currency. */
 interface Basket {
   terms?: never
-  parts: { terms: TermsJson; limit: string }[]
+  parts: { terms: TermsJson; limit: string; windows?: Windows }[]
   combine: Combine
   limit: string
 }
@@ -87,10 +89,12 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
     }
     const sold = reportForSale(report, sale)
     const { design } = sold
-    const parts = design.phases.map(phase => ({
-      name: phase.name,
-      ...createPhaseTerms(study.catalogue, sold, phase, sale),
-    }))
+    const parts = withWindows(
+      design.phases.map(phase => ({
+        name: phase.name,
+        ...createPhaseTerms(study.catalogue, sold, phase, sale),
+      })),
+    )
     const [first] = parts
     if (first === undefined) throw new Error(`the design of ${place} has no phase`)
     const price = {
@@ -124,7 +128,10 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
 
 const MAX_BASKET_LIMIT = 2n ** 64n - 1n
 
-function coveredBy(design: Design, documents: readonly TermsDocument[]): Single | Basket {
+function coveredBy(
+  design: Design,
+  documents: readonly (TermsDocument & { windows: Windows | null })[],
+): Single | Basket {
   const limit = design.limit.assets
   if ([design, ...design.phases].some(one => one.limit.assets > MAX_BASKET_LIMIT))
     throw inputError(
@@ -134,9 +141,11 @@ function coveredBy(design: Design, documents: readonly TermsDocument[]): Single 
   const parts = documents.map(document => ({
     terms: renderPhaseTerms(design, document, limit),
     limit: `${document.terms.coverAssets}`,
+    ...(document.windows && { windows: document.windows }),
   }))
   const [only, second] = parts
-  if (only?.limit === `${limit}` && second === undefined) return { terms: only.terms }
+  if (only?.limit === `${limit}` && second === undefined)
+    return { terms: only.terms, ...(only.windows && { windows: only.windows }) }
   return { parts, combine: design.combination, limit: `${limit}` }
 }
 

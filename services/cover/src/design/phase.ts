@@ -23,4 +23,15 @@ export interface DesignPhase {
   formula: Formula
   /** The most that this phase pays. */
   limit: Money
+  /** In a term sheet, each phase has an index of its own. */
+  index?: DesignIndex
+  /** It pays as soon as a payout is certain. */
+  isEarly?: boolean
+  /** The fallback has one of its variables. Only a back-test knows that. */
+  hasFallback?: boolean
 }
+
+export const phaseIndex = (
+  design: { index: DesignIndex },
+  phase: Pick<DesignPhase, 'index'> | undefined,
+): DesignIndex => phase?.index ?? design.index

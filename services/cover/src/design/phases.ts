@@ -1,6 +1,9 @@
 import { inLimit, type Money } from '../backtest/money.ts'
 import { parsePays } from '../backtest/pays.ts'
 import { dayOfYear, type Season, yearsAfter } from '../backtest/season.ts'
+import { readPayouts } from '../sheet/amounts.ts'
+import { readSheetIndex, requireFit, withPayout } from '../sheet/read.ts'
+import { isSheet } from '../sheet/schema.ts'
 import type { DesignIndex, DesignPhase } from './phase.ts'
 import { type ReadAt, refuse } from './problems.ts'
 import { ruleText, type Written, type WrittenPhase, type WrittenPlace } from './schema.ts'
@@ -28,6 +31,13 @@ export function readPhases(written: Written, { index, start, at }: PhaseContext)
     isLost ? null : at(pathOf(n, 'season'), () => (start ? phaseAfter(start, season) : fixedPhase(season))),
   )
   if (times.every(time => time !== null)) at(['phases'], () => requireOrder(times.map(({ season }) => season)))
+  const indexes = (isSheet(written) ? phases : []).map((phase, n) =>
+    at(phase.index === undefined ? ['index'] : pathOf(n, 'index'), () => {
+      const own = readSheetIndex(written, phase)
+      if (times[n]) requireFit(own, times[n].season)
+      return own
+    }),
+  )
 
   const phasesFor = (limit: Money | null, of?: PlaceRules): DesignPhase[] =>
     phases.map((phase, n) => {
@@ -35,21 +45,24 @@ export function readPhases(written: Written, { index, start, at }: PhaseContext)
       const own = Array.isArray(rules) ? rules[n] : rules
       const pays = ruleText(own ?? phase.pays ?? '')
       const where = of === undefined ? 'pays' : `${of.place.name}: pays`
-      const readFormula = () => {
+      const { limit: lower, early = written.early === false ? false : undefined } = phase
+      const max =
+        lower === undefined || limit === null ? limit : at(pathOf(n, 'limit'), () => inLimit(lower, limit, 'limit'))
+      const readRule = () => {
         if (pays === '') throw refuse(`${where} is missing`)
-        return index && parsePays(pays, index, where)
+        const unit = indexes[n]?.index ?? index
+        if (unit === null || max === null) return unit && { formula: parsePays(pays, unit, where) }
+        const read = readPayouts(pays, { index: unit, limit: max, isOpen: lower === undefined, place: where })
+        return indexes[n] ? { ...read, ...withPayout(indexes[n], read.formula, early) } : read
       }
-      const { limit: lower } = phase
       return {
         name: phase.name ?? `phase ${n + 1}`,
         ...times[n],
         pays,
-        formula: at(of && own !== undefined ? [...of.path, 'pays'] : pathOf(n, 'pays'), readFormula),
-        limit:
-          lower === undefined || limit === null ? limit : at(pathOf(n, 'limit'), () => inLimit(lower, limit, 'limit')),
+        ...at(of && own !== undefined ? [...of.path, 'pays'] : pathOf(n, 'pays'), readRule),
       } as DesignPhase
     })
-  return { phases, phasesFor }
+  return { phases, phasesFor, indexes }
 }
 
 /** A cover of one phase can say its season and rule without a list. */

@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Report } from '../backtest/report.ts'
+import { isSheet } from '../sheet/schema.ts'
 import type { Design } from './design.ts'
 
 /** How a design is sold in one year. */
@@ -29,7 +30,8 @@ export function checkSale(design: Design, options: SaleOptions): CheckedSale {
   requireSource(design, year)
   // evidence on a series reaches more only if a pack lists the source
   const isDescribed =
-    (['series', 'learned'].includes(`${design.index.model}`) && design.gauges === null) ||
+    ((['series', 'learned'].includes(`${design.index.model}`) || isSheet({ ...design.written, gaps: undefined })) &&
+      design.gauges === null) ||
     design.written.feed !== undefined
   const minEql = requireWhole('minEql', options.minEql ?? (design.uncertainty === null || isDescribed ? 1 : 2), 1, 4)
   if (design.uncertainty === null && minEql > 1)

@@ -3,7 +3,17 @@ import { versionsSchema } from '@nexus/evidence/packs/versions'
 import { explainIssues } from '@nexus/kit/issues'
 import { z } from 'zod'
 import { designPackSchema } from '../marketplace/design.ts'
-import { MAX_PARTS } from '../terms/covers/terms.ts'
+import {
+  gapsSchema,
+  languageSchema,
+  MAX_PHASES,
+  phaseSchema as phase,
+  ruleSchema as rule,
+  settingsSchema,
+  variableSchema,
+  variablesSchema,
+  words,
+} from '../sheet/schema.ts'
 import { coordinatesSchema } from '../terms/offer-document.ts'
 import type { JsonText } from './json-text.ts'
 import type { Problems } from './problems.ts'
@@ -11,22 +21,23 @@ import type { Problems } from './problems.ts'
 /** The rain of all days of a phase. */
 export const RAIN = 'rain-sum'
 
-const words = z
-  .union([z.string(), z.number()])
-  .transform(value => `${value}`.trim())
-  .refine(text => text !== '', 'a text that is not empty')
-const rule = z.union([words, z.record(z.string(), words)], 'a rule such as { "60 mm": "0 %", "20 mm": "100 %" }')
-const phase = z.strictObject({ name: words.optional(), season: words, pays: rule.optional(), limit: words.optional() })
-const settings = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).default({})
-const fallback = z.strictObject({ source: words, when: words, history: words.optional(), settings })
+const settings = settingsSchema.default({})
+const feed = z.object({ source: words }).catchall(words)
+const fallback = z.strictObject({
+  source: words,
+  when: words.optional(),
+  history: words.optional(),
+  feed: feed.optional(),
+  settings,
+})
 const hex = (bytes: number) =>
   z.string().regex(new RegExp(`^0x[0-9a-f]{${2 * bytes}}$`), `0x and ${2 * bytes} hex digits, in lower case`)
 const gauges = z.strictObject({
   register: hex(20),
   sites: z.array(hex(32)).min(1).max(31),
   metric: z.enum(['rain', 'level', 'down']),
+  lastsMinutes: z.int().min(0).max(1_440).optional(),
 })
-const feed = z.object({ source: words }).catchall(words)
 const place = z.strictObject({
   name: words,
   coordinates: coordinatesSchema.optional(),
@@ -47,12 +58,16 @@ export const schema = z.strictObject({
   gauges: gauges.optional(),
   feed: feed.optional(),
   settings,
+  variables: variablesSchema.optional(),
+  gaps: gapsSchema.optional(),
+  early: z.boolean().optional(),
+  language: languageSchema.optional(),
   combine: words.default('sum'),
   limit: words,
   starts: words.optional(),
   season: words.optional(),
   pays: rule.optional(),
-  phases: z.array(phase).min(1).max(MAX_PARTS).optional(),
+  phases: z.array(phase).min(1).max(MAX_PHASES).optional(),
   places: z.union([words, z.array(place).min(1)], 'a list of places, or the name of a table with them').optional(),
   maxMissingDays: z.int().min(0).max(366).optional(),
   fallback: fallback.optional(),
@@ -82,6 +97,8 @@ const PARTS = {
   places: place,
   fallback,
   gauges,
+  variables: variableSchema,
+  gaps: gapsSchema,
   coordinates: coordinatesSchema,
   grid: gridOriginSchema,
   pack: designPackSchema,

@@ -1,3 +1,5 @@
+import type { TermSheet } from '../sheet/schema.ts'
+
 /** A peril, and the index that measures it. */
 export interface Template {
   title: string
@@ -10,4 +12,15 @@ export interface Template {
   variable?: string
   /** The side on which it pays. */
   side: 'less' | 'more'
+  /** A whole term sheet. Its phases have their own indexes, dates and payouts. */
+  design?: TermSheet
 }
+
+export const wholeTemplate = (title: string, design: TermSheet): Template => ({
+  title,
+  index: 'expression',
+  settings: {},
+  needs: [],
+  side: 'more',
+  design,
+})

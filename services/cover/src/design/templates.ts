@@ -1,6 +1,7 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { IndexUnit } from '../backtest/pays.ts'
+import { exampleSheets } from '../sheet/examples.ts'
 import { sectorTemplates } from './sectors.ts'
 import type { Template } from './template.ts'
 
@@ -41,6 +42,22 @@ export const templates: Readonly<Record<string, Template>> = {
     side: 'more',
   },
   ...sectorTemplates,
+  ...exampleSheets,
+}
+
+/** The simple models under their own names. Their designs are term sheets, with the rule for gaps and early payment. */
+export const modelTemplates: Readonly<Record<string, Template>> = {
+  ...Object.fromEntries(
+    ['drought', 'excess-rain', 'heat', 'flood'].flatMap(name => templates[name] ?? []).map(one => [one.index, one]),
+  ),
+  'dry-spell': {
+    title: 'too little rain in 20 days',
+    index: 'dry-spell',
+    settings: { days: 20 },
+    needs: [],
+    variable: 'rain',
+    side: 'less',
+  },
 }
 
 /** How a payout grows: what is paid in one of so many years. */

@@ -7,11 +7,13 @@ import { feedIdOf } from '@nexus/kit/feed'
 import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 import type { Money } from '../backtest/money.ts'
 import type { Report } from '../backtest/report.ts'
-import { seasonDays, yearsAfter } from '../backtest/season.ts'
+import { seasonDays, seasonText, yearsAfter } from '../backtest/season.ts'
 import { editionForDesign, withDesignPack } from '../marketplace/design.ts'
 import type { Asset } from '../onchain/asset.ts'
+import { countsFrom } from '../sale/first-day.ts'
+import { phaseSource } from '../sheet/sources.ts'
 import { NO_LIMIT } from '../terms/covers/formula.ts'
-import { type CoverTerms, renderCover } from '../terms/covers/terms.ts'
+import { type CoverTerms, MAX_PARTS, renderCover } from '../terms/covers/terms.ts'
 import { formulaId } from '../terms/formula.ts'
 import {
   bindableTerms,
@@ -50,6 +52,8 @@ const REPORTING_SECONDS = LEAST_REPORTING_SECONDS + 30 * SECONDS_PER_DAY
 /** Exactly what the backtest assumed, for one year. @throws NexusError `asset-decimals` */
 export function createCoverTerms(catalogue: Catalogue, report: Report, sale: Sale): DesignTerms {
   const { design } = report
+  if (design.phases.length > MAX_PARTS)
+    throw inputError('bad-design', `such a cover has at most ${MAX_PARTS} phases: sell it with \`nexus cover pool\``)
   const name = slug(design.name)
   const documents = design.phases.map(phase => createPhaseTerms(catalogue, report, phase, sale))
   const parts = documents.map(document => termsHash(bindableTerms(document)))
@@ -82,16 +86,25 @@ export function createPhaseTerms(
   const { design, code, source } = report
   const { model } = code
   const hasMissingDays = Object.hasOwn(model.paramSchema.properties ?? {}, 'maxMissingDays')
+  // Only pools take cumulative readings, and their terms name no asset.
+  const isEarly = phase.isEarly === true && sale.asset === undefined
+  const ofSheet = design.sheet && phaseSource(catalogue, report, phase)
   const feed = feedSpecFor({
     catalogue: withVersions(catalogue, design.versions),
     model: model.id,
-    params: { ...code.params, ...phase.params, ...(hasMissingDays ? { maxMissingDays: design.maxMissingDays } : {}) },
-    ...(feedOfDesign(withDesignPack(catalogue, design.written.pack), design) ?? {
-      ...feedSource(report, catalogue),
-      dataset: design.written.pack?.dataset ?? slug(source.replace(/\.[^.]*$/, '')),
-    }),
+    params: {
+      ...code.params,
+      ...phase.params,
+      ...(isEarly && { lastDay: seasonText(phase.season).slice(-5) }),
+      ...(hasMissingDays ? { maxMissingDays: design.maxMissingDays } : {}),
+    },
+    ...(ofSheet ??
+      feedOfDesign(withDesignPack(catalogue, design.written.pack), design) ?? {
+        ...feedSource(report, catalogue),
+        dataset: design.written.pack?.dataset ?? slug(source.replace(/\.[^.]*$/, '')),
+      }),
     datasetVersion: editionForDesign(editionOfReport(report, sale), design.written.pack),
-    decimals: design.index.decimals,
+    decimals: phase.formula.xDecimals,
     uncertainty: design.uncertainty,
   })
   if (sale.minEql > 1 && findVouchingPack(catalogue, feed) === null)
@@ -112,8 +125,8 @@ export function createPhaseTerms(
     to,
     minEql: sale.minEql,
     evidence: 'final',
-    readings: 'whole',
-    waitingSeconds: sale.waitingDays * SECONDS_PER_DAY,
+    readings: isEarly ? 'any' : 'whole',
+    waitingSeconds: from - countsFrom(feed, { from, to }) + sale.waitingDays * SECONDS_PER_DAY,
     reportingDeadline: to + REPORTING_SECONDS,
   }
   return { terms, formula: phase.formula, feed }

@@ -24,5 +24,5 @@ function oneLine(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(oneLine).join(', ')}]`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   const entries = Object.entries(value).map(([name, entry]) => `${JSON.stringify(name)}: ${oneLine(entry)}`)
-  return `{ ${entries.join(', ')} }`
+  return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`
 }

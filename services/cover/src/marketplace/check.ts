@@ -18,6 +18,8 @@ import { readCoefficients } from '../../../../oracles/models/learned/coefficient
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { readVariables } from '../../../../oracles/sources/series/v4/variables.ts'
 import { bindFeed } from '../design/named-feed.ts'
+import { readWritten } from '../sheet/fit-history.ts'
+import type { TermSheet } from '../sheet/schema.ts'
 import type { Pack, PackTemplate } from './manifest.ts'
 
 export function findProblems(pack: Pack, catalogue: Catalogue | null): string[] {
@@ -30,6 +32,7 @@ export function findProblems(pack: Pack, catalogue: Catalogue | null): string[] 
     ...pack.datasets.flatMap(source => attempt(`source ${source.id}`, () => checkSource(source, pack, catalogue))),
     ...Object.entries(pack.templates).flatMap(([name, template]) =>
       attempt(`template ${name}`, () => {
+        if (template.design) return checkTermSheet(template, template.design, pack, catalogue)
         checkSettings(template, catalogue)
         checkFit(template, pack, catalogue)
       }),
@@ -71,6 +74,13 @@ function checkTable(table: PackTable, { datasets, templates }: Pack): void {
     throw refuse('address can have placeholders only for days, such as {first}')
   if (templates[table.id]?.source !== undefined) throw refuse('it has a source and an address: remove one of them')
   if (datasets.some(({ id }) => id === table.id)) throw refuse('a source has this name: rename one of them')
+}
+
+function checkTermSheet(template: PackTemplate, design: TermSheet, pack: Pack, catalogue: Catalogue): void {
+  if (Object.values(design.variables ?? {}).some(({ settings }) => settings && 'address' in settings))
+    throw refuse('a variable cannot have an address: describe it in datasets, and name it as source')
+  const { sheet } = readWritten(catalogue, { ...design, name: template.title, station: 'history.csv' })
+  for (const variable of Object.keys(sheet?.variables ?? {})) checkFit({ variable, ...template }, pack, catalogue)
 }
 
 /** A setting is a parameter of the model, or says how the insurer's history is read. */

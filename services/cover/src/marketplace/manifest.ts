@@ -1,9 +1,11 @@
 /** The `pack.json` of a marketplace pack. standards/packs.md explains its fields. */
+
 import { boundedRecord, line, MAX_AUTHOR_BPS, name, version } from '@nexus/evidence/marketplace/fields'
 import { type PackTable, packSourceSchema } from '@nexus/evidence/marketplace/source'
 import { packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { z } from 'zod'
 import type { Template } from '../design/template.ts'
+import { EXPRESSION, termSheetSchema } from '../sheet/schema.ts'
 
 const settingName = z.string().regex(/^[a-z][a-zA-Z0-9]{0,39}$/, 'the name of a parameter')
 const noCode = z
@@ -14,6 +16,7 @@ const template = z.strictObject({
   title: line(200),
   index: name,
   side: z.enum(['less', 'more']),
+  design: termSheetSchema.exactOptional(),
   settings: boundedRecord(
     settingName,
     z.union([line(2_000), z.number(), z.strictObject({ file: line(200) })]),
@@ -23,6 +26,12 @@ const template = z.strictObject({
   source: name.exactOptional(),
   variable: name.exactOptional(),
 })
+
+/** A whole design states its own indexes and payouts. */
+const withDefaults = (value: unknown) =>
+  typeof value === 'object' && value !== null && 'design' in value
+    ? { ...value, index: EXPRESSION, side: 'more' }
+    : value
 
 const term = z.strictObject({
   term: line(100),
@@ -45,7 +54,10 @@ export const manifestSchema = z.strictObject({
     .refine(percent => Number(percent.toFixed(2)) === percent, 'a number with at most two decimals'),
   playbook: line(200),
   datasets: z.array(packSourceSchema).max(20).default([]),
-  templates: boundedRecord(name, template, 50).refine(all => Object.keys(all).length > 0, 'at least one template'),
+  templates: boundedRecord(name, z.preprocess(withDefaults, template), 50).refine(
+    all => Object.keys(all).length > 0,
+    'at least one template',
+  ),
   vocabulary: z.array(term).max(200).default([]),
   clauses: packClausesSchema.default([]),
   models: noCode,

@@ -11,6 +11,7 @@ import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
 import { indexPhases, RAIN_MODEL } from '../backtest/history/seasons.ts'
 import { seasonDays } from '../backtest/season.ts'
 import { TOTAL_DECIMALS } from '../backtest/season-total.ts'
+import { EXPRESSION } from '../sheet/schema.ts'
 
 export interface BacktestIndexInput {
   catalogue: Catalogue
@@ -38,7 +39,7 @@ async function computeIndex(input: BacktestIndexInput): Promise<string | null> {
   const { source, options, inputs, dataset } = await readAsBacktest(input)
   const { params } = feed
   const model = catalogue.model(feed.model)
-  const sold = feed.model === PLAN ? null : asSeason(window)
+  const sold = feed.model === PLAN || feed.model === EXPRESSION ? null : asSeason(window)
   if (sold) {
     const isTotal = model.id === RAIN_MODEL && feed.decimals === TOTAL_DECIMALS
     const about = { file: feed.source.dataset, understood: '', isMissingUnused: false }
@@ -47,6 +48,7 @@ async function computeIndex(input: BacktestIndexInput): Promise<string | null> {
     const x = phase?.[0]?.x ?? null
     if (x !== null) return unscaleDecimal(x, feed.decimals)
   }
+  // The back-test of a term sheet is its model's own code.
   // Plans, periods of hours, and models that look beyond the season have no back-test by seasons.
   return (await runCode({ source, options, model, params, window, inputs, parse })).result.index.value
 }

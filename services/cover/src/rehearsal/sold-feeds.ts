@@ -1,7 +1,9 @@
 /** The input of a rehearsal. Browsers can use this file. */
+
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
+import { isCumulative } from '@nexus/runtime/pools/windows'
 import { publishedFeed } from '../onchain/feed.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
 import type { Product } from '../onchain/pools/product.ts'
@@ -25,6 +27,8 @@ export const listSoldFeeds = (network: Readable, pool: ParsedPool): Promise<Sold
           const feed = document.feed ?? (await publishedFeed(network, product.feedId))?.spec
           if (!feed)
             throw inputError('feed-unknown', `nobody has published the feed ${product.feedId}: put it into the terms`)
+          // The closing one of cumulative readings is that of the whole period.
+          if (isCumulative(windows)) return { feed, product, from, to, windows: null }
           return { feed, product, from, to, windows: windows ?? (product.paysAnyReading ? SINGLE_DAYS : null) }
         }),
       ),

@@ -1,4 +1,5 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { publishedFeed, unlessUnreadable } from '../onchain/feed.ts'
 import { combineModes } from '../onchain/pools/basket.ts'
 import {
   checkMeasurement,
@@ -13,6 +14,7 @@ import { checkOffer } from './check-offer.ts'
 import { checkPayoutRule } from './check-payout.ts'
 import { checkPrice, underpricingText } from './check-price.ts'
 import { createFinding, type Finding } from './findings.ts'
+import { checkFirstDay } from './first-day.ts'
 
 export interface OpeningCheck {
   offers: { windowStartsAt: number; windowEndsAt: number; measurement: Measurement }[]
@@ -45,6 +47,13 @@ export async function checkOpening(
       const message = `${underpricingText(loss)}. Investors are told so. Raise premiumPercent, unless the capital is a gift`
       checked.findings.push(createFinding('underpriced', message, { ...loss }))
     }
+    const feeds = await Promise.all(
+      parts.map(async ({ from, to, document, product }) => {
+        const feed = document.feed ?? (await publishedFeed(network, product.feedId).catch(unlessUnreadable))?.spec
+        return { from, to, feed }
+      }),
+    )
+    if (!isOpen) checked.findings.push(...checkFirstDay(`offer ${index}`, offer.from - offer.waitingSeconds, feeds))
     findings.push(...checked.findings.map(one => ({ ...one, details: { ...one.details, offer: index } })))
     offers.push({
       windowStartsAt: Math.min(...parts.map(({ from }) => from)),

@@ -10,6 +10,7 @@ export interface Overrides {
 
 export type FindingCode =
   | 'too-late'
+  | 'index-known'
   | 'pack-suspended'
   | 'author-unpaid'
   | 'plans-exceed-bonds'
@@ -38,6 +39,7 @@ interface Rule {
 
 export const RULES: Readonly<Record<FindingCode, Rule>> = {
   'too-late': { severity: 'error', override: 'allowLate', summary: 'it could never be sold' },
+  'index-known': { severity: 'error', override: 'allowLate', summary: 'it is sold when a part of its index is known' },
   'pack-suspended': { severity: 'error', summary: 'its pack is suspended, or no longer certified' },
   'author-unpaid': { severity: 'error', summary: 'the pool does not pay the author of its pack' },
   'plans-exceed-bonds': {

@@ -50,8 +50,15 @@ async function openFeed(deps: ReadingDeps, feed: FeedSpec, span: Window) {
   return {
     values: valueSpan(dataset),
     indexIn: async (window: Window) =>
-      (await computeIndex({ catalogue, feed, window, inputs, parse })).result.index.value,
+      (await computeIndex({ catalogue, feed: unclamped(feed), window, inputs, parse })).result.index.value,
   }
+}
+
+/** An expression's feed clamps its index to the payout, and fills gaps. The studio shows what was measured. */
+function unclamped(feed: FeedSpec): FeedSpec {
+  if (feed.model !== 'expression') return feed
+  const params = Object.entries(feed.params).filter(([name]) => !/^(?:payout|lastDay)$|\.fill$/.test(name))
+  return { ...feed, params: Object.fromEntries(params) }
 }
 
 /** Seasons without a result leave gaps. */
@@ -78,8 +85,9 @@ export async function readProgress(
   { feed, window }: StudioRequest<'progress'>,
 ): Promise<StudioAnswer<'progress'>> {
   // Evidence waits for a publisher's revisions. A running total does not.
-  const { finalAfterDays, ...others } = feed.source.options
-  const options = finalAfterDays === undefined ? others : { ...others, finalAfterDays: 0 }
+  const options = Object.fromEntries(
+    Object.entries(feed.source.options).map(([name, value]) => [name, name.endsWith('finalAfterDays') ? 0 : value]),
+  )
   const source = await openFeed(deps, { ...feed, source: { ...feed.source, options } }, window)
   if (!source?.values) return null
   const to = Math.min(window.to, Math.floor(source.values.to / DAY) * DAY)

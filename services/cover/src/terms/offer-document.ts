@@ -36,9 +36,9 @@ const part = z.strictObject({
   limit: limit.describe('What its full payout is worth, in the unit of the limit of the offer.'),
   feedId: hash,
   windows: z
-    .strictObject({ lengthSeconds: z.int().min(1), stepSeconds: z.int().min(1) })
+    .strictObject({ lengthSeconds: z.int().min(0), stepSeconds: z.int().min(1) })
     .nullable()
-    .describe('Null if it pays on the whole period.'),
+    .describe('Null if it pays on the whole period. A length of 0 means cumulative readings.'),
   curve: z
     .strictObject({
       rounding: z.enum(['down', 'up']),

@@ -11,7 +11,7 @@ export interface Part {
 }
 
 /** A formula in a sentence, in the unit of its index: `full payout at 20.0 mm or less; nothing at 20.1 mm or more`. */
-export function triggerOf(f: Formula, unit: string | null): string {
+export function triggerOf(f: Formula, unit: string | null, share = shareText): string {
   const at = (x: bigint) => `${unscaleDecimal(x, f.xDecimals)}${unit === null ? '' : ` ${unit}`}`
   return partsOf(f)
     .map(({ from, to, first, last }) => {
@@ -24,7 +24,11 @@ export function triggerOf(f: Formula, unit: string | null): string {
     .join('; ')
 }
 
-const share = (wad: bigint) => (wad === 0n ? 'nothing' : wad === WAD ? 'full payout' : percentOf(wad))
+const shareText = (wad: bigint) => (wad === 0n ? 'nothing' : wad === WAD ? 'full payout' : percentOf(wad))
+
+/** A slope in money can begin so far above its knot, to outweigh rounding. That is no jump. */
+export const MAX_LIFT_WAD = 1_000_000_000n
+const unlifted = (wad: bigint, at: bigint): bigint => (wad > at && wad - at <= MAX_LIFT_WAD ? at : wad)
 
 /** An index has a last decimal, so what is paid just below a knot is paid up to the value before it. */
 export function partsOf({ knots }: Formula): Part[] {
@@ -35,7 +39,7 @@ export function partsOf({ knots }: Formula): Part[] {
     if (next === undefined) addLevel(parts, above, x + 1n)
     else if (next.x - x === 1n) continue
     else if (above === next.below) addLevel(parts, above, x + 1n, next.x - 1n)
-    else parts.push({ from: x, to: next.x, first: above, last: next.below })
+    else parts.push({ from: x, to: next.x, first: unlifted(above, at), last: unlifted(next.below, next.at) })
   }
   return parts
 }

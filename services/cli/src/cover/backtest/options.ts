@@ -27,7 +27,10 @@ export const coverOptions = {
     'Change the index of all years, such as by "-10 %"; the answer also says the loss without this',
   ),
   maxMissingDays: optional('n', 'Accept seasons with up to so many missing days (default: 0)'),
-  model: optional('name', 'Index model, such as dry-spell with days=20 (default: rain of the whole season)'),
+  model: optional(
+    'name',
+    'Index model, such as dry-spell with days=20, or an expression such as "max(runs(rain < 2.5))" (default: rain of the whole season)',
+  ),
   source: optional('adapter', 'File format, such as csv, ghcn-daily or river-csv (default: detected from the content)'),
 }
 export type CoverOptions = Input<typeof coverOptions>

@@ -1,4 +1,5 @@
 /** What `nexus cover backtest` and `nexus cover price` print: text for a terminal, and the documents of `--json`. */
+
 import { basisRisk, type PortfolioBasisRisk } from '@nexus/cover/backtest/basis-risk'
 import { portfolioBasisRiskText } from '@nexus/cover/backtest/documents/basis-risk'
 import {
@@ -25,6 +26,8 @@ import {
   shareAmountText,
   spanText,
 } from '@nexus/cover/backtest/report'
+import { phaseIndex } from '@nexus/cover/design/phase'
+import { gapsText } from '@nexus/cover/sheet/gap-report'
 import { printable } from '@nexus/kit/printable'
 
 export const backtestDocument = (report: Report, files: readonly string[]) => ({ ...describeBacktest(report), files })
@@ -84,7 +87,8 @@ export const filesText = (files: readonly string[]): string[] =>
 const MAX_ADVISED_DAYS = 10
 
 function adviceText(report: Report): string[] {
-  const { fallback } = report.design
+  const { fallback, sheet } = report.design
+  if (sheet) return []
   if (fallback !== null && fallback.history === null && withoutResult(report).length > 0)
     return [`To see what ${fallback.source} pays where the station misses too many days, add "history" to the fallback`]
   if (report.understood.includes('time covered not stated') && report.counted === 0)
@@ -158,7 +162,7 @@ export function placesText(
     const { design, expectedLoss, paid, counted } = report
     const { low, high } = expectedLoss.interval
     const triggers = attachmentAndExhaustion(design).map(
-      ([trigger, exit]) => `${trigger} to ${exit} ${design.index.unit}`,
+      ([trigger, exit], n) => `${trigger} to ${exit} ${phaseIndex(design, design.phases[n]).unit}`,
     )
     return [
       printable(name),
@@ -184,6 +188,7 @@ export function placesText(
         .join('  ')
         .trimEnd(),
     ),
+    ...gapsText(places.flatMap(({ report }) => report ?? [])),
     ...adjustedText(places.flatMap(({ report }) => report ?? [])),
     ...(doubted.length === 0
       ? []

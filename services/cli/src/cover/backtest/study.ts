@@ -11,6 +11,9 @@ import type { Study } from '@nexus/cover/backtest/study'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { type Design, isDesign } from '@nexus/cover/design/design'
 import { fixedPhase } from '@nexus/cover/design/starts'
+import { readWritten } from '@nexus/cover/sheet/fit-history'
+import { applyTemplate } from '@nexus/cover/sheet/from-template'
+import { isExpression } from '@nexus/cover/sheet/schema'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
@@ -95,6 +98,16 @@ function designFromOptions(
       'usage',
       'lostDayMm= has no effect without --max-missing-days: say how many days may be missing, or leave it out',
     )
+  if (model !== null && isExpression(model)) {
+    const sheet = applyTemplate(
+      { limit: amount, phases: [{ season, index: model, pays }] },
+      { settings: Object.fromEntries(pairs) },
+    )
+    const { source: format, detrend, climateChange } = options
+    const gaps = options.maxMissingDays === undefined ? undefined : { maxFilled: missing }
+    const written = { name: basename(file), station: file, ...sheet, format, gaps, detrend, climateChange }
+    return { ...readWritten(catalogue, written), file: null }
+  }
   const index = { model, ...describeIndex(catalogue)(model, Object.fromEntries(pairs)) }
   const phase = { name: 'phase 1', ...fixedPhase(season), pays, formula: parsePays(pays, index), limit }
   const { source: adapter = null } = options

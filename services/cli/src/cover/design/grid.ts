@@ -1,9 +1,11 @@
 /** `nexus cover new` for a history that is cut from a grid. */
+
 import { extname } from 'node:path'
 import { readStart } from '@nexus/cover/backtest/node/history-files'
 import type { WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/templates'
 import { ERA5 } from '@nexus/cover/grid/products'
+import { listSheetVariables } from '@nexus/cover/sheet/from-template'
 import { describeProduct, type GridOrigin, gridOfTable, UNNAMED_PRODUCT } from '@nexus/evidence/packs/grid-origin'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -20,7 +22,13 @@ export async function fetchGridHistory(
     import('../../grid/download.ts'),
   ])
   const { place = [], places, nameField, source } = options
-  const variable = template?.index === 'hot-days' ? 'tmax' : 'rain'
+  const ofSheet = template?.design && Object.keys(listSheetVariables(template.design)).join(' and ')
+  const variable = ofSheet ?? (template?.index === 'hot-days' ? 'tmax' : 'rain')
+  if (variable !== 'rain' && variable !== 'tmax')
+    throw inputError(
+      'wrong-source',
+      `a grid gives rain or tmax, and this cover needs ${variable}: see \`nexus source list\``,
+    )
   if (variable !== 'rain' && source !== ERA5)
     throw inputError('wrong-source', `${source} has only rain: for heat, use --source ${ERA5}`)
   const table = `${file.slice(0, -extname(file).length)}.csv`

@@ -1,4 +1,5 @@
 /** `nexus cover new --source NAME`, for a source that gives a series. */
+
 import { rm } from 'node:fs/promises'
 import { extname } from 'node:path'
 import { bindFeed, describeFeed, takesPoint } from '@nexus/cover/design/named-feed'
@@ -6,6 +7,8 @@ import { fetchHistory } from '@nexus/cover/design/named-history'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/templates'
 import { gridSources } from '@nexus/cover/grid/products'
+import { applyTemplate, listSheetVariables } from '@nexus/cover/sheet/from-template'
+import { fetchVariables } from '@nexus/cover/sheet/named-history'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import {
@@ -81,7 +84,10 @@ export async function namedDesign(
     Object.entries(given).filter(([name]) => isChoice(name)),
     questions,
   )
-  const feed = { source: id, variable: choices['variable'] ?? variableFor(source, templateName, template), ...choices }
+  const variables = template?.design && Object.keys(listSheetVariables(applyTemplate(template.design, { settings })))
+  const needed =
+    variables && template?.variable === undefined ? variables : [template === null ? 'rain' : template.variable]
+  const feed = { source: id, variable: choices['variable'] ?? variableFor(source, templateName, needed), ...choices }
 
   const { unit, step } = bindSource(source, { ...exampleChoices(service), ...choices, variable: feed.variable }).options
   const isSeries = template?.index === SERIES
@@ -96,7 +102,7 @@ export async function namedDesign(
   const defaults = isSeries ? { unit: reading.unit, ...(needsEach && { each: 'mean' }) } : {}
 
   // these are asked first, so that no download is in vain
-  const limit = await questions.ask(options.limit, {
+  const limit = await questions.ask(options.limit ?? template?.design?.limit, {
     flag: '--limit',
     text: 'What does the cover pay at most in a year, such as 200 USD?',
     read: answer => answer,
@@ -108,6 +114,8 @@ export async function namedDesign(
       options: { ...options, station, limit, ...(templateName !== null && { template: templateName }) },
     })
     notes.push(...notesOn(source, first))
+    if (needed.length > 1)
+      return withFeed(design, { source: source.title.replace(/:.*/, ''), feed: { source: id, ...choices } }, places)
     return withFeed(design, { source: describeFeed(source, first, places.length > 1), feed }, places)
   }
 
@@ -132,7 +140,9 @@ export async function namedDesign(
   const column = isSeries ? feed.variable : `${feed.variable} (${unit})`
   const asking = askingOf(catalogue, options)
   const history = await withFlagNames(newOptions, () =>
-    fetchHistory(source, bound, { ...asking, from: options.from, column }),
+    variables
+      ? fetchVariables(source, bound, variables, { ...asking, from: options.from })
+      : fetchHistory(source, bound, { ...asking, from: options.from, column }),
   )
   await writeFileDurably(table, new TextEncoder().encode(history.table))
   for (const { name, last } of history.stopped)
@@ -140,7 +150,7 @@ export async function namedDesign(
       `Warning: ${id} has nothing for ${printable(name)} after ${last}. The price lacks the years since, and if the source has stopped, no cover on it can be settled`,
     )
   notes.push(`The past is in ${printable(table)}: ${history.first} to ${history.last}, from ${id}`)
-  const isUsual = feed.variable === (template?.variable ?? 'rain')
+  const isUsual = variables !== undefined || feed.variable === (template?.variable ?? 'rain')
   const howToRead = isSeries ? { value: column, ...(step !== undefined && { step }) } : isUsual ? {} : { value: column }
   return finish(table, howToRead).catch(async error => {
     await rm(table)
@@ -169,9 +179,13 @@ async function templateFor(
   })
 }
 
-function variableFor({ id, service }: NamedSource, name: string | null, template: Template | null): string {
-  const variable = template === null ? 'rain' : template.variable
-  if (variable !== undefined && Object.hasOwn(service.variables, variable)) return variable
+function variableFor(
+  { id, service }: NamedSource,
+  name: string | null,
+  needed: readonly (string | undefined)[],
+): string {
+  const [first] = needed
+  if (first !== undefined && needed.every(one => Object.hasOwn(service.variables, one ?? ''))) return first
   const known = Object.keys(service.variables).join(', ')
   throw inputError('wrong-source', `${id} does not measure what ${name ?? '--table'} needs. It has: ${known}`)
 }

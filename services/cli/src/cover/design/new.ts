@@ -19,8 +19,10 @@ import {
   type WrittenGauges,
   type WrittenRule,
 } from '@nexus/cover/design/schema'
+import { wholeTemplate } from '@nexus/cover/design/template'
 import {
   templates as builtInTemplates,
+  modelTemplates,
   type Shape,
   shapes,
   type Template,
@@ -30,6 +32,10 @@ import { designVersions } from '@nexus/cover/design/versions'
 import { designText } from '@nexus/cover/design/write'
 import { gridSources } from '@nexus/cover/grid/products'
 import { withDesignPack } from '@nexus/cover/marketplace/design'
+import { fitToHistory } from '@nexus/cover/sheet/fit-history'
+import { applyTemplate, listSheetVariables } from '@nexus/cover/sheet/from-template'
+import { isSheet } from '@nexus/cover/sheet/schema'
+import { isSimpleModel } from '@nexus/cover/sheet/simple-models'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
@@ -55,8 +61,9 @@ export async function newDesign(file: string, settings: readonly string[], given
   const ofPack =
     given.pack === undefined ? null : await (await import('./pack.ts')).choosePackTemplate(given.pack, given, builtIn)
   const catalogue = withDesignPack(builtIn, ofPack?.design.pack)
-  const templates = ofPack ? { [ofPack.name]: ofPack.template } : builtInTemplates
-  const options = ofPack ? { ...given, template: ofPack.name, source: ofPack.template.source ?? given.source } : given
+  const chosen = ownTemplate(given) ?? ofPack
+  const templates = chosen ? { [chosen.name]: chosen.template } : { ...builtInTemplates, ...modelTemplates }
+  const options = chosen ? { ...given, template: chosen.name, source: ofPack?.template.source ?? given.source } : given
   const named = seriesSource(catalogue, options.source)
   requireEffect(named === null ? options : withoutSource(options))
   if (options.table !== undefined && settings.length > 0)
@@ -74,7 +81,9 @@ export async function newDesign(file: string, settings: readonly string[], given
       notes,
       isOwnFile: named === null && ofPack === null,
     }
-    const own = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
+    const drafted = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
+    // A pack's author has chosen its model.
+    const own = ofPack && !ofPack.template.design ? drafted : await fitted(drafted, asked)
     const design = {
       ...own,
       ...ofPack?.design,
@@ -100,6 +109,37 @@ export async function newDesign(file: string, settings: readonly string[], given
   } finally {
     questions.close()
   }
+}
+
+/** The term sheet of `--index`, with a phase for each season. */
+function ownTemplate({ index, season, pays, limit, template, table, pack }: NewOptions) {
+  if (index === undefined) return null
+  if ((template ?? table ?? pack) !== undefined)
+    throw inputError('usage', '--index has no effect with --template, --table or --pack: leave out one of them')
+  if (season === undefined || pays === undefined || limit === undefined)
+    throw inputError('usage', '--index needs --season, --pays and --limit')
+  return {
+    name: 'own',
+    template: wholeTemplate(index, { limit, phases: season.map(days => ({ season: days, index, pays })) }),
+  }
+}
+
+async function fitted(design: WrittenDesign, { file, options, catalogue, notes }: Asked): Promise<WrittenDesign> {
+  // Scripts rely on the designs of the earlier names. Only their index of gauges was wrong.
+  const isNamed = (options.template ?? options.table) !== undefined
+  if (isNamed && !isSheet(design) && !design.gauges && !Object.hasOwn(modelTemplates, `${options.template}`)) {
+    const model = `${design.index ?? RAIN}`
+    const remedy = options.table === undefined ? `use --template ${model}` : 'add "gaps": {} to it'
+    if (Object.hasOwn(modelTemplates, model))
+      notes.push(`Warning: this design pays nothing for a season with a missing day. For a rule for gaps, ${remedy}`)
+    return design
+  }
+  const station = resolve(dirname(file), `${design.station}`)
+  if (!isSheet(design) && !existsSync(station))
+    return isSimpleModel(`${design.index ?? RAIN}`) ? { ...design, gaps: {} } : design
+  const found = await fitToHistory(design, { ...(await readHistoryFiles([station])), host: nodeHost, catalogue })
+  notes.push(...found.notes.map(printable))
+  return found.design
 }
 
 /** An option that another one makes useless was meant to do something. */
@@ -155,7 +195,7 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
     read: required('the name of a file'),
   })
   const gauges = options.source === 'stations' ? { gauges: await gaugesFor(asked, template) } : {}
-  const limit = await questions.ask(options.limit, {
+  const limit = await questions.ask(options.limit ?? template?.design?.limit, {
     flag: '--limit',
     text: 'What does the cover pay at most in a year, such as 200 USD?',
     read: answer => parseMoney(answer),
@@ -166,6 +206,18 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
     limit: moneyText(limit.assets, limit).replaceAll(',', ''),
     ...(options.source !== 'stations' && gridFields(past?.grid ?? (await gridOfHistory(station)))),
     ...gauges,
+  }
+  if (template?.design) {
+    if ((options.payout ?? options.losses) !== undefined)
+      throw inputError(
+        'usage',
+        '--payout and --losses have no effect on a term sheet, which states its payouts: leave them out',
+      )
+    const settings = { ...template.settings, ...(await settingsFor(asked, template)) }
+    const own = options.index === undefined && { seasons: options.season, pays: options.pays }
+    if (Object.values(builtInTemplates).includes(template))
+      asked.notes.push('This is an example: change its dates, thresholds and amounts to fit your place')
+    return { ...written, ...applyTemplate(template.design, { limit: written.limit, settings, ...own }) }
   }
   return template === null
     ? {
@@ -181,7 +233,8 @@ const METRIC_OF: Readonly<Record<string, WrittenGauges['metric']>> = { mm: 'rain
 async function gaugesFor({ options, questions, catalogue }: Asked, template: Template | null) {
   const model = template === null || template.index === RAIN ? null : template.index
   const { unit } = describeIndex(catalogue)(model, template?.settings)
-  const metric = METRIC_OF[unit]
+  const quantities = template?.design && Object.values(listSheetVariables(template.design)).map(one => one.quantity)
+  const metric = quantities ? Object.values(METRIC_OF).find(one => quantities.includes(one)) : METRIC_OF[unit]
   if (metric === undefined)
     throw inputError(
       'usage',
@@ -279,6 +332,8 @@ async function fromTemplate(
     return { ...about, ...fitted.design }
   }
   const suggested = await suggestRules(history, { seasons, shape, side: template.side })
+  if (suggested.kind === 'portfolio' && options.source === 'stations')
+    throw inputError('usage', `${station} has the past of several gauges: say what their median pays with --pays`)
   return suggested.kind === 'single'
     ? { ...about, ...withRules(suggested.rules) }
     : { ...about, ...withRules([]), places: suggested.places }

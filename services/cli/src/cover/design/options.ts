@@ -1,11 +1,15 @@
-import { shapes, templates } from '@nexus/cover/design/templates'
+import { modelTemplates, shapes, templates } from '@nexus/cover/design/templates'
 import { inputError } from '@nexus/kit/errors'
 import { flag, type Input, jsonOption, optional, repeated, required, withDefault } from '../../shared/fields.ts'
 import { networkOptions } from '../../shared/network-options.ts'
 
 export const newOptions = {
   ...networkOptions,
-  template: optional('name', `What the cover is against: ${Object.keys(templates).join(', ')}`),
+  template: optional(
+    'name',
+    `What the cover is against: ${Object.keys({ ...templates, ...modelTemplates }).join(', ')}`,
+  ),
+  index: optional('expression', 'Instead of --template: your own index, such as "max(runs(tmax > 43.7))"'),
   pack: optional('pack', 'Take the template from a marketplace pack: NAME@VERSION, its ID, or a folder to try'),
   table: optional('file', 'Take the phases from a table with Trigger, Exit, Payout per mm and Maximum payout'),
   station: optional('file', 'File with the measurements of past years'),

@@ -1,3 +1,5 @@
+import { phaseIndex } from '../../design/phase.ts'
+import { gapsText } from '../../sheet/gap-report.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
 import { moneyText } from '../money.ts'
@@ -9,6 +11,13 @@ import { basisRiskText } from './basis-risk.ts'
 /** The rules of the cover. */
 export function rulesText({ design }: Report): string[] {
   const together = combinationText(design)
+  if (design.sheet) {
+    const rules = design.phases.map(
+      phase =>
+        `${together ? `${phase.name}, ` : ''}${phase.when}: ${phase.index?.title}. Pays${phase.isEarly ? ', as soon as it is certain,' : ''} ${paysText(design, phase)}`,
+    )
+    return together ? [...rules, `Pays ${together}`] : rules
+  }
   if (together === null) return design.phases.map(phase => `Pays ${paysText(design, phase)}`)
   const phases = design.phases.map(
     phase =>
@@ -24,6 +33,7 @@ export function findings(report: Report): string[] {
     paidText(report),
     ...outOfSampleText(report),
     ...missingText(report),
+    ...gapsText([report]),
     ...doubtsText(report),
     ...riskText(report),
     ...fallbackText(report),
@@ -104,9 +114,11 @@ export function fittedText(report: Report): string[] {
   return [`Second opinion: ${amount}, from a gamma distribution fitted to the rain`]
 }
 
-function trendText({ trends, design: { index, phases } }: Report): string[] {
+function trendText({ trends, design }: Report): string[] {
+  const { phases } = design
   return trends.flatMap((trend, n) => {
     if (!trend?.isSignificant) return []
+    const index = phaseIndex(design, phases[n])
     const change = `${Math.abs(trend.perDecade).toFixed(index.decimals)} ${index.unit}`
     const of = phases.length === 1 ? '' : ` of ${phases[n]?.name}`
     return `Trend: the index${of} ${trend.perDecade < 0 ? 'falls' : 'rises'} by ${change} in ten years, so old years may say little about the next`

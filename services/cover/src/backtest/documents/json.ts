@@ -1,5 +1,6 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatDay } from '../../../../../oracles/shared/calendar.ts'
+import { gapsText, yearsByStep } from '../../sheet/gap-report.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
@@ -31,6 +32,8 @@ export function describeBacktest(report: Report) {
     phases: phases.map((phase, n) => ({
       name: phase.name,
       season: phase.when,
+      /** Only in a term sheet, whose phases have different indexes. */
+      ...(phase.index && { index: phase.index, paysEarly: phase.isEarly === true }),
       pays: paysText(design, phase),
       /** As in a terms file. */
       formula: { rounding: phase.formula.rounding, knots: phase.formula.knots },
@@ -44,14 +47,16 @@ export function describeBacktest(report: Report) {
       from: formatDay(result.first),
       to: formatDay(result.end - 1),
       missingDays: result.missingDays,
-      phases: result.phases.map(phase => ({
-        index: phase.x === null ? null : indexText(report, phase),
+      phases: result.phases.map((phase, n) => ({
+        index: phase.x === null ? null : indexText(report, phase, n),
         ...(phase.date === undefined ? {} : { date: phase.date }),
         payout: payoutJson(phase.payout),
       })),
       payout: payoutJson(result.payout),
       reason: result.reason || null,
     })),
+    /** Only for a term sheet: the years in which a phase needed each step of the rule for gaps. */
+    ...(report.gaps && { gaps: yearsByStep(report.gaps), gapSummary: gapsText([report]).join('') }),
     counted,
     paid: report.paid,
     /** Only for a learned model: `inSample` and `outOfSample`. */

@@ -1,6 +1,7 @@
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { html, Markup, nothing } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
+import { phaseIndex } from '../../design/phase.ts'
 import { type BasisRisk, basisRisk } from '../basis-risk.ts'
 import { implausibleText } from '../implausible.ts'
 import { amountText, exactText, moneyText } from '../money.ts'
@@ -63,7 +64,7 @@ ${main}`,
 
 export function backtestPage(report: Report): string {
   const { design, source, understood, years, expectedLoss, premium } = report
-  const { index, limit, phases, name: title } = design
+  const { limit, phases, name: title } = design
   const isOne = phases.length === 1
   const results = years.map(result => ({ result, name: yearName(report, result.year), note: yearNote(report, result) }))
   const head = (text: string) => html`<th scope="col" class="number">${text}</th>`
@@ -74,7 +75,7 @@ export function backtestPage(report: Report): string {
 ${phases.map(
   (phase, n) =>
     html`<figure><div class="plot" tabindex="0" role="group" aria-label="Payout">${payoutCurve(
-      index,
+      phaseIndex(design, phase),
       phase,
       results.flatMap(({ result, name }) => {
         const year = result.phases[n]
@@ -94,12 +95,13 @@ ${phases.map(
     })),
   })}</div><figcaption>Payouts. Grey: no result.</figcaption></figure>
 ${phases.map((phase, n) => {
+  const index = phaseIndex(design, phase)
   const about = isOne ? index.title : `${index.title}, ${phase.name}`
   return html`<figure><div class="plot" tabindex="0" role="group" aria-label="Index">${barChart({
     title: `${about}, each year`,
     unit: index.unit,
     bars: results.map(({ result, name, note }) => {
-      const text = indexText(report, { x: result.phases[n]?.x ?? null })
+      const text = indexText(report, { x: result.phases[n]?.x ?? null }, n)
       return { name, value: text === '' ? null : Number(text), text: text === '' ? note : `${text} ${index.unit}` }
     }),
   })}</div><figcaption>${about}. Grey: no result.</figcaption></figure>`
@@ -113,10 +115,10 @@ ${
       )}</tbody></table></section>`
 }
 <section><h2>Years</h2>
-<table class="years"><thead><tr><th scope="col">year</th>${phases.map(({ name }) => html`${head(isOne ? `index (${index.unit})` : `${name} (${index.unit})`)}${isOne ? nothing : head(`${name} (${limit.currency})`)}`)}${head('missing days')}${head('payout')}${head(limit.currency)}<th scope="col">note</th></tr></thead>
+<table class="years"><thead><tr><th scope="col">year</th>${phases.map(({ name, index = design.index }) => html`${head(isOne ? `index (${index.unit})` : `${name} (${index.unit})`)}${isOne ? nothing : head(`${name} (${limit.currency})`)}`)}${head('missing days')}${head('payout')}${head(limit.currency)}<th scope="col">note</th></tr></thead>
 <tbody>${results.map(
     ({ result, name, note }) =>
-      html`<tr><th scope="row">${name}</th>${result.phases.map(phase => html`${number(indexText(report, phase))}${isOne ? nothing : number(amount(phase.payout))}`)}${number(`${result.missingDays}`)}${number(result.payout ? shareText(result.payout.wad) : '')}${number(amount(result.payout))}<td>${note}</td></tr>`,
+      html`<tr><th scope="row">${name}</th>${result.phases.map((phase, n) => html`${number(indexText(report, phase, n))}${isOne ? nothing : number(amount(phase.payout))}`)}${number(`${result.missingDays}`)}${number(result.payout ? shareText(result.payout.wad) : '')}${number(amount(result.payout))}<td>${note}</td></tr>`,
   )}</tbody></table></section>
 <section><h2>Data</h2><p>${`${source}: ${understood}`}</p></section>
 <section><h2>Method</h2><ul>${methodText(report).map(line => html`<li>${line}</li>`)}</ul></section>

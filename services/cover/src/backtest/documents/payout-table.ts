@@ -1,5 +1,6 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import type { Design, DesignPhase } from '../../design/design.ts'
+import { phaseIndex } from '../../design/phase.ts'
 import { partsOf } from '../../terms/trigger.ts'
 import { payoutOf } from '../backtest.ts'
 import { moneyText } from '../money.ts'
@@ -8,7 +9,8 @@ import { moneyText } from '../money.ts'
 const EXAMPLES = 4
 
 /** The payouts of a phase, for people: each level, and some examples where it pays in proportion. */
-export function payoutTable({ index }: Design, phase: DesignPhase): [when: string, payout: string][] {
+export function payoutTable(design: Design, phase: DesignPhase): [when: string, payout: string][] {
+  const index = phaseIndex(design, phase)
   const number = (x: bigint) => trimDecimal(unscaleDecimal(x, index.decimals))
   const paid = (x: bigint) => {
     const { assets } = payoutOf(phase, x)

@@ -10,10 +10,10 @@ import { type Place, type Report, yearName } from '../report.ts'
 export const PLACES_START = '\ufeffplace,first year,last year,'
 
 /** For each phase: the index at which it begins to pay (attachment), and at which it pays in full (exhaustion). */
-export const attachmentAndExhaustion = ({ phases, index }: Design): [trigger: string, exit: string][] =>
+export const attachmentAndExhaustion = ({ phases }: Design): [trigger: string, exit: string][] =>
   phases.map(({ formula }) => {
     const { trigger, exit } = reachOf(formula)
-    const text = (x: bigint) => trimDecimal(unscaleDecimal(x, index.decimals))
+    const text = (x: bigint) => trimDecimal(unscaleDecimal(x, formula.xDecimals))
     return [text(trigger), text(exit)]
   })
 
@@ -29,9 +29,9 @@ export function placesTable(
   { phases, index, limit: { currency, decimals } }: Design,
 ): string {
   const names = [
-    ...phases.flatMap(({ name }) => {
+    ...phases.flatMap(({ name, index: { unit } = index }) => {
       const own = phases.length === 1 ? '' : `${name} `
-      return [`${own}trigger (${index.unit})`, `${own}exit (${index.unit})`]
+      return [`${own}trigger (${unit})`, `${own}exit (${unit})`]
     }),
     'years with a result',
     'years paid',

@@ -1,5 +1,6 @@
 import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { phaseIndex } from '../../design/phase.ts'
 import { basisRisk, type PortfolioBasisRisk } from '../basis-risk.ts'
 import { implausiblePlacesText } from '../implausible.ts'
 import { amountText, moneyText } from '../money.ts'
@@ -67,7 +68,7 @@ ${
     ? nothing
     : html`<section><h2>Places</h2>
 ${mapFigure(places, outlines)}
-<div class="plot" tabindex="0" role="group" aria-label="Places"><table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${first.design.index.unit})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}${risk === null ? nothing : [head('losses unpaid'), head('payouts without loss')]}<th scope="col">note</th></tr></thead>
+<div class="plot" tabindex="0" role="group" aria-label="Places"><table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${[...new Set(first.design.phases.map(phase => phaseIndex(first.design, phase).unit))].join(', ')})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}${risk === null ? nothing : [head('losses unpaid'), head('payouts without loss')]}<th scope="col">note</th></tr></thead>
 <tbody>${rows}</tbody></table></div></section>
 <section><h2>Data</h2><p>${`${first.source}, first place: ${first.understood}`}</p></section>
 <section><h2>Method</h2><ul>${methodText(reports.find(({ losses }) => losses !== null) ?? first, true).map(line => html`<li>${line}</li>`)}</ul></section>`

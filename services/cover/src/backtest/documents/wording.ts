@@ -7,6 +7,10 @@ import { civilFromDays, daysFromCivil } from '../../../../../oracles/shared/cale
 import type { Design, DesignPhase } from '../../design/design.ts'
 import { describeGrid, gridOfReport } from '../../design/grid.ts'
 import { START_MODEL } from '../../design/starts.ts'
+import { capitalise } from '../../sheet/feed-words.ts'
+import { LANGUAGES, lookUp, WORDS } from '../../sheet/language.ts'
+import { SAID_SETTINGS, seriesWords } from '../../sheet/series-words.ts'
+import { sheetWording } from '../../sheet/wording.ts'
 import { formulaId } from '../../terms/formula.ts'
 import { reachOf } from '../../terms/reach.ts'
 import { partsOf } from '../../terms/trigger.ts'
@@ -47,13 +51,15 @@ export function wordingPage(design: Design, reports: readonly Report[]): string 
       isStandalone: true,
       mark: new Markup(WORDING_MARK),
     },
-    html`<header><p class="kind">What this insurance covers</p><h1>${name}</h1>
+    design.sheet
+      ? sheetBody(design, reports)
+      : html`<header><p class="kind">What this insurance covers</p><h1>${name}</h1>
 <p class="when">${`It pays up to ${moneyText(limit.assets, limit)} a year when ${perilOf(design)}. You do not have to prove a loss, and nobody visits your field.`}</p></header>
 <main>
 ${reports.map(report => placeSection(report, isOne))}
 <section><h2>Who computes the payout, and when it comes</h2><ul>
 <li>${`The payout depends only on the measurements of ${(first && sourceOf(first)) ?? 'the station'}. It does not depend on what you or the insurer say.`}</li>
-<li>After the last day, independent operators compute the payout from the published measurements, and sign it.</li>
+<li>After the last day, the network's operators compute the payout from the published measurements, and sign it.</li>
 <li>Then anyone can object for some days. Without an objection, or once it is decided, the money is paid. You need not ask for it.</li>
 <li>Anyone can compute the payout again from the same measurements.</li></ul></section>
 <section><h2>What it does not cover</h2><ul>
@@ -63,6 +69,25 @@ ${notCovered(design).map(text => html`<li>${text}</li>`)}
 <section><h2>For the regulator</h2>${reports.map(report => regulatorText(report, first && report !== first ? methodText(first) : []))}</section>
 </main>`,
   )
+}
+
+/** The design's language comes first. A cover of one place also has the others. */
+function sheetBody({ name, sheet }: Design, reports: readonly Report[]): Markup {
+  const [first] = reports
+  const languages = [...new Set([sheet?.language ?? 'en', ...(reports.length === 1 ? LANGUAGES : [])])]
+  const sections = reports.flatMap(report =>
+    languages.map(language => {
+      const title =
+        reports.length > 1 ? report.design.name : new Intl.DisplayNames(language, { type: 'language' }).of(language)
+      const paragraphs = sheetWording(report, language).map(text => html`<p>${text}</p>`)
+      return html`<section lang="${language}" dir="${language === 'ar' ? 'rtl' : 'ltr'}"><h2>${title ?? language}</h2>${paragraphs}</section>`
+    }),
+  )
+  return html`<header><p class="kind">What this insurance covers</p><h1>${name}</h1></header>
+<main>
+${sections}
+<section><h2>For the regulator</h2>${reports.map(report => regulatorText(report, first && report !== first ? methodText(first) : []))}</section>
+</main>`
 }
 
 function placeSection(report: Report, isOne: boolean): Markup {
@@ -95,6 +120,7 @@ function placeSection(report: Report, isOne: boolean): Markup {
 /** The wording for the document of a pool's offer, in paragraphs. Buyers choose their sum insured, so it gives shares of that. */
 export function offerWording(report: Report): string[] {
   const { design } = report
+  if (design.sheet) return sheetWording(report)
   const { phases, limit, combination, maxMissingDays, fallback } = design
   const isOne = phases.length === 1
   const phaseText = (phase: DesignPhase) => {
@@ -133,18 +159,31 @@ function gridRows(report: Report): [name: string, text: string][] {
 const isProportional = ({ formula }: DesignPhase): boolean => partsOf(formula).some(({ first, last }) => first !== last)
 
 /** In words: too little or too much of what. */
-function perilOf({ phases, index }: Design): string {
+function perilOf(design: Design): string {
+  const { phases, index } = design
   const isLess = phases.some(({ formula }) => {
     const { trigger, exit } = reachOf(formula)
     return exit < trigger || (formula.knots[0].below > 0n && exit === trigger)
   })
+  if (index.model === 'series') return `the ${seriesTitle(design)} is too ${isLess ? 'low' : 'high'}`
   if (index.unit === 'mm') return isLess ? 'it rains too little' : 'it rains too much'
   if (index.unit === 'days') return `there are too ${isLess ? 'few' : 'many'} ${index.title.toLowerCase()}`
   return `the ${index.title.toLowerCase()} is too ${isLess ? 'low' : 'high'}`
 }
 
-const measureOf = ({ phases, index }: Design, { name }: DesignPhase): string =>
-  `${index.model === null || index.model === START_MODEL ? 'Rain of these days' : index.title}${phases.length === 1 ? '' : `, ${name}`}`
+function seriesTitle({ written: { settings = {}, feed } }: Design): string {
+  const column = `${feed?.['variable'] ?? settings['value'] ?? settings['variables'] ?? 'value'}`.replace(
+    / ?\(.*\)$/,
+    '',
+  )
+  return seriesWords(settings, lookUp(WORDS.en.quantities, column.toLowerCase()) ?? column)
+}
+
+function measureOf(design: Design, { name }: DesignPhase): string {
+  const { model, title } = design.index
+  const own = model === 'series' ? capitalise(seriesTitle(design)).replace(/,$/, '') : title
+  return `${model === null || model === START_MODEL ? 'Rain of these days' : own}${design.phases.length === 1 ? '' : `, ${name}`}`
+}
 
 /** `1 March to 31 May`; for a season that starts with rain, days after the start. */
 function datesOf({ index }: Design, { season, params }: DesignPhase): string {
@@ -170,6 +209,7 @@ function settingsOf({ design, code }: Report): [name: string, text: string][] {
   if (design.index.model === START_MODEL) return []
   const { properties = {} } = code.model.paramSchema
   return Object.entries(code.params).flatMap(([name, value]) => {
+    if (code.model.id === 'series' && SAID_SETTINGS.includes(name)) return []
     const description = properties[name]?.['description']
     const text = name === 'coefficients' ? `SHA-256 ${sha256Hex(new TextEncoder().encode(`${value}`))}` : `${value}`
     return typeof description === 'string' ? [[description.replace(/\.(?: Default: [^.]*\.)?$/, ''), text]] : []

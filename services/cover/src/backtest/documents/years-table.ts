@@ -1,6 +1,7 @@
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatDay } from '../../../../../oracles/shared/calendar.ts'
+import { gapNote } from '../../sheet/gap-report.ts'
 import type { YearResult } from '../backtest.ts'
 import { indexText, type Report, yearName } from '../report.ts'
 
@@ -13,13 +14,9 @@ export function yearsTable(report: Report): string {
   const { index, limit, phases } = design
   const money = (assets: bigint | undefined) => (assets === undefined ? '' : unscaleDecimal(assets, limit.decimals))
   const isOne = phases.length === 1
-  const hasDates = index.model !== null
-  const names = phases.flatMap(({ name }) => {
-    const own = [
-      ...(hasDates ? ['date'] : []),
-      `index (${index.unit})`,
-      ...(isOne ? [] : [`payout (${limit.currency})`]),
-    ]
+  const hasDates = index.model !== null && !design.sheet
+  const names = phases.flatMap(({ name, index: { unit } = index }) => {
+    const own = [...(hasDates ? ['date'] : []), `index (${unit})`, ...(isOne ? [] : [`payout (${limit.currency})`])]
     return isOne ? own : own.map(what => `${name}: ${what}`)
   })
   const rows = years.map(result => [
@@ -27,9 +24,9 @@ export function yearsTable(report: Report): string {
     formatDay(result.first),
     formatDay(result.end - 1),
     `${result.missingDays}`,
-    ...result.phases.flatMap(phase => [
+    ...result.phases.flatMap((phase, n) => [
       ...(hasDates ? [phase.date ?? ''] : []),
-      indexText(report, phase),
+      indexText(report, phase, n),
       ...(isOne ? [] : [money(phase.payout?.assets)]),
     ]),
     result.payout === null ? '' : unscaleDecimal(result.payout.wad / 10n ** 12n, 4),
@@ -41,10 +38,10 @@ export function yearsTable(report: Report): string {
 }
 
 /** Why a year has no result, or how its payout agrees with the loss that people remember. */
-export function yearNote({ losses, fallback }: Report, { year, reason }: YearResult): string {
+export function yearNote({ losses, fallback, gaps = [] }: Report, { year, reason }: YearResult): string {
   if (reason !== '') return `no result: ${reason}`
   const source = fallback?.used.includes(year) ? `by ${fallback.source}` : ''
-  return [lossNote(losses, year), source].filter(note => note !== '').join(', ')
+  return [lossNote(losses, year), gapNote(gaps, year) || source].filter(note => note !== '').join(', ')
 }
 
 function lossNote(losses: Report['losses'], year: number): string {

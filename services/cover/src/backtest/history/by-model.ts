@@ -27,9 +27,11 @@ export async function indexByModel(
     found?.observations.push(observation)
   }
   return ({ year, first, end }) => {
-    // an index in per cent of other years needs these too
+    // an index that compares with other years needs these too
     const observations =
-      normalised['normal'] === undefined ? (byYear.get(year)?.observations ?? []) : dataset.observations
+      normalised['normal'] === undefined && model.id !== 'spi'
+        ? (byYear.get(year)?.observations ?? [])
+        : dataset.observations
     const window = { from: first * SECONDS_PER_DAY, to: end * SECONDS_PER_DAY }
     const result = runner.run({ ...dataset, observations }, normalised, window)
     const { index, quality } = result

@@ -4,6 +4,8 @@ import { isZip } from '@nexus/kit/tables/archive'
 import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
 import { sheetOf } from '../../../../../oracles/shared/table/workbook.ts'
 import type { Design } from '../../design/design.ts'
+import type { Sheet } from '../../sheet/schema.ts'
+import { USUAL_VARIABLES } from '../../sheet/variables.ts'
 import type { StationsInput, Study } from '../study.ts'
 import type { BatchStore } from './station-store.ts'
 import { type StationTable, stationSplitter, stationsAre } from './stations.ts'
@@ -31,7 +33,8 @@ export async function hasSeveralStations(error: unknown, history: Input): Promis
   if (!(error instanceof NexusError)) return false
   if (error.code === 'several-stations') return true
   // some parsers know no stations, or none that have a column of their own
-  if (error.code === 'duplicate-time') return (await stationTables(history)).size > 1
+  if (error.code === 'duplicate-time' || (error.code === 'no-column' && history.design.sheet))
+    return (await stationTables(history)).size > 1
   return error.code === 'no-column' && stationsAre(tableText(history.bytes), namedColumns(history.design)) === 'across'
 }
 
@@ -57,8 +60,22 @@ export async function splitHistory(
 ): Promise<ReadonlyMap<string, StationTable>> {
   const named = { ...namedColumns(design), place: findSetting(design, 'placeColumn') }
   const sheet = findSetting(design, 'sheet')
-  const splitter = stationSplitter(named, VALUES[design.index.model ?? ''], store)
+  const splitter = stationSplitter(
+    named,
+    Object.keys(design.sheet?.variables ?? {})[0] ?? VALUES[design.index.model ?? ''],
+    store,
+  )
   if (isZip(bytes)) splitter.add(sheetOf(bytes, sheet, text => stationsAre(text, named) !== null).text)
   else for await (const text of pieces ?? [tableText(bytes)]) splitter.add(text)
-  return splitter.end()
+  const tables = splitter.end()
+  return design.sheet && areVariables([...tables.values()], design.sheet) ? new Map() : tables
+}
+
+/** Columns side by side are no stations if a term sheet needs several, or one of them is named as a variable is. */
+function areVariables(tables: readonly StationTable[], { variables }: Sheet): boolean {
+  if (tables[0]?.column !== null) return false
+  const own = Object.values(variables)
+  const names = Object.keys({ ...USUAL_VARIABLES, ...variables }).map(name => name.toLowerCase())
+  const isVariable = ({ name }: StationTable) => names.includes(name.toLowerCase().replace(/ *[([].*/, ''))
+  return own.length > 1 || own[0]?.column !== undefined || tables.some(isVariable)
 }

@@ -19,7 +19,11 @@ export function dossier(study: Study, reports: readonly Report[], folder: string
 
 /** @param folder where the certificate will stand */
 export const certificateText = (study: Study, reports: readonly Report[], folder: string): string =>
-  `${JSON.stringify(createCertificate(designSeenFrom(folder, study), reports, study.losses), null, 2)}\n`
+  `${JSON.stringify(createCertificate(designSeenFrom(folder, asTested(study, reports)), reports, study.losses), null, 2)}\n`
+
+/** A cover without a design file can become a term sheet in its back-test. */
+const asTested = (study: Study, [report]: readonly Report[]): Study =>
+  report?.design.sheet && !study.design.sheet ? { ...study, design: report.design } : study
 
 /** The design with the paths of its histories relative to the folder of the certificate. */
 function designSeenFrom(folder: string, { design, file }: Study): WrittenDesign {

@@ -1,9 +1,11 @@
 /** One offer of a pool file: its schema, and the products that it needs. */
+
 import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
 import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
+import { requireMatchingFeed } from '../../sheet/check-terms.ts'
 import { encodeOfferDocument } from '../../terms/offer-document.ts'
 import type { TermsDocument } from '../../terms/terms.ts'
 import { type FeedCatalogue, readTerms } from '../../terms/written.ts'
@@ -81,7 +83,7 @@ const seconds = z
   .int()
   .min(1)
   .max(2 ** 32 - 1)
-const windowsSchema = z.strictObject({ lengthSeconds: seconds, stepSeconds: seconds })
+const windowsSchema = z.strictObject({ lengthSeconds: z.union([z.literal(0), seconds]), stepSeconds: seconds })
 
 /** A file may name another file here. The command line reads it, and passes its JSON. */
 const jsonOrFile = z.union([z.string().min(1), z.looseObject({})])
@@ -279,6 +281,7 @@ function parsePart(part: WrittenPart, reportDays: number | undefined, context: O
   if (part.windows && !product.paysAnyReading)
     throw inputError('bad-pool', 'windows is only for terms with "readings": "any": remove it, or change the terms')
   const windows = product.paysAnyReading && context.version === 2 ? (part.windows ?? SINGLE_DAYS) : null
+  requireMatchingFeed(document, windows)
   const { from, to } = document.terms
   if (windows && windows.lengthSeconds > to - from)
     throw inputError(

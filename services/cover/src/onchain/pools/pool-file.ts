@@ -5,6 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
+import { isCumulative } from '@nexus/runtime/pools/windows'
 import type { Address } from 'viem'
 import { z } from 'zod'
 import { addAuthorShares } from '../../marketplace/sale.ts'
@@ -25,7 +26,7 @@ import {
   withPlace,
 } from './offer-file.ts'
 import { type PoolTerms, type PremiumShare, shareKinds } from './pool-terms.ts'
-import { type PoolsVersion, readPoolsVersion } from './version.ts'
+import { type PoolsVersion, readPoolsVersion, takesCumulativeReadings } from './version.ts'
 
 export type { OfferDefinition, PartDefinition, PlannedOffer } from './offer-file.ts'
 
@@ -172,6 +173,12 @@ export async function parsePool(network: Readable, definition: unknown, options:
       'operators of this chain have no bonds, so a pool with maxBondPercent could never sell: use a chain with bonds, or leave out maxBondPercent',
     )
   const planned = offers.map(offer => offer.planned)
+  const paysEarly = planned.some(({ parts }) => parts.some(({ windows }) => isCumulative(windows)))
+  if (paysEarly && !(await takesCumulativeReadings(network)))
+    throw inputError(
+      'not-supported',
+      `this chain's pools cannot pay before a season ends: add "early": false to the design`,
+    )
   const shares = await addAuthorShares(network, planned, await resolveShares(network, await listShares(network, pool)))
   if (version === 1 && shares.length > 0)
     throw inputError('not-supported', "this chain has pools of the first version, which cannot pay a pack's author")

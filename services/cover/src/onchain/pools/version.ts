@@ -1,4 +1,5 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { inputError } from '@nexus/kit/errors'
 import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
 import type { Address, PublicClient } from 'viem'
@@ -35,3 +36,15 @@ export const readPoolsVersion = async (network: {
   client: ContractReader
   manifest: Pick<Readable['manifest'], 'contracts'>
 }): Promise<PoolsVersion> => readPoolsVersionAt(network.client, coverPoolsOf(network.manifest).address)
+
+/** Whether the network's products can pay early. Those of earlier releases have no `rulesVersion()`. */
+export async function takesCumulativeReadings(network: Parameters<typeof readPoolsVersion>[0]): Promise<boolean> {
+  const { client, manifest } = network
+  try {
+    const address = await client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' })
+    return (await client.readContract({ address, abi: coverProductsAbi, functionName: 'rulesVersion' })) >= 3n
+  } catch (error) {
+    if (revertDataOf(error) === '0x') return false
+    throw explainFailure(error)
+  }
+}

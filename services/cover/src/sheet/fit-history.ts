@@ -1,0 +1,121 @@
+/** Fits a new design to its history: the calendars of its variables, and the rule for gaps. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import type { Dataset } from '@nexus/kit/observation'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { listNodes } from '../../../../oracles/models/expression/syntax.ts'
+import { findSetting, stationTables } from '../backtest/history/station-tables.ts'
+import { tableBytes } from '../backtest/history/stations.ts'
+import type { Study } from '../backtest/study.ts'
+import { describeIndex } from '../design/describe-index.ts'
+import { type Design, readDesign } from '../design/design.ts'
+import { RAIN, type WrittenDesign } from '../design/schema.ts'
+import { readVariable } from './history.ts'
+import { measureSheet } from './measure.ts'
+import { compile } from './rule.ts'
+import { isSheet } from './schema.ts'
+import { isSimpleModel } from './simple-models.ts'
+
+type Past = Omit<Study, 'design' | 'losses'>
+
+export interface Fitted {
+  design: WrittenDesign
+  /** What the seller should know, a sentence each. */
+  notes: readonly string[]
+}
+
+/** Reads a design that names no table of places. @throws NexusError `bad-design` */
+export function readWritten(catalogue: Catalogue, written: WrittenDesign): Design {
+  try {
+    return readDesign(JSON.stringify(written), 'design', { indexOf: describeIndex(catalogue), tableIn: () => '' })
+  } catch (error) {
+    if (error instanceof NexusError) error.message = error.message.replace(/^design(?:, |:\n)|line 1: /g, '')
+    throw error
+  }
+}
+
+/**
+ * Tries a term sheet on its first station. A design of a simple model becomes a term sheet if its history can be read as one.
+ * @throws NexusError what the history of a term sheet is refused for
+ */
+export async function fitToHistory(written: WrittenDesign, past: Past): Promise<Fitted> {
+  if (isSheet(written)) return trySheet(written, past)
+  if (!isSimpleModel(`${written.index ?? RAIN}`)) return { design: written, notes: [] }
+  try {
+    return await trySheet({ ...written, gaps: {} }, past)
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
+    return {
+      design: written,
+      notes: [`This design is no term sheet, so a season with gaps may have no result (${error.message})`],
+    }
+  }
+}
+
+async function trySheet(written: WrittenDesign, past: Past): Promise<Fitted> {
+  const { catalogue } = past
+  const stated = readWritten(catalogue, written)
+  const stations = await listStations(stated, past)
+  const [place] = stated.places
+  const chosen = findSetting(stated, 'station') ?? place?.station
+  const isSplit = stations.size > 1 && findSetting(stated, 'where') === null
+  const station = isSplit ? (stations.get(plainName(chosen ?? '')) ?? [...stations.values()][0]) : undefined
+  const bytes = station ? tableBytes(station) : past.bytes
+  let design = written
+  for (const [name, variable] of Object.entries(stated.sheet?.variables ?? {})) {
+    if (['event', 'year', 'workday'].includes(`${variable.calendar}`) || !suitsAnyCalendar(stated, name)) continue
+    const table = { file: past.file, bytes, format: stated.adapter, settings: stated.settings }
+    const calendar = findCalendar(
+      (await readVariable(catalogue, table, name, { ...variable, calendar: 'day' })).dataset,
+    )
+    if (calendar === undefined || calendar === variable.calendar) continue
+    design = { ...design, variables: { ...design.variables, [name]: { ...design.variables?.[name], calendar } } }
+  }
+  const fitted = { ...readWritten(catalogue, design), name: place?.name ?? stated.name }
+  const own = fitted.gauges || !station ? {} : { bytes, station: station.name, stationColumn: station.column }
+  const measured = fitted.sheet && (await measureSheet({ ...past, ...own, design: fitted, losses: null }, fitted.sheet))
+  return { design, notes: measured?.facts.codeWarnings ?? [] }
+}
+
+/** None if the file can be read as it is, whatever its other columns are. */
+async function listStations(design: Design, past: Past): ReturnType<typeof stationTables> {
+  const table = { file: past.file, bytes: past.bytes, format: design.adapter, settings: design.settings }
+  const stations = await stationTables({ ...past, design })
+  const [variable] = Object.entries(design.sheet?.variables ?? {})
+  const isEvents = variable?.[1].calendar === 'event'
+  if (variable === undefined || past.parts || ([...stations.values()][0]?.column !== null && !isEvents)) return stations
+  return readVariable(past.catalogue, table, ...variable).then(
+    () => new Map(),
+    () => stations,
+  )
+}
+
+/** Five hot days in a row must not become five hot months. */
+const suitsAnyCalendar = ({ phases }: Design, name: string): boolean =>
+  phases
+    .flatMap(({ params }) => listNodes(compile(params).root))
+    .every(
+      node =>
+        node.kind !== 'call' ||
+        ['sum', 'mean', 'resample', 'spi'].includes(node.name) ||
+        !node.args.some(arg => arg.kind === 'variable' && arg.name === name),
+    )
+
+const BY_HOURS: readonly (readonly [calendar: string, min: number, max: number])[] = [
+  ['hour', 1, 1],
+  ['day', 24, 24],
+  ['pentad', 120, 120],
+  ['week', 168, 168],
+  ['dekad', 240, 264],
+  ['month', 672, 744],
+]
+
+/** By the median distance between values. */
+function findCalendar({ observations }: Dataset): string | undefined {
+  const times = observations
+    .slice(-1_000)
+    .flatMap(({ time, value }) => (value === null ? [] : Date.parse(time) / 3_600_000))
+  const distances = times.slice(1).map((time, n) => time - (times[n] ?? 0))
+  const hours = distances.sort((a, b) => a - b)[(distances.length - 1) >> 1] ?? 0
+  return BY_HOURS.find(([, min, max]) => hours >= min && hours <= max)?.[0]
+}

@@ -1,0 +1,51 @@
+import { ar } from './words/ar.ts'
+import { en, type SheetWords } from './words/en.ts'
+import { es } from './words/es.ts'
+import { fr } from './words/fr.ts'
+import { sw } from './words/sw.ts'
+
+export const LANGUAGES = ['en', 'es', 'fr', 'sw', 'ar'] as const
+export type Language = (typeof LANGUAGES)[number]
+
+export const WORDS: Readonly<Record<Language, SheetWords>> = { en, es, fr, sw, ar }
+
+export const sentence = (
+  language: Language,
+  key: keyof SheetWords['sentences'],
+  values: Readonly<Record<string, string | number>> = {},
+): string => WORDS[language].sentences[key].replace(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`)
+
+export const lookUp = <T>(table: Readonly<Record<string, T>>, key: string): T | undefined =>
+  Object.hasOwn(table, key) ? table[key] : undefined
+
+export const periodsText = (language: Language, calendar: string): string =>
+  lookUp(WORDS[language].periods, calendar) ?? `${WORDS[language].periods.reading} (${calendar})`
+
+/** With every digit, and without groups, so that a year stays a year. */
+export const numberText = (language: Language, decimal: string): string =>
+  language === 'es' || language === 'fr' ? decimal.replace('.', ',') : decimal
+
+const INTL_UNITS = ['minute', 'hour', 'day', 'week', 'month', 'year']
+
+/** A number with its unit. Units of time are translated. */
+export function quantityText(language: Language, decimal: string, unit: string): string {
+  const period = unit.replace(/s$/, '')
+  if (INTL_UNITS.includes(period))
+    return Number(decimal).toLocaleString(`${language}-u-nu-latn`, {
+      style: 'unit',
+      unit: period,
+      unitDisplay: 'long',
+      maximumFractionDigits: 9,
+    })
+  const n = numberText(language, decimal)
+  if (Object.hasOwn(en.periods, period) || /^\d+min$/.test(period))
+    return sentence(language, 'counted', { n, periods: periodsText(language, period) })
+  return `${n} ${unit === 'percent' ? '%' : unit}`.trim()
+}
+
+export const dateText = (language: Language, { month, day }: { month: number; day: number }): string =>
+  new Date(Date.UTC(2000, month - 1, day)).toLocaleDateString(language === 'en' ? 'en-GB' : `${language}-u-nu-latn`, {
+    day: 'numeric',
+    month: 'long',
+    timeZone: 'UTC',
+  })

@@ -1,0 +1,172 @@
+import { VARIABLES } from '@nexus/evidence/packs/feed-sources'
+import { gridOfTable } from '@nexus/evidence/packs/grid-origin'
+import { withVersions } from '@nexus/evidence/packs/versions'
+import type { Dataset } from '@nexus/kit/observation'
+import { type Data, readData } from '../../../../oracles/models/expression/data.ts'
+import { type BacktestInput, backtest } from '../backtest/backtest.ts'
+import { pairYears } from '../backtest/fallback.ts'
+import { fileName } from '../backtest/history/file-name.ts'
+import { inspectData } from '../backtest/history/inspect.ts'
+import { measureRain } from '../backtest/history/rain-scale.ts'
+import type { Measured } from '../backtest/measured.ts'
+import { NO_MEMO } from '../backtest/memo.ts'
+import type { FallbackResult } from '../backtest/report.ts'
+import { seasonDays, yearsAfter } from '../backtest/season.ts'
+import type { Study } from '../backtest/study.ts'
+import type { Design } from '../design/design.ts'
+import { narrowGrid } from '../design/grid.ts'
+import type { DesignPhase } from '../design/phase.ts'
+import { designVersions } from '../design/versions.ts'
+import { type Past, readPast } from './past.ts'
+import { compile, sealed } from './rule.ts'
+import { EXPRESSION, type GapResult, type Sheet } from './schema.ts'
+import { decideSeasons, fillParams, listYears } from './seasons.ts'
+import { chooseGapDays, phaseSource } from './sources.ts'
+
+/** The indexes of a term sheet at one place. Its design gets the long-term means and the waits that its feeds will state. */
+export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured> {
+  const { design, losses, memo = NO_MEMO } = study
+  const catalogue = withVersions(study.catalogue, design.versions)
+  const { adapter, settings, gauges, versions } = design
+  const key = [
+    study.historyHash,
+    study.file,
+    study.station,
+    adapter,
+    settings,
+    sheet.variables,
+    gauges,
+    design.fallback,
+    versions,
+  ]
+  const past = await memo(['past', design.fallback && design.name, key], () => readPast(study, catalogue, sheet))
+  const ownData = memo(['data', design.fallback && design.name, key], () => dataReader(past, past.dataset))
+  const years = listYears(
+    study.file,
+    design.phases.map(phase => ({ season: phase.season, data: ownData(phase) })),
+  )
+  const listSeasons = ({ season }: DesignPhase) => {
+    const later = yearsAfter(design.phases[0]?.season ?? season, season)
+    return years.map(year => ({ ...seasonDays(season, year + later), year }))
+  }
+  const filled = design.phases.map(phase => {
+    const fill = sealed(() =>
+      fillParams(compile(phase.params), ownData(phase), listSeasons(phase), sheet.gaps.maxFilled),
+    )
+    return { ...phase, params: { ...phase.params, ...fill } }
+  })
+  const decideAll = (data: (phase: DesignPhase) => Data): BacktestInput => ({
+    combination: design.combination,
+    limit: design.limit,
+    losses,
+    phases: filled.map(phase => ({
+      ...phase,
+      seasons: decideSeasons(compile(phase.params), data(phase), listSeasons(phase)),
+    })),
+  })
+  const cover = decideAll(ownData)
+  const gaps = cover.phases.flatMap(({ seasons }, phase) =>
+    seasons.flatMap(({ year, gap }): GapResult[] => (gap ? [{ year, phase, step: gap }] : [])),
+  )
+  const fallback = compareFallback(design, past, gaps, change => decideAll(phase => change(ownData(phase))))
+  const { readers } = past
+  const phases = filled.map(phase => {
+    const source = phaseSource(catalogue, { design, source: fileName(study.file), readers }, phase)
+    const gapDays = `${chooseGapDays(catalogue, { design, fallback }, phase, source)}`
+    const hasFallback = Object.keys(source.options).some(name => name.endsWith('-fallback.dataset'))
+    return { ...phase, hasFallback, params: { ...phase.params, gapDays } }
+  })
+  const [model, source] = [catalogue.model(EXPRESSION), catalogue.source(VARIABLES)]
+  return {
+    cover,
+    dataset: past.dataset,
+    replay: async transform => decideAll(dataReader(past, transform(past.dataset))),
+    facts: {
+      design: { ...design, phases },
+      understood: past.parts.map(({ understood }) => understood).join('; '),
+      ...memo(['inspection', key], () => inspectPast(past)),
+      unused: [],
+      code: {
+        source: { adapter: source.adapter, version: source.version, codeHash: source.codeHash },
+        model: { id: model.id, version: model.version, codeHash: model.codeHash, paramSchema: model.paramSchema },
+        options: past.parts[0]?.reader.options ?? {},
+        params: {},
+      },
+      versions: designVersions(catalogue, design.written),
+      codeWarnings: warnSeller({ ...design, phases }, past),
+      fallback,
+      readers,
+      gaps,
+    },
+  }
+}
+
+/** Phases on the same variables share their data. */
+function dataReader({ series, standIns }: Past, dataset: Dataset): (phase: DesignPhase) => Data {
+  const whole = { coverage: dataset.coverage, series, observations: dataset.observations.concat(standIns) }
+  const known = new Map<string, Data>()
+  return ({ params }) => {
+    const rule = compile(params)
+    const key = [...rule.variables.keys()].join()
+    const data = known.get(key) ?? sealed(() => readData(rule, whole))
+    known.set(key, data)
+    return data
+  }
+}
+
+function inspectPast({ parts }: Past) {
+  const all = parts.filter(({ name }) => name !== 'pet').map(({ dataset }) => inspectData(dataset))
+  const rain = parts.find(({ name, reader }) => name === 'rain' && reader.adapter !== 'series')
+  const { stuck = [], unitOfData = '' } = all.find(one => one.stuck.length > 0) ?? all[0] ?? {}
+  return { stuck, unitOfData, isWeak: all.some(({ isWeak }) => isWeak), rain: rain ? measureRain(rain.dataset) : null }
+}
+
+function compareFallback(
+  { fallback }: Design,
+  past: Past,
+  gaps: readonly GapResult[],
+  decideWith: (change: (data: Data) => Data) => BacktestInput,
+): FallbackResult | null {
+  if (fallback === null || past.fallback === null) return null
+  const alone = decideWith(data => ({ ...data, fallback: new Map() }))
+  const instead = decideWith(data => ({
+    source: new Map([...data.source, ...data.fallback]),
+    gauges: [],
+    fallback: new Map(),
+  }))
+  const pairs = pairYears(backtest(alone), backtest(instead))
+  const grid = gridOfTable(past.fallback.bytes, past.fallback.file)
+  const options = Object.entries(past.readers).find(([name]) => name.endsWith('-fallback'))?.[1].options
+  const place = options?.['station'] ?? /=([^=;]+)$/.exec(`${options?.['where']}`)?.[1]
+  return {
+    source: fallback.source,
+    historyHash: past.fallback.historyHash,
+    ...(grid && { grid: narrowGrid(grid, place) }),
+    used: [...new Set(gaps.flatMap(({ year, step }) => (step === 'fallback' ? year : [])))].sort(),
+    compared: pairs.length,
+    differs: pairs.filter(pair => pair.station.assets !== pair.fallback.assets),
+  }
+}
+
+function warnSeller({ gauges, fallback, phases }: Design, past: Past): string[] {
+  const warnings: string[] = []
+  const count = gauges?.sites.length
+  if (count === 1)
+    warnings.push(
+      fallback
+        ? `One gauge measures this cover, and only ${fallback.source} checks it. Use three gauges`
+        : 'One gauge decides this cover, so a clogged or false one pays. Use three gauges, or add a fallback that checks it',
+    )
+  if (count === 2)
+    warnings.push('Two gauges cannot outvote a broken one: the cover pays only what both show. Use three gauges')
+  if (count !== undefined && count !== past.gauges)
+    warnings.push(
+      `The cover pays by ${count} of the register's gauges, and its price rests on ${past.gauges}. To price the rule that pays, give the history a column "station" with the past of each gauge`,
+    )
+  if (fallback?.history === null)
+    warnings.push(`The back-test does without ${fallback.source}. To price it too, add "history" to the fallback`)
+  const without = fallback ? phases.filter(({ hasFallback }) => !hasFallback).map(({ name }) => name) : []
+  if (without.length > 0)
+    warnings.push(`${fallback?.source} lacks the variables of ${without.join(', ')}, so there is no fallback there`)
+  return warnings
+}

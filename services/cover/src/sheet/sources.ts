@@ -1,0 +1,115 @@
+/** Where operators read each variable of a term sheet. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { type FeedDataset, type VariableSource, variablesSource } from '@nexus/evidence/packs/feed-sources'
+import { editionWithGrids } from '@nexus/evidence/packs/grid-origin'
+import { namedSource, namedSources } from '@nexus/evidence/packs/named-sources'
+import { sourceDelaySeconds } from '@nexus/evidence/packs/source-delay'
+import { inputError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
+import type { Report } from '../backtest/report.ts'
+import type { Design } from '../design/design.ts'
+import { feedOfDesign } from '../design/named-feed.ts'
+import type { DesignPhase } from '../design/phase.ts'
+import type { WrittenDesign, WrittenGauges } from '../design/schema.ts'
+import { slug } from '../design/slug.ts'
+import { UNPUBLISHED, withDesignPack } from '../marketplace/design.ts'
+import { DEFAULT_GAP_DAYS } from './feed-words.ts'
+import { compile } from './rule.ts'
+import { EXPRESSION, type Reader } from './schema.ts'
+
+type Priced = Pick<Report, 'design' | 'source' | 'readers'>
+
+const DEFAULT_LASTING_MINUTES = 60
+
+export const lastingMinutes = ({ metric, lastsMinutes = DEFAULT_LASTING_MINUTES }: WrittenGauges): number =>
+  metric === 'level' ? lastsMinutes : 0
+
+/** @throws NexusError `wrong-source`, `unknown-source`, `bad-param` */
+export function phaseSource(builtIn: Catalogue, priced: Priced, phase: DesignPhase): FeedDataset {
+  const catalogue = withDesignPack(builtIn, priced.design.written.pack)
+  const sources = [...compile(phase.params).variables.keys()].map(name => [
+    name,
+    { ...mainSource(catalogue, priced, name), fallback: fallbackSource(catalogue, priced, name) },
+  ])
+  return variablesSource(Object.fromEntries(sources))
+}
+
+function mainSource(catalogue: Catalogue, { design, source, readers }: Priced, name: string): VariableSource {
+  const { gauges, written, sheet } = design
+  const dataset = written.pack?.dataset ?? slug(source.replace(/\.[^.]*$/, ''))
+  if (gauges && sheet?.variables[name]?.quantity === gauges.metric) {
+    const { register, sites, metric } = gauges
+    const lasting = metric === 'level' && { lastsMinutes: lastingMinutes(gauges) }
+    return { adapter: 'stations', dataset, options: { register, sites: sites.join(), metric, ...lasting } }
+  }
+  // Operators know a dataset either as gauges or as a table.
+  return (
+    bindNamed(catalogue, design, written.feed, name) ??
+    tableSource(readers?.[name], gauges ? `${dataset}-table` : dataset)
+  )
+}
+
+function fallbackSource(catalogue: Catalogue, { design, readers }: Priced, name: string): VariableSource | undefined {
+  const { fallback, written } = design
+  const reader = readers?.[`${name}-fallback`]
+  if (fallback === null || (fallback.history !== null && reader === undefined)) return undefined
+  const { source } = fallback
+  const isService = namedSources(catalogue).some(({ id, options }) => id === source && options['address'] !== undefined)
+  const feed = written.fallback?.feed ?? (isService ? { source } : undefined)
+  if (feed === undefined) {
+    const own = tableSource(reader ?? readers?.[name], slug(source))
+    const settings = reader ? {} : written.fallback?.settings
+    return { ...own, options: { ...own.options, ...settings } }
+  }
+  const { variables } = namedSource(catalogue, `${feed.source}`).service
+  return 'variable' in feed || Object.hasOwn(variables, name) ? bindNamed(catalogue, design, feed, name) : undefined
+}
+
+function tableSource(reader: Reader | undefined, dataset: string): VariableSource {
+  if (reader === undefined) throw new Error(`no reader of ${dataset} is known`)
+  // Until when the history has all events says nothing of the season that is sold.
+  const lasting = Object.entries(reader.options).filter(([name]) => !['from', 'to', 'completeUntil'].includes(name))
+  return { adapter: reader.adapter, dataset, options: Object.fromEntries(lasting) }
+}
+
+function bindNamed(catalogue: Catalogue, design: Design, feed: WrittenDesign['feed'], variable: string) {
+  if (feed === undefined) return undefined
+  if ('variable' in feed && Object.keys(design.sheet?.variables ?? {}).length > 1)
+    throw inputError('wrong-source', 'feed: remove "variable", and name each variable of the design as the source does')
+  const bound = feedOfDesign(catalogue, { ...design, written: { ...design.written, feed: { variable, ...feed } } })
+  return bound ? { adapter: bound.adapter, dataset: bound.dataset, options: bound.options } : undefined
+}
+
+/** A publisher may be so much later than usual before its values count as gaps. */
+const SPARE_DAYS = 14
+const MAX_GAP_DAYS = 150
+/** Statistics offices and storm archives publish months after the season. */
+const SLOW_CALENDARS = ['year', 'event']
+
+/** How long a phase waits for missing values. @throws NexusError `wrong-source` if its source is slower than that */
+export function chooseGapDays(
+  catalogue: Catalogue,
+  { design, fallback }: Pick<Report, 'design' | 'fallback'>,
+  { params }: DesignPhase,
+  source: FeedDataset,
+): number {
+  const delaySeconds = sourceDelaySeconds(withDesignPack(catalogue, design.written.pack), {
+    model: EXPRESSION,
+    modelVersion: '',
+    modelCodeHash: UNPUBLISHED,
+    params,
+    source: { ...source, codeHash: UNPUBLISHED },
+    datasetVersion: editionWithGrids('any', design.grid ?? null, fallback?.grid ?? null),
+    decimals: 0,
+    uncertainty: null,
+  })
+  const delayDays = Math.ceil(delaySeconds / DAY)
+  const isSlow = [...compile(params).variables.values()].some(({ calendar }) => SLOW_CALENDARS.includes(calendar))
+  const usual = isSlow ? MAX_GAP_DAYS : Math.min(MAX_GAP_DAYS, Math.max(DEFAULT_GAP_DAYS, delayDays + SPARE_DAYS))
+  const days = design.sheet?.gaps.waitDays ?? usual
+  if (days > delayDays) return days
+  throw inputError(
+    'wrong-source',
+    `the values of ${source.dataset} are final ${delayDays} days late, and count as gaps after ${days}: raise "waitDays" in "gaps", up to ${MAX_GAP_DAYS}, or choose a quicker source`,
+  )
+}
