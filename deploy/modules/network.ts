@@ -13,6 +13,9 @@ const COMPENSATION_LIMIT = 1
 /** Each setting of the commons names the decision that it rests on. */
 const FIRST_DECISION = keccak256(stringToHex('the parameters of the deployment'))
 
+/** What the deployer gets of the test token. */
+export const TEST_TOKEN_SUPPLY = 1_000_000_000_000n
+
 export interface SuiteOptions {
   /** Deploys a stablecoin that anyone can mint, with a million for the deployer, instead of using the token of the parameter `asset`. */
   testToken: boolean
@@ -33,7 +36,7 @@ function setUpNetwork(
   { testToken, timedDraws }: SuiteOptions,
 ) {
   const token = testToken ? m.contract('TestStablecoin', ['Nexus Test Dollar', 'nxUSD', 6]) : undefined
-  if (token) m.call(token, 'mint', [m.getParameter('governor'), 1_000_000_000_000n])
+  if (token) m.call(token, 'mint', [m.getParameter('governor'), TEST_TOKEN_SUPPLY])
   const asset = token ?? m.getParameter<string>('asset')
   const beacon = timedDraws
     ? m.contract('RandomBeacon', [

@@ -7,10 +7,12 @@ import { roleOptions } from '../shared/named-calls.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { writeOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
+import { apply, plan } from './apply.ts'
 import { deployAttestations } from './attestations.ts'
 import { deployContracts } from './contracts.ts'
 import { handOver } from './hand-over.ts'
 import { deployHearings } from './hearings.ts'
+import { init } from './init.ts'
 import { joinChain } from './join.ts'
 import { makeKey } from './key.ts'
 import { planMint, requireTestToken } from './mint.ts'
@@ -36,7 +38,7 @@ const contracts = action({
   example: `--parameters parameters.json ${SIGNING}`,
   options: {
     ...targetOptions,
-    parameters: optional('file', 'Token, times and amounts (JSON, described in docs/deploy.md)'),
+    parameters: optional('file', 'Token, times and amounts (JSON, described in docs/deploy-steps.md)'),
     preset: optional(
       'name',
       'Instead of a file: a test token and short times. It also deploys the frozen contracts of earlier releases',
@@ -98,7 +100,7 @@ const handOverCommand = action({
   description:
     'Give every power to the six governing institutions, and check on chain that nobody else has one. This cannot be undone. If it is interrupted, run it again.',
   example: `seats.json ${SIGNING}`,
-  args: { file: required('file', 'the seats of the institutions (JSON, described in docs/deploy.md)') },
+  args: { file: required('file', 'the seats of the institutions (JSON, described in docs/deploy-steps.md)') },
   options: targetOptions,
   run: ({ file, ...options }) => handOver(file, options),
 })
@@ -147,6 +149,9 @@ const mint = transaction({
 
 export function command(): Command {
   const commands = {
+    init,
+    plan,
+    apply,
     contracts,
     verify,
     key,
@@ -159,6 +164,6 @@ export function command(): Command {
     mint,
   }
   const description =
-    'Deploy Nexus to a public chain or a test network. Start with `nexus deploy --parameters FILE` (docs/deploy.md); `nexus help deploy contracts` lists its options.'
+    'Deploy Nexus to a public chain or a test network. Start with `nexus deploy init`, then `plan` and `apply` (docs/deploy.md). The other commands are single steps.'
   return build('deploy', group(description, commands, 'contracts'))
 }

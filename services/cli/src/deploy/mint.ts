@@ -1,12 +1,12 @@
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
 import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import { testToken } from '@nexus/deploy/network/test-token'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import type { Network } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import type { Plan } from '../shared/write.ts'
-import { testToken } from './test-token.ts'
 
 /** @throws NexusError `no-test-token` */
 export function requireTestToken({ assets }: Manifest): Address {

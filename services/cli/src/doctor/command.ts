@@ -5,7 +5,7 @@ import { emitFindings } from '../shared/findings.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { compareChains } from './chains.ts'
 import { examineJournal } from './journal.ts'
-import { examineNetwork } from './network/examine.ts'
+import { openAndExamine } from './network.ts'
 import { examineRelease } from './release.ts'
 
 const doctor = action({
@@ -30,7 +30,7 @@ const doctor = action({
     // NEXUS_RPC alone does not add the network to a question about something else
     const isOnlySubject = options.rpc !== undefined && options.chain.length === 0 && options.release === undefined
     const release = await examineRelease(options)
-    const network = isTyped || isOnlySubject ? await examineNetwork(options) : []
+    const network = isTyped || isOnlySubject ? await openAndExamine(options) : []
     const chains = await compareChains(options.chain)
     const hasOtherSubject = network.length + chains.length > 0 || options.release !== undefined
     const journal = options.ledger === undefined && hasOtherSubject ? [] : await examineJournal(options.ledger)

@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { createInterface } from 'node:readline/promises'
+import { listenFor } from '@nexus/deploy/apply/addresses'
 import { createOperator } from '@nexus/evidence/relayer/operator/create'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { publicStoresOf } from '@nexus/evidence/relayer/operator/registration'
@@ -44,7 +45,7 @@ export async function setUpRelayer(options: Options, dir: string) {
   const registration = await createOperator({
     folder,
     url: url.href.replace(/\/+$/, ''),
-    listen: listenAt(options.listen, url),
+    listen: options.listen === undefined ? listenFor(url.href) : parseListen(options.listen),
     rpcUrls,
     manifest,
     feeds: options.feeds,
@@ -117,12 +118,7 @@ function parseFeed(text: string): `0x${string}` {
   )
 }
 
-/** On this machine only, if the URL leads nowhere else. */
-function listenAt(text: string | undefined, url: URL): { host: string; port: number } {
-  if (text === undefined) {
-    const isLocal = /^(localhost|127\..*|\[::1\])$/.test(url.hostname)
-    return { host: isLocal ? '127.0.0.1' : '0.0.0.0', port: Number(url.port || (url.protocol === 'https:' ? 443 : 80)) }
-  }
+export function parseListen(text: string): { host: string; port: number } {
   const [, host = '', port = ''] = /^(.+):(\d{1,5})$/.exec(text) ?? []
   if (host === '' || Number(port) > 65_535)
     throw inputError('bad-listen', `invalid --listen "${text}": expected HOST:PORT, such as 0.0.0.0:7420`)

@@ -19,9 +19,10 @@ import {
 } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { add, addNew } from './add.ts'
-import { relayerOptions, setUpRelayer } from './add-relayer.ts'
+import { parseListen, relayerOptions, setUpRelayer } from './add-relayer.ts'
 import { backUpNode, restoreNode } from './backup.ts'
 import { examineNode } from './doctor.ts'
+import { join } from './join.ts'
 import { prepare } from './prepare.ts'
 import { roles, servicesOf } from './roles.ts'
 
@@ -79,6 +80,7 @@ const addService: Definition = words =>
   })(words).allowUnknownOption()
 
 const node = group('Run any services of Nexus as one program, with one configuration, one page and one backup', {
+  join,
   add: addService,
   run: action({
     description:
@@ -112,6 +114,23 @@ const node = group('Run any services of Nexus as one program, with one configura
     args: { backup: required('backup', 'Folder from `nexus node backup`') },
     options: nodeOptions,
     run: input => restoreNode(input.backup, input),
+  }),
+  site: action({
+    description:
+      'Serve the folder of a site or of a public store over HTTP. A node from `nexus deploy apply` or `nexus node join` does this itself',
+    example: 'site --listen 127.0.0.1:7410',
+    args: { folder: required('folder', 'All its files become public') },
+    options: {
+      listen: withDefault(optional('host:port', 'Where it listens', parseListen), '127.0.0.1:7410'),
+      ...jsonOption,
+    },
+    async run({ folder, listen, json }) {
+      const { serveSite } = await import('@nexus/deploy/site/serve')
+      await runUntilStopped(
+        () => serveSite(folder, listen),
+        serving => emit(json === true, serving, () => `the site is at ${serving.url}`),
+      )
+    },
   }),
   values: action({
     description: 'Print the values with which the Helm chart runs a node in Kubernetes. They contain its keys',

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import type { Manifest } from '@nexus/chain/manifest'
+import { PAGE_TYPES, pageHeaders } from '@nexus/deploy/site/serve'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Log } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
@@ -22,14 +23,6 @@ export interface WebConfig {
   shops?: readonly string[]
   localCurrency?: { currency: string; rates: Readonly<Record<string, string>> }
   passkeys?: { contract: string; gasPayers: readonly string[] }
-}
-
-const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json',
-  '.svg': 'image/svg+xml',
-  '.css': 'text/css; charset=utf-8',
 }
 
 /** In a checkout the sources of the pages; in the npm package the pages themselves. */
@@ -64,8 +57,7 @@ export interface WebApplicationDeps {
 /** Serves the pages with their `nexus.json`. Only files that are there when it starts can be asked for. */
 export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ url: string; stop(): Promise<void> }> {
   const { folder, config } = deps
-  const { safeOrigin = 'https://app.safe.global' } = config
-  const names = (await readdir(folder, { recursive: true })).filter(name => TYPES[path.extname(name)])
+  const names = (await readdir(folder, { recursive: true })).filter(name => PAGE_TYPES[path.extname(name)])
   const files = new Map<string, Buffer>()
   for (const name of names) files.set(`/${name}`, await readFile(path.join(folder, name)))
   const zipped = new Map<string, Buffer>()
@@ -85,12 +77,9 @@ export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ u
     return reply
       .headers({
         ...(isZipped && { 'content-encoding': 'gzip' }),
-        vary: 'accept-encoding',
-        'cache-control': name.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',
-        'content-security-policy': `frame-ancestors ${safeOrigin}`, // the rest is in the page, for other servers too
-        'x-content-type-options': 'nosniff',
+        ...pageHeaders(name, config.safeOrigin),
       })
-      .type(TYPES[path.extname(name)] ?? '')
+      .type(PAGE_TYPES[path.extname(name)] ?? '')
       .send(isZipped ? zipped.get(name) : file)
   })
   return { url: await listen(server, deps.listen), stop: async () => server.close() }

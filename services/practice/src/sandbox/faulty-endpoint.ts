@@ -129,6 +129,8 @@ export async function startFaultyEndpoint(answer: Answer, fault: Fault = { kind:
   }
 
   const server = createServer(async (request, response) => {
+    response.setHeader('access-control-allow-origin', '*').setHeader('access-control-allow-headers', '*')
+    if (request.method === 'OPTIONS') return void response.end()
     const chunks: Buffer[] = []
     for await (const chunk of request) chunks.push(chunk)
     await serve(JSON.parse(Buffer.concat(chunks).toString()) as Call, response)

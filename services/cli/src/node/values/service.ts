@@ -150,8 +150,8 @@ function addRelayerConfig(file: string, node: Node, files: PodFiles): string {
       `an observatory uses the relayer of ${file}, which is not in this node: run \`nexus node add relayer --config ${file}\``,
       { file },
     )
-  const { tls, peers, sources, scope, packsDir, chain } = structuredClone(relayer.settings)
-  const used = { tls, peers, sources, scope, packsDir }
+  const { tls, peers, sources, scope, packsDir, network, chain } = structuredClone(relayer.settings)
+  const used = { tls, peers, sources, scope, packsDir, network }
   files.move(used, relayer.role.files ?? {}, path.dirname(file))
   redirectUrls(used, node.services.flatMap(addressOf))
   const unused = {

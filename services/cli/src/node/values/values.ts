@@ -10,12 +10,20 @@ import { readServiceSettings, type Service, type ServiceValues, valuesOfService 
 export function printValues({ dir, secrets }: { dir: string; secrets: boolean }): void {
   if (secrets && process.stdout.isTTY)
     throw inputError('usage', 'the values contain keys: pipe them into `helm … --values -`, or add --no-secrets')
+  const values = createValues({ dir, secrets }, text => process.stderr.write(`${text}\n`))
+  process.stdout.write(`${JSON.stringify(values, null, 2)}\n`)
+}
+
+/** @param say told what the node's owner must know */
+export function createValues({ dir, secrets }: { dir: string; secrets: boolean }, say: (text: string) => void) {
   const config = readNodeConfig(dir)
-  const services = servicesOf(dir, config).map(readService)
+  const listed = servicesOf(dir, config)
+  const sites = listed.filter(({ words }) => words[0] === 'node' && words[1] === 'site')
+  for (const { name } of sites) say(`${name}: the chart does not serve it. Publish its folder with a web server`)
+  const services = listed.filter(one => !sites.includes(one)).map(readService)
   const node = { folder: dir, services, alerts: config.alerts, nowSeconds: Math.floor(Date.now() / 1_000) }
   const all: Record<string, ServiceValues> = {}
   const sharedFiles = new Map<string, string>()
-  const say = (text: string) => process.stderr.write(`${text}\n`)
   for (const service of services) {
     const { values, shared, notes } = valuesOfService(service, node)
     for (const file of shared) addShared(sharedFiles, file)
@@ -29,7 +37,7 @@ export function printValues({ dir, secrets }: { dir: string; secrets: boolean })
     all[service.name] = values
   }
   for (const [name, file] of sharedFiles) say(`sharedVolume: keep ${name} up to date there, in place of ${file}`)
-  process.stdout.write(`${JSON.stringify({ services: all }, null, 2)}\n`)
+  return { services: all }
 }
 
 function readService({ name, words, role, configFile }: ReturnType<typeof servicesOf>[number]): Service {

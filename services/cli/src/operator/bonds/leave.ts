@@ -13,7 +13,11 @@ export const leave = transaction({
   example: '',
   options: {
     operator: operatorField,
-    committee: optional('version', 'Version of the committee (default: the one in force)', parseWholeNumber),
+    committee: optional(
+      'version',
+      'Version of the committee (default: the one in force, or else the oldest that has your bond)',
+      parseWholeNumber,
+    ),
   },
   async plan(input, deps) {
     const operator = input.operator ?? deps.account.address

@@ -1,10 +1,12 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { committeeOf, readRegistrations } from '@nexus/evidence/relayer/operator/registration'
+import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { optional, required, requiredList } from '../../shared/fields.ts'
+import { optional, requiredList } from '../../shared/fields.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
+import { parseWholeNumber } from '../options.ts'
 
 export const operatorField = optional('address', 'Operator whose bond it is (default: your own account)', parseAddress)
 
@@ -16,12 +18,18 @@ export const bond = transaction({
     files: requiredList('file', 'operator.json of each member, the same files as for `nexus operator committee`'),
   },
   options: {
-    activeFrom: required('time', 'When the committee takes over, the same as for `nexus operator committee`'),
+    number: {
+      ...optional('number', 'Number of the committee, as `nexus deploy plan` shows it', parseWholeNumber),
+      conflicts: 'activeFrom',
+    },
+    activeFrom: optional('time', 'When the committee takes over, the same as for `nexus operator committee`'),
     operator: operatorField,
   },
-  async plan({ files, activeFrom, operator }, deps) {
+  async plan({ files, activeFrom, number, operator }, deps) {
     const { network } = deps
-    const committee = committeeOf(readRegistrations(files), parseUtcSeconds(activeFrom))
+    const chosen = activeFrom === undefined ? number : parseUtcSeconds(activeFrom)
+    if (chosen === undefined) throw inputError('usage', 'say which committee it is: give --active-from or --number')
+    const committee = committeeOf(readRegistrations(files), chosen)
     const { asset, bondAssets } = await readBondTerms(network)
     const member = operator ?? deps.account.address
     const committeeId = await readCommitteeId(network, committee)
@@ -35,7 +43,10 @@ export const bond = transaction({
       effects: { operator: member, committeeId, bondAssets: `${bondAssets}` },
       rows: [
         ['operator', member],
-        ['committee', `${committee[0].length} operators from ${activeFrom} on`],
+        [
+          'committee',
+          `${committee[0].length} operators ${activeFrom ? `from ${activeFrom} on` : `with the number ${number}`}`,
+        ],
         ['bond', amountText(bondAssets, asset)],
       ],
     }

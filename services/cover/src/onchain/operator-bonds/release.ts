@@ -25,7 +25,7 @@ export type BondRelease =
       terms: BondTerms
     }
 
-/** @param version of the committee; by default the one in force */
+/** @param version of the committee; by default the one in force, or else the oldest that still has a bond of the operator */
 export async function readBondRelease(network: Readable, operator: Address, version?: number): Promise<BondRelease> {
   const terms = await readBondTerms(network)
   const { liabilitySeconds } = terms
@@ -48,11 +48,28 @@ export async function readBondRelease(network: Readable, operator: Address, vers
   }
 }
 
+async function findBondedCommittee(network: Readable, operator: Address): Promise<number> {
+  const { client, manifest } = network
+  const bonds = requireBonds(network)
+  const current = await client.readContract({
+    address: manifest.registry,
+    abi: evidenceRegistryAbi,
+    functionName: 'currentConfigVersion',
+  })
+  const earlier = Array.from({ length: Math.max(0, current - 1) }, (_, n) => n + 1)
+  for (const version of [current, ...earlier]) {
+    const committeeId = await client.readContract({ ...bonds, functionName: 'committeeOf', args: [version] })
+    const { state } = await client.readContract({ ...bonds, functionName: 'bondOf', args: [committeeId, operator] })
+    if (bondStates[state] === 'posted') return version
+  }
+  return current
+}
+
 async function readBond(network: Readable, operator: Address, liabilitySeconds: number, version?: number) {
   const { client, manifest } = network
   const bonds = requireBonds(network)
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const configVersion = version ?? (await client.readContract({ ...registry, functionName: 'currentConfigVersion' }))
+  const configVersion = version ?? (await findBondedCommittee(network, operator))
   const committeeId = await client.readContract({ ...bonds, functionName: 'committeeOf', args: [configVersion] })
   const [bond, [, , , activeUntil], block, freeAt] = await Promise.all([
     client.readContract({ ...bonds, functionName: 'bondOf', args: [committeeId, operator] }),

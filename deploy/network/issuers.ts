@@ -1,8 +1,7 @@
 import { competenceAt, fieldName, listCredentials, listIssuers, managesIssuers } from '@nexus/governance/credentials'
 import { mined, type Wiring } from '@nexus/runtime/create2'
 import { type Address, encodeFunctionData } from 'viem'
-import type { Network } from '../shared/network.ts'
-import type { Row } from '../shared/output.ts'
+import type { Network } from './network.ts'
 
 /**
  * What a hand-over does about issuers of credentials. An issuer chooses the arbiters, but it has no role, so the roles do not take that
@@ -16,10 +15,8 @@ export async function planIssuers(network: Network, deployer: Address) {
   const staying = all.filter(one => !ending.includes(one))
   const issued = credentials.filter(({ issuer, state }) => issuer === deployer && state === 'valid')
   return {
-    rows: [
-      ...ending.map(({ issuer, field }): Row => ['issuer ends', `${issuer}, of ${fieldName(field)}`]),
-      ...staying.map(({ issuer, field }): Row => ['issuer stays', `${issuer}, of ${fieldName(field)}`]),
-    ],
+    ending,
+    staying,
     /** The power that the deployer cannot give up. */
     left: issued.length > 0 ? [`the right to revoke the ${issued.length} credentials that it issued`] : [],
     /** Must run while the deployer has its roles. */

@@ -1,7 +1,7 @@
 import { holdersOf } from '@nexus/governance/powers/powers'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
 import type { PublicClient } from 'viem'
-import type { Network } from '../../shared/network.ts'
+import type { Network } from '../network/network.ts'
 
 const ADMIN = 0n
 

@@ -1,9 +1,9 @@
-import { checkPoolRules, checkRegistryRules } from '@nexus/deploy/network/earlier-contracts'
+import { reading } from '@nexus/cover/onchain/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { type Finding, unknown } from '@nexus/runtime/finding'
 import type { Address } from 'viem'
-import { type Network, type NetworkOptions, openNetwork, reading } from '../../shared/network.ts'
-import { asVerdict } from '../../shared/refusal.ts'
+import { checkPoolRules, checkRegistryRules } from '../network/earlier-contracts.ts'
+import type { Network } from '../network/network.ts'
 import { checkAppeals, checkArbiters, checkCommons, checkIssuer, checkLimit, checkReserve } from './complaints.ts'
 import { checkBonds, checkCommittee, checkStores } from './evidence.ts'
 import { checkHandOver } from './hand-over.ts'
@@ -29,15 +29,7 @@ const checks: Readonly<Record<string, (network: Network) => Promise<Finding>>> =
 }
 
 /** What a network still needs before a cover, a round and a complaint work. A check that fails holds up no other. */
-export async function examineNetwork(options: NetworkOptions): Promise<Finding[]> {
-  let network: Network
-  try {
-    network = await openNetwork(options)
-  } catch (error) {
-    return [notChecked('network', error)]
-  }
-  return runChecks(network, checks)
-}
+export const examineNetwork = (network: Network): Promise<Finding[]> => runChecks(network, checks)
 
 /** The findings whose remedy needs a role: after the hand-over, each takes a decision of the institutions. */
 export async function examineBeforeHandOver(network: Network, deployer: Address): Promise<Finding[]> {
@@ -53,12 +45,12 @@ export async function examineBeforeHandOver(network: Network, deployer: Address)
 function runChecks(network: Network, chosen: typeof checks): Promise<Finding[]> {
   return Promise.all(
     Object.entries(chosen).map(([name, check]) =>
-      asVerdict(() => reading(() => check(network))).catch((error: unknown) => notChecked(name, error)),
+      reading(() => check(network)).catch((error: unknown) => notChecked(name, error)),
     ),
   )
 }
 
-function notChecked(check: string, error: unknown): Finding {
+export function notChecked(check: string, error: unknown): Finding {
   if (error instanceof NexusError) return unknown(check, `not checked: ${error.message}`)
   throw error
 }

@@ -2,7 +2,7 @@ import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { bondSize, currentCommittees } from '@nexus/payout/reconstruct/committees'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
-import type { Network } from '../../shared/network.ts'
+import type { Network } from '../network/network.ts'
 import { byRole, WAIT } from './remedy.ts'
 
 const FILES = 'operator-*/operator.json'

@@ -7,8 +7,8 @@ import { deskTerms } from '@nexus/governance/grievance/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { bad, type Finding, good, warning } from '@nexus/runtime/finding'
 import type { Address, PublicClient } from 'viem'
-import { testToken } from '../../deploy/test-token.ts'
-import type { Network } from '../../shared/network.ts'
+import type { Network } from '../network/network.ts'
+import { testToken } from '../network/test-token.ts'
 import { byRole, WAIT } from './remedy.ts'
 
 const ARBITRATION = fieldId('arbitration')

@@ -3,7 +3,7 @@ import { readGate } from '@nexus/funding/chain/gate'
 import { defaultGate, requireFunding } from '@nexus/funding/chain/network'
 import { getNewestGate } from '@nexus/funding/chain/newest-gate'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
-import type { Network } from '../../shared/network.ts'
+import type { Network } from '../network/network.ts'
 
 const ADD_SERVICE = '`nexus deploy attestations`'
 const ADD_GATE = '`nexus round gate --attester ADDRESS --threshold 1 --save`'

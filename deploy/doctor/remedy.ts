@@ -1,4 +1,4 @@
-import type { Network } from '../../shared/network.ts'
+import type { Network } from '../network/network.ts'
 
 /** Starts the remedy of what only needs time. */
 export const WAIT = 'wait until'

@@ -1,0 +1,39 @@
+import { isIP } from 'node:net'
+
+export interface Listen {
+  host: string
+  port: number
+}
+
+/** Ports of a node's services, counted from that of its status page. */
+export const portOffsets = { relayers: 21, site: 10, keeper: 11, observatories: 60 } as const
+
+export const isLoopback = (url: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(url).hostname)
+
+/** Listens on this machine only, if the URL leads nowhere else. */
+export function listenFor(url: string): Listen {
+  const { port, protocol } = new URL(url)
+  return { host: isLoopback(url) ? '127.0.0.1' : '0.0.0.0', port: Number(port || (protocol === 'https:' ? 443 : 80)) }
+}
+
+/** The node serves plain HTTP. For an https URL it listens on this machine, behind a proxy with the certificate. */
+export const listenForSite = (url: string, nodePort: number): Listen =>
+  url.startsWith('http:') ? listenFor(url) : { host: '127.0.0.1', port: nodePort + portOffsets.site }
+
+/**
+ * The consent that services need for URLs of others which their operator has chosen. A public name with https gets none: its owner
+ * could later point it into a private network.
+ */
+export const listConsent = (urls: readonly string[]): URL[] =>
+  urls
+    .map(url => new URL(url))
+    .filter(({ protocol, hostname }) => protocol === 'http:' || isIP(hostname) || !hostname.includes('.'))
+
+/** The command of a node that serves a folder. */
+export const siteRole = (folder: string, { host, port }: Listen): string[] => [
+  'node',
+  'site',
+  folder,
+  '--listen',
+  `${host}:${port}`,
+]

@@ -1,0 +1,164 @@
+/** Plan and apply. Each step reads what is missing from the chain and the folder, so a killed apply goes on where it stopped. */
+import path from 'node:path'
+import { amountText, readBalance } from '@nexus/cover/onchain/asset'
+import { reading } from '@nexus/cover/onchain/reading'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { headOf } from '@nexus/runtime/chain'
+import { systemClock } from '@nexus/runtime/clock'
+import { readFeeData } from '@nexus/runtime/fees'
+import { lockFolder } from '@nexus/runtime/lock'
+import type { Address, LocalAccount, PublicClient } from 'viem'
+import { TEST_TOKEN_SUPPLY } from '../modules/network.ts'
+import { awaitEarlier } from '../network/carry-out.ts'
+import { etherText, FEE_MARGIN } from '../network/requirements.ts'
+import { type Folder, names, openFolder } from './folder.ts'
+import { readNetworkFile } from './network-file.ts'
+import type { Item, Step } from './step.ts'
+import { planArbiters } from './steps/arbiters.ts'
+import { planCommittee } from './steps/committee.ts'
+import { planDeployment } from './steps/contracts.ts'
+import { planFunds } from './steps/funds.ts'
+import { planKeys } from './steps/keys.ts'
+import { planNode, RESTART } from './steps/node.ts'
+import { planReturns } from './steps/returns.ts'
+import { planRunner } from './steps/runner.ts'
+import { planSeats } from './steps/seats.ts'
+import { planSite } from './steps/site.ts'
+import { type ApplyDeps, readWorld, type World } from './world.ts'
+
+export type { ApplyDeps }
+
+/** Cards are public before their committee is announced. The site comes twice, because the hand-over changes the manifest. */
+const steps: readonly Step[] = [
+  planDeployment,
+  planKeys,
+  planFunds,
+  planSite,
+  planCommittee,
+  planNode,
+  planRunner,
+  planArbiters,
+  planSeats,
+  planSite,
+  planReturns,
+]
+
+export interface NetworkPlan {
+  chainId: number
+  admin: Address
+  changes: string[]
+  permanent: string[]
+  waits: string[]
+  warnings: string[]
+  /** Fees at the present price, and what goes to services and bonds. */
+  cost: { feesWei: bigint; servicesWei: bigint; assets: bigint; text: string }
+  /** What the admin still lacks, with twice the fees. Null if it has enough. */
+  shortfall: { wei: bigint; assets: bigint; text: string } | null
+}
+
+const openBeside = (fileName: string): Folder => openFolder(path.dirname(fileName))
+
+/** Compares a network file with the chain and with the files beside it. It sends and writes nothing, and needs no key. */
+export async function planNetwork(deps: ApplyDeps, fileName: string): Promise<NetworkPlan> {
+  const file = readNetworkFile(fileName)
+  return reading(async () => createPlan(await readWorld(deps, file, fileName, openBeside(fileName))))
+}
+
+export interface ApplyOptions {
+  fileName: string
+  account: LocalAccount
+  say(line: string): void
+  /** Asked once, if there is something to do. */
+  confirm(plan: NetworkPlan): Promise<boolean>
+}
+
+/**
+ * Makes the world as the file says.
+ * @returns the changes that were made, and the plan of what is left
+ * @throws NexusError `not-admin`, `not-funded`, `run-in-progress`, and whatever `planNetwork` refuses: all before anything is sent
+ */
+export async function applyNetwork(deps: ApplyDeps, { fileName, account, say, confirm }: ApplyOptions) {
+  const file = readNetworkFile(fileName)
+  if (account.address !== file.admin)
+    throw inputError(
+      'not-admin',
+      `the key is that of ${account.address}, but the admin in ${fileName} is ${file.admin}`,
+    )
+  const unlock = lockFolder(path.resolve(path.dirname(fileName), '.apply'))
+  return reading(async () => {
+    const client = deps.client as PublicClient // it only reads
+    const isMined = await awaitEarlier({ client, account, clock: systemClock, pollMs: client.pollingInterval })
+    // A deployment replaces its own stuck transactions. A transfer could be sent twice.
+    if (!isMined && openBeside(fileName).has(names.manifest))
+      throw tryAgainError(
+        'unknown',
+        `an earlier transaction of ${account.address} is not mined yet: try again later, or replace it with a wallet`,
+      )
+    const read = () => readWorld(deps, file, fileName, openBeside(fileName))
+    let world = await read()
+    const plan = await createPlan(world)
+    const done: string[] = []
+    if (plan.shortfall) throw inputError('not-funded', `nothing was sent: ${plan.shortfall.text}`, plan.shortfall)
+    if (plan.changes.length === 0 || !(await confirm(plan))) return { done, left: plan }
+    // The question may have waited for hours.
+    if (!world.contracts) world = await read()
+    for (const step of steps) {
+      const changes = (await step(world)).filter(item => item.kind === 'change')
+      const network = { client: world.client, manifest: world.manifest }
+      for (const change of changes) {
+        await change.run({ network, account, abi: eventsAndErrorsAbi, say })
+        done.push(change.text)
+      }
+      if (changes.length > 0) world = await read()
+    }
+    const left = await createPlan(world)
+    if (plan.warnings.includes(RESTART)) left.warnings.push(RESTART)
+    return { done, left }
+  }).finally(unlock)
+}
+
+async function createPlan(world: World): Promise<NetworkPlan> {
+  const items: Item[] = []
+  for (const step of new Set(steps)) items.push(...(await step(world)))
+  const texts = (kind: Item['kind']) => items.filter(item => item.kind === kind).map(({ text }) => text)
+  return {
+    chainId: world.file.chain.id,
+    admin: world.file.admin,
+    changes: texts('change'),
+    permanent: texts('permanent'),
+    waits: texts('wait'),
+    warnings: texts('warning'),
+    ...(await readCost(world, items)),
+  }
+}
+
+async function readCost(world: World, items: readonly Item[]): Promise<Pick<NetworkPlan, 'cost' | 'shortfall'>> {
+  const { file, asset, contracts } = world
+  const client = world.client as PublicClient // it only reads
+  const sum = (field: 'gas' | 'wei' | 'assets') =>
+    items.reduce((total, item) => total + (item.kind === 'change' ? (item[field] ?? 0n) : 0n), 0n)
+  const { baseFeePerGas, tipPerGas } = await readFeeData({ client }, await headOf({ client }), 0n)
+  const feesWei = (contracts?.cost.wei ?? 0n) + sum('gas') * (baseFeePerGas + tipPerGas)
+  const [servicesWei, assets] = [sum('wei'), sum('assets')]
+  const native = (wei: bigint) => etherText(wei, file.chain.id)
+  const text = `about ${native(feesWei)} in fees, ${native(servicesWei)} for the services' gas, and ${amountText(assets, asset)} in bonds`
+  const cost = { feesWei, servicesWei, assets, text }
+
+  const lack = (needed: bigint, held: bigint) => (needed > held ? needed - held : 0n)
+  const held =
+    contracts && file.token === 'test token' ? TEST_TOKEN_SUPPLY : await readBalance(world, asset.address, file.admin)
+  const lacking = {
+    wei: lack(feesWei * FEE_MARGIN + servicesWei, await client.getBalance({ address: file.admin })),
+    assets: lack(assets, held),
+  }
+  const amounts = [
+    lacking.wei > 0n && native(lacking.wei),
+    lacking.assets > 0n && amountText(lacking.assets, asset),
+  ].filter(Boolean)
+  return {
+    cost,
+    shortfall:
+      amounts.length > 0 ? { ...lacking, text: `send at least ${amounts.join(' and ')} to ${file.admin}` } : null,
+  }
+}

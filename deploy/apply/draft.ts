@@ -1,0 +1,63 @@
+import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { headOf } from '@nexus/runtime/chain'
+import { readFeeData } from '@nexus/runtime/fees'
+import { type Address, formatEther, type PublicClient } from 'viem'
+import type { Network } from '../network/network.ts'
+import { listenForSite, portOffsets } from './addresses.ts'
+import { readToken } from './deployment.ts'
+import { names } from './folder.ts'
+import type { NetworkFile } from './schema.ts'
+
+export interface Answers {
+  organisation: string
+  token: NetworkFile['token']
+  admin: Address
+  siteUrl: string
+  publicRpc: readonly string[]
+  sources: Readonly<Record<string, object>>
+  port: number
+  run: NetworkFile['run']
+  /** In whole tokens. */
+  bond: string
+}
+
+/** Enough for some hundred anchors or settlements. */
+const SERVICE_GAS = 50_000_000n
+const FUNDING_STEP_WEI = 5n * 10n ** 15n
+
+/** The network file of one organisation. Its rules are those of a full network, since they can never change. */
+export async function draftNetworkFile(chain: Network['client'], answers: Answers) {
+  const { organisation, token, admin, siteUrl, publicRpc, sources, port, run } = answers
+  const client = chain as PublicClient // it only reads
+  const asset = await readToken(chain, token)
+  const tokens = (count: string) => parseAmount(/^[\d.]+$/.test(count) ? `${count} ${asset.symbol}` : count, asset)
+  const bond = tokens(answers.bond)
+  const partOfBond = (max: bigint, divisor: bigint) =>
+    amountText(bond > 0n && bond / divisor < max ? bond / divisor : max, asset)
+  const { baseFeePerGas, tipPerGas } = await readFeeData({ client }, await headOf({ client }), 0n)
+  const gasWei = ((SERVICE_GAS * (baseFeePerGas + tipPerGas)) / FUNDING_STEP_WEI + 1n) * FUNDING_STEP_WEI
+  const { hostname } = new URL(siteUrl)
+  return {
+    $schema: `./${names.schema}`,
+    version: 1,
+    organisation,
+    chain: { id: chain.chain.id, publicRpc },
+    token,
+    admin,
+    rules: {
+      challengeWindow: '2 days',
+      operatorBond: amountText(bond, asset),
+      accuserReward: partOfBond(tokens('50'), 10n),
+      disputeBond: partOfBond(tokens('500'), 2n),
+    },
+    operators: [0, 1, 2, 3].map(n => ({
+      name: `operator-${n + 1}`,
+      url: `https://${hostname}:${port + portOffsets.relayers + n}`,
+    })),
+    funding: { gas: formatEther(gasWei), disputes: 1 },
+    site: { url: siteUrl, listen: run === 'helm' ? undefined : listenForSite(siteUrl, port) },
+    sources,
+    run,
+    port,
+  }
+}

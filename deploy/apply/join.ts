@@ -1,0 +1,146 @@
+/** A partner's node: its own keys, a card for the network file, and services that follow the network's site. */
+import { mkdirSync } from 'node:fs'
+import { type Manifest, manifestSchema, readManifest } from '@nexus/chain/manifest'
+import { createObservatory } from '@nexus/evidence/observatory/create'
+import { issueCard } from '@nexus/evidence/relayer/operator/card'
+import { createOperator, type NewOperator } from '@nexus/evidence/relayer/operator/create'
+import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { readSettings } from '@nexus/runtime/backup/named-files'
+import { isChainOf } from '@nexus/runtime/chain-identity'
+import { NODE_FILE, parseConfig } from '@nexus/runtime/config'
+import { httpTransport } from '@nexus/runtime/transport'
+import { z } from 'zod'
+import type { Network } from '../network/network.ts'
+import { listConsent, listenFor, listenForSite, portOffsets, siteRole } from './addresses.ts'
+import { names, openFolder, toJson } from './folder.ts'
+import { mergeSettings, readPath, type Settings } from './overlay.ts'
+import { networkSchema, operatorUrl } from './schema.ts'
+
+export interface JoinOptions extends Pick<NewOperator, 'url' | 'rpcUrls' | 'sources' | 'publish' | 'packsS3'> {
+  siteUrl: string
+  organisation: string
+  publicUrl: string
+  /** The node's folder. */
+  dir: string
+  /** Of its status page. */
+  port: number
+  /** Private hosts of other operators that its services may reach. */
+  consent: readonly string[]
+}
+
+const MAX_MANIFEST_BYTES = 1_000_000
+const RELAYER = `relayer/${operatorFiles.config}`
+const PUBLIC_FOLDER = 'public'
+const claimSchema = z.object({ organisation: networkSchema.shape.organisation, url: operatorUrl })
+
+/** Repeating it keeps the keys, and signs a new card if the name or a URL has changed. */
+export async function joinNetwork(client: Network['client'], options: JoinOptions) {
+  const { siteUrl, publicUrl, rpcUrls, sources, packsS3, port } = options
+  const { organisation, url } = parseConfig(options, claimSchema, 'the options')
+  const source = `${siteUrl}/${names.published}`
+  const manifest = await fetchManifest(`${source}/${names.manifest}`)
+  const isThere =
+    client.chain.id === manifest.chainId &&
+    (await isChainOf(client, manifest)) &&
+    (await client.getCode({ address: manifest.registry }))
+  if (!isThere)
+    throw inputError(
+      'wrong-chain',
+      `the endpoint does not have the network of ${siteUrl}, which is on chain ${manifest.chainId}: check --rpc`,
+    )
+
+  const folder = openFolder(options.dir)
+  const read = (name: string): Settings => (folder.has(name) ? readSettings(folder.at(name)) : {})
+  const joined = folder.has(names.manifest) ? readManifest(folder.at(names.manifest)) : undefined
+  const pins = (one: Manifest) => `${one.chainId} ${one.registry} ${one.accessManager}`
+  const isTaken = joined ? pins(joined) !== pins(manifest) : folder.has(NODE_FILE) || folder.has('relayer')
+  if (isTaken) throw inputError('folder-not-empty', `${folder.at()} has another node: choose a new folder with --dir`)
+  if (folder.has(NODE_FILE) && !folder.has('relayer', operatorFiles.keystore))
+    throw inputError(
+      'key-missing',
+      `the keys in ${folder.at('relayer')} are missing: restore them from your backup, or join anew with another --dir`,
+    )
+
+  const allowed = z
+    .array(z.string())
+    .default([])
+    .parse(readPath(read(RELAYER), ['network', 'consent']))
+  const hosts = [...listConsent([siteUrl]), new URL(url), new URL(publicUrl)].map(({ hostname }) => hostname)
+  const network = {
+    source,
+    accessManager: manifest.accessManager,
+    consent: [...new Set([...allowed, ...hosts, ...options.consent])],
+  }
+  const publish = options.publish ?? { publicUrl, folder: `../${PUBLIC_FOLDER}` }
+  const listen = listenFor(url)
+  mkdirSync(folder.at(PUBLIC_FOLDER), { recursive: true, mode: 0o700 })
+  if (!joined) await folder.write(names.manifest, toJson(manifest))
+  if (folder.has(RELAYER))
+    await folder.write(
+      RELAYER,
+      toJson({ ...mergeSettings(read(RELAYER), { listen, sources, network }), publish }),
+      0o640,
+    )
+  else
+    await createOperator({
+      folder: folder.at('relayer'),
+      url,
+      listen,
+      rpcUrls,
+      manifest,
+      sources,
+      publicUrl,
+      publish,
+      packsS3,
+      network,
+    })
+  const card = await issueCard(folder.at(RELAYER), { organisation, url, publicUrl })
+  if (!folder.has('observatory'))
+    await createObservatory({
+      folder: folder.at('observatory'),
+      rpcUrls,
+      manifest,
+      port: port + portOffsets.observatories,
+      relayerConfig: folder.at(RELAYER),
+      operators: [],
+      sources: {},
+    })
+  const storeListen = options.publish ? undefined : listenForSite(publicUrl, port)
+  const roles = {
+    site: storeListen && siteRole(PUBLIC_FOLDER, storeListen),
+    relayer: ['relayer', '--config', RELAYER],
+    observatory: ['observatory', '--config', 'observatory/observatory.json'],
+  }
+  const node = mergeSettings(read(NODE_FILE), { listen: { port }, endpoints: { [manifest.chainId]: rpcUrls }, roles })
+  await folder.write(NODE_FILE, toJson(node), 0o600)
+  return {
+    operator: card.operator,
+    chainId: manifest.chainId,
+    registry: manifest.registry,
+    accessManager: manifest.accessManager,
+    cardFile: folder.at('relayer', operatorFiles.card),
+    manifestFile: folder.at(names.manifest),
+    storeListen,
+  }
+}
+
+async function fetchManifest(url: string): Promise<Manifest> {
+  const transport = httpTransport()
+  const { status, bytes } = await transport
+    .request({ method: 'GET', url, timeoutMs: 30_000, mostBytes: MAX_MANIFEST_BYTES })
+    .catch((cause: Error) => {
+      throw tryAgainError('no-site', `${url} does not answer: ${cause.message}`, {}, cause)
+    })
+    .finally(() => transport.close())
+  try {
+    return manifestSchema.parse(JSON.parse(new TextDecoder().decode(bytes)))
+  } catch (cause) {
+    throw inputError(
+      'manifest-invalid',
+      `${url} is not the manifest of a network (HTTP ${status}): check the address of the site`,
+      {},
+      cause,
+    )
+  }
+}

@@ -1,0 +1,101 @@
+/** The accounts of a network's services: your own keys, and the cards of partners. */
+import { readCard } from '@nexus/evidence/relayer/operator/card'
+import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import { type Registration, readRegistrations } from '@nexus/evidence/relayer/operator/registration'
+import { inputError } from '@nexus/kit/errors'
+import { addressIn } from '@nexus/runtime/keystore'
+import type { Card } from '@nexus/runtime/network/card'
+import type { Hex } from 'viem'
+import type { Deployment, Given } from './deployment.ts'
+import { type Folder, names } from './folder.ts'
+import { badNetwork, findRepeats } from './network-file.ts'
+import { listOwnOperators, type OwnOperator } from './schema.ts'
+
+export interface Own extends OwnOperator {
+  /** Undefined until its keys are made. */
+  registration: Registration | undefined
+}
+
+export interface Members {
+  own: Own[]
+  partners: { card: Card; sponsored: boolean }[]
+  /** Your operators that the file no longer lists, and whose keys are still here. */
+  former: { name: string; registration: Registration }[]
+  /** Undefined until its key is made. */
+  keeper: Hex | undefined
+}
+
+const { keystore, passphrase, pqKey, certificateKey, config, registration } = operatorFiles
+const OPERATOR_FILES = [keystore, passphrase, pqKey, certificateKey, config, registration]
+const KEEPER_FILES = [keystore, passphrase, 'keeper.json']
+
+export const findKeystore = (folder: Folder, name: string) => ({
+  keystoreFile: folder.at(names.node, name, keystore),
+  passphraseFile: folder.at(names.node, name, passphrase),
+})
+
+/** @throws NexusError `key-missing`, `bad-card`, `bad-network` */
+export async function readMembers(
+  { file, fileName, folder }: Given,
+  { manifest, contracts }: Deployment,
+): Promise<Members> {
+  const { keys, fixed } = folder.lock
+  // Without the lock file of a deployed network, nothing tells a new key from a lost one.
+  const isLockLost = !contracts && !fixed
+  async function readKey(name: string, files: readonly string[], otherwise: string): Promise<Hex | undefined> {
+    const recorded = Object.hasOwn(keys, name) ? keys[name] : undefined
+    if (!recorded && !isLockLost && !folder.has(names.node, name)) return undefined
+    const missing = files.find(one => !folder.has(names.node, name, one))
+    const address = missing ? undefined : await addressIn(findKeystore(folder, name))
+    if (address && address === (recorded ?? address)) return address
+    const problem = missing ? `${missing} is missing` : `${keystore} is not the key of ${recorded}`
+    const remedy = isLockLost ? `and restore ${names.lock} too` : `or ${otherwise}`
+    throw inputError(
+      'key-missing',
+      `${names.node}/${name}/${problem}. Apply never makes a key again: restore it from your backup, ${remedy}`,
+      { name },
+    )
+  }
+  const readOwn = (name: string) => readRegistrations([folder.at(names.node, name, registration)])
+
+  const own: Own[] = []
+  for (const one of listOwnOperators(file)) {
+    const address = await readKey(one.name, OPERATOR_FILES, 'replace the operator by one with a new name')
+    own.push({ ...one, registration: address && readOwn(one.name)[0] })
+  }
+  const partners: Members['partners'] = []
+  for (const one of file.operators.filter(entry => 'card' in entry)) {
+    if (!folder.has(one.card)) throw badNetwork(fileName, `operators: there is no card ${one.card}`)
+    partners.push({ card: await readCard(folder.at(one.card), manifest), sponsored: one.sponsored })
+  }
+  const former = Object.keys(keys)
+    .filter(
+      name => !own.some(one => one.name === name) && OPERATOR_FILES.every(one => folder.has(names.node, name, one)),
+    )
+    .flatMap(name => readOwn(name).map(found => ({ name, registration: found })))
+    // A key that has moved to another machine is listed by its card. A second copy could sign twice.
+    .filter(one => !partners.some(({ card }) => card.operator === one.registration.operator))
+  const keeper = await readKey(
+    names.keeper,
+    KEEPER_FILES,
+    `give it up: remove its folder, and "keeper" from "keys" in ${names.lock}`,
+  )
+
+  const cards = partners.map(({ card }) => card)
+  const operators = [...own.flatMap(one => one.registration ?? []), ...cards].map(({ operator }) => operator)
+  const people = [
+    file.admin,
+    ...(file.seats ?? []).flatMap(({ owner }) => owner ?? []),
+    ...(file.arbiters?.accounts ?? []),
+    ...Object.keys(file.officers),
+  ]
+  const services = new Set<string | undefined>([...operators, keeper])
+  const problems = [
+    ...findRepeats([...operators, ...[...own, ...cards].map(({ url }) => url)]).map(one => `two operators have ${one}`),
+    ...people
+      .filter(one => services.has(one.toLowerCase()))
+      .map(one => `${one} is a key on a node: give the admin, seats, arbiters and officers keys of their own`),
+  ]
+  if (problems.length > 0) throw badNetwork(fileName, ...problems)
+  return { own, partners, former, keeper }
+}

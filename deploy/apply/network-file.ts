@@ -1,0 +1,108 @@
+/** Reads the network file, and refuses what is wrong in it on any chain. */
+import { observatorySchema } from '@nexus/evidence/observatory/config'
+import { relayerSchema } from '@nexus/evidence/relayer/config'
+import { inputError } from '@nexus/kit/errors'
+import { explainIssues } from '@nexus/kit/issues'
+import { readJsonFile } from '@nexus/kit/read-file'
+import { keeperSchema } from '@nexus/payout/keeper/config'
+import { z } from 'zod'
+import { isObject, listLeaves, readPath } from './overlay.ts'
+import { listOwnOperators, type NetworkFile, networkSchema, ownOperatorSchema, partnerSchema } from './schema.ts'
+
+export const badNetwork = (fileName: string, ...problems: string[]) =>
+  inputError('bad-network', `${fileName}: ${problems.slice(0, 10).join('; ')}`, { file: fileName, problems })
+
+/** @throws NexusError `bad-network` */
+export function readNetworkFile(fileName: string): NetworkFile {
+  let json: unknown
+  try {
+    json = readJsonFile(fileName)
+  } catch (cause) {
+    const { code, message } = cause as NodeJS.ErrnoException // readJsonFile throws only errors
+    throw badNetwork(
+      fileName,
+      code === 'ENOENT' ? 'no such file: `nexus deploy init` writes one' : `not JSON: ${message}`,
+    )
+  }
+  return parseNetworkFile(json, fileName)
+}
+
+/** @throws NexusError `bad-network` with the place of each problem */
+export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
+  const parsed = networkSchema.safeParse(json)
+  if (!parsed.success) {
+    const issues = parsed.error.issues.flatMap(issue => narrowOperatorIssue(issue, json))
+    throw badNetwork(fileName, ...explainIssues(new z.ZodError(issues), json))
+  }
+  const file = parsed.data
+  const own = listOwnOperators(file)
+  const problems = [
+    ...findSecrets(json, []),
+    ...findRepeats(own.map(({ name }) => name)).map(name => `two operators are named ${name}`),
+    ...findRepeats(file.arbiters?.accounts ?? []).map(account => `arbiters.accounts has ${account} twice`),
+    ...Object.entries(file.settings).flatMap(([name, settings]) => checkSettings(file, name, settings)),
+    ...['manifest', 'rpcUrls']
+      .filter(key => key in file.site.settings)
+      .map(key => `apply writes site.settings.${key}: remove it`),
+  ]
+  if (file.run === 'helm' && file.site.listen)
+    problems.push('the chart does not serve the site: remove site.listen, and publish the folder yourself')
+  if (problems.length > 0) throw badNetwork(fileName, ...problems)
+  return file
+}
+
+export const findRepeats = <T>(items: readonly T[]): T[] => [
+  ...new Set(items.filter((one, n) => items.indexOf(one) < n)),
+]
+
+/** An operator has two forms. The field "card" says which one the author meant. */
+function narrowOperatorIssue(issue: z.core.$ZodIssue, json: unknown): z.core.$ZodIssue[] {
+  const entry = readPath(json, issue.path)
+  if (issue.code !== 'invalid_union' || issue.path[0] !== 'operators' || !isObject(entry)) return [issue]
+  const { error } = ('card' in entry ? partnerSchema : ownOperatorSchema).safeParse(entry)
+  return error?.issues.map(inner => ({ ...inner, path: [...issue.path, ...inner.path] })) ?? [issue]
+}
+
+/** Hosted endpoints and chat services put a key into the path: after a version, or as a long word with a digit. */
+const KEY_IN_PATH = /\/v\d\/[\w-]{20,}|(?=[a-z]{0,40}\d)[a-z\d]{20}/i
+/** The address of a dataset is part of the public evidence. */
+const DATASET_URL = /^sources\.[^.]+\.url$/
+
+function findSecrets(value: unknown, place: readonly string[]): string[] {
+  if (typeof value === 'object' && value !== null)
+    return Object.entries(value).flatMap(([key, inner]) => findSecrets(inner, [...place, key]))
+  if (typeof value !== 'string') return []
+  const name = place.join('.')
+  const url = URL.parse(value)
+  const hasKey = url?.host && !DATASET_URL.test(name) && (url.search || KEY_IN_PATH.test(url.pathname))
+  if (!(hasKey || url?.username || url?.password || value.startsWith('whsec_'))) return []
+  return [
+    `${name} seems to contain a key, and this file must have no secret: give your own endpoint with --rpc, and other keys in a "loginFile", "urlFile" or "secretFile"`,
+  ]
+}
+
+const MANAGED =
+  /^(operator|account|sources|publish|tls|relayerConfig|network\.(source|accessManager)|chain\.(chainId|registry|rpcUrls))(\.|$)/
+
+/** Checks a part of a configuration with the service's own schema. */
+function checkSettings(file: NetworkFile, name: string, settings: Record<string, unknown>): string[] {
+  const schemas = new Map<string, z.ZodType>([
+    ['keeper', keeperSchema],
+    ['relayer', relayerSchema],
+    ['observatory', observatorySchema],
+  ])
+  for (const own of listOwnOperators(file))
+    schemas.set(own.name, relayerSchema).set(`${own.name}-observatory`, observatorySchema)
+  const schema = schemas.get(name)
+  if (!schema) return [`settings.${name} names no service; use one of: ${[...schemas.keys()].join(', ')}`]
+  const issues =
+    schema.safeParse(settings).error?.issues.filter(({ path }) => readPath(settings, path) !== undefined) ?? []
+  const placed = issues.map(issue => ({ ...issue, path: ['settings', name, ...issue.path] }))
+  const managed = listLeaves(settings)
+    .map(path => path.join('.'))
+    .filter(path => MANAGED.test(path))
+  return [
+    ...(placed.length > 0 ? explainIssues(new z.ZodError(placed), file) : []),
+    ...managed.map(path => `apply writes settings.${name}.${path}: remove it`),
+  ]
+}

@@ -1,0 +1,117 @@
+/** The network file. `standards/network.schema.json` is made from this schema. */
+import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
+import { bucketSchema, publicUrlSchema } from '@nexus/evidence/relayer/publish/config'
+import { channelsSchema } from '@nexus/runtime/alerts/config'
+import { listenSchema, url } from '@nexus/runtime/config'
+import { claimsSchema } from '@nexus/runtime/network/card'
+import { zeroAddress } from 'viem'
+import { z } from 'zod'
+import { address, parametersSchema } from '../network/parameters.ts'
+import { seatSchema } from '../network/seats.ts'
+
+const account = address.refine(text => text !== zeroAddress, 'an address other than zero')
+const fileName = z.string().min(1)
+const settings = z.record(z.string(), z.unknown())
+
+export const operatorUrl = publicUrlSchema.refine(
+  text => /^https:\/\/[^/]+$/.test(text),
+  'an https URL without a path, such as https://node.example.org:7421',
+)
+
+export const ownOperatorSchema = z.strictObject({
+  name: z
+    .string()
+    .regex(/^[a-z]([a-z0-9-]{0,24}[a-z0-9])?$/, 'up to 26 small letters, digits and hyphens')
+    .refine(name => !/^(node|site|keeper|relayer)$|observatory$/.test(name), 'another name: a service has this one')
+    .describe('Its folder below node/. A new name makes a new key'),
+  url: operatorUrl.describe('Where the other operators reach it. It listens on this port'),
+  store: z
+    .strictObject({ publicUrl: publicUrlSchema, s3: bucketSchema })
+    .optional()
+    .describe('A bucket for its public packs, in place of a folder of the site'),
+})
+
+export const partnerSchema = z.strictObject({
+  card: fileName.describe('The file that `nexus node join` wrote'),
+  sponsored: z
+    .boolean()
+    .default(false)
+    .describe('The admin posts its bond, and gives it its first gas and dispute bonds'),
+})
+
+const channels = z
+  .strictObject({
+    mail: channelsSchema.shape.mail,
+    webhook: z
+      .strictObject({ url: url.optional(), urlFile: fileName.optional(), secretFile: fileName.optional() })
+      .refine(one => (one.url === undefined) !== (one.urlFile === undefined), 'a webhook with "url" or "urlFile"')
+      .optional(),
+    pauseSeconds: channelsSchema.shape.pauseSeconds,
+  })
+  .refine(({ mail, webhook }) => mail ?? webhook, 'an object with "mail" or "webhook"')
+export type Channels = z.infer<typeof channels>
+
+export const runners = ['node', 'compose', 'helm'] as const
+
+export const networkSchema = z.strictObject({
+  $schema: z.string().optional(),
+  version: z.literal(1),
+  organisation: z
+    .string()
+    .trim()
+    .min(1)
+    .pipe(claimsSchema.shape.organisation)
+    .describe('Who runs your operators. Pages show it as your claim'),
+  chain: z.strictObject({
+    id: z.int().positive(),
+    publicRpc: z.array(url).min(1).max(8).describe("Endpoints for visitors' browsers, without a key"),
+  }),
+  token: z.union([account, z.literal('test token')]).describe('The address of the stablecoin'),
+  admin: account.describe('Pays for everything, and holds every power until there are seats'),
+  rules: parametersSchema
+    .omit({ version: true, preset: true, asset: true, pool: true, postedResults: true })
+    .required({ challengeWindow: true, operatorBond: true, accuserReward: true, disputeBond: true })
+    .describe('Fixed by the first apply'),
+  operators: z
+    .array(z.union([ownOperatorSchema, partnerSchema]))
+    .min(4)
+    .max(31),
+  funding: z.strictObject({
+    gas: z
+      .string()
+      .regex(/^(?=.*[1-9])\d{1,9}(\.\d{1,18})?$/, 'an amount of the currency for gas, such as "0.05"')
+      .describe('For each service. Apply refills an account that has less than half'),
+    disputes: z.int().min(0).max(100).default(1).describe('How many dispute bonds each operator holds'),
+  }),
+  site: z.strictObject({
+    url: publicUrlSchema,
+    listen: listenSchema.optional().describe('Where the node serves the site. Leave it out if your web server does'),
+    settings: settings.default({}).describe('More fields of nexus.json'),
+  }),
+  sources: sourcesSchema.describe('Mirrors, subscriptions and your own datasets. Public sources need no entry'),
+  arbiters: z.strictObject({ accounts: z.array(account).max(30), until: seatSchema.shape.until }).optional(),
+  seats: z.array(seatSchema).length(6).optional().describe('Apply hands every power to them, permanently'),
+  officers: z
+    .record(z.string().regex(/^0x[0-9a-fA-F]{40}$/, 'an address'), channels)
+    .default({})
+    .describe('By address: how to tell an officer that payments wait'),
+  alerts: channels.optional().describe('Who is told of alarms'),
+  run: z.enum(runners).default('node'),
+  port: z
+    .int()
+    .min(1_024)
+    .max(65_000)
+    .default(7_400)
+    .describe('Of the status page. The other local ports follow from it'),
+  settings: z
+    .record(z.string(), settings)
+    .default({})
+    .describe('More settings for each "relayer" or "observatory", or for one service by its name'),
+})
+
+export type NetworkFile = z.infer<typeof networkSchema>
+export type OwnOperator = z.infer<typeof ownOperatorSchema>
+
+export const listOwnOperators = ({ operators }: NetworkFile): OwnOperator[] => operators.filter(one => 'name' in one)
+
+export const createJsonSchema = () => z.toJSONSchema(networkSchema, { io: 'input' })

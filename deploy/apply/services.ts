@@ -1,0 +1,127 @@
+/** The services of your node, and the settings that the network file gives each. */
+import path from 'node:path'
+import { resolveSources } from '@nexus/evidence/packs/sources-config'
+import { resolveBucket } from '@nexus/evidence/relayer/publish/config'
+import { readLimited } from '@nexus/kit/read-file'
+import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
+import { readSettings } from '@nexus/runtime/backup/named-files'
+import { parseConfig } from '@nexus/runtime/config'
+import { requirePrivate } from '@nexus/runtime/private-file'
+import type { Hex } from 'viem'
+import { listConsent, listenFor, portOffsets, siteRole } from './addresses.ts'
+import { names } from './folder.ts'
+import { badNetwork } from './network-file.ts'
+import { mergeSettings, type Settings } from './overlay.ts'
+import type { Channels, NetworkFile, OwnOperator } from './schema.ts'
+import type { World } from './world.ts'
+
+export interface Service {
+  name: string
+  role: 'relayer' | 'observatory' | 'keeper'
+  /** The relayer that an observatory belongs to. */
+  operator?: string
+  settings: Settings
+}
+
+/** With two, one can fail. */
+const OBSERVATORIES = 2
+
+export const configName = ({ name, role }: Pick<Service, 'name' | 'role'>): string => `${name}/${role}.json`
+
+export const storeUrl = ({ site }: NetworkFile, { name, store }: OwnOperator): string =>
+  store?.publicUrl ?? `${site.url}/stores/${name}`
+
+export function describeFollowing({ file, manifest, own, former, partners }: World) {
+  const ownUrls = [
+    file.site.url,
+    ...own.flatMap(one => [one.url, storeUrl(file, one)]),
+    ...former.map(one => one.registration.url),
+  ]
+  const theirs = listConsent(partners.flatMap(({ card }) => [card.url, card.publicUrl ?? card.url]))
+  const hosts = ownUrls.map(url => new URL(url).hostname)
+  return {
+    source: `${file.run === 'helm' ? file.site.url : `../../${names.site}`}/${names.published}`,
+    accessManager: manifest.accessManager,
+    consent: [
+      ...new Set([...hosts, ...theirs.filter(url => !hosts.includes(url.hostname)).map(url => url.host)]),
+    ].sort(),
+  }
+}
+
+/** @returns also the files outside the node's folder that its services read */
+export function describeNode(world: World) {
+  const { file, fileName, folder, own, former, serving, inForce, deps } = world
+  const outside = new Set<string>()
+  function requireFile(name: string): string {
+    if (!folder.has(name)) throw badNetwork(fileName, `it names the file ${name}, which does not exist`)
+    return folder.at(name)
+  }
+  /** Relative paths stay relative, so that the whole folder can move. */
+  const from = (up: string) => (name: string) => {
+    outside.add(requireFile(name))
+    return path.isAbsolute(name) ? name : path.posix.join(up, name)
+  }
+  function readSecret(name: string | undefined): string | undefined {
+    if (name === undefined) return undefined
+    requirePrivate(requireFile(name))
+    return readLimited(folder.at(name)).toString().trim()
+  }
+  function toChannels({ webhook, ...others }: Channels, up: string) {
+    const hook = webhook && { url: webhook.url ?? readSecret(webhook.urlFile), secret: readSecret(webhook.secretFile) }
+    return resolveAlerts({ alerts: parseConfig({ ...others, webhook: hook }, channelsSchema, fileName) }, from(up))
+      .alerts
+  }
+  const network = describeFollowing(world)
+  const sources = resolveSources(file.sources, from('../..'))
+  const service = (name: string, role: Service['role'], settings: Settings): Service => ({
+    name,
+    role,
+    settings: mergeSettings(settings, file.settings[role], file.settings[name]),
+  })
+
+  // A leaver signs until its successor's committee is in force.
+  const leavers = former.filter(({ registration }) => serving.has(registration.operator))
+  const relayers = [
+    ...own.map(one => {
+      const place = one.store
+        ? { s3: resolveBucket(one.store.s3, from('../..')) }
+        : { folder: `../../${names.site}/stores/${one.name}` }
+      const publish = { publicUrl: storeUrl(file, one), ...place }
+      return service(one.name, 'relayer', { listen: listenFor(one.url), publish, sources, network })
+    }),
+    ...leavers.map(({ name }) => {
+      const { listen, publish } = readSettings(folder.at(names.node, configName({ name, role: 'relayer' })))
+      return service(name, 'relayer', { listen, publish, sources, network })
+    }),
+  ]
+
+  const observers: { name: string; registration?: { operator: Hex } | undefined }[] = own.slice(0, OBSERVATORIES)
+  const signs = ({ registration }: (typeof observers)[number]) =>
+    registration && inForce?.operators.includes(registration.operator)
+  // Relayers take packs only from members, so one observatory stays with the committee in force.
+  if (!observers.some(signs)) observers.push(...[...own, ...leavers].filter(signs).slice(0, 1))
+  const byAge = [...new Set([...Object.keys(folder.lock.keys), ...own.map(({ name }) => name)])].filter(
+    name => name !== names.keeper,
+  )
+  const observatories = observers.map(({ name }) => {
+    const port = file.port + portOffsets.observatories + byAge.indexOf(name)
+    return { ...service(`${name}-observatory`, 'observatory', { listen: { port } }), operator: name }
+  })
+
+  const officers = Object.entries(file.officers).map(([account, channels]) => [account, toChannels(channels, '../..')])
+  const keeper = service(names.keeper, 'keeper', {
+    listen: { port: file.port + portOffsets.keeper },
+    officers: officers.length > 0 ? Object.fromEntries(officers) : undefined,
+    network,
+  })
+
+  const services: Service[] = [...relayers, ...observatories, keeper]
+  const roles = Object.fromEntries(services.map(one => [one.name, [one.role, '--config', configName(one)]]))
+  const node = {
+    listen: { port: file.port },
+    endpoints: { [file.chain.id]: deps.rpcUrls },
+    roles: { site: file.site.listen && siteRole(`../${names.site}`, file.site.listen), ...roles },
+    alerts: file.alerts && toChannels(file.alerts, '..'),
+  }
+  return { services, node, outside: [...outside] }
+}

@@ -1,0 +1,157 @@
+import { amountText } from '@nexus/cover/onchain/asset'
+import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
+import { committeeOf, type Registration } from '@nexus/evidence/relayer/operator/registration'
+import { leastQuorum } from '@nexus/kit/report'
+import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { bondStates } from '@nexus/payout/reconstruct/committees'
+import { erc20Abi } from 'viem'
+import { getEarliestCommitteeStart } from '../../network/rules.ts'
+import { toJson } from '../folder.ts'
+import { type Item, planDecision, planFile, type Step, send, wait, warning } from '../step.ts'
+import type { World } from '../world.ts'
+
+/** For the votes of the seats, and the delay after them. */
+const DECISION_SECONDS = 14 * DAY
+const BOND_GAS = 200_000n
+const ANNOUNCE_GAS = 1_500_000n
+const COMMITTEE_FILE = 'committee.json'
+
+/**
+ * The committee of the file. Its number is the version that it will have, so its bonds are found again after any interruption.
+ * @returns undefined while a contract or a key is missing
+ */
+export async function readWantedCommittee(world: World) {
+  const { own, partners, latest, contracts, file } = world
+  const members: Registration[] = [...own.flatMap(one => one.registration ?? []), ...partners.map(({ card }) => card)]
+  if (contracts || members.length < file.operators.length) return undefined
+  members.sort((a, b) => (a.operator < b.operator ? -1 : 1))
+  const args = committeeOf(members, (latest?.version ?? 0) + 1)
+  const isAnnounced = `${args[0]}` === `${latest?.operators}` && `${args[1]}` === `${latest?.pqKeyHashes}`
+  return { members, args, isAnnounced, id: await readCommitteeId(world, args) }
+}
+type Wanted = Awaited<ReturnType<typeof readWantedCommittee>>
+
+/** The members without a bond for the wanted committee. */
+export async function listUnbonded(world: World, wanted: Wanted) {
+  if (wanted?.isAnnounced || world.bondAssets === 0n) return []
+  const members = [
+    ...world.own.map(({ name, registration }) => ({ name, operator: registration?.operator, isOurs: true })),
+    ...world.partners.map(({ card, sponsored }) => ({
+      name: `"${card.organisation}"`,
+      operator: card.operator,
+      isOurs: sponsored,
+    })),
+  ]
+  const bonds = await Promise.all(
+    members.map(
+      ({ operator }) =>
+        wanted &&
+        operator &&
+        world.client.readContract({ ...requireBonds(world), functionName: 'bondOf', args: [wanted.id, operator] }),
+    ),
+  )
+  return members.filter((_, n) => bondStates[bonds[n]?.state ?? 0] !== 'posted')
+}
+
+export const planCommittee: Step = async world => {
+  const { latest, now, asset, bondAssets, folder } = world
+  const wanted = await readWantedCommittee(world)
+  if (wanted?.isAnnounced) {
+    const waits =
+      latest && latest.activeFrom > now
+        ? [
+            wait(
+              `the new committee takes over at ${formatUtcSeconds(latest.activeFrom)}. Apply again then, to retire your operators that left`,
+            ),
+          ]
+        : []
+    return [...planDecision(world, 'committee'), ...waits]
+  }
+  const unbonded = await listUnbonded(world, wanted)
+  const theirs = unbonded.filter(({ isOurs }) => !isOurs)
+  const bond = amountText(bondAssets, asset)
+  const number = (latest?.version ?? 0) + 1
+  // A posted bond is locked for a month. So ours come last.
+  if (theirs.length > 0)
+    return [
+      ...planDecision(world, 'committee'),
+      ...planFile(folder, COMMITTEE_FILE, toJson(wanted?.members ?? [])),
+      ...theirs.map(({ name, operator }) =>
+        wait(
+          `${name} gets ${COMMITTEE_FILE} from you, and posts its bond of ${bond}: nexus operator bond ${COMMITTEE_FILE} --number ${number} --operator ${operator}`,
+        ),
+      ),
+      wait(
+        `then apply again. It posts your bonds for the new committee, ${amountText(bondAssets * BigInt(unbonded.length - theirs.length), asset)} in all, and announces it`,
+      ),
+    ]
+  const bonds = requireBonds(world)
+  const posts = unbonded.map(
+    ({ name, operator }): Item => ({
+      kind: 'change',
+      text: `post ${operator && world.serving.has(operator) ? 'a second' : 'a'} bond of ${bond} for ${name}`,
+      gas: BOND_GAS,
+      assets: bondAssets,
+      run: admin =>
+        send(admin, [
+          {
+            label: 'approve the bond',
+            address: asset.address,
+            abi: erc20Abi,
+            functionName: 'approve',
+            args: [bonds.address, bondAssets],
+          },
+          { ...bonds, label: `post the bond of ${name}`, functionName: 'post', args: [wanted?.id, operator] },
+        ]),
+    }),
+  )
+  return [...posts, ...(await planAnnouncement(world, wanted))]
+}
+
+async function planAnnouncement(world: World, wanted: Wanted): Promise<Item[]> {
+  const { file, folder, manifest, now, inForce, own, partners } = world
+  const size = file.operators.length
+  const subject = wanted?.id ?? ''
+  const written = folder.lock.decisions['committee']
+  const until =
+    written?.subject === subject && written.until && now < written.until ? written.until : now + DECISION_SECONDS
+  const readStart = async () =>
+    manifest.governance ? until + file.rules.challengeWindow : getEarliestCommitteeStart(world)
+  const staying = [...own.map(one => one.registration?.operator), ...partners.map(({ card }) => card.operator)]
+  const leavers = (inForce?.operators ?? []).filter(one => !staying.includes(one))
+  const joiners = partners.filter(({ card }) => !inForce?.operators.includes(card.operator))
+  const parts = [
+    `announce a committee of ${size} operators, of whom ${leastQuorum(size)} must sign`,
+    ...joiners.map(({ card }) => `with ${card.operator} at ${card.url}, which calls itself "${card.organisation}"`),
+    ...leavers.map(one => `without ${Object.entries(folder.lock.keys).find(([, key]) => key === one)?.[0] ?? one}`),
+  ]
+  const items = planDecision(world, 'committee', {
+    text: parts.join(', '),
+    subject,
+    until,
+    gas: ANNOUNCE_GAS,
+    createCalls: async () => [
+      {
+        ...requireBonds(world),
+        label: 'announce the committee',
+        functionName: 'announce',
+        args: [...(wanted?.args ?? []), await readStart()],
+      },
+    ],
+  })
+  if (!inForce) return items
+  const startsAt = await readStart()
+  const { liabilitySeconds } = await readBondTerms(world)
+  items.push(
+    wait(`the new committee takes over at about ${formatUtcSeconds(startsAt)}. The present one signs until then`),
+  )
+  if (world.bondAssets > 0n)
+    items.push(
+      wait(
+        `the first bonds return ${durationText(liabilitySeconds)} later, at about ${formatUtcSeconds(startsAt + liabilitySeconds)}`,
+      ),
+    )
+  if (own.length === 0)
+    items.push(warning('you will run no operator, and so no observatory: make sure that partners do'))
+  return items
+}

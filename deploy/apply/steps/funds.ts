@@ -1,0 +1,59 @@
+import { amountText, readBalance } from '@nexus/cover/onchain/asset'
+import { createWiring } from '@nexus/cover/onchain/send-calls'
+import { mined } from '@nexus/runtime/create2'
+import { CARDS_FILE } from '@nexus/runtime/network/card'
+import { erc20Abi, type Hex, parseEther } from 'viem'
+import { etherText } from '../../network/requirements.ts'
+import { names } from '../folder.ts'
+import { type Item, type Step, send, warning } from '../step.ts'
+
+const GAS = 100_000n
+
+export const planFunds: Step = async world => {
+  const { file, client, asset, own, partners, serving } = world
+  const gasWei = parseEther(file.funding.gas)
+  const disputeAssets = world.disputeAssets * BigInt(file.funding.disputes)
+  const items: Item[] = []
+  async function fund(name: string, to: Hex | undefined, wantedAssets: bigint): Promise<void> {
+    const heldWei = to ? await client.getBalance({ address: to }) : 0n
+    const heldAssets = to && !world.contracts ? await readBalance(world, asset.address, to) : 0n
+    const wei = heldWei * 2n < gasWei ? gasWei - heldWei : 0n
+    const assets = heldAssets < wantedAssets ? wantedAssets - heldAssets : 0n
+    const amounts = [
+      wei > 0n && `${etherText(wei, file.chain.id)} for gas`,
+      assets > 0n && `${amountText(assets, asset)} for disputes`,
+    ].filter(Boolean)
+    if (amounts.length === 0) return
+    items.push({
+      kind: 'change',
+      text: `send ${name} ${amounts.join(' and ')}`,
+      gas: GAS,
+      wei,
+      assets,
+      async run(admin) {
+        if (!to) throw new Error(`${name} has no key yet`)
+        const label = `fund ${name}`
+        if (wei > 0n)
+          admin.say(
+            `${label}: ${(await mined(createWiring(admin), label, { to, data: '0x', value: wei })).transactionHash}`,
+          )
+        if (assets > 0n)
+          await send(admin, [
+            { label, address: asset.address, abi: erc20Abi, functionName: 'transfer', args: [to, assets] },
+          ])
+      },
+    })
+  }
+  for (const { name, registration } of own) await fund(name, registration?.operator, disputeAssets)
+  await fund(names.keeper, world.keeper, 0n)
+  for (const { card, sponsored } of partners) {
+    const address = card.operator
+    const name = `${address} ("${card.organisation}")`
+    // A partner could empty its account before each apply. So it gets nothing more once its card is published.
+    if (sponsored && !serving.has(address) && !world.folder.read(CARDS_FILE)?.includes(address))
+      await fund(name, address, disputeAssets)
+    else if ((await client.getBalance({ address })) === 0n)
+      items.push(warning(`${name} has no money for gas, so it cannot anchor or dispute`))
+  }
+  return items
+}

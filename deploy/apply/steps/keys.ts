@@ -1,0 +1,47 @@
+import { mkdirSync } from 'node:fs'
+import { issueCard } from '@nexus/evidence/relayer/operator/card'
+import { createOperator } from '@nexus/evidence/relayer/operator/create'
+import { createKeeper } from '@nexus/payout/keeper/create'
+import { addressIn } from '@nexus/runtime/keystore'
+import { listenFor, portOffsets } from '../addresses.ts'
+import { readOwnCard } from '../cards.ts'
+import { names } from '../folder.ts'
+import { findKeystore } from '../members.ts'
+import { configName, describeFollowing, storeUrl } from '../services.ts'
+import type { Change, Step } from '../step.ts'
+
+/** A folder appears whole, and is recorded before its account gets money. */
+export const planKeys: Step = async world => {
+  const { file, folder, manifest, deps } = world
+  const shared = { rpcUrls: deps.rpcUrls, manifest, network: describeFollowing(world) }
+  const changes: Change[] = []
+  function planKey(name: string, create: (place: string) => Promise<unknown>): void {
+    if (Object.hasOwn(folder.lock.keys, name)) return
+    const isMade = folder.has(names.node, name)
+    async function run() {
+      mkdirSync(folder.at(names.node), { recursive: true, mode: 0o700 })
+      if (!isMade) await create(folder.at(names.node, name))
+      folder.lock.keys[name] = await addressIn(findKeystore(folder, name))
+      await folder.saveLock()
+    }
+    changes.push({ kind: 'change', text: `${isMade ? 'record' : 'make'} the key of ${name}`, run })
+  }
+  for (const one of world.own) {
+    const { name, url } = one
+    const { organisation } = file
+    const publicUrl = storeUrl(file, one)
+    planKey(name, place => createOperator({ ...shared, folder: place, url, publicUrl, listen: listenFor(url) }))
+    const card = await readOwnCard(world, name)
+    if (card?.organisation === organisation && card.url === url && card.publicUrl === publicUrl) continue
+    changes.push({
+      kind: 'change',
+      text: `sign the card of ${name}: ${organisation}, at ${url}`,
+      run: () =>
+        issueCard(folder.at(names.node, configName({ name, role: 'relayer' })), { organisation, url, publicUrl }),
+    })
+  }
+  planKey(names.keeper, place =>
+    createKeeper({ ...shared, folder: place, port: file.port + portOffsets.keeper, relayers: [] }),
+  )
+  return changes
+}

@@ -1,0 +1,78 @@
+import { createObservatory } from '@nexus/evidence/observatory/create'
+import { readSettings } from '@nexus/runtime/backup/named-files'
+import { NODE_FILE } from '@nexus/runtime/config'
+import { isLoopback } from '../addresses.ts'
+import { names } from '../folder.ts'
+import { badNetwork } from '../network-file.ts'
+import { applyOverlay, listDifferences, readPath, type Settings } from '../overlay.ts'
+import { configName, describeNode, type Service } from '../services.ts'
+import { type Change, type Item, planSettings, type Step, warning } from '../step.ts'
+import type { World } from '../world.ts'
+
+export const RESTART = 'restart the node after this apply, so that it reads its new settings'
+
+export const planNode: Step = async world => {
+  const { file, folder, own, partners } = world
+  const { services, node } = describeNode(world)
+  if (file.run !== 'helm') requireFreePorts(world, services)
+  const items: Item[] = [
+    ...services.flatMap(service => planService(world, service)),
+    ...planSettings(folder, `${names.node}/${NODE_FILE}`, node, 0o600),
+  ]
+  const needsRestart = services.some(({ name, role, settings }) => {
+    const config = `${names.node}/${configName({ name, role })}`
+    // Services follow their "network" setting, and the node its roles, while they run.
+    return isChanged(world, config, settings, 'network')
+  })
+  if (needsRestart || isChanged(world, `${names.node}/${NODE_FILE}`, node, 'roles')) items.push(warning(RESTART))
+  if (file.run === 'helm' && own.some(({ store }) => !store))
+    items.push(
+      warning(
+        `operators without a "store" publish to the chart's shared volume: serve their folders there below ${file.site.url}/stores/`,
+      ),
+    )
+  if (!file.alerts) items.push(warning('nobody is told of alarms: add "alerts"'))
+  if (partners.some(({ card }) => !isLoopback(card.url)))
+    for (const { name, url } of own.filter(one => isLoopback(one.url)))
+      items.push(warning(`partners cannot reach ${name} at ${url}: give it a public "url"`))
+  return items
+}
+
+/** Whether a configuration that an earlier apply wrote changes, apart from one setting. */
+function isChanged({ folder }: World, name: string, overlay: Settings, except: string): boolean {
+  const owned = folder.lock.owned[name]
+  if (!owned || !folder.has(name)) return false
+  const present = readSettings(folder.at(name))
+  return listDifferences(present, applyOverlay(present, owned, overlay)).some(path => !path.startsWith(`${except}.`))
+}
+
+function planService({ folder, manifest, deps }: World, service: Service): Change[] {
+  const { name, operator, settings } = service
+  const changes = planSettings(folder, `${names.node}/${configName(service)}`, settings, 0o640)
+  if (!operator || folder.has(names.node, name)) return changes
+  const create = () =>
+    createObservatory({
+      folder: folder.at(names.node, name),
+      rpcUrls: deps.rpcUrls,
+      manifest,
+      port: 0, // the next change sets it
+      relayerConfig: folder.at(names.node, configName({ name: operator, role: 'relayer' })),
+      operators: [],
+      sources: {},
+    })
+  return [{ kind: 'change', text: `add an observatory to ${operator}`, run: create }, ...changes]
+}
+
+function requireFreePorts({ file, fileName }: World, services: readonly Service[]): void {
+  const listeners = [
+    { name: 'the status page', port: file.port },
+    { name: 'the site', port: file.site.listen?.port },
+    ...services.map(({ name, settings }) => ({ name, port: readPath(settings, ['listen', 'port']) })),
+  ]
+  for (const [port, all] of Map.groupBy(listeners, one => one.port))
+    if (port && all.length > 1)
+      throw badNetwork(
+        fileName,
+        `${all.map(({ name }) => name).join(' and ')} would share port ${port}: choose another. An operator that leaves keeps its port until its committee has ended`,
+      )
+}

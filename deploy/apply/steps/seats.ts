@@ -1,0 +1,86 @@
+import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import { createWiring } from '@nexus/cover/onchain/send-calls'
+import { governanceOf } from '@nexus/governance/contracts'
+import { type FirstSeat, layGround, termOf } from '@nexus/governance/establish'
+import { readSeats, type SeatView } from '@nexus/governance/seats'
+import { planHandOver } from '../../network/hand-over.ts'
+import { parseSeatsFile, requireDistinctHolders, requireTerm, type SeatsFile } from '../../network/seats.ts'
+import { names } from '../folder.ts'
+import { badNetwork } from '../network-file.ts'
+import { type Item, planDecision, type Step, wait, warning } from '../step.ts'
+import type { World } from '../world.ts'
+import { listUnbonded, readWantedCommittee } from './committee.ts'
+
+const HAND_OVER_GAS = 45_000_000n
+
+export const planSeats: Step = async world => {
+  const { file, fileName, folder, manifest, now } = world
+  if (!file.seats && manifest.governance)
+    throw badNetwork(fileName, 'the powers were handed over, which cannot be undone: list the "seats"')
+  if (!file.seats)
+    return [
+      warning(
+        `${file.organisation} holds every power, and rules on disputes about its own evidence, until you add "seats"`,
+      ),
+    ]
+  const seats = parseSeatsFile({ version: 1, disputeBond: file.rules.disputeBond, seats: file.seats }, fileName)
+  requireDistinctHolders(seats)
+  if (manifest.governance) return planSuccessors(world, seats)
+  for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, now)
+  if ((await listUnbonded(world, await readWantedCommittee(world))).some(({ isOurs }) => !isOurs))
+    return [wait('the hand-over to the seats follows the announcement of the committee')]
+  const holders = file.seats.map(({ name, owner, p256, slhDsa }) => `${name} (${owner ?? p256 ?? slhDsa})`)
+  return [
+    {
+      kind: 'change',
+      text: `hand every power to ${holders.join(', ')}`,
+      gas: HAND_OVER_GAS,
+      async run({ account, say }) {
+        const handOver = await planHandOver(world, account, seats)
+        await handOver.execute(folder.at(names.manifest), say)
+        for (const power of handOver.left) say(`the admin keeps: ${power}`)
+      },
+    },
+    { kind: 'permanent', text: 'the hand-over: afterwards, the seats decide on every change' },
+  ]
+}
+
+const holds = ({ owner, p256, slhDsa }: FirstSeat, seat: SeatView): boolean =>
+  owner ? owner === seat.owner : seat.key.kind === 'verifier' && seat.key.key === (p256 ?? slhDsa)?.toLowerCase()
+
+async function planSuccessors(world: World, wanted: SeatsFile): Promise<Item[]> {
+  const present = await readSeats(world)
+  const changes = wanted.seats.flatMap((holder, seatId) => {
+    const seat = present.find(one => one.seatId === seatId)
+    const endsAt = termOf(wanted.termEndsAt, seatId)
+    const isRenewal = seat !== undefined && holds(holder, seat)
+    if (isRenewal && seat.termEndsAt === endsAt) return []
+    const other = present.find(one => one !== seat && holds(holder, one))
+    if (other)
+      throw badNetwork(world.fileName, `seats.${seatId} holds seat ${other.seatId}: keep the seats in their order`)
+    requireTerm(seatId, endsAt, world.now)
+    const label = isRenewal ? `change the term of seat ${seatId}` : `give seat ${seatId} to ${wanted.names[seatId]}`
+    return [{ seatId, holder, endsAt, label, isRenewal, isVacant: !seat }]
+  })
+  if (changes.length === 0) return planDecision(world, 'seats')
+  const nvm = { address: governanceOf(world.manifest).nvm, abi: nexusValidationModuleAbi }
+  return planDecision(world, 'seats', {
+    text: changes.map(({ label }) => label).join(', and '),
+    subject: JSON.stringify(changes),
+    gas: 0n,
+    async createCalls(admin) {
+      // This deploys the owner of a seat whose holder has a key instead of an account.
+      const { holders } = await layGround(createWiring(admin), wanted.seats)
+      return changes.map(({ seatId, endsAt, label, isRenewal, isVacant }) => {
+        if (isRenewal) return { ...nvm, label, functionName: 'renewSeat', args: [seatId, endsAt] }
+        const { signer, owner } = holders[seatId] ?? {}
+        return {
+          ...nvm,
+          label,
+          functionName: isVacant ? 'grantSeat' : 'replaceSeat',
+          args: [seatId, signer, owner, endsAt],
+        }
+      })
+    },
+  })
+}

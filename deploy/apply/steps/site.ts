@@ -1,0 +1,37 @@
+import { manifestSchema } from '@nexus/chain/manifest'
+import { CARDS_FILE } from '@nexus/runtime/network/card'
+import { version } from '@nexus/runtime/version'
+import { copyPages } from '../../site/pages.ts'
+import { listCards } from '../cards.ts'
+import { names, toJson } from '../folder.ts'
+import { mergeSettings } from '../overlay.ts'
+import { storeUrl } from '../services.ts'
+import { type Change, planFile, planSettings, type Step } from '../step.ts'
+
+export const planSite: Step = async world => {
+  const { file, folder, own, partners, deps } = world
+  const stores = [...own.map(one => storeUrl(file, one)), ...partners.flatMap(({ card }) => card.publicUrl ?? [])]
+  // Earlier stores stay, because they hold the packs of earlier payouts.
+  const publicStores = [...new Set([...stores, ...(world.manifest.publicStores ?? [])])]
+  const manifest = manifestSchema.parse({ ...world.manifest, publicStores })
+  const cards = toJson(await listCards(world))
+  const seats = (file.seats ?? []).flatMap(({ owner, name }) => (owner ? [[owner, name]] : []))
+  const config = {
+    rpcUrls: file.chain.publicRpc,
+    manifest,
+    names: Object.fromEntries([[file.admin, file.organisation], ...seats]),
+  }
+  const published = `${names.site}/${names.published}`
+  const changes: Change[] = [
+    ...[names.manifest, `${published}/${names.manifest}`].flatMap(name => planFile(folder, name, toJson(manifest))),
+    ...['', `${names.site}/`, `${published}/`].flatMap(place => planFile(folder, `${place}${CARDS_FILE}`, cards)),
+    ...planSettings(folder, `${names.site}/nexus.json`, mergeSettings(config, file.site.settings)),
+  ]
+  if (folder.lock.pages === version && folder.has(names.site, 'index.html')) return changes
+  async function run() {
+    await copyPages(deps.buildPages, folder.at(names.site))
+    folder.lock.pages = version
+    await folder.saveLock()
+  }
+  return [...changes, { kind: 'change', text: `write the pages of ${file.site.url} into ${names.site}/`, run }]
+}

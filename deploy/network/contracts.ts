@@ -1,0 +1,157 @@
+import { existsSync } from 'node:fs'
+import { rename } from 'node:fs/promises'
+import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
+import { assetAt } from '@nexus/cover/onchain/asset'
+import { reading } from '@nexus/cover/onchain/reading'
+import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { inputError } from '@nexus/kit/errors'
+import { hasSameBlocks, identifyChain } from '@nexus/runtime/chain-identity'
+import { chainProfile } from '@nexus/runtime/chain-profiles'
+import { systemClock } from '@nexus/runtime/clock'
+import { ensureSingletonFactory, ownArtifact } from '@nexus/runtime/create2'
+import type { Address, LocalAccount, PublicClient } from 'viem'
+import { easArtifact } from '../eas.ts'
+import { createManifest } from '../manifest.ts'
+import { chooseAttestations, withAttestations } from './attestations.ts'
+import { carryOut, contractsThere } from './carry-out.ts'
+import { readEarlierRelease } from './earlier-release.ts'
+import type { Network } from './network.ts'
+import type { WrittenParameters } from './parameters.ts'
+import { rehearse } from './rehearse.ts'
+import { checkRequirements, FEE_MARGIN } from './requirements.ts'
+import type { ChainRules } from './rules.ts'
+import { type Settings, settingsOf, testToken } from './settings.ts'
+
+export interface ContractsOptions {
+  deployer: Address
+  parameters: WrittenParameters
+  manifestFile: string
+  /** In gwei. Left out: twice the present fee, within the chain's own limit. */
+  maxFee?: number | undefined
+  /** Of another chain, for what the parameters leave out. */
+  rules?: ChainRules | undefined
+}
+
+/** For a chain without a profile. */
+const MAX_FEE_GWEI = 500
+
+export type ContractsPlan = Awaited<ReturnType<typeof planContracts>>
+
+/** Rehearses what is missing of a deployment, and checks the chain. Only `execute` sends or writes. */
+export async function planContracts(client: Network['client'], options: ContractsOptions) {
+  const { deployer, parameters: given, manifestFile, maxFee, rules } = options
+  const asset = given.asset?.startsWith('0x') ? await assetAt({ client }, given.asset as Address) : null
+  if (!asset && given.asset === undefined && given.preset !== 'testnet')
+    throw inputError('bad-parameters', 'asset is missing: name the address of a stablecoin, or "test token"')
+  const written = rules ? withRules(given, rules, (asset ?? testToken).symbol) : given
+  const settings = settingsOf(written, deployer, asset)
+  const { draws } = settings
+  const attestations = await chooseAttestations(client as PublicClient, written.attestations)
+  const chainId = client.chain.id
+  const there = await contractsThere(client as PublicClient, withAttestations(settings.plan, attestations))
+  // another network on this chain may have deployed EAS
+  const isNew = !settings.plan.contracts.some(({ address }) => there.has(address))
+  const { manifest, isOfRelease } = await begun(client, manifestFile, {
+    settings,
+    attestations: attestations.address,
+    isNew,
+  })
+  // Nothing would use today's contracts beside a release's.
+  const kept = settings.plan.contracts.filter(({ address }) => there.has(address))
+  const plan = withAttestations(
+    isOfRelease ? { ...settings.plan, contracts: kept, calls: [] } : settings.plan,
+    attestations,
+  )
+  const rehearsal = await rehearse(plan, { deployer, chainId, token: asset ?? undefined })
+  const codeOf = (name: string) =>
+    (name === 'EAS' || name === 'SchemaRegistry' ? easArtifact(name) : ownArtifact(name)).bytecode
+  const { findings, cost } = await checkRequirements({
+    client: client as PublicClient,
+    deployer,
+    plan,
+    codeOf,
+    rehearsal,
+    there,
+    draws,
+  })
+  const chainMaxFee = chainProfile(chainId)?.maxFeeGwei ?? MAX_FEE_GWEI
+  const maxGweiPerGas = maxFee ?? Math.min(chainMaxFee, gweiUp(cost.weiPerGas * FEE_MARGIN))
+  return { settings, attestations, plan, there, isNew, isOfRelease, manifest, findings, cost, maxGweiPerGas, execute }
+
+  async function execute(account: LocalAccount, say: (line: string) => void): Promise<void> {
+    writeManifest(unfinished(manifestFile), manifest)
+    const wallet = createWallet(client, account)
+    await ensureSingletonFactory({ client: client as PublicClient, wallet, say, maxGweiPerGas })
+    await carryOut(
+      {
+        client: client as PublicClient,
+        chainId,
+        account,
+        clock: systemClock,
+        pollMs: client.pollingInterval,
+        maxGweiPerGas,
+        maxTipPerGas: cost.tipPerGas,
+        say,
+      },
+      plan,
+    )
+    await rename(unfinished(manifestFile), manifestFile)
+  }
+}
+
+function withRules(written: WrittenParameters, rules: ChainRules, symbol: string): WrittenParameters {
+  const { challengeSeconds, operatorBond, accuserReward } = rules
+  return {
+    challengeWindow: challengeSeconds,
+    ...(operatorBond === null ? {} : { operatorBond: `${operatorBond} ${symbol}` }),
+    ...(accuserReward === null ? {} : { accuserReward: `${accuserReward} ${symbol}` }),
+    ...written,
+  }
+}
+
+/** Rounded up to what a limit can say. */
+const gweiUp = (wei: bigint): number => Number((wei + 999n) / 1_000n) / 1e6
+
+/** All addresses are known before anything is sent. The file has this name until they are all in use. */
+export const unfinished = (file: string) => `${file}.unfinished`
+
+/**
+ * The manifest of a deployment, new or begun before, and whether an earlier release has completed it.
+ * @throws NexusError `manifest-exists` if the file is of another one
+ */
+async function begun(
+  client: Network['client'],
+  file: string,
+  { settings, attestations, isNew }: { settings: Settings; attestations: Address; isNew: boolean },
+): Promise<{ manifest: Manifest; isOfRelease: boolean }> {
+  const identity = await reading(() => identifyChain(client))
+  // where the file of an earlier run is lost, events are looked for in all blocks
+  const deployedAtBlock = isNew ? Number(await reading(() => client.getBlockNumber())) : 0
+  const manifest = createManifest(settings, attestations, { chainId: client.chain.id, ...identity, deployedAtBlock })
+  const earlier = [file, unfinished(file)].find(one => existsSync(one))
+  if (!earlier) return { manifest, isOfRelease: false }
+  const known = readManifest(earlier)
+  const isOtherChain =
+    known.chainId !== manifest.chainId || (await reading(() => hasSameBlocks(client, known))) === false
+  const isSame = !isOtherChain && known.accessManager === manifest.accessManager
+  if (!isSame)
+    throw inputError(
+      'manifest-exists',
+      `${earlier} is of another deployment: use the same parameters and key to go on with it, or name another file with --manifest`,
+      { file: earlier },
+    )
+  const release = await readEarlierRelease(client as PublicClient, known, manifest)
+  // A finished manifest is in use, whatever became of its roles.
+  if (release === 'unfinished' && earlier !== file)
+    return { manifest: { ...manifest, deployedAtBlock: known.deployedAtBlock }, isOfRelease: false }
+  return { manifest: withNewContracts(known, manifest), isOfRelease: release !== null }
+}
+
+/** A later version deploys more contracts. They belong to a deployment if they read its evidence and terms. */
+function withNewContracts(known: Manifest, { registry, termsStore, contracts, funding }: Manifest): Manifest {
+  const isOurs = known.registry === registry && known.termsStore === termsStore
+  const manifest = isOurs ? { ...known, contracts: { ...contracts, ...known.contracts } } : known
+  // EAS rests on no other contract, so it fits every deployment
+  const attestations = known.funding?.attestations ?? funding?.attestations
+  return known.funding && attestations ? { ...manifest, funding: { ...known.funding, attestations } } : manifest
+}

@@ -1,0 +1,98 @@
+import path from 'node:path'
+import { type ApplyDeps, applyNetwork, type NetworkPlan, planNetwork } from '@nexus/deploy/apply/apply'
+import { readNetworkFile } from '@nexus/deploy/apply/network-file'
+import { printable } from '@nexus/kit/printable'
+import { buildWebApplication } from '@nexus/practice/local/web-application'
+import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
+import { createValues } from '../node/values/values.ts'
+import { action } from '../shared/define.ts'
+import { jsonOption, optional, withDefault } from '../shared/fields.ts'
+import { openChain, openNetwork, requireRpc } from '../shared/network.ts'
+import { rpcField } from '../shared/network-options.ts'
+import { emit } from '../shared/output.ts'
+import { asVerdict } from '../shared/refusal.ts'
+import { signerOf, signerOptions } from '../shared/signer.ts'
+import { confirmAndExecute } from '../shared/transact.ts'
+import { consentOptions } from '../shared/write.ts'
+
+export const networkFileArgument = { file: withDefault(optional('file', 'The network file'), 'network.json') }
+const rpc = rpcField('JSON-RPC URL of the chain, for this command and for the services')
+
+async function openDeps(options: { rpc?: string }): Promise<ApplyDeps> {
+  const urls = requireRpc(options)
+  return {
+    client: await openChain(options),
+    rpcUrls: splitRpcUrls(urls),
+    openNetwork: manifest => openNetwork({ rpc: urls, manifest }),
+    buildPages: buildWebApplication,
+    createHelmValues: dir => createValues({ dir, secrets: false }, () => {}),
+  }
+}
+
+const section = (title: string, lines: readonly string[]) =>
+  lines.length > 0 ? [title, ...lines.map(line => `  ${printable(line)}`)] : []
+
+const notes = ({ waits, warnings }: NetworkPlan) => [...section('Waits', waits), ...section('Warnings', warnings)]
+
+function planText(planned: NetworkPlan): string {
+  const { chainId, changes, permanent, cost, shortfall } = planned
+  if (changes.length === 0) return ['Nothing to do.', ...notes(planned)].join('\n')
+  return [
+    ...section(`Changes on chain ${chainId} and in this folder`, changes),
+    ...section('Can never be changed', permanent),
+    ...notes(planned),
+    ...section('Cost', [cost.text, shortfall?.text ?? 'the admin has enough']),
+  ].join('\n')
+}
+
+async function showPlan(input: { file: string; rpc?: string; json?: true }): Promise<void> {
+  const planned = await planNetwork(await openDeps(input), input.file)
+  emit(input.json === true, planned, () => planText(planned))
+}
+
+export const plan = action({
+  description:
+    'Show how the chain and this folder differ from the network file, with the cost and the waits. It changes nothing, and needs no key.',
+  example: 'network.json --rpc $RPC_URL',
+  args: networkFileArgument,
+  options: { rpc, ...jsonOption },
+  run: showPlan,
+})
+
+function startText(file: string): string {
+  const node = path.join(path.dirname(file), 'node')
+  const start = {
+    node: `nexus node run --dir ${node}`,
+    compose: 'docker compose up --detach',
+    helm: 'install the chart with values.json within a day (docs/kubernetes.md)',
+  }
+  return `Back up ${node} (docs/backup.md). Unless it runs, start it: ${start[readNetworkFile(file).run]}`
+}
+
+export const apply = action({
+  description:
+    "Make the network as its file says: contracts, the services' keys and funds, bonds, committee, node and site. After the hand-over, it writes decisions for the seats. If it is interrupted, run it again.",
+  example: 'network.json --rpc $RPC_URL --keystore admin/keystore.json --passphrase admin/passphrase',
+  args: networkFileArgument,
+  options: { rpc, ...signerOptions, ...consentOptions },
+  async run(input) {
+    if (input.dryRun) return showPlan(input)
+    const deps = await openDeps(input)
+    const account = await signerOf(input)
+    async function confirm(planned: NetworkPlan): Promise<boolean> {
+      const execute = async () => ({ json: {}, text: '' })
+      return (await confirmAndExecute(input, { effects: {}, text: planText(planned), execute })).document.sent
+    }
+    const say = (line: string) => process.stderr.write(`${printable(line)}\n`)
+    const { done, left } = await asVerdict(() => applyNetwork(deps, { fileName: input.file, account, say, confirm }))
+    emit(input.json === true, { done, left }, () => {
+      if (done.length === 0) return left.changes.length > 0 ? 'nothing was sent' : planText(left)
+      return [
+        `Applied ${input.file}.`,
+        ...section('Left for the next apply', left.changes),
+        ...notes(left),
+        startText(input.file),
+      ].join('\n')
+    })
+  },
+})

@@ -1,0 +1,107 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { isLoopback } from '@nexus/deploy/apply/addresses'
+import { draftNetworkFile } from '@nexus/deploy/apply/draft'
+import { names } from '@nexus/deploy/apply/folder'
+import { parseNetworkFile } from '@nexus/deploy/apply/network-file'
+import { createJsonSchema, runners } from '@nexus/deploy/apply/schema'
+import { addressIn } from '@nexus/runtime/keystore'
+import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
+import { getAddress } from 'viem'
+import { nodePortField } from '../node/join.ts'
+import { parsePublicUrl } from '../operator/publish-options.ts'
+import { action } from '../shared/define.ts'
+import { type Input, jsonOption, oneOf, optional, withDefault } from '../shared/fields.ts'
+import { requireAbsent, writeJson } from '../shared/files.ts'
+import { openChain, reading, requireRpc } from '../shared/network.ts'
+import { rpcField } from '../shared/network-options.ts'
+import { emit } from '../shared/output.ts'
+import { terminalQuestions } from '../shared/questions.ts'
+import { readSources, sourceOptions } from '../shared/source.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { networkFileArgument } from './apply.ts'
+import { createKey } from './key.ts'
+
+const options = {
+  organisation: optional('name', 'Name of your organisation'),
+  token: optional('address', 'The stablecoin, or "test" for one that anyone can mint'),
+  site: optional('url', 'Where the web site will be, such as https://cover.example.org'),
+  publicRpc: optional(
+    'url',
+    "Endpoint for visitors' browsers, without a key (default: --rpc, if that is on this machine)",
+  ),
+  admin: optional('address', 'Account that pays and holds the powers (default: a new key in the folder admin)', text =>
+    parseAddress(text),
+  ),
+  bond: withDefault(optional('tokens', 'Bond of each operator. It can never be changed'), '10000'),
+  run: withDefault(optional('name', 'What runs the node', oneOf(runners)), 'node'),
+  port: nodePortField,
+  rpc: rpcField(),
+  ...sourceOptions,
+  ...jsonOption,
+}
+
+export const init = action({
+  description:
+    'Write the network file for one organisation, and make the key of its admin. On a terminal, it asks for what is missing. It sends nothing.',
+  example:
+    '--organisation "Kitui Mutual" --token $USDC --site https://cover.example.org --public-rpc https://rpc.example.org --rpc $RPC_URL',
+  args: networkFileArgument,
+  options,
+  async run(input) {
+    const { file, bond, run, port } = input
+    await requireAbsent(file)
+    const client = await openChain(input)
+    const answers = await ask(input)
+    const sources = await readSources(input)
+    const beside = (name: string) => path.join(path.dirname(file), name)
+    const admin = input.admin ?? (await openAdmin(beside('admin')))
+    const draft = await reading(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))
+    parseNetworkFile(draft, file)
+    await writeJson(beside(names.schema), createJsonSchema())
+    await writeJson(file, draft)
+    const key = input.admin ? '' : ` Its key is in ${beside('admin')}: back it up, and keep it away from the node.`
+    emit(
+      input.json === true,
+      { file, admin },
+      () => `Wrote ${file}. The admin is ${admin}.${key}\nRead the file. Next: nexus deploy plan ${file}`,
+    )
+  },
+})
+
+/** A run that failed has left its key, which may have money by now. */
+async function openAdmin(folder: string) {
+  const files = { keystoreFile: path.join(folder, 'keystore.json'), passphraseFile: path.join(folder, 'passphrase') }
+  return existsSync(files.keystoreFile) ? getAddress(await addressIn(files)) : createKey(folder)
+}
+
+async function ask(input: Input<typeof options>) {
+  const rpc = requireRpc(input)
+  const questions = terminalQuestions(process.stdin, process.stderr)
+  try {
+    return {
+      organisation: await questions.ask(input.organisation, {
+        flag: '--organisation',
+        text: 'What is the name of your organisation?',
+        read: text => text,
+      }),
+      token: await questions.ask(input.token, {
+        flag: '--token',
+        text: 'What is the address of the stablecoin ("test" for one that anyone can mint)?',
+        read: text => (/^test( token)?$/.test(text) ? ('test token' as const) : parseAddress(text)),
+      }),
+      siteUrl: await questions.ask(input.site, {
+        flag: '--site',
+        text: 'At which URL will the site be?',
+        read: text => parsePublicUrl('--site', text),
+      }),
+      publicRpc: await questions.ask(input.publicRpc ?? (splitRpcUrls(rpc).every(isLoopback) ? rpc : undefined), {
+        flag: '--public-rpc',
+        text: "Which endpoint may visitors' browsers use? It becomes public.",
+        read: splitRpcUrls,
+      }),
+    }
+  } finally {
+    questions.close()
+  }
+}

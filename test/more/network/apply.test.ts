@@ -1,0 +1,317 @@
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { createValues } from '@nexus/cli/node/values/values'
+import { openChain, openNetwork } from '@nexus/cli/shared/network'
+import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
+import { createJsonSchema } from '@nexus/deploy/apply/schema'
+import { serveSite } from '@nexus/deploy/site/serve'
+import { listCredentials } from '@nexus/governance/credentials'
+import { readSeats } from '@nexus/governance/seats'
+import { DAY } from '@nexus/kit/time'
+import { Ajv2020 } from 'ajv/dist/2020.js'
+import { expect } from 'chai'
+import { type Address, erc20Abi, getAddress, type Hex, parseEther, toHex } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
+import { nexus } from '../../support/nexus.ts'
+import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
+
+const USD = 1_000_000n
+const keyAt = (n: number) => toHex(n + 1_000, { size: 32 })
+const person = (n: number) => privateKeyToAccount(keyAt(n)).address
+const admin = privateKeyToAccount(keyAt(0))
+const RPC_KEY = 'madeUpEndpointKey'
+const HOOK_KEY = 'madeUpWebhookKey'
+const seats = [1, 2, 3, 4, 5, 6].map(n => ({ name: `Seat ${n}`, owner: person(n), until: `2029-0${n}-01` }))
+
+describe('plan and apply', () => {
+  let chain: PlainNode
+  let root: string
+  let deps: ApplyDeps
+  let site: Awaited<ReturnType<typeof serveSite>>
+
+  const at = (name: string) => path.join(root, name)
+  const read = (name: string) => JSON.parse(readFileSync(at(name), 'utf8'))
+  const edit = (changes: object) =>
+    writeFileSync(at('network.json'), JSON.stringify({ ...read('network.json'), ...changes }))
+  const plan = () => planNetwork(deps, at('network.json'))
+  const apply = (say = (_: string) => {}) =>
+    applyNetwork(deps, { fileName: at('network.json'), account: admin, say, confirm: async () => true })
+  const nonce = () => chain.client.getTransactionCount({ address: admin.address })
+  const accountAt = (folder: string) => getAddress(`0x${read(`${folder}/keystore.json`).address}`)
+  const tokens = (account: Address) =>
+    chain.client.readContract({
+      address: read('manifest.json').assets.nxUSD,
+      abi: erc20Abi,
+      functionName: 'balanceOf',
+      args: [account],
+    })
+  const passDays = async (days: number) => chain.moveTo(Number((await chain.client.getBlock()).timestamp) + days * DAY)
+  const listFiles = () => globSync('**', { cwd: root }).filter(name => statSync(at(name)).isFile())
+  const snapshot = async () => [
+    await nonce(),
+    ...listFiles()
+      .map(name => `${name} ${statSync(at(name)).mtimeMs}`)
+      .sort(),
+  ]
+
+  async function run(line: string, signer = 0): Promise<string> {
+    const env = {
+      HOME: root,
+      NEXUS_EVENT_CACHE: 'off',
+      NEXUS_RPC: chain.url,
+      NEXUS_MANIFEST: 'manifest.json',
+      NEXUS_KEY_ENV: 'KEY',
+      KEY: keyAt(signer),
+    }
+    const { status, stdout, stderr } = await nexus(line.split(' '), { cwd: root, env })
+    expect(status, `${line}: ${stderr}`).to.equal(0)
+    return stdout
+  }
+  async function expectRefusal(changes: object, message: string): Promise<void> {
+    const original = readFileSync(at('network.json'))
+    edit(changes)
+    const before = await snapshot()
+    expect(
+      await apply().then(
+        () => 'applied',
+        (error: Error) => error.message,
+      ),
+    ).to.include(message)
+    expect(await snapshot()).to.deep.equal(before)
+    writeFileSync(at('network.json'), original)
+  }
+  async function expectNothingToDo(): Promise<void> {
+    const before = await snapshot()
+    expect((await apply()).done).to.deep.equal([])
+    expect(await snapshot()).to.deep.equal(before)
+  }
+  async function readCommittee() {
+    const registry = { address: read('manifest.json').registry, abi: evidenceRegistryAbi } as const
+    const version = await chain.client.readContract({ ...registry, functionName: 'currentConfigVersion' })
+    return (await chain.client.readContract({ ...registry, functionName: 'configuration', args: [version] }))[0]
+  }
+
+  before(async () => {
+    root = mkdtempSync(path.join(tmpdir(), 'nexus-apply-'))
+    chain = await startPlainNode({
+      rich: seats.map(({ owner }) => owner),
+      blockTime: 3_600,
+      startsAt: Date.parse('2027-02-01') / 1_000,
+    })
+    await chain.request('evm_setAutomine', true)
+    deps = {
+      client: await openChain({ rpc: chain.url }),
+      rpcUrls: [`${chain.url}/?key=${RPC_KEY}`],
+      openNetwork: manifest => openNetwork({ rpc: chain.url, manifest }),
+      // The main job with the installed package has the real pages.
+      async buildPages(scratch) {
+        mkdirSync(scratch)
+        writeFileSync(path.join(scratch, 'index.html'), '<!doctype html>')
+        return scratch
+      },
+      createHelmValues: dir => createValues({ dir, secrets: false }, () => {}),
+    }
+    await run(`deploy init --organisation Mutual --token test --site http://127.0.0.1:7410 --admin ${admin.address}`)
+    writeFileSync(at('hook'), `http://127.0.0.1:7409/${HOOK_KEY}\n`, { mode: 0o600 })
+    edit({
+      alerts: { webhook: { urlFile: 'hook' } },
+      officers: { [person(30)]: { webhook: { urlFile: 'hook' } } },
+      arbiters: { accounts: [person(10), person(11)], until: '2030-01-01' },
+    })
+  })
+  after(async () => {
+    await Promise.all([chain?.stop(), site?.stop()])
+    rmSync(root, { recursive: true, force: true })
+  })
+
+  it('writes a file that fits the published JSON Schema', () => {
+    const published = JSON.parse(readFileSync('standards/network.schema.json', 'utf8'))
+    expect(published).to.deep.equal(JSON.parse(JSON.stringify(createJsonSchema())))
+    const isValid = new Ajv2020({ validateFormats: false }).compile(read('network.schema.json'))
+    expect([isValid(read('network.json')), isValid({ ...read('network.json'), operators: [] })]).to.deep.equal([
+      true,
+      false,
+    ])
+  })
+
+  it('refuses a wrong file before it sends or writes anything', async () => {
+    const { operators, rules } = read('network.json')
+    await expectRefusal({ operators: operators.slice(1) }, 'at least 4')
+    await expectRefusal({ operators: [...operators, { name: 'fifth' }] }, 'operators.4.url is missing')
+    await expectRefusal({ operators: [...operators, operators[0]] }, 'two operators are named operator-1')
+    await expectRefusal({ chain: { id: 10, publicRpc: [chain.url] } }, 'is for chain 10')
+    await expectRefusal(
+      { chain: { id: 31_337, publicRpc: [`${chain.url}/v3/0123456789abcdef0123456789abcdef`] } },
+      'chain.publicRpc.0 seems to contain a key',
+    )
+    await expectRefusal({ token: person(9) }, 'no contract at')
+    await expectRefusal({ admin: person(9) }, 'but the admin')
+    await expectRefusal({ rules: { ...rules, operatorBond: '100 nxUSD' } }, 'at most a tenth of the bond: 10 nxUSD')
+    await expectRefusal({ rules: { ...rules, disputeBond: '5 DAI' } }, 'rules.disputeBond: wrong token')
+    await expectRefusal({ settings: { keeper: { chain: { pollMs: 'fast' } } } }, 'settings.keeper.chain.pollMs')
+    await expectRefusal({ seats: seats.map(seat => ({ ...seat, owner: person(1) })) }, 'two seats have the same owner')
+    await expectRefusal({}, 'nothing was sent: send at least')
+  })
+
+  it('needs only the funding that it names, and pays nobody twice when it is cut off', async () => {
+    const { shortfall, cost, permanent } = await plan()
+    expect(cost.assets).to.equal((4n * 10_000n + 4n * 500n) * USD)
+    expect(permanent.join()).to.include('2 days').and.include('10000 nxUSD')
+    await chain.request('anvil_setBalance', admin.address, toHex(shortfall?.wei ?? 0n))
+    for (const label of ['CoverPools', 'fund operator-2', 'post the bond of operator-3', 'announce the committee']) {
+      const stop = (line: string) => line.startsWith(label) && expect.fail('cut off')
+      expect(await apply(stop).catch((error: Error) => error.message), label).to.include('cut off')
+    }
+    expect((await apply()).left.changes).to.deep.equal([])
+    const operators = [1, 2, 3, 4].map(n => accountAt(`node/operator-${n}`))
+    expect(await readCommittee()).to.have.members(operators)
+    expect(await tokens(admin.address)).to.equal(958_000n * USD)
+    for (const address of [...operators, accountAt('node/keeper')])
+      expect(await chain.client.getBalance({ address })).to.equal(parseEther(read('network.json').funding.gas))
+    await expectNothingToDo()
+    await chain.request('anvil_setBalance', admin.address, toHex(parseEther('10')))
+  })
+
+  it('refuses to change what is fixed, or to share a port or a key', async () => {
+    const { rules, operators } = read('network.json')
+    await expectRefusal({ rules: { ...rules, challengeWindow: '1 day' } }, 'has fixed rules.challengeWindow')
+    await expectRefusal({ operators: operators.with(0, { ...operators[0], name: 'fresh' }) }, 'would share port 7421')
+    await expectRefusal(
+      { seats: [{ ...seats[0], owner: accountAt('node/keeper') }, ...seats.slice(1)] },
+      'is a key on a node',
+    )
+    await expectRefusal({ seats: seats.map(seat => ({ ...seat, until: '2040-01-01' })) }, 'within five years')
+  })
+
+  it('never makes a lost key again, even without its lock file', async () => {
+    for (const lost of [
+      ['node/operator-2/passphrase'],
+      ['node/keeper'],
+      ['node'],
+      ['node/operator-3', 'network.lock.json'],
+    ]) {
+      for (const name of lost) renameSync(at(name), at(`${name}.away`))
+      await expectRefusal({}, 'never makes a key again')
+      for (const name of lost) renameSync(at(`${name}.away`), at(name))
+    }
+  })
+
+  it('takes back only its own settings', async () => {
+    await run(`operator allow --source own=${chain.url} --config node/operator-1/relayer.json`)
+    edit({ sources: { 'open-meteo': { kind: 'http', baseUrl: chain.url, licence: 'CC-BY-4.0' } } })
+    expect((await apply()).left.warnings.join()).to.include('restart the node')
+    expect(read('node/operator-1/relayer.json').sources).to.have.keys('own', 'open-meteo')
+    edit({ sources: {} })
+    await apply()
+    expect(read('node/operator-1/relayer.json').sources).to.have.keys('own')
+  })
+
+  it('keeps every secret out of the site and the files for Compose and Helm', async () => {
+    const { site: served } = read('network.json')
+    edit({ run: 'helm', site: { url: served.url } })
+    await apply()
+    expect(read('values.json').services['operator-4'].existingSecret).to.equal('nexus-operator-4')
+    await expectNothingToDo()
+    edit({ run: 'compose', site: served })
+    await apply()
+    const mounts = [...readFileSync(at('operate/node.yaml'), 'utf8').matchAll(/"source":"([^"]+)"/g)]
+    expect(mounts.map(([, source]) => source)).to.deep.equal([at('node'), at('site')])
+    const passphrase = readFileSync(at('node/operator-1/passphrase'), 'utf8')
+    const secrets = [RPC_KEY, HOOK_KEY, passphrase.trim(), btoa(passphrase), 'PRIVATE KEY', 'ciphertext']
+    const secretFiles = listFiles().filter(name => secrets.some(secret => readFileSync(at(name)).includes(secret)))
+    expect(secretFiles.filter(name => !name.startsWith('node/'))).to.deep.equal(['hook'])
+    expect(read('node/node.json').alerts.webhook.url).to.include(HOOK_KEY)
+  })
+
+  it('serves the site, and nothing beside it', async () => {
+    const local = { host: '127.0.0.1', port: 0 }
+    site = await serveSite(at('site'), local)
+    symlinkSync(at('hook'), at('site/link'))
+    const status = async (name: string) => (await fetch(`${site.url}/${name}`)).status
+    expect(await Promise.all(['', 'nexus.json', '..%2fhook', 'link', 'network'].map(status))).to.deep.equal([
+      200, 200, 404, 404, 404,
+    ])
+    expect(await serveSite(root, local).catch(error => error.code)).to.equal('publishes-keys')
+  })
+
+  it("waits for a partner's own bond, retires the leaver, and gets the first bonds back", async () => {
+    const join = `node join ${site.url} --organisation University --url https://127.0.0.1:7520 --public-url http://127.0.0.1:7510 --dir partner --json`
+    const { operator } = JSON.parse(await run(join))
+    expect(JSON.parse(await run(join)).operator).to.equal(operator)
+    const { operators } = read('network.json')
+    writeFileSync(at('forged.json'), JSON.stringify({ ...read('partner/relayer/card.json'), organisation: 'Ministry' }))
+    await expectRefusal({ operators: operators.with(0, { card: 'forged.json' }) }, 'was changed')
+
+    edit({ operators: operators.with(0, { card: 'partner/relayer/card.json' }) })
+    const [, command = ''] = /nexus (operator bond .*)/.exec((await apply()).left.waits.join('\n')) ?? []
+    expect(await tokens(admin.address)).to.equal(958_000n * USD)
+    await run(`deploy mint ${person(1)} --amount 10000nxUSD --yes`, 1)
+    await run(`${command} --yes`, 1)
+    const { changes, waits } = await plan()
+    expect(changes.filter(text => text.startsWith('post a second bond of 10000 nxUSD'))).to.have.length(3)
+    expect(waits.join()).to.include('the first bonds return 60 days later, at about 2027-04-04')
+    await apply()
+    expect(read('node/node.json').roles).to.have.property('operator-1')
+
+    await passDays(3)
+    await apply()
+    expect(await readCommittee())
+      .to.include(getAddress(operator))
+      .and.not.include(accountAt('node/operator-1'))
+    expect(read('node/node.json').roles).not.to.have.property('operator-1')
+    expect(read('site/network/operators.json')).to.have.length(5)
+    expect(await tokens(admin.address)).to.equal((958_000n - 30_000n + 500n) * USD)
+    await passDays(60)
+    await run(`operator leave --operator ${accountAt('node/operator-1')} --yes`)
+    await apply()
+    expect(await tokens(admin.address)).to.equal((928_500n + 40_000n) * USD)
+  })
+
+  it('hands over, and then writes decisions that the seats can execute', async () => {
+    edit({ seats })
+    await apply()
+    expect(read('site/network/manifest.json').governance).to.have.property('safe')
+    await expectNothingToDo()
+
+    edit({
+      operators: read('network.json').operators.with(0, { name: 'operator-5', url: 'https://127.0.0.1:7425' }),
+      arbiters: { accounts: [person(11), person(12)], until: '2030-01-01' },
+      seats: seats.with(5, { name: 'Bank', owner: person(7), until: '2030-01-01' }),
+    })
+    await apply()
+    await passDays(1)
+    await expectNothingToDo()
+    const decisions: Hex[] = []
+    for (const [n, topic] of ['committee', 'arbiters', 'seats'].entries()) {
+      const opened = await run(`nvm open --seat ${n} --calls decisions/${topic}.json --rationale agreed --yes`, n + 1)
+      const id = /decision: (\w+)/.exec(opened)?.[1] as Hex
+      for (const seat of [0, 1, 2, 3, 4])
+        await run(`nvm vote --decision ${id} --seat ${seat} --choice yes --rationale agreed --yes`, seat + 1)
+      decisions.push(id)
+    }
+    await passDays(8)
+    for (const id of decisions) await run(`nvm execute --decision ${id} --yes`)
+    await passDays(8)
+    await apply()
+    expect(existsSync(at('decisions/committee.json'))).to.equal(false)
+    await expectNothingToDo()
+    const network = await deps.openNetwork(at('manifest.json'))
+    expect(await readCommittee()).to.include(accountAt('node/operator-5'))
+    expect((await readSeats(network))[5]?.owner).to.equal(person(7))
+    const valid = (await listCredentials(network)).filter(({ state }) => state === 'valid')
+    expect(valid.map(({ holder }) => holder)).to.deep.equal([person(11), person(12)])
+  })
+})
