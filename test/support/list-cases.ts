@@ -6,7 +6,7 @@ import type { Ran } from './nexus.ts'
 type Rows = readonly (readonly string[])[]
 
 /** Stored without compression. A sheet whose name begins with `~` is hidden, and so is such a row. */
-function workbook(sheets: Record<string, Rows>): Buffer {
+export function workbook(sheets: Record<string, Rows>): Buffer {
   const cell = (text: string) => `<c t="inlineStr"><is><t>${text}</t></is></c>`
   const row = (cells: readonly string[]) =>
     `<row${cells[0]?.[0] === '~' ? ' hidden="1"' : ''}>${cells.map(cell).join('')}</row>`

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { approvePayments, getBalances, importPayments, rejectPayments, sendPayments } from '@nexus/lib/payments'
 import { approversMigration } from '@nexus/payments/approvers'
 import { readSettings } from '@nexus/payments/desk/settings'
 import { hear } from '@nexus/payments/heard'
@@ -72,6 +73,28 @@ describe('payments at the desk', () => {
     expect(statusCode, body).to.equal(200)
   }
   const paidPhones = () => pawaPay.wallet.entries.filter(({ cents }) => cents < 0).map(({ phone }) => phone.slice(-2))
+
+  it('pays on approval, if that is set', async () => {
+    await desk.server.close()
+    desk = openDesk(ledger, { ...readSettings(file('desk.json'), {}), automatic: true })
+    officer = await desk.logIn('Olive', 'officer')
+    await officer.upload('/lists', 'list.csv', TWO, { purpose: 'May', provider: 'api' })
+    await officer.post('/lists/1/submit')
+    await (await desk.logIn('Peter', 'approver')).post('/approve/1')
+    await desk.background.run()
+    expect(countStates(ledger, 1)).to.deep.equal({ paid: 2 })
+  })
+
+  it('has the same steps in the SDK', async () => {
+    const at = { ledger: file('sdk'), keyFile: file('sdk.key'), by: 'Peter' }
+    const list = { ...at, bytes: Buffer.from(TWO), file: 'list.csv', purpose: 'May', template: 'pawapay', by: 'Olive' }
+    await importPayments(list)
+    await rejectPayments({ ...at, number: 1, reason: 'too early' })
+    await importPayments(list)
+    await approvePayments({ ...at, number: 2 })
+    for (const _ of [1, 2]) await sendPayments({ ...at, connection: file('pawapay.json') })
+    expect((await getBalances(at))[0]).to.include({ owed: 3_000n, paid: 3_000n })
+  })
 
   it("keeps users' text as text in pages, headers and tables", async () => {
     const markup = '<i x="y">'

@@ -117,3 +117,14 @@ export function leaveOutOverpayments(store: Store, number: number): void {
       )
   }
 }
+
+/** Names the rests that were paid although more of the first payment arrived. A provider's database has no rests. */
+export function describeOverpaid(store: Store, isAnswered: (id: string) => boolean, currency: string): string[] {
+  if (store.get<Payment>('SELECT * FROM payments LIMIT 1')?.completes === undefined) return []
+  return [...findParts(store).values()].flatMap(part => {
+    const rests = part.completions.filter(({ state }) => state === 'paid').map(({ id }) => id)
+    const excess = -countRest(part, ['paid'])
+    if (excess <= 0n || ![part.id, ...rests].some(isAnswered)) return []
+    return `${part.id}: ${moneyText(excess, currency)} paid twice. The same person also got ${rests.join(' and ')}`
+  })
+}

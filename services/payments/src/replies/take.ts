@@ -4,7 +4,7 @@ import { moneyText } from '../currency.ts'
 import { keepFee } from '../fees.ts'
 import { hear } from '../heard.ts'
 import { importOf, type Payment } from '../ledger.ts'
-import { type Movement, takeMovements } from '../owed/parts.ts'
+import { describeOverpaid, type Movement, takeMovements } from '../owed/parts.ts'
 import { paysCash, paysVouchers } from '../template.ts'
 import { amountReader } from './amounts.ts'
 import { doubtFinder, refusesCopy } from './doubts.ts'
@@ -141,6 +141,7 @@ export function takeReply(store: Store, given: Reply): Taken {
     const problem = counted.length === 0 ? null : takeMovements(store, id, counted, currency)
     if (problem !== null) note(problem)
   }
+  for (const problem of describeOverpaid(store, id => chosen.has(id), currency)) note(problem)
   const explained = new Set<number>()
   for (const [id, { line, amount }] of chosen.size === 0 ? [] : (reply.nearMisses ?? [])) {
     const payment = store.get<Payment>('SELECT row, amount, state FROM payments WHERE id = ?', id)
