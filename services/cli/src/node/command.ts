@@ -38,9 +38,10 @@ async function run({ dir, json }: Input<typeof nodeOptions>): Promise<void> {
   const config = readNodeConfig(dir)
   await requireRestored({}, path.join(dir, NODE_FILE))
   const [main, cwd] = [fileURLToPath(import.meta.resolve('../main.ts')), path.resolve(dir)]
-  const specs = servicesOf(dir, config).map(service => ({ ...service, cwd, args: [main, ...service.words] }))
+  const readSpecs = () =>
+    servicesOf(dir, readNodeConfig(dir)).map(service => ({ ...service, cwd, args: [main, ...service.words] }))
   await runUntilStopped(
-    () => startNode(dir, config, specs),
+    () => startNode(dir, config, readSpecs(), readSpecs),
     serving => emit(json === true, serving, () => `the node is listening at ${serving.url}`),
   )
 }

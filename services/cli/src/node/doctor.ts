@@ -4,7 +4,7 @@ import { NODE_FILE } from '@nexus/runtime/config'
 import { createSharedChecks } from '@nexus/runtime/doctor/shared'
 import { bad, type Finding, unknown } from '@nexus/runtime/finding'
 import { errorFields } from '@nexus/runtime/log'
-import { readNodeConfig } from '@nexus/runtime/node/config'
+import { checkAlerts, readNodeConfig } from '@nexus/runtime/node/config'
 import { emitFindings } from '../shared/findings.ts'
 import { checkFilesOf, examineService, findingsOf } from './examine.ts'
 import { roleOf, roles, servicesOf } from './roles.ts'
@@ -24,7 +24,10 @@ export async function examineNode(options: { dir: string; config?: string | unde
         : [unknown('doctor', 'its command is not one of a service: look at the page of the node')],
     })),
   )
-  const node = { name: 'node', findings: checkFilesOf({}, path.resolve(dir, NODE_FILE), []) }
+  const node = {
+    name: 'node',
+    findings: [...checkFilesOf({}, path.resolve(dir, NODE_FILE), []), ...checkAlerts(readNodeConfig(dir))],
+  }
   emitFindings(json === true, withNames([node, ...services]))
 }
 

@@ -2,6 +2,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import { channelsSchema, resolveAlerts } from '../alerts/config.ts'
 import { listenSchema, logLevelSchema, milliseconds, NODE_FILE, readConfig, url } from '../config.ts'
+import { type Finding, warning } from '../finding.ts'
 
 export const nodeSchema = z.strictObject({
   /** Its page, `/ready` and `/metrics`. */
@@ -20,6 +21,17 @@ export const nodeSchema = z.strictObject({
   logLevel: logLevelSchema,
 })
 export type NodeConfig = z.infer<typeof nodeSchema>
+
+export const checkAlerts = ({ alerts }: NodeConfig): Finding[] =>
+  alerts?.mail || alerts?.webhook
+    ? []
+    : [
+        warning(
+          'alerts',
+          'the node tells nobody of its alarms',
+          `Add "alerts" with "mail" or "webhook" to ${NODE_FILE}.`,
+        ),
+      ]
 
 /** @throws NexusError `bad-config` */
 export function readNodeConfig(folder: string): NodeConfig {

@@ -1,13 +1,15 @@
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { clearAlarm, listAlarms, raiseAlarm } from '../alarms.ts'
 import { alertsMigration } from '../alerts/journal.ts'
+import { NODE_FILE } from '../config.ts'
 import { startService } from '../frame.ts'
-import { createLog } from '../log.ts'
+import { createLog, errorFields } from '../log.ts'
 import { createMetrics } from '../metrics.ts'
 import { createServer } from '../server.ts'
 import { openStore } from '../sqlite.ts'
 import { httpTransport } from '../transport.ts'
-import type { NodeConfig } from './config.ts'
+import { checkAlerts, type NodeConfig } from './config.ts'
 import { mergeMetrics } from './merge-metrics.ts'
 import { pageOf } from './page.ts'
 import { keepService, PINGS_PER_LIMIT, type ServiceSpec, type ServiceState } from './service.ts'
@@ -16,11 +18,16 @@ const LOOK_MS = 5_000
 const STARTING_MS = 1_000
 const HUNG_MS = 120_000
 
-/** Runs the services of a node, each in a process of its own. @throws NexusError `cannot-listen`, `store-in-use` */
+/**
+ * Runs the services of a node, each in a process of its own.
+ * @param readSpecs the services that it should run now
+ * @throws NexusError `cannot-listen`, `store-in-use`
+ */
 export async function startNode(
   folder: string,
   config: NodeConfig,
   specs: readonly ServiceSpec[],
+  readSpecs: () => readonly ServiceSpec[] = () => specs,
 ): Promise<{ url: string; stop(): Promise<void> }> {
   const log = createLog('node', config.logLevel)
   const metrics = createMetrics('nexus_node')
@@ -37,11 +44,34 @@ export async function startNode(
     let states: ServiceState[] = specs.map(({ name }) => ({
       ...{ name, pid: undefined, isReady: false, alarms: [], problems: [], restarts: 0, url: undefined },
     }))
-    const services = specs.map(spec => {
+    function createService(spec: ServiceSpec) {
       const { name } = spec
       const onEnd = (cause: string) => log.warn({ name, cause }, `${name} has ended (${cause}): it is started again`)
-      return { ...keepService(spec, transport, undefined, onEnd), name }
-    })
+      return { ...keepService(spec, transport, undefined, onEnd), name, spec }
+    }
+    let services = specs.map(createService)
+    async function followRoles(wanted: readonly ServiceSpec[]): Promise<void> {
+      const gone = services.filter(({ spec }) => !wanted.some(one => isSameService(one, spec)))
+      await Promise.all(gone.map(({ process }) => process.stop()))
+      for (const { name } of gone) {
+        for (const gauge of [readyGauge, restartsGauge, scrapedGauge]) gauge.remove({ service: name })
+        for (const { code, subject } of listAlarms()) if (subject.split(' ')[0] === name) clearAlarm(code, subject)
+      }
+      const added = wanted.filter(one => !services.some(({ spec }) => isSameService(one, spec))).map(createService)
+      services = [...services.filter(one => !gone.includes(one)), ...added]
+      for (const { process } of added) process.start()
+    }
+    /** A mistake in the file stops no service. */
+    function readWanted(): readonly ServiceSpec[] {
+      try {
+        const wanted = readSpecs()
+        clearAlarm('bad-config', NODE_FILE)
+        return wanted
+      } catch (error) {
+        raiseAlarm({ code: 'bad-config', subject: NODE_FILE, message: errorFields(error).error })
+        return services.map(({ spec }) => spec)
+      }
+    }
     async function allMetrics(): Promise<string> {
       const scraped = await Promise.all(
         services.map(async ({ name: service, metrics: scrape }) => {
@@ -82,6 +112,7 @@ export async function startNode(
       return undefined
     })
     repeat('services', LOOK_MS, async () => {
+      await followRoles(readWanted())
       states = await Promise.all(services.map(({ look }) => look()))
       for (const { name, isReady, restarts } of states) {
         readyGauge.set({ service: name }, Number(isReady ?? restarts === 0))
@@ -90,10 +121,13 @@ export async function startNode(
       passOn(states)
       return states.some(({ isReady, url }) => url && isReady !== true) ? STARTING_MS : undefined
     })
+    for (const { found, remedy } of checkAlerts(config)) log.warn({}, `${found}. ${remedy}`)
     await tell(config.alerts, { store, about: 'Nexus node', sender: `node-${path.basename(path.resolve(folder))}` })
     return { url }
   })
 }
+
+const isSameService = (a: ServiceSpec, b: ServiceSpec) => a.name === b.name && isDeepStrictEqual(a.args, b.args)
 
 const DOWN = 'service-down'
 
