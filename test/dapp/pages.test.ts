@@ -53,7 +53,7 @@ describe('the web pages', () => {
       expect(await textOf('.measured'))
         .to.contain('17.4 mm')
         .and.to.contain('The cover pays below 60 mm.')
-      expect(await textOf('.measured')).to.contain('5 of 7 independent operators')
+      expect(await textOf('.measured')).to.contain('5 of 7 operators')
       expect(await verdicts()).to.deep.equal(Array(7).fill('Checked'))
     })
 

@@ -7,6 +7,7 @@ import {
 } from '@formatjs/icu-messageformat-parser'
 import { effectTexts } from '@nexus/governance/effects/text'
 import { sentences } from '@nexus/governance/rail/actions/words'
+import { sentences as controlSentences } from '@nexus/payout/control/sentences'
 import { expect } from 'chai'
 import { compileMessage } from '../../dapp/messages.ts'
 import { formatMessage } from '../../dapp/src/words/format-message.ts'
@@ -51,8 +52,16 @@ describe('the texts of the web pages', () => {
     expect(incomplete).to.deep.equal([])
   })
 
+  it('call nobody independent, since nobody checks that', () => {
+    for (const language of ['en', 'ar', 'es', 'fr', 'sw']) {
+      const texts = messageFolders.flatMap(folder => Object.values(readMessages(folder, language)))
+      expect(texts.filter(text => /ind[eé]pend|مستقل|(waendeshaji|waamuzi) huru/i.test(text))).to.deep.equal([])
+    }
+  })
+
   it('use the English sentences of commands and e-mails', () => {
     expect(readMessages('decision/words', 'en')).to.include(effectTexts)
+    expect(readMessages('control/words', 'en')).to.deep.equal(controlSentences)
     expect(readMessages('rail/sentences/words', 'en')).to.include(sentences)
   })
 

@@ -3,6 +3,7 @@ import { bondSize, type CommitteeView, currentCommittees } from '@nexus/payout/r
 import { type OperatorRecord, operatorRecords } from '@nexus/payout/reconstruct/operator-records'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
+import { ControlCard } from '../control/card.tsx'
 import { BeyondBonds } from '../pools/beyond-bonds.tsx'
 import { Account } from '../ui/account.tsx'
 import { Badge } from '../ui/badge.tsx'
@@ -43,6 +44,7 @@ export function OperatorsPage() {
   return (
     <Page className="operators" title={say('operators.title')} lead={say('operators.intro')}>
       <BeyondBonds />
+      <ControlCard />
       {committees.length + former.length === 0 && <Empty>{say('operators.none')}</Empty>}
       {committees.map(committee => (
         <Committee key={committee.configVersion} committee={committee} known={data} />

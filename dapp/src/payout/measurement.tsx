@@ -1,5 +1,6 @@
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { StatedReading } from '@nexus/payout/reconstruct/stated-payout'
+import { lazy, Suspense } from 'react'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
@@ -9,6 +10,8 @@ import { Card } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
+
+const Signers = lazy(async () => ({ default: (await import('../control/signers.tsx')).Signers }))
 
 type Reading = Pick<StatedReading, 'aepId' | 'anchor' | 'formula' | 'signed' | 'operators'> & { feed: FeedSpec }
 
@@ -33,6 +36,9 @@ export function Measurement({ reading, eyebrow }: { reading: Reading; eyebrow?: 
           [say('measured.who'), say('measured.operators', { signed, operators })],
         ]}
       />
+      <Suspense>
+        <Signers configVersion={anchor.configVersion} />
+      </Suspense>
       <a href={`#/evidence/${aepId}`}>{say('measured.more')}</a>
     </Card>
   )

@@ -2,6 +2,7 @@ import type { Figure } from '@nexus/payout/report/figures'
 import { makeReport, type Report } from '@nexus/payout/report/report'
 import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
+import { ControlCard } from '../control/card.tsx'
 import { AmountField } from '../ui/amount.tsx'
 import { Field } from '../ui/form.tsx'
 import { Page } from '../ui/layout.tsx'
@@ -95,6 +96,7 @@ function Figures({ firstDay }: { firstDay: string }) {
           </li>
         ))}
       </ul>
+      <ControlCard />
     </Page>
   )
 }

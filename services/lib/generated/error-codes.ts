@@ -25,6 +25,7 @@ export type NexusErrorCode =
   | 'bad-attestations'
   | 'bad-ballot'
   | 'bad-calls'
+  | 'bad-card'
   | 'bad-change'
   | 'bad-choice'
   | 'bad-config'

@@ -33,6 +33,10 @@ describe('nexus report', () => {
       const payments = (report.tables.payments ?? []).map(({ transaction, amount }) => `${transaction} ${amount}000000`)
       const recorded = storedRun(release).payouts.filter(({ paidAssets }) => paidAssets !== '0')
       expect(payments).to.include.members(recorded.map(({ tx, paidAssets }) => `${tx} ${paidAssets}`))
+      expect(report.control?.statements.join(' '))
+        .to.match(/These seats hold power together, and rule on disputes: (0x\w{40}\W+){6}Nobody/)
+        .and.match(/Registered arbiters: [1-9]/)
+        .and.not.include('every power')
       const donor = figuresOf(report)
       const { deposits = 0, premiums = 0, paid = 0, returned = 0 } = donor
       expect(donor['held'], 'what came in, less what went out').to.equal(deposits + premiums - paid - returned)

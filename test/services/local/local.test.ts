@@ -237,7 +237,7 @@ describe('the local stack', () => {
     )
     expect(text).to.include('paid 21,000 for a list of 3 households')
     expect(text).to.include('41 people got their money on a phone or in a bank account')
-    expect(text).to.include('At least 2 independent operators').and.to.include('refused 1 forged')
+    expect(text).to.include('At least 2 operators').and.to.include('refused 1 forged')
     expect(text).to.include('3 gauges, of which 1 lied').and.to.include('25 hours before')
     expect(text).to.include('1 of 2 payouts').and.to.include('one thing').and.to.include('nexus help')
   })

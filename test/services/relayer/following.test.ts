@@ -32,6 +32,7 @@ import { expect } from 'chai'
 import { type Abi, createClient, type Hex, http, testActions, toFunctionSelector } from 'viem'
 import { deployContract, getBlock, waitForTransactionReceipt, writeContract } from 'viem/actions'
 import { type DeployNexusReturnType, deployNexus } from '../../../services/lib/src/testing/deploy-nexus.ts'
+import { nexus } from '../../support/nexus.ts'
 import { eventually } from '../../support/process.ts'
 import { type StaticHost, staticHost } from '../../support/static-host.ts'
 
@@ -136,7 +137,16 @@ describe('services that follow their network (long)', () => {
 
   it('signs a card once, and refuses one with any field changed, or of another network', async () => {
     const [card, other] = [cards[0], cards[4]]
-    expect(await issueCard(relayerFile(0), { organisation: 'Kilimo Mutual' })).to.deep.equal(card)
+    const again = await nexus([
+      'operator',
+      'card',
+      '--organisation',
+      'Kilimo Mutual',
+      '--config',
+      relayerFile(0),
+      '--json',
+    ])
+    expect(JSON.parse(again.stdout)).to.deep.equal(card)
     const read = (name: string) => readRegistrations([path.join(dir, 'relayer-0', name)])
     expect(read('card.json')).to.deep.equal(read('operator.json'))
     for (const [field, value] of Object.entries({
@@ -225,6 +235,32 @@ describe('services that follow their network (long)', () => {
         undefined,
       )
     expect(alarms().join()).to.include('not of the pinned network').and.to.include(`not the pinned ${STRANGER}`)
+  })
+
+  it('has a report say that one organisation runs it, and notice a changed name', async () => {
+    const out = path.join(dir, 'report')
+    const on = ['--rpc', chain.url, '--manifest', path.join(dir, 'site/manifest.json')]
+    const made = await nexus([
+      'report',
+      'supervisor',
+      '--from',
+      '2000-01-01',
+      '--to',
+      '2100-01-01',
+      '--out',
+      out,
+      ...on,
+    ])
+    expect(made.status, made.stderr).to.equal(0)
+    for (const text of [made.stdout, readFileSync(`${out}/report.html`, 'utf8')])
+      expect(text)
+        .to.include('Run by one organisation, which calls itself “Kilimo Mutual”')
+        .and.include(`${client.account.address} holds every power`)
+        .and.include('There are no arbiters')
+        .and.not.include('can rule on disputes.')
+    expect((await nexus(['report', 'verify', out, ...on])).status).to.equal(0)
+    writeFileSync(`${out}/report.json`, readFileSync(`${out}/report.json`, 'utf8').replaceAll('Kilimo', 'World'))
+    expect((await nexus(['report', 'verify', out, ...on])).stderr).to.include('who runs the network')
   })
 
   it('lets a partner in and a leaver out while relayer, observatory and keeper run', async () => {

@@ -6,6 +6,7 @@ import { accuse } from './bonds/accuse.ts'
 import { claim } from './bonds/claim.ts'
 import { leave } from './bonds/leave.ts'
 import { bond } from './bonds/post.ts'
+import { card } from './card.ts'
 import { committee } from './committee.ts'
 import { doctor } from './doctor.ts'
 import { init } from './init.ts'
@@ -19,6 +20,22 @@ export const command = (): Command =>
     'operator',
     group(
       'Become an operator, an institution that checks and signs evidence, and look after its relayer. docs/operate.md has the steps.',
-      { init, bond, committee, peers, allow, doctor, status, backup, restore, leave, list, stakes, accuse, claim },
+      {
+        init,
+        bond,
+        committee,
+        peers,
+        card,
+        allow,
+        doctor,
+        status,
+        backup,
+        restore,
+        leave,
+        list,
+        stakes,
+        accuse,
+        claim,
+      },
     ),
   )

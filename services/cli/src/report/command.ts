@@ -1,15 +1,18 @@
+import { existsSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { printable } from '@nexus/kit/printable'
+import { sentences } from '@nexus/payout/control/sentences'
 import { toIati } from '@nexus/payout/exports/iati'
 import { parseIatiActivity } from '@nexus/payout/exports/iati-activity'
 import type { Audience } from '@nexus/payout/report/figures'
 import { reportFiles } from '@nexus/payout/report/page'
 import { reasonLines } from '@nexus/payout/report/reasons'
 import { differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
+import { CARDS_FILE } from '@nexus/runtime/network/card'
 import type { Command } from 'commander'
 import { action, build, group } from '../shared/define.ts'
 import { type Input, optional, optionalList, required } from '../shared/fields.ts'
@@ -76,7 +79,7 @@ export function command(): Command {
   )
 }
 
-function textOf({ figures, tables, period, lastBlock }: Report): string {
+function textOf({ figures, tables, period, lastBlock, control }: Report): string {
   const reasons = reasonLines(tables).map(line => `  ${printable(line)}`)
   return [
     rows(
@@ -84,7 +87,13 @@ function textOf({ figures, tables, period, lastBlock }: Report): string {
       figures.map(({ title, value, unit }) => [title, `${value} ${unit}`.trim()]),
     ),
     ...(reasons.length === 0 ? [] : ['', 'Why money was released', ...reasons]),
+    ...(control ? ['', sentences['control.title'], ...control.statements.map(line => `  ${printable(line)}`)] : []),
   ].join('\n')
+}
+
+async function readCardsBeside(manifest: string | undefined): Promise<unknown[]> {
+  const file = manifest && path.join(path.dirname(manifest), CARDS_FILE)
+  return file && existsSync(file) ? [await readJson(file)].flat() : []
 }
 
 async function make(audience: Audience, options: Input<typeof donorOptions>): Promise<void> {
@@ -96,7 +105,8 @@ async function make(audience: Audience, options: Input<typeof donorOptions>): Pr
     throw inputError('bad-url', `invalid --pages "${pages}": expected an address such as https://nexus.example`, {
       pages,
     })
-  const request = { audience, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
+  const cards = await readCardsBeside(options.manifest)
+  const request = { audience, cards, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
   const report = await look(options, network => makeReport(network, request))
   if (out) {
     const files = reportFiles(report)
@@ -121,7 +131,15 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
   const { audience, period, pools, pages, lastBlock, version } = stated
   const computed = await look(options, network => {
     if (network.manifest.genesis === stated.genesis)
-      return makeReport(network, { audience, period, pools, pages, version, lastBlock: BigInt(lastBlock.number) })
+      return makeReport(network, {
+        audience,
+        period,
+        pools,
+        pages,
+        version,
+        cards: stated.control?.cards,
+        lastBlock: BigInt(lastBlock.number),
+      })
     throw inputError(
       'wrong-chain',
       `the report is about chain ${stated.chainId}, another one: check --rpc and --manifest`,

@@ -2,6 +2,7 @@ import { STYLE } from '@nexus/evidence/aep/page-style'
 import { csvText } from '@nexus/kit/csv'
 import { html, type Markup, nothing } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
+import { sentences } from '../control/sentences.ts'
 import type { Audience } from './figures.ts'
 import { reasonLines } from './reasons.ts'
 import type { Report } from './report.ts'
@@ -57,7 +58,7 @@ ${figures.map(
 )}</tbody>
 </table>
 </section>
-${reasonsSection(reasonLines(tables))}${used.map(name => tableSection(report, name, tables[name] ?? []))}<section>
+${listSection('Why money was released', reasonLines(tables))}${listSection(sentences['control.title'], report.control?.statements ?? [])}${used.map(name => tableSection(report, name, tables[name] ?? []))}<section>
 <h2>Check this report</h2>
 <p>Every number is computed from the events of chain ${chainId}, until block ${lastBlock.number}. Whoever has this folder computes it again:</p>
 <pre>nexus report verify FOLDER --rpc URL --manifest FILE</pre>
@@ -65,11 +66,11 @@ ${reasonsSection(reasonLines(tables))}${used.map(name => tableSection(report, na
   )
 }
 
-const reasonsSection = (lines: readonly string[]): Markup =>
+const listSection = (title: string, lines: readonly string[]): Markup =>
   lines.length === 0
     ? nothing
     : html`<section>
-<h2>Why money was released</h2>
+<h2>${title}</h2>
 <ul>
 ${lines.map(
   line => html`<li>${line}</li>

@@ -2,6 +2,8 @@ import { reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
+import { type Control, describeControl, readControl } from '../control/read.ts'
+import { formatStatement } from '../control/sentences.ts'
 import { factsOfEarlier } from '../legacy/report.ts'
 import { blocksOf } from './blocks.ts'
 import type { Chain, Facts, ReportVersion } from './facts.ts'
@@ -39,6 +41,8 @@ export const reportSchema = z.strictObject({
     }),
   ),
   tables: z.record(z.enum(tableNames), z.array(row)),
+  /** Who ran the network at the last block, with the signed cards that give the names. Earlier reports lack it. */
+  control: z.strictObject({ statements: z.array(z.string()), cards: z.array(z.unknown()) }).optional(),
 })
 export type Report = z.infer<typeof reportSchema>
 
@@ -52,12 +56,14 @@ export interface ReportRequest {
   lastBlock?: bigint
   /** Of a report that is made again. Default: the newest for its audience. */
   version?: ReportVersion
+  /** The operators' published cards, which may be none. With them, the report says who runs the network. */
+  cards?: readonly unknown[] | undefined
 }
 
 /** Computes a report from the events of the chain: whoever repeats it gets the same. */
 export const makeReport = (
   chain: Chain,
-  { audience, period, pools, pages, lastBlock, version: stated }: ReportRequest,
+  { audience, period, pools, pages, lastBlock, version: stated, cards }: ReportRequest,
 ): Promise<Report> =>
   reading(async () => {
     const [from, to] = [parseUtcSeconds(period.from), parseUtcSeconds(period.to)]
@@ -81,8 +87,14 @@ export const makeReport = (
       pages,
       figures: figuresOf(audience, tables, version),
       tables,
+      ...(cards && { control: reportControl(await readControl(chain, blocks.last, cards)) }),
     }
   })
+
+const reportControl = (control: Control) => ({
+  statements: describeControl(control).map(({ key, values }) => formatStatement(key, values)),
+  cards: control.cards,
+})
 
 function choose(found: readonly Facts[], pools: readonly string[] | null): Facts {
   const all = <K extends keyof Facts>(name: K) => found.flatMap(facts => facts[name] as Facts[K][number][])
@@ -111,6 +123,8 @@ export function differences(stated: Report, computed: Report): string[] {
     found.push(
       `block ${stated.lastBlock.number}: the report was made from another chain, or before blocks were replaced`,
     )
+  const [claimed, actual] = [stated, computed].map(({ control }) => control?.statements.join(' '))
+  if (claimed !== actual) found.push(`who runs the network: the chain and the signed cards say: ${actual}`)
   const figures = new Map(computed.figures.map(figure => [keyOf(figure), figure]))
   for (const figure of stated.figures) {
     const { title, value, unit } = figure

@@ -138,7 +138,7 @@ export function shortSummary(
     `The Hualien cover also paid ${money(households.paidAssets, policies[0]?.assetDecimals ?? 0)} for a list of ${shared} households, each its own share.`,
     `The river flood was measured by ${flood.sites.length} gauges, of which ${flood.leftOut.length} lied. A siren warned the village ${hoursBefore(flood)} hours before.`,
     `${payments.paid} people got their money on a phone or in a bank account, each once, though one account was wrong and one answer of the bank was lost.`,
-    `At least ${signed} independent operators computed and signed each measurement; they refused ${forged} forged ones.`,
+    `At least ${signed} operators computed and signed each measurement; they refused ${forged} forged ones.`,
     `${equal} of ${reconstructions.length} payouts were computed again from public data, with the same result to the last unit.`,
     '',
     ...fiveResults(outcome),

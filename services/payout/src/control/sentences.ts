@@ -1,0 +1,23 @@
+/** Stored reports are verified against these sentences, so a new wording needs a new key. */
+export const sentences = {
+  'control.title': 'Who runs this network',
+  'control.one': 'Run by one organisation, which calls itself “{name}”.',
+  'control.share': 'Operators that say “{name}” runs them: {count} of {size}.',
+  'control.quorum': '“{name}” can sign a result alone.',
+  'control.unnamed': 'Operators that have not said here who runs them: {count} of {size}.',
+  'control.unchecked': 'Nobody has checked who runs the operators. It could be one organisation.',
+  'control.admin':
+    'The account {account} holds every power. It chooses the operators, and can rule on disputes against itself.',
+  'control.seats':
+    'These seats hold power together, and rule on disputes: {accounts}. Nobody has checked that they are separate from each other or from the operators.',
+  'control.judge': 'The account {account} can rule on disputes.',
+  'control.own-judge': '“{name}” runs operators, and takes part in rulings on disputes against itself.',
+  'control.no-arbiters': 'There are no arbiters, so no panel can hear a complaint.',
+  'control.arbiters': 'Registered arbiters: {count}. Those in power decide who may qualify them.',
+  'control.site-names': 'The names of accounts are claims of this site.',
+} as const
+
+export type StatementKey = keyof typeof sentences
+
+export const formatStatement = (key: StatementKey, values: Record<string, string | number> = {}): string =>
+  sentences[key].replace(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`)
