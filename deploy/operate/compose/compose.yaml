@@ -1,5 +1,5 @@
 # All services of a node on one server: docker compose up --detach
-# With Prometheus and Grafana: docker compose --profile monitoring up --detach
+# With Prometheus, Alertmanager and Grafana: docker compose --profile monitoring up --detach
 name: nexus
 
 x-restricted: &restricted
@@ -53,6 +53,19 @@ services:
     ports:
       - 127.0.0.1:9090:9090
     mem_limit: 1g
+
+  # A node that is down cannot say so itself.
+  alertmanager:
+    <<: *restricted
+    profiles: [monitoring]
+    image: prom/alertmanager:v0.28.1
+    user: ${NEXUS_USER:-1000:1000}
+    command: [--config.file=/etc/alertmanager/alertmanager.yml, --storage.path=/tmp, --cluster.listen-address=]
+    volumes:
+      - ${NEXUS_ALERTMANAGER:-./alertmanager.yaml}:/etc/alertmanager/alertmanager.yml:ro
+    ports:
+      - 127.0.0.1:9093:9093
+    mem_limit: 256m
 
   grafana:
     <<: *restricted

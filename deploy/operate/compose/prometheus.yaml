@@ -2,6 +2,10 @@ global:
   scrape_interval: 30s
 rule_files:
   - prometheus-alerts.yaml
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ["alertmanager:9093"]
 scrape_configs:
   # The node's /metrics has those of its services.
   - job_name: nexus-node

@@ -10,6 +10,11 @@ const PACKAGES = {
   helm: 'kubernetes-helm of conda-forge',
   'docker-compose': 'docker-compose of conda-forge',
   uaserver: 'asyncua of conda-forge',
+  buildah: 'buildah of Debian',
+  debootstrap: 'debootstrap of Debian',
+  npm: 'npm',
+  prometheus: 'prometheus of Debian',
+  'prometheus-alertmanager': 'prometheus-alertmanager of Debian',
   promtool: 'prometheus of Debian',
   'systemd-analyze': 'systemd of Debian',
 }
