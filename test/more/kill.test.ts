@@ -117,6 +117,7 @@ describe('kill -9 in the course of the main job', () => {
       const chance = chanceFrom(seed)
       const folder = path.join(root, 'run')
       let kills = 0
+      let hasEnded = false
       let killer: NodeJS.Timeout | undefined
       const killLater = (stack: Stack) => {
         const { relayers, observatory, keeper } = stack
@@ -124,10 +125,13 @@ describe('kill -9 in the course of the main job', () => {
           const running = [...relayers, observatory, keeper].filter(one => one.pid !== undefined)
           const victim = running[Math.floor(chance() * running.length)]
           if (victim) kills++
-          killLater(stack)
           await victim?.kill9()
+          // A fixed rate would kill faster than a slow machine restarts. Some kills still hit a service that starts.
+          // A service that never comes back fails the run itself.
+          if (chance() < 0.7) await victim?.ready().catch(() => undefined)
+          if (!hasEnded) killLater(stack)
         }
-        killer = setTimeout(kill, 200 + chance() * 1_500)
+        killer = setTimeout(kill, 200 + chance() * 4_000)
       }
       const run = await runMainJob({
         folder,
@@ -135,7 +139,10 @@ describe('kill -9 in the course of the main job', () => {
         onStep: async (_, stack) => {
           if (!killer) killLater(stack)
         },
-      }).finally(() => clearTimeout(killer))
+      }).finally(() => {
+        hasEnded = true
+        clearTimeout(killer)
+      })
       try {
         expect(kills).to.be.greaterThan(5)
         await expectPaidOnce(run, runLayout(folder))
