@@ -201,6 +201,33 @@ dataSources:
         - event: TransferBatch(indexed address,indexed address,indexed address,uint256[],uint256[])
           handler: handleTransferBatch
   - kind: ethereum/contract
+    name: Facilities
+    network: nexus
+    source:
+      address: '0x0000000000000000000000000000000000000000'
+      abi: Facilities
+      startBlock: 0
+    mapping:
+      kind: ethereum/events
+      apiVersion: 0.0.9
+      language: wasm/assemblyscript
+      file: ./src/facilities.ts
+      entities: [Asset, Facility, FacilityAllocation, FacilityInvestor]
+      abis:
+        - name: Facilities
+          file: ./generated/abis/Facilities.json
+      eventHandlers:
+        - event: FacilityOpened(indexed address,indexed address,uint40,(address,uint96,uint16,uint16,(uint256,uint16)[]))
+          handler: handleFacilityOpened
+        - event: CapitalDeposited(indexed address,indexed address,uint8,uint256,address)
+          handler: handleCapitalDeposited
+        - event: CapitalPaid(indexed address,indexed address,uint8,uint256,address)
+          handler: handleCapitalPaid
+        - event: StandingOrderSet(indexed address,indexed address,bool)
+          handler: handleStandingOrderSet
+        - event: NextFacilityNamed(indexed address,indexed address,uint40)
+          handler: handleNextFacilityNamed
+  - kind: ethereum/contract
     name: CoverStore
     network: nexus
     source:

@@ -29,6 +29,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   cover: page(async () => (await import('./legacy/cover/page.tsx')).CoverPage),
   pools: page(async () => (await import('./pools/list-page.tsx')).PoolsPage),
   offerPool: page(async () => (await import('./pools/pool-page.tsx')).OfferPoolPage),
+  facility: page(async () => (await import('./facilities/page.tsx')).FacilityPage),
   poolCover: page(async () => (await import('./pools/cover-page.tsx')).PoolCoverPage),
   offers: page(async () => (await import('./offers/page.tsx')).OffersPage),
   claim: page(async () => (await import('./claim/page.tsx')).ClaimPage),

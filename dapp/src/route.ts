@@ -18,7 +18,7 @@ export type Route =
   /** `action` is empty for the list of actions. */
   | { screen: 'newDecision'; action: string }
   | { screen: 'newProposal'; rail: string; action: string }
-  | { screen: 'account' | 'pool' | 'round'; address: Address }
+  | { screen: 'account' | 'pool' | 'facility' | 'round'; address: Address }
   /** `code` is empty for the page that opens files. */
   | { screen: 'offers' | 'claim' | 'credential'; code: string }
   /** A request of an AI agent, and a decision that it prepared. */
@@ -44,7 +44,10 @@ export function routeOf(hash: string): Route {
   if (screen === 'proposal' && rest === 'new') return { screen: 'newProposal', rail: id, action }
   if (screen === 'proposal' && rest) return { screen, rail: id, id: rest }
   if (screen === 'round' && id === 'new') return { screen: 'openRound' }
-  if ((screen === 'account' || screen === 'pool' || screen === 'round') && isAddress(id, { strict: false }))
+  if (
+    (screen === 'account' || screen === 'pool' || screen === 'facility' || screen === 'round') &&
+    isAddress(id, { strict: false })
+  )
     return { screen, address: getAddress(id) }
   if (screen === 'offers' || screen === 'claim' || screen === 'credential') return { screen, code: id }
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }

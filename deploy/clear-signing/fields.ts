@@ -66,6 +66,17 @@ export const ownLabels: Readonly<Record<string, Readonly<Record<string, string>>
     replaces: 'Instead of the payment',
     sendBy: 'Last day to send',
   },
+  Facilities: {
+    couponBps: 'Coupon of senior money',
+    curator: 'Names the next facility',
+    encodedTerms: 'Terms of the pool',
+    facility: 'Facility',
+    id: 'Facility and layer',
+    isStanding: 'Roll into the next season',
+    maxSeniorPercent: 'Limit of senior money, in percent of junior money',
+    next: 'Next facility',
+    weightBps: 'Part of each deposit',
+  },
   CoverPools: {
     bps: 'Share of the premium',
     documentHash: 'Hash of the offer document',

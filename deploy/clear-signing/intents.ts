@@ -87,6 +87,15 @@ export const intents: Readonly<Record<string, Readonly<Record<string, string>>>>
     settle: 'Pay what a cover owes',
     withdrawSubsidy: 'Take back the unspent budget of a subsidy',
   },
+  Facilities: {
+    collect: 'Collect your money from a facility',
+    deposit: 'Put money into a facility',
+    nameNext: 'Name the facility that standing orders roll into',
+    open: 'Open a facility of pools',
+    registerPool: 'Register a pool for facilities',
+    roll: 'Carry out a standing order',
+    setOrder: 'Give or withdraw your standing order',
+  },
   PolicyBook: {
     ...cover,
     hold: 'Keep a cover open while its evidence is disputed',

@@ -2,8 +2,9 @@ import type { IgnitionModuleBuilder, NamedArtifactContractDeploymentFuture } fro
 
 type Contract = NamedArtifactContractDeploymentFuture<string>
 
-/** Pools with fixed offers, and the covers that they sell. They hold no role, nobody governs them, and anyone opens a pool. */
+/** Pools with fixed offers, their covers, and facilities of them. They hold no role, nobody governs them, and anyone opens a pool. */
 export function deployPools(m: IgnitionModuleBuilder, ground: { registry: Contract; termsStore: Contract }) {
   const coverProducts = m.contract('CoverProducts', [ground.registry, ground.termsStore])
-  return { coverProducts, coverPools: m.contract('CoverPools', [coverProducts]) }
+  const coverPools = m.contract('CoverPools', [coverProducts])
+  return { coverProducts, coverPools, facilities: m.contract('Facilities', [coverPools]) }
 }

@@ -47,6 +47,7 @@ const followed: Record<string, Followed> = {
   PolicyBook: { key: 'policyBook', address: of => of.policyBook },
   CoverProducts: { key: 'contracts.CoverProducts', address: of => of.contracts?.['CoverProducts'] },
   CoverPools: { key: 'contracts.CoverPools', address: of => of.contracts?.['CoverPools'] },
+  Facilities: { key: 'contracts.Facilities', address: of => of.contracts?.['Facilities'] },
   CoverStore: { key: 'covers.store', address: of => of.covers?.store },
   CoverBook: { key: 'covers.book', address: of => of.covers?.book },
   DistributionFactory: { key: 'distributions', address: of => of.distributions },

@@ -7,6 +7,7 @@ import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { createOffers } from '@nexus/lib/actions/create-offers'
 import { getCover } from '@nexus/lib/actions/get-cover'
+import { openFacility } from '@nexus/lib/actions/open-facility'
 import { openPool } from '@nexus/lib/actions/open-pool'
 import { accounts } from '@nexus/practice/local/accounts'
 import { forecastOf, planFor } from '@nexus/practice/local/early-action/scenario'
@@ -313,5 +314,66 @@ describe('the pages of pools and their covers', () => {
     await says(/Price after subsidy\s*30\snxUSD/)
     expect(await isTooWide(page)).to.equal(false)
     expect(await barriers(page)).to.deep.equal([])
+  })
+
+  it('show each layer of a facility its outlook, and take a deposit, an order and its withdrawal', async () => {
+    const { manifest } = pools
+    const curator = pools.rpc.walletOf(accounts.underwriter)
+    const startsAt = (await pools.clock.nowSeconds()) + DAY
+    const design = {
+      name: 'Rain',
+      limit: '200 USD',
+      phases: [{ season: '03-01..03-01', limit: '200 USD', pays: 'under 5 mm: 100 %' }],
+    }
+    const history = `date,rain (mm)\n${[9, 9, 0, 9, 9].map((mm, n) => `${2001 + n}-03-01,${mm}\n`).join('')}`
+    const { offers } = await createOffers({ design, history, year: new Date(startsAt * 1_000).getUTCFullYear() + 2 })
+    const definition = {
+      asset: 'nxUSD',
+      startsAt,
+      manager: accounts.underwriter.address,
+      complaintBond: '0',
+      sources: { rain: history },
+      offers: offers.map(offer => ({ ...offer, premiumPercent: 30 })),
+    }
+    const { poolId } = await openPool(curator, { manifest, pool: definition })
+    await openFacility(curator, {
+      manifest,
+      pools: [{ poolId }],
+      maxAssets: 900n * USD,
+      couponBps: 400,
+      maxSeniorPercent: 25,
+    })
+    await open('/pools', depositor.privateKey)
+    await page.getByRole('link', { name: 'Facility of 1 pool' }).click()
+    // 100 junior and 25 senior earn 37.5, and lose 125 in one year of five. Senior gets 26.
+    await says(/Expected return\s*11.5%.*Worst past year\s*.88.5%\s*2003/s)
+    await page.getByLabel('Amount').fill('1,000')
+    await press('Continue with Test Wallet')
+    await says('This layer takes only 900 nxUSD more.')
+    await page.getByLabel('Amount').fill('100')
+    await press('Continue with Test Wallet')
+    await says('Your 100 nxUSD arrived')
+    await press('Show it with Test Wallet')
+    for (const [action, result] of [
+      ['Give a standing order', 'You have a standing order'],
+      ['Withdraw the standing order', 'You have no standing order'],
+      ['Give a standing order', 'You have a standing order'],
+    ] as const) {
+      await page.locator('summary', { hasText: action }).click()
+      await page.locator('details').getByRole('button', { name: 'Continue with Test Wallet' }).click()
+      await says(result)
+    }
+    expect(await isTooWide(page)).to.equal(false)
+    expect(await barriers(page)).to.deep.equal([])
+    await pools.rpc.send(accounts.underwriter, {
+      address: pools.address,
+      abi: coverPoolsAbi,
+      functionName: 'end',
+      args: [BigInt(poolId)],
+    })
+    await pools.clock.moveTo(startsAt)
+    await says('100 nxUSD is ready.')
+    await press('Continue with Test Wallet')
+    await says('100 nxUSD arrived in your account.')
   })
 })

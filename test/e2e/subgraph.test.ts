@@ -28,6 +28,7 @@ import { newestRounds } from '../../dapp/src/round/newest.ts'
 import { playCovers } from '../subgraph/covers.ts'
 import { expectedEntities } from '../subgraph/expected.ts'
 import { expectedPools } from '../subgraph/expected-pools.ts'
+import { playFacilities } from '../subgraph/facilities.ts'
 import { fundCommons } from '../subgraph/governance/commons.ts'
 import { complain } from '../subgraph/governance/complain.ts'
 import { expectedCommons } from '../subgraph/governance/expected-commons.ts'
@@ -289,5 +290,10 @@ describe('the subgraph beside a local chain', () => {
   it('follows pools with fixed offers until their last cover is closed', async () => {
     await pools.toTheEnd()
     await assertEqualToChain({ of: [expectedPools] })
+  })
+
+  it('follows a facility into its second season', async () => {
+    const expected = await playFacilities(rpc, manifest, told)
+    await assertEqualToChain({ of: [async () => expected] })
   })
 })

@@ -11,6 +11,7 @@ import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {IERC165} from "@openzeppelin/contracts/utils/introspection/IERC165.sol";
 
 import {ICoverPools} from "../../cover/ICoverPools.sol";
+import {IFacilities} from "../../cover/IFacilities.sol";
 import {IPostedRound} from "../../funding/posted/IPostedRound.sol";
 import {IQuadraticRound} from "../../funding/rounds/IQuadraticRound.sol";
 import {IERC4824} from "../../interfaces/IERC4824.sol";
@@ -199,8 +200,10 @@ contract RailTimelock is IRailTimelock, IGuardianObjection, TimelockControllerUp
         }
         if (_isWithinBudget(selector)) return target == IRailGovernor(governor).treasury();
         if (selector == IComponentRegistry.linkFeed.selector) return target == address(BOOK.components());
-        // the terms of a pool or round gave the rail these offices, which move none of its money
+        // the terms of a pool, facility or round gave the rail these offices, which move none of its money
         if (_isOfManager(selector)) return _answers(target, abi.encodeCall(ICoverPools.offeredProductOf, (0)));
+        if (selector == IFacilities.nameNext.selector)
+            return _answers(target, abi.encodeCall(IFacilities.isRegistered, (0)));
         return _isOfReviewer(selector) && _answers(target, abi.encodeCall(IPostedRound.contributionsCloseAt, ()));
     }
 

@@ -1,4 +1,5 @@
 import { useSuite } from '../chain/suite.tsx'
+import { FacilityList } from '../facilities/list.tsx'
 import { Empty, Grid, Page } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
@@ -23,6 +24,7 @@ export function PoolsPage() {
           <PoolCard key={pool.poolId} pool={pool} />
         ))}
       </Grid>
+      <FacilityList />
       {earlier.length > 0 && (
         <>
           <h2>{say('pools.earlier')}</h2>

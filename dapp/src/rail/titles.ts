@@ -28,6 +28,7 @@ const titles: Readonly<Record<string, keyof RailMessages>> = {
   'RailTreasury.subsidise': 'action.subsidise',
   'RailTreasury.endSubsidy': 'action.endSubsidy',
   'RailTreasury.deposit': 'action.fundPlan',
+  'Facilities.nameNext': 'action.nameNextFacility',
   'RailTreasury.openRound': 'action.openRound',
   'RailTreasury.fundRound': 'action.fundRound',
   'QuadraticRound.review': 'action.review',
@@ -39,7 +40,11 @@ export function titlesOf(words: ReturnType<typeof useRailWords>, calls: readonly
   const isEndorsement = calls.some(({ sentence }) => sentence?.key === 'endorse')
   const isBrought = ({ sentence }: DecodedCall) => sentence?.key === 'linkFeed' || sentence?.key === 'acceptPool'
   const main = calls.filter(call => !(isEndorsement && isBrought(call)))
-  return summaryOf(words, main, act => titles[act] && words.say(titles[act]))
+  const isJoining = calls.some(
+    ({ sentence }) => sentence?.key === 'juniorFacility' || sentence?.key === 'seniorFacility',
+  )
+  const named: typeof titles = isJoining ? { ...titles, 'RailTreasury.deposit': 'action.joinFacility' } : titles
+  return summaryOf(words, main, act => named[act] && words.say(named[act]))
 }
 
 /** The most dangerous thing that calls do. */

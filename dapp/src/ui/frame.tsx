@@ -9,7 +9,7 @@ import { oldestShown } from './read.ts'
 /** Pages that people read. Those with names of people or the words of a complaint are never stored. */
 const KEPT: readonly Route['screen'][] = [
   ...(['home', 'payout', 'receipt', 'cover', 'poolCover', 'account', 'evidence'] as const),
-  ...(['pools', 'offerPool', 'pool', 'operators'] as const),
+  ...(['pools', 'offerPool', 'facility', 'pool', 'operators'] as const),
 ]
 /** A page is kept once it has not changed for so long. */
 const QUIET_MS = 500

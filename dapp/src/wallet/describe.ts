@@ -47,6 +47,8 @@ export async function describeCall(suite: Suite, call: Call): Promise<CallSummar
 function describeKnownCall(suite: Suite, address: Address, data: Hex): Promise<CallSummary | null> {
   const { grievance } = suite.manifest
   if (isPools(suite, address)) return describePoolCall(suite, data)
+  if (isAddressEqual(address, suite.manifest.contracts?.['Facilities'] ?? zeroAddress))
+    return import('./describe-facility.ts').then(({ describeFacilityCall }) => describeFacilityCall(suite, data))
   if (grievance && isAddressEqual(address, grievance.respondents))
     return describeBondCall(suite, grievance.ledger, data)
   return describeTokenCall(suite, address, data)

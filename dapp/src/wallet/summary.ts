@@ -18,6 +18,8 @@ export interface CallSummary {
     | 'senior'
     | 'cancel'
     | 'collect'
+    | 'order'
+    | 'stop-order'
     | 'subsidy'
     | 'bond'
     | 'commit'

@@ -26,6 +26,7 @@ import { evidenceGatewayAbi } from './abi/EvidenceGateway.ts'
 import { evidenceGuardAbi } from './abi/EvidenceGuard.ts'
 import { evidenceHearingsAbi } from './abi/EvidenceHearings.ts'
 import { evidenceRegistryAbi } from './abi/EvidenceRegistry.ts'
+import { facilitiesAbi } from './abi/Facilities.ts'
 import { feedFeesAbi } from './abi/FeedFees.ts'
 import { fiatOrdersAbi } from './abi/FiatOrders.ts'
 import { grievanceDeskAbi } from './abi/GrievanceDesk.ts'
@@ -97,6 +98,7 @@ export const abis = {
   EvidenceGuard: evidenceGuardAbi,
   EvidenceHearings: evidenceHearingsAbi,
   EvidenceRegistry: evidenceRegistryAbi,
+  Facilities: facilitiesAbi,
   FeedFees: feedFeesAbi,
   FiatOrders: fiatOrdersAbi,
   GrievanceDesk: grievanceDeskAbi,

@@ -116,6 +116,14 @@ export {
   prepareCollect,
 } from './actions/collect.ts'
 export {
+  type CollectFromFacilityErrorCode,
+  type CollectFromFacilityParameters,
+  type CollectFromFacilityReturnType,
+  collectFromFacility,
+  type PrepareCollectFromFacilityReturnType,
+  prepareCollectFromFacility,
+} from './actions/collect-from-facility.ts'
+export {
   type ContributeErrorCode,
   type ContributeParameters,
   type ContributeReturnType,
@@ -132,6 +140,14 @@ export {
   type PrepareDepositReturnType,
   prepareDeposit,
 } from './actions/deposit.ts'
+export {
+  type DepositToFacilityErrorCode,
+  type DepositToFacilityParameters,
+  type DepositToFacilityReturnType,
+  depositToFacility,
+  type PrepareDepositToFacilityReturnType,
+  prepareDepositToFacility,
+} from './actions/deposit-to-facility.ts'
 export {
   type EstimateMatchErrorCode,
   type EstimateMatchParameters,
@@ -168,6 +184,18 @@ export {
   type GetDonorReturnType,
   getDonor,
 } from './actions/get-donor.ts'
+export {
+  type GetFacilitiesErrorCode,
+  type GetFacilitiesParameters,
+  type GetFacilitiesReturnType,
+  getFacilities,
+} from './actions/get-facilities.ts'
+export {
+  type GetFacilityErrorCode,
+  type GetFacilityParameters,
+  type GetFacilityReturnType,
+  getFacility,
+} from './actions/get-facility.ts'
 export * from './actions/get-pack-templates.ts'
 export * from './actions/get-packs.ts'
 export { type GetPoolErrorCode, type GetPoolParameters, type GetPoolReturnType, getPool } from './actions/get-pool.ts'
@@ -192,6 +220,14 @@ export {
   getRounds,
 } from './actions/get-rounds.ts'
 export {
+  type OpenFacilityErrorCode,
+  type OpenFacilityParameters,
+  type OpenFacilityReturnType,
+  openFacility,
+  type PrepareOpenFacilityReturnType,
+  prepareOpenFacility,
+} from './actions/open-facility.ts'
+export {
   type OpenPoolErrorCode,
   type OpenPoolParameters,
   type OpenPoolReturnType,
@@ -211,6 +247,14 @@ export {
   type RegisterDonorReturnType,
   registerDonor,
 } from './actions/register-donor.ts'
+export {
+  type PrepareSetStandingOrderReturnType,
+  prepareSetStandingOrder,
+  type SetStandingOrderErrorCode,
+  type SetStandingOrderParameters,
+  type SetStandingOrderReturnType,
+  setStandingOrder,
+} from './actions/set-standing-order.ts'
 export {
   type PrepareSettleCoverReturnType,
   prepareSettleCover,

@@ -256,6 +256,27 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `The dispute about evidence pack ${aepId} cannot be made longer: \`nexus dispute show\` says until when it lasts.`,
   Pools_NotCancellable: () =>
     'This cover cannot be cancelled: its sale has ended, or its offer allows no cancellations.',
+  Facilities_UnknownFacility: facility => `There is no facility at ${facility}. \`nexus pool show\` lists them.`,
+  Facilities_PoolHasSenior: pool =>
+    `Pool ${pool} has a senior layer of its own, which would be paid before the facility. Open it without one.`,
+  Facilities_NoSeller: pool => `Pool ${pool} has no seller yet. Its manager consents with \`nexus pool accept\`.`,
+  Facilities_OtherSellers: next => `The pools of ${next} have other sellers. Orders roll only to the same sellers.`,
+  Facilities_DepositsClosed: (facility, closesAt) =>
+    `Facility ${facility} took deposits until ${at(closesAt)}. What did not roll can be collected.`,
+  Facilities_NoRoom: (facility, _, room) =>
+    `This layer of facility ${facility} takes only ${room} more base units. Senior capital needs junior capital first.`,
+  Facilities_NotCurator: (facility, caller) => `Account ${caller} is not the curator of facility ${facility}.`,
+  Facilities_StillFunding: (_, closesAt) => from(closesAt),
+  Facilities_NoticeEnded: (_, rollsFrom) =>
+    `Orders roll since ${at(rollsFrom)}, so the next facility can no longer change.`,
+  Facilities_NextClosesTooSoon: (_, closesAt, rollsFrom) =>
+    `The next facility takes deposits until ${at(closesAt)}, but the notice lasts until ${at(rollsFrom)}. Open pools that start later.`,
+  Facilities_NotRolling: (_, rollsFrom) =>
+    rollsFrom === '0' ? 'The curator has not named the next facility yet.' : from(rollsFrom),
+  Facilities_NoOrder: (_, account) =>
+    `Account ${account} has no standing order. It gives one with \`nexus pool roll\`.`,
+  Facilities_NotOwner: account =>
+    `Only ${account} itself can collect while its standing order can roll, or name another receiver.`,
   Pools_NoDeposits: (_, startsAt) =>
     `This pool took deposits until ${at(startsAt)}. Put your money into one that has not started: nexus pool audit lists them.`,
   Pools_TooMuchSenior: (assets, max) =>

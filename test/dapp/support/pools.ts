@@ -36,7 +36,7 @@ export async function deployCoverPools({ rpcUrl, manifest: recorded }: RecordedR
   const settings = { asset, bondAssets: 10_000_000_000n, rewardAssets: 0n, accuseSeconds: 30 * DAY }
   const { accessManager, registry } = recorded
   const operatorBonds = await deploy('EvidenceBonds', accessManager, registry, settings, zeroAddress, [])
-  const contracts = { CoverPools: address, CoverProducts: products }
+  const contracts = { CoverPools: address, CoverProducts: products, Facilities: await deploy('Facilities', address) }
   const manifest: Manifest = { ...recorded, operatorBonds, contracts }
   const pools = { address, abi: coverPoolsAbi } as const
 

@@ -285,4 +285,33 @@ describe('the ready-made proposals of a rail (long)', () => {
     ])
     expect((await old.show()).page.fees).to.deep.equal([{ kind: 'premium', bps: 250 }])
   })
+
+  it('joins and curates a facility by its own votes', async () => {
+    const start = Math.floor((await world.clock.nowSeconds()) / DAY) * DAY
+    const on = (days: number) => new Date((start + days * DAY) * 1000).toISOString().replace('.000', '')
+    async function openFacility(days: number): Promise<string> {
+      const window = { from: on(days + 5), to: on(days + 15) }
+      await world.save('terms.json', { ...terms, window, reportingDeadline: on(days + 230) })
+      const layers = ['--cap', '900 nxUSD', '--senior-per-junior', '1.5', '--coupon', '4', '--curator', timelock]
+      const poolId = await openPool({ startsAt: on(days) })
+      return (await world.act(insurer, 'pool', 'facility', `${poolId}=100`, ...layers)).json().effects.facility
+    }
+    const [first, next] = [await openFacility(20), await openFacility(80)]
+    const join = ['facility', first, '--amount', '100 nxUSD', '--layer', 'senior'] as const
+    expect((await rail.refused(...join)).message).to.include('Senior capital is capped at 150 %')
+    await world.mint(seller.address, 100n)
+    await world.act(seller, 'pool', 'deposit', first, '--amount', '100 nxUSD', '--roll')
+    const held = await world.balance(treasury)
+    expect(await rail.pass(...join)).to.deep.equal([
+      `deposit 100 nxUSD from the budget as senior capital of the facility ${first}; it bears losses last, and earns at most 4 %`,
+    ])
+    await world.clock.moveTo(start + 21 * DAY)
+    expect((await rail.pass('facility', first, '--next', next))[0]).to.include(`into the facility ${next}`)
+    await world.clock.moveBy(14 * DAY)
+    await world.act(anyone, 'pool', 'roll', first, '--account', seller.address)
+    await world.act(anyone, 'pool', 'withdraw', first, '--account', treasury)
+    expect((await world.balance(treasury)) - held).to.equal(4n * UNIT)
+    const { holding } = (await world.look('pool', 'show', next, '--account', seller.address)).json()
+    expect(holding).to.nested.include({ hasStandingOrder: true, 'positions[0].depositedAssets': '96000000' })
+  })
 })

@@ -21,6 +21,7 @@ export const manifest: Manifest = {
     CoverPools: at(0x123),
     CoverProducts: at(0x124),
     EvidenceHearings: at(0x125),
+    Facilities: at(0x126),
   },
   funding: { factory: at(0x111), posts: at(0x112), attestations: at(0x113) },
   grievance: {

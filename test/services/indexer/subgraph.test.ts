@@ -33,7 +33,7 @@ const numbered = (n: number) => `0x${n.toString(16).padStart(40, '0')}`
 const governed = {
   ...deployment,
   covers: { store: numbered(31), book: numbered(32) },
-  contracts: { CoverPools: numbered(34), CoverProducts: numbered(35) },
+  contracts: { CoverPools: numbered(34), CoverProducts: numbered(35), Facilities: numbered(36) },
   distributions: numbered(33),
   disputeBond: numbered(1),
   operatorBonds: numbered(18),
@@ -118,6 +118,7 @@ describe('a subgraph manifest for a deployment', () => {
       ...evidenceAndCover,
       ['CoverProducts', numbered(35), 17],
       ['CoverPools', numbered(34), 17],
+      ['Facilities', numbered(36), 17],
       ['CoverStore', numbered(31), 17],
       ['CoverBook', numbered(32), 17],
       ['DistributionFactory', numbered(33), 17],
@@ -155,7 +156,7 @@ describe('a subgraph manifest for a deployment', () => {
   it('follows nothing that is not deployed', () => {
     assert.deepEqual(sourcesOf(deployment), evidenceAndCover)
     const { governance: _, ...ungoverned } = governed
-    assert.equal(sourcesOf(ungoverned).length, 3 + 2 + 3 + 3 + 2 + 3 + 3 + 7)
+    assert.equal(sourcesOf(ungoverned).length, 3 + 3 + 3 + 3 + 2 + 3 + 3 + 7)
   })
 
   it('is refused without an address', () => {

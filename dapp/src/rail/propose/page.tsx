@@ -7,6 +7,7 @@ import { Page } from '../../ui/layout.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { useRailWords } from '../words.ts'
 import type { FormProps } from './action-form.tsx'
+import { JoinFacilityForm, NextFacilityForm } from './facility-forms.tsx'
 import { BudgetForm, FeeForm, SpendForm } from './money-forms.tsx'
 import { PacksForm } from './packs-form.tsx'
 import { EndorseForm, EndSubsidyForm, FundPlanForm, SubsidyForm, WithdrawalForm } from './pool-forms.tsx'
@@ -24,6 +25,8 @@ const actions: Record<Kind, { group: 'money' | 'covers' | 'rounds'; Form: Compon
   endorse: { group: 'covers', Form: EndorseForm },
   subsidise: { group: 'covers', Form: SubsidyForm },
   fundPlan: { group: 'covers', Form: FundPlanForm },
+  joinFacility: { group: 'covers', Form: JoinFacilityForm },
+  nameNextFacility: { group: 'covers', Form: NextFacilityForm },
   disable: { group: 'covers', Form: PacksForm },
   withdrawEndorsement: { group: 'covers', Form: WithdrawalForm },
   endSubsidy: { group: 'covers', Form: EndSubsidyForm },

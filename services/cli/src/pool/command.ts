@@ -12,6 +12,7 @@ import { parseAddress, poolOf } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { audit } from './audit.ts'
 import { planBuy } from './buy.ts'
+import { facility, findFacility, planFacilityCollection, planFacilityDeposit, roll } from './facility.ts'
 import { planCreatePool, planOfferPool } from './open.ts'
 import { planAccept, planCancel, planCollect, planDeposit, planListing, planSettle } from './plans.ts'
 import { show } from './show.ts'
@@ -20,7 +21,7 @@ import { planSponsor } from './sponsor.ts'
 const pool = required('pool', 'ID of the pool', parsePoolId)
 const anyPool = required(
   'pool',
-  'ID of the pool; for a pool of earlier contracts, its name in the manifest or its address',
+  'ID of the pool, or address of a facility; for a pool of earlier contracts, its name in the manifest or its address',
 )
 const cover = required('cover', 'ID of the cover, as `nexus pool show` lists it', parseCoverId)
 const poolFile = required('file', 'the pool and its offers (JSON, described in docs/cover.md#the-pool-file)')
@@ -37,7 +38,10 @@ export const poolCommands = {
       'Show a pool with its capital and offers, or a cover with its evidence, payout and next step. Without an ID, list the pools, or the covers of --account.',
     example: '0x0f…0000 --account 0x70997970c51812dc3a010c7d01b50e0d17dc79c8',
     args: {
-      pool: optional('pool', 'ID of a pool or of a cover; for a pool of earlier contracts, its name or address'),
+      pool: optional(
+        'pool',
+        'ID of a pool or of a cover, or address of a facility; for a pool of earlier contracts, its name or address',
+      ),
     },
     options: { account: optional('address', 'also show what this account holds and can collect', parseAddress) },
     read: ({ pool, account }, network) => show(network, pool, account),
@@ -74,18 +78,25 @@ export const poolCommands = {
   }),
   deposit: transaction({
     description:
-      'Put money into a pool before it starts, to earn premiums and bear losses. Pools with seasons take it between seasons.',
+      'Put money into a pool or facility before it starts, to earn premiums and bear losses. Pools with seasons take it between seasons.',
     example: '0x0f…0000 --amount "5000 nxUSD"',
     args: { pool: anyPool },
     options: {
       amount: required('amount', 'amount with its token, such as "5000 nxUSD", or base units'),
       layer: layerField,
+      roll: flag('only for facilities: give a standing order, which rolls what returns into the next season'),
     },
-    plan: (input, deps) =>
-      isPoolId(input.pool)
+    async plan(input, deps) {
+      const address = await findFacility(deps.network, input.pool)
+      if (address) return planFacilityDeposit(deps, address, input)
+      if (input.roll) throw inputError('usage', `--roll is only for facilities, and ${input.pool} is none`)
+      return isPoolId(input.pool)
         ? planDeposit(deps, input.pool, input)
-        : planEarlierDeposit(deps, poolOf(deps.network.manifest, input.pool), input),
+        : planEarlierDeposit(deps, poolOf(deps.network.manifest, input.pool), input)
+    },
   }),
+  facility,
+  roll,
   sponsor: transaction({
     description:
       'As the sponsor of an offer, add to the budget that pays a part of its premiums, name the seller, or take the budget back',
@@ -145,18 +156,20 @@ export const poolCommands = {
   }),
   withdraw: transaction({
     description:
-      'Collect all that is due in a pool: payouts and refunds of covers, premium shares, unspent subsidies, and capital with its premiums once the pool has ended',
+      'Collect all that is due in a pool or facility: payouts and refunds of covers, premium shares, unspent subsidies, and capital with its premiums once the pool has ended',
     example: '0x0f…0000',
     args: { pool: anyPool },
     options: {
       account: optional(
         'address',
-        'only for pools with fixed offers: pay this account what is its own (default: yours)',
+        'only for facilities and pools with fixed offers: pay this account what is its own (default: yours)',
         parseAddress,
       ),
     },
     async plan({ pool, account }, deps) {
       if (isPoolId(pool)) return planCollect(deps, pool, account)
+      const address = await findFacility(deps.network, pool)
+      if (address) return planFacilityCollection(deps, address, account)
       if (account === undefined) return planWithdraw(deps, poolOf(deps.network.manifest, pool))
       throw inputError('usage', `--account is only for pools with fixed offers, and ${pool} is none`)
     },

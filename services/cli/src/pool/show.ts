@@ -4,11 +4,15 @@ import { readEndorsers } from '@nexus/governance/rail/dealings'
 import { printable } from '@nexus/kit/printable'
 import { getCover } from '@nexus/lib/actions/get-cover'
 import { getCovers } from '@nexus/lib/actions/get-covers'
+import { getFacilities } from '@nexus/lib/actions/get-facilities'
+import { getFacility } from '@nexus/lib/actions/get-facility'
 import { getPool } from '@nexus/lib/actions/get-pool'
 import { getPools } from '@nexus/lib/actions/get-pools'
 import type { Address, Hex } from 'viem'
 import { showEarlierPool } from '../legacy/pool/show.ts'
 import { type Network, reading } from '../shared/network.ts'
+import { findFacility } from './facility.ts'
+import { facilityLine, facilityText } from './facility-text.ts'
 import { coverText, poolLine, poolText } from './text.ts'
 
 /** A result in both its forms. */
@@ -21,6 +25,11 @@ export interface Shown {
 export async function show(network: Network, name: string | undefined, account: Address | undefined): Promise<Shown> {
   const { client, manifest } = network
   if (name === undefined) return account ? showCovers(network, account) : showPools(network)
+  const facility = await findFacility(network, name)
+  if (facility) {
+    const document = await getFacility(client, { manifest, facility, depositor: account })
+    return { document, text: facilityText(document) }
+  }
   if (Object.hasOwn(manifest.pools, name) || !/^0x[0-9a-f]{64}$/i.test(name))
     return showEarlierPool(network, name, account)
   if (!isPoolId(name)) return showCover(network, parseCoverId(name), account)
@@ -38,6 +47,7 @@ export async function showCover({ client, manifest }: Network, coverId: Hex, hol
 
 async function showPools({ client, manifest }: Network): Promise<Shown> {
   const { pools, total } = await getPools(client, { manifest })
+  const facilities = await getFacilities(client, { manifest })
   const earlierPools = Object.keys(manifest.pools)
   const lines = [
     ...pools.map(poolLine),
@@ -45,9 +55,13 @@ async function showPools({ client, manifest }: Network): Promise<Shown> {
     ...(total > pools.length
       ? [`These are the newest ${pools.length} of ${total} pools: nexus pool audit lists all.`]
       : []),
+    ...facilities.map(facilityLine),
     ...(earlierPools.length > 0 ? [`Pools of earlier contracts: ${earlierPools.join(', ')}`] : []),
   ]
-  return { document: { pools, total, earlierPools }, text: lines.map(printable).join('\n') }
+  return {
+    document: { pools, total, earlierPools, ...(facilities.length > 0 && { facilities }) },
+    text: lines.map(printable).join('\n'),
+  }
 }
 
 async function showCovers({ client, manifest }: Network, holder: Address): Promise<Shown> {

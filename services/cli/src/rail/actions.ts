@@ -10,7 +10,16 @@ import type { Hex } from 'viem'
 import { parseProject } from '../round/chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument } from '../round/fields.ts'
 import { readTermsFile, termsArgument } from '../round/terms-file.ts'
-import { type Fields, flag, type Input, optional, optionalList, required, requiredList } from '../shared/fields.ts'
+import {
+  type Fields,
+  flag,
+  type Input,
+  oneOf,
+  optional,
+  optionalList,
+  required,
+  requiredList,
+} from '../shared/fields.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -170,6 +179,22 @@ const fundPlan = proposal({
   }),
 })
 
+const facility = proposal({
+  description: 'Propose to deposit in a facility, or as its curator to name the next one',
+  example: `${EXAMPLE_ACCOUNT} --amount "25000 nxUSD" --description "Our part of the regional drought cover"`,
+  args: { facility: required('facility', 'Address of the facility', parseAddress) },
+  options: {
+    amount: optional('amount', AMOUNT),
+    layer: optional('layer', 'Junior capital bears losses first (default: junior)', oneOf(['junior', 'senior'])),
+    next: optional('facility', 'The facility that standing orders shall roll into', parseAddress),
+  },
+  async toAction({ facility, amount, layer = 'junior', next }, network, rail) {
+    if ((amount === undefined) === (next === undefined)) throw inputError('usage', 'give either --amount or --next')
+    if (next) return { kind: 'nameNextFacility', facility, next }
+    return { kind: 'joinFacility', facility, layer, assets: await budgetAmount(network, rail, amount) }
+  },
+})
+
 const openRound = proposal({
   description: 'Propose to open a funding round of a rail, and to fill its matching pool',
   example: 'terms.json --amount "10000 nxUSD" --description "Flood defences of 2027"',
@@ -227,6 +252,7 @@ export const actions = {
   endorse,
   subsidise,
   'fund-plan': fundPlan,
+  facility,
   'open-round': openRound,
   'fund-round': fundRound,
   review,

@@ -15,7 +15,7 @@ const PASSES =
 
 /** Shows the IDs of pools and covers in hex, as everywhere else. No amount of a pool has 60 digits. */
 export const revertArgumentText = (errorName: string, value: string): string =>
-  /^(Pools_|ERC1155)/.test(errorName) && /^\d{60,}$/.test(value)
+  /^(Pools_|Facilities_|ERC1155)/.test(errorName) && /^\d{60,}$/.test(value)
     ? `0x${BigInt(value).toString(16).padStart(64, '0')}`
     : value
 

@@ -50,6 +50,8 @@ export const keeperSchema = payingServiceSchema.extend({
     bonds: address.optional(),
     /** The PoolCompensation contract. With it and `bonds`, the keeper reports the losses of covers of pools. */
     poolCompensation: address.optional(),
+    /** The Facilities contract. With it, the keeper rolls standing orders and pays the other investors. */
+    facilities: address.optional(),
     /** The FeedFees contract. With it and `poolCompensation`, the keeper pays operators their share of premiums. */
     feedFees: address.optional(),
     /** The DisputeBond contract, whose bonds and rewards are paid out. */

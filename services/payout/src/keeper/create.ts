@@ -65,6 +65,7 @@ export function configurationOf({ rpcUrls, manifest, port, relayers, network }: 
       fundingRounds: manifest.funding?.factory,
       // The first release has OperatorBonds, which pays no compensation.
       bonds: hasEvidenceBonds(manifest) ? operatorBonds : undefined,
+      facilities: contracts?.['Facilities'],
       poolCompensation: contracts?.['PoolCompensation'],
       feedFees: manifest.feedFees,
       disputeBond: manifest.disputeBond,

@@ -36,6 +36,7 @@ function contractsOf(chain: KeeperConfig['chain']): Record<string, Hex | undefin
     fiatOrders: chain.fiatOrders,
     fundingRounds: chain.fundingRounds,
     bonds: chain.bonds,
+    facilities: chain.facilities,
     poolCompensation: chain.poolCompensation,
     feedFees: chain.feedFees,
     disputeBond: chain.disputeBond,

@@ -20,7 +20,7 @@ const calls = required(
 
 export const layerField = optional(
   'layer',
-  'only for pools with seasons (default: senior) or fixed offers (default: junior). Junior capital bears losses first and earns more premium',
+  'for facilities and pools with fixed offers (default: junior), or with seasons (default: senior). Junior capital bears losses first and earns more premium',
   oneOf(layers),
 )
 

@@ -11,14 +11,19 @@ import { capitalIdsOf } from './read.ts'
 /** Junior capital bears losses first, and earns more premium. */
 export type Layer = 'junior' | 'senior'
 
+/** @throws NexusError `bad-layer` */
+export function requireLayer(layer: Layer): void {
+  if (layer !== 'junior' && layer !== 'senior')
+    throw inputError('bad-layer', `unknown layer "${layer}"; use one of: junior, senior`, { layer })
+}
+
 /** @throws NexusError `bad-amount`, `bad-layer`, `no-such-pool`, `insufficient-balance`, `would-revert` */
 export async function planDeposit(
   sender: Sender,
   { poolId, assets, layer }: { poolId: Hex; assets: bigint; layer: Layer },
 ): Promise<{ calls: PlannedCall[]; asset: Asset; pool: PoolDescription }> {
   requireAmount(assets, 'deposit')
-  if (layer !== 'junior' && layer !== 'senior')
-    throw inputError('bad-layer', `unknown layer "${layer}"; use one of: junior, senior`, { layer })
+  requireLayer(layer)
   const { network, account } = sender
   const pool = await describePool(network, poolId)
   const { asset } = pool

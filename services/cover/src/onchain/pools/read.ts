@@ -114,6 +114,8 @@ export const readOpenedBlock = async (network: Readable, poolId: Hex): Promise<b
 
 export interface Opening {
   terms: PoolTerms
+  /** The pool's ID is the hash of this. */
+  encodedTerms: Hex
   opening: { blockNumber: bigint; transactionHash: Hash }
 }
 
@@ -133,7 +135,7 @@ export async function findOpening(
   )
   if (!opened) return null
   const { args, blockNumber, transactionHash } = opened
-  return { terms: decodePoolTerms(args.terms), opening: { blockNumber, transactionHash } }
+  return { terms: decodePoolTerms(args.terms), encodedTerms: args.terms, opening: { blockNumber, transactionHash } }
 }
 
 /** @throws NexusError `no-such-pool` */

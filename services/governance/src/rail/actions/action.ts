@@ -26,6 +26,10 @@ export type RailAction =
   | { kind: 'endSubsidy'; coverId: Hex }
   /** Deposits junior capital. */
   | { kind: 'fundPlan'; poolId: Hex; assets: bigint }
+  /** What returns goes to the treasury, so each season needs its own vote. */
+  | { kind: 'joinFacility'; facility: Address; layer: 'junior' | 'senior'; assets: bigint }
+  /** For a facility whose curator is the rail's timelock. */
+  | { kind: 'nameNextFacility'; facility: Address; next: Address }
   | { kind: 'openRound'; terms: RailRoundTerms; assets: bigint }
   | { kind: 'fundRound'; round: Address; assets: bigint }
   | { kind: 'review'; round: Address; accept: readonly Address[]; reject: readonly Address[] }

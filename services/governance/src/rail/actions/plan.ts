@@ -1,4 +1,6 @@
 /** Turns a ready-made proposal into its calls. */
+
+import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
@@ -12,6 +14,7 @@ import type { Rail } from '../../contracts.ts'
 import { eventsAndErrorsAbi, railsOf } from '../../contracts.ts'
 import { hasBudgets, PREMIUM_FEE } from '../budget.ts'
 import type { RailAction } from './action.ts'
+import { planJoining, planNextFacility } from './facilities.ts'
 import { requireBudget } from './limits.ts'
 import { planDeposit, planEndorsement, planEndorsementWithdrawal, planSubsidy, planSubsidyEnd } from './pools.ts'
 import { planRelease, planReview, planRound, planRoundFunding } from './rounds.ts'
@@ -35,6 +38,10 @@ export type RailActionErrorCode =
   | 'no-seller'
   | 'bad-seller'
   | 'nothing-left'
+  | 'no-facilities'
+  | 'no-such-facility'
+  | 'facility-full'
+  | 'bad-layer'
   | 'no-rounds'
   | 'no-such-round'
   | 'bad-terms'
@@ -95,6 +102,10 @@ export async function planAction(network: Network, rail: Rail, action: RailActio
       return planSubsidyEnd(network, rail, parseCoverId(action.coverId))
     case 'fundPlan':
       return planDeposit(network, rail, { ...action, poolId: parsePoolId(action.poolId) })
+    case 'joinFacility':
+      return planJoining(network, rail, action)
+    case 'nameNextFacility':
+      return tried(facilitiesAbi, await planNextFacility(network, rail, action))
     case 'openRound':
       // The factory checks the terms. The trial is without money, which the treasury may get during the vote.
       await tried(railTreasuryAbi, await planRound(network, rail, { ...action, assets: 0n }))

@@ -1,5 +1,7 @@
 /** Says in words what the calls of a rail do. The sentences hold no text of a proposer. */
 import { amountText, type Unit } from '@nexus/cover/onchain/asset'
+import { decodeLayerId } from '@nexus/cover/onchain/facilities/layers'
+import { describeFacility, isFacility } from '@nexus/cover/onchain/facilities/read'
 import { coverIdOf, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
@@ -30,6 +32,12 @@ export const sentences = {
   endSubsidy: 'take back what is left of the subsidy of the cover {cover}',
   fundPlan:
     'deposit {amount} from the budget in the pool {pool}, whose manager is {manager}; what its covers do not pay comes back',
+  juniorFacility:
+    'deposit {amount} from the budget as junior capital of the facility {facility}; it bears losses first, pays senior capital a coupon of {percent} %, and gets the rest',
+  seniorFacility:
+    'deposit {amount} from the budget as senior capital of the facility {facility}; it bears losses last, and earns at most {percent} %',
+  nextFacility:
+    'roll the money of investors with a standing order from the facility {facility} into the facility {next}, after 14 days',
   openRound:
     'open a funding round with {amount} from the budget to match donations; projects apply until {applyUntil}, residents donate from {contributeFrom} to {contributeUntil}; the reviewer is {reviewer}, and the gate {gate}',
   fundRound: 'add {amount} from the budget to the match of the round {round}',
@@ -74,7 +82,15 @@ export const addWords = (
 /** The types of the values follow from the call's function. */
 const argumentOf = <T>({ args }: DecodedCall, name: string) => args.find(one => one.name === name)?.value as T
 
+/** The layer of a facility that the treasury deposits in; null for any other call. */
+function findFacilityLayer({ manifest }: Network, call: DecodedCall) {
+  const facilities = manifest.contracts?.['Facilities']
+  if (!facilities || call.contract !== 'RailTreasury' || !call.function?.startsWith('deposit(')) return null
+  return isAddressEqual(argumentOf(call, 'pools'), facilities) ? decodeLayerId(argumentOf(call, 'id')) : null
+}
+
 async function strangerIn(network: Network, call: DecodedCall): Promise<Address | undefined> {
+  if (findFacilityLayer(network, call)) return undefined
   if (call.contract !== 'RailTreasury' && call.contract !== 'RailBook') return undefined
   const { contracts, funding } = network.manifest
   const known = { pools: contracts?.['CoverPools'], rounds: funding?.factory }
@@ -87,7 +103,13 @@ async function strangerIn(network: Network, call: DecodedCall): Promise<Address 
 }
 
 /** The proposer could open it after the vote, with terms that only the proposer knew. */
-async function missingIn({ client, manifest }: Network, call: DecodedCall): Promise<string | undefined> {
+async function missingIn(network: Network, call: DecodedCall): Promise<string | undefined> {
+  const { client, manifest } = network
+  const facility =
+    call.contract === 'Facilities'
+      ? argumentOf<Address | undefined>(call, 'next')
+      : findFacilityLayer(network, call)?.facility
+  if (facility) return (await isFacility(network, facility)) ? undefined : `the facility ${facility}`
   if (call.contract !== 'RailTreasury' && call.contract !== 'RailBook') return undefined
   const cover = argumentOf<bigint | undefined>(call, 'coverId')
   const id = cover ?? argumentOf<bigint | undefined>(call, 'poolId') ?? argumentOf<bigint | undefined>(call, 'id')
@@ -134,7 +156,17 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
     }
     case 'RailTreasury.endSubsidy':
       return { key: 'endSubsidy', values: { cover: id('coverId') } }
+    case 'Facilities.nameNext':
+      return { key: 'nextFacility', values: { facility: arg('facility'), next: arg('next') } }
     case 'RailTreasury.deposit': {
+      const joined = findFacilityLayer(network, call)
+      if (joined) {
+        const { facility, couponBps } = await describeFacility(network, joined.facility)
+        return {
+          key: `${joined.layer}Facility`,
+          values: { amount: await amount(), facility, percent: `${couponBps / 100}` },
+        }
+      }
       const pool = poolIdOf(id('id'))
       return { key: 'fundPlan', values: { amount: await amount(), pool, manager: await managerOf(pool) } }
     }

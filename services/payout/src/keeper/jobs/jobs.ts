@@ -2,6 +2,7 @@ import path from 'node:path'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
+import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
 import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
@@ -34,6 +35,7 @@ import { createComplaintsJob } from './complaints.ts'
 import { createDeliveriesJob } from './deliveries.ts'
 import { createDisputeBondsJob } from './dispute-bonds.ts'
 import { createDraws } from './draws.ts'
+import { createFacilitiesJob } from './facilities.ts'
 import { createFeesJob } from './fees.ts'
 import { createRoundsJob, type PostedResult } from './funding-rounds.ts'
 import { createArbitersJob, createLedgerJob } from './grievance-accounts.ts'
@@ -80,6 +82,7 @@ export const jobErrors = [
   commonsFundAbi,
   distributionAbi,
   evidenceGatewayAbi,
+  facilitiesAbi,
   fiatOrdersAbi,
   grievanceLedgerAbi,
   grievanceOrdersAbi,
@@ -127,6 +130,7 @@ export function createJobs(deps: JobsDeps) {
         createFeesJob({ ...paying, client: chain.client, store, fees, book, registry, deployedAtBlock: fromBlock }),
       )
   }
+  if (config.chain.facilities) jobs.push(createFacilitiesJob(config.chain.facilities, tokens))
   if (factory) {
     const onClaimed = () => {
       for (const { distribution, list } of lists.all()) if (list.fiat) tasks.wake(ORDERS, distribution)

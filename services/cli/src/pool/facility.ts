@@ -1,0 +1,189 @@
+/** The commands for facilities, and the plans of `deposit` and `withdraw` for one. */
+import { writeManifest } from '@nexus/chain/manifest'
+import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { planRoll } from '@nexus/cover/onchain/facilities/invest'
+import { hasFacilities, isFacility } from '@nexus/cover/onchain/facilities/read'
+import type { Layer } from '@nexus/cover/onchain/pools/deposit'
+import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import { assetOfPool, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { readPoolsVersion } from '@nexus/cover/onchain/pools/version'
+import { createWiring } from '@nexus/cover/onchain/send-calls'
+import { scaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
+import { prepareCollectFromFacility } from '@nexus/lib/actions/collect-from-facility'
+import { prepareDepositToFacility } from '@nexus/lib/actions/deposit-to-facility'
+import { getFacility } from '@nexus/lib/actions/get-facility'
+import { prepareOpenFacility } from '@nexus/lib/actions/open-facility'
+import { prepareSetStandingOrder } from '@nexus/lib/actions/set-standing-order'
+import { connectSender } from '@nexus/lib/write'
+import { ensureDeployed, ensureSingletonFactory, ownArtifact } from '@nexus/runtime/create2'
+import { type Address, isAddress } from 'viem'
+import { flag, optional, optionalList, required } from '../shared/fields.ts'
+import type { Network } from '../shared/network.ts'
+import { listed, rows } from '../shared/output.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import type { Deps, Plan } from '../shared/write.ts'
+import { facilityText, termsRows } from './facility-text.ts'
+import { withPoolHints } from './hints.ts'
+import { sending } from './plans.ts'
+
+/** Pools of earlier contracts are addresses too. */
+export const findFacility = async (network: Network, name: string): Promise<Address | null> =>
+  isAddress(name) && (await isFacility(network, name)) ? name : null
+
+function parseHundredths(text: string, name: string): number {
+  const digits = /^(\d{1,3}(?:\.\d{1,2})?) ?%?$/.exec(text)?.[1]
+  if (digits !== undefined) return Number(scaleDecimal(digits, 2))
+  throw inputError('usage', `invalid ${name} "${text}": expected a number with at most two decimals, such as 3.5`)
+}
+
+function parseAllocation(text: string) {
+  const [id = '', ...weight] = text.split('=')
+  return {
+    poolId: parsePoolId(id),
+    weightBps: weight.length > 0 ? parseHundredths(weight.join('='), 'weight') : undefined,
+  }
+}
+
+export const facility = transaction({
+  description:
+    'Open a facility: up to 16 pools that share junior and senior capital for one season. It shows what each layer can expect. Anyone can do this.',
+  example: '0x0f…0000=60 0x3a…0000=40 --cap "500000 nxUSD" --senior-per-junior 1.5 --coupon 3.3',
+  args: {
+    pools: optionalList(
+      'pool',
+      'ID of each pool, with its per cent of the deposits: POOL=60 (default: equal parts)',
+      parseAllocation,
+    ),
+  },
+  options: {
+    cap: optional('amount', 'limit of all deposits, such as "500000 nxUSD"; required'),
+    seniorPerJunior: optional(
+      'number',
+      'limit of senior capital, in times the junior capital (default: none)',
+      parseHundredths,
+    ),
+    coupon: optional('percent', 'what senior capital earns in the whole season', parseHundredths),
+    curator: optional('address', "who names the next facility, such as a rail's timelock (default: you)", parseAddress),
+    after: optional(
+      'facility',
+      'your facility of the last season: its standing orders roll into this one',
+      parseAddress,
+    ),
+    deploy: {
+      ...flag('only add facilities to a network of an earlier release, and to its manifest'),
+      conflicts: 'cap',
+    },
+  },
+  async plan(input, deps) {
+    if (input.deploy) return planDeployment(deps, input.manifest)
+    const { pools = [], cap, coupon: couponBps, seniorPerJunior: maxSeniorPercent, curator, after } = input
+    if (!pools[0] || cap === undefined) throw inputError('usage', 'name at least one pool, and give --cap')
+    if ((couponBps === undefined) !== (maxSeniorPercent === undefined))
+      throw inputError('usage', 'a senior layer needs both --senior-per-junior and --coupon')
+    const maxAssets = parseAmount(cap, await assetOfPool(deps.network, pools[0].poolId))
+    const { calls, ...effects } = await prepareOpenFacility(deps.network.client, {
+      ...sending(deps),
+      pools,
+      maxAssets,
+      couponBps,
+      maxSeniorPercent,
+      curator,
+      after,
+    })
+    const text = rows(
+      calls.length > 0 ? `Open facility ${effects.facility}` : `Facility ${effects.facility} is open already`,
+      [
+        ...termsRows(effects),
+        ...listed('follows', after ? [`${after}, whose standing orders roll after 14 days' notice`] : []),
+        ...listed('warning', effects.warnings),
+      ],
+    )
+    return { calls, effects, text }
+  },
+})
+
+async function planDeployment(deps: Deps, file: string | undefined): Promise<Plan> {
+  const { manifest } = deps.network
+  if (hasFacilities(manifest)) return { calls: [], effects: {}, text: 'This network has facilities already' }
+  if (file === undefined) throw inputError('usage', 'name the file to update with --manifest')
+  if ((await readPoolsVersion(deps.network)) === 1)
+    throw inputError('not-supported', 'facilities need pools of the second version: add them with `nexus deploy pools`')
+  return {
+    calls: [],
+    effects: { manifest: file },
+    text: `Deploy the contract of facilities, which holds no role, and add it to ${file}`,
+    async execute() {
+      const wiring = createWiring(deps)
+      await ensureSingletonFactory(wiring)
+      const address = await ensureDeployed(wiring, 'Facilities', ownArtifact('Facilities'), [
+        coverPoolsOf(manifest).address,
+      ])
+      writeManifest(file, { ...manifest, contracts: { ...manifest.contracts, Facilities: address } })
+      return { json: { address }, text: `Publish ${file}. Keepers need "facilities": "${address}" under "chain".` }
+    },
+  }
+}
+
+export const roll = transaction({
+  description:
+    "Give or withdraw a standing order, which rolls what returns from a facility into its curator's next one",
+  example: '$FACILITY --stop',
+  args: { facility: required('facility', 'address of the facility', parseAddress) },
+  options: {
+    stop: flag('withdraw your order, also in the later facilities that your capital has reached'),
+    account: {
+      ...optional('address', "carry out this account's order now, as a keeper does", parseAddress),
+      conflicts: 'stop',
+    },
+  },
+  async plan({ facility, stop, account }, deps) {
+    const { client } = deps.network
+    if (account) {
+      const calls = await planRoll(await connectSender(client, sending(deps)), facility, account)
+      const text =
+        calls.length > 0 ? `Roll the capital of ${account} into the next facility` : `Nothing is due to ${account} now`
+      return { calls, effects: { facility, account }, text }
+    }
+    const { calls, warnings } = await prepareSetStandingOrder(client, { ...sending(deps), facility, roll: !stop })
+    const [change, same] = stop ? ['Withdraw your', 'You have no'] : ['Give a', 'You already have a']
+    const text = rows(
+      `${calls.length > 0 ? change : same} standing order in facility ${facility}`,
+      listed('note', warnings),
+    )
+    return { calls, effects: { facility, roll: !stop, warnings }, text }
+  },
+})
+
+export async function planFacilityDeposit(
+  deps: Deps,
+  facility: Address,
+  { amount, layer, roll }: { amount: string; layer?: Layer | undefined; roll?: boolean | undefined },
+): Promise<Plan> {
+  const { client, manifest } = deps.network
+  const shown = await getFacility(client, { manifest, facility })
+  const assets = parseAmount(amount, shown.asset)
+  const { calls, ...effects } = await withPoolHints(() =>
+    prepareDepositToFacility(client, { ...sending(deps), facility, assets, layer, roll }),
+  )
+  const text = facilityText(shown, [
+    ['you pay', `${amountText(assets, shown.asset)} as ${effects.layer} capital`],
+    ...listed('note', effects.warnings),
+  ])
+  return { calls, effects: { ...effects, outlook: shown.outlook }, text }
+}
+
+export async function planFacilityCollection(
+  deps: Deps,
+  facility: Address,
+  account: Address | undefined,
+): Promise<Plan> {
+  const wanted = { ...sending(deps), facility, owner: account }
+  const { calls, owner, asset, assets } = await prepareCollectFromFacility(deps.network.client, wanted)
+  const title =
+    calls.length > 0
+      ? `Collect from facility ${facility} and its later seasons`
+      : `Facility ${facility} has nothing for ${owner} now`
+  return { calls, effects: { assets }, text: rows(title, [[`${owner} gets`, amountText(assets, asset)]]) }
+}

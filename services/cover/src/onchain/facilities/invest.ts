@@ -1,0 +1,120 @@
+/** What an investor does: deposit, give or withdraw a standing order, roll, and collect. */
+import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Address } from 'viem'
+import { type Asset, amountText } from '../asset.ts'
+import type { PlannedCall } from '../planned-call.ts'
+import { type Layer, requireLayer } from '../pools/deposit.ts'
+import { planPayment, requireAmount } from '../pools/payment.ts'
+import { type Sender, simulateCall } from '../send-calls.ts'
+import { facilityCall, orderCall } from './calls.ts'
+import { encodeLayerId } from './layers.ts'
+import { describeFacility, type FacilityDescription, readHolding, readSeasons } from './read.ts'
+
+export const DILUTION_WARNING =
+  'Anyone can deposit in these pools beside the facility. That dilutes its part of the premiums, and junior capital still pays the whole coupon.'
+export const ORDER_WARNING =
+  "With a standing order you trust the curator's prices: it chooses the next pools and coupon, with the same token and sellers. You get 14 days' notice, and can withdraw the order at any time. What has rolled stays for that season."
+
+type Planned<Facts> = Promise<Facts & { calls: PlannedCall[] }>
+
+/** @throws NexusError `bad-amount`, `bad-layer`, `facility-full` */
+export function requireRoom(facility: FacilityDescription, layer: Layer, assets: bigint): void {
+  requireAmount(assets, 'deposit')
+  requireLayer(layer)
+  const { asset, maxSeniorPercent } = facility
+  const roomAssets = facility.roomAssets[layer]
+  if (assets <= roomAssets) return
+  const limit =
+    roomAssets < facility.roomAssets.junior
+      ? `Senior capital is capped at ${maxSeniorPercent} % of the junior capital`
+      : `The facility's cap is ${amountText(facility.maxAssets, asset)}`
+  const message =
+    facility.state === 'closed'
+      ? `this facility took deposits until ${formatUtcSeconds(facility.closesAt)}: choose one that is still open`
+      : `the ${layer} layer takes only ${amountText(roomAssets, asset)} more. ${limit}`
+  throw inputError('facility-full', message, { roomAssets })
+}
+
+function requireCurator({ facility, curator }: FacilityDescription): void {
+  if (!curator) throw inputError('bad-facility', `facility ${facility} has no curator, so no order can roll`)
+}
+
+export async function planFacilityDeposit(
+  sender: Sender,
+  wanted: { facility: Address; assets: bigint; layer: Layer; roll: boolean },
+): Planned<{ asset: Asset; warnings: string[] }> {
+  const { network, account } = sender
+  const { assets, layer, roll } = wanted
+  const facility = await describeFacility(network, wanted.facility)
+  requireRoom(facility, layer, assets)
+  if (roll) requireCurator(facility)
+  const { asset } = facility
+  const { hasStandingOrder, positions } = await readHolding(network, wanted.facility, account.address)
+  const call = facilityCall(network.manifest, 'deposit', 'deposit', [
+    encodeLayerId(wanted.facility, layer),
+    assets,
+    account.address,
+  ])
+  const order = roll && !hasStandingOrder ? [orderCall(network.manifest, wanted.facility, true)] : []
+  const warnings = [
+    ...positions.map(
+      one =>
+        `You have ${amountText(one.depositedAssets, asset)} in its ${one.layer} layer already. This deposit is added.`,
+    ),
+    DILUTION_WARNING,
+    ...(roll || hasStandingOrder ? [ORDER_WARNING] : []),
+  ]
+  return { calls: [...order, ...(await planPayment(sender, call, asset, assets))], asset, warnings }
+}
+
+/** It also applies to the later facilities that the capital has reached. */
+export async function planOrder(
+  { network, account }: Sender,
+  facility: Address,
+  roll: boolean,
+): Planned<{ warnings: string[] }> {
+  const [first, ...later] = await readSeasons(network, facility, account.address)
+  if (roll) requireCurator(first.facility)
+  const calls = [first, ...later]
+    .filter(({ holding }) => holding.hasStandingOrder !== roll)
+    .map(season => orderCall(network.manifest, season.facility.facility, roll))
+  const isEmpty = first.holding.positions.length === 0
+  const warnings = isEmpty ? [`${account.address} has no capital in this facility. Is it the right account?`] : []
+  return { calls, warnings: roll ? [...warnings, ORDER_WARNING, DILUTION_WARNING] : warnings }
+}
+
+/** Carries out a standing order, as a keeper does. Junior capital goes first, because it makes room for senior capital. */
+export async function planRoll(sender: Sender, facility: Address, owner: Address): Promise<PlannedCall[]> {
+  const { network } = sender
+  const { positions } = await readHolding(network, facility, owner)
+  const [first, ...others] = positions
+    .filter(({ collectableAssets }) => collectableAssets > 0n)
+    .map(({ layer }) =>
+      facilityCall(network.manifest, `roll ${layer} capital`, 'roll', [encodeLayerId(facility, layer), owner]),
+    )
+  if (!first) return []
+  await simulateCall(sender, first)
+  return [first, ...others.map(call => ({ ...call, afterOthers: true as const }))]
+}
+
+/** Collects from a facility, and from the later ones that the capital has rolled into. */
+export async function planFacilityCollection(
+  sender: Sender,
+  { facility, owner, to }: { facility: Address; owner: Address; to: Address },
+): Planned<{ asset: Asset; assets: bigint }> {
+  const { network } = sender
+  const seasons = await readSeasons(network, facility, owner)
+  const calls: PlannedCall[] = []
+  let assets = 0n
+  for (const season of seasons)
+    for (const { layer, collectableAssets } of season.holding.positions) {
+      if (collectableAssets === 0n) continue
+      const id = encodeLayerId(season.facility.facility, layer)
+      const call = facilityCall(network.manifest, `collect ${layer} capital`, 'collect', [id, owner, to])
+      await simulateCall(sender, call)
+      calls.push(call)
+      assets += collectableAssets
+    }
+  return { calls, asset: seasons[0].facility.asset, assets }
+}

@@ -1,0 +1,24 @@
+import { describeFacility, type FacilityDescription, listFacilities } from '@nexus/cover/onchain/facilities/read'
+import type { Client } from 'viem'
+import { connect, type NetworkParameters } from '../connect.ts'
+import type { ChainErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
+
+export type GetFacilitiesParameters = NetworkParameters
+export type GetFacilitiesReturnType = FacilityDescription[]
+export type GetFacilitiesErrorCode = ChainErrorCode
+
+/**
+ * Lists the facilities in the manifest's tokens, the newest first. Anyone can open one: read it with `getFacility` before you deposit.
+ * @throws NexusError with a `GetFacilitiesErrorCode`
+ * @example
+ * const facilities = await getFacilities(client, { manifest })
+ */
+export async function getFacilities(
+  client: Client,
+  parameters: GetFacilitiesParameters,
+): Promise<GetFacilitiesReturnType> {
+  requireNetwork(client, parameters, '{ manifest }')
+  const network = await connect(client, parameters.manifest)
+  return Promise.all((await listFacilities(network)).map(facility => describeFacility(network, facility)))
+}

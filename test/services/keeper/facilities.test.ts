@@ -1,0 +1,111 @@
+import type { Manifest } from '@nexus/chain/manifest'
+import { replayLayers } from '@nexus/cover/onchain/facilities/outlook'
+import { collectFromFacility } from '@nexus/lib/actions/collect-from-facility'
+import { depositToFacility } from '@nexus/lib/actions/deposit-to-facility'
+import { openFacility } from '@nexus/lib/actions/open-facility'
+import { setStandingOrder } from '@nexus/lib/actions/set-standing-order'
+import { expect } from 'chai'
+import { createWalletClient, custom, getAddress, toHex } from 'viem'
+import { hardhat } from 'viem/chains'
+import { deployFacilities, NOTICE, openSeasonPool, seasonStart } from '../../contracts/cover/facility-world.ts'
+import { buy, DAY, ethers, goTo, measure, networkHelpers, people, whole } from '../../contracts/cover/world.ts'
+import { connection } from '../../contracts/evidence/world.ts'
+import { eventually } from '../../support/process.ts'
+import { useKeeper } from './running.ts'
+
+const transport = custom(connection.provider, { retryCount: 0 })
+const as = ({ address }: { address: string }) =>
+  createWalletClient({ account: getAddress(address), chain: hardhat, transport, pollingInterval: 10 })
+
+describe('facilities', () => {
+  const keeper = useKeeper()
+
+  it('carry one deposit through two seasons, with a keeper and no step of the investor', async () => {
+    const { alice, bob, carol, stranger, manager } = await people()
+    const w = await deployFacilities()
+    const chain = { registry: w.registry.target, termsStore: w.store.target }
+    const manifest = {
+      ...chain,
+      chainId: hardhat.id,
+      genesis: (await ethers.provider.getBlock(0))?.hash,
+      deployedAtBlock: 0,
+      accessManager: w.evidence.authority.target,
+      pools: {},
+      assets: { USD: w.token.target },
+      contracts: { CoverPools: w.pools.target, CoverProducts: w.products.target, Facilities: w.facilities.target },
+    } as unknown as Manifest // each target is an address
+    const [a, b, c] = [await openSeasonPool(w, 0, 0), await openSeasonPool(w, 0, 1), await openSeasonPool(w, 1, 0)]
+    const terms = (...ids: bigint[]) => ({
+      manifest,
+      pools: ids.map(id => ({ poolId: toHex(id, { size: 32 }) })),
+      maxAssets: whole(9_000),
+      couponBps: 400,
+      maxSeniorPercent: 200,
+    })
+    const { facility } = await openFacility(as(manager), terms(a, b))
+    expect((await openFacility(as(manager), terms(b, a))).transactions).to.deep.equal([])
+    const deposit = { manifest, facility, assets: whole(1_000) }
+    await depositToFacility(as(alice), { ...deposit, roll: true })
+    await depositToFacility(as(stranger), deposit)
+    await depositToFacility(as(carol), deposit)
+    await depositToFacility(as(bob), { ...deposit, assets: whole(3_000), layer: 'senior', roll: true })
+    await (await ethers.getContractAt('BlacklistToken', w.token)).setBlacklisted(stranger, true, 0)
+    const gain = async (who: typeof bob) =>
+      Math.round(Number((await w.token.balanceOf(who)) - whole(10_000_000)) / 1e3) / 1e3
+    const gains = (who: typeof bob, units: number) =>
+      eventually(`a gain of ${units}`, async () => (await gain(who)) === units || undefined)
+    const startKeeper = () => keeper.start({ ...chain, coverPools: w.pools.target, facilities: w.facilities.target })
+
+    // 6,000 + 600 of premium - 780 of payouts: senior gets 3,120, and each junior 900.
+    await goTo(w.startsAt)
+    for (const pool of [a, b]) await buy(w, pool + 2n, 3_000)
+    await measure(w, a + 2n, 260n)
+    await measure(w, b + 2n, 0n)
+    const { facility: next } = await openFacility(as(manager), { ...terms(c), after: facility })
+    await startKeeper()
+    await gains(carol, -100)
+    await keeper.shows('the refused payment', ({ skipped }) =>
+      skipped.find(({ why }) => why === 'the token refuses it'),
+    )
+
+    // Alice's 900 make room for 1,800 of Bob's. He is paid the other 1,320 when deposits close.
+    await networkHelpers.time.increase(NOTICE)
+    await eventually('both rolls', async () => (await w.facilities.getFacility(next))[1].seniorAssets > 0n || undefined)
+    expect(await gain(bob)).to.equal(-3_000)
+    await goTo(seasonStart(w, 1))
+    await gains(bob, -1_680)
+    await keeper.stop()
+
+    // 2,700 + 250 of premium: senior gets 1,872, and junior 1,078.
+    await buy(w, c + 2n, 2_500)
+    await measure(w, c + 2n, 0n)
+    await collectFromFacility(as(alice), { manifest, facility })
+    expect(await gain(alice)).to.equal(78)
+    await setStandingOrder(as(bob), { manifest, facility, roll: false })
+    await networkHelpers.time.increase(DAY)
+    await startKeeper()
+    await gains(bob, 192)
+  })
+
+  it("show each layer's return in the pools' common years", () => {
+    const wad = (percent: number) => BigInt(percent) * 10n ** 16n
+    const pool = (coverYear: number, firstYear: number, losses: number[]) => ({
+      weightBps: 5_000,
+      losses: {
+        coverYear,
+        premiumWad: wad(20),
+        expectedLossWad: wad(15),
+        years: losses.map((loss, n) => ({ year: firstYear + n, lossWad: wad(loss) })),
+      },
+    })
+    // Of 1,000, these return: 1,200 for 2001, 400 for 2002, and 1,050 on average.
+    const pools = [pool(2027, 2000, [90, 0, 100]), pool(2028, 2002, [0, 60, 90])]
+    const shown = replayLayers({ junior: 500n, senior: 500n }, 400, pools)
+    expect(
+      shown.map(one => [one.expectedReturnWad, one.worst.year, one.worst.returnWad, one.unsoldReturnWad]),
+    ).to.deep.equal([
+      [wad(18), 2002, wad(-100), wad(-4)],
+      [wad(-8), 2002, wad(-20), wad(4)],
+    ])
+  })
+})
