@@ -57,7 +57,8 @@ describe('the studio', () => {
       season: '03-01..05-31',
       pays: 'trigger 400.5 mm, exit 101 mm',
       limit: '200 nxUSD',
-      loadings: { margin: '5 % of limit' },
+      pricing: {},
+      operatorsPercent: 2,
     }
     const { premium, expectedLoss } = await priceCover({ design, history: csv })
     expected = [premium, expectedLoss].map(({ amount }) => `${amount}\u00a0nxUSD`)

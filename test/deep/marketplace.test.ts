@@ -142,7 +142,7 @@ describe('docs/marketplace.md, with the installed package', function () {
     await nexus(`pool buy ${poolId} --offer 0 --amount "1000 nxUSD" --yes`, 'holder')
     await nexus(`pool buy ${pools.learned} --offer 0 --amount "100 nxUSD" --holder ${fisher} --yes`, 'deployer')
     premiumAssets = 500n * USD - (await network.balanceOf(holder))
-    expect(Number(premiumAssets / USD)).to.be.within(50, 150)
+    expect(Number(premiumAssets / USD)).to.be.within(50, 250)
   })
 
   it('it is suspended, and new sales stop', async () => {

@@ -8,6 +8,8 @@ const corrections: readonly { releases: string[]; line: RegExp; fields: RegExp }
   { releases: ['second'], line: /^cover backtest (gaps|fallback|spell)\.json/, fields: /./ },
   // A run without a stored file takes the newest model.
   { releases: ['first', 'second'], line: /^index run/, fields: /^\.(version|codeHash) / },
+  // These designs are made anew. Their premium paid for neither capital nor operators. Stored designs keep their price.
+  { releases: ['third', 'fourth'], line: /^cover price new-/, fields: /^\.(expectedLoss|premium|loadings|method)\b/ },
   // It did not find these.
   { releases: ['third'], line: /^(nvm show|deploy verify)/, fields: /\.(rationale|name) was null/ },
 ]

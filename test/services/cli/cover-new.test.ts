@@ -29,6 +29,7 @@ describe('nexus cover new', () => {
     expect(status, stderr).to.equal(0)
     expect(designIn('my-drought.json')).to.deep.equal({
       name: 'my drought',
+      pricing: { capitalPercent: 10 },
       operatorsPercent: 2,
       versions: {
         models: { 'rain-sum': '1.1.0' },
@@ -119,10 +120,10 @@ describe('nexus cover new', () => {
       { name: 'North', pays: { '85 mm': '0 %', '55 mm': '100 %' } },
       { name: 'South', pays: { '95 mm': '0 %', '65 mm': '100 %' } },
     ])
-    for (const command of ['backtest', 'price'])
-      expect((await run(command, 'two.json')).stdout)
+    expect((await run('price', 'two.json')).stdout).to.match(/^place +burn 10 .* cost of capital .*\nNorth .*\nSouth /)
+      expect((await run('backtest', 'two.json')).stdout)
         .to.match(/^2 places\nNorth +pays from 85 to 55 mm +paid in 4 of 20 years/)
-        .and.match(/\nSouth .* premium 2\d\.\d\d USD/)
+        .and.match(/\nSouth .* premium \d\d\.\d\d USD/)
   })
 
   it('counts hot days', async () => {

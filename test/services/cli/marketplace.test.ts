@@ -141,8 +141,11 @@ describe('the marketplace (long)', function () {
     await run(`cover new lake.json --pack lakes@1.0.0 ${DESIGN}`)
     await run(`cover pool lake.json ${SALE} --out pool.json`)
     const pool = read('pool.json')
-    // Two of twelve years pay half: 8.33 %, which is 98 % of the premium.
-    expect(pool.offers[0].premiumPercent).to.be.closeTo(100 / 12 / 0.98, 0.003)
+    // Two of twelve years pay half. The author and the operators each get 2 % of the premium.
+    const { from, to } = pool.offers[0].terms.window
+    const capital = (10 * (90 + (Date.parse(to) - Date.parse(from)) / 86_400_000)) / 365
+    const uncertainty = 25 * Math.sqrt((5 / 144 + (11 / 12) ** 2 / 13) / 13)
+    expect(pool.offers[0].premiumPercent).to.be.closeTo((100 / 12 + uncertainty + capital + 0.1) / 0.96, 0.02)
     writeFileSync(world.file('pool.json'), JSON.stringify({ ...pool, offers: Array(4).fill(pool.offers[0]) }))
     const cheap = JSON.stringify({ ...pool, offers: [{ terms: pool.offers[0].terms, premiumPercent: 9 }] })
     writeFileSync(world.file('cheap.json'), cheap.replace('author=200', 'author=1'))

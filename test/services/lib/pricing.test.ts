@@ -247,6 +247,7 @@ describe('pricing with the SDK', () => {
         asset: 'nxUSD',
         manager,
         startsAt: '2027-01-15T00:00:00Z',
+        origin: { designs: ['rains.json'], year: 2027, waitingDays: 14 },
         sources: { kisumu: 'kisumu.csv' },
         histories: [{ dataset: 'kisumu', data: 'kisumu.csv' }],
         offers: (await createOffers({ design: text, history, year: 2027 })).offers.map(offer => ({

@@ -62,16 +62,19 @@ describe("the studio's figures", () => {
   ] as const
   for (const [what, draft, fields] of cases)
     it(`equal the command's to the last digit, for ${what}`, async () => {
+      const { backtest } = await price({ ...draft, losses })
       const design = {
+        versions: backtest.versions,
         name: 'Long rains',
         station: 'rain.csv',
         limit: '200 nxUSD',
+        pricing: {},
+        operatorsPercent: 2,
         loadings: { margin: '5 % of limit' },
       }
       writeFileSync(path.join(cwd, 'design.json'), JSON.stringify({ ...design, ...fields }))
       const ran = await nexus(['cover', 'backtest', 'design.json', '--losses', 'losses.csv', '--json'], { cwd })
       expect(ran.status, ran.stderr).to.equal(0)
-      const { backtest } = await price({ ...draft, losses })
       expect(backtest.paid).to.be.above(0)
       expect(JSON.parse(ran.stdout)).to.deep.include(asJson(backtest))
     })
@@ -103,7 +106,8 @@ describe("the studio's figures", () => {
     const [agent, sponsor] = [`0x${'1'.repeat(40)}`, `0x${'2'.repeat(40)}`] as const
     const draft = draftFor('drought', { commission: '10', subsidy: '60' })
     const priced = await price(draft)
-    expect(Number(priced.premium.amount)).to.be.closeTo((Number(priced.expectedLoss.amount) + 10) / 0.9, 0.03)
+    const commission = priced.loadings.find(({ name }) => name === 'commission')
+    expect(Number(commission?.amount)).to.be.closeTo(0.1 * Number(priced.premium.amount), 0.02)
     expect(Number(priced.buyerPays)).to.be.closeTo(0.4 * Number(priced.premium.amount), 0.01)
     const sale = { year: 2027, startsAt: 1, waitingDays: 14, complaintBond: 0n, agent, sponsor }
     const { pool } = await draftCoverPool({ draft, history, priced }, sale)

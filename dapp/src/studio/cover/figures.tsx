@@ -43,10 +43,19 @@ export function KeyFigures({ backtest, premium, premiumPercent, expectedLoss, cu
   )
 }
 
+const LOADINGS = [
+  ['uncertainty', 'price.uncertainty'],
+  ['cost of capital', 'price.capital'],
+  ['operators', 'price.operators'],
+  ["keepers' gas", 'price.gas'],
+  ['commission', 'price.commission'],
+  ['margin', 'price.margin'],
+] as const
+
 export function PriceParts({ expectedLoss, loadings, premium, buyerPays, currency }: Priced) {
   const { say, locale } = useStudioWords()
   const money = (amount: string) => formats.money(locale, amount, currency)
-  const label = (name: string) => say(name === 'margin' || name === 'commission' ? `price.${name}` : 'price.author')
+  const label = (name: string) => say(LOADINGS.find(([known]) => known === name)?.[1] ?? 'price.author')
   return (
     <Facts
       isAmounts

@@ -62,7 +62,7 @@ export function newCover(asset: string): CoverState {
     phases: [firstPhase(template)],
     losses: null,
     badYears: '',
-    margin: '5',
+    margin: '0',
     commission: '0',
     subsidy: '0',
     year: null,

@@ -1,7 +1,8 @@
 /** What an insurer has entered, and the design and pool that follow from it. Numbers are decimal text with a point. */
 
 import { parseMoney } from '@nexus/cover/backtest/money'
-import { DEFAULT_OPERATORS_PERCENT, type WrittenDesign, type WrittenFeed } from '@nexus/cover/design/schema'
+import { NEW_DESIGN } from '@nexus/cover/design/defaults'
+import type { WrittenDesign, WrittenFeed } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { templateSettings } from '@nexus/cover/design/templates'
 import type { CertifiedTemplates } from '@nexus/cover/marketplace/catalogue'
@@ -132,7 +133,7 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
           }),
           ...(!isZero(maxMissingDays) && { maxMissingDays: Number(maxMissingDays) }),
         }),
-    operatorsPercent: DEFAULT_OPERATORS_PERCENT,
+    ...NEW_DESIGN,
     loadings: {
       ...(!isZero(margin) && { margin: `${margin} % of limit` }),
       ...(!isZero(commission) && { commission: `${commission} % of premium` }),

@@ -31,7 +31,7 @@ export async function draftCoverPool(
   sale: CoverSale,
 ): Promise<PoolDraft> {
   const { year, waitingDays, startsAt, complaintBond } = sale
-  const { offers, operatorsPercent } = await createOffers({
+  const { offers, operatorsPercent, basis } = await createOffers({
     design: priced.design,
     history: history.bytes,
     year,
@@ -52,7 +52,7 @@ export async function draftCoverPool(
     },
     seasons: history.publisher ? [] : pricedSeasons(priced),
     unit: priced.backtest.phases.some(({ index }) => index && index.unit !== unit) ? '' : unit,
-    warnings: [...priced.implausible, ...priced.doubts],
+    warnings: [...priced.implausible, ...basis.flatMap(({ doubts }) => doubts)],
     budgets: [],
   }
 }

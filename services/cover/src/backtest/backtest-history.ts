@@ -1,3 +1,5 @@
+import { backtestForPrice } from '../pricing/place.ts'
+import { listPlainLoadings } from '../pricing/premium-table.ts'
 import { backtest } from './backtest.ts'
 import { changed, detrended, parseChange } from './detrend.ts'
 import { fittedLoss } from './fitted.ts'
@@ -9,9 +11,19 @@ import type { Study } from './study.ts'
 
 /** Back-tests a cover on the history of one place: index and payout of each year, burn cost, premium. */
 export async function backtestHistory(study: Study): Promise<Report> {
-  const { cover, facts } = await measureHistory(study)
+  const measured = await measureHistory(study)
+  const { cover, facts } = measured
   const { design } = facts
-  const { index, limit, loadings } = design
+  const { index, limit } = design
+  const about = {
+    ...facts,
+    source: fileName(study.file),
+    historyHash: study.historyHash,
+    station: study.station ?? null,
+  }
+  // A technical price needs all places, so `priceReports` sets it afterwards.
+  if (design.written.pricing)
+    return { ...(await backtestForPrice(study, measured)), ...about, unadjusted: null, premium: null, fittedLoss: null }
   const asItWas = backtest(cover)
   const { detrend: isDetrended = false, climateChange } = design.written
   const change = climateChange === undefined ? 0n : parseChange(`${climateChange}`)
@@ -21,9 +33,7 @@ export async function backtestHistory(study: Study): Promise<Report> {
   const found = isAdjusted ? backtest(counted) : asItWas
   return {
     ...found,
-    ...facts,
-    source: fileName(study.file),
-    historyHash: study.historyHash,
+    ...about,
     unadjusted: isAdjusted ? asItWas.expectedLoss.assets : null,
     unused: [
       ...facts.unused,
@@ -31,8 +41,7 @@ export async function backtestHistory(study: Study): Promise<Report> {
         ? ['`detrend` has no effect: a trend needs 10 years']
         : []),
     ],
-    station: study.station ?? null,
-    premium: found.counted === 0 ? null : premiumOf(found.expectedLoss.assets, limit.assets, loadings),
+    premium: found.counted === 0 ? null : premiumOf(found.expectedLoss.assets, limit.assets, listPlainLoadings(design)),
     fittedLoss:
       index.unit === 'mm' && design.phases.every(phase => (phase.index ?? index).unit === 'mm')
         ? fittedLoss(counted)

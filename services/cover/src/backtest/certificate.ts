@@ -2,6 +2,7 @@ import type { GridOrigin } from '@nexus/evidence/packs/grid-origin'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { gridOfReport } from '../design/grid.ts'
 import type { WrittenDesign } from '../design/schema.ts'
+import type { TechnicalPrice } from '../pricing/technical-price.ts'
 import { formulaId } from '../terms/formula.ts'
 import { type BasisRisk, basisRisk } from './basis-risk.ts'
 import { type Losses, type LossMarks, lossMarks } from './losses.ts'
@@ -37,6 +38,9 @@ interface CertifiedCover {
   years: Readonly<Record<string, string>>
   expectedLoss: string
   premium: string | null
+  /** Only for a design with `pricing`. */
+  technicalPrice?: TechnicalPrice
+  loadings?: readonly { name: string; amount: string }[]
   basisRisk?: BasisRisk
 }
 
@@ -67,6 +71,11 @@ export const createCertificate = (
       ),
       expectedLoss: money(expectedLoss.assets),
       premium: premium && money(premium.assets),
+      ...(report.price &&
+        premium && {
+          technicalPrice: report.price,
+          loadings: premium.loadings.map(({ name, assets }) => ({ name, amount: money(assets) })),
+        }),
       ...(losses && report.losses && { basisRisk: basisRisk([report.losses]) }),
     }
   }),

@@ -30,7 +30,10 @@ export function parseChange(text: string, place = '--climate-change'): bigint {
   const [, sign, number = ''] = /^([+-])(\d{1,3}(?:\.\d{1,4})?) ?%$/.exec(text.trim()) ?? []
   const change = sign === undefined ? 0n : scaleDecimal(number, CHANGE_DECIMALS)
   if (change === 0n || (sign === '-' && change >= 100n * 10n ** BigInt(CHANGE_DECIMALS)))
-    throw inputError('bad-change', `${place} "${text}" must be a change of the index, such as "-10 %" or "+5 %"`)
+    throw inputError(
+      'bad-change',
+      `${place} "${text}" must be a change of the index, such as "-10 %" or "+5 %". Only a technical price takes "+1 °C"`,
+    )
   return sign === '-' ? -change : change
 }
 

@@ -67,7 +67,7 @@ function jumpText(report: Report, { year, before, after }: Jump, phase: DesignPh
 }
 
 /** The expected loss from the other years alone. */
-function without({ years, expectedLoss, design: { limit } }: Report, left: readonly YearResult[]): string {
+function without({ years, price, design: { limit } }: Report, left: readonly YearResult[]): string {
   const counted = (list: readonly YearResult[]) =>
     list.flatMap(({ payout }) => (payout === null ? [] : [payout.assets]))
   const rest = counted(years.filter(year => !left.includes(year)))
@@ -75,6 +75,6 @@ function without({ years, expectedLoss, design: { limit } }: Report, left: reado
   if (gone === 0) return 'No year that counts is affected'
   const those = gone === 1 ? 'that year' : `those ${gone} years`
   if (rest.length === 0) return `All years that count are affected`
-  const mean = rest.reduce((sum, assets) => sum + assets, 0n) / BigInt(rest.length)
-  return `Without ${those}, the expected loss is ${moneyText(mean, limit)} a year, not ${moneyText(expectedLoss.assets, limit)}`
+  const mean = (all: bigint[]) => moneyText(all.reduce((sum, assets) => sum + assets, 0n) / BigInt(all.length), limit)
+  return `Without ${those}, the ${price ? 'burning cost' : 'expected loss'} is ${mean(rest)} a year, not ${mean(counted(years))}`
 }

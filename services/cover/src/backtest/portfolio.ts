@@ -69,7 +69,9 @@ export function aggregatePortfolio(
     places: reports.length,
     placesLeftOut: places.length - reports.length,
     limit,
-    expectedLoss: mean(years.map(({ assets }) => assets)),
+    expectedLoss: reports.some(({ price }) => price)
+      ? reports.reduce((sum, { expectedLoss }) => sum + expectedLoss.assets, 0n)
+      : mean(years.map(({ assets }) => assets)),
     above: retained && {
       retained,
       expectedLoss: mean(ceded),

@@ -15,6 +15,10 @@ export function requirePremium(report: Report): Premium {
 export const premiumPercent = (premiumAssets: bigint, sumInsuredAssets: bigint): number =>
   Number((premiumAssets * PPM + sumInsuredAssets - 1n) / sumInsuredAssets) / 10_000
 
+/** The mean payout of the back-test's years, rounded down. */
+export const burningCostAssets = ({ years, counted }: Report): bigint =>
+  years.reduce((total, { payout }) => total + (payout?.assets ?? 0n), 0n) / BigInt(counted || 1)
+
 export interface CoverPrice {
   sumInsuredAssets: bigint
   expectedLossAssets: bigint

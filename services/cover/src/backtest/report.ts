@@ -7,6 +7,9 @@ import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
 import type { Design, DesignPhase } from '../design/design.ts'
 import { phaseIndex } from '../design/phase.ts'
 import type { GapResult, Reader } from '../sheet/schema.ts'
+import type { Risk } from '../pricing/simulate.ts'
+import type { TechnicalPrice } from '../pricing/technical-price.ts'
+import type { VariableSummary } from '../pricing/variables.ts'
 import { WAD } from '../terms/formula.ts'
 import type { Coordinates } from '../terms/offer-document.ts'
 import { triggerOf } from '../terms/trigger.ts'
@@ -60,6 +63,11 @@ export interface Report extends Backtest {
   premium: Premium | null
   /** By a fitted distribution, as a share of the limit; null if none fits. */
   fittedLoss: number | null
+  /** Only with `pricing`. `expectedLoss` and `premium` are then the technical ones, and `years` stay as they were. */
+  price?: TechnicalPrice
+  /** The inputs of that price. */
+  variables?: readonly VariableSummary[]
+  risk?: Risk
 }
 
 /** The effect of a design's fallback on its past. */
@@ -180,14 +188,16 @@ export function methodText(report: Report, isPortfolio = false): string[] {
       : `${index.title}, ${phases.map(({ when }) => when).join(' and ')} (month and day, both included), in ${index.unit}.${named}`,
     `${missing} Seasons without a result are in none of the figures.`,
     `Payout: ${rules}. ${together === null ? '' : `It pays ${together}. `}Exact, then rounded down to the smallest unit of ${limit.currency}, as a policy with this formula pays.`,
-    'Expected loss: the mean payout of all years with a result. The range in brackets holds the true mean in 9 of 10 cases, if years are independent and the climate stays the same. It is a bootstrap that also considers one year without a payout, or with a full one, that has not been seen yet (Gaffke 2005). It gives the same range each time.',
+    report.price
+      ? 'Expected loss: the measurements are moved along a proven trend to the year of the cover, and paid again. Each pair of these years gives a simulated year (a smoothed bootstrap), and four places or more borrow from each other (credibility). The range in brackets is 1.645 standard errors to each side. The table of years shows them as they were.'
+      : 'Expected loss: the mean payout of all years with a result. The range in brackets holds the true mean in 9 of 10 cases, if years are independent and the climate stays the same. It is a bootstrap that also considers one year without a payout, or with a full one, that has not been seen yet (Gaffke 2005). It gives the same range each time.',
     'Value at risk at 95 %: 95 % of the years pay no more than this. Expected shortfall: the mean of the worst 5 %. Both are taken from the years as they were, and need at least 20 years, or 100 years at 99 %.',
-    ...(design.written.detrend
+    ...(design.written.detrend && !report.price
       ? [
           'Detrended: the index of each year is moved along its trend (Sen 1968) to the level of the last year. All figures are of these indexes.',
         ]
       : []),
-    ...(design.written.climateChange === undefined
+    ...(design.written.climateChange === undefined || report.price
       ? []
       : [
           `Climate change: the index of each year is changed by ${design.written.climateChange}. All figures are of these indexes.`,

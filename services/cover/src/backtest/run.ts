@@ -3,6 +3,7 @@ import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { narrowGrid, withGrid } from '../design/grid.ts'
 import { withCertainPayouts } from '../sheet/certain-payouts.ts'
+import { priceReports } from '../pricing/price.ts'
 import { backtestHistory } from './backtest-history.ts'
 import { orThirdRelease, UNKNOWN_UNIT, withNewestReaders } from './earlier-code.ts'
 import { findSetting, hasOwnPlaceName, hasSeveralStations, stationTables } from './history/station-tables.ts'
@@ -43,6 +44,12 @@ export async function requireSinglePlace(study: Study): Promise<Report> {
 
 /** Null if there are many: places in the design, or stations in the file of which none was chosen. */
 export async function backtestSinglePlace(study: Study): Promise<Report | null> {
+  const report = await runSinglePlace(study)
+  await priceReports(study, [report], async moved => [await runSinglePlace(moved)])
+  return report
+}
+
+async function runSinglePlace(study: Study): Promise<Report | null> {
   const losses = lossesOfCover(study)
   const report = await orThirdRelease(withGrid({ ...study, losses }), backtestOneHistory, found => found?.counted !== 0)
   if (report === null || losses !== null || study.losses === null) return report
@@ -100,6 +107,13 @@ function requireEffect(report: Report, others: readonly Report[] = []): Report {
  * Back-tests each place of a design, or each station of a file. A place with bad data gets a `problem`, and does not stop the others.
  */
 export async function backtestPlaces(study: Study, onPlace: OnPlace): Promise<Place[]> {
+  const places = await runPlaces(study, onPlace)
+  const toReports = (all: readonly Place[]) => all.map(({ report }) => report)
+  await priceReports(study, toReports(places), async moved => toReports(await runPlaces(moved, onPlace)))
+  return places
+}
+
+async function runPlaces(study: Study, onPlace: OnPlace): Promise<Place[]> {
   let refused: (Place | null)[] = []
   const run = async (one: Study) => {
     const places = (await backtestEachPlace(one, onPlace)).map((place, n) => refused[n] ?? place)

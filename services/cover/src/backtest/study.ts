@@ -3,6 +3,7 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { requireIntact } from '@nexus/kit/tables/archive'
 import type { Design, DesignPlace } from '../design/design.ts'
+import type { Move } from '../pricing/variables.ts'
 import type { StationTable } from './history/stations.ts'
 import type { Losses } from './losses.ts'
 import type { Memo } from './memo.ts'
@@ -35,6 +36,10 @@ export interface Study extends History {
   sealedReaderOnly?: boolean
   /** Keeps what does not depend on the payout rule, for the next back-test of the same history. */
   memo?: Memo
+  /** For a technical price: so many days before the season, sales end. */
+  waitingDays?: number
+  /** For its second run: how the variables of each place move. */
+  moves?: ReadonlyMap<string, readonly Move[]>
 }
 
 /** A history that may hold several stations, with the settings that say how to read it. */

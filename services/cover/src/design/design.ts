@@ -5,6 +5,8 @@ import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { type Loading, parseLoading } from '../backtest/premium.ts'
 import { readSheet } from '../sheet/read.ts'
 import { isSheet, type Sheet } from '../sheet/schema.ts'
+import { parseShifts } from '../pricing/shift.ts'
+import { readYearTable } from '../pricing/year-table.ts'
 import { combinations } from '../terms/covers/formula.ts'
 import { readJsonText } from './json-text.ts'
 import type { DesignIndex, DesignPhase } from './phase.ts'
@@ -161,8 +163,13 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
     at(['feed'], () => {
       throw refuse('feed: remove it, or gauges and fallback: a named source measures alone')
     })
-  const { climateChange } = written
-  if (climateChange !== undefined) at(['climateChange'], () => parseChange(climateChange, 'climateChange'))
+  const { climateChange, pricing } = written
+  if (climateChange !== undefined)
+    at(['climateChange'], () => (pricing ? parseShifts(climateChange) : parseChange(climateChange, 'climateChange')))
+  const table = pricing?.years
+  // Inline, so that a certificate needs no further file.
+  if (pricing && typeof table === 'string')
+    pricing.years = at(['pricing', 'years'], () => readYearTable(tableIn(table), table)) ?? {}
   const loadings = Object.entries(written.loadings).map(
     ([name, amount]) => limit && at(['loadings', name], () => parseLoading(`${name}: ${amount}`, limit, 'loadings')),
   )

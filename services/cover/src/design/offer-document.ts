@@ -1,6 +1,7 @@
 import { describeProduct } from '@nexus/evidence/packs/grid-origin'
 import type { Windows } from '@nexus/runtime/pools/windows'
 import { offerWording } from '../backtest/documents/wording.ts'
+import { burningCostAssets } from '../backtest/price.ts'
 import type { Report } from '../backtest/report.ts'
 import { MAX_LISTED_YEARS, type OfferDraft, renderPart } from '../terms/offer-document.ts'
 import type { TermsDocument } from '../terms/terms.ts'
@@ -24,6 +25,8 @@ export function draftDocument(
   const place = placeOf(whole, report)
   const { latitude, longitude } = grid?.places[0] ?? {}
   const ofGrid = latitude === undefined || longitude === undefined ? null : { latitude, longitude }
+  const backtest = summarise(report)
+  const price = statePrice(report, backtest)
   return {
     version: 1,
     name: whole.name,
@@ -33,7 +36,8 @@ export function draftDocument(
     limit: `${design.limit.assets}`,
     parts: parts.map(part => renderPart(part.name, part, part.windows ?? null)),
     wording: offerWording(report),
-    backtest: summarise(report),
+    backtest,
+    ...(price && { price }),
   }
 }
 
@@ -46,7 +50,18 @@ function placeOf({ name, place, places, written }: Design, report: Report): Offe
   return { name: own, coordinates: listed?.coordinates ?? null }
 }
 
-function summarise({ design, years, counted, paid, expectedLoss, historyHash }: Report): OfferDraft['backtest'] {
+function statePrice({ price, risk, design }: Report, past: OfferDraft['backtest']): OfferDraft['price'] {
+  if (!price || !risk) return undefined
+  const expectedLossPpm = Math.round(price.expectedLoss * 1e6)
+  const isChanged =
+    price.trends.length > 0 || design.written.climateChange !== undefined || price.pastYears !== past?.years
+  if (!isChanged || !past?.payoutsPpm) return { expectedLossPpm }
+  const shares = past.payoutsPpm.map((_, n) => risk.payouts.get(past.firstYear + n))
+  return { expectedLossPpm, payoutsPpm: shares.map(share => (share === undefined ? null : Math.round(share * 1e6))) }
+}
+
+function summarise(report: Report): OfferDraft['backtest'] {
+  const { design, years, counted, paid, historyHash } = report
   const known = years.filter(({ payout }) => payout !== null)
   const [first, last] = [known[0], known.at(-1)]
   if (first === undefined || last === undefined) return null
@@ -61,8 +76,8 @@ function summarise({ design, years, counted, paid, expectedLoss, historyHash }: 
     lastYear: last.year,
     years: counted,
     paidYears: paid,
-    expectedLossPpm: Number((expectedLoss.assets * PPM) / design.limit.assets),
-    isAdjusted: design.written.detrend === true || design.written.climateChange !== undefined,
+    expectedLossPpm: Number((burningCostAssets(report) * PPM) / design.limit.assets),
+    isAdjusted: report.unadjusted !== null,
     historyHash: historyHash.startsWith('0x') ? historyHash : `0x${historyHash}`,
     ...(payoutsPpm.length <= MAX_LISTED_YEARS && { payoutsPpm }),
   }

@@ -10,6 +10,12 @@ import type { Report } from '../backtest/report.ts'
 import { backtestEveryPlace } from '../backtest/run.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
 import { type Combine, combineBasket, type Windows } from '../onchain/pools/basket.ts'
+import { withDesignPack } from '../marketplace/design.ts'
+import type { Exposure } from '../pricing/joint.ts'
+import { listExposures, withPricing } from '../pricing/price.ts'
+import type { TechnicalPrice } from '../pricing/technical-price.ts'
+import { priceWarnings } from '../pricing/text.ts'
+import { reportingDays } from '../programme/deadline.ts'
 import type { PricedHistory } from '../rehearsal/result.ts'
 import { withWindows } from '../sheet/early.ts'
 import type { OfferDraft } from '../terms/offer-document.ts'
@@ -24,6 +30,8 @@ import { createPhaseTerms, renderPhaseTerms } from './to-terms.ts'
 export type Offer = (Single | Basket) & {
   /** The premium in per cent of the sum insured. */
   premiumPercent: number
+  /** With a technical price: evidence counts until so many days after the period. */
+  reportDays?: number
   document: OfferDraft
   /** Those of the design's marketplace pack. */
   clauses?: Clause[]
@@ -53,6 +61,7 @@ export interface OfferBasis extends CoverPrice {
   years: { year: number; payoutWad: bigint }[]
   /** Signs of a broken or moved instrument in the history, and reasons not to sell at this price: a sentence each. */
   doubts: string[]
+  technicalPrice?: TechnicalPrice
 }
 
 export interface DesignOffers {
@@ -67,6 +76,8 @@ export interface DesignOffers {
   skipped: { place: string; problem: string }[]
   /** For a design on a named source: how the history of each offer was read. Its feed reads the publisher's format instead. */
   readers: NonNullable<PricedHistory['reader']>[]
+  /** One for each offer, if they have a technical price. */
+  exposures?: Exposure[]
 }
 
 /**
@@ -75,16 +86,19 @@ export interface DesignOffers {
  */
 export async function offerDesign(study: Study, options: SaleOptions, onPlace?: OnPlace): Promise<DesignOffers> {
   const sale = checkSale(study.design, options)
+  const priced = study.design.written.pricing ? withPricing(study, sale.year) : study
   // What is sold is priced with the operators' own reader, however many places there are.
-  const places = await backtestEveryPlace({ ...study, sealedReaderOnly: true }, onPlace)
+  const places = await backtestEveryPlace({ ...priced, sealedReaderOnly: true, waitingDays: sale.waitingDays }, onPlace)
   const single = places.length === 1 ? places[0]?.report : null
   const implausible = single ? implausibleText(single) : implausiblePlacesText(places)
   const result: DesignOffers = { implausible, offers: [], basis: [], skipped: [], readers: [] }
+  result.exposures = listExposures(places.flatMap(({ report }) => report ?? []))
   const { operatorsPercent } = study.design.written
   if (operatorsPercent) result.operatorsPercent = operatorsPercent
   for (const { name: place, report, problem } of places) {
     if (report === null || report.premium === null) {
-      result.skipped.push({ place, problem: report === null ? problem : missingText(report).join('') })
+      const lack = report && (report.counted > 0 ? 'pricing counts none of its years' : missingText(report).join(''))
+      result.skipped.push({ place, problem: lack ?? problem })
       continue
     }
     const sold = reportForSale(report, sale)
@@ -106,6 +120,7 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
     result.offers.push({
       ...coveredBy(design, parts),
       premiumPercent: premiumPercent(price.premiumAssets, price.sumInsuredAssets),
+      ...(report.price && { reportDays: reportingDays(withDesignPack(study.catalogue, design.written.pack), parts) }),
       document: draftDocument(study.design, sold, parts),
       ...(clauses && { clauses }),
     })
@@ -117,7 +132,8 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
       phases: parts.map(({ name, terms }) => ({ name, feedId: terms.feedId })),
       ...price,
       years: poolPayouts(report),
-      doubts: [...doubtsText(report), ...fallbackDoubts(sold), ...priceDoubts(price)],
+      doubts: [...doubtsText(report), ...fallbackDoubts(sold), ...priceDoubts(price), ...priceWarnings(report)],
+      ...(report.price && { technicalPrice: report.price }),
     })
   }
   const { offers, skipped } = result
@@ -188,7 +204,7 @@ export function createPoolFile(pool: {
   if (offers.length > MAX_OFFERS)
     throw inputError(
       'too-many-offers',
-      `a pool has at most ${MAX_OFFERS} offers, and the design needs ${offers.length}: split its places over several designs`,
+      `a pool has at most ${MAX_OFFERS} offers, and the design needs ${offers.length}: split its places over several designs and pools`,
     )
   const parts = offers.flatMap<{ terms: TermsJson }>(offer => offer.parts ?? [offer])
   const buyBy = Math.min(...parts.map(({ terms }) => parseUtcSeconds(terms.window.from) - terms.waitingSeconds))

@@ -14,6 +14,7 @@ import {
   variablesSchema,
   words,
 } from '../sheet/schema.ts'
+import { pricingSchema } from '../pricing/settings.ts'
 import { coordinatesSchema } from '../terms/offer-document.ts'
 import type { JsonText } from './json-text.ts'
 import type { Problems } from './problems.ts'
@@ -74,6 +75,7 @@ export const schema = z.strictObject({
   uncertainty: z.strictObject({ value: words, source: words }).optional(),
   detrend: z.boolean().optional(),
   climateChange: words.optional(),
+  pricing: pricingSchema.optional(),
   loadings: z.record(z.string(), words).default({}),
   operatorsPercent: z.number().min(0).max(100).multipleOf(0.01).optional(),
   pack: designPackSchema.optional(),
@@ -102,6 +104,7 @@ const PARTS = {
   coordinates: coordinatesSchema,
   grid: gridOriginSchema,
   pack: designPackSchema,
+  pricing: pricingSchema,
   versions: versionsSchema,
 } as const
 

@@ -9,9 +9,9 @@ import type { PriceCoverErrorCode } from './price-cover.ts'
 
 export interface CreateOffersParameters extends CoverData, SaleOptions {}
 
-export interface CreateOffersReturnType extends Omit<DesignOffers, 'basis' | 'readers'> {
+export interface CreateOffersReturnType extends Omit<DesignOffers, 'basis' | 'readers' | 'exposures'> {
   /** What each offer was made from, in the same order. */
-  basis: (Pick<OfferBasis, 'place' | 'feedId' | 'phases' | 'years' | 'doubts'> & {
+  basis: (Pick<OfferBasis, 'place' | 'feedId' | 'phases' | 'years' | 'doubts' | 'technicalPrice'> & {
     sumInsured: PriceAmount
     expectedLoss: PriceAmount
     premium: PriceAmount

@@ -17,7 +17,7 @@ export interface PriceCoverReturnType {
   currency: string
   /** The `limit` of the design. */
   sumInsured: PriceAmount
-  /** The burn cost: the mean payout of all past years that have a result. */
+  /** The burn cost: the mean payout of all past years that have a result. With `pricing`, see `backtest.technicalPrice`. */
   expectedLoss: PriceAmount
   loadings: (PriceAmount & { name: string })[]
   /** The expected loss and all loadings. */
@@ -42,7 +42,8 @@ export type PriceCoverErrorCode = BacktestCoverErrorCode | 'bad-loading' | 'no-r
  *     season: '03-01..05-31',
  *     pays: '60 mm: 0 %, 20 mm: 100 %',
  *     limit: '200 USD',
- *     loadings: { capital: '5 % of limit', commission: '15 % of premium' },
+ *     pricing: { year: 2027 },
+ *     loadings: { commission: '15 % of premium' },
  *   },
  *   history: await readFile('kisumu.csv'),
  * })

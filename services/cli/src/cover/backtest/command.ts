@@ -3,7 +3,7 @@ import type { Command } from 'commander'
 import { action, build, group } from '../../shared/define.ts'
 import { jsonOption, optionalList, required } from '../../shared/fields.ts'
 import { withFlagNames } from '../../shared/flag-names.ts'
-import { newOptions, poolOptions } from '../design/options.ts'
+import { newOptions, poolOptions, renewOptions } from '../design/options.ts'
 import { backtestOptions, historyArgs, priceOptions } from './options.ts'
 
 // Each command loads its work when it runs, so that the help stays fast.
@@ -64,19 +64,31 @@ const create = action({
 
 const pool = action({
   description:
-    'Price a design, and write a pool file for `nexus pool create`, with an offer for each place of one year. Needs no chain.',
+    'Price one design or several, and write a pool file for `nexus pool create`, with an offer for each place of one year. Needs no chain.',
   example:
     'long-rains.json --year 2027 --asset nxUSD --manager 0x70997970C51812dc3A010C7d01b50e0d17dc79C8 --starts-at 2027-01-15T00:00:00Z',
-  args: { design: required('design', 'Design of a cover (JSON), for `nexus cover backtest`') },
+  args: {
+    design: required('design', 'Design of a cover (JSON), for `nexus cover backtest`'),
+    more: optionalList('designs', 'More designs for the same pool'),
+  },
   options: poolOptions,
   run: input => withFlagNames(poolOptions, async () => (await import('../design/pool.ts')).writePoolFile(input)),
+})
+
+const renew = action({
+  description:
+    "Write the next season's pool file from the same designs and the latest data, and compare the prices. Needs no chain.",
+  example: 'long-rains-2027-pool.json',
+  args: { pool: required('file', 'Pool file that `nexus cover pool` or an earlier renewal wrote') },
+  options: renewOptions,
+  run: input => withFlagNames(renewOptions, async () => (await import('../design/pool.ts')).renewPoolFile(input)),
 })
 
 export const COVER_DESCRIPTION =
   'Design a cover, back-test it on past years, price it, and write its pool file. `nexus pool` then sells it.'
 
 /** The subcommands of `nexus cover` that need no chain. They load in a third of the time of the others. */
-export const designCommands = { backtest, price, check, new: create, pool }
+export const designCommands = { backtest, price, check, new: create, pool, renew }
 
 export function command(): Command {
   return build('cover', group(COVER_DESCRIPTION, designCommands))

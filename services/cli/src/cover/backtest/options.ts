@@ -1,3 +1,4 @@
+import { inputError } from '@nexus/kit/errors'
 import { flag, type Input, optional, optionalList, repeated, required } from '../../shared/fields.ts'
 
 export const historyArgs = {
@@ -24,7 +25,7 @@ export const coverOptions = {
   ),
   climateChange: optional(
     'percent',
-    'Change the index of all years, such as by "-10 %"; the answer also says the loss without this',
+    'Change the index of all years, such as by "-10 %". A technical price changes the measurements, also by "+1 °C"',
   ),
   maxMissingDays: optional('n', 'Accept seasons with up to so many missing days (default: 0)'),
   model: optional(
@@ -47,10 +48,27 @@ const lossesOptions = {
 }
 export type LossesOptions = Input<typeof lossesOptions>
 
+function parseYear(text: string, name: string): number {
+  if (/^[12]\d{3}$/.test(text)) return Number(text)
+  throw inputError('usage', `invalid ${name} "${text}": expected a year such as 2027`)
+}
+
+const technicalOptions = {
+  technical: flag(
+    'Use the technical price, as new designs do: trend, simulated years, uncertainty and cost of capital',
+  ),
+  year: optional(
+    'year',
+    'For a technical price: the year in which the cover begins (default: the one after the history)',
+    parseYear,
+  ),
+}
+
 const json = flag('Print all results as one JSON document')
 
 export const backtestOptions = {
   ...coverOptions,
+  ...technicalOptions,
   json,
   ...lossesOptions,
   retain: optional(
@@ -67,6 +85,7 @@ export type BacktestInput = Input<typeof historyArgs & typeof backtestOptions>
 
 export const priceOptions = {
   ...coverOptions,
+  ...technicalOptions,
   json,
   add: repeated(
     'loading',

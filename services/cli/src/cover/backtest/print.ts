@@ -28,6 +28,8 @@ import {
 } from '@nexus/cover/backtest/report'
 import { phaseIndex } from '@nexus/cover/design/phase'
 import { gapsText } from '@nexus/cover/sheet/gap-report'
+import { PRICES_CAPTION, priceRows } from '@nexus/cover/pricing/tables'
+import { portfolioPriceText, priceBasisText, priceWarnings } from '@nexus/cover/pricing/text'
 import { printable } from '@nexus/kit/printable'
 
 export const backtestDocument = (report: Report, files: readonly string[]) => ({ ...describeBacktest(report), files })
@@ -74,6 +76,7 @@ const KINDS: readonly (readonly [ending: string, what: string])[] = [
   ['-wording.html', 'For buyers and regulators'],
   ['.html', 'To send'],
   ['-ept.csv', 'For reinsurers'],
+  ['-ylt.csv', 'For reinsurers'],
   ['-plt.csv', 'For reinsurers'],
   ['.csv', 'For spreadsheets'],
   ['-certificate.json', 'To repeat it'],
@@ -139,9 +142,32 @@ export function priceText(report: Report, premium: Premium): string {
     ),
     `The expected loss is from ${yearsText(counted)}; it can be from ${shareAmountText(report, low)} to ${shareAmountText(report, high)} ${limit.currency}`,
     ...fittedText(report),
+    ...[...priceBasisText(report), ...priceWarnings(report)].map(printable),
     ...doubtsText(report).map(printable),
     ...adjustedText([report]),
   ].join('\n')
+}
+
+/** The premium table of each place. Null without a technical price. */
+export function pricesText(places: readonly Place[]): string | null {
+  const reports = places.flatMap(({ report }) => report ?? [])
+  const rows = priceRows(reports).map(row => row.map(printable))
+  const widths = rows[0]?.map((_, n) => rows.reduce((max, row) => Math.max(max, row[n]?.length ?? 0), 0))
+  if (!widths) return null
+  const pad = (text: string, n: number) => (n === 0 ? text.padEnd(widths[n] ?? 0) : text.padStart(widths[n] ?? 0))
+  return [
+    ...implausiblePlacesText(places),
+    ...rows.map(row => row.map(pad).join('  ')),
+    PRICES_CAPTION,
+    ...portfolioPriceText(reports),
+    ...places.flatMap(({ name, report, problem }) =>
+      report?.price
+        ? doubtsText(report).map(text => `${name}: ${text}`)
+        : `No price for ${name}: ${problem || 'no year counts'}`,
+    ),
+  ]
+    .map(printable)
+    .join('\n')
 }
 
 function riskCells(report: Report): string[] {
@@ -198,6 +224,7 @@ export function placesText(
           ),
         ]),
     ...(portfolio === null ? [] : portfolioText(portfolio)),
+    ...portfolioPriceText(places.flatMap(({ report }) => report ?? [])).map(printable),
     ...filesText(files).map(printable),
   ].join('\n')
 }

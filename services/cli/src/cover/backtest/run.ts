@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { type PortfolioBasisRisk, portfolioBasisRisk } from '@nexus/cover/backtest/basis-risk'
+import { parseChange } from '@nexus/cover/backtest/detrend'
 import { describePlace } from '@nexus/cover/backtest/documents/json'
 import type { Output } from '@nexus/cover/backtest/documents/output'
 import { backtestPage, PAGE_MARK } from '@nexus/cover/backtest/documents/page'
@@ -13,19 +14,20 @@ import { requirePremium } from '@nexus/cover/backtest/price'
 import type { Place, Report } from '@nexus/cover/backtest/report'
 import { type BacktestResult, runBacktest } from '@nexus/cover/backtest/run'
 import type { Study } from '@nexus/cover/backtest/study'
+import { withPricing } from '@nexus/cover/pricing/price'
 import { inputError } from '@nexus/kit/errors'
 import { nameFlags } from '../../shared/flag-names.ts'
 import { emit, jsonText } from '../../shared/output.ts'
 import { lineProgress } from '../../shared/progress.ts'
 import { type BacktestInput, coverOptions, type PriceInput } from './options.ts'
 import { readOutlines } from './outlines.ts'
-import { backtestDocument, backtestText, placesSummary, placesText, priceText } from './print.ts'
+import { backtestDocument, backtestText, placesSummary, placesText, pricesText, priceText } from './print.ts'
 import { readStudy } from './study.ts'
 import { writeOutputs } from './write.ts'
 
 export async function backtest(input: BacktestInput): Promise<void> {
   const { file, settings = [], out: folder = null, overwrite = false, json = false, retain = null } = input
-  const study = await readStudy(file, settings, input, input)
+  const study = choosePrice(await readStudy(file, settings, input, input), input)
   if (overwrite && json && folder === null)
     throw inputError(
       'usage',
@@ -69,17 +71,27 @@ export async function backtest(input: BacktestInput): Promise<void> {
 
 export async function price(input: PriceInput): Promise<void> {
   const { file, settings = [], add, json = false } = input
-  const { design, ...history } = await readStudy(file, settings, input)
+  const { design, ...history } = choosePrice(await readStudy(file, settings, input), input)
   const loadings = [...design.loadings, ...add.map(text => parseLoading(text, design.limit))]
   const result = await runWithProgress({ ...history, design: { ...design, loadings } })
   if (result.kind === 'portfolio') {
     const { places } = result
+    const table = json ? null : pricesText(places)
+    if (table !== null) return emit(false, null, () => table)
     const portfolio = aggregatePortfolio(places, null)
     return emitPlaces(json, places, [], portfolio, null)
   }
   const { report } = result
   const premium = requirePremium(report)
   emit(json, backtestDocument(report, []), () => priceText(report, premium))
+}
+
+function choosePrice(study: Study, { technical, year }: Pick<PriceInput, 'technical' | 'year'>): Study {
+  const { pricing, climateChange } = study.design.written
+  if (technical || pricing || `${climateChange}`.includes('°')) return withPricing(study, year)
+  if (climateChange !== undefined) parseChange(`${climateChange}`)
+  if (year === undefined) return study
+  throw inputError('usage', '--year has no effect on the burning cost: add --technical, or "pricing": {} to the design')
 }
 
 /** The document of 10,000 places has 100 MB, so it is written place by place. */

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
-import { parseChange } from '@nexus/cover/backtest/detrend'
 import { type Losses, readLosses } from '@nexus/cover/backtest/losses'
 import { inLimit, type Money, parseMoney } from '@nexus/cover/backtest/money'
 import { readHistoryFiles } from '@nexus/cover/backtest/node/history-files'
@@ -90,7 +89,6 @@ function designFromOptions(
   }
   const limit = parseMoney(amount)
   const missing = parseMissingDays(maxMissingDays)
-  if (options.climateChange !== undefined) parseChange(options.climateChange)
   const pairs = settings.map(setting => setting.split(/=(.*)/s).slice(0, 2) as [string, string])
   const isGiven = (name: string) => pairs.some(([key]) => key === name)
   if (isGiven('lostDayMm') && missing === 0 && !isGiven('maxMissingDays'))

@@ -7,13 +7,13 @@ import { readHistoryFiles } from '@nexus/cover/backtest/node/history-files'
 import { nodeHost } from '@nexus/cover/backtest/node/host'
 import { designSources } from '@nexus/cover/backtest/node/load-study'
 import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
+import { NEW_DESIGN } from '@nexus/cover/design/defaults'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { type DesignIndex, readDesign } from '@nexus/cover/design/design'
 import type { Found } from '@nexus/cover/design/fit'
 import { chooseCode, type FittedRules, fitRules, suggestRules } from '@nexus/cover/design/from-history'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
 import {
-  DEFAULT_OPERATORS_PERCENT,
   RAIN,
   type WrittenDesign,
   type WrittenGauges,
@@ -87,7 +87,7 @@ export async function newDesign(file: string, settings: readonly string[], given
     const design = {
       ...own,
       ...ofPack?.design,
-      operatorsPercent: DEFAULT_OPERATORS_PERCENT,
+      ...NEW_DESIGN,
       versions: own.versions ?? designVersions(catalogue, own),
     }
     if (ofPack)

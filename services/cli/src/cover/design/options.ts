@@ -85,7 +85,15 @@ export const poolOptions = {
   out: optional('file', 'The file to write (default: beside the design, with the year in its name)'),
   ...jsonOption,
 }
-export type PoolInput = Input<typeof poolOptions> & { design: string }
+export type PoolInput = Input<typeof poolOptions> & { design: string; more?: readonly string[] }
+
+export const renewOptions = {
+  year: optional('year', 'Year in which the new cover begins (default: the next)', parseWhole),
+  startsAt: optional('time', 'When deposits end and sales begin, in UTC (default: the same day of that year)'),
+  out: optional('file', 'The file to write (default: beside the old one, with the new year in its name)'),
+  ...jsonOption,
+}
+export type RenewInput = Input<typeof renewOptions> & { pool: string }
 
 export const deployOptions = {
   ...saleOptions,

@@ -1,52 +1,72 @@
-import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
+import { basename, dirname, extname, join } from 'node:path'
 import { moneyText } from '@nexus/cover/backtest/money'
-import { listHistorySources, listPricedHistories } from '@nexus/cover/design/history-sources'
-import { createPoolFile, offerDesign } from '@nexus/cover/design/offers'
+import { percent } from '@nexus/cover/backtest/report'
+import { togetherText } from '@nexus/cover/pricing/text'
+import { createProgramme, type Programme } from '@nexus/cover/programme/programme'
+import { type PriceChange, planRenewal, renewProgramme } from '@nexus/cover/programme/renewal'
 import { printable } from '@nexus/kit/printable'
 import { parseUtcSeconds } from '@nexus/kit/time'
+import { readPoolFile } from '../../pool/pool-file.ts'
 import { requireAbsent, writeJson } from '../../shared/files.ts'
 import { emit } from '../../shared/output.ts'
 import { lineProgress } from '../../shared/progress.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { readDesignStudy } from '../backtest/study.ts'
-import type { PoolInput } from './options.ts'
+import type { PoolInput, RenewInput } from './options.ts'
+
+const stem = (file: string) => basename(file, extname(file))
 
 export async function writePoolFile(input: PoolInput): Promise<void> {
-  const { design, year, asset, complaintBond } = input
-  const manager = parseAddress(input.manager)
-  const startsAt = parseUtcSeconds(input.startsAt)
-  const file = input.out ?? join(dirname(design), `${basename(design, extname(design))}-${year}-pool.json`)
+  const { design, more = [], asset, complaintBond, manager, startsAt, out, json, ...sale } = input
+  const file = out ?? join(dirname(design), `${stem(design)}-${sale.year}-pool.json`)
+  const pool = { file, asset, manager: parseAddress(manager), startsAt: parseUtcSeconds(startsAt), complaintBond, sale }
   await requireAbsent(file) // people add to a pool file by hand
-  const study = await readDesignStudy(design)
+  const studies = await Promise.all([design, ...more].map(path => readDesignStudy(path)))
   const progress = lineProgress(process.stderr)
-  const offered = await offerDesign(study, input, progress.show).finally(progress.end)
-  const { implausible, offers, operatorsPercent, basis, skipped } = offered
-  const fromPoolFile = (history: string) =>
-    relative(dirname(file), resolve(dirname(design), history)).replaceAll(sep, '/')
-  const standIns = [...listHistorySources(study.catalogue, study.design, offers)]
-  const sources = Object.fromEntries(standIns.map(([dataset, history]) => [dataset, fromPoolFile(history)]))
-  const histories = listPricedHistories(study.design, offered).map(one => ({ ...one, data: fromPoolFile(one.data) }))
-  await writeJson(
-    file,
-    createPoolFile({ asset, manager, startsAt, complaintBond, operatorsPercent, sources, histories, offers }),
-  )
-  const priced = basis.map((one, n) => ({ ...one, premiumPercent: offers[n]?.premiumPercent }))
-  const { limit } = study.design
-  emit(input.json === true, { implausible, file, offers: priced, skipped }, () =>
-    [
-      ...implausible,
-      ...priced.map(
-        ({ place, phases, premiumPercent, premiumAssets, sumInsuredAssets }, n) =>
-          `offer ${n}: ${place}${phases.length > 1 ? ` (${phases.map(({ name }) => name).join(', ')})` : ''}: premium ${premiumPercent} %, or ${moneyText(premiumAssets, limit)} for a sum insured of ${moneyText(sumInsuredAssets, limit)}`,
-      ),
-      ...new Set(basis.flatMap(({ place, doubts }) => doubts.map(doubt => `${place}: ${doubt}`))),
-      ...skipped.map(({ place, problem }) => `No offer for ${place}: ${problem}`),
-      ...(operatorsPercent
-        ? [`Operators get ${operatorsPercent} % of each premium. Only a loading adds that to the price`]
-        : []),
-      `Written to ${file}. Next: nexus pool create ${file}`,
-    ]
-      .map(printable)
-      .join('\n'),
-  )
+  const { pool: written, ...programme } = await createProgramme(studies, pool, progress.show).finally(progress.end)
+  await writeJson(file, written)
+  const lines = programme.offers.map((offer, n) => {
+    const { design, place, phases, premiumPercent, premiumAssets, sumInsuredAssets, limit, shareOfWorstYears } = offer
+    const name = more.length > 0 && design !== place ? `${design}, ${place}` : place
+    const parts = phases.length > 1 ? ` (${phases.map(phase => phase.name).join(', ')})` : ''
+    const share = shareOfWorstYears === null ? '' : `; ${percent(shareOfWorstYears)} of the worst years`
+    return `offer ${n}: ${name}${parts}: premium ${premiumPercent} %, or ${moneyText(premiumAssets, limit)} for a sum insured of ${moneyText(sumInsuredAssets, limit)}${share}`
+  })
+  emit(json === true, { ...programme, file }, () => reviewText(programme, lines, file))
 }
+
+export async function renewPoolFile(input: RenewInput): Promise<void> {
+  const renewal = planRenewal(await readPoolFile(input.pool), input.pool, input)
+  const [old, year] = [`${renewal.expiring.origin.year}`, `${renewal.input.sale.year}`]
+  const name = stem(input.pool)
+  const file =
+    input.out ?? join(dirname(input.pool), `${name.includes(old) ? name.replace(old, year) : `${name}-${year}`}.json`)
+  await requireAbsent(file)
+  const studies = await Promise.all(renewal.designs.map(path => readDesignStudy(path)))
+  const progress = lineProgress(process.stderr)
+  const { pool, ...programme } = await renewProgramme(renewal, studies, file, progress.show).finally(progress.end)
+  await writeJson(file, pool)
+  const lines = [
+    `From ${old} to ${year}; sales begin on ${pool.startsAt}. For the loss ratio and return of ${old}: nexus pool show POOL`,
+    ...programme.changes.map(changeText),
+  ]
+  emit(input.json === true, { ...programme, file }, () => reviewText(programme, lines, file))
+}
+
+function changeText({ name, before, after }: PriceChange, n: number): string {
+  if (before === null) return `offer ${n}: ${name}: new, premium ${after.premiumPercent} %`
+  return `offer ${n}: ${name}: premium ${after.premiumPercent} % (was ${before.premiumPercent}), expected loss ${after.expectedLossPercent} % (was ${before.expectedLossPercent ?? 'not stated'}), history to ${after.lastYear}`
+}
+
+const reviewText = (programme: Omit<Programme, 'pool'>, lines: readonly string[], file: string): string =>
+  [
+    ...programme.implausible,
+    ...lines,
+    ...(programme.together ? [togetherText(programme.together)] : []),
+    ...new Set(programme.offers.flatMap(({ place, doubts }) => doubts.map(doubt => `${place}: ${doubt}`))),
+    ...programme.skipped.map(({ place, problem }) => `No offer for ${place}: ${problem}`),
+    ...programme.notes,
+    `Written to ${file}. Next: nexus pool create ${file}`,
+  ]
+    .map(printable)
+    .join('\n')

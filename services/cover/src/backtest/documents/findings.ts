@@ -1,5 +1,6 @@
 import { phaseIndex } from '../../design/phase.ts'
 import { gapsText } from '../../sheet/gap-report.ts'
+import { priceBasisText, priceWarnings } from '../../pricing/text.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
 import { moneyText } from '../money.ts'
@@ -36,8 +37,10 @@ export function findings(report: Report): string[] {
     ...gapsText([report]),
     ...doubtsText(report),
     ...riskText(report),
+    ...priceBasisText(report),
+    ...priceWarnings(report),
     ...fallbackText(report),
-    ...trendText(report),
+    ...(report.price?.trends.length ? [] : trendText(report)),
     ...adjustedText([report]),
     ...lossesText(report),
   ]
@@ -66,7 +69,8 @@ export function missingText(report: Report): string[] {
 }
 
 function riskText(report: Report): string[] {
-  const { counted, expectedLoss, attachment, tails } = report
+  const { counted, expectedLoss, attachment } = report
+  const tails = report.price ? [] : report.tails
   const { limit } = report.design
   if (counted === 0) return []
   const { assets, share, interval } = expectedLoss
@@ -143,6 +147,11 @@ export function adjustedText(reports: readonly Report[]): string[] {
   ]
   return [
     `${how.join('. ')}. The expected loss is ${sum(one => one.expectedLoss.assets)} so, and ${sum(one => one.unadjusted)} with the years as they were`,
+    ...(written.detrend
+      ? [
+          `${reports.every(one => one.unadjusted === one.expectedLoss.assets) ? 'That changed nothing. ' : ''}This moves the index by differences, which understates a trend in hot days or yields. A technical price moves the measurements: ${first.design.file === null ? 'add --technical' : 'add "pricing": {} to the design'}`,
+        ]
+      : []),
   ]
 }
 

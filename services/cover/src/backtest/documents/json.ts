@@ -1,6 +1,7 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatDay } from '../../../../../oracles/shared/calendar.ts'
 import { gapsText, yearsByStep } from '../../sheet/gap-report.ts'
+import { priceWarnings } from '../../pricing/text.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
@@ -70,6 +71,8 @@ export function describeBacktest(report: Report) {
     },
     /** By a fitted distribution. */
     fittedLoss: report.fittedLoss && { amount: ofLimit(report.fittedLoss), shareOfLimit: report.fittedLoss },
+    /** Only for a design with `pricing`: what its expected loss rests on. */
+    ...(report.price && { technicalPrice: report.price }),
     loadings: (report.premium?.loadings ?? []).map(({ name, assets }) => ({ name, assets, amount: money(assets) })),
     premium: report.premium && { assets: report.premium.assets, amount: money(report.premium.assets) },
     tails: report.tails.map(({ valueAtRisk, expectedShortfall, ...tail }) => ({
@@ -96,8 +99,8 @@ export function describeBacktest(report: Report) {
         fallback: payoutJson(fallback),
       })),
     },
-    /** Signs of a broken or moved instrument. */
-    doubts: doubtsText(report),
+    /** Signs of a broken or moved instrument, and warnings about a technical price. */
+    doubts: [...doubtsText(report), ...priceWarnings(report)],
     method: methodText(report),
   }
 }

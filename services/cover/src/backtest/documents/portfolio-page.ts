@@ -1,6 +1,8 @@
 import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { phaseIndex } from '../../design/phase.ts'
+import { PRICES_CAPTION, priceRows } from '../../pricing/tables.ts'
+import { portfolioPriceText } from '../../pricing/text.ts'
 import { basisRisk, type PortfolioBasisRisk } from '../basis-risk.ts'
 import { implausiblePlacesText } from '../implausible.ts'
 import { amountText, moneyText } from '../money.ts'
@@ -70,7 +72,7 @@ ${
 ${mapFigure(places, outlines)}
 <div class="plot" tabindex="0" role="group" aria-label="Places"><table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${[...new Set(first.design.phases.map(phase => phaseIndex(first.design, phase).unit))].join(', ')})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}${risk === null ? nothing : [head('losses unpaid'), head('payouts without loss')]}<th scope="col">note</th></tr></thead>
 <tbody>${rows}</tbody></table></div></section>
-<section><h2>Data</h2><p>${`${first.source}, first place: ${first.understood}`}</p></section>
+${priceSection(reports)}<section><h2>Data</h2><p>${`${first.source}, first place: ${first.understood}`}</p></section>
 <section><h2>Method</h2><ul>${methodText(reports.find(({ losses }) => losses !== null) ?? first, true).map(line => html`<li>${line}</li>`)}</ul></section>`
 }
 </main>`
@@ -91,6 +93,14 @@ ${mapFigure(places, outlines)}
     main,
     implausiblePlacesText(places),
   )
+}
+
+function priceSection(reports: readonly Report[]): Markup {
+  const [header, ...rows] = priceRows(reports)
+  if (header === undefined) return nothing
+  return html`<section><h2>Price</h2><ul>${portfolioPriceText(reports).map(line => html`<li>${line}</li>`)}</ul><p>${PRICES_CAPTION}.</p>
+<div class="plot" tabindex="0" role="group" aria-label="Price"><table class="years"><thead><tr>${header.map(name => html`<th scope="col">${name}</th>`)}</tr></thead>
+<tbody>${rows.map(([place = '', ...cells]) => html`<tr><th scope="row">${place}</th>${cells.map(text => html`<td class="number">${text}</td>`)}</tr>`)}</tbody></table></div></section>`
 }
 
 function mapFigure(places: readonly Place[], outlines: Outlines | null): Markup {

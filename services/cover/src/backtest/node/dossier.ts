@@ -1,5 +1,7 @@
 import { dirname, relative, resolve } from 'node:path'
+import { csvText } from '@nexus/kit/csv'
 import type { WrittenDesign } from '../../design/schema.ts'
+import { PRICES_START, priceRows, YLT_START, yearLossTable } from '../../pricing/tables.ts'
 import { CERTIFICATE_START, createCertificate } from '../certificate.ts'
 import { EPT_START, exceedanceTable, PLT_START, periodLossTable } from '../documents/ord.ts'
 import type { Output } from '../documents/output.ts'
@@ -13,6 +15,12 @@ export function dossier(study: Study, reports: readonly Report[], folder: string
     { ending: '-wording.html', text: wordingPage(study.design, reports), mark: WORDING_MARK },
     { ending: '-ept.csv', text: exceedanceTable(reports), mark: EPT_START },
     { ending: '-plt.csv', text: periodLossTable(reports), mark: PLT_START },
+    ...(reports.some(({ price }) => price)
+      ? [
+          { ending: '-ylt.csv', text: yearLossTable(reports), mark: YLT_START },
+          { ending: '-prices.csv', text: csvText(priceRows(reports)), mark: PRICES_START },
+        ]
+      : []),
     { ending: '-certificate.json', text: certificateText(study, reports, folder), mark: CERTIFICATE_START },
   ]
 }

@@ -9,6 +9,7 @@ import { isCumulative } from '@nexus/runtime/pools/windows'
 import type { Address } from 'viem'
 import { z } from 'zod'
 import { addAuthorShares } from '../../marketplace/sale.ts'
+import { originSchema, type PoolOrigin } from '../../programme/origin.ts'
 import type { PricedHistory, RehearsalSource } from '../../rehearsal/result.ts'
 import type { FeedCatalogue } from '../../terms/written.ts'
 import { type Asset, findAsset } from '../asset.ts'
@@ -72,6 +73,8 @@ export interface PoolDefinition {
   sources?: Readonly<Record<string, RehearsalSource>> | undefined
   /** For the rehearsal: the measurements that were priced. A source must agree with them where the two overlap. It is no term of the pool. */
   histories?: readonly PricedHistory[] | undefined
+  /** For `nexus cover renew`. It is no term of the pool. */
+  origin?: PoolOrigin | undefined
 }
 
 const ONE_BPS = 10_000
@@ -128,6 +131,7 @@ const schema = z.strictObject({
   offers: z.array(offerSchema).min(1).max(100),
   sources: z.record(z.string(), sourceSchema).default({}),
   histories: z.array(historySchema).default([]),
+  origin: originSchema.optional(),
 })
 type WrittenPool = z.infer<typeof schema>
 

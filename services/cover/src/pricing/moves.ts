@@ -1,0 +1,46 @@
+/** Decides how each variable of each place moves to the climate of the cover's year. */
+import type { Report } from '../backtest/report.ts'
+import type { Design } from '../design/design.ts'
+import { combineShifts, isTemperatureUnit, parseShifts, requireEffect } from './shift.ts'
+import { fitTrends, type Levels } from './trend.ts'
+import type { Move } from './variables.ts'
+
+export const placeKey = ({ design, station }: { design: Design; station?: string | null }): string =>
+  JSON.stringify([design.name, station ?? null])
+
+/** A level's zero is arbitrary, so a ratio of two levels means nothing. */
+const LEVEL_UNITS = ['m', 'cm', 'ft', 'hPa']
+
+/** Such an index would move its own yardstick too. */
+const comparesYears = ({ code, design }: Report): boolean =>
+  ['spi', 'rain-of-normal'].includes(code.model.id) ||
+  [code.params, ...design.phases.map(({ params }) => params)].some(
+    params => Boolean(params['normal']) || /\b(years|spi)\s*\(/.test(`${params['expression']}`),
+  )
+
+/** By `placeKey`, for the places at which anything moves. @throws NexusError `bad-change` */
+export function planMoves({ written }: Design, reports: readonly Report[], year: number): Map<string, Move[]> {
+  const { detrend, climateChange, pricing = {} } = written
+  const shifts = climateChange === undefined ? [] : parseShifts(`${climateChange}`)
+  const all = reports
+    .filter(report => !comparesYears(report))
+    .flatMap(report => (report.variables ?? []).map(variable => ({ ...variable, key: placeKey(report) })))
+  requireEffect(shifts, all)
+  const moves = new Map<string, Move[]>()
+  for (const same of Map.groupBy(all, ({ name, unit }) => `${name} ${unit}`).values()) {
+    const isTemperature = same.some(({ unit }) => isTemperatureUnit(unit))
+    const hasNoZero = isTemperature || same.some(({ hasNegatives }) => hasNegatives)
+    const usual = same.some(({ unit }) => LEVEL_UNITS.includes(unit)) ? 'difference' : 'ratio'
+    const kind = hasNoZero ? 'difference' : (pricing.trend ?? usual)
+    const places = same.map(({ levels }): Levels => ({ kind, isTemperature, levels }))
+    const trends = detrend === false ? [] : fitTrends(places, year, detrend === true)
+    for (const [n, variable] of same.entries()) {
+      const { key, name, isAnnual } = variable
+      const { factor, offset } = combineShifts(shifts, variable)
+      const trend = trends[n] ?? null
+      if (trend === null && factor === 1 && offset === 0) continue
+      moves.set(key, [...(moves.get(key) ?? []), { name, isAnnual, trend, factor, offset }])
+    }
+  }
+  return moves
+}

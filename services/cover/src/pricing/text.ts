@@ -1,0 +1,118 @@
+/** A technical price in sentences, for the terminal and the pages. */
+import { percent, type Report } from '../backtest/report.ts'
+import type { JointRisk } from './joint.ts'
+import { findLoading } from './premium-table.ts'
+import { DEFAULT_CAPITAL_PERCENT, DEFAULT_UNCERTAINTY_PERCENT, yearTable } from './settings.ts'
+import type { TechnicalPrice } from './technical-price.ts'
+
+/** What the figures rest on. Empty without a technical price. */
+export function priceBasisText(report: Report): string[] {
+  const { price, counted, design } = report
+  if (!price) return []
+  const { last10, last20, all } = price.burningCost
+  const costs = [
+    ...(last10 === null ? [] : [`last 10 years ${percent(last10)}`]),
+    ...(last20 === null ? [] : [`last 20 years ${percent(last20)}`]),
+    `all ${counted} ${percent(all)}`,
+  ]
+  const { capitalPercent = DEFAULT_CAPITAL_PERCENT, uncertaintyPercent = DEFAULT_UNCERTAINTY_PERCENT } =
+    design.written.pricing ?? {}
+  const lines = [
+    `Burning cost: ${costs.join(', ')}`,
+    `Expected loss for ${price.year}: ${stepsText(report, price).join('; ')}`,
+    tailText(price),
+  ]
+  if (!findLoading(design, 'uncertainty'))
+    lines.push(
+      `Uncertainty: ${uncertaintyPercent} % of the standard error, which is ${percent(price.standardError)} of the limit`,
+    )
+  if (!findLoading(design, 'cost of capital'))
+    lines.push(`Cost of capital: ${capitalPercent} % a year on the whole limit, locked for ${price.lockedDays} days`)
+  if (!price.selection)
+    lines.push('Adverse selection: not tested. That needs payouts, and 15 years of data from before the end of sales')
+  else if (!price.selection.isPredictive)
+    lines.push(
+      `Adverse selection: none found in ${price.selection.signal} (correlation ${price.selection.correlation.toFixed(2)} with the payout). Buyers may know more, such as a forecast`,
+    )
+  return lines
+}
+
+function stepsText({ design }: Report, price: TechnicalPrice): string[] {
+  const { climateChange, pricing = {} } = design.written
+  const moves = price.trends.map(
+    ({ variable, unit, perDecade }) =>
+      `a trend${variable && ` in ${variable}`} of ${perDecade > 0 ? '+' : ''}${Number(perDecade.toPrecision(2))} ${unit} in ten years`,
+  )
+  if (climateChange !== undefined) moves.push(`a climate change of ${climateChange}`)
+  const since = pricing.fromYear === undefined ? '' : ` from ${pricing.fromYear} on`
+  const steps = [`${percent(price.moved)}${since} with ${moves.join(' and ') || 'no trend'}`]
+  if (price.halfLifeYears !== null)
+    steps.push(
+      `${percent(price.weighted)} with weights that halve every ${price.halfLifeYears} years, since the payouts still have a trend`,
+    )
+  else if (yearTable(pricing).weight) steps.push(`${percent(price.weighted)} with the weights of years`)
+  if (price.simulatedYears > 0) steps.push(`${percent(price.simulated)} in simulated years`)
+  if (price.credibility < 1)
+    steps.push(`${percent(price.expectedLoss)} with a weight of ${percent(1 - price.credibility)} for all places`)
+  return steps
+}
+
+function tailText({ oneIn20, oneIn200, pastYears, simulatedYears }: Omit<JointRisk, 'expectedShortfall'>): string {
+  const basis =
+    simulatedYears > 0
+      ? `${simulatedYears.toLocaleString('en')} years simulated from ${pastYears} real ones`
+      : `the ${pastYears} real ${pastYears === 1 ? 'year' : 'years'} alone`
+  const caution = pastYears < 200 ? `. A loss that is rarer than 1 in ${pastYears} can be far higher` : ''
+  return `1-in-20 loss ${percent(oneIn20)} of the limit, 1-in-200 loss ${percent(oneIn200)}, from ${basis}${caution}`
+}
+
+export const togetherText = (together: JointRisk): string =>
+  `Together: the worst 5 % of years cost ${percent(together.expectedShortfall)} on average; ${tailText(together)}`
+
+/** Reasons not to sell at this price. */
+export function priceWarnings({ price, premium, design, trends }: Report): string[] {
+  if (!price || !premium) return []
+  const rate = Number(premium.assets) / Number(design.limit.assets)
+  const { selection, burningCost, year } = price
+  const warnings: string[] = []
+  if (selection?.isPredictive) {
+    const { signal, correlation, selectedLoss, advisedWaitingDays, years } = selection
+    const advice =
+      advisedWaitingDays === null
+        ? 'End sales before that is known, or weight the years that resemble this one'
+        : `End sales earlier, with a waiting period of ${advisedWaitingDays} days`
+    const gain = rate > 0 ? `gets ${(selectedLoss / rate).toFixed(2)} back for each 1` : 'pays nothing for it'
+    warnings.push(
+      `Adverse selection: when sales end, ${signal} can predict the payout (correlation ${correlation.toFixed(2)} in ${years} years). Whoever buys only in the worst-looking third of years ${gain}. ${advice}`,
+    )
+  }
+  if (price.trends.length === 0 && burningCost.last20 !== null && burningCost.last20 > rate)
+    warnings.push(
+      `The last 20 years cost ${percent(burningCost.last20)}, which is more than the premium. If the climate has changed, set "fromYear" in the design's "pricing"`,
+    )
+  const short = price.trends.find(({ toYear }) => toYear < year)
+  if (short) warnings.push(`The history ends long before ${year}, so its trend is followed only to ${short.toYear}`)
+  if (price.trends.length === 0 && design.written.detrend)
+    warnings.push(
+      'Nothing was detrended: that needs 10 years of a series, and an index that compares with no other years',
+    )
+  else if (
+    price.trends.length === 0 &&
+    price.halfLifeYears === null &&
+    trends.some(trend => Math.abs(trend?.z ?? 0) > 3)
+  )
+    warnings.push('The index has a clear trend that is not in the price: set "fromYear" in the design\'s "pricing"')
+  return warnings
+}
+
+/** What a portfolio's price says beyond the rows of its places. */
+export function portfolioPriceText(reports: readonly Report[]): string[] {
+  const price = reports.find(report => report.price)?.price
+  if (!price) return []
+  const moved = reports.filter(report => report.price?.trends.length).length
+  return [
+    `Technical price for ${price.year}, with a trend at ${moved} of ${reports.length} places`,
+    ...(price.together ? [togetherText(price.together)] : []),
+    ...reports.flatMap(report => priceWarnings(report).map(text => `${report.design.name}: ${text}`)),
+  ]
+}

@@ -1,0 +1,131 @@
+/** The part of a price that needs a place's measurements: it summarises them by season, and moves them. */
+import type { Dataset, Observation } from '@nexus/kit/observation'
+import { civilFromDays, daysFromCivil } from '../../../../oracles/shared/calendar.ts'
+import { observationDay } from '../backtest/history/day-of.ts'
+import { columnsOf, PER_MM } from '../backtest/history/rain-columns.ts'
+import type { SeasonDays } from '../backtest/season.ts'
+import type { Signal } from './selection.ts'
+import type { Yearly } from './statistics.ts'
+import { moveValue, type TrendLine } from './trend.ts'
+
+export interface VariableSummary {
+  /** Empty if the history has only one. */
+  name: string
+  unit: string
+  hasNegatives: boolean
+  /** It has one value for each calendar year. */
+  isAnnual: boolean
+  /** Its mean in each season. */
+  levels: Yearly
+  /** Its mean in the last month of sales. */
+  known: Signal['known']
+}
+
+export interface Move {
+  name: string
+  isAnnual: boolean
+  trend: TrendLine | null
+  /** Of the climate change, which follows the trend. */
+  factor: number
+  offset: number
+}
+
+/** In the order of time. An unknown value is NaN. */
+export interface Series {
+  name: string
+  unit: string
+  days: ArrayLike<number>
+  values: Float64Array
+}
+
+const EARLIER_ENDS = [30, 60, 90, 120, 180]
+const MONTH = 31
+
+const variableName = ({ attributes }: Observation) => `${attributes['variable'] ?? attributes['place'] ?? ''}`
+
+export function splitSeries(dataset: Dataset): Series[] {
+  const columns = columnsOf(dataset)
+  if (columns) return [{ name: '', unit: 'mm', days: columns.days, values: columns.amounts.map(one => one / PER_MM) }]
+  const own = dataset.observations.filter(({ attributes }) => attributes['fallback'] !== true)
+  return [...Map.groupBy(own, variableName)].map(([name, observations]) => {
+    const rows = observations.map(({ time, value }) => ({ day: observationDay(time), value }))
+    rows.sort((a, b) => a.day - b.day)
+    return {
+      name,
+      unit: observations[0]?.unit ?? '',
+      days: rows.map(({ day }) => day),
+      values: new Float64Array(rows.map(({ value }) => Number(value ?? Number.NaN))),
+    }
+  })
+}
+
+/** @param seasons those with a result */
+export function summariseSeries(series: Series, seasons: readonly SeasonDays[], waitingDays: number): VariableSummary {
+  const { name, unit, days, values } = series
+  const step = shortestStep(days)
+  const isAnnual = step >= 365
+  // A month's total is dated by its first day, and known only after its last.
+  const lag = step >= 28 ? step + 2 : step - 1
+  const knownAt = (wait: number) =>
+    seasons.map(({ year, first }) => {
+      const end = first - wait - lag
+      return { year, first: end - (isAnnual ? 366 : MONTH), end }
+    })
+  return {
+    name,
+    unit,
+    hasNegatives: values.some(value => value < 0),
+    isAnnual,
+    levels: meanWithin(series, isAnnual ? seasons.map(calendarYear) : seasons),
+    known: [waitingDays, ...EARLIER_ENDS.filter(wait => wait > waitingDays)].map(wait => ({
+      waitingDays: wait,
+      values: meanWithin(series, knownAt(wait)),
+    })),
+  }
+}
+
+function shortestStep(days: ArrayLike<number>): number {
+  let step = 365
+  for (let n = 1; n < days.length && step > 1; n++) step = Math.min(step, (days[n] ?? 0) - (days[n - 1] ?? 0) || step)
+  return step
+}
+
+function calendarYear({ year, end }: SeasonDays): SeasonDays {
+  const last = civilFromDays(end - 1).year
+  return { year, first: daysFromCivil(last, 1, 1), end: daysFromCivil(last + 1, 1, 1) }
+}
+
+/** A span with less than half of the usual values has no mean. */
+function meanWithin({ days, values }: Series, spans: readonly SeasonDays[]): Yearly {
+  let start = 0
+  const found = spans.map(({ year, first, end }) => {
+    while ((days[start] ?? first) < first) start++
+    let [total, count] = [0, 0]
+    for (let row = start; (days[row] ?? end) < end; row++) {
+      const value = values[row] ?? Number.NaN
+      if (Number.isNaN(value)) continue
+      total += value
+      count++
+    }
+    return { year, total, count }
+  })
+  const usual = found.map(({ count }) => count).sort((a, b) => a - b)[found.length >> 1] ?? 0
+  const enough = found.filter(({ count }) => count > 0 && 2 * count >= usual)
+  return new Map(enough.map(({ year, total, count }) => [year, total / count]))
+}
+
+/** The history in the climate of the cover's year. Days between two seasons move with the later one. */
+export function moveDataset(dataset: Dataset, seasons: readonly SeasonDays[], moves: readonly Move[]): Dataset {
+  const calendarYears = seasons.map(calendarYear)
+  const observations = dataset.observations.map(observation => {
+    const move = moves.find(({ name }) => name === '' || name === variableName(observation))
+    if (move === undefined || observation.value === null) return observation
+    const day = observationDay(observation.time)
+    const { year = 0 } = (move.isAnnual ? calendarYears : seasons).find(({ end }) => day < end) ?? seasons.at(-1) ?? {}
+    const value = Number(observation.value)
+    const moved = (move.trend ? moveValue(move.trend, year, value) : value) * move.factor + move.offset
+    const max = observation.unit === '%' && value <= 100 ? 100 : Infinity
+    return { ...observation, value: `${Number(Math.min(max, moved).toFixed(4))}` }
+  })
+  return { ...dataset, observations }
+}
