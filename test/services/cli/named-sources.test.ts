@@ -83,6 +83,26 @@ describe('nexus with a named source', () => {
   }
   const march = (year: number) => ({ from: Date.UTC(year, 2) / 1000, to: Date.UTC(year, 3) / 1000 })
 
+  it('fetches the latest seasons for a renewal', async () => {
+    const cover = [
+      '--place',
+      'Niamey 13.5, 2.1',
+      '--place',
+      'Tahoua 14, 5.25',
+      ...MARCH,
+      '--pays',
+      '992 mm: 0 %, 0 mm: 100 %',
+    ]
+    await run('cover', 'new', 'again.json', '--template', 'rain-sum', ...from('nasa-power'), ...cover)
+    const table = join(cwd, 'again.csv')
+    const whole = readFileSync(table, 'utf8')
+    writeFileSync(table, whole.replace(new RegExp(`^.*,(${YEAR - 1}|${YEAR})-.*\\n`, 'gm'), ''))
+    await sell('again.json')
+    const { changes } = await run('cover', 'renew', 'pool-again.json', '--mirror', publishers.at('nasa-power'))
+    expect(changes[1].after.lastYear).to.be.above(changes[1].before.lastYear)
+    expect(readFileSync(table, 'utf8')).to.equal(whole)
+  })
+
   it('goes from two places to a feed for each, which pays what the back-test does', async () => {
     const places = ['--place', 'Niamey 13.5, 2.1', '--place', 'Tahoua 14, 5.25']
     const pays = ['--pays', '992 mm: 0 %, 0 mm: 100 %']

@@ -140,6 +140,25 @@ describe('the technical price', () => {
     }
   })
 
+  it('moves each variable of a term sheet by itself, and takes no trend from an impossible value', async () => {
+    const rows = years.map(
+      (year, n) => `${year}-01-01,${rain[n]},${30 + n / 4}\n${year}-01-02,0,${n === 3 ? 777 : 30 + n / 4}\n`,
+    )
+    const phases = [
+      { name: 'dry', season: '01-01..01-02', index: 'sum(rain)', pays: drought.pays, limit: '6000 USD' },
+      { name: 'hot', season: '01-01..01-02', index: 'max(tmax)', pays: '39: 0 %, 43: 100 %', limit: '4000 USD' },
+    ]
+    const design = { name: 'Two perils', limit: drought.limit, phases }
+    const { basis, offers } = await createOffers({
+      design,
+      history: `date,rain (mm),tmax (°C)\n${rows.join('')}`,
+      year: 2031,
+    })
+    // Every year becomes 41 °C, which pays half.
+    expect(basis[0]?.technicalPrice?.expectedLoss).to.be.closeTo(0.6 * average(simulate(rain)) + 0.2, 1e-4)
+    expect(offers[0]?.reportDays).to.equal(60)
+  })
+
   it('moves amounts by ratios, so a dry day stays dry', async () => {
     const rising = daily(
       'rain (mm)',

@@ -2,8 +2,9 @@ import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { narrowGrid, withGrid } from '../design/grid.ts'
-import { withCertainPayouts } from '../sheet/certain-payouts.ts'
+import { placeKey } from '../pricing/moves.ts'
 import { priceReports } from '../pricing/price.ts'
+import { withCertainPayouts } from '../sheet/certain-payouts.ts'
 import { backtestHistory } from './backtest-history.ts'
 import { orThirdRelease, UNKNOWN_UNIT, withNewestReaders } from './earlier-code.ts'
 import { findSetting, hasOwnPlaceName, hasSeveralStations, stationTables } from './history/station-tables.ts'
@@ -170,6 +171,8 @@ const MIN_PARALLEL_PLACES = 24
 export async function backtestPlace(study: Omit<Study, 'bytes'>, { place, table }: PlaceInput): Promise<Place> {
   const { design, file } = study
   const { name, station, phases, limit } = place
+  if (study.moves && !study.moves.has(placeKey({ design: place, station: table?.name ?? null })))
+    return { name, report: null, problem: 'nothing moves here, so the first run stands' }
   try {
     if (design.station !== null && table === null) throw noStation(file, station)
     const own = table

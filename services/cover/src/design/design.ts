@@ -3,10 +3,10 @@ import type { Versions } from '@nexus/evidence/packs/versions'
 import { parseChange } from '../backtest/detrend.ts'
 import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { type Loading, parseLoading } from '../backtest/premium.ts'
-import { readSheet } from '../sheet/read.ts'
-import { isSheet, type Sheet } from '../sheet/schema.ts'
 import { parseShifts } from '../pricing/shift.ts'
 import { readYearTable } from '../pricing/year-table.ts'
+import { readSheet } from '../sheet/read.ts'
+import { isSheet, type Sheet } from '../sheet/schema.ts'
 import { combinations } from '../terms/covers/formula.ts'
 import { readJsonText } from './json-text.ts'
 import type { DesignIndex, DesignPhase } from './phase.ts'
@@ -163,6 +163,8 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
     at(['feed'], () => {
       throw refuse('feed: remove it, or gauges and fallback: a named source measures alone')
     })
+  // Only a technical price can change a temperature.
+  if (isSheet(written) && written.climateChange?.includes('°')) written.pricing ??= {}
   const { climateChange, pricing } = written
   if (climateChange !== undefined)
     at(['climateChange'], () => (pricing ? parseShifts(climateChange) : parseChange(climateChange, 'climateChange')))

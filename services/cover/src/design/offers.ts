@@ -9,10 +9,10 @@ import { type CoverPrice, premiumPercent, priceDoubts } from '../backtest/price.
 import type { Report } from '../backtest/report.ts'
 import { backtestEveryPlace } from '../backtest/run.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
-import { type Combine, combineBasket, type Windows } from '../onchain/pools/basket.ts'
 import { withDesignPack } from '../marketplace/design.ts'
+import { type Combine, combineBasket, type Windows } from '../onchain/pools/basket.ts'
 import type { Exposure } from '../pricing/joint.ts'
-import { listExposures, withPricing } from '../pricing/price.ts'
+import { listExposures, withSalePrice } from '../pricing/price.ts'
 import type { TechnicalPrice } from '../pricing/technical-price.ts'
 import { priceWarnings } from '../pricing/text.ts'
 import { reportingDays } from '../programme/deadline.ts'
@@ -86,7 +86,7 @@ export interface DesignOffers {
  */
 export async function offerDesign(study: Study, options: SaleOptions, onPlace?: OnPlace): Promise<DesignOffers> {
   const sale = checkSale(study.design, options)
-  const priced = study.design.written.pricing ? withPricing(study, sale.year) : study
+  const priced = withSalePrice(study, sale.year)
   // What is sold is priced with the operators' own reader, however many places there are.
   const places = await backtestEveryPlace({ ...priced, sealedReaderOnly: true, waitingDays: sale.waitingDays }, onPlace)
   const single = places.length === 1 ? places[0]?.report : null

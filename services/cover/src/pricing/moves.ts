@@ -5,7 +5,7 @@ import { combineShifts, isTemperatureUnit, parseShifts, requireEffect } from './
 import { fitTrends, type Levels } from './trend.ts'
 import type { Move } from './variables.ts'
 
-export const placeKey = ({ design, station }: { design: Design; station?: string | null }): string =>
+export const placeKey = ({ design, station }: { design: { name: string }; station?: string | null }): string =>
   JSON.stringify([design.name, station ?? null])
 
 /** A level's zero is arbitrary, so a ratio of two levels means nothing. */
@@ -35,11 +35,11 @@ export function planMoves({ written }: Design, reports: readonly Report[], year:
     const places = same.map(({ levels }): Levels => ({ kind, isTemperature, levels }))
     const trends = detrend === false ? [] : fitTrends(places, year, detrend === true)
     for (const [n, variable] of same.entries()) {
-      const { key, name, isAnnual } = variable
+      const { key, name, isAnnual, bounds } = variable
       const { factor, offset } = combineShifts(shifts, variable)
       const trend = trends[n] ?? null
       if (trend === null && factor === 1 && offset === 0) continue
-      moves.set(key, [...(moves.get(key) ?? []), { name, isAnnual, trend, factor, offset }])
+      moves.set(key, [...(moves.get(key) ?? []), { name, isAnnual, bounds, trend, factor, offset }])
     }
   }
   return moves

@@ -21,6 +21,14 @@ export function withPricing(study: Study, year: number | undefined): Study {
   return { ...study, design: { ...design, written: { ...design.written, pricing } } }
 }
 
+/** A term sheet is never sold at its burning cost, even if it states no `pricing`. A command's options are no term sheet. */
+export const sellsAtTechnicalPrice = ({ design }: Study): boolean =>
+  design.written.pricing !== undefined || (design.sheet !== undefined && design.file !== null)
+
+/** The study with the price at which its design is sold. */
+export const withSalePrice = (study: Study, year?: number): Study =>
+  sellsAtTechnicalPrice(study) ? withPricing(study, year) : study
+
 /**
  * Gives the reports of a design with `pricing` their expected loss and premium. It changes them in place, so packed years stay packed.
  * @param repeat runs the same back-test on another study, with the places in the same order
@@ -39,7 +47,8 @@ export async function priceReports(
   const moves = planMoves(study.design, reports, year)
   const repeated = moves.size === 0 ? all : await repeat({ ...study, moves })
   const movedReports = new Map(all.map((report, n) => [report, repeated[n]]))
-  for (const report of reports) report.risk = toRisk(report, movedReports.get(report), settings)
+  for (const report of reports)
+    report.risk = toRisk(report, moves.has(placeKey(report)) ? movedReports.get(report) : report, settings)
   const exposures = listExposures(reports)
   const risks = exposures.map(({ risk }) => risk)
   const joint = allocateWorstYears(exposures)

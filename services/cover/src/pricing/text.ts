@@ -5,10 +5,15 @@ import { findLoading } from './premium-table.ts'
 import { DEFAULT_CAPITAL_PERCENT, DEFAULT_UNCERTAINTY_PERCENT, yearTable } from './settings.ts'
 import type { TechnicalPrice } from './technical-price.ts'
 
-/** What the figures rest on. Empty without a technical price. */
+const burningCostNote = ({ design, counted }: Report): string[] =>
+  design.sheet && design.file !== null && counted > 0
+    ? ['These figures are the burning cost. The cover is sold at its technical price: see nexus cover price']
+    : []
+
+/** What the figures rest on. */
 export function priceBasisText(report: Report): string[] {
   const { price, counted, design } = report
-  if (!price) return []
+  if (!price) return burningCostNote(report)
   const { last10, last20, all } = price.burningCost
   const costs = [
     ...(last10 === null ? [] : [`last 10 years ${percent(last10)}`]),
@@ -108,7 +113,7 @@ export function priceWarnings({ price, premium, design, trends }: Report): strin
 /** What a portfolio's price says beyond the rows of its places. */
 export function portfolioPriceText(reports: readonly Report[]): string[] {
   const price = reports.find(report => report.price)?.price
-  if (!price) return []
+  if (!price) return reports.slice(0, 1).flatMap(burningCostNote)
   const moved = reports.filter(report => report.price?.trends.length).length
   return [
     `Technical price for ${price.year}, with a trend at ${moved} of ${reports.length} places`,

@@ -5,13 +5,19 @@ import { observationDay } from '../backtest/history/day-of.ts'
 import { columnsOf, PER_MM } from '../backtest/history/rain-columns.ts'
 import type { SeasonDays } from '../backtest/season.ts'
 import type { Signal } from './selection.ts'
-import type { Yearly } from './statistics.ts'
+import { clamp, type Yearly } from './statistics.ts'
 import { moveValue, type TrendLine } from './trend.ts'
+
+interface Bounds {
+  min: number
+  max: number
+}
 
 export interface VariableSummary {
   /** Empty if the history has only one. */
   name: string
   unit: string
+  bounds: Bounds
   hasNegatives: boolean
   /** It has one value for each calendar year. */
   isAnnual: boolean
@@ -24,6 +30,8 @@ export interface VariableSummary {
 export interface Move {
   name: string
   isAnnual: boolean
+  /** A possible value stays within them, and any other stays as it is. */
+  bounds: Bounds
   trend: TrendLine | null
   /** Of the climate change, which follows the trend. */
   factor: number
@@ -36,6 +44,7 @@ export interface Series {
   unit: string
   days: ArrayLike<number>
   values: Float64Array
+  bounds?: Bounds
 }
 
 const EARLIER_ENDS = [30, 60, 90, 120, 180]
@@ -74,6 +83,10 @@ export function summariseSeries(series: Series, seasons: readonly SeasonDays[], 
   return {
     name,
     unit,
+    bounds: series.bounds ?? {
+      min: -Infinity,
+      max: unit === '%' && !values.some(value => value > 100) ? 100 : Infinity,
+    },
     hasNegatives: values.some(value => value < 0),
     isAnnual,
     levels: meanWithin(series, isAnnual ? seasons.map(calendarYear) : seasons),
@@ -114,18 +127,28 @@ function meanWithin({ days, values }: Series, spans: readonly SeasonDays[]): Yea
   return new Map(enough.map(({ year, total, count }) => [year, total / count]))
 }
 
-/** The history in the climate of the cover's year. Days between two seasons move with the later one. */
+/** Days between two seasons move with the later one. */
+function createMover({ isAnnual, bounds, trend, factor, offset }: Move, all: readonly SeasonDays[]) {
+  const seasons = isAnnual ? all.map(calendarYear) : all
+  let at = 0
+  return (day: number, value: number): number => {
+    if (value === 0 && offset === 0 && trend?.kind !== 'difference') return 0
+    if (!(value >= bounds.min && value <= bounds.max)) return value
+    if (at > 0 && day < (seasons[at - 1]?.end ?? day)) at = 0
+    while (at < seasons.length - 1 && day >= (seasons[at]?.end ?? day)) at++
+    const moved = (trend ? moveValue(trend, seasons[at]?.year ?? trend.toYear, value) : value) * factor + offset
+    return Math.round(clamp(moved, bounds.min, bounds.max) * 1e4) / 1e4
+  }
+}
+
+/** The history in the climate of the cover's year. */
 export function moveDataset(dataset: Dataset, seasons: readonly SeasonDays[], moves: readonly Move[]): Dataset {
-  const calendarYears = seasons.map(calendarYear)
-  const observations = dataset.observations.map(observation => {
-    const move = moves.find(({ name }) => name === '' || name === variableName(observation))
-    if (move === undefined || observation.value === null) return observation
-    const day = observationDay(observation.time)
-    const { year = 0 } = (move.isAnnual ? calendarYears : seasons).find(({ end }) => day < end) ?? seasons.at(-1) ?? {}
-    const value = Number(observation.value)
-    const moved = (move.trend ? moveValue(move.trend, year, value) : value) * move.factor + move.offset
-    const max = observation.unit === '%' && value <= 100 ? 100 : Infinity
-    return { ...observation, value: `${Number(Math.min(max, moved).toFixed(4))}` }
-  })
-  return { ...dataset, observations }
+  const movers = new Map(moves.map(move => [move.name, createMover(move, seasons)]))
+  const moveRows = () =>
+    dataset.observations.map(observation => {
+      const move = movers.get(variableName(observation)) ?? movers.get('')
+      if (move === undefined || observation.value === null) return observation
+      return { ...observation, value: `${move(observationDay(observation.time), Number(observation.value))}` }
+    })
+  return { ...dataset, observations: moveRows() }
 }

@@ -115,9 +115,9 @@ function joinSources(sources: readonly { dataset: string; data: string }[]): Rec
 }
 
 function listNotes(design: Design, { offers: [offer], basis: [basis] }: DesignOffers, startsAt: number): string[] {
-  const { pricing, operatorsPercent } = design.written
+  const { pricing = {}, operatorsPercent } = design.written
   const notes = operatorsPercent ? [`Operators get ${operatorsPercent} % of each premium`] : []
-  if (!pricing || !offer || !basis?.technicalPrice)
+  if (!offer || !basis?.technicalPrice)
     return [...notes, `${design.name} is priced at its burning cost. For a technical price, add "pricing": {} to it`]
   notes.push(
     `Evidence counts until ${offer.reportDays} days after the period. If your data come later, raise "reportDays"`,

@@ -4,6 +4,7 @@ import { openStudy } from '@nexus/cover/backtest/open-study'
 import { premiumPercent, priceDoubts, requirePremium } from '@nexus/cover/backtest/price'
 import type { Report } from '@nexus/cover/backtest/report'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
+import { withSalePrice } from '@nexus/cover/pricing/price'
 import { getCatalogue } from '../catalogue.ts'
 import { type PriceAmount, priceAmount } from '../price-amount.ts'
 import { requireParameters } from '../usage.ts'
@@ -50,7 +51,7 @@ export type PriceCoverErrorCode = BacktestCoverErrorCode | 'bad-loading' | 'no-r
  */
 export async function priceCover(parameters: PriceCoverParameters): Promise<PriceCoverReturnType> {
   requireParameters(parameters, '{ design, history }')
-  return describePrice(await requireSinglePlace(await openStudy(getCatalogue(), parameters)))
+  return describePrice(await requireSinglePlace(withSalePrice(await openStudy(getCatalogue(), parameters))))
 }
 
 /** @throws NexusError `no-result` */

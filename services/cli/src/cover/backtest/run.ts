@@ -14,7 +14,7 @@ import { requirePremium } from '@nexus/cover/backtest/price'
 import type { Place, Report } from '@nexus/cover/backtest/report'
 import { type BacktestResult, runBacktest } from '@nexus/cover/backtest/run'
 import type { Study } from '@nexus/cover/backtest/study'
-import { withPricing } from '@nexus/cover/pricing/price'
+import { sellsAtTechnicalPrice, withPricing } from '@nexus/cover/pricing/price'
 import { inputError } from '@nexus/kit/errors'
 import { nameFlags } from '../../shared/flag-names.ts'
 import { emit, jsonText } from '../../shared/output.ts'
@@ -27,7 +27,11 @@ import { writeOutputs } from './write.ts'
 
 export async function backtest(input: BacktestInput): Promise<void> {
   const { file, settings = [], out: folder = null, overwrite = false, json = false, retain = null } = input
-  const study = choosePrice(await readStudy(file, settings, input, input), input)
+  const study = choosePrice(
+    await readStudy(file, settings, input, input),
+    input,
+    folder !== null || input.year !== undefined,
+  )
   if (overwrite && json && folder === null)
     throw inputError(
       'usage',
@@ -71,7 +75,7 @@ export async function backtest(input: BacktestInput): Promise<void> {
 
 export async function price(input: PriceInput): Promise<void> {
   const { file, settings = [], add, json = false } = input
-  const { design, ...history } = choosePrice(await readStudy(file, settings, input), input)
+  const { design, ...history } = choosePrice(await readStudy(file, settings, input), input, true)
   const loadings = [...design.loadings, ...add.map(text => parseLoading(text, design.limit))]
   const result = await runWithProgress({ ...history, design: { ...design, loadings } })
   if (result.kind === 'portfolio') {
@@ -86,9 +90,14 @@ export async function price(input: PriceInput): Promise<void> {
   emit(json, backtestDocument(report, []), () => priceText(report, premium))
 }
 
-function choosePrice(study: Study, { technical, year }: Pick<PriceInput, 'technical' | 'year'>): Study {
+function choosePrice(
+  study: Study,
+  { technical, year }: Pick<PriceInput, 'technical' | 'year'>,
+  isForSale: boolean,
+): Study {
   const { pricing, climateChange } = study.design.written
-  if (technical || pricing || `${climateChange}`.includes('°')) return withPricing(study, year)
+  if (technical || pricing || (isForSale && sellsAtTechnicalPrice(study)) || `${climateChange}`.includes('°'))
+    return withPricing(study, year)
   if (climateChange !== undefined) parseChange(`${climateChange}`)
   if (year === undefined) return study
   throw inputError('usage', '--year has no effect on the burning cost: add --technical, or "pricing": {} to the design')

@@ -90,6 +90,9 @@ export type PoolInput = Input<typeof poolOptions> & { design: string; more?: rea
 export const renewOptions = {
   year: optional('year', 'Year in which the new cover begins (default: the next)', parseWhole),
   startsAt: optional('time', 'When deposits end and sales begin, in UTC (default: the same day of that year)'),
+  offline: flag('Price the histories as they are, and ask no publisher for the latest data'),
+  mirror: newOptions.mirror,
+  login: newOptions.login,
   out: optional('file', 'The file to write (default: beside the old one, with the new year in its name)'),
   ...jsonOption,
 }

@@ -42,10 +42,14 @@ export async function renewPoolFile(input: RenewInput): Promise<void> {
   const file =
     input.out ?? join(dirname(input.pool), `${name.includes(old) ? name.replace(old, year) : `${name}-${year}`}.json`)
   await requireAbsent(file)
+  const fetched = input.offline
+    ? []
+    : await (await import('./update-histories.ts')).updateHistories(renewal.designs, input)
   const studies = await Promise.all(renewal.designs.map(path => readDesignStudy(path)))
   const progress = lineProgress(process.stderr)
   const { pool, ...programme } = await renewProgramme(renewal, studies, file, progress.show).finally(progress.end)
   await writeJson(file, pool)
+  programme.notes.push(...fetched)
   const lines = [
     `From ${old} to ${year}; sales begin on ${pool.startsAt}. For the loss ratio and return of ${old}: nexus pool show POOL`,
     ...programme.changes.map(changeText),

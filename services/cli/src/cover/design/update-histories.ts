@@ -1,0 +1,32 @@
+import { readStart } from '@nexus/cover/backtest/node/history-files'
+import { recordedArea } from '@nexus/cover/grid/cells'
+import { sourceOfProduct } from '@nexus/cover/grid/products'
+import { historyPath, keepingCopy, updateNamedHistory } from '@nexus/cover/programme/update-history'
+import { downloadCells } from '../../grid/download.ts'
+import { askingOf } from '../../source/asking.ts'
+import { readDesignStudy } from '../backtest/study.ts'
+import { gridOfHistory } from './grid.ts'
+import type { RenewInput } from './options.ts'
+
+/** Fetches the new season of each history that came from a publisher. @returns notes for the seller */
+export async function updateHistories(designs: readonly string[], { mirror, login }: RenewInput): Promise<string[]> {
+  const notes: string[] = []
+  const done = new Set<string>()
+  for (const file of designs) {
+    const { design, catalogue } = await readDesignStudy(file)
+    const path = historyPath(design)
+    if (path === null || done.has(path)) continue
+    done.add(path)
+    const grid = await gridOfHistory(path)
+    const source = grid && sourceOfProduct(grid)
+    if (grid && source) {
+      const start = new TextDecoder().decode((await readStart(path)).bytes)
+      // The first row has a date, or a year and a month.
+      const [, year, month] = /^[^#\n]*?,(\d{4})[-,](\d\d?)\b/m.exec(start) ?? []
+      const from = month && `${year}-${month.padStart(2, '0')}`
+      const asked = { source, from, areas: grid.places.map(recordedArea), variable: grid.variable, mirror, login }
+      notes.push(await keepingCopy(path, () => downloadCells(path, asked)))
+    } else notes.push(...(await updateNamedHistory(design, askingOf(catalogue, { mirror, login }))))
+  }
+  return notes
+}
