@@ -8,6 +8,7 @@ import { limitFindings } from './limit-findings.ts'
 import { findBatch, refuseBatch } from './payouts/batches.ts'
 import { personal } from './personal.ts'
 import type { Rate } from './rates.ts'
+import { exclusionFindings } from './register/exclusions.ts'
 import { reviewRate } from './review/rate.ts'
 import { currentRules } from './rules/adopt.ts'
 import { checkRules } from './rules/check.ts'
@@ -16,6 +17,7 @@ import { checkRules } from './rules/check.ts'
 const CHECKS: readonly ((store: Store, number: number, at: string) => Finding[])[] = [
   (store, number) => limitFindings(store, number) ?? [],
   (store, number, at) => reviewRate(store, number, at)?.findings ?? [],
+  exclusionFindings,
 ]
 
 export interface ApprovalCheck {

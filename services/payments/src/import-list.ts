@@ -16,7 +16,7 @@ import { usedColumns } from './lists/settle-columns.ts'
 import { readSheet } from './lists/sheets.ts'
 import { type ListChoices, type Problem, readList, targetColumn } from './people.ts'
 import { readTable, type Table } from './people-table.ts'
-import type { Template } from './template.ts'
+import { paysCash, type Template } from './template.ts'
 
 export interface ListRequest
   extends Omit<ListChoices, 'kept'>,
@@ -103,7 +103,7 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
     source: {
       sheet,
       cooperative: request.cooperative ?? null,
-      numbers: usedHeaders(header, template)[targetColumn(template)] ?? '',
+      numbers: paysCash(template) ? '' : (usedHeaders(header, template)[targetColumn(template)] ?? ''),
       otherPhones,
     },
   })

@@ -292,7 +292,8 @@ export function nameBook(store: Store): (payment: Payment) => NameCheck | undefi
   const all = store.all<{ name: string; destination: string; bank: string; result: NameResult; found: string }>(
     'SELECT * FROM name_checks',
   )
-  const keyOf = ({ name, destination, bank }: Pick<Payment, 'name' | 'destination' | 'bank'>) =>
+  if (all.length === 0) return () => undefined
+const keyOf = ({ name, destination, bank }: Pick<Payment, 'name' | 'destination' | 'bank'>) =>
     JSON.stringify([name, destination, bank])
   const known = new Map(all.map(one => [keyOf(one), { result: one.result, name: one.found }]))
   return payment => known.get(keyOf(payment))

@@ -74,13 +74,12 @@ function compare(
 export function* listImport(
   store: Store,
   number: number,
-  view?: View,
-): Generator<Listed & { payment: Payment; urgency: number }> {
+  view?: View, columns = '*'): Generator<Listed & { payment: Payment; urgency: number }> {
   const last = lastPayments(store, number)
   const { currency } = importOf(store, number)
   const isFull = view?.showsChangedNumbers === true
   const unusual = findUnusual(store, number).amounts
-  for (const payment of eachPayment(store, number)) {
+  for (const payment of eachPayment(store, number, { columns })) {
     const { row, person, name, destination, amount } = payment
     const before = last.get(personKey(person))
     let { change, urgency } = before
@@ -117,7 +116,7 @@ export function overviewOf(store: Store, number: number, maxShown: number, offse
   const trim = () => first.sort((a, b) => b.urgency - a.urgency).slice(0, end)
   const results: (NameResult | undefined)[] = []
   let [total, people, warnings, otherPayees, otherAmounts] = [0n, 0, 0, 0, 0]
-  for (const { payment, urgency, ...one } of listImport(store, number, view)) {
+  for (const { payment, urgency, ...one } of listImport(store, number, view, 'row, person, name, destination, bank, amount')) {
     people++
     total += BigInt(one.amount)
     results.push(nameOf(payment)?.result)

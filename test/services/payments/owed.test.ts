@@ -7,6 +7,7 @@ import { countStates, openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { overviewOf } from '@nexus/payments/listing'
 import { balances, balanceText } from '@nexus/payments/owed/balances'
 import { eraseBefore } from '@nexus/payments/records'
+import { exclude } from '@nexus/payments/register/exclusions'
 import { type ReplyChoice, readReply } from '@nexus/payments/replies'
 import { tallyImport } from '@nexus/payments/report/tally'
 import { reviewImport, reviewWarnings } from '@nexus/payments/review/review'
@@ -160,6 +161,24 @@ describe('amounts owed', () => {
       purpose: 'June',
     })
     expect({ people, ...differences }).to.include({ people: 1, otherPerson: 1, otherNumber: 1 })
+  })
+
+  for (const provider of ['mobile-money', 'cash'])
+    it(`pays nobody again by ${provider} after a list was numbered anew`, () => {
+      const list = (...rows: string[]): Parameters<typeof add> => [
+        rows.map(row => `${row},North`),
+        { template: readTemplate(provider) },
+        `${HEADER},place`,
+      ]
+      approve(store, Number(add(...list(ANN)).number), 'Peter', at)
+      expect(add(...list(ZED, `5${ANN}`))).to.include({ people: 0, known: 0 })
+      expect(owed()).to.equal('1,800 = 1,800 open')
+    })
+
+  it('approves nobody who was left out since the import', () => {
+    add([ANN, BEN])
+    exclude(store, { person: '02', reason: 'moved away', by: 'Olive', at })
+    expect(() => approve(store, 1, 'Peter', at)).to.throw('made again (row 3)')
   })
 
   it('asks which number is paid, and holds who is not eligible, has not agreed, or is listed twice', () => {

@@ -86,6 +86,10 @@ const commands = {
         'file',
         'New table (CSV) with the ID of each person, the state, and what to say if the person asks',
       ),
+      ledger: optional(
+        'folder',
+        'Also record the orders in this ledger, for its rules and reports. The desk does so by itself',
+      ),
       ...lookOptions,
       ...vaultOptions,
     },

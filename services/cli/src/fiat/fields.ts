@@ -71,6 +71,7 @@ export const smsOptions = {
     optional('language', 'For people whose language is not in the spreadsheet: en, fr, es, sw or ar'),
     'en',
   ),
+  ledger: ledgerOptions.ledger,
   again: flag('Send those again that the gateway refused or did not answer'),
   dryRun: flag('Show how many would be sent, but send nothing'),
   ...lookOptions,

@@ -4,11 +4,12 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { currencyDecimals } from '@nexus/payments/currency'
 import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
-import { count, lines, writePrivate } from '../pay/shared.ts'
+import { followOrders } from '@nexus/payments/payouts/follow'
+import { count, lines, now, writePrivate } from '../pay/shared.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
-import { type VaultOptions, vaultOf } from './shared.ts'
+import { type VaultOptions, vaultOf, withProgramme } from './shared.ts'
 
 /** The answer for a person who asks. */
 const WORDS = {
@@ -21,10 +22,14 @@ const WORDS = {
 }
 
 /** Shows what became of the orders whose payees are in the vault. */
-export async function show(options: LookOptions & VaultOptions & { out?: string }): Promise<void> {
+export async function show(options: LookOptions & VaultOptions & { out?: string; ledger?: string }): Promise<void> {
   const vault = vaultOf(options)
   if (options.out) await requireAbsent(options.out)
-  const orders = await look(options, knownOrders)
+  const orders = await look(options, async network => {
+    if (options.ledger !== undefined)
+      await withProgramme(options, store => followOrders({ store, vault, network }, now()))
+    return knownOrders(network)
+  })
   const replaced = new Set(orders.map(({ order }) => order.replaces))
   const found = orders.flatMap(one => {
     const known = vault.get(one.order.payee)

@@ -4,6 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import { moneyText } from '@nexus/payments/currency'
 import { type KnownOrder, knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
+import { findTextedOrders } from '@nexus/payments/payouts/batches'
 import { isNew, outboxMigrations, release, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
 import { languageOf, type SmsEvent, smsLanguages, smsText } from '@nexus/payments/sms/text'
 import { httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
@@ -14,7 +15,7 @@ import { requireAbsent } from '../shared/files.ts'
 import { look } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
 import type { smsOptions } from './fields.ts'
-import { type Known, newestOf, vaultFiles, vaultOf } from './shared.ts'
+import { type Known, newestOf, vaultFiles, vaultOf, withProgramme } from './shared.ts'
 
 type SmsOptions = Input<typeof smsOptions>
 
@@ -47,11 +48,13 @@ export async function sendSms(options: SmsOptions): Promise<void> {
   const contacts = new Map(newestOf(vault).map(one => [one.person, one]))
   const orders = await look(options, knownOrders)
   const replaced = new Set(orders.map(({ order }) => order.replaces))
+  const texted = await withProgramme(options, findTextedOrders)
   let withoutPhone = 0
   const messages = orders.flatMap((one): Sms[] => {
     const event = eventOf(one)
     const person = vault.get(one.order.payee)?.person
     if (!event || person === undefined || replaced.has(one.orderId)) return []
+    if (event === 'paid' && texted.has(one.orderId)) return []
     const contact = contacts.get(person)
     const phone = contact && phoneOf(contact)
     if (!phone) {

@@ -16,6 +16,7 @@ import { createServer } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
 import { voucherRail } from '../cash/rail.ts'
 import { currencyDecimals } from '../currency.ts'
+import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
 import { ledgerMigrations } from '../ledger.ts'
@@ -46,6 +47,7 @@ export const memberMigrations = [
   ...[answerFilesMigration, bookMigration, signedMigration],
   ...[heardMigration, answerVersionsMigration, heardDetailsMigration],
   wholeFileMigration,
+  paymentFeesMigration,
 ]
 
 /**

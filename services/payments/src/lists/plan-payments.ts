@@ -9,7 +9,7 @@ import { personKey, plainText, retypedKey, targetKey } from '../same-person.ts'
 import { indexByKey } from './key-index.ts'
 
 type Earlier = Pick<Payment, 'id' | 'import' | 'row' | 'person' | 'destination' | 'bank' | 'amount' | 'state'>
-const COLUMNS = 'id, import, row, person, destination, bank, amount, state, completes'
+const COLUMNS = 'id, import, row, person, destination, bank, amount, state'
 
 /** The place of the first person with each ID and each number. The ledger is read past them page by page: both would not fit into memory. */
 const indexPeople = (people: readonly Person[]) => ({
@@ -51,6 +51,7 @@ export function planPayments(
   }
   if (imports.length === 0) return { ...plan, planned: people }
   const parts = findParts(store)
+const completing = new Set(store.all<Earlier>('SELECT id FROM payments WHERE completes IS NOT NULL').map(({ id }) => id))
   /** By a person's place: her payment that has a rest. */
   const rests = new Map<number, PartPayment>()
   const strangers = new Map<number, Problem['kind']>()
@@ -73,17 +74,22 @@ export function planPayments(
       const person = people[place]
       const part = parts.get(payment.id)
       const isRefused = payment.state === 'refused' && !leftToEscrow.has(payment.id) && !part
-      // Rows of two lists can share an ID. A corrected name beside a corrected number is the same person only after a refusal.
-      if (person && owner !== place && isOtherPerson(store, payment, person.name, isRefused)) {
+      // Rows of two lists can share an ID. After a refusal, and at one cash cell, a name that has a word in common is a correction.
+      const isCash = payment.destination.startsWith('cash at ')
+      const isStranger =
+        person &&
+        (owner !== place || isCash) &&
+        isOtherPerson(store, payment, person.name, isRefused || owner === place)
+      const twin = (person && !isStranger) || isRefused ? -1 : findTwin(payment)
+      for (const other of isRefused ? [] : [twin, owner])
+        if (other >= 0 && other !== place) taken.set(other, `row ${payment.row} of import ${number}`)
+      if (isStranger) {
         strangers.set(place, payment.state === 'imported' ? 'duplicate' : 'changed after approval')
         continue
       }
       if (person) plan.earlier.add(number)
       if (person && part && countRest(part) > 0n) rests.set(place, part)
-      if (payment.completes) continue
-      const twin = person || isRefused ? -1 : findTwin(payment)
-      if (twin >= 0) taken.set(twin, `row ${payment.row} of import ${number}`)
-      if (!isRefused && owner >= 0 && owner !== place) taken.set(owner, `row ${payment.row} of import ${number}`)
+      if (completing.has(payment.id)) continue
       if (!person) unlisted.set(key, !isRefused || unlisted.get(key) === true)
       else if (leftToEscrow.has(payment.id))
         changes[place] = 'this voucher was left to the escrow: pay it with `nexus fiat`'
@@ -104,7 +110,7 @@ export function planPayments(
     const kind = strangers.get(place)
     if (kind && change === undefined && !refused) {
       plan.problems.push({ row, kind, column: 'person', problem: `${STRANGER}. ${OWN_IDS}` })
-      plan.held.push({ row, person: person.person, amount: person.amount, kind: 'duplicate' })
+      if (!other) plan.held.push({ row, person: person.person, amount: person.amount, kind: 'duplicate' })
     } else if (rest && request.rests && change === '' && !isWaiting(rest, imports)) {
       plan.planned.push({ ...person, amount: countRest(rest) })
       plan.completed.set(row, rest.id)
@@ -135,12 +141,12 @@ const readDetails = (store: Store, { id }: Earlier) =>
     phone: '',
   }
 
-function isOtherPerson(store: Store, payment: Earlier, name: string, isRefused: boolean): boolean {
+function isOtherPerson(store: Store, payment: Earlier, name: string, mayBeCorrected: boolean): boolean {
   const known = readDetails(store, payment).name
   const sharesWord = plainText(known)
     .split(' ')
     .some(word => plainText(name).split(' ').includes(word))
-  return isOtherName(known, name) && !(isRefused && sharesWord)
+  return isOtherName(known, name) && !(mayBeCorrected && sharesWord)
 }
 
 /** Cash has no number that would show a person under a new ID. @returns a function that finds her place by her name, with her phone or member ID */

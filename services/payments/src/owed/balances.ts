@@ -27,9 +27,11 @@ const FIGURE = {
   paid: 'paid',
 } as const
 
-/** Payments that are not the only word on their amount. All others are added up in the database. */
-const LINKED = `(replaces IS NOT NULL OR completes IS NOT NULL OR id IN (SELECT replaces FROM payments WHERE replaces IS NOT NULL)
-  OR id IN (SELECT payment FROM payment_answers WHERE said = 'unknown' AND source LIKE 'moved %'))`
+/** Payments that are not the only word on their amount. They are taken out of the database's sums, and counted by their amount owed. */
+const LINKED = `id IN (
+  SELECT id FROM payments WHERE replaces IS NOT NULL UNION ALL SELECT replaces FROM payments WHERE replaces IS NOT NULL
+  UNION ALL SELECT id FROM payments WHERE completes IS NOT NULL
+  UNION ALL SELECT payment FROM payment_answers WHERE said = 'unknown' AND source LIKE 'moved %')`
 
 /** What the programme owes in each currency, and where that money is. An amount counts once, however many attempts it took. */
 export function balances(store: Store, purpose?: string): Balance[] {
@@ -50,7 +52,7 @@ export function balances(store: Store, purpose?: string): Balance[] {
   }
   const from = "FROM payments JOIN imports ON number = import WHERE ? IN ('', purpose)"
   const groups = store.all<Attempt & { count: number }>(
-    `SELECT currency, state, amount, count(*) AS count ${from} AND NOT ${LINKED} GROUP BY currency, state, amount`,
+    `SELECT currency, state, amount, count(*) AS count ${from} GROUP BY currency, state, amount`,
     purpose ?? '',
   )
   for (const { currency, state, amount, count } of groups) add(currency, FIGURE[state], BigInt(amount) * BigInt(count))
@@ -62,7 +64,8 @@ export function balances(store: Store, purpose?: string): Balance[] {
     `SELECT id, amount, state, replaces, completes, currency ${from} AND ${LINKED} ORDER BY import`,
     purpose ?? '',
   )
-  for (const attempts of groupAttempts(linked)) {
+  for (const { currency, state, amount } of linked) add(currency, FIGURE[state], -BigInt(amount))
+for (const attempts of groupAttempts(linked)) {
     // A retry can correct the amount.
     const stated =
       attempts.findLast(one => !one.completes && one.state !== 'refused') ?? attempts.findLast(one => !one.completes)

@@ -96,3 +96,13 @@ export const listPending = (store: Store, state: 'imported' | 'sent'): number[] 
       state,
     )
     .map(({ batch }) => batch)
+
+/** The orders whose people the desk texts once they are paid. */
+export const findTextedOrders = (store: Store): Set<Hex> =>
+  new Set(
+    store
+      .all<{ orderId: Hex }>(
+        'SELECT orderId FROM payout_orders JOIN desk_imports ON import = batch WHERE texts IS NOT NULL',
+      )
+      .map(({ orderId }) => orderId),
+  )

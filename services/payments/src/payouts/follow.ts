@@ -1,21 +1,23 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Hex, zeroAddress, zeroHash } from 'viem'
 import { ordersAt } from '../fiat-bridge/contract.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
-import { currencyCode } from '../fiat-bridge/order.ts'
+import { currencyCode, recipientIdOf } from '../fiat-bridge/order.ts'
 import type { Vault } from '../fiat-bridge/vault.ts'
 import { personal } from '../personal.ts'
 import type { Template } from '../template.ts'
 import { findBatch, listOrders, listPending, parseOrder } from './batches.ts'
 import { type ChainOrder, readOrders } from './chain.ts'
-import { dropBatch, recordBatch } from './record.ts'
+import { dropBatch, type NewBatch, recordBatch } from './record.ts'
 
 export interface PayoutDeps {
   store: Store
   vault: Vault
   network: Network
+  /** The programme's officers, if they are known. */
+  terms?: { initiator: Hex; approver: Hex }
 }
 
 const ON_CHAIN = 'the officers on chain'
@@ -32,65 +34,61 @@ const STATES = {
  * Makes the ledger say what the chain says of the register's orders. It also takes in those that the ledger lacks: from commands, from an earlier release,
  * or from after a backup. It only reads the vault, and is safe to repeat and to stop at any moment.
  */
-export async function followOrders(
-  { store, vault, network }: PayoutDeps,
-  at: string,
-  template?: Template,
-): Promise<void> {
+export async function followOrders(deps: PayoutDeps, at: string, template?: Template): Promise<void> {
+  deps.store.atomically(await readChanges(deps, at, template))
+}
+
+/** Reads the chain for `followOrders`. @returns the function that changes the ledger, to call in a transaction */
+export async function readChanges(deps: PayoutDeps, at: string, template?: Template): Promise<() => void> {
+  const { store, vault, network } = deps
   const { client, manifest } = network
   const { chainId } = manifest
   const contract = ordersAt(manifest).address
-  const { timestamp } = await reading(() => client.getBlock())
+  const nowSeconds = Number((await reading(() => client.getBlock())).timestamp)
   const orders = await readOrders(network)
-  store.atomically(() => {
-    // Its money has left another way, so it must be prepared again.
-    for (const number of listPending(store, 'imported'))
-      if (listOrders(store, number).some(({ orderId }) => orders.has(orderId))) dropBatch(store, number)
-    for (const { batch } of store.all<{ batch: number }>('SELECT DISTINCT batch FROM payout_orders')) {
-      const terms = findBatch(store, batch)
-      if (terms?.chainId === chainId && terms.contract === contract)
-        updateBatch(store, batch, orders, Number(timestamp))
-    }
-  })
-  const currencies = new Set(Intl.supportedValuesOf('currency'))
-  const isNew = ({ orderId }: ChainOrder) =>
+  const isNew = ({ orderId }: { orderId: Hex }) =>
     !store.get('SELECT batch FROM payout_orders WHERE orderId = ? AND isOpened = 1', orderId)
-  // Anyone can copy a payee's hash into an order of her own. The first order with it names the true recipient.
-  const owners = new Map<Hex, Hex>()
-  for (const { order } of orders.values()) if (!owners.has(order.payee)) owners.set(order.payee, order.recipientId)
-  const isOwn = ({ order }: ChainOrder) =>
-    owners.get(order.payee) === order.recipientId &&
-    currencies.has(currencyCode(order.currency)) &&
-    vault.get(order.payee) !== null
-  const groups = Map.groupBy(
-    orders.values().filter(isNew).filter(isOwn),
-    ({ order }) => `${order.sendBy} ${order.asset} ${order.currency}`,
-  )
-  for (const group of groups.values()) {
+  const unseen = orders.values().filter(isNew).filter(ownOrderTest(deps, orders))
+  const batches: NewBatch[] = []
+  for (const group of Map.groupBy(unseen, ({ order }) => `${order.sendBy} ${order.asset} ${order.currency}`).values()) {
     const [first] = group
     if (!first) continue
     const asset = await assetAt(network, first.order.asset)
     const block = await reading(() => client.getBlock({ blockNumber: first.blockNumber }))
     const openedAt = new Date(Math.min(Number(block.timestamp) * 1_000, Date.parse(at))).toISOString()
-    store.atomically(() => {
-      const drafts = group.filter(isNew).map(({ orderId, order }) => ({ orderId, order, recipient: NO_RECIPIENT }))
-      if (drafts.length === 0) return
-      const number = recordBatch(store, vault, {
-        orders: drafts,
-        template,
-        by: ON_CHAIN,
-        at: openedAt,
-        chainId,
-        contract,
-        asset,
-        signsOnce: false,
-      })
+    const drafts = group.map(({ orderId, order }) => ({ orderId, order, recipient: NO_RECIPIENT }))
+    batches.push({ orders: drafts, template, by: ON_CHAIN, at: openedAt, chainId, contract, asset, signsOnce: false })
+  }
+  return () => {
+    // Its money has left another way, so it must be prepared again.
+    for (const number of listPending(store, 'imported'))
+      if (listOrders(store, number).some(({ orderId }) => orders.has(orderId))) dropBatch(store, number)
+    for (const { batch } of store.all<{ batch: number }>('SELECT DISTINCT batch FROM payout_orders')) {
+      const terms = findBatch(store, batch)
+      if (terms?.chainId === chainId && terms.contract === contract) updateBatch(store, batch, orders, nowSeconds)
+    }
+    for (const batch of batches) {
+      const missing = batch.orders.filter(isNew)
+      if (missing.length === 0) continue
+      const number = recordBatch(store, vault, { ...batch, orders: missing })
       store.run(
         'UPDATE imports SET approvedBy = importedBy, approvedAt = importedAt, sentAt = importedAt WHERE number = ?',
         number,
       )
-      updateBatch(store, number, orders, Number(timestamp))
-    })
+      updateBatch(store, number, orders, nowSeconds)
+    }
+  }
+}
+
+/** Anyone can copy a payee's hash into an order of her own. Where the officers are not known, the first order with it names the true recipient. */
+function ownOrderTest({ vault, network, terms }: PayoutDeps, orders: ReadonlyMap<Hex, ChainOrder>) {
+  const currencies = new Set(Intl.supportedValuesOf('currency'))
+  const owners = new Map([...orders.values()].reverse().map(({ order }) => [order.payee, order.recipientId]))
+  return ({ order }: ChainOrder): boolean => {
+    const entry = currencies.has(currencyCode(order.currency)) && vault.get(order.payee)
+    if (!entry) return false
+    if (terms) return recipientIdOf({ ...terms, id: vault.recipientKey(entry.person) }) === order.recipientId
+    return owners.get(order.payee) === order.recipientId && isListedAsset(network.manifest, order.asset)
   }
 }
 

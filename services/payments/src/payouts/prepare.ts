@@ -72,7 +72,7 @@ export async function preparePayouts(
   const { template, asset } = terms
   if (!/^\d{1,12}(\.\d{1,18})?$/.test(rate) || !/[1-9]/.test(rate))
     throw inputError('bad-rate', `invalid rate "${rate}": write it like 129.50, with a decimal point and no commas`)
-  await followOrders(deps, at, template)
+  await followOrders({ ...deps, terms }, at, template)
   const ordered = findOrdered(store, 'sent')
   const people = listPayees(store, vault).filter(({ id, held }) => held === null && !ordered.has(id))
   const request = {

@@ -59,6 +59,7 @@ export async function sharePayees({ store, vault }: PayoutDeps, provider: string
       at,
       consent,
       by: 'the programme',
+      sanctions: { checks: [], decisions: entry.sanctions?.decisions ?? [] },
       birthDate,
       nationality,
     })

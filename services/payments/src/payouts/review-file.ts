@@ -7,12 +7,12 @@ import { listPayees } from '../register/payees.ts'
 import { type Review, reviewImport } from '../review/review.ts'
 import type { Template } from '../template.ts'
 import { listPending } from './batches.ts'
-import { followOrders, type PayoutDeps } from './follow.ts'
+import { type PayoutDeps, readChanges } from './follow.ts'
 import { dropBatch, recordBatch } from './record.ts'
 
 /**
- * Reviews the orders of a file as the desk reviews a batch. The ledger gets them from the chain, once they are there.
- * @throws NexusError `mixed-orders`, `already-approved`
+ * Reviews the orders of a file as the desk reviews a batch. Earlier orders on chain count for the rules. It leaves the ledger as it is.
+ * @throws NexusError `mixed-orders`
  */
 export async function reviewOrderFile(
   deps: PayoutDeps,
@@ -24,13 +24,14 @@ export async function reviewOrderFile(
   const [first] = file.orders
   if (!first || new Set(file.orders.map(({ order }) => `${order.asset} ${order.currency}`.toLowerCase())).size > 1)
     throw inputError('mixed-orders', 'the orders of a file must have one token and one currency: sign them again')
-  await followOrders(deps, at, template)
+  const catchUp = await readChanges({ ...deps, terms: first.recipient }, at, template)
   const asset = await assetAt(network, first.order.asset)
   const review = attempt(store, true, () => {
+    catchUp()
     for (const number of listPending(store, 'imported')) dropBatch(store, number)
+    // The same orders can wait in an approved batch, whose payments have their IDs.
     for (const { orderId } of file.orders)
-      if (store.get('SELECT id FROM payout_orders JOIN payments ON id = paymentId WHERE orderId = ?', orderId))
-        throw inputError('already-approved', `order ${orderId} is approved already: see \`nexus pay show\``)
+      store.run('DELETE FROM payments WHERE id IN (SELECT paymentId FROM payout_orders WHERE orderId = ?)', orderId)
     return reviewImport(
       store,
       recordBatch(store, vault, { ...file, template, asset, signsOnce: false, by: '', at }),

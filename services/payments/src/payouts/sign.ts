@@ -6,8 +6,9 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, hashTypedData, isAddressEqual, isHex, parseAbi, recoverAddress } from 'viem'
 import { type Answer, approveImport, checkApproval, requireApprovable, requirePassed } from '../approval.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
-import { importOf } from '../ledger.ts'
+import { eachPayment, importOf } from '../ledger.ts'
 import { listPayees } from '../register/payees.ts'
+import { findDecision, lastCheck } from '../sanctions/records.ts'
 import { screenImport } from '../screen-import.ts'
 import { listOrders, requireBatch } from './batches.ts'
 import { readAllOwed } from './chain.ts'
@@ -85,6 +86,19 @@ async function requireCurrent({ store, vault, network }: PayoutDeps, number: num
     )
 }
 
+/** The bridge screens again, and reads the answers to its hits in the vault. */
+async function shareDecisions({ store, vault }: PayoutDeps, number: number): Promise<void> {
+  const { purpose } = importOf(store, number)
+  const payees = new Map(listOrders(store, number).map(({ row, order }) => [row, order.payee]))
+  for (const payment of eachPayment(store, number)) {
+    const check = lastCheck(store, payment)
+    const said = check?.result === 'hit' && findDecision(store, payment, purpose, check)
+    const payee = payees.get(payment.row)
+    if (said && payee)
+      await vault.keepSanctions(payee, { decisions: [{ ...said, matches: check.matches.map(({ id }) => id) }] })
+  }
+}
+
 /** Keeps the initiator's signature. @throws NexusError `bad-signature`, `not-allowed`, `replaced`, `already-approved` */
 export async function signPayouts(
   deps: PayoutDeps,
@@ -113,6 +127,7 @@ export async function approvePayouts(deps: PayoutDeps, answer: Answer, given: re
     throw inputError('not-signed', `an officer must sign import ${number} first`, { number })
   const [approval = null] = await requireSigned(deps, number, 'approver', given)
   await requireCurrent(deps, number, at)
+  await shareDecisions(deps, number)
   journalOrders(store, listOrders(store, number))
   store.atomically(() => {
     store.run('UPDATE payout_batches SET approval = ? WHERE import = ?', approval, number)

@@ -1,5 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
+import { type Finding, MAX_FINDING_ROWS } from '../finding.ts'
+import { eachPayment, importOf } from '../ledger.ts'
 import { personal } from '../personal.ts'
 import { personKey } from '../same-person.ts'
 import { isOtherName } from './identity.ts'
@@ -64,4 +66,19 @@ export function exclusionFinder(store: Store, purpose: string, ownList?: number)
   const byPerson = Map.groupBy(applying, ({ person }) => person)
   return ({ person, name }: { person: string; name: string }): Exclusion | undefined =>
     byPerson.get(personKey(person))?.find(one => !isOtherName(one.name, name))
+}
+
+/** People of a waiting import who were left out of all payouts since it was made. */
+export function exclusionFindings(store: Store, number: number): Finding[] {
+  const find = importOf(store, number).approvedAt === null ? exclusionFinder(store, '') : null
+  const rows = find
+    ? [
+        ...eachPayment(store, number, { columns: 'row, person, name' })
+          .filter(find)
+          .map(({ row }) => row),
+      ]
+    : []
+  if (rows.length === 0) return []
+  const text = 'The register leaves out people of this import, so it must be made again'
+  return [{ check: 'register', text, problem: null, count: rows.length, rows: rows.slice(0, MAX_FINDING_ROWS) }]
 }

@@ -15,4 +15,5 @@ export const registerMigration = `
   ) STRICT;
   CREATE TABLE import_sources (import INTEGER PRIMARY KEY, source TEXT NOT NULL) STRICT;
   ALTER TABLE payments ADD COLUMN completes TEXT;
+  CREATE INDEX payments_replacing ON payments (replaces) WHERE replaces IS NOT NULL;
   CREATE INDEX payments_completing ON payments (completes) WHERE completes IS NOT NULL`

@@ -129,6 +129,7 @@ export function takeReply(store: Store, given: Reply): Taken {
     if (twice !== null) note(twice)
     if (status === 'refused' && change.state === 'paid') contradictions.push(row.line)
     else if (change.problem !== null) note(change.problem)
+    if (row.status === REVERSAL) note(`row ${row.line}: ${id} was reversed, and is owed again`)
     if (row.fee === '' || doubts.has(id)) return
     const fee = fees.read(row.fee)
     if (fee === null) note(`row ${row.line}: the fee is no clear amount in ${currency}, so it stays unknown`)

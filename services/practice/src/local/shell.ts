@@ -81,10 +81,12 @@ export function openShell({ rpc, layout }: { rpc: LocalRpc; layout: RunLayout },
     const args = [...wordsOf(command), ...flagArguments(flags)]
     appendFileSync(log, `nexus ${args.map(quoted).join(' ')}${by ? `   # as ${nameOf(by, cast)}` : ''}\n`)
     const key = by ? { NEXUS_KEY_ENV: KEY_VARIABLE, [KEY_VARIABLE]: by.privateKey } : {}
+    // A story's orders must not meet the rules of the user's own ledger.
+    const home = args[0] === 'fiat' ? { HOME: path.resolve(layout.root), DATABASE_URL: '' } : {}
     return runCommand({
       args,
       cwd: path.resolve(layout.root),
-      env: { ...network, ...key },
+      env: { ...network, ...key, ...home },
     })
   }
 

@@ -106,7 +106,7 @@ export function addRegister(routes: Routes): void {
       change('left a person out', () => exclude(store, request))
       return {
         to: '/register',
-        done: 'This person is left out. Lists that were submitted before still have her or him.',
+        done: 'This person is left out. What is approved already will still be paid.',
       }
     },
     { again: registerPage },
