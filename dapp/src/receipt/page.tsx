@@ -1,6 +1,7 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { useSuite } from '../chain/suite.tsx'
 import { linkOf } from '../complaint/draft.ts'
+import { fetchCards } from '../control/cards.ts'
 import { Answer } from '../ui/headline.tsx'
 import { Card, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
@@ -49,6 +50,10 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
   const suite = useSuite()
   const { order, asset, all, from, provider, replacedBy, state, isLate, steps, code } = receipt
   const reason = useRead(`reason of ${code}`, () => payoutBehind(suite, receipt, all))
+  const confirmers = useRead(`confirmers of ${code}`, async () => {
+    const { readConfirmers } = await import('@nexus/payout/control/confirmers')
+    return readConfirmers(suite, { account: order.provider, name: provider }, steps[0]?.at ?? 0, await fetchCards())
+  })
   const { decimal, currency } = moneyOf(receipt)
   const money = formats.money(locale, decimal, currency)
   const { lead, next } = standing(words, receipt)
@@ -112,7 +117,9 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
         </Card>
         <Why reason={reason} />
       </Split>
-      <p className="source">{say('receipt.private')}</p>
+      <p className="source">
+        {say('receipt.private')} {say(`receipt.confirmers.${confirmers.data ?? 'unchecked'}`)}
+      </p>
     </article>
   )
 }

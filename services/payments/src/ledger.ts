@@ -293,7 +293,7 @@ export function nameBook(store: Store): (payment: Payment) => NameCheck | undefi
     'SELECT * FROM name_checks',
   )
   if (all.length === 0) return () => undefined
-const keyOf = ({ name, destination, bank }: Pick<Payment, 'name' | 'destination' | 'bank'>) =>
+  const keyOf = ({ name, destination, bank }: Pick<Payment, 'name' | 'destination' | 'bank'>) =>
     JSON.stringify([name, destination, bank])
   const known = new Map(all.map(one => [keyOf(one), { result: one.result, name: one.found }]))
   return payment => known.get(keyOf(payment))

@@ -74,7 +74,9 @@ function compare(
 export function* listImport(
   store: Store,
   number: number,
-  view?: View, columns = '*'): Generator<Listed & { payment: Payment; urgency: number }> {
+  view?: View,
+  columns = '*',
+): Generator<Listed & { payment: Payment; urgency: number }> {
   const last = lastPayments(store, number)
   const { currency } = importOf(store, number)
   const isFull = view?.showsChangedNumbers === true
@@ -116,7 +118,12 @@ export function overviewOf(store: Store, number: number, maxShown: number, offse
   const trim = () => first.sort((a, b) => b.urgency - a.urgency).slice(0, end)
   const results: (NameResult | undefined)[] = []
   let [total, people, warnings, otherPayees, otherAmounts] = [0n, 0, 0, 0, 0]
-  for (const { payment, urgency, ...one } of listImport(store, number, view, 'row, person, name, destination, bank, amount')) {
+  for (const { payment, urgency, ...one } of listImport(
+    store,
+    number,
+    view,
+    'row, person, name, destination, bank, amount',
+  )) {
     people++
     total += BigInt(one.amount)
     results.push(nameOf(payment)?.result)

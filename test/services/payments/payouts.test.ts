@@ -1,4 +1,6 @@
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import {
   approveOrders,
   draftOrders,
@@ -7,6 +9,7 @@ import {
   signOrders,
   stateExchangeRate,
 } from '@nexus/lib/payments'
+import { readSettings } from '@nexus/payments/desk/settings'
 import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
@@ -17,6 +20,7 @@ import { erasePayouts } from '@nexus/payments/payouts/record'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
 import { listPayees } from '@nexus/payments/register/payees'
 import { send } from '@nexus/payments/send'
+import { judgeConfirmers, readConfirmers } from '@nexus/payout/control/confirmers'
 import { expect } from 'chai'
 import { mnemonicToAccount } from 'viem/accounts'
 import { writeContract } from 'viem/actions'
@@ -147,19 +151,17 @@ describe('payouts on chain', () => {
       'bridge::1',
     )
     expect((await register(THREE, 0, { cooperative: 'Island' })).problems).to.have.length(3)
-    await own
-      .open()
-      .add({
-        person: '2',
-        name: 'Yusuf Ali',
-        to: '+254733000091',
-        bank: '',
-        town: '',
-        country: '',
-        consent: 'forms',
-        by: 'Olive',
-        at: now(),
-      })
+    await own.open().add({
+      person: '2',
+      name: 'Yusuf Ali',
+      to: '+254733000091',
+      bank: '',
+      town: '',
+      country: '',
+      consent: 'forms',
+      by: 'Olive',
+      at: now(),
+    })
     await prepare()
     expect(paymentsOf(store, 1).map(({ destination }) => destination)).to.have.members([
       '+254712345021',
@@ -184,6 +186,46 @@ describe('payouts on chain', () => {
     const { findings } = await reviewOrderFile({ store, vault, network: w.network }, file, now())
     expect(findings.map(({ check }) => check)).to.deep.equal(['rule', 'rate'])
     expect(balances(store)).to.deep.equal([])
+  })
+
+  it('take their settings from a file', async () => {
+    const { folder } = w.newProgramme()
+    const { initiator, approver, provider } = w.terms
+    writeFileSync(path.join(folder, 'manifest.json'), JSON.stringify(w.manifest))
+    const read = (more: object) => {
+      const vault = { folder: 'payees', keyFile: 'payees.key' }
+      const payouts = {
+        manifest: 'manifest.json',
+        rpcUrls: ['http://127.0.0.1:1'],
+        vault,
+        initiator,
+        approver,
+        provider,
+        ...more,
+      }
+      writeFileSync(
+        path.join(folder, 'desk.json'),
+        JSON.stringify({ providers: { phones: { template: 'pawapay' } }, payouts }),
+      )
+      return readSettings(path.join(folder, 'desk.json'), {}, async () => w.network)
+    }
+    expect(() => read({})).to.throw('payouts.through is missing')
+    const { payouts, automatic } = read({ through: 'phones' })
+    expect((await payouts?.connect())?.terms).to.deep.include(w.terms)
+    expect([automatic, payouts?.openVault().size()]).to.deep.equal([false, 0])
+  })
+
+  it('say when their provider confirms itself', async () => {
+    const registry = { address: w.manifest.registry, abi: evidenceRegistryAbi } as const
+    const [operators] = await w.network.client.readContract({ ...registry, functionName: 'configuration', args: [1] })
+    const outsider = { account: w.terms.provider }
+    expect(await readConfirmers(w.network, { account: operators[0] ?? expect.fail() }, 2 ** 39, [])).to.equal(
+      'provider',
+    )
+    expect(await readConfirmers(w.network, outsider, 2 ** 39, [])).to.equal('unchecked')
+    const cards = operators.map(() => ({ organisation: 'Example Mutual' }))
+    expect(judgeConfirmers(outsider, operators, 3, cards)).to.equal('one')
+    expect(judgeConfirmers({ ...outsider, name: 'example mutual' }, operators, 3, cards)).to.equal('provider')
   })
 
   it('have their steps in the SDK, for more orders than one transaction takes', async () => {

@@ -4,6 +4,8 @@ import { moneyText } from '@nexus/payments/currency'
 import { currencyCode, railName } from '@nexus/payments/fiat-bridge/order'
 import { findReceipt } from '@nexus/payments/fiat-bridge/receipt'
 import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
+import { readConfirmers } from '@nexus/payout/control/confirmers'
+import { readCardsBeside } from '../shared/cards.ts'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 
@@ -15,6 +17,12 @@ const MEANINGS = {
   returned: 'it was not paid, and the money is owed to the person again',
 } as const
 
+const CONFIRMERS = {
+  provider: 'the provider also confirms its own payments',
+  one: 'one organisation confirms payments alone. If it is the provider, it confirms itself',
+  unchecked: 'nobody has checked that those who confirm payments are separate from the provider',
+} as const
+
 /** Shows the payment of a receipt from the chain alone. It needs no vault, and names no person. */
 export async function checkReceipt(text: string, options: LookOptions): Promise<void> {
   const wanted = readReceiptCode(text.replace(/^.*#\/r\//s, '')) // people also paste the link
@@ -23,8 +31,21 @@ export async function checkReceipt(text: string, options: LookOptions): Promise<
       text,
     })
   const { code } = wanted
-  const { orderId, order, account, asset, approvedAt, state, transaction } = await look(options, network =>
-    findReceipt(network, wanted),
+  const { orderId, order, account, asset, approvedAt, state, transaction, confirmers } = await look(
+    options,
+    async network => {
+      const found = await findReceipt(network, wanted)
+      const cards = await readCardsBeside(options.manifest)
+      return {
+        ...found,
+        confirmers: await readConfirmers(
+          network,
+          { account: found.order.provider },
+          Date.parse(found.approvedAt) / 1_000,
+          cards,
+        ),
+      }
+    },
   )
   const currency = currencyCode(order.currency)
   const { amount, assets, provider } = order
@@ -43,6 +64,7 @@ export async function checkReceipt(text: string, options: LookOptions): Promise<
     rail,
     approvedAt,
     transaction,
+    confirmers,
   }
   emit(options.json === true, document, () =>
     rows(`${code}: ${state}`, [
@@ -50,6 +72,7 @@ export async function checkReceipt(text: string, options: LookOptions): Promise<
       ['state', meaning],
       ['account on the list', account],
       ['provider', `${provider}, by ${rail}`],
+      ...(rail === 'token' ? [] : [['confirmation', CONFIRMERS[confirmers]] as const]),
       ['approved', `${approvedAt}, in ${transaction}`],
     ]),
   )

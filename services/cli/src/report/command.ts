@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
@@ -12,8 +11,8 @@ import type { Audience } from '@nexus/payout/report/figures'
 import { reportFiles } from '@nexus/payout/report/page'
 import { reasonLines } from '@nexus/payout/report/reasons'
 import { differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
-import { CARDS_FILE } from '@nexus/runtime/network/card'
 import type { Command } from 'commander'
+import { readCardsBeside } from '../shared/cards.ts'
 import { action, build, group } from '../shared/define.ts'
 import { type Input, optional, optionalList, required } from '../shared/fields.ts'
 import { readDocument, readJson, requireAbsent } from '../shared/files.ts'
@@ -89,11 +88,6 @@ function textOf({ figures, tables, period, lastBlock, control }: Report): string
     ...(reasons.length === 0 ? [] : ['', 'Why money was released', ...reasons]),
     ...(control ? ['', sentences['control.title'], ...control.statements.map(line => `  ${printable(line)}`)] : []),
   ].join('\n')
-}
-
-async function readCardsBeside(manifest: string | undefined): Promise<unknown[]> {
-  const file = manifest && path.join(path.dirname(manifest), CARDS_FILE)
-  return file && existsSync(file) ? [await readJson(file)].flat() : []
 }
 
 async function make(audience: Audience, options: Input<typeof donorOptions>): Promise<void> {

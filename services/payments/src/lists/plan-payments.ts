@@ -51,7 +51,9 @@ export function planPayments(
   }
   if (imports.length === 0) return { ...plan, planned: people }
   const parts = findParts(store)
-const completing = new Set(store.all<Earlier>('SELECT id FROM payments WHERE completes IS NOT NULL').map(({ id }) => id))
+  const completing = new Set(
+    store.all<Earlier>('SELECT id FROM payments WHERE completes IS NOT NULL').map(({ id }) => id),
+  )
   /** By a person's place: her payment that has a rest. */
   const rests = new Map<number, PartPayment>()
   const strangers = new Map<number, Problem['kind']>()

@@ -65,7 +65,7 @@ export function balances(store: Store, purpose?: string): Balance[] {
     purpose ?? '',
   )
   for (const { currency, state, amount } of linked) add(currency, FIGURE[state], -BigInt(amount))
-for (const attempts of groupAttempts(linked)) {
+  for (const attempts of groupAttempts(linked)) {
     // A retry can correct the amount.
     const stated =
       attempts.findLast(one => !one.completes && one.state !== 'refused') ?? attempts.findLast(one => !one.completes)

@@ -103,8 +103,8 @@ export const countRest = (
 /** Parts can arrive after a rest or a retry was approved. That payment is then not sent. */
 export function leaveOutOverpayments(store: Store, number: number): void {
   const parts = findParts(store)
-if (parts.size === 0 && !store.get('SELECT id FROM payments WHERE completes IS NOT NULL LIMIT 1')) return
-const followers = store.all<Payment>(
+  if (parts.size === 0 && !store.get('SELECT id FROM payments WHERE completes IS NOT NULL LIMIT 1')) return
+  const followers = store.all<Payment>(
     "SELECT id, completes, replaces FROM payments WHERE import = ? AND state = 'approved' AND (completes IS NOT NULL OR replaces IS NOT NULL)",
     number,
   )
