@@ -4,9 +4,11 @@ import { unzipPack } from '@nexus/evidence/aep/zip'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY } from '@nexus/practice/local/scenario'
+import { hashCard } from '@nexus/runtime/network/card'
 import { expect } from 'chai'
 import type { BrowserContextOptions, Page, Route } from 'playwright-core'
 import { type Hex, keccak256, stringToHex } from 'viem'
+import { sign } from 'viem/accounts'
 import { fixture } from '../releases/run-folder.ts'
 import { anchorReport } from '../services/cli/anchor-report.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
@@ -83,6 +85,37 @@ describe('measurements and operators on the web pages', () => {
     await page.getByRole('button', { name: 'Show' }).click()
     await page.getByText('This is void').waitFor()
     await page.getByText(/It was found wrong/).waitFor()
+  })
+
+  it('say who runs the operators by their signed cards only, and who holds power', async () => {
+    const { chainId, registry } = session.run.manifest
+    const unused = {
+      version: 1,
+      pqPublicKey: '',
+      pqPublicKeyHash: keccak256('0x'),
+      certificate: null,
+      issuedAt: 1,
+    } as const
+    const common = { ...unused, chainId, registry, url: 'https://relayer.invalid', organisation: '<b>Kilimo</b>' }
+    const cards = await Promise.all(
+      accounts.operators.map(async ({ address: operator, privateKey }) => ({
+        ...common,
+        operator,
+        signature: await sign({ hash: hashCard({ ...common, operator }), privateKey, to: 'hex' }),
+      })),
+    )
+    const says = (text: string | RegExp) => page.getByText(text).first().waitFor()
+    await open('/operators')
+    await says('Operators that have not said here who runs them: 7 of 7.')
+    await says(/holds every power|seats hold power together/)
+    expect(await isTooWide(page)).to.equal(false)
+    await page.route('**/operators.json', route => route.fulfill({ json: cards }))
+    await page.goto(`${session.run.url}/#/payout/${session.run.outcome.policies[0]?.settleTx}`)
+    await says('Run by one organisation, which calls itself “<b>Kilimo</b>”.')
+    for (const card of cards.slice(0, 2)) card.organisation = 'World Bank'
+    await page.reload()
+    await says('Operators that have not said here who runs them: 2 of 7.')
+    expect(await page.content()).not.to.include('World Bank')
   })
 
   it('list what each operator signed, and what it refused to sign', async () => {

@@ -1,4 +1,7 @@
+import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
@@ -21,6 +24,7 @@ import { createKeeper } from '@nexus/payout/keeper/create'
 import { keeperFollower } from '@nexus/payout/keeper/follower'
 import { startKeeper } from '@nexus/payout/keeper/keeper'
 import { keeper as keeperRole } from '@nexus/payout/keeper/role'
+import { directStore } from '@nexus/payout/reconstruct/store'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { ownArtifact } from '@nexus/runtime/create2'
 import type { Running } from '@nexus/runtime/lifecycle'
@@ -174,6 +178,25 @@ describe('services that follow their network (long)', () => {
     expect(alarms().join()).to.include(`add "${new URL(cards[2].url).host}" to network.consent`)
     edit(file, { network: { consent: [] } })
     expect((await followRelayer(file)).peers).to.deep.equal([])
+  })
+
+  it('follows no redirect of the host or of a store', async () => {
+    const server = createServer(({ url }, reply) => reply.writeHead(302, { location: `${host.url}${url}` }).end())
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const source = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    try {
+      expect((await followKeeper(freshKeeper())).adoptedStores).to.have.length(4)
+      host.requested.length = 0
+      expect((await followRelayer(fresh(relayerFile(0), { network: { source } }))).peers).to.deep.equal([])
+      expect(
+        await directStore(source)
+          .zip('0x01')
+          .catch(error => error.code),
+      ).to.equal('store-unreachable')
+      expect(host.requested).to.deep.equal([])
+    } finally {
+      server.close()
+    }
   })
 
   it('follows a move, and keeps it when the host serves older, empty, broken or no files', async () => {

@@ -7,7 +7,7 @@ import type { Submit } from '@nexus/runtime/submit'
 import type { Transport } from '@nexus/runtime/transport'
 import { createCoverWork } from '../legacy/keeper/covers-work.ts'
 import { createSeasonWork } from '../legacy/keeper/seasons.ts'
-import { firstOf, packSource } from '../reconstruct/store.ts'
+import { directStore, firstOf, packSource } from '../reconstruct/store.ts'
 import { createAccusations } from './accusations.ts'
 import type { KeeperConfig } from './config.ts'
 import { createCovers } from './covers/book.ts'
@@ -81,7 +81,9 @@ export function createChores(deps: ChoresDeps): Chores {
       ? [
           createAccusations({
             ...{ chain, store, submit, log, bonds: config.accuse.bonds },
-            packs: firstOf(config.accuse.packs.map(packSource)),
+            packs: firstOf(
+              config.accuse.packs.map(at => (config.adoptedStores?.includes(at) ? directStore(at) : packSource(at))),
+            ),
           }),
           createEquivocations({
             ...{ chain, store, submit, log, transport, bonds: config.accuse.bonds, registry },

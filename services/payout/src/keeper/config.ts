@@ -89,7 +89,10 @@ export const keeperSchema = payingServiceSchema.extend({
     .min(0)
     .default(7 * 86_400),
 })
-export type KeeperConfig = z.infer<typeof keeperSchema>
+export type KeeperConfig = z.infer<typeof keeperSchema> & {
+  /** Those of `accuse.packs` that come from operators' cards. */
+  adoptedStores?: readonly string[]
+}
 
 /** @throws NexusError `bad-config` */
 export function readKeeperConfig(file: string): KeeperConfig {

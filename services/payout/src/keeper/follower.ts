@@ -12,6 +12,7 @@ export const keeperFollower: Follower<KeeperConfig> = {
   withCards(config, cards) {
     const bonds = config.accuse?.bonds ?? config.chain.bonds
     const packs = [...new Set([...(config.accuse?.packs ?? []), ...publicStoresOf(cards)])]
-    return bonds && packs.length > 0 ? { ...config, accuse: { bonds, packs } } : config
+    const adoptedStores = packs.filter(url => !config.accuse?.packs.includes(url))
+    return bonds && packs.length > 0 ? { ...config, accuse: { bonds, packs }, adoptedStores } : config
   },
 }

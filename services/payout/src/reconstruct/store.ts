@@ -24,6 +24,11 @@ export interface PackSource {
 export const packSource = (store: string): PackSource =>
   /^https?:\/\//.test(store) ? operatorStore(store.replace(/\/+$/, '')) : folderStore(store)
 
+/** For a store that somebody else has named: a redirect could lead to a private address. */
+export const directStore = (url: string): PackSource => ({
+  zip: aepId => fetchFile(`${url}/packs/${aepId}.zip`, { followsRedirects: false }),
+})
+
 const tooLarge = (where: string, bytes: number, maxBytes = MOST_BYTES) =>
   verificationError('pack-too-large', `${where} has ${bytes} bytes, and may have ${maxBytes}`, { where, bytes })
 
@@ -62,10 +67,13 @@ const operatorStore = (url: string): PackSource => ({
 /** A file that a server publishes; null if it has none of this name. @throws NexusError `store-unreachable` (75), `pack-too-large` */
 export async function fetchFile(
   file: string,
-  { maxBytes = MOST_BYTES, timeoutMs = 60_000 } = {},
+  { maxBytes = MOST_BYTES, timeoutMs = 60_000, followsRedirects = true } = {},
 ): Promise<Uint8Array | null> {
   try {
-    const response = await fetch(file, { signal: AbortSignal.timeout(timeoutMs) })
+    const response = await fetch(file, {
+      redirect: followsRedirects ? 'follow' : 'error',
+      signal: AbortSignal.timeout(timeoutMs),
+    })
     if (response.status === 404) return null
     if (!response.ok || !response.body) throw new Error(`HTTP ${response.status}`)
     const parts: Uint8Array[] = []
