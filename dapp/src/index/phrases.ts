@@ -1,3 +1,4 @@
+import { indexKind } from '@nexus/cover/wording/index-kind'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { unitOfIndex } from '@nexus/kit/index-unit'
@@ -8,28 +9,10 @@ import { placeOf } from './places.ts'
 import { askSheetWords } from './sheet-words.ts'
 import type { Trigger } from './trigger.ts'
 
-const names: Readonly<Record<string, MessageKey>> = {
-  'dry-spell': 'index.dry-spell',
-  'rain-sum-extreme': 'index.rain-sum-extreme',
-  'rain-sum': 'index.rain-sum',
-  'rain-after-start': 'index.rain-after-start',
-  'hot-days': 'index.hot-days',
-  'storm-pressure': 'index.storm-pressure',
-  'area-yield': 'index.area-yield',
-  'rain-of-normal': 'index.rain-of-normal',
-  'river-level': 'index.river-level',
-  uptime: 'index.uptime',
-  learned: 'index.learned',
-  expression: 'index.expression',
-  plan: 'index.plan',
-  spi: 'index.spi',
-  'quake-max-magnitude': 'index.quake-max-magnitude',
-}
-
 /** The name of an index with its place, such as "Strongest earthquake within 50 km, near Hualien City (Taiwan)". */
 export function indexName(words: Words, feed: FeedSpec): string {
   const sheet = feed.params['expression'] === undefined ? null : askSheetWords()
-  const name = sheet?.capitalise(sheet.indexWords(feed.params, words.language)) ?? kindOf(words, feed)
+  const name = sheet?.capitalise(sheet.indexWords(feed.params, words.language)) ?? indexKind(words.say, feed)
   const place = placeOf(words.locale, feed)
   return place === null ? name : words.say('index.near', { name, place })
 }
@@ -41,23 +24,6 @@ export const indexTitle = (words: Words, feed: FeedSpec | null): string =>
     : placeOf(words.locale, feed) === null
       ? `${indexName(words, feed)} (${datasetTitle(feed.source.dataset)})`
       : indexName(words, feed)
-
-const SERIES_OPERATIONS = ['sum', 'mean', 'least', 'most', 'count', 'longest', 'excess'] as const
-
-function kindOf({ say }: Words, { model, params }: FeedSpec): string {
-  if (model === 'delivered') return say(params['unit'] === 'm3' ? 'index.water' : 'index.energy')
-  if (model === 'series') {
-    const { operation = 'sum', when = '', members, normal } = params
-    if (members !== undefined) return say('index.series.members', { when: `${members}` })
-    const known = SERIES_OPERATIONS.find(one => one === operation)
-    const name = known && say(`index.series.${known}`, { when: `${when}` })
-    if (name) return normal === undefined ? name : say('index.series.normal', { name })
-  }
-  if (model === 'rain-sum-extreme' && Number(params['days']) === 1) return say('index.wettest-day')
-  if (model === 'river-level' && Number(params['days'] ?? 1) === 1) return say('index.river-peak')
-  const values = Object.fromEntries(Object.entries(params).map(([name, value]) => [name, `${value}`]))
-  return say(names[model] ?? 'index.other', { ...values, model })
-}
 
 /** The unit of a feed's index, as its pack or its source spells it. */
 export const indexUnit = ({ model, source, params }: FeedSpec): string =>

@@ -1,7 +1,14 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
+import { openBridgeJournal } from '@nexus/payments/journal/bridge'
+import { mayStart } from '@nexus/payments/premiums/buy'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { openCalls } from '@nexus/runtime/calls'
 import { systemClock } from '@nexus/runtime/clock'
-import { createLog } from '@nexus/runtime/log'
+import { createLog, silentLog } from '@nexus/runtime/log'
 import { openPostgres } from '@nexus/runtime/postgres'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { httpTransport } from '@nexus/runtime/transport'
@@ -22,6 +29,8 @@ import {
   salesMigration,
 } from '../../../services/payments/src/premiums/sales.ts'
 import { startPostgres } from '../../support/postgres.ts'
+import { seededRandom } from '../../support/power-cut/random.ts'
+import { openBackups } from '../payments/journal/disk.ts'
 
 const MINUTE = 60_000
 
@@ -85,7 +94,7 @@ describe('premiums at pawaPay', () => {
       addSale(store, {
         id: `S${ending}`,
         cover: zeroHash,
-        holder: zeroAddress,
+        holder: `0x${ending}`,
         recipientId: `0x${ending}`,
         attempt: 0,
         payee: `0x${ending}`,
@@ -123,6 +132,50 @@ describe('premiums at pawaPay', () => {
   }
   const movesOn = (ending: number) =>
     server.wallet.entries.filter(({ phone }) => phone.endsWith(`${ending}`)).map(({ cents }) => cents)
+
+  it('buy one cover or go back, whenever the database or its journal is restored (INV-PAY-14)', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-sales-'))
+    const random = seededRandom(Number(BigInt.asIntN(31, BigInt(process.env['NEXUS_FUZZ_SEED'] ?? 70))))
+    const vault = { folder, keyFile: path.join(folder, 'key') }
+    const open = () =>
+      openBridgeJournal(
+        openStore(path.join(folder, 'data/bridge.db'), bridgeMigrations),
+        { vault },
+        'secret',
+        silentLog,
+      )
+    const [database, journal] = [openBackups(path.join(folder, 'data')), openBackups(`${vault.keyFile}.journal`)]
+    const endings = [20, 21, 22, 23, 24, 26, 27, 29, 30, 50, 51, 52, 53, 54, 55, 56, 57]
+    const bought: string[] = []
+    let store = open()
+    let seller = askFor(endings, store)
+    for (let step = 0; step < 24; step++) {
+      database.take()
+      journal.take()
+      isDown = random() < 0.1
+      await seller.pass(2)
+      for (const sale of findSales(store, "state = 'paid'").filter(() => random() < 0.4)) {
+        const state = random() < 0.5 ? 'buying' : 'refunding'
+        changeSale(store, sale, { state, purchase: `buy-covers:${sale.id}`, dueMs: 1 }, 0)
+        const deps = { store, calls: openCalls(store), clock: { ...systemClock, nowMs: () => 0 } }
+        if (mayStart(deps, `buy-covers:${sale.id}`)) bought.push(sale.id)
+      }
+      if (step % 4 < 3) continue
+      const { restore, copies } = step > 8 && random() < 0.4 ? journal : database
+      store.close()
+      restore(copies[Math.floor(random() * copies.length)] ?? '')
+      store = open()
+      seller = askFor([], store)
+    }
+    store.close()
+    rmSync(folder, { recursive: true })
+    expect(bought).not.to.deep.equal([])
+    for (const ending of endings) {
+      const [premium = 0, ...refunds] = movesOn(ending)
+      const covers = bought.filter(id => id === `S${ending}`)
+      expect(covers.length + refunds.length, `${ending}`).to.be.at.most(premium > 0 ? 1 : 0)
+    }
+  })
 
   it('count as paid only when two reports agree on the price, and go back whole, once', async () => {
     const pays = [21, 23, 24, 25, 26, 30, 31, 50]

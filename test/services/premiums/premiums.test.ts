@@ -230,7 +230,7 @@ describe('premiums by mobile money (long)', () => {
       await alarm('premium-texts')
       shop.gateway.account.hasCredit = true
       expect(await textTo(akinyi)).to.equal(
-        `Shamba Coop: you paid 501 KES. Maize is insured for up to about 10,010 KES, 2018-02-01 to 2018-02-10. A measurement decides the payout, not your loss. It comes to this phone. Questions: 0800 720 600. https://cover.example.org/#/cover/${maize}`,
+        `Shamba Coop: you paid 501 KES. Maize is insured for up to about 10,010 KES, 2018-02-01 to 2018-02-10. Rain in the driest 10 days, 2018-02-01 to 2018-02-10: pays below 20 mm, 100% at 0 mm. A measurement decides the payout, not your loss. It comes to this phone. Questions: 0800 720 600. https://cover.example.org/#/cover/${maize}`,
       )
       // 10,010 / 129.5 = 77.2972972…
       expect(await poolsOn(world.rpc, world).purchases(maize)).to.deep.equal([

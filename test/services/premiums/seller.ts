@@ -53,13 +53,15 @@ interface SellerOptions {
   rpcUrl: string
   offers: { cover: Hex; name: string; rate: string }[]
   times?: { confirmMs?: number; buyMs?: number; lateMs?: number }
+  /** Further settings of `premiums`. */
+  more?: object
   shop?: { maxOrdersPerHour?: number }
 }
 
 /** A seller's bridge as a process of its own, with pawaPay's sandbox and a gateway for SMS. */
 export async function openSeller(
   world: Pick<RecordsWorld, 'file' | 'manifest' | 'manifestFile'>,
-  { name, rpcUrl, offers, times, shop }: SellerOptions,
+  { name, rpcUrl, offers, times, shop, more }: SellerOptions,
 ) {
   const folder = world.file(name)
   const file = (name: string) => path.join(folder, name)
@@ -102,6 +104,7 @@ export async function openSeller(
       shop,
       confirmMs: 200,
       ...times,
+      ...more,
     },
   })
 

@@ -142,6 +142,11 @@ describe('a text message about a payment', () => {
       expect(readReply(status, body, texts).delivery, `${status} ${body}`).to.equal(expected)
   })
 
+  it('is not sent if the gateway names no recipient', () => {
+    const body = '{"SMSMessageData":{"Message":"Sent to 0/1 Total Cost: 0","Recipients":[]}}'
+    expect(readReply(201, body, {}).delivery).to.equal('deferred')
+  })
+
   it('is sent once by two senders with one database', async () => {
     const deliver = httpGateway(settings(), {})
     const all = ['10', '11', '12'].map(to)

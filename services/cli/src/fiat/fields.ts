@@ -62,7 +62,10 @@ export const orderOptions = {
 }
 
 export const smsOptions = {
-  pages: required('url', 'Your web pages, such as https://pay.example.org: messages link to the receipt'),
+  pages: optional(
+    'url',
+    'Your web pages, such as https://pay.example.org: messages link to the receipt. With --payer and --ask, they need no link',
+  ),
   out: optional('file', 'New table (CSV) of numbers and messages, to upload to a gateway'),
   gateway: optional('file', 'Gateway that sends them (JSON), described in services/payments/src/sms/README.md'),
   payer: optional('name', 'Who pays, as people know it. Without it, messages look like those of strangers'),
@@ -92,6 +95,7 @@ export const sellOptions = {
   cover: optional('id', 'One of the covers that the bridge sells (default: its only one)'),
   consent: importOptions.consent,
   by: byField,
+  paidBy: optional('name', 'Who has paid you for these people, such as their cooperative. No phone is asked for money'),
   retry: flag('Ask those again whose sale was declined or refunded'),
   ...listOptions,
   amount: optional('amount', 'The sum insured of the one buyer, or of everybody in a list that has no amounts'),
@@ -102,6 +106,10 @@ export const sellOptions = {
 
 export const salesOptions = {
   out: optional('file', "New table (CSV) with each buyer's ID, sale, state and price"),
+  complaints: flag('List the complaints that came by phone'),
+  complaint: optional('reference', 'Show one complaint'),
+  answer: optional('text', 'Answer that complaint by SMS'),
+  claimFile: optional('file', 'Write that complaint as a claim for `nexus grievance open`'),
   close: optional('sale', 'End the alarm of an unclear sale that you have settled. It moves no money'),
   by: byField,
   ...bridgeOptions,

@@ -5,10 +5,11 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { ExitCode, inputError } from '@nexus/kit/errors'
 import { printWarning } from '@nexus/kit/tables/list'
 import { currencyDecimals, moneyText, parseMoney } from '@nexus/payments/currency'
-import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { connectSales, type SalesClient } from '@nexus/payments/premiums/client'
+import { compareMembers, MAYBE_CORRECTED, readMembers } from '@nexus/payments/premiums/members'
 import type { ListedSale } from '@nexus/payments/premiums/routes'
 import type { Buyer } from '@nexus/payments/premiums/start'
+import { isScoped, scopedId } from '@nexus/payments/register/identity'
 import { readTemplate } from '@nexus/payments/template'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import { httpTransport } from '@nexus/runtime/transport'
@@ -17,6 +18,7 @@ import { count, lines, MAX_BYTES, nameOf, people, reading, writePrivate } from '
 import type { Input } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
+import { handleComplaints } from './complaints.ts'
 import type { salesOptions, sellOptions } from './fields.ts'
 import { vaultFiles } from './shared.ts'
 
@@ -52,13 +54,25 @@ async function readBuyers(options: SellOptions, place: { country: string; curren
   if (list === undefined && id && phone && amount) {
     const sumAmount = parseMoney(amount, place.currency)
     if (sumAmount === 0n) throw inputError('bad-amount', 'the sum insured must be above zero')
-    return { buyers: [{ row: null, person: id, phone, network, language, sumAmount }], problems: [] }
+    return {
+      buyers: [
+        {
+          row: null,
+          person: isScoped(id) ? id : scopedId(options.cooperative, id),
+          phone,
+          network,
+          language,
+          sumAmount,
+        },
+      ],
+      problems: [],
+    }
   }
   if (list === undefined || (id ?? phone ?? network ?? language) !== undefined)
     throw inputError('usage', 'give either --list with a spreadsheet, or --id, --phone and --amount')
   const bytes = await readBytes(list, MAX_BYTES)
   const { read, columns, sheet, warnings, keepColumns } = reading(list, () =>
-    readPayees(vaultFiles({}).folder, bytes, readTemplate('pawapay', place), {
+    readMembers(vaultFiles({}).folder, bytes, readTemplate('pawapay', place), {
       ...listChoices(options),
     }),
   )
@@ -68,6 +82,7 @@ async function readBuyers(options: SellOptions, place: { country: string; curren
       row: one.row,
       person: one.person,
       phone: one.to,
+      name: one.listedName?.slice(0, 200),
       network: one.bank || undefined,
       language: one.language,
       sumAmount: one.amount,
@@ -86,18 +101,26 @@ export function sell(options: SellOptions): Promise<void> {
   if (!consent) throw inputError('no-consent', 'say with --consent how these people agreed that you keep their data')
   const cover = options.cover === undefined ? undefined : parseCoverId(options.cover)
   return withBridge(options, async client => {
-    const { country, currency } = await client.summary()
+    const { country, currency, covers = [] } = await client.summary()
     const read = await readBuyers(options, { country, currency })
-    const buyers = read.buyers.map(({ row: _, ...buyer }) => buyer)
-    const outcomes = await client.start({ cover, buyers, consent, by, retry: options.retry, isTrial: dryRun })
+    const payer = options.paidBy
+    const isPrepaidList = payer !== undefined && options.list !== undefined
+    const earlier = isPrepaidList
+      ? (await client.list()).filter(sale => sale.cover === (cover?.toLowerCase() ?? covers[0]))
+      : []
+    const { buyers: listed, held, missing } = compareMembers(read.buyers, earlier, options.cooperative)
+    read.problems.push(...held.map(({ row }) => ({ row, problem: MAYBE_CORRECTED })))
+    const buyers = listed.map(({ row: _, ...buyer }) => buyer)
+    const outcomes = await client.start({ cover, buyers, consent, by, payer, retry: options.retry, isTrial: dryRun })
     if (!dryRun) await read.keepColumns?.()
-    const all = outcomes.map((outcome, n) => ({ row: read.buyers[n]?.row ?? null, ...outcome }))
+    const all = outcomes.map((outcome, n) => ({ row: listed[n]?.row ?? null, ...outcome }))
     const sales = all.flatMap((one, n) => ('sale' in one ? [{ ...one, sumAmount: buyers[n]?.sumAmount ?? 0n }] : []))
     const problems = [...read.problems, ...all.filter(one => 'problem' in one)]
       .map(({ row, problem }) => ({ row, problem }))
       .sort((a, b) => (a.row ?? 0) - (b.row ?? 0))
     const started = sales.filter(({ kind }) => kind === 'started')
     const known = sales.filter(({ kind }) => kind === 'known')
+    const corrected = sales.filter(({ kind }) => kind === 'corrected').length
     const ended = known.filter(({ state }) => state === 'declined' || state === 'refunded').length
     const unknown = all.filter(({ kind }) => kind === 'unknown').length
     const money = (field: 'priceAmount' | 'sumAmount') =>
@@ -105,12 +128,26 @@ export function sell(options: SellOptions): Promise<void> {
         started.reduce((sum, sale) => sum + sale[field], 0n),
         currency,
       )
-    const document = { started: started.length, known: known.length, unknown, currency, sales, problems, dryRun }
+    const document = {
+      started: started.length,
+      known: known.length,
+      unknown,
+      currency,
+      sales,
+      problems,
+      dryRun,
+      ...(payer && { corrected, missing }),
+    }
     emit(options.json === true, document, () =>
       lines(
-        `${people(started.length)} to be asked for ${money('priceAmount')}, to insure ${money('sumAmount')}`,
+        payer
+          ? `${people(started.length)} to be insured for ${money('sumAmount')}. ${payer} pays you ${money('priceAmount')}`
+          : `${people(started.length)} to be asked for ${money('priceAmount')}, to insure ${money('sumAmount')}`,
         read.columns ?? false,
         known.length > 0 && `${people(known.length)} enrolled before: not asked again`,
+        corrected > 0 && `${count(corrected, 'number')} corrected`,
+        missing.length > 0 &&
+          `${people(missing.length)} missing from this list, and still insured: ${missing.slice(0, MAX_SHOWN).join(', ')}`,
         ended > 0 && `${count(ended, 'sale')} declined or refunded: add --retry to ask again`,
         ...problems.slice(0, MAX_SHOWN).map(({ row, problem }) => (row === null ? problem : `row ${row}: ${problem}`)),
         problems.length > MAX_SHOWN && `and ${count(problems.length - MAX_SHOWN, 'more problem')}: add --json`,
@@ -138,6 +175,8 @@ export async function showSales(options: Input<typeof salesOptions>): Promise<vo
   const { out, close } = options
   if (out) await requireAbsent(out)
   await withBridge(options, async client => {
+    if (options.complaints || (options.complaint ?? options.answer ?? options.claimFile) !== undefined)
+      return handleComplaints(client, options)
     if (close !== undefined) await client.close(close, nameOf(options.by))
     if (out) await writePrivate(out, tableOf(await client.list()))
     const { sales, alarms } = await client.summary()

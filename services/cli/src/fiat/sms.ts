@@ -33,9 +33,11 @@ export async function sendSms(options: SmsOptions): Promise<void> {
   const language = languageOf(options.language)
   if (!language)
     throw inputError('bad-option', `unknown language "${options.language}": use one of ${smsLanguages.join(', ')}`)
-  if (!/^https?:\/\/[\x21-\x7e]+$/.test(options.pages))
+  if (options.pages === undefined && !options.payer)
+    throw inputError('usage', 'give --payer and --ask, or --pages: people must know where to ask')
+  if (options.pages !== undefined && !/^https?:\/\/[\x21-\x7e]+$/.test(options.pages))
     throw inputError('bad-option', `invalid --pages "${options.pages}": expected the URL of your web pages`)
-  const pages = options.pages.replace(/\/*(#.*)?$/, '')
+  const pages = options.pages?.replace(/\/*(#.*)?$/, '')
   if ((options.payer === undefined) !== (options.ask === undefined))
     throw inputError('usage', 'give both --payer and --ask: people must know who pays them, and whom to ask')
   const sender = options.payer && options.ask ? { payer: options.payer, ask: options.ask } : undefined
@@ -63,7 +65,7 @@ export async function sendSms(options: SmsOptions): Promise<void> {
     }
     const money = moneyText(one.order.amount, currencyCode(one.order.currency))
     const spoken = languageOf(contact.language ?? '') ?? language
-    const text = smsText(spoken, event, money, `${pages}/#/r/${one.code}`, sender)
+    const text = smsText(spoken, event, money, pages ? `${pages}/#/r/${one.code}` : '', sender)
     return [{ id: `${one.orderId}:${event}`, phone, text }]
   })
 

@@ -2,18 +2,31 @@ import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import type { LedgerReport } from '@nexus/payments/report/describe'
 import { ledgerReportFiles } from '@nexus/payments/report/files'
-import { amountText, paidTwiceFacts, reportSections, reportTitle, UNKNOWN } from '@nexus/payments/report/lines'
-import { type Input, optional } from '../shared/fields.ts'
-import { requireAbsent } from '../shared/files.ts'
+import {
+  amountText,
+  paidTwiceFacts,
+  peopleFacts,
+  reportSections,
+  reportTitle,
+  UNKNOWN,
+} from '@nexus/payments/report/lines'
+import { readTraits, type Traits } from '@nexus/payments/report/people'
+import { type Input, optional, optionalRepeated } from '../shared/fields.ts'
+import { readBytes, requireAbsent } from '../shared/files.ts'
 import { emit, rows } from '../shared/output.ts'
 import { ledgerOptions } from './fields.ts'
-import { count, now, numberOf, withLedgerOf, writePrivate } from './shared.ts'
+import { count, MAX_BYTES, now, numberOf, reading, withLedgerOf, writePrivate } from './shared.ts'
 
 export const reportOptions = {
   purpose: optional('name', 'Only the imports of this purpose'),
   from: optional('date', 'Only imports that were sent on this day or later, such as 2026-01-01'),
   to: optional('date', 'Day after the last one, such as 2027-01-01'),
   currency: optional('code', "The donor's currency, such as USD. State its rates with `nexus pay rate`"),
+  people: optionalRepeated(
+    'file',
+    'A list with IDs and place, sex, and age or date of birth, to count the people paid by these. Repeat it for others',
+  ),
+  cooperative: optional('name', 'Whose IDs those lists have (default: their column "cooperative", if any)'),
   out: optional('folder', 'New folder for report.html, report.csv and report.json'),
   ...ledgerOptions,
 }
@@ -21,7 +34,13 @@ export const reportOptions = {
 export async function writeReport(number: string | undefined, options: Input<typeof reportOptions>): Promise<void> {
   const { purpose, from, to, currency, out } = options
   if (out) await requireAbsent(out)
+  const traits = new Map<string, Traits>()
+  for (const file of options.people ?? []) {
+    const bytes = await readBytes(file, MAX_BYTES)
+    reading(file, () => readTraits(bytes, now(), traits, options.cooperative))
+  }
   const request = {
+    traits: traits.size > 0 ? traits : undefined,
     import: number === undefined ? undefined : numberOf(number),
     purpose,
     from,
@@ -58,6 +77,7 @@ function totalText(report: LedgerReport, out: string | undefined): string {
   ]
   return rows(reportTitle(report), [
     ['People paid', peoplePaid?.toLocaleString('en') ?? UNKNOWN],
+    ...peopleFacts(report.people),
     ...paidTwiceFacts(report.paidTwice),
     ...figures,
     ...report.cashNotes.map(note => ['Cash', note] as const),

@@ -81,6 +81,12 @@ export const ordersIn = (store: Store, ...states: OrderState[]): KnownOrder[] =>
     store.all<Row>('SELECT * FROM fiat_orders WHERE state = ? ORDER BY rowid', state).map(toOrder),
   )
 
+/** Newest first. */
+export const findRecipientOrders = (store: Store, recipientId: Hex): KnownOrder[] =>
+  store
+    .all<Row>('SELECT * FROM fiat_orders WHERE terms LIKE ? ORDER BY rowid DESC', `%"recipientId":"${recipientId}"%`)
+    .map(toOrder)
+
 /** Paid orders that may still need something: their bond is not released, or the money came back. */
 export const watchedOrders = (store: Store): KnownOrder[] =>
   store

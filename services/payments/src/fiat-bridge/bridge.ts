@@ -19,6 +19,7 @@ import { createSubmit } from '@nexus/runtime/submit'
 import { httpTransport } from '@nexus/runtime/transport'
 import { encodeFunctionData, isHash } from 'viem'
 import { voucherRail } from '../cash/rail.ts'
+import { complaintsMigration } from '../complaints/complaints.ts'
 import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { ledgerHistory } from '../history.ts'
@@ -27,7 +28,7 @@ import { openBridgeJournal } from '../journal/bridge.ts'
 import { journalMigration } from '../journal/tables.ts'
 import { ledgerMigrations } from '../ledger.ts'
 import { mayStart } from '../premiums/buy.ts'
-import { salesMigration } from '../premiums/sales.ts'
+import { prepaidMigration, salesMigration } from '../premiums/sales.ts'
 import { startSeller } from '../premiums/seller.ts'
 import { openScreening } from '../screening.ts'
 import { outboxMigrations } from '../sms/outbox.ts'
@@ -61,6 +62,8 @@ export const bridgeMigrations = [
   salesMigration,
   ...outboxMigrations,
   journalMigration,
+  prepaidMigration,
+  complaintsMigration,
 ]
 
 export interface Running {

@@ -22,12 +22,10 @@ export function openBridgeJournal(database: Store, config: Places, secret: strin
     besideKey: defaultBridgeJournal(config),
     keyed: () => secret,
     onLost(own, journal) {
-      const orders = ordersIn(own, 'open', 'sent').filter(({ isHanded }) => !isHanded)
-      const sales = findSales(own, "state IN ('new', 'asked', 'paid', 'buying', 'refunding')")
-      log.error(
-        { orders: orders.length, sales: sales.length },
-        'the journal is lost, so open orders and sales are held',
-      )
+      const orders = ordersIn(own, 'open', 'sent')
+      // Covered and refunded ones are not touched again from here, but an older copy still has them open.
+      const sales = findSales(own, "state <> 'declined'")
+      log.error({ orders: orders.length }, 'the journal is lost, so open orders and sales are held')
       journal.restart([...orders.map(orderName), ...sales.map(saleName)])
     },
   })

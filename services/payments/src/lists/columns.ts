@@ -51,6 +51,9 @@ const LABELS: Partial<Record<Column, string>> = {
 }
 export const wordOf = (column: Column): string => LABELS[column] ?? column
 
+/** As `headerKey` spells them. */
+export const knownHeaders = (column: Column): string[] => NAMES[column].split(',').map(headerKey)
+
 /** The usual header of a column, which also names it in `--column`. */
 export const usualHeader = (column: Column): string => (column === 'multiplier' ? column : wordOf(column).toLowerCase())
 

@@ -38,11 +38,17 @@ export function findHeader(text: string, template: Template, choices: HeaderChoi
   let best: { header: Header; score: number } | null = null
   for (const { delimiter, headerLine, fields, title } of headerCandidates(text)) {
     const words = fields.filter(field => /\p{L}/u.test(field) && !/\d{4}/.test(field)).length
-    if (words === 0) continue
+    if (words === 0 || (delimiter === ' ' && fields.length === 1)) continue
     const header = { delimiter, headerLine, title, ...placeColumns(fields, template, choices) }
     if (header.missing.length === 0 || choices.kept?.has(header.signature)) return header
     const known = columnsOf(template).filter(column => header.places[column].length > 0).length
-    const score = delimiter === ' ' || fields.length === 1 ? 0 : words + (known > 1 ? 1_000 * known : 0)
+    // A list of nothing but numbers has one column, and blanks within its cells.
+    const isPhoneList = fields.length === 1 && header.places.phone.length > 0
+    const score = isPhoneList
+      ? 0.5
+      : delimiter === ' ' || fields.length === 1
+        ? 0
+        : words + (known > 1 ? 1_000 * known : 0)
     if (!best || score > best.score) best = { header, score }
   }
   return best?.header ?? null

@@ -63,7 +63,7 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
         (sale.sumAssets > offer.capacityAssets ? SOLD_OUT : null) ??
         (nowMs - sale.sinceMs > EXPIRY_MS ? 'it could not be asked for within a day' : null)
       const wait = end === null ? whyWait(sale) : null
-      let change: Change = { state: 'asked' }
+      let change: Change = { state: sale.payer ? 'paid' : 'asked' }
       if (end !== null) change = { state: 'declined', reason: end, dueMs: null }
       else if (wait !== null) change = { reason: wait, dueMs: nowMs + config.confirmMs }
       else {

@@ -51,7 +51,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
       const reason = whyRefund(sale)
       const dueMs = nowMs + config.confirmMs
       if (insured.has(sale)) changeSale(store, sale, { state: 'unclear', reason: INSURED }, nowMs)
-      else if (reason !== null) changeSale(store, sale, { state: 'refunding', reason }, nowMs)
+      else if (reason !== null) changeSale(store, sale, { state: sale.payer ? 'declined' : 'refunding', reason }, nowMs)
       else if (sale.priceAssets > tokens)
         changeSale(store, sale, { reason: `${LACKS} tokens in ${account}`, dueMs }, nowMs)
       else if (sale.sumAssets > capacity) changeSale(store, sale, { dueMs }, nowMs)

@@ -1,5 +1,6 @@
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import type { Complaint } from '../complaints/complaints.ts'
 import { asker } from '../counterpart.ts'
 import { type ListedSale, MAX_BUYERS, type SalesSummary, START_TIMEOUT_MS } from './routes.ts'
 import type { SalesRequest, Started } from './start.ts'
@@ -10,6 +11,8 @@ export interface SalesClient {
   start(request: SalesRequest): Promise<Started[]>
   list(): Promise<ListedSale[]>
   close(sale: string, by: string): Promise<void>
+  complaints(): Promise<Complaint[]>
+  answer(reference: string, answer: string, by: string): Promise<void>
 }
 
 /** @throws NexusError `bad-option` for a URL that would carry phone numbers in the clear */
@@ -49,6 +52,8 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
         all.push(...page)
       }
     },
+    complaints: () => call('/sales/complaints'),
+    answer: async (reference, answer, by) => void (await call('/sales/complaints', { reference, answer, by })),
     close: async (sale, by) => void (await call('/sales/close', { sale, by })),
   }
 }

@@ -26,13 +26,22 @@ export const premiumsSchema = z
     approver: address,
     sms: z.strictObject({
       gateway: z.string(),
-      pages: url,
+      pages: url.optional(),
       seller: z.string().trim().min(1).max(30),
       ask: z.string().trim().min(1).max(30),
       language: z.enum(smsLanguages).default('en'),
     }),
     /** Lets anyone order from the web pages. */
     shop: z.strictObject({ maxOrdersPerHour: z.number().int().min(1).max(10_000).default(120) }).optional(),
+    /** Lets anyone buy, ask and complain from a basic phone. The secret is the end of the callback's address. */
+    ussd: z
+      .strictObject({ secretFile: z.string(), languages: z.array(z.enum(smsLanguages)).min(1).optional() })
+      .optional(),
+    /** The sum that one registered person can insure in all sponsored offers together, in whole units of the currency. */
+    maxSubsidised: z
+      .string()
+      .regex(/^[1-9]\d{0,14}$/, 'a whole amount such as "20000"')
+      .optional(),
     /** Between two reports of the provider that must agree. */
     confirmMs: milliseconds.default(10_000),
     /** A request that has not reached the provider after this long is given up. */
@@ -53,5 +62,6 @@ export const resolvePremiums = (premiums: PremiumsConfig, at: (file: string) => 
   ...premiums,
   manifest: at(premiums.manifest),
   tokenFile: at(premiums.tokenFile),
+  ...(premiums.ussd && { ussd: { ...premiums.ussd, secretFile: at(premiums.ussd.secretFile) } }),
   sms: { ...premiums.sms, gateway: at(premiums.sms.gateway) },
 })

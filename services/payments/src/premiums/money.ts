@@ -90,6 +90,7 @@ function confirm({ clock, config }: MoneyDeps, sale: Sale, report: Report, chang
 
 async function followDeposit(deps: MoneyDeps, sale: Sale): Promise<Change> {
   const { provider, clock, config } = deps
+  if (sale.payer) return { dueMs: null }
   const report = await provider.checkDeposit(sale.id)
   const confirmed = (change: Change) => confirm(deps, sale, report, change)
   if (report.status === 'pending') return keep(deps, sale)

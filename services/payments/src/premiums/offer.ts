@@ -1,3 +1,4 @@
+import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { readCoverLedger } from '@nexus/cover/onchain/pools/ledger'
 import { checkCoverMeasurement, type Measurement } from '@nexus/cover/onchain/pools/measurement'
@@ -13,19 +14,27 @@ import { type Address, type Hex, isAddressEqual } from 'viem'
 
 /** An offer's fixed terms, and its sale as it is now. */
 export type Offer = Sale &
-  Pick<OfferDescription, 'pool' | 'subsidy' | 'premiumPpm' | 'maxPayoutWad' | 'windowStartsAt' | 'windowEndsAt'>
+  Pick<
+    OfferDescription,
+    'parts' | 'pool' | 'subsidy' | 'premiumPpm' | 'maxPayoutWad' | 'windowStartsAt' | 'windowEndsAt'
+  >
 
 export interface Offers {
   /** @throws NexusError `no-such-cover`, `not-supported`, and retryable ones of the chain */
   read(cover: Hex): Promise<Offer>
+  /** The same, up to `maxAgeMs` old: a menu must answer within seconds. */
+  recent(cover: Hex): Promise<Offer>
+  /** With its readings and payout, up to `maxAgeMs` old. */
+  describe(cover: Hex): Promise<CoverDescription>
   /** The findings of `checkSale`, by what operators have stated within the last hour. */
   check(cover: Hex, sumInsuredAssets: bigint | null): Promise<Finding[]>
 }
 
+const CLOSED_MS = 86_400_000
 const MEASUREMENT_MS = 3_600_000
 
 /** A whole description searches the chain's events, so it is read once. What a sale depends on is read each time. */
-export function createOffers(network: Readable, clock: Clock): Offers {
+export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000): Offers {
   const { client } = network
   const pools = coverPoolsOf(network.manifest)
   const known = new Map<Hex, { offer: OfferDescription; products: Address }>()
@@ -49,7 +58,29 @@ export function createOffers(network: Readable, clock: Clock): Offers {
     return measurement
   }
 
-  return {
+  function remember<T>(read: (cover: Hex) => Promise<T>, isLasting = (_: T) => false) {
+    const kept = new Map<Hex, { untilMs: number; value: Promise<T> }>()
+    return (cover: Hex): Promise<T> => {
+      const last = kept.get(cover)
+      if (last && clock.nowMs() < last.untilMs) return last.value
+      const entry = { untilMs: clock.nowMs() + maxAgeMs, value: read(cover) }
+      kept.set(cover, entry)
+      entry.value.then(
+        value => {
+          if (isLasting(value)) entry.untilMs += CLOSED_MS
+        },
+        () => kept.delete(cover),
+      )
+      return entry.value
+    }
+  }
+
+  const offers: Offers = {
+    recent: remember(cover => offers.read(cover)),
+    describe: remember(
+      cover => describeCover(network, cover),
+      ({ outcome }) => outcome !== 'open',
+    ),
     async read(id) {
       const { offer, products } = known.get(id) ?? {}
       if (!offer || !products) return readFirst(id)
@@ -69,6 +100,7 @@ export function createOffers(network: Readable, clock: Clock): Offers {
     check: async (coverId, sumInsuredAssets) =>
       (await checkSale(network, { coverId, sumInsuredAssets }, readMeasurement)).findings,
   }
+  return offers
 }
 
 /** Why sales that have started must not go on, or null. Their sums were checked at the start. */

@@ -6,6 +6,7 @@ import type { FastifyInstance } from '@nexus/runtime/server'
 import { stringify } from 'viem'
 import { z } from 'zod'
 import { depositIdOf } from '../../providers/pawapay/deposits.ts'
+import { openComplaints } from '../complaints/complaints.ts'
 import { watchSales } from './alarms.ts'
 import type { SellerDeps } from './deps.ts'
 import { changeSale, countSales, findSales, type SaleState } from './sales.ts'
@@ -29,6 +30,7 @@ const salesRequest = z.strictObject({
       z.strictObject({
         person: text,
         phone: text,
+        name: text.optional(),
         network: text.optional(),
         language: text.optional(),
         sumAmount: moneyAmount,
@@ -37,14 +39,19 @@ const salesRequest = z.strictObject({
     .max(MAX_BUYERS),
   consent: text,
   by: text,
+  payer: text.max(40).optional(),
   retry: z.boolean().optional(),
   isTrial: z.boolean().optional(),
 })
+
+const complaintAnswer = z.strictObject({ reference: text, answer: z.string().trim().min(1).max(400), by: text })
 
 export interface SalesSummary {
   country: string
   currency: string
   sales: Record<SaleState, number>
+  /** The covers that it sells. */
+  covers?: string[]
   alarms: Pick<Alarm, 'code' | 'message'>[]
 }
 
@@ -52,7 +59,7 @@ export interface SalesSummary {
 export type ListedSale = Record<
   'sale' | 'person' | 'state' | 'reason' | 'cover' | 'holder' | 'currency' | 'sumAmount' | 'priceAmount' | 'depositId',
   string
->
+> & { phone?: string; payer?: string }
 
 export function parse<T>(schema: z.ZodType<T>, body: unknown): T {
   const parsed = schema.safeParse(body)
@@ -63,6 +70,7 @@ export function parse<T>(schema: z.ZodType<T>, body: unknown): T {
 }
 
 const digest = (value: string) => createHash('sha256').update(value).digest()
+export const isSameSecret = (given: string, secret: string): boolean => timingSafeEqual(digest(given), digest(secret))
 
 export type Enqueue = <T>(work: () => Promise<T>) => Promise<T>
 
@@ -88,7 +96,7 @@ export function serveSales(
 
   server.register(async routes => {
     routes.addHook('onRequest', async ({ headers }, reply) => {
-      if (timingSafeEqual(digest(headers.authorization ?? ''), digest(`Bearer ${token}`))) return
+      if (isSameSecret(headers.authorization ?? '', `Bearer ${token}`)) return
       const message = 'the token is not the one in premiums.tokenFile of the bridge'
       return reply.code(401).send({ code: 'wrong-token', message, details: {} })
     })
@@ -107,11 +115,18 @@ export function serveSales(
     routes.get('/sales/summary', async (): Promise<SalesSummary> => {
       watchSales(deps)
       const alarms = listAlarms().map(({ code, message }) => ({ code, message }))
-      return { country, currency, sales: countSales(store), alarms }
+      return {
+        country,
+        currency,
+        sales: countSales(store),
+        covers: deps.config.offers.map(({ cover }) => cover),
+        alarms,
+      }
     })
 
     routes.get('/sales', async ({ query }): Promise<ListedSale[]> => {
       const { after } = parse(z.object({ after: z.string().default('') }), query)
+      buyers.refresh()
       return findSales(store, `id > ? ORDER BY id LIMIT ${PAGE}`, after).map(sale => ({
         sale: sale.id,
         person: buyers.get(sale.payee)?.person ?? '',
@@ -122,8 +137,18 @@ export function serveSales(
         currency: sale.currency,
         sumAmount: `${sale.sumAmount}`,
         priceAmount: `${sale.priceAmount}`,
-        depositId: depositIdOf(sale.id),
+        depositId: sale.payer ? '' : depositIdOf(sale.id),
+        phone: buyers.entries(buyers.get(sale.payee)?.person ?? '').at(-1)?.to ?? '',
+        payer: sale.payer ?? '',
       }))
+    })
+
+    const complaints = openComplaints(deps)
+    routes.get('/sales/complaints', async () => complaints.list())
+    routes.post('/sales/complaints', { bodyLimit: 4_096 }, async ({ body }) => {
+      const { reference, answer, by } = parse(complaintAnswer, body)
+      complaints.answer(reference, answer, by)
+      return { reference }
     })
 
     routes.post('/sales/close', async ({ body }) => {

@@ -59,6 +59,8 @@ export interface Sale {
   failedRefunds: number
   /** The state of which she was told. */
   told: string
+  /** Who paid the seller for her. Her phone is then not asked, and gets no refund: `new` → `paid` → `buying | declined`. */
+  payer?: string
 }
 
 export const salesMigration = `
@@ -75,6 +77,8 @@ export const salesMigration = `
   CREATE INDEX sales_purchase ON sales (purchase);
 `
 
+export const prepaidMigration = "ALTER TABLE sales ADD COLUMN payer TEXT NOT NULL DEFAULT ''"
+
 type Amount = 'sumAmount' | 'sumAssets' | 'priceAmount' | 'priceAssets' | 'paidAmount'
 type SaleRow = Omit<Sale, Amount> & Record<Amount, string>
 
@@ -86,7 +90,7 @@ const toSale = (row: SaleRow): Sale => ({
   priceAssets: BigInt(row.priceAssets),
   paidAmount: BigInt(row.paidAmount),
 })
-const toValue = (value: Sale[keyof Sale]) => (typeof value === 'bigint' ? `${value}` : value)
+const toValue = (value: Sale[keyof Sale]) => (typeof value === 'bigint' ? `${value}` : (value ?? null))
 
 /** @param where SQL, which may end with an order and a limit */
 export const findSales = (store: Store, where: string, ...values: (string | number)[]): Sale[] =>

@@ -4,16 +4,19 @@ import { readLimited } from '@nexus/kit/read-file'
 import { requireChainId } from '@nexus/runtime/chain'
 import type { Frame } from '@nexus/runtime/frame'
 import type { Metrics } from '@nexus/runtime/metrics'
-import { httpGateway, readGateway } from '@nexus/runtime/notify/sms'
+import { httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { httpTransport } from '@nexus/runtime/transport'
 import type { Hex } from 'viem'
 import { pawaPayAsker } from '../../providers/pawapay/client.ts'
 import { pawaPayDeposits } from '../../providers/pawapay/deposits.ts'
+import { openComplaints } from '../complaints/complaints.ts'
 import { readConnection } from '../connection.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
+import { type Sent, sendAll } from '../sms/outbox.ts'
 import { isBank, paysPhones, type Template } from '../template.ts'
+import { serveUssd } from '../ussd/routes.ts'
 import { admitSales } from './admit.ts'
 import { setAlarm, watchPayouts, watchSales } from './alarms.ts'
 import { buyCovers } from './buy.ts'
@@ -23,6 +26,7 @@ import type { SellerDeps } from './deps.ts'
 import { followMoney } from './money.ts'
 import { createOffers } from './offer.ts'
 import { createPurchaseFollower } from './purchases.ts'
+import { paidMessages, resultMessages } from './result-texts.ts'
 import { createQueue, serveSales } from './routes.ts'
 import { countSales } from './sales.ts'
 import { serveShop } from './shop-routes.ts'
@@ -44,6 +48,16 @@ function readToken(file: string): string {
   throw inputError('bad-config', `${file} needs a random token of at least ${MIN_TOKEN_LENGTH} characters`, { file })
 }
 
+function readUssdSecret(file: string, token: string): string {
+  const secret = readToken(file)
+  if (/^[\w-]+$/.test(secret) && secret !== token) return secret
+  throw inputError(
+    'bad-config',
+    `${file} becomes part of an address, so it needs a secret of its own: openssl rand -hex 32`,
+    { file },
+  )
+}
+
 /**
  * Makes a bridge sell covers for mobile money. Call it before the server listens.
  * @throws NexusError `bad-config`, `secret-readable`, `no-secret`, `no-cover-pools`
@@ -62,7 +76,7 @@ export function startSeller(
   if (manifest.chainId !== bridge.chain.chainId || manifest.fiatOrders?.toLowerCase() !== bridge.chain.fiatOrders)
     throw inputError('bad-config', `${config.manifest} has another chainId or fiatOrders than "chain" of the bridge`)
   const network = { client: chain.client, manifest }
-  const offers = createOffers(network, clock)
+  const offers = createOffers(network, clock, 6 * config.confirmMs)
   const token = readToken(config.tokenFile)
   const gateway = readGateway(config.sms.gateway)
   let smsProblem = 'it does not answer'
@@ -105,12 +119,32 @@ export function startSeller(
   const enqueue = createQueue()
   serveSales(server, deps, token, enqueue, covers.wake)
   if (config.shop) serveShop(server, deps, config.shop.maxOrdersPerHour, enqueue, covers.wake)
+  const complaints = openComplaints(deps)
+  if (config.ussd) serveUssd(server, { ...deps, complaints, enqueue }, readUssdSecret(config.ussd.secretFile, token))
 
-  repeat('texts', config.confirmMs, async () => {
-    const { left, refused, unknown } = await textBuyers(deps, deliver, gateway.knowsCopies)
-    if (refused + unknown > 0) deps.log.warn({ refused, unknown }, 'the gateway did not confirm some SMS')
-    setAlarm(deps, 'premium-texts', left > 0 ? `buyers wait for their SMS: ${smsProblem}` : null)
-    return undefined
+  const waiting = new Set<string>()
+  const repeatTexts = (name: string, everyMs: number, send: () => Promise<Sent>) =>
+    repeat(name, everyMs, async () => {
+      const { left, refused, unknown } = await send()
+      if (refused + unknown > 0) deps.log.warn({ refused, unknown }, 'the gateway did not confirm some SMS')
+      if (left > 0) waiting.add(name)
+      else waiting.delete(name)
+      setAlarm(deps, 'premium-texts', waiting.size > 0 ? `buyers wait for their SMS: ${smsProblem}` : null)
+      return undefined
+    })
+  const sendTexts = (messages: Sms[]) => sendAll(store, messages, deliver, gateway.knowsCopies)
+  const otherOrders = new Set<Hex>()
+  repeatTexts('texts', config.confirmMs, () => textBuyers(deps, deliver, gateway.knowsCopies))
+  repeatTexts('replies', config.confirmMs, async () => {
+    deps.buyers.refresh()
+    const open = complaints.countOpen()
+    setAlarm(deps, 'complaints-open', open > 0 ? `${open} without an answer: nexus fiat sales --complaints` : null)
+    return sendTexts([...complaints.messages(), ...paidMessages(deps, otherOrders)])
+  })
+  repeatTexts('results', Math.ceil(config.lateMs / 4), async () => {
+    deps.buyers.refresh()
+    complaints.prune()
+    return sendTexts(await resultMessages(deps))
   })
   const states = metrics.gauge('sales', 'Sales of covers for mobile money, by state.', ['state'])
   repeat('sales', config.confirmMs, async () => {

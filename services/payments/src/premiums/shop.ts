@@ -3,13 +3,13 @@ import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { readPhone } from '../destination.ts'
-import { recipientIdOf } from '../fiat-bridge/order.ts'
 import type { SellerDeps } from './deps.ts'
 import { whyNotAsk } from './offer.ts'
+import { findPersonSales, phoneKeyOf } from './person.ts'
 import { quote } from './price.ts'
 import { findSales } from './sales.ts'
 import type { ShopQuote, ShopRefusal, ShopSale } from './shop-api.ts'
-import { phoneKeyOf, startSales } from './start.ts'
+import { startSales } from './start.ts'
 
 /** Anyone can type any number. One that has let so many requests pass unpaid within a day gets no more. */
 const MAX_UNPAID = 3
@@ -60,20 +60,25 @@ export async function quoteOrder(deps: SellerDeps, { cover, phone, sumAmount }: 
   return { kind: 'quote', phone: number.to, priceAmount: `${priceAmount}` }
 }
 
-export function findOrder({ config, buyers, store }: SellerDeps, ticket: string): ShopSale | null {
-  const { initiator, approver } = config
-  const recipientId = recipientIdOf({ initiator, approver, id: buyers.recipientKey(personOf(ticket)) })
-  const [sale] = findSales(store, 'recipientId = ?', recipientId)
+export function findOrder(deps: SellerDeps, ticket: string): ShopSale | null {
+  const [sale] = findPersonSales(deps, personOf(ticket))
   return sale ? { kind: 'sale', sale: sale.id, state: sale.state, holder: sale.holder } : null
 }
 
+export const placeOrder = (deps: SellerDeps, order: Order): Promise<ShopSale> =>
+  startOrder(deps, order, { person: personOf(order.ticket), consent: 'agreed in the web form', by: 'shop' })
+
 /**
- * Starts the sale of a new ticket, at the price that the buyer confirmed or not at all. It must not overlap with other sales.
+ * Starts a sale that nobody of the seller has seen, at the price that the buyer confirmed or not at all. It must not overlap with other sales.
  * @throws NexusError, retryable, if the provider or the chain gave no answer
  */
-export async function placeOrder(deps: SellerDeps, order: Order): Promise<ShopSale> {
+export async function startOrder(
+  deps: SellerDeps,
+  order: Omit<Order, 'ticket'>,
+  { person, consent, by }: Record<'person' | 'consent' | 'by', string>,
+): Promise<ShopSale> {
   const { store, buyers, clock, log } = deps
-  const { cover, ticket, sumAmount, language } = order
+  const { cover, sumAmount, language } = order
   const quoted = await quoteOrder(deps, order)
   if (quoted.kind === 'refused') return quoted
   if (BigInt(quoted.priceAmount) !== order.priceAmount) return refusal('price-changed')
@@ -81,14 +86,15 @@ export async function placeOrder(deps: SellerDeps, order: Order): Promise<ShopSa
   const unpaid = "phoneKey = ? AND state IN ('new', 'asked', 'declined') AND sinceMs > ?"
   if (findSales(store, unpaid, phoneKeyOf(buyers, phone), clock.nowMs() - DAY_MS).length >= MAX_UNPAID)
     return refusal('unavailable')
-  const buyer = { person: personOf(ticket), phone, sumAmount, language }
+  const buyer = { person, phone, sumAmount, language }
   try {
-    const [outcome] = await startSales(deps, { cover, buyers: [buyer], consent: 'agreed in the web form', by: 'shop' })
+    const [outcome] = await startSales(deps, { cover, buyers: [buyer], consent, by, retry: true })
     if (outcome?.kind === 'unknown') throw tryAgainError('no-answer', outcome.problem)
+    if (!outcome || 'problem' in outcome) return refusal('unavailable')
+    return { kind: 'sale', sale: outcome.sale, state: outcome.state, holder: outcome.holder }
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode === ExitCode.tryAgain) throw error
     log.warn({ cover, code: error.code }, 'the shop cannot sell this cover')
     return refusal('closed')
   }
-  return findOrder(deps, ticket) ?? refusal('unavailable')
 }

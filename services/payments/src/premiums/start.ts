@@ -7,19 +7,23 @@ import type { Limits, Wallet } from '../../providers/pawapay/deposits.ts'
 import { moneyText } from '../currency.ts'
 import { readPhone } from '../destination.ts'
 import { readInbox } from '../fiat-bridge/contract.ts'
-import { recipientIdOf } from '../fiat-bridge/order.ts'
 import { inTurns } from '../name-check.ts'
+import { hasCollision, isOtherName, isStranger, knownName, OWN_IDS, STRANGER } from '../register/identity.ts'
 import type { SoldOffer } from './config.ts'
 import type { SellerDeps } from './deps.ts'
 import { findUnminedSales } from './funds.ts'
 import { type Offer, whyNotAsk } from './offer.ts'
+import { deriveRecipientId, findPersonSales, isPhoneId, phoneKeyOf } from './person.ts'
 import { quote } from './price.ts'
-import { addSale, findSales, isEnded, type Sale, type SaleState, total } from './sales.ts'
+import { addSale, changeSale, findSales, isEnded, type Sale, type SaleState, total } from './sales.ts'
+import { subsidyLeft } from './subsidy.ts'
 
 export interface Buyer {
   /** A permanent ID, such as a member number. */
   person: string
   phone: string
+  /** Tells her from a stranger with the same ID. */
+  name?: string | undefined
   /** The phone company, for a ported number. */
   network?: string | undefined
   language?: string | undefined
@@ -35,17 +39,19 @@ export interface SalesRequest {
   by: string
   /** Asks those again whose sale was declined or refunded. */
   retry?: boolean | undefined
+  /** Who has paid the seller for these people, such as their cooperative. No phone is asked. */
+  payer?: string | undefined
   /** Prices, and keeps nothing. */
   isTrial?: boolean | undefined
 }
 
 /** It names nobody. `unknown`: the provider or the chain gave no answer, so repeat the request. */
 export type Started =
-  | { kind: 'started' | 'known'; sale: string; state: SaleState; holder: Address; priceAmount: bigint }
+  | { kind: 'started' | 'known' | 'corrected'; sale: string; state: SaleState; holder: Address; priceAmount: bigint }
   | { kind: 'refused' | 'unknown'; problem: string }
 
 const refused = (problem: string): Started => ({ kind: 'refused', problem })
-const outcome = (kind: 'started' | 'known', { id, state, holder, priceAmount }: Sale): Started => ({
+const outcome = (kind: 'started' | 'known' | 'corrected', { id, state, holder, priceAmount }: Sale): Started => ({
   kind,
   sale: id,
   state,
@@ -70,8 +76,13 @@ export async function startSales(deps: SellerDeps, request: SalesRequest): Promi
   const readOffer = () => (described ??= deps.offers.read(sold.cover))
 
   const drafts: (Draft | Started)[] = []
-  await inTurns([...request.buyers.entries()], async ([n, buyer]) => {
-    drafts[n] = await draftSale(deps, request, buyer, sold, readOffer).catch(error => {
+  const people = request.buyers.map(buyer => ({ ...buyer, person: buyers.spelling(buyer.person) }))
+  for (const [n, buyer] of request.payer ? people.entries() : []) {
+    const corrected = await correctNumber(deps, request, buyer, sold.cover)
+    if (corrected) drafts[n] = corrected
+  }
+  await inTurns([...people.entries()], async ([n, buyer]) => {
+    drafts[n] ??= await draftSale(deps, request, buyer, sold, readOffer).catch(error => {
       if (!(error instanceof NexusError)) throw error
       return { kind: 'unknown', problem: error.message } as const
     })
@@ -81,7 +92,7 @@ export async function startSales(deps: SellerDeps, request: SalesRequest): Promi
   if (sumAssets > 0n) await requireSellable(deps, sold.cover, sumAssets)
 
   const outcomes: Started[] = []
-  for (const [n, buyer] of request.buyers.entries()) {
+  for (const [n, buyer] of people.entries()) {
     const draft = drafts[n] as Draft | Started // each has one
     outcomes.push('kind' in draft ? draft : await keepSale(deps, request, buyer, draft))
   }
@@ -103,22 +114,72 @@ async function keepSale(deps: SellerDeps, request: SalesRequest, given: Buyer, d
   // The request itself can name a person or a number twice.
   const earlier = compare(deps, request, buyer, draft.cover)
   if ('kind' in earlier) return earlier
-  const sale: Sale = { ...fields, payee: request.isTrial ? '0x' : await keepBuyer(deps, request, buyer) }
+  const { cover, currency, sumAmount } = draft
+  const left = (await deps.offers.recent(cover)).subsidy && (await subsidyLeft(deps, buyer.person, phone))
+  if (left !== null && sumAmount > left)
+    return refused(
+      `this person can insure only ${moneyText(left, currency)} more with a sponsor: see premiums.maxSubsidised`,
+    )
+  const saleRate = `${chooseOffer(deps.config.offers, cover).rate} ${currency}`
+  const sale: Sale = { ...fields, payee: request.isTrial ? '0x' : await keepBuyer(deps, request, buyer, saleRate) }
   if (!request.isTrial) addSale(deps.store, sale)
   return outcome('started', sale)
 }
 
 /** Puts a buyer into the vault. What it already knows of her at this number stays. @returns her entry */
-async function keepBuyer({ buyers, clock }: SellerDeps, { consent, by }: SalesRequest, buyer: Buyer): Promise<Hex> {
+async function keepBuyer(
+  { buyers, clock }: SellerDeps,
+  { consent, by }: SalesRequest,
+  buyer: Buyer,
+  rate?: string,
+): Promise<Hex> {
   const { person, phone } = buyer
   const newest = buyers.entries(person).at(-1)
   const known = newest?.to === phone ? buyers.get(newest.payee) : null
-  const bank = buyer.network ?? known?.bank ?? ''
-  const language = buyer.language ?? known?.language
-  if (newest && known?.bank === bank && known.language === language) return newest.payee
-  const at = new Date(clock.nowMs()).toISOString()
-  const entry = known ?? { person, name: '', to: phone, town: '', country: '' }
-  return buyers.add({ ...entry, bank, ...(language && { language }), consent, by, at })
+  const language = buyer.language ?? known?.language ?? newest?.language
+  const listedName = buyer.name ?? newest?.listedName
+  return buyers.add({
+    ...(known ?? { person, name: '', to: phone, town: '', country: '', consent, by }),
+    bank: buyer.network ?? known?.bank ?? '',
+    ...(language && { language }),
+    ...(listedName && { listedName }),
+    ...(rate && { saleRate: rate }),
+    at: new Date(clock.nowMs()).toISOString(),
+  })
+}
+
+/**
+ * No PIN has proved a prepaid member's number, so her list may correct it if it is clearly about her. An older list brings no old number
+ * back. The approver of her payout sees the change.
+ */
+async function correctNumber(
+  deps: SellerDeps,
+  request: SalesRequest,
+  buyer: Buyer,
+  cover: Hex,
+): Promise<Started | null> {
+  const { store, buyers, provider, clock } = deps
+  const entries = buyers.entries(buyer.person)
+  const newest = entries.at(-1)
+  const number = readPhone(buyer.phone, deps.country)
+  if (!newest || 'problem' in number || entries.some(({ to }) => to === number.to)) return null
+  const own = findPersonSales(deps, buyer.person).filter(sale => !isEnded(sale))
+  const sale = own.find(one => one.cover === cover && one.sumAmount === buyer.sumAmount)
+  const isSamePerson =
+    buyer.name && knownName(newest) ? !isOtherName(buyer.name, knownName(newest)) : isPhoneId(buyer.person)
+  if (!sale || !isSamePerson || own.some(({ payer }) => !payer)) return null
+  if (buyers.peopleAt(number.to).length > 0) return refused('the new number belongs to another ID')
+  const wallet = await provider.findWallet(number.to, buyer.network ?? '')
+  if (typeof wallet === 'string') return refused(wallet)
+  if (!request.isTrial) {
+    const payee = await keepBuyer(deps, request, { ...buyer, phone: number.to })
+    store.atomically(() => {
+      for (const one of findPersonSales(deps, buyer.person).filter(other => !isEnded(other))) {
+        changeSale(store, one, { payee, phoneKey: phoneKeyOf(buyers, number.to), told: '' }, clock.nowMs())
+      }
+    })
+  }
+  return outcome('corrected', sale)
 }
 
 function chooseOffer(offers: readonly SoldOffer[], cover: Hex | undefined): SoldOffer {
@@ -128,25 +189,42 @@ function chooseOffer(offers: readonly SoldOffer[], cover: Hex | undefined): Sold
   throw inputError('which-cover', `name one of the covers in premiums.offers of the bridge: ${known}`)
 }
 
-export const phoneKeyOf = (buyers: SellerDeps['buyers'], phone: string): Hex => buyers.recipientKey(`\0phone ${phone}`)
+export { phoneKeyOf }
 
 /** Compares a buyer with the earlier sales. @returns the outcome if they settle it, or else what identifies a new sale */
-function compare(deps: SellerDeps, { retry }: SalesRequest, buyer: Buyer, cover: Hex) {
-  const { store, buyers, config } = deps
-  const { initiator, approver } = config
-  const recipientId = recipientIdOf({ initiator, approver, id: buyers.recipientKey(buyer.person) })
+function compare(deps: SellerDeps, { retry, payer = '' }: SalesRequest, buyer: Buyer, cover: Hex) {
+  const { store, buyers } = deps
+  const entries = buyers.entries(buyer.person)
+  const newest = entries.at(-1)
+  if (newest && isStranger(newest, { name: buyer.name ?? '', to: buyer.phone }))
+    return refused(`${STRANGER}. ${OWN_IDS}`)
+  if (hasCollision(entries))
+    return refused('the vault has two people under this ID: say whose it is with nexus fiat import')
+  const recipientId = deriveRecipientId(deps, buyer.person)
   const phoneKey = phoneKeyOf(buyers, buyer.phone)
   const own = findSales(store, 'recipientId = ? ORDER BY attempt', recipientId)
   const attempts = own.filter(sale => sale.cover === cover)
-  const same = attempts.findLast(sale => sale.phoneKey === phoneKey && sale.sumAmount === buyer.sumAmount)
-  if (same && !(retry && isEnded(same))) return outcome('known', same)
+  const same = attempts.findLast(
+    sale =>
+      (sale.phoneKey === phoneKey || (newest?.to === buyer.phone && !isEnded(sale))) &&
+      sale.sumAmount === buyer.sumAmount,
+  )
+  if (same && !(isEnded(same) && (retry || (payer && !same.payer)))) return outcome('known', same)
   const open = attempts.find(sale => !isEnded(sale))
-  if (open) return refused(`this ID has sale ${open.id} of this cover (${open.state}), which cannot be changed`)
+  if (open)
+    return refused(
+      `this ID has sale ${open.id} of this cover (${open.state}), which cannot be changed. For a new number, use nexus fiat import`,
+    )
   const shared = findSales(store, 'phoneKey = ? AND cover = ?', phoneKey, cover).find(sale => !isEnded(sale))
-  if (shared) return refused(`this number has sale ${shared.id} of this cover, under another ID`)
+  const holder =
+    shared ??
+    buyers
+      .peopleAt(buyer.phone)
+      .flatMap(other => findPersonSales(deps, other))
+      .find(sale => sale.cover === cover && !isEnded(sale))
+  if (holder) return refused(`this number has sale ${holder.id} of this cover, under another ID`)
 
   // INV-PREM-4: payouts go to a person's newest number. A sale replaces only one that was mistyped, and has never paid.
-  const entries = buyers.entries(buyer.person)
   const isMistyped =
     own.every(({ state }) => state === 'declined') &&
     entries.every(({ payee }) => own.some(sale => sale.payee === payee))
@@ -180,7 +258,7 @@ async function draftSale(
   const { sumAmount } = buyer
   const step = maxOf(wallet.deposit.step, wallet.refund.step)
   const price = quote(offer, sumAmount, { currency, rate, assetDecimals: asset.decimals, step })
-  const problem = checkLimits(wallet, sumAmount, price.priceAmount, currency)
+  const problem = checkLimits(wallet, sumAmount, request.payer ? null : price.priceAmount, currency)
   if (problem) return refused(problem)
   if (price.sumAssets > offer.capacityAssets) return refused('the offer has less left than this sum insured')
 
@@ -214,14 +292,15 @@ async function draftSale(
     failedPurchases: 0,
     failedRefunds: 0,
     told: '',
+    payer: request.payer ?? '',
   }
 }
 
 /** The money must be able to come, to go back, and to be paid out. */
-function checkLimits(wallet: Wallet, sumAmount: bigint, priceAmount: bigint, currency: string): string | null {
+function checkLimits(wallet: Wallet, sumAmount: bigint, priceAmount: bigint | null, currency: string): string | null {
   const text = (amount: bigint) => moneyText(amount, currency)
   const outside = ({ min, max }: Limits, verb: string) =>
-    priceAmount > 0n && priceAmount >= min && priceAmount <= max
+    priceAmount === null || (priceAmount > 0n && priceAmount >= min && priceAmount <= max)
       ? null
       : `the price is ${text(priceAmount)}, and the phone company ${verb} ${text(min)} to ${text(max)}: change the sum insured`
   const { max } = wallet.payout

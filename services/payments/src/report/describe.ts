@@ -10,6 +10,7 @@ import { type Converter, openConverter, type Rate } from '../rates.ts'
 import { type AdoptedRules, rulesHistory } from '../rules/adopt.ts'
 import { personKey } from '../same-person.ts'
 import { cashNotes } from './cash.ts'
+import { type Breakdown, countPeople, type Traits } from './people.ts'
 import { type ScreeningRecord, screeningRecord } from './screening.ts'
 import { FIGURES, type FigureName, paidTwiceIn, tallyImport } from './tally.ts'
 
@@ -21,6 +22,8 @@ export interface ReportRequest {
   to?: string | undefined
   /** The donor's. */
   currency?: string | undefined
+  /** By the people's IDs: see `readTraits`. */
+  traits?: ReadonlyMap<string, Traits> | undefined
   at: string
 }
 
@@ -80,6 +83,8 @@ export interface LedgerReport {
   rounding: string
   /** Different people, by their ID. */
   peoplePaid: number | null
+  /** Only with `traits`, and while no import is erased. */
+  people?: Breakdown[]
   /** The IDs of payments that replaced another, where both were paid. */
   paidTwice: { payment: string; earlier: string }[]
   /** Cash that cells paid twice or cannot account for, and open complaints. */
@@ -123,6 +128,10 @@ export function describeLedger(store: Store, request: ReportRequest): LedgerRepo
       currency,
       rounding: ROUNDING,
       peoplePaid: countPeoplePaid(store, imports),
+      ...(request.traits &&
+        imports.every(({ erasedAt }) => erasedAt === null) && {
+          people: countPeople(listPeoplePaid(store, imports), request.traits),
+        }),
       paidTwice: imports.flatMap(({ number }) => paidTwiceIn(store, number)),
       cashNotes: imports.flatMap(({ number }) => cashNotes(store, number, request.at)),
       totals: totalsByCurrency(imports, converted),
@@ -226,11 +235,15 @@ function totalsByCurrency(
 function countPeoplePaid(store: Store, imports: readonly ImportReport[]): number | null {
   if (imports.some(({ erasedAt }) => erasedAt !== null)) return null
   if (imports.length === 1) return imports[0]?.figures.paid.payments ?? null // an import has each person once
+  return listPeoplePaid(store, imports).size
+}
+
+function listPeoplePaid(store: Store, imports: readonly ImportReport[]): Set<string> {
   const people = new Set<string>()
   for (const { number } of imports)
     for (const { person, state } of eachPayment(store, number, { columns: 'row, person, state' }))
       if (state === 'paid') people.add(personKey(person))
-  return people.size
+  return people
 }
 
 const decimalText = (units: bigint, currency: string): string => unscaleDecimal(units, currencyDecimals(currency))

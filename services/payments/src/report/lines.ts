@@ -75,7 +75,15 @@ const figureLines = (figures: Record<FigureName, Figure>, currency: string, dono
 export const paidTwiceFacts = (paidTwice: LedgerReport['paidTwice']): [string, string][] =>
   paidTwice.map(({ payment, earlier }) => ['Paid twice', `one person got payments ${earlier} and ${payment}`])
 
+export const peopleFacts = (people: LedgerReport['people'] = []): [string, string][] =>
+  people.flatMap(({ by, groups, hidden }) =>
+    [...groups, ...(hidden > 0 ? [{ name: 'hidden, to protect small groups', people: hidden }] : [])].map(
+      (group): [string, string] => [`By ${by}: ${group.name}`, `${group.people}`],
+    ),
+  )
+
 function totalSection({
+  people,
   totals,
   converted,
   currency: donor,
@@ -102,6 +110,7 @@ function totalSection({
     lines,
     facts: [
       ['People paid', peoplePaid === null ? UNKNOWN : `${peoplePaid}`],
+      ...peopleFacts(people),
       ...paidTwiceFacts(paidTwice),
       ...cashNotes.map(note => ['Cash', note] as const),
       ...rates.map(rate => ['Rate', rateText(rate)] as const),

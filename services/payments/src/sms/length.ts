@@ -15,3 +15,16 @@ export function smsLength(text: string): { length: number; max: number } {
   const double = characters.filter(one => EXTENDED.includes(one)).length
   return { length: characters.length + double, max: MAX_GSM }
 }
+
+/** Drops the accents and signs that GSM lacks, if that is enough: one of them would halve the room. */
+export function preferGsm(text: string): string {
+  const plain = [
+    ...text
+      .replace(/[‘’]/g, "'")
+      .replace(/[“”«»]/g, '"')
+      .replaceAll('°', ''),
+  ]
+    .map(one => (BASIC.includes(one) ? one : one.normalize('NFKD').replace(/\p{M}/gu, '')))
+    .join('')
+  return smsLength(plain).max === MAX_GSM ? plain : text
+}

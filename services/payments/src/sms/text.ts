@@ -109,10 +109,21 @@ export interface Sender {
   ask: string
 }
 
+/** With a sender, the link may be empty. */
+export function messageText(
+  language: SmsLanguage,
+  event: SmsEvent,
+  money: string,
+  link: string,
+  sender?: Sender,
+): string {
+  const values: Record<string, string> = { money: localMoney(language, money), link, ...sender }
+  return (sender ? signed : texts)[language][event].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? '').trimEnd()
+}
+
 /** A message that fits into one SMS. @throws NexusError `link-too-long` */
 export function smsText(language: SmsLanguage, event: SmsEvent, money: string, link: string, sender?: Sender): string {
-  const values: Record<string, string> = { money: localMoney(language, money), link, ...sender }
-  const text = (sender ? signed : texts)[language][event].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? '')
+  const text = messageText(language, event, money, link, sender)
   const { length, max } = smsLength(text)
   if (length <= max) return text
   throw inputError(

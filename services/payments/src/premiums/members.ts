@@ -1,0 +1,59 @@
+/** A cooperative's list, which may have no IDs and may be a corrected one. */
+import { readPayees } from '../fiat-bridge/read-payees.ts'
+import { Question } from '../lists/question.ts'
+import type { ListChoices } from '../people.ts'
+import { isScoped, scopedId } from '../register/identity.ts'
+import { personKey } from '../same-person.ts'
+import type { Template } from '../template.ts'
+import { isPhoneId, phoneId } from './person.ts'
+import type { ListedSale } from './routes.ts'
+import type { Buyer } from './start.ts'
+
+/** As `readPayees`. In a list without IDs, each number is one member. @throws Refusal */
+export function readMembers(folder: string, bytes: Uint8Array, template: Template, choices: ListChoices) {
+  try {
+    return readPayees(folder, bytes, template, choices)
+  } catch (error) {
+    if (!(error instanceof Question) || error.question.about !== 'columns') throw error
+    const { fields } = error.question
+    const [id, phone] = (['person', 'phone'] as const).map(name => fields.find(({ column }) => column === name))
+    const hasNoIds =
+      choices.columns?.person === '' ||
+      (choices.columns?.person === undefined && id?.candidates.every(one => one === phone?.chosen))
+    if (!hasNoIds || !phone?.chosen) throw error
+    const list = readPayees(folder, bytes, template, {
+      ...choices,
+      columns: { ...choices.columns, person: phone.chosen },
+    })
+    for (const one of list.read.people) one.person = scopedId(choices.cooperative, phoneId(one.to))
+    return { ...list, async keepColumns() {} } // or the next list would have its numbers, as typed, for IDs
+  }
+}
+
+/**
+ * Compares a list with its cooperative's earlier sales of a cover. Without IDs, a corrected number looks like a new member, and no PIN
+ * stops a second prepaid cover. So such rows are held while an insured number is missing.
+ * @returns `missing`: the IDs of insured members who have left the list
+ */
+export function compareMembers<T extends Buyer>(
+  listed: readonly T[],
+  sales: readonly ListedSale[],
+  cooperative: string | undefined,
+) {
+  const isMember = (id: string) =>
+    cooperative === undefined ? !isScoped(id) : id.startsWith(scopedId(cooperative, ''))
+  const insured = sales.filter(
+    ({ person, payer, state }) => person && payer && isMember(person) && state !== 'declined' && state !== 'refunded',
+  )
+  const byPhone = new Map(insured.map(({ phone, person }) => [phone, person]))
+  const all = listed.map(one =>
+    isPhoneId(one.person) ? { ...one, person: byPhone.get(one.phone) ?? one.person } : one,
+  )
+  const [before, now] = [insured, all].map(people => new Set(people.map(({ person }) => personKey(person))))
+  const missing = insured.map(({ person }) => person).filter(person => !now?.has(personKey(person)))
+  const isDoubtful = ({ person }: T) => missing.length > 0 && isPhoneId(person) && !before?.has(person)
+  return { buyers: all.filter(one => !isDoubtful(one)), held: all.filter(isDoubtful), missing }
+}
+
+export const MAYBE_CORRECTED =
+  'held, because this may be the corrected number of a missing member. If so, sell to her with --id (as shown), --phone and --amount. If not, keep the missing rows in the list'

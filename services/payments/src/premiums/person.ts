@@ -1,0 +1,19 @@
+import type { Hex } from 'viem'
+import { recipientIdOf } from '../fiat-bridge/order.ts'
+import type { SellerDeps } from './deps.ts'
+import { findSales, type Sale } from './sales.ts'
+
+export const phoneKeyOf = (buyers: SellerDeps['buyers'], phone: string): Hex => buyers.recipientKey(`\0phone ${phone}`)
+
+export const deriveRecipientId = ({ config: { initiator, approver }, buyers }: SellerDeps, person: string): Hex =>
+  recipientIdOf({ initiator, approver, id: buyers.recipientKey(person) })
+
+export const findPersonSales = (deps: SellerDeps, person: string): Sale[] =>
+  findSales(deps.store, 'recipientId = ? ORDER BY attempt', deriveRecipientId(deps, person))
+
+/** Whether an officer listed her. The others enrolled themselves. */
+export const isRegistered = (person: string): boolean => !/^(web|ussd)-[0-9a-f]{24}$/.test(person)
+
+/** The ID of a member whose list has none. It stays when her number changes. */
+export const phoneId = (phone: string): string => `tel-${phone.replace('+', '')}`
+export const isPhoneId = (person: string): boolean => /(^|::)tel-\d{8,15}$/.test(person)

@@ -1,0 +1,81 @@
+/** A cover's triggers, readings and payout in few words, from its terms on chain. */
+import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
+import type { PartDescription, ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
+import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { payoutSteps } from '@nexus/cover/terms/payout-steps'
+import { triggerOf } from '@nexus/cover/terms/threshold'
+import { nameIndex } from '@nexus/cover/wording/index-name'
+import { unitOfFeed } from '@nexus/evidence/packs/units'
+import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { preferGsm } from './length.ts'
+import type { Voice } from './phrases.ts'
+import { localMoney } from './text.ts'
+
+export const dayText = (seconds: number): string => new Date(seconds * 1_000).toISOString().slice(0, 10)
+
+/** Finding a unit reads the packs from the disk. */
+const units = new Map<string, string>()
+
+function valueText(voice: Voice, { feedId, formula, untrusted }: ProductDescription, x: bigint): string {
+  if (untrusted && !units.has(feedId)) units.set(feedId, unitOfFeed(untrusted.feed) ?? '')
+  const unit = units.get(feedId) ?? ''
+  const value = localMoney(voice.language, trimDecimal(unscaleDecimal(x, formula.xDecimals)))
+  return unit === 'days' ? voice.say('days', { value }) : `${value} ${unit === 'percent' ? '%' : unit}`.trim()
+}
+
+/** Where it begins to pay, and where it pays most. A curve without one trigger gives all its steps. */
+function ruleText(voice: Voice, product: ProductDescription): string {
+  const trigger = triggerOf(product.formula)
+  const steps = payoutSteps(product.formula)
+  const share = (payoutWad: bigint, x: bigint) =>
+    voice.say('share', { share: `${(payoutWad * 100n) / WAD}`, value: valueText(voice, product, x) })
+  if (trigger.kind === 'other')
+    return steps
+      .flatMap(({ from, to, payoutWad }) =>
+        [...new Set([from, to])].flatMap(x => (x === null ? [] : share(payoutWad, x))),
+      )
+      .join(', ')
+  const start = voice.say(trigger.kind, { value: valueText(voice, product, trigger.x) })
+  const end = steps.at(trigger.kind === 'below' || trigger.kind === 'up-to' ? 0 : -1)
+  return end && steps.length > 2 ? `${start}, ${share(end.payoutWad, end.to ?? end.from ?? 0n)}` : start
+}
+
+/** An expression anchors one value for a whole stretch with the same payout, so only that stretch is known. */
+function readingText(voice: Voice, product: ProductDescription, x: bigint): string {
+  const text = (value: bigint) => valueText(voice, product, value)
+  const steps = product.untrusted?.feed.model === 'expression' ? payoutSteps(product.formula) : []
+  const { from, to } = steps.find(step => (step.from ?? x) <= x && x <= (step.to ?? x)) ?? { from: x, to: x }
+  if (from === null) return voice.say('orLess', { value: text(to ?? x) })
+  if (to === null) return voice.say('orMore', { value: text(from) })
+  return from === to ? text(x) : `${text(from)} - ${text(to)}`
+}
+
+/** One sentence for each part, followed by its reading if there is one. */
+export function describeTriggers(
+  voice: Voice,
+  { parts, partReadings = [] }: { parts: readonly PartDescription[]; partReadings?: CoverDescription['partReadings'] },
+): string {
+  const sentences = parts.map((part, n) => {
+    const reading = partReadings[n]
+    const product = part.fallbacks.find(({ productId }) => productId === reading?.productId) ?? part
+    const name = product.untrusted ? `${nameIndex(product.untrusted.feed, voice.language)}, ` : ''
+    const period = voice.say('period', { from: dayText(part.windowStartsAt), to: dayText(part.windowEndsAt - 1) })
+    const rule = `${name}${period}: ${ruleText(voice, product)}.`
+    // Half a season's rain would read like a drought.
+    if (!reading?.isFinal || reading.payoutWad === null) return rule
+    return `${rule} ${voice.say('measured', { value: readingText(voice, product, reading.value) })}`
+  })
+  return preferGsm(sentences.join(' '))
+}
+
+/** What a sum insured gets. Empty while the cover is open and has paid nothing. */
+export function describeResult(voice: Voice, cover: CoverDescription, sumAmount: bigint, currency: string): string {
+  const { payoutWad, outcome, refundAssets } = cover
+  return [
+    payoutWad && voice.say('payout', { money: voice.money((sumAmount * payoutWad) / WAD, currency) }),
+    outcome === 'no-payout' && voice.say('noPayout'),
+    (outcome === 'refund' || refundAssets > 0n) && voice.say('noEvidence'),
+  ]
+    .filter(Boolean)
+    .join(' ')
+}

@@ -1,0 +1,18 @@
+import { moneyText } from '../currency.ts'
+import phrases from './phrases.json' with { type: 'json' }
+import { localMoney, type SmsLanguage } from './text.ts'
+
+export type Phrase = keyof typeof phrases.en
+
+/** The sentences of menus and messages in one language. */
+export interface Voice {
+  language: SmsLanguage
+  say(phrase: Phrase, values?: Readonly<Record<string, string>>): string
+  money(units: bigint, currency: string): string
+}
+
+export const createVoice = (language: SmsLanguage): Voice => ({
+  language,
+  say: (phrase, values = {}) => phrases[language][phrase].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? ''),
+  money: (units, currency) => localMoney(language, moneyText(units, currency)),
+})

@@ -1,0 +1,78 @@
+import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { parseMoney } from '../currency.ts'
+import type { SellerDeps } from '../premiums/deps.ts'
+import { whyNotAsk } from '../premiums/offer.ts'
+import { isRegistered, phoneKeyOf } from '../premiums/person.ts'
+import type { Enqueue } from '../premiums/routes.ts'
+import { isEnded } from '../premiums/sales.ts'
+import { quoteOrder, startOrder } from '../premiums/shop.ts'
+import { subsidyLeft } from '../premiums/subsidy.ts'
+import { describeTriggers } from '../sms/cover.ts'
+import type { Voice } from '../sms/phrases.ts'
+import { findOwnSales, showCovers } from './account.ts'
+import { ask, choose, type Dialogue } from './screens.ts'
+
+/** One offer that cannot be read hides no other. */
+async function listOffers({ config, offers, account }: SellerDeps) {
+  const results = await Promise.allSettled(
+    config.offers.map(async ({ cover, name }) => ({ cover, name, offer: await offers.recent(cover) })),
+  )
+  const open = results.flatMap(one =>
+    one.status === 'fulfilled' && !whyNotAsk(one.value.offer, account) ? one.value : [],
+  )
+  const failure = results.find(one => one.status === 'rejected')
+  if (failure && open.length === 0) throw failure.reason
+  return open
+}
+
+/** It ends with a request for her PIN, which her phone company makes. @returns the last text */
+export async function* buy(deps: SellerDeps & { enqueue: Enqueue }, voice: Voice, phone: string): Dialogue<string> {
+  const { buyers, config, currency } = deps
+  const { say } = voice
+  const members = buyers.peopleAt(phone).filter(isRegistered)
+  // Of several members with one phone, we cannot tell who dials.
+  const person = (members.length === 1 && members[0]) || `ussd-${phoneKeyOf(buyers, phone).slice(2, 26)}`
+  const left = (await subsidyLeft(deps, person, phone)) ?? 0n
+  const open = (await listOffers(deps)).filter(({ offer }) => !offer.subsidy || left > 0n)
+  if (open.length === 0) return say('noOffers')
+  const { cover, offer } = yield* choose(
+    voice,
+    say('choose'),
+    open.map(one => [one.name, one] as const),
+  )
+  const earlier = findOwnSales(deps, phone).filter(sale => sale.cover === cover && !isEnded(sale))
+  if (earlier.length > 0) return showCovers(deps, voice, earlier)
+
+  const notBought = say('notBought', { ask: config.sms.ask })
+  const confirm = (text: string, yes: string) =>
+    choose(voice, text, [
+      [yes, true],
+      [say('cancel'), false],
+    ])
+  if (!(yield* confirm(`${describeTriggers(voice, offer)} ${say('notLoss')}`, say('next')))) return notBought
+  const limit = offer.subsidy ? say('atMost', { sum: voice.money(left, currency) }) : ''
+  for (let hint = limit; ; ) {
+    const typed = yield* ask(voice, `${hint} ${say('askSum', { currency })}`.trim())
+    const sumAmount = /^\d{1,12}$/.test(typed) ? parseMoney(typed, currency) : 0n
+    hint = limit
+    if (sumAmount === 0n || (offer.subsidy && sumAmount > left)) continue
+    const quoted = await quoteOrder(deps, { cover, phone, sumAmount })
+    if (quoted.kind === 'refused') {
+      if (quoted.reason !== 'too-small' && quoted.reason !== 'too-large') return say('noOffers')
+      hint = say(quoted.reason === 'too-small' ? 'tooSmall' : 'tooLarge')
+      continue
+    }
+    const priceAmount = BigInt(quoted.priceAmount)
+    const sum = voice.money((sumAmount * offer.maxPayoutWad) / WAD, currency)
+    if (!(yield* confirm(say('price', { price: voice.money(priceAmount, currency), sum }), say('pay'))))
+      return notBought
+    const order = { cover, phone, sumAmount, priceAmount, language: voice.language }
+    const placed = await deps.enqueue(() =>
+      startOrder(deps, order, { person, consent: 'agreed in the USSD menu', by: 'ussd' }),
+    )
+    if (placed.kind === 'refused') return notBought
+    return placed.state === 'new' || placed.state === 'asked'
+      ? say('enterPin')
+      : showCovers(deps, voice, findOwnSales(deps, phone))
+  }
+}

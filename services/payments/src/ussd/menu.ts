@@ -1,0 +1,58 @@
+import type { Complaints } from '../complaints/complaints.ts'
+import type { SellerDeps } from '../premiums/deps.ts'
+import type { Enqueue } from '../premiums/routes.ts'
+import { createVoice, type Voice } from '../sms/phrases.ts'
+import { languageOf } from '../sms/text.ts'
+import { findOwnSales, showCovers, showPayments } from './account.ts'
+import { buy } from './buy.ts'
+import { ask, choose, type Dialogue, lastPage } from './screens.ts'
+
+export type MenuDeps = SellerDeps & { complaints: Complaints; enqueue: Enqueue }
+
+/** The language that the register has for a number. */
+export function findLanguage({ buyers }: SellerDeps, phone: string) {
+  const [person = ''] = buyers.peopleAt(phone)
+  return languageOf(buyers.entries(person).at(-1)?.language ?? '')
+}
+
+/** Anyone who holds the phone reads these screens, so none shows a name or an ID. @returns the last screen */
+export async function* menu(deps: MenuDeps, phone: string): Dialogue<string> {
+  const { sms, ussd } = deps.config
+  const voices = (ussd?.languages ?? [sms.language]).map(createVoice)
+  const known = findLanguage(deps, phone)
+  let voice = createVoice(known ?? voices[0]?.language ?? sms.language)
+  if (!known && voices.length > 1)
+    voice = yield* choose(
+      voice,
+      sms.seller,
+      voices.map(one => [one.say('language'), one] as const),
+    )
+  const items = (['buy', 'myCover', 'myPayments', 'complain'] as const).map(one => [voice.say(one), one] as const)
+  switch (yield* choose(voice, sms.seller, items)) {
+    case 'buy':
+      return yield* lastPage(voice, yield* buy(deps, voice, phone))
+    case 'myCover':
+      return yield* lastPage(voice, await showCovers(deps, voice, findOwnSales(deps, phone)))
+    case 'myPayments':
+      return yield* lastPage(voice, showPayments(deps, voice, findOwnSales(deps, phone)))
+    case 'complain':
+      return yield* lastPage(voice, yield* complain(deps, voice, phone))
+  }
+}
+
+async function* complain(deps: MenuDeps, voice: Voice, phone: string): Dialogue<string> {
+  const sales = findOwnSales(deps, phone)
+  const covered = sales.filter(({ state }) => state === 'covered')
+  const sale =
+    covered.length > 1
+      ? yield* choose(
+          voice,
+          voice.say('choose'),
+          covered.map(one => [one.name, one] as const),
+        )
+      : (covered[0] ?? sales[0])
+  let text = ''
+  while (text === '') text = yield* ask(voice, voice.say('askComplaint'))
+  const reference = deps.complaints.add({ phone, text, language: voice.language, sale: sale?.id ?? '' })
+  return reference ? voice.say('complaint', { reference }) : voice.say('tooMany', { ask: deps.config.sms.ask })
+}

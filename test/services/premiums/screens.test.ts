@@ -1,0 +1,75 @@
+import { readFileSync } from 'node:fs'
+import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
+import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { formula } from '@nexus/cover/terms/formula'
+import { describeTriggers } from '@nexus/payments/sms/cover'
+import { createVoice } from '@nexus/payments/sms/phrases'
+import { smsLanguages } from '@nexus/payments/sms/text'
+import { choose, paginate } from '@nexus/payments/ussd/screens'
+import { expect } from 'chai'
+
+const read = (file: string) => JSON.parse(readFileSync(file, 'utf8'))
+
+describe('the screens of a basic phone', () => {
+  const phrases: Record<string, Record<string, string>> = read('services/payments/src/sms/phrases.json')
+  const places = (language: string) =>
+    Object.entries(phrases[language] ?? {}).map(([key, text]) => [key, text.match(/\{\w+\}/g)?.sort()])
+
+  for (const language of smsLanguages)
+    it(`fit in "${language}", and lose no word`, () => {
+      expect(places(language)).to.deep.equal(places('en'))
+      const text = Object.values(phrases[language] ?? {}).join(' ')
+      const { say } = createVoice(language)
+      const pages = paginate(text, say('more'))
+      for (const page of [...pages, say('busy'), say('noOffers')])
+        expect(page.length).to.be.at.most(/ar|am/.test(language) ? 70 : 160)
+      expect(pages.map(page => page.split('\n')[0]).join(' ')).to.equal(text)
+    })
+
+  it('take no confirmation before the end of the terms', async () => {
+    const dialogue = choose(createVoice('en'), 'terms '.repeat(40), [['Pay', 'paid']])
+    const first = await dialogue.next()
+    expect(await dialogue.next('1')).to.deep.equal(first)
+    expect((await dialogue.next('99')).value).to.match(/\n1 Pay$/)
+    expect(await dialogue.next('1')).to.deep.equal({ done: true, value: 'paid' })
+  })
+
+  it("state a term sheet's reading only as far as the chain has it", () => {
+    const knots = [
+      { x: 100n, below: WAD, at: WAD, above: WAD },
+      { x: 200n, below: 0n, at: 0n, above: 0n },
+    ]
+    const feed = {
+      model: 'expression',
+      modelVersion: '1.0.0',
+      params: { expression: 'sum(rain)', unit: 'mm' },
+      source: { options: {} },
+    }
+    const part = {
+      feedId: '0x',
+      formula: formula('down', 0, knots),
+      untrusted: { feed },
+      fallbacks: [],
+      windowStartsAt: 0,
+      windowEndsAt: 86_400,
+    }
+    for (const [value, words] of [
+      [100n, '100 mm or less'],
+      [125n, '125 mm'],
+      [200n, '200 mm or more'],
+    ] as const) {
+      const cover = {
+        parts: [part],
+        partReadings: [{ value, isFinal: true, payoutWad: 0n }],
+      } as unknown as CoverDescription // all that is read
+      expect(describeTriggers(createVoice('en'), cover)).to.include(
+        `pays below 200 mm, 100% at 100 mm. Measured: ${words}.`,
+      )
+    }
+  })
+
+  it('name an index as the web pages do', () => {
+    for (const [language, names] of Object.entries<object>(read('services/cover/src/wording/index-words.json')))
+      expect(read(`dapp/src/words/${language}.json`)).to.include(names)
+  })
+})
