@@ -183,7 +183,8 @@ async function sendStep(
       await clock.sleep(pollMs)
       continue
     }
-    if (!/underpriced/i.test(wordsOf(error))) return readChain(() => Promise.reject(error))
+    if (!/underpriced|FeeTooLow|ReplacementNotAllowed/i.test(wordsOf(error)))
+      return readChain(() => Promise.reject(error))
     offers.push(offer)
   }
 }

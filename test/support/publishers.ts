@@ -192,7 +192,7 @@ function wfp({ url, today, isEmpty }: Request): Reply {
   if (!url.pathname.includes('/store/'))
     return { status: 302, headers: { location: '/wfp/store/wfp_food_prices_ken.csv?Signature=1' }, body: '' }
   const row = (day: number, unit: string, flag: string, type: string, price: number) =>
-    `${dayText(day)},Nairobi,Nairobi,Nairobi,184,-1.28,36.82,cereals and tubers,Maize,51,${unit},${flag},${type},KES,${price},0.4`
+    `${dayText(day)},Rift Valley,Turkana,Kalobeyei (Village 2),184,-1.28,36.82,cereals and tubers,Maize,51,${unit},${flag},${type},KES,${price},0.4`
   const months = isEmpty ? [] : range(today - 6 * 365, today + 90).filter(day => measured(day) === 15)
   const rows = months.flatMap(day => [
     row(day, 'KG', day > today - 30 ? 'forecast' : 'actual', 'Retail', Number(dayText(day).slice(5, 7))),
@@ -231,9 +231,17 @@ function dhis2({ query, headers, today, isEmpty }: Request): Reply {
           .slice(-12)
           .map(day => [dayText(day).slice(0, 7).replace('-', ''), `${Number(dayText(day).slice(5, 7))}.0`])
   const header = (name: string, column: string) => ({ name, column, meta: name === 'pe' })
+  const pe = query('dimension') === 'pe:LAST_52_WEEKS' ? weeks.map(isoWeek) : rows.map(([period]) => period)
+  const meta = query('skipMeta') !== 'true' && { metaData: { items: { pe: { name: 'Period' } }, dimensions: { pe } } }
   const given = isEmpty ? [] : rows.sort()
   return {
-    body: { headers: [header('pe', 'Period'), header('value', 'Value')], rows: given, height: given.length, width: 2 },
+    body: {
+      headers: [header('pe', 'Period'), header('value', 'Value')],
+      ...meta,
+      rows: given,
+      height: given.length,
+      width: 2,
+    },
   }
 }
 

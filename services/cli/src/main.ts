@@ -15,5 +15,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   throw error
 })
 
+if (env['https_proxy'] || env['HTTPS_PROXY']) {
+  const problem = (await import('@nexus/runtime/proxy')).applyProxy(env)
+  if (problem !== null) process.stderr.write(`HTTPS_PROXY is not used: ${problem}\n`)
+}
+
 const { run } = await import('./run.ts')
 await run(process.argv.slice(2))

@@ -220,6 +220,7 @@ export type NexusErrorCode =
   | 'no-fork'
   | 'no-funding'
   | 'no-governance'
+  | 'no-grid'
   | 'no-grievances'
   | 'no-head'
   | 'no-header'

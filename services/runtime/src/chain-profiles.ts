@@ -80,7 +80,8 @@ const gnosis: Family = {
   nativeCurrency: { name: 'xDAI', symbol: 'xDAI', decimals: 18 },
   finality: { by: 'validators', usualSeconds: 200 },
   l1Fee: 'none',
-  minTipGwei: 0,
+  // Some endpoints suggest less than their own Nethermind accepts.
+  minTipGwei: 1,
   maxFeeGwei: 500,
   gasPayerMaxFeeGwei: 50,
 }

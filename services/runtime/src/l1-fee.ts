@@ -6,6 +6,7 @@ const abi = parseAbi([
   'function getL1Fee(bytes unsignedTransaction) view returns (uint256)',
   'function getL1FeeUpperBound(uint256 unsignedTransactionBytes) view returns (uint256)',
   'function getOperatorFee(uint256 gas) view returns (uint256)',
+  'function gasEstimateL1Component(address to, bool isCreation, bytes data) payable returns (uint64, uint256, uint256)',
 ])
 
 interface Caller {
@@ -61,6 +62,26 @@ export async function readL1Fee(
       }),
     ])
     return forData + forOperator
+  } catch (error) {
+    throw explainFailure(error)
+  }
+}
+
+/** Arbitrum's nodes answer calls to this address. It has no code. */
+const NODE_INTERFACE = '0x00000000000000000000000000000000000000C8'
+
+/** The part of a gas estimate that pays for Ethereum on Arbitrum. It is 0 on other chains, without a request. @throws NexusError retryable */
+export async function readL1Gas(
+  client: Caller,
+  chainId: number,
+  { to, data }: { to: Hex; data: Hex },
+): Promise<bigint> {
+  if (chainProfile(chainId)?.l1Fee !== 'in-gas') return 0n
+  const component = { abi, functionName: 'gasEstimateL1Component' } as const
+  try {
+    const call = { to: NODE_INTERFACE, data: encodeFunctionData({ ...component, args: [to, false, data] }) } as const
+    const answer = await client.request({ method: 'eth_call', params: [call, 'latest'] })
+    return answer === '0x' ? 0n : decodeFunctionResult({ ...component, data: answer as Hex })[0]
   } catch (error) {
     throw explainFailure(error)
   }

@@ -1,3 +1,4 @@
+import { chainProfile } from './chain-profiles.ts'
 import { isAnswer, isIndexing, isTooFast, wordsOf } from './failures.ts'
 
 /** A call that no price and no waiting makes possible: as geth, Erigon, Nethermind, Besu, Reth and Hardhat say it. */
@@ -6,10 +7,11 @@ const NEVER =
 
 /** The node wants a higher price than the transaction offers. */
 const TOO_CHEAP =
-  /(?<!replacement )transaction underpriced|fee too low|(less|lower) than (the )?(block )?(base ?fee|minimum)|tip needed|gas price (is )?below/i
+  /(?<!replacement )transaction underpriced|fee ?too ?low|(less|lower) than (the )?(block )?(base ?fee|minimum)|tip needed|gas price (is )?below/i
 
 /** It may take the transaction later, or has it, or has no more use for it. */
-const PASSING = /\b(already|known|nonce|(tx)?pool|queue|underpriced|too many|rate|limit exceeded|funds|replacement)\b/i
+const PASSING =
+  /\b(already|known|nonce|(tx)?pool|queue|underpriced|too many|rate|limit exceeded|funds|replacement|NonceGap|InsufficientFunds|ReplacementNotAllowed|syncing)\b/i
 
 /** Why a node will never take or run a call, in its words; undefined when it may yet. */
 export function finalRefusal(error: unknown): string | undefined {
@@ -31,3 +33,7 @@ export const isOverInFlightLimit = (error: unknown): boolean =>
   /in-?flight transaction limit|delegated account/i.test(wordsOf(error))
 
 export const isTooCheap = (error: unknown): boolean => TOO_CHEAP.test(wordsOf(error))
+
+/** Arbitrum takes the fee for Ethereum out of a transaction's gas. If that fee has risen since the estimate, a new estimate helps. */
+export const lacksL1Gas = (error: unknown, chainId: number): boolean =>
+  chainProfile(chainId)?.l1Fee === 'in-gas' && /intrinsic gas too low/i.test(wordsOf(error))

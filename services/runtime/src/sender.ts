@@ -9,7 +9,7 @@ import { costOf, createFunds } from './funds.ts'
 import { readL1Fee } from './l1-fee.ts'
 import { watchLateCalls } from './late-calls.ts'
 import { errorFields } from './log.ts'
-import { finalRefusal, isTooCheap, mayPass } from './refusals.ts'
+import { finalRefusal, isTooCheap, lacksL1Gas, mayPass } from './refusals.ts'
 import { SET_ASIDE, type SenderDeps, type SenderStep } from './sender-types.ts'
 import { createSettling } from './settling.ts'
 import { createSigning } from './signing.ts'
@@ -72,7 +72,10 @@ export function createSender(deps: SenderDeps): Sender {
     } else {
       const { error } = delivery
       const never = finalRefusal(error)
-      if (never !== undefined) setAside(key, never)
+      if (lacksL1Gas(error, chainId)) {
+        calls.requeue(key)
+        log.warn({ call: key, txHash: hash }, 'the L1 fee has risen: will estimate and sign again')
+      } else if (never !== undefined) setAside(key, never)
       else {
         if (isTooCheap(error)) tooCheap.add(hash)
         if (delivery.kind === 'refused' && !mayPass(error)) refused.set(hash, wordsOf(error))

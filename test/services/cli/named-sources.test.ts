@@ -131,7 +131,7 @@ describe('nexus with a named source', () => {
       'food-prices',
       [
         `address=https://data.humdata.org/dataset/abc/resource/${'0'.repeat(36)}/download/wfp_food_prices_ken.csv`,
-        'market=Nairobi',
+        'market=Kalobeyei (Village 2)',
         'commodity=Maize',
         'quantity=KG',
         'currency=KES',

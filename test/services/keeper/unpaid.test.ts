@@ -58,7 +58,7 @@ describe('the oldest cover that is due and unpaid', () => {
   })
 
   /** @returns one check, a quarter of an hour after the last one */
-  async function watch(contract: Addressable, contracts: CoverContracts) {
+  async function watch(contract: Addressable, contracts: CoverContracts, waitSeconds = 0) {
     const chain = connectChain(chainSchema.parse({ chainId: 31_337, rpcUrls: [endpoint.url], confirmations: 1 }))
     const store = openStore(':memory:', [followMigration, registryMigration, unpaidMigration])
     const address = await at(contract)
@@ -66,7 +66,10 @@ describe('the oldest cover that is due and unpaid', () => {
     const { clock, pass } = manualClock()
     const metrics = createMetrics('nexus')
     const deps = { chain, store, registry, clock, metrics, log: silentLog, looks: { failure: () => undefined } }
-    const unpaid = watchUnpaid(deps, { ...contracts, registry: address, fromBlock: 0 })
+    const unpaid = watchUnpaid(
+      { ...deps, readWait: async () => waitSeconds },
+      { ...contracts, registry: address, fromBlock: 0 },
+    )
     stop = unpaid.stop
     listSold = async () => unpaid.sold(await headOf(chain), 0)
     return async (afterSync = () => {}) => {
@@ -163,6 +166,15 @@ describe('the oldest cover that is due and unpaid', () => {
       expect([(await check()).text, late()]).to.deep.equal([`cover ${id} has waited for evidence for 20 days`, [id]])
       await pools.anchorPack(w, 640n, window)
       expect([await check(), late()]).to.deep.equal([NONE, []])
+    })
+
+    it('raises no alarm while its source may still be late', async () => {
+      const { window } = await sold()
+      const check = await watch(w.registry, { coverPools: await at(w.pools) }, 7 * DAY)
+      await time.increaseTo(window.to + 8 * DAY - 1)
+      expect(await check()).to.deep.equal(NONE)
+      await time.increaseTo(window.to + 8 * DAY)
+      expect((await check()).text).to.include('has waited for evidence for 8 days')
     })
 
     it('is the one that waits longest, also if only its premium is due', async () => {

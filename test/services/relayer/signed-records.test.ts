@@ -1,3 +1,4 @@
+import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { evaluate } from '@nexus/evidence/relayer/evaluate'
 import { createOwnReadings } from '@nexus/evidence/relayer/own-reading'
@@ -28,40 +29,52 @@ const obtain = (one: Station) => async () => [
   },
 ]
 
-describe('an operator that gets a pack with signed records', () => {
-  /** The operator's result if it has obtained `own` itself. */
-  async function judge(theirs: Station, own: Station) {
-    const feed = feedSpecFor({
-      ...{ catalogue, model: 'river-level', params: {}, adapter: 'stations', dataset: 'nyando', datasetVersion: '1' },
-      options: optionsFor(recordsOf([honest], 2)),
-      uncertainty: { value: '0.02 m', source: 'the maker of the gauge' },
+const gauges = { adapter: 'stations', dataset: 'nyando', options: optionsFor(recordsOf([honest], 2)) }
+const FEEDS = [
+  { model: 'river-level', params: {}, ...gauges },
+  {
+    model: 'expression',
+    params: { expression: 'max(nyando)', 'nyando.quantity': 'level', 'nyando.unit': 'm' },
+    ...variablesSource({ nyando: gauges }),
+  },
+]
+
+for (const reading of FEEDS)
+  describe(`an operator that gets a pack with signed records, read as ${reading.adapter}`, () => {
+    /** The operator's result if it has obtained `own` itself. */
+    async function judge(theirs: Station, own: Station) {
+      const feed = feedSpecFor({
+        ...reading,
+        catalogue,
+        datasetVersion: '1',
+        uncertainty: { value: '0.02 m', source: 'the maker of the gauge' },
+      })
+      const { pack } = await sealed({ feed, window, obtain: obtain(theirs) })
+      const readings = createOwnReadings({ clock: manualClock().clock, compute, obtain: obtain(own) })
+      const { registry } = fakeRegistry({ timestamp: window.to + DAY })
+      return evaluate({ catalogue, registry, readings, compute, freshMs: 0 }, pack, pack.files)
+    }
+
+    it('agrees if both have the same, or a receiver kept readings back from it', async () => {
+      expect((await judge(honest, honest)).kind).to.equal('agrees')
+      expect((await judge(honest, { ...honest, batches: honest.batches.slice(0, 1) })).kind).to.equal('agrees')
     })
-    const { pack } = await sealed({ feed, window, obtain: obtain(theirs) })
-    const readings = createOwnReadings({ clock: manualClock().clock, compute, obtain: obtain(own) })
-    const { registry } = fakeRegistry({ timestamp: window.to + DAY })
-    return evaluate({ catalogue, registry, readings, compute, freshMs: 0 }, pack, pack.files)
-  }
 
-  it('agrees if both have the same, or a receiver kept readings back from it', async () => {
-    expect((await judge(honest, honest)).kind).to.equal('agrees')
-    expect((await judge(honest, { ...honest, batches: honest.batches.slice(0, 1) })).kind).to.equal('agrees')
-  })
-
-  it('refuses readings that another key has signed than the one in the register', async () => {
-    const forged = station(upper, signedBy({ ...upper, privateKey: lower.privateKey }, levels(['2.1', '9.9'])), {
-      keys: [{ device: upper.device, key: lower.key, signedBy: 'device' }],
+    it('refuses readings that another key has signed than the one in the register', async () => {
+      const forged = station(upper, signedBy({ ...upper, privateKey: lower.privateKey }, levels(['2.1', '9.9'])), {
+        keys: [{ device: upper.device, key: lower.key, signedBy: 'device' }],
+      })
+      const verdict = await judge(forged, honest)
+      expect(verdict.kind).to.equal('differs')
+      const checks = verdict.kind === 'differs' ? verdict.differences.map(({ check }) => check) : []
+      expect(checks).to.include(`keys of station ${honest.site} in the register`)
     })
-    const verdict = await judge(forged, honest)
-    expect(verdict.kind).to.equal('differs')
-    const checks = verdict.kind === 'differs' ? verdict.differences.map(({ check }) => check) : []
-    expect(checks).to.include(`keys of station ${honest.site} in the register`)
-  })
 
-  it('does not sign for another history of the same device, and says why', async () => {
-    const other = station(upper, signedBy(upper, levels(['2.1', '9.9'])))
-    const verdict = await judge(other, honest)
-    expect(verdict.kind).to.equal('in-doubt')
-    const mine = verdict.kind === 'in-doubt' ? verdict.differences.map(difference => difference.mine) : []
-    expect(mine).to.include('left out: it signed two histories')
+    it('does not sign for another history of the same device, and says why', async () => {
+      const other = station(upper, signedBy(upper, levels(['2.1', '9.9'])))
+      const verdict = await judge(other, honest)
+      expect(verdict.kind).to.equal('in-doubt')
+      const mine = verdict.kind === 'in-doubt' ? verdict.differences.map(difference => difference.mine) : []
+      expect(mine).to.include('left out: it signed two histories')
+    })
   })
-})

@@ -45,6 +45,7 @@ describe('what nodes say of transactions that they do not take', () => {
 
   it('asks for a higher price, but not for one above another transaction of the same nonce', () => {
     expect(isTooCheap(answer('transaction underpriced: tip needed 30 gwei'))).to.equal(true)
+    expect(isTooCheap(answer('FeeTooLow, EffectivePriorityFeePerGas too low 5 < 1000000000'))).to.equal(true)
     expect(isTooCheap(answer('max fee per gas less than block base fee'))).to.equal(true)
     expect(isTooCheap(answer('replacement transaction underpriced'))).to.equal(false)
   })

@@ -64,6 +64,37 @@ describe('transactions on nodes that differ', () => {
     await one.step()
   }
 
+  it('signs again, with the same nonce, when the L1 fee of Arbitrum has outgrown the gas', async () => {
+    const chainId = 42_161
+    const arbitrum = await simulatedChain(1, chainId)
+    const node = await faultyEndpoint(arbitrum)
+    try {
+      await arbitrum.rpc('hardhat_setBalance', account.address, toHex(10n ** 19n))
+      const chain = connectChain({ ...arbitrum.chain.config, chainId, rpcUrls: [node.url] })
+      const one = createSender({
+        chain,
+        account,
+        calls,
+        clock: time.clock,
+        log: silentLog,
+        config: transactionsSchema.parse({}),
+        errors: [],
+      })
+      node.answers.set('eth_sendRawTransaction', () => refusing('intrinsic gas too low'))
+      one.submit(call('a'))
+      await one.step()
+      node.answers.clear()
+      node.answers.set('eth_estimateGas', () => toHex(400_000n))
+      await one.step()
+      await arbitrum.rpc('evm_mine')
+      const { transactions } = await chain.client.getBlock({ includeTransactions: true })
+      expect(transactions.map(({ nonce, gas }) => [nonce, gas])).to.deep.equal([[0, 500_000n]])
+    } finally {
+      await node.close()
+      await arbitrum.close()
+    }
+  })
+
   for (const [chain, tip] of [
     ['Polygon', '30'],
     ['Base', '0.001'],

@@ -46,12 +46,12 @@ export interface SimulatedChain {
 }
 
 /** A chain in this process that makes a block when it is told to. */
-export async function simulatedChain(confirmations = 1): Promise<SimulatedChain> {
+export async function simulatedChain(confirmations = 1, chainId = 31337): Promise<SimulatedChain> {
   const hre = await createHardhatRuntimeEnvironment({
     // not those that are compiled here: they would be read before the first block
     paths: { artifacts: fileURLToPath(new URL('./no-artifacts', import.meta.url)) },
     networks: {
-      simulated: { type: 'edr-simulated', chainType: 'l1', chainId: 31337, mining: { auto: false, interval: 0 } },
+      simulated: { type: 'edr-simulated', chainType: 'l1', chainId, mining: { auto: false, interval: 0 } },
     },
   })
   const connection = await hre.network.create('simulated')

@@ -1,7 +1,5 @@
 import path from 'node:path'
 import { gateway } from '@nexus/edge-bridge/role'
-import { observatory } from '@nexus/evidence/observatory/role'
-import { relayer } from '@nexus/evidence/relayer/role'
 import { watcher } from '@nexus/governance/watch/role'
 import { inputError } from '@nexus/kit/errors'
 import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
@@ -11,6 +9,7 @@ import { indexer } from '@nexus/practice/indexer/role'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import type { NodeConfig } from '@nexus/runtime/node/config'
 import type { Role } from '@nexus/runtime/node/role'
+import { observatory, relayer } from './measuring.ts'
 
 /** The services that a node can run. */
 export const roles: Readonly<Record<string, Role>> = {

@@ -4,6 +4,7 @@ import { ExitCode, inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { Command } from 'commander'
+import { loadGrids } from '../node/measuring.ts'
 import { action, build } from '../shared/define.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
@@ -31,7 +32,7 @@ const observatory = action({
     const { runObservatory } = await import('@nexus/evidence/observatory/main')
     const announce = (serving: { url: string }) =>
       emit(json === true, serving, () => `observatory is listening at ${serving.url}`)
-    return runObservatory(config, announce, { studioServer }, replica)
+    return runObservatory(config, announce, { studioServer, ...(await loadGrids()) }, replica)
   },
 })
 
@@ -39,7 +40,7 @@ export const command = (): Command => build('observatory', observatory)
 
 async function runOnce(config: string, replica: string | undefined, json: boolean): Promise<void> {
   const { runObservatoryOnce } = await import('@nexus/evidence/observatory/main')
-  const jobs = await runObservatoryOnce(config, replica)
+  const jobs = await runObservatoryOnce(config, replica, await loadGrids())
   emit(json, { jobs }, () =>
     jobs
       .flatMap(({ name, outcome, waitingFor = [] }) => [

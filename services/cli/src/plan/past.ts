@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { backtestPlan } from '@nexus/cover/plan/backtest'
 import { openPlanHistory, readFloods } from '@nexus/cover/plan/history-files'
+import { spikeWarnings } from '@nexus/cover/plan/lasting'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
@@ -32,7 +33,11 @@ export async function showPast(
   })
   if (page !== undefined) await writeFileDurably(page, new TextEncoder().encode(pastPage(record, floods !== undefined)))
   emit(json === true, { ...record, plan: plan.name }, () =>
-    [...pastText(record, floods !== undefined), ...(page === undefined ? [] : [`Page for donors: ${page}`])]
+    [
+      ...pastText(record, floods !== undefined),
+      ...spikeWarnings(plan).map(({ text }) => text),
+      ...(page === undefined ? [] : [`Page for donors: ${page}`]),
+    ]
       .map(printable)
       .join('\n'),
   )

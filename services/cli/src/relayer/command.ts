@@ -1,5 +1,5 @@
-import { relayer as role } from '@nexus/evidence/relayer/role'
 import type { Command } from 'commander'
+import { relayer as role } from '../node/measuring.ts'
 import { action, build } from '../shared/define.ts'
 import { flag, required } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'

@@ -84,7 +84,7 @@ function describe(source: NamedSource): Row[] {
     ([key, { title, unit, publishedUnit }]) =>
       `${key}: ${title}${unit === null ? '' : `, in ${unit}`}${publishedUnit ? ` (published in ${publishedUnit})` : ''}`,
   )
-  const choices = Object.entries(service.choices).map(
+  const choices = Object.entries({ ...service.choices, ...service.extras }).map(
     ([key, choice]) =>
       `${key}=: ${choice.description}, ${choice.default === undefined ? `such as ${choice.example}` : `by default ${choice.default}`}`,
   )
@@ -94,7 +94,15 @@ function describe(source: NamedSource): Row[] {
     ...listed('You name', choices),
     ['Step', `${service.step}${since === null ? '' : `, since ${since}`}`],
     ...optionally('Missing', options['missing']),
-    ['Delay', `up to ${service.delayDays} days`],
+    [
+      'Delay',
+      [
+        `up to ${service.delayDays} days`,
+        ...Object.entries(service.variables).flatMap(([name, { delayDays }]) =>
+          delayDays ? `${name} ${delayDays}` : [],
+        ),
+      ].join('; '),
+    ],
     ['Revisions', revisions === null ? 'none known' : `${revisions.days} days. ${revisions.note}`],
     ['Keeps', retentionDays === null ? 'all of its past' : `${retentionDays} days`],
     ['Rate limit', `${rateLimit.requests} in ${rateLimit.seconds} s. ${rateLimit.note}`],

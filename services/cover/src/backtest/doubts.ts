@@ -42,6 +42,7 @@ export function doubtsText(report: Report): string[] {
     ...(stuck.length === 0
       ? []
       : [`Broken instrument? It said ${named.join('; ')}${more}. ${without(report, years.filter(isDoubtful))}`]),
+    ...spikesText(report),
     ...design.phases.flatMap((phase, n) => {
       if (trends[n]?.isSignificant) return [] // which is named already
       const jump = jumpOf(
@@ -58,6 +59,16 @@ export function doubtsText(report: Report): string[] {
 }
 
 const MAX_NAMED = 3
+
+function spikesText(report: Report): string[] {
+  const { spikes = [], years } = report
+  if (spikes.length === 0) return []
+  const days = spikes.map(({ time }) => parseDay(time.slice(0, 10)) ?? Number.NaN)
+  const named = spikes.slice(0, MAX_NAMED).map(({ time, value, unit }) => `${value} ${unit} on ${time.slice(0, 10)}`)
+  const more = spikes.length > named.length ? `, and ${spikes.length - named.length} more` : ''
+  const affected = years.filter(({ first, end }) => days.some(day => first <= day && day < end))
+  return [`Faulty reading? Far above those before and after: ${named.join('; ')}${more}. ${without(report, affected)}`]
+}
 
 function jumpText(report: Report, { year, before, after }: Jump, phase: DesignPhase): string {
   const { decimals, unit } = phaseIndex(report.design, phase)

@@ -14,6 +14,7 @@ export interface Measured {
     | 'understood'
     | 'isWeak'
     | 'stuck'
+    | 'spikes'
     | 'unitOfData'
     | 'rain'
     | 'unused'

@@ -6,10 +6,10 @@ import type { Params } from '@nexus/kit/observation'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
 import type { Design, DesignPhase } from '../design/design.ts'
 import { phaseIndex } from '../design/phase.ts'
-import type { GapResult, Reader } from '../sheet/schema.ts'
 import type { Risk } from '../pricing/simulate.ts'
 import type { TechnicalPrice } from '../pricing/technical-price.ts'
 import type { VariableSummary } from '../pricing/variables.ts'
+import type { GapResult, Reader } from '../sheet/schema.ts'
 import { WAD } from '../terms/formula.ts'
 import type { Coordinates } from '../terms/offer-document.ts'
 import { triggerOf } from '../terms/trigger.ts'
@@ -18,6 +18,7 @@ import type { Backtest, PhaseYear } from './backtest.ts'
 import type { RainScale } from './history/rain-scale.ts'
 import { amountText, moneyText } from './money.ts'
 import type { Premium } from './premium.ts'
+import type { Spike } from './spikes.ts'
 import type { Payout } from './year-result.ts'
 
 /** A backtest and what was asked: all that the text, the page, the table and the JSON document say. */
@@ -47,6 +48,7 @@ export interface Report extends Backtest {
   codeWarnings?: readonly string[]
   /** Times at which the instrument seems to have been stuck. */
   stuck: readonly StuckSpan[]
+  spikes?: readonly Spike[]
   /** Null unless the measurements are of rain. */
   rain?: RainScale | null
   /** Of the measurements. */

@@ -72,7 +72,9 @@ function finalRows({ observations, coverage }: Dataset, from: number, finalUntil
   const end = Math.max(finalUntil, coverage.to === null ? -Infinity : secondsAt(coverage.to))
   const rows = observations.filter(({ time }) => secondsAt(time) >= from && secondsAt(time) < end)
   const hasValue = ({ value }: Observation) => value !== null
-  return rows.slice(Math.max(rows.findIndex(hasValue), 0), rows.findLastIndex(hasValue) + 1)
+  // Before its first report, a place did not count zero: it did not count.
+  const first = rows.findIndex(row => hasValue(row) && row.quality !== 'absent')
+  return first < 0 ? [] : rows.slice(first, rows.findLastIndex(hasValue) + 1)
 }
 
 const noData = ({ id }: NamedSource, place: string, cause?: NexusError) =>

@@ -10,6 +10,8 @@ export interface Template {
   needs: readonly string[]
   /** What it needs of a named source. */
   variable?: string
+  /** The days for which it was made, such as those of a model's training. */
+  season?: string
   /** The side on which it pays. */
   side: 'less' | 'more'
   /** A whole term sheet. Its phases have their own indexes, dates and payouts. */
@@ -24,3 +26,13 @@ export const wholeTemplate = (title: string, design: TermSheet): Template => ({
   side: 'more',
   design,
 })
+
+/** Warns of seasons for which a template was not made. @param seasons such as `03-01..04-30` */
+export function seasonWarnings({ index, season }: Template, seasons: readonly string[]): string[] {
+  const others = seasons.filter(one => one !== season).join(', ')
+  if (others === '') return []
+  if (season !== undefined) return [`The template was made for ${season}. Its index may mean nothing for ${others}`]
+  return index === 'learned'
+    ? [`The template does not say on which days its model was trained. Ask its author whether it holds for ${others}`]
+    : []
+}

@@ -37,7 +37,15 @@ export async function cfGrid(file: CfFile, wanted: string | null): Promise<Grid>
   const { name, dimensions, shape, attributes } = variable
   const at = (pattern: RegExp) => dimensions.findIndex(one => pattern.test(one))
   const [time, lat, lon] = [at(TIME), at(LAT), at(LON)]
-  const others = dimensions.filter((_, n) => ![time, lat, lon].includes(n) && (shape[n] ?? 1) > 1)
+  // ERA5 has its final values under expver 1, and those of the last months under 5.
+  const expver = dimensions.indexOf('expver')
+  const layers =
+    expver >= 0 && file.variables.some(one => one.name === 'expver')
+      ? [...(await file.values('expver'))].map(Number)
+      : []
+  const [final, early] = [layers.indexOf(1), layers.indexOf(5)]
+  const known = final >= 0 && early >= 0 ? [time, lat, lon, expver] : [time, lat, lon]
+  const others = dimensions.filter((_, n) => !known.includes(n) && (shape[n] ?? 1) > 1)
   if (others.length > 0)
     throw inputError('bad-grid', `${name} also differs by ${others.join(' and ')}: cut one of them out first`)
   const axis = (n: number) => file.values(dimensions[n] ?? '')
@@ -49,6 +57,33 @@ export async function cfGrid(file: CfFile, wanted: string | null): Promise<Grid>
   const [factor, offset] = [numberIn('scale_factor') ?? 1, numberIn('add_offset') ?? 0]
   const missing = [numberIn('_FillValue'), numberIn('missing_value')]
   const steps = time < 0 ? 1 : (shape[time] ?? 1)
+  const preliminarySteps = new Set<number>()
+
+  async function readLayer([first, end]: readonly [number, number], { rows, columns }: Block, layer: number) {
+    const ranges = dimensions.map((_, n): readonly [number, number] =>
+      n === time ? [first, end] : n === lat ? rows : n === lon ? columns : n === expver ? [layer, layer + 1] : [0, 1],
+    )
+    const stored = await file.slice(
+      name,
+      ranges.map(([from]) => from),
+      ranges.map(([, to]) => to),
+    )
+    // step by step, row by row, whatever the order of the file
+    const sizes = ranges.map(([from, to]) => to - from)
+    const strides = sizes.map((_, n) => sizes.slice(n + 1).reduce((product, size) => product * size, 1))
+    const [height, width] = [rows[1] - rows[0], columns[1] - columns[0]]
+    const values = new Float64Array((end - first) * height * width)
+    let next = 0
+    for (let step = 0; step < end - first; step++)
+      for (let row = 0; row < height; row++)
+        for (let column = 0; column < width; column++) {
+          const place = step * (strides[time] ?? 0) + row * (strides[lat] ?? 0) + column * (strides[lon] ?? 0)
+          const value = Number(stored[place])
+          const isMissing = missing.some(code => code !== null && (code === value || Math.fround(code) === value))
+          values[next++] = isMissing || Math.abs(value) > MAX_STORED ? Number.NaN : value * factor + offset
+        }
+    return values
+  }
 
   return {
     variable: name,
@@ -65,30 +100,18 @@ export async function cfGrid(file: CfFile, wanted: string | null): Promise<Grid>
       bounds: timeAxis?.bounds ?? null,
       isNoLeap: timeAxis?.isNoLeap ?? false,
     },
-    async read([first, end], { rows, columns }: Block) {
-      const ranges = dimensions.map((_, n): readonly [number, number] =>
-        n === time ? [first, end] : n === lat ? rows : n === lon ? columns : [0, 1],
-      )
-      const stored = await file.slice(
-        name,
-        ranges.map(([from]) => from),
-        ranges.map(([, to]) => to),
-      )
-      // step by step, row by row, whatever the order of the file
-      const sizes = ranges.map(([from, to]) => to - from)
-      const strides = sizes.map((_, n) => sizes.slice(n + 1).reduce((product, size) => product * size, 1))
-      const [height, width] = [rows[1] - rows[0], columns[1] - columns[0]]
-      const values = new Float64Array((end - first) * height * width)
-      let next = 0
-      for (let step = 0; step < end - first; step++)
-        for (let row = 0; row < height; row++)
-          for (let column = 0; column < width; column++) {
-            const place = step * (strides[time] ?? 0) + row * (strides[lat] ?? 0) + column * (strides[lon] ?? 0)
-            const value = Number(stored[place])
-            const isMissing = missing.some(code => code !== null && (code === value || Math.fround(code) === value))
-            values[next++] = isMissing || Math.abs(value) > MAX_STORED ? Number.NaN : value * factor + offset
-          }
-      return values
+    preliminarySteps,
+    async read(range, block) {
+      const values = await readLayer(range, block, Math.max(final, 0))
+      if (early < 0) return values
+      const preliminary = await readLayer(range, block, early)
+      const cells = values.length / (range[1] - range[0])
+      return values.map((value, n) => {
+        const other = preliminary[n] ?? Number.NaN
+        if ((final >= 0 && !Number.isNaN(value)) || Number.isNaN(other)) return value
+        preliminarySteps.add(range[0] + Math.floor(n / cells))
+        return other
+      })
     },
     close: () => file.close(),
   }

@@ -96,6 +96,11 @@ export async function cutGrids(
       requireAccumulation(file, reading, steps.times, series)
       rows.add(reading, steps.times, series)
       for (const note of reading.notes) notes.add(note)
+      const early = steps.times.find((_, step) => grid.preliminarySteps?.has(step))
+      if (early !== undefined)
+        notes.add(
+          `Values from ${timeText('day', early)} on are preliminary (expver 5). Cut them again in three months.`,
+        )
       if (grid.metadata?.isNoLeap && reading.period === 'day')
         notes.add('The calendar has 365 days, so no 29 February has a row.')
     } finally {

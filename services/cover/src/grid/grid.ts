@@ -30,6 +30,8 @@ export interface Grid {
   /** As `cellAt`, by the unrounded centres. Tables without a record of their cells were cut so. */
   cellAsStored?(place: Place): readonly [row: number, column: number] | null
   metadata?: GridMetadata
+  /** The steps in which `read` has given a value that the publisher will replace. */
+  preliminarySteps?: ReadonlySet<number>
 }
 
 /** A point, or an area with some cells: what becomes one row for each day. */

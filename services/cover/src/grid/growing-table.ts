@@ -100,7 +100,9 @@ export class GrowingTable {
   finish(asked: readonly string[]): Cut {
     if (this.#timesAdded > 0) this.#requireValues()
     if (this.#cut !== null && this.#empty.length === 0) return this.#cut
-    throw inputError('no-data', `nothing is published yet from ${asked[0]?.slice(0, 7)} on: begin earlier`)
+    throw inputError('no-data', `nothing is published yet from ${asked[0]?.slice(0, 7)} on: begin earlier`, {
+      isEarly: true,
+    })
   }
 
   #requireValues(): void {

@@ -1,4 +1,5 @@
 import type { GridProduct } from '@nexus/evidence/packs/grid-origin'
+import { gridPublisher } from '@nexus/evidence/packs/grid-sources'
 import { inputError } from '@nexus/kit/errors'
 
 /** A grid that is cut where it is published: one GeoTIFF for each time, of which only the part with the places is fetched. */
@@ -67,8 +68,9 @@ export const gridSources: Readonly<Record<string, string>> = {
 }
 
 /** The source that publishes a product; null if only its files can be cut. */
-export function sourceOfProduct({ product, version, variable, step }: GridProduct): string | null {
-  if (product === 'ERA5') return step === 'day' && ['rain', 'tmax', 'tmin', 'tmean'].includes(variable) ? ERA5 : null
+export function sourceOfProduct(named: GridProduct): string | null {
+  if (gridPublisher(named) === ERA5) return ERA5
+  const { product, version, step } = named
   const isOwn = ({ product: own }: PublishedGrid) =>
     own?.product === product && own.version === version && own.step === step
   return Object.entries(published).find(([, grid]) => isOwn(grid))?.[0] ?? null

@@ -50,6 +50,8 @@ export interface SourceOptions {
   /** For a mirror of the user's own. Default: the publisher's limit. */
   requestsPerSecond?: number | undefined
   hasLogin: boolean
+  /** Default: this machine's clock. */
+  nowMs?: number
   /** @param url the only origin that may get the login */
   downloaderFor(rules: FetchRules, url: string): Downloader
 }
@@ -59,7 +61,18 @@ const CHIRPS = 'chirps-v3'
 
 /** @throws NexusError `unknown-source`, `no-login`, and as `writePublished` and `writeEra5` */
 export async function writeFromSource(out: string, options: SourceOptions, onFile?: OnFile): Promise<Cut> {
-  const { catalogue, source, areas, variable, from, to, mirror, requestsPerSecond, hasLogin } = options
+  const {
+    catalogue,
+    source,
+    areas,
+    variable,
+    from,
+    to,
+    mirror,
+    requestsPerSecond,
+    hasLogin,
+    nowMs = Date.now(),
+  } = options
   const grid = source === ERA5 ? null : publishedNamed(source)
   const described = namedSource(catalogue, grid === null ? ERA5 : CHIRPS)
   const { delayDays, revisions, login } = described.service
@@ -76,9 +89,13 @@ export async function writeFromSource(out: string, options: SourceOptions, onFil
   const downloader = options.downloaderFor(rules, url)
   if (grid !== null) {
     if ((variable ?? 'rain') !== 'rain') throw inputError('which-variable', `${source} has only rain, not ${variable}`)
-    return writePublished(out, { grid, areas, from, to, mirror, downloader, delayDays }, onFile)
+    return writePublished(out, { grid, areas, from, to, mirror, downloader, delayDays, nowMs }, onFile)
   }
   const store = { url, downloader }
   const revisionDays = revisions?.days ?? 0
-  return writeEra5(out, { store, areas, variable: variable ?? 'rain', from, to, delayDays, revisionDays }, onFile)
+  return writeEra5(
+    out,
+    { store, areas, variable: variable ?? 'rain', from, to, delayDays, revisionDays, nowMs },
+    onFile,
+  )
 }

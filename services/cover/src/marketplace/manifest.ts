@@ -25,6 +25,10 @@ const template = z.strictObject({
   needs: z.array(settingName).max(20).default([]),
   source: name.exactOptional(),
   variable: name.exactOptional(),
+  season: z
+    .string()
+    .regex(/^\d\d-\d\d\.\.\d\d-\d\d$/, 'days such as 03-01..04-30')
+    .exactOptional(),
 })
 
 /** A whole design states its own indexes and payouts. */

@@ -8,6 +8,7 @@ import { formatDay, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.
 import { parseSeason, seasonsWithin } from '../backtest/season.ts'
 import { feedOf } from './feed.ts'
 import { checkService } from './forecast-services.ts'
+import { spikeWarnings } from './lasting.ts'
 import type { Plan } from './schema.ts'
 
 export interface Finding {
@@ -64,6 +65,7 @@ export async function checkPlan(
       ]
     }),
     ...answers.map(({ finding }) => finding),
+    ...spikeWarnings(plan).map(({ source, text }): Finding => ({ source, kind: 'warning', text })),
   ]
   const unavailable = answers.filter(({ isUnavailable }) => isUnavailable).map(({ finding }) => finding.source)
   const conditions = answers.flatMap(answer => answer.conditions)

@@ -3,6 +3,7 @@ import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { namesIn, readRule } from '../../../../oracles/models/plan/rule.ts'
+import { findLastingMinutes, planVersions } from './lasting.ts'
 import type { Plan, PlanCondition, PlanPhase, PlanSource } from './schema.ts'
 
 type Settings = Readonly<Record<string, string>>
@@ -17,9 +18,13 @@ export const ruleOf = ({ stop }: Pick<Plan, 'stop'>, { when }: Pick<PlanPhase, '
 /** The highest value counts, unless the plan says otherwise. */
 const OF_VALUES: Settings = { operation: 'most', by: 'value' }
 
-const conditionSettings = (condition: PlanCondition, source: PlanSource | undefined): Settings => {
+const conditionSettings = (condition: PlanCondition, plan: Plan): Settings => {
+  const source = plan.sources[condition.source]
+  const lastsMinutes = findLastingMinutes(plan, condition) ?? undefined
   const given = Object.fromEntries(
-    Object.entries(condition).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]])),
+    Object.entries({ ...condition, lastsMinutes }).flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, `${value}`]],
+    ),
   )
   return source?.kind === 'forecast' || source?.kind === 'gauge' ? { ...OF_VALUES, ...given } : given
 }
@@ -48,9 +53,10 @@ export function feedOf(plan: Plan, phase: Pick<PlanPhase, 'when'>, catalogue: Ca
   const models = sources.flatMap(([, source]) =>
     source.kind === 'forecast' ? [`${source.model}, thresholds of ${source.thresholdsFrom}`] : [],
   )
-  const isDaily = plan.versions?.models?.['plan'] === '1.0.0'
+  const versions = planVersions(plan)
+  const isDaily = versions?.models?.['plan'] === '1.0.0'
   return feedSpecFor({
-    catalogue: withVersions(catalogue, plan.versions),
+    catalogue: withVersions(catalogue, versions),
     model: 'plan',
     adapter: 'plan',
     uncertainty: plan.uncertainty ?? null,
@@ -58,7 +64,7 @@ export function feedOf(plan: Plan, phase: Pick<PlanPhase, 'when'>, catalogue: Ca
       ['rule', rule],
       // A forecast is issued once a day. Other sources change at any time.
       ...(isDaily || sources.every(([, { kind }]) => kind === 'forecast') ? [] : [['everyMinutes', EVERY_MINUTES]]),
-      ...conditions.flatMap(([name, one]) => prefixed(name, conditionSettings(one, plan.sources[one.source]))),
+      ...conditions.flatMap(([name, one]) => prefixed(name, conditionSettings(one, plan))),
     ]),
     options: Object.fromEntries(sources.flatMap(([name, source]) => prefixed(name, sourceOptions(plan, name, source)))),
     dataset: names.join(),

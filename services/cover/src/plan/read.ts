@@ -7,6 +7,7 @@ import { daysFrom } from '../../../../oracles/models/series/v2/index.ts'
 import { parseMoney } from '../backtest/money.ts'
 import { parseSeason } from '../backtest/season.ts'
 import { readJsonText } from '../design/json-text.ts'
+import { canLast } from './lasting.ts'
 import { type Plan, schema } from './schema.ts'
 
 /** Reads a plan, and names all mistakes at once, with their lines. @throws NexusError `bad-plan` */
@@ -47,6 +48,14 @@ export function readPlan(text: string, file: string): Plan {
       return isValue ? null : `${name}: remove "is". It holds if there is a ${source?.kind}`
     })
     at(['conditions', name, 'days'], () => daysFrom(condition.days ?? '-1..0', 0))
+    at(['conditions', name, 'lastsMinutes'], () => {
+      const minutes = condition['lastsMinutes']
+      if (minutes === undefined) return null
+      if (!canLast(plan, condition)) return `${name}: lastsMinutes is for the highest or lowest level of a gauge`
+      return /^\d+$/.test(minutes) && Number(minutes) <= 1_440
+        ? null
+        : `${name}: lastsMinutes must be a whole number from 0 to 1440`
+    })
     at(['conditions', name, 'members'], () => {
       if (condition.members !== undefined) readThreshold(condition.members, amount)
       return condition.members !== undefined && source?.kind !== 'forecast'

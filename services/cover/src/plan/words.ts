@@ -1,4 +1,5 @@
 import { EVERY_MINUTES, ruleOf } from './feed.ts'
+import { findLastingMinutes } from './lasting.ts'
 import type { Plan, PlanCondition, PlanPhase } from './schema.ts'
 
 const COMPARED: Readonly<Record<string, string>> = { '>=': 'or more', '<=': 'or less', '>': 'above', '<': 'below' }
@@ -27,8 +28,10 @@ function conditionText(plan: Plan, condition: PlanCondition): string {
   if (source?.kind === 'warning') return `${title} had a warning in force ${when}, and has not cancelled it`
   const unit = source?.options['unit']
   const is = condition.is ?? ''
+  const minutes = findLastingMinutes(plan, condition)
+  const lasting = minutes ? ` for ${minutes} minutes (a daily value counts alone)` : ''
   return condition.members === undefined
-    ? `${title}: ${threshold(is, unit)}, ${when}`
+    ? `${title}: ${threshold(is, unit)}${lasting}, ${when}`
     : `${title}: ${threshold(is, '%')} of its members are ${threshold(condition.members, unit)}, ${when}`
 }
 

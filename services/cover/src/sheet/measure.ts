@@ -118,7 +118,14 @@ function inspectPast({ parts }: Past) {
   const all = parts.filter(({ name }) => name !== 'pet').map(({ dataset }) => inspectData(dataset))
   const rain = parts.find(({ name, reader }) => name === 'rain' && reader.adapter !== 'series')
   const { stuck = [], unitOfData = '' } = all.find(one => one.stuck.length > 0) ?? all[0] ?? {}
-  return { stuck, unitOfData, isWeak: all.some(({ isWeak }) => isWeak), rain: rain ? measureRain(rain.dataset) : null }
+  const spikes = all.flatMap(one => one.spikes ?? [])
+  return {
+    stuck,
+    ...(spikes.length > 0 && { spikes }),
+    unitOfData,
+    isWeak: all.some(({ isWeak }) => isWeak),
+    rain: rain ? measureRain(rain.dataset) : null,
+  }
 }
 
 function compareFallback(

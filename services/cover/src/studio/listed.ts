@@ -17,7 +17,7 @@ export function listSources(
   const unknown = studio?.datasets?.find(name => !all.has(name))
   if (unknown !== undefined)
     throw inputError('bad-config', `studio.datasets: unknown "${unknown}"; use some of: ${[...all.keys()].join(', ')}`)
-  const hasLogin = (access: SourceAccess) => access.kind === 'http' && access.loginFile !== undefined
+  const hasLogin = (access: SourceAccess) => 'loginFile' in access && access.loginFile !== undefined
   return Object.fromEntries([...all].filter(([name, access]) => studio?.datasets?.includes(name) ?? !hasLogin(access)))
 }
 
@@ -43,5 +43,5 @@ export function redact(listed: Sources, message: string): string {
 
 function locations(access: SourceAccess) {
   if (access.kind === 'pinned') return [access.path]
-  return access.kind === 'http' ? [access.baseUrl, access.loginFile] : access.receivers
+  return access.kind === 'stations' ? access.receivers : [access.baseUrl, access.loginFile]
 }

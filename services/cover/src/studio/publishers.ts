@@ -4,6 +4,7 @@ import { createDownloader } from '@nexus/evidence/packs/downloader'
 import { rulesOf } from '@nexus/evidence/packs/fetch-rules'
 import {
   bindSource,
+  defaultExtras,
   exampleChoices,
   hasOwnServer,
   namedSource,
@@ -71,7 +72,7 @@ export async function fetchPlaceHistory(
   const { index, variable, settings } = request.template
   const { unit, step } = bindSource(source, { ...exampleChoices(source.service), ...request.choices, variable }).options
   const reading = { model: index, unit: `${settings['unit'] ?? unit}` }
-  const feed = { ...request.choices, source: source.id, variable }
+  const feed = { ...defaultExtras(source.service), ...request.choices, source: source.id, variable }
   const bound = bindFeed(catalogue, feed, request.coordinates ?? undefined, reading)
   const isSeries = index === 'series'
   const { table, stopped } = await fetchHistory(source, [{ name: 'this place', choices: bound.choices }], {

@@ -65,13 +65,18 @@ export async function checkDrift(source: NamedSource, given: Choices, asking: As
     if (!isComplete) break
     const { variable } = bindSource(source, { ...choices, variable: name })
     const step = variable.step ?? service.step
+    const delayDays = variable.delayDays ?? service.delayDays
     // today's forecast may not be issued yet
-    const days = variable.forecast ? 1 : Math.min(service.delayDays + stretchOf(step), (kept ?? Infinity) - 3)
+    const days = variable.forecast ? 1 : Math.min(delayDays + stretchOf(step), (kept ?? Infinity) - 3)
     const recent = await read(name, name, today - days - 1, variable.forecast ? today - 1 : today)
     if (recent === null) continue
     const values = withValues(recent)
     if (values.length === 0) {
-      const report = name === first ? bad : warning
+      // Markets come and go, so a silent example says nothing against the publisher.
+      const isExample =
+        source.options['where'] !== undefined &&
+        Object.keys(service.choices).every(choice => given[choice] === undefined)
+      const report = name === first && !isExample ? bad : warning
       findings.push(report(name, `no value in the last ${days} days`, 'Check that this place has it, or name another.'))
     } else if (variable.forecast) findings.push(forecastFinding(name, values, today))
     else {
@@ -80,7 +85,7 @@ export async function checkDrift(source: NamedSource, given: Choices, asking: As
       findings.push(
         ...recentFindings(name, recent, {
           step,
-          delayDays: service.delayDays,
+          delayDays,
           today,
           hasOtherUnit: other !== undefined,
         }),

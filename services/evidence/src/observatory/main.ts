@@ -26,5 +26,9 @@ export const runObservatory = (
     onServing,
   )
 
-export const runObservatoryOnce = (configFile: string, replica?: string): Promise<JobReport[]> =>
-  followOnce(observatoryFollower, configOf(configFile, replica)).then(config => observeOnce(config))
+export const runObservatoryOnce = (
+  configFile: string,
+  replica?: string,
+  deps: ObservatoryDeps = {},
+): Promise<JobReport[]> =>
+  followOnce(observatoryFollower, configOf(configFile, replica)).then(config => observeOnce(config, deps))

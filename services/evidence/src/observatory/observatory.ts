@@ -19,6 +19,7 @@ import { type Catalogue, loadCatalogue } from '../packs/catalogue.ts'
 import { openCollection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
 import { fallbackOf } from '../packs/feed-sources.ts'
+import { type OpenGrids, withGrids } from '../packs/grid-inputs.ts'
 import { parseOnce } from '../packs/parse-once.ts'
 import { createCollector, type Wanted, wantedBy } from '../scope/collector.ts'
 import { scopeConfigSchema } from '../scope/config.ts'
@@ -51,6 +52,7 @@ export interface ObservatoryDeps {
   log?: Log
   transport?: Transport
   chain?: Chain
+  openGrids?: OpenGrids
   obtain?: Obtain
   compute?: Compute
   onStep?: (step: ObservatoryStep, subject: string) => void
@@ -321,7 +323,10 @@ const withChain = ({ alsoOn }: ObservatoryConfig, { chain }: ChainParts, reports
 /** One pass over all jobs: what is due is sealed and offered to the relayers once. */
 export async function observeOnce(config: ObservatoryConfig, deps: ObservatoryDeps = {}): Promise<JobReport[]> {
   const log = deps.log ?? createLog('observatory', config.logLevel)
-  const catalogue = withPackSources(loadCatalogue(config.packsDir), config.addedPacks)
+  const catalogue = withPackSources(
+    withGrids(loadCatalogue(config.packsDir), deps.openGrids, config.storeDir),
+    config.addedPacks,
+  )
   const metrics = createMetrics('nexus_observatory')
   const { reports, stop } = await startService({ log }, async ({ keep }) => {
     const chains = assemble(config, deps, { log, keep, catalogue, metrics })

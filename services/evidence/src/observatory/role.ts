@@ -3,6 +3,7 @@ import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
 import { adoptedFile, networkFiles } from '../network/files.ts'
+import type { OpenGrids } from '../packs/grid-inputs.ts'
 import { sourceFiles } from '../packs/source-files.ts'
 
 const files: FileRules = {
@@ -20,9 +21,9 @@ export const observatory = {
   command: ['observatory'],
   file: 'observatory.json',
   create: ['observatory', 'init'],
-  async run(file, onServing) {
+  async run(file, onServing, deps: { openGrids?: OpenGrids } = {}) {
     await requireRestored({ files }, file)
-    return (await import('./main.ts')).runObservatory(file, onServing)
+    return (await import('./main.ts')).runObservatory(file, onServing, deps)
   },
   async doctor(file, shared?: SharedChecks) {
     const { readObservatoryConfig } = await import('./config.ts')

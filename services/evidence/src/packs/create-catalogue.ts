@@ -3,6 +3,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { ModelModule, Params, ParserModule } from '@nexus/kit/observation'
 import type { RequestModule } from '../../../../oracles/sources/request.ts'
 import type { CodeFile } from './closure.ts'
+import type { CutGrid } from './grid-request.ts'
 import type { DatasetEntry, JsonSchema, ModelEntry, PackManifest, SourceEntry } from './manifest.ts'
 
 /** The code that makes an index, and the hash that binds it. */
@@ -58,6 +59,8 @@ export interface Catalogue {
   dataset(id: string): DatasetEntry
   /** A file of a pack, such as terms or playbook. */
   packFile(packId: string, path: string): string
+  /** Only in a service that can read the published grids. */
+  cutGrid?: CutGrid
 }
 
 /** The code of a model or parser. It has the hash that its pack says. */

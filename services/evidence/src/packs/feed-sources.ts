@@ -47,6 +47,13 @@ export function splitFeed(feed: FeedSpec): FeedSpec[] {
   }))
 }
 
+/** The source of one feed of `splitFeed`, in the form that its parser takes. */
+export function readableAlone(source: SourceSpec): SourceSpec {
+  if (source.adapter !== VARIABLES) return source
+  const { part, reader, ...options } = source.options
+  return { ...source, ...variablesSource({ [`${part}`]: { adapter: `${reader}`, dataset: source.dataset, options } }) }
+}
+
 /** The datasets whose inputs are readings that devices signed. */
 export const listSignedDatasets = (feed: FeedSpec): FeedDataset[] =>
   listDatasets(feed).filter(({ adapter }) => adapter === 'stations')

@@ -9,7 +9,9 @@ import type { Catalogue } from './catalogue.ts'
 import type { Collection } from './collection.ts'
 import type { NamedInput } from './compute.ts'
 import { fallbackOf, PLAN, VARIABLES } from './feed-sources.ts'
+import { obtainGrid } from './grid-inputs.ts'
 import { requireFeedGrid } from './grid-origin.ts'
+import type { GridAccess } from './grid-request.ts'
 import { readInputFile } from './input-file.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
 import type { DatasetEntry } from './manifest.ts'
@@ -35,6 +37,7 @@ export type SourceAccess =
     }
   | HttpAccess
   | StationAccess
+  | GridAccess
 
 /** Signed readings of field stations. Receivers need not be trusted. */
 export interface StationAccess {
@@ -144,8 +147,13 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
   const { catalogue, feed } = options
   const maxBytes = options.maxBytes ?? MAX_INPUT_BYTES
   const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
-  const access = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
   const name = `${inputStem(feed.source)}${source.extension}`
+  // A table that the operator has listed goes first.
+  const cut = (options.access?.kind ?? 'grid') === 'grid' && (await obtainGrid(options))
+  if (cut) return { inputs: [{ name, ...cut }] }
+  const access = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
+  if (access.kind === 'grid')
+    throw inputError('no-grid', `the feed names no cells of ${feed.source.dataset} that can be cut here`)
   const { licence } = access
   if (access.kind === 'pinned') {
     const bytes = await readInputFile(access.path, maxBytes)

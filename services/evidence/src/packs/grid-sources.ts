@@ -7,7 +7,8 @@ import { type GridOrigin, type GridProduct, gridsOfEdition } from './grid-origin
 import { type NamedSource, namedSources } from './named-sources.ts'
 
 /** The grid of one dataset of a feed. Null if the feed names none, or none that can be read. */
-export function findGrid(feed: FeedSpec, { part, dataset }: FeedDataset): GridOrigin | null {
+export function findGrid(feed: FeedSpec, { part, dataset, options }: FeedDataset): GridOrigin | null {
+  if (options['address'] !== undefined) return null
   try {
     const { own, fallback } = gridsOfEdition(feed.datasetVersion)
     return part?.endsWith('-fallback') || dataset === fallbackOf(feed) ? fallback : own

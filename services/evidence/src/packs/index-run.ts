@@ -18,6 +18,7 @@ import {
   type NamedParse,
 } from './compute.ts'
 import { feedSpecFor } from './feed-spec.ts'
+import { computeByStation, isOfGauges } from './gauge-index.ts'
 import { checkMagnitudeTypes } from './magnitude-types.ts'
 import { checkUnit } from './plausible.ts'
 import { refusalAsInputError } from './refusal.ts'
@@ -55,7 +56,13 @@ export async function runIndex(options: IndexRunOptions): Promise<IndexRun> {
   const { catalogue, inputs } = options
   const model = catalogue.model(options.model)
   const source = catalogue.source(options.adapter ?? (await adapterFor(catalogue, model, inputs[0])))
-  const settings = readSettings(options.settings, model, source)
+  const lasts =
+    source.adapter === 'stations' ? options.settings.find(text => text.startsWith('lastsMinutes=')) : undefined
+  const settings = readSettings(
+    options.settings.filter(text => text !== lasts),
+    model,
+    source,
+  )
   const places = settings.params['decimals']
   const decimals = options.decimals ?? (places === undefined ? undefined : Number(places))
   const feed = feedSpecFor({
@@ -72,14 +79,21 @@ export async function runIndex(options: IndexRunOptions): Promise<IndexRun> {
   const [from, to] = [options.from ?? settings.from, options.to ?? settings.to]
   const refusal = (objection: string, cause?: unknown) =>
     wrongSource({ catalogue, model, source, inputs }, objection, cause)
+  // `maxDifference` is of the daily rule, by which earlier feeds are measured.
+  const isByStation = isOfGauges({ feed, inputs }) && settings.options['maxDifference'] === undefined
+  if (lasts !== undefined && (!isByStation || settings.options['metric'] !== 'level'))
+    throw inputError('no-effect', 'lastsMinutes is for levels in one file of records, without maxDifference')
+  const compute: typeof computeIndex = isByStation
+    ? input => computeByStation(input, lasts?.split('=')[1] ?? null)
+    : computeIndex
   let ran: IndexRun
   try {
     const asked =
       from !== undefined && to !== undefined
         ? { from: seconds('from', from), to: seconds('to', to) }
         : await defaultWindow(source, feed, inputs, { from, to }, model.id === 'spi')
-    const whole = { window: asked, ...(await computeIndex({ catalogue, feed, window: asked, inputs })) }
-    const later = from === undefined ? await fromFirstValue({ catalogue, feed, inputs }, whole) : null
+    const whole = { window: asked, ...(await compute({ catalogue, feed, window: asked, inputs })) }
+    const later = from === undefined ? await fromFirstValue({ catalogue, feed, inputs }, whole, compute) : null
     const { window, dataset, result, read } = later ?? whole
     if (model.id === 'series' && result.index.value === null && lacksOnlyClosedDays(dataset, window)) {
       const earlier = withVersions(catalogue, { models: THIRD_RELEASE.models })
@@ -93,7 +107,7 @@ export async function runIndex(options: IndexRunOptions): Promise<IndexRun> {
     throw refusal(error.message, error) ?? error
   }
   const { used, quality } = ran.result
-  const passedOver = used.length === 0 && Object.keys(quality.excluded).length > 0
+  const passedOver = !isByStation && used.length === 0 && Object.keys(quality.excluded).length > 0
   const nothing = passedOver ? refusal(`nothing in it is of use (${Object.keys(quality.excluded).join(', ')})`) : null
   if (nothing) throw nothing
   return ran
@@ -116,13 +130,17 @@ function lacksOnlyClosedDays({ observations }: Computed['dataset'], { from, to }
 }
 
 /** Data that begin with missing days cover the time from their first value on. Null if that gives no index either. */
-async function fromFirstValue(input: Omit<ComputeInput, 'window'>, whole: Computed & { window: Window }) {
+async function fromFirstValue(
+  input: Omit<ComputeInput, 'window'>,
+  whole: Computed & { window: Window },
+  compute: typeof computeIndex,
+) {
   const first = whole.dataset.observations.find(({ value }) => value !== null)
   if (first === undefined || !whole.result.quality.flags.includes('too-many-missing-days')) return null
   const window = { ...whole.window, from: Math.floor(unixSeconds(first.time) / SECONDS_PER_DAY) * SECONDS_PER_DAY }
   if (window.from <= whole.window.from || window.from >= window.to) return null
   // some models need whole months, or a longer window
-  const computed = await computeIndex({ ...input, window }).catch(error => {
+  const computed = await compute({ ...input, window }).catch(error => {
     if (error instanceof NexusError && error.exitCode === ExitCode.input) return null
     throw error
   })

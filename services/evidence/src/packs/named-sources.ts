@@ -82,17 +82,38 @@ export interface BoundSource {
 /** All that a user can choose. */
 export const choiceNames = ({ service }: Described): readonly string[] => [
   'variable',
-  ...Object.keys(service.choices),
+  ...Object.keys({ ...service.choices, ...service.extras }),
   FINAL_AFTER,
 ]
 
 export const exampleChoices = ({ choices }: Service): Choices =>
   Object.fromEntries(Object.entries(choices).map(([name, { example }]) => [name, example]))
 
+/** What a new design chooses unless its author says otherwise. */
+export const defaultExtras = ({ extras = {} }: Service): Choices =>
+  Object.fromEntries(
+    Object.entries(extras).flatMap(([name, extra]) => (extra.default === undefined ? [] : [[name, extra.default]])),
+  )
+
+/** The answer that leaves an extra out. */
+const NONE = 'none'
+
+/** The description as it is, and with each of its extras as an ordinary choice. */
+export function listVariants({ id, options, service: { extras = {}, ...service } }: Described): Described[] {
+  const variants = Object.entries(extras).map(([name, { options: own, ...choice }]) => ({
+    id,
+    options: { ...options, ...own },
+    service: { ...service, choices: { ...service.choices, [name]: choice } },
+  }))
+  return [{ id, options, service }, ...variants]
+}
+
 /** The dataset and the parser's options of a feed on a named source. @throws NexusError `bad-param` */
-export function bindSource(source: Described, given: Choices): BoundSource {
+export function bindSource(described: Described, given: Choices): BoundSource {
+  const extra = Object.keys(described.service.extras ?? {}).findIndex(name => (given[name] ?? NONE) !== NONE)
+  const source = listVariants(described)[extra + 1] ?? described
   const { id, service } = source
-  const known = choiceNames(source)
+  const known = choiceNames(described)
   const unknown = Object.keys(given).find(name => !known.includes(name))
   if (unknown !== undefined) throw badChoice(unknown, `${id} has no "${unknown}"; use one of: ${known.join(', ')}`)
   const names = Object.keys(service.variables)
@@ -116,7 +137,15 @@ export function bindSource(source: Described, given: Choices): BoundSource {
 }
 
 /** The choices that give exactly these options; null if none do. */
-export function choicesIn(source: Described, { [FINAL_AFTER]: _, ...options }: Params): Choices | null {
+export function choicesIn(source: Described, options: Params): Choices | null {
+  return (
+    listVariants(source)
+      .map(variant => matchChoices(variant, options))
+      .find(Boolean) ?? null
+  )
+}
+
+function matchChoices(source: Described, { [FINAL_AFTER]: _, ...options }: Params): Choices | null {
   const { choices, variables } = source.service
   for (const variable of Object.keys(variables)) {
     const { [FINAL_AFTER]: __, ...template } = templateFor(source, variable)

@@ -1,4 +1,4 @@
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset, Window } from '@nexus/kit/observation'
 import { type NamedInput, parseInputs } from './compute.ts'
 import { feedSpecFor } from './feed-spec.ts'
@@ -52,8 +52,17 @@ export async function readNamed(
   const { inputs } = await obtainSource({ ...asking, feed, window, access })
   for (const input of inputs) requirePlace(id, input, all)
   const asked = { source: catalogue.source(adapter), options: feed.source.options, inputs }
+  const parsed = await parseInputs(asked).catch((error: unknown) => {
+    if (!(error instanceof NexusError) || error.code !== 'duplicate-time' || !service.extras?.['series']) throw error
+    throw inputError(
+      error.code,
+      `${id} has several series here: add series=, ${service.extras['series'].description}`,
+      {},
+      error,
+    )
+  })
   return {
-    ...(await parseInputs(asked)).dataset,
+    ...parsed.dataset,
     async statedUnits() {
       const { parse } = await asked.source.load()
       const parts: readonly (Dataset & { part?: { units: readonly string[] } })[] = inputs.map(({ bytes }) =>

@@ -1,6 +1,7 @@
 /** One request, with its redirects. Each of them waits for its host's rate limit. */
 import { inputError } from '@nexus/kit/errors'
 import type { Clock } from '@nexus/runtime/clock'
+import { usesProxy } from '@nexus/runtime/proxy'
 import type { FetchRules } from './fetch-rules.ts'
 import { limitFor, steadyClock } from './host-limit.ts'
 import type { Credentials } from './login.ts'
@@ -51,7 +52,7 @@ export async function send(
   start: () => AbortSignal,
 ): Promise<Response> {
   const { fetch, clock, rules, login, body, patience, timer = steadyClock } = options
-  const resolve = options.resolve ?? (fetch === globalThis.fetch ? resolveByDns : async () => [])
+  const resolve = options.resolve ?? (fetch === globalThis.fetch ? resolveHere : async () => [])
   const harmless = Object.fromEntries(Object.entries(headers).filter(([name]) => HARMLESS.test(name)))
   const post = body === undefined ? {} : { method: 'POST', body }
   let at = new URL(url)
@@ -98,6 +99,9 @@ export async function send(
     redirects++
   }
 }
+
+/** Behind a proxy, only private names may resolve. */
+const resolveHere: Resolve = name => resolveByDns(name).catch(error => (usesProxy() ? [] : Promise.reject(error)))
 
 const isClosed = (error: unknown): boolean =>
   error instanceof Error && error.cause instanceof Error && 'code' in error.cause && CLOSED.has(error.cause.code)

@@ -6,6 +6,8 @@ export interface Service {
   docs: string
   /** What the user names. `{name}` in an option stands for it. */
   choices: Readonly<Record<string, Choice>>
+  /** Choices that can be left out. A given one replaces some options. Only new designs get its default. */
+  extras?: Readonly<Record<string, Choice & { options: Params }>>
   /** The first is the default. */
   variables: Readonly<Record<string, Variable>>
   /** The time between two values. */
@@ -62,6 +64,8 @@ export interface Variable {
   options?: Params
   /** Instead of the service's. */
   step?: Step
+  /** Instead of the service's. */
+  delayDays?: number
   /** Its values lie ahead, so plans can use it and covers cannot. */
   forecast?: boolean
 }

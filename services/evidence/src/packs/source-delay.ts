@@ -23,7 +23,9 @@ function describeDelay(catalogue: Catalogue, feed: FeedSpec, source: FeedDataset
   const variable = named?.service.variables[choicesIn(named, source.options)?.['variable'] ?? '']
   const step = variable?.step ?? named?.service.step ?? 'day'
   const days =
-    (named?.service.delayDays ?? 0) + (REST_OF_PERIOD[step] ?? 0) + readDays(source.options['finalAfterDays'])
+    (variable?.delayDays ?? named?.service.delayDays ?? 0) +
+    (REST_OF_PERIOD[step] ?? 0) +
+    readDays(source.options['finalAfterDays'])
   const readers = catalogue.packs().flatMap(pack => pack.sources.filter(({ adapter }) => adapter === source.adapter))
   const hours =
     catalogue.datasets().find(({ id }) => id === source.dataset)?.settlesAfterHours ??

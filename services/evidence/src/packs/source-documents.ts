@@ -9,7 +9,14 @@ import { type Answer, type Document, type DownloadOptions, download } from './ht
 import { MAX_INPUT_BYTES } from './limits.ts'
 import { type Credentials, readLogin } from './login.ts'
 import { findMirror, toMirror, toPublisher, withoutMirror } from './mirrors.ts'
-import { choicesIn, findNamedSource, type NamedSource, namedSources, publisherUrl } from './named-sources.ts'
+import {
+  choicesIn,
+  findNamedSource,
+  listVariants,
+  type NamedSource,
+  namedSources,
+  publisherUrl,
+} from './named-sources.ts'
 import { allPages } from './paging.ts'
 import { refusalAsInputError } from './refusal.ts'
 import type { Patience } from './send.ts'
@@ -58,7 +65,7 @@ function rulesFor(named: NamedSource | null, { requestsPerSecond, redirectsTo, l
 }
 
 /** Whether a description gives this address. The other options only say how the answer is read. */
-function hasAddress({ id, options, service }: NamedSource, asked: Params): boolean {
+function hasAddress({ id, options, service }: Pick<NamedSource, 'id' | 'options' | 'service'>, asked: Params): boolean {
   const onlyAddress = ({ address }: Params = {}): Params => (address === undefined ? {} : { address })
   const variables = Object.entries(service.variables).map(([name, variable]) => [
     name,
@@ -84,7 +91,7 @@ function loginFor(
 ): Credentials | undefined {
   if (named !== null) {
     const { aggregatesOnly, login } = named.service
-    const isDescribed = hasAddress(named, options)
+    const isDescribed = listVariants(named).some(variant => hasAddress(variant, options))
     if (!isDescribed && (aggregatesOnly || login?.required)) {
       const message = `${dataset} is asked only for the addresses that ${named.id} describes: make the feed with --source ${named.id}`
       throw inputError('not-listed', message, { dataset })

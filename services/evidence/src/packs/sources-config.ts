@@ -40,6 +40,14 @@ const accessSchema = z.discriminatedUnion('kind', [
     sha256: hash.optional(),
   }),
   z.strictObject({ kind: z.literal('stations'), receivers: z.array(url).min(1).max(31), licence: z.string().min(1) }),
+  /** Under the name `chirps-v3` or `era5`: the mirror or login with which the node cuts that grid. */
+  z.strictObject({
+    kind: z.literal('grid'),
+    baseUrl: url.nullable().default(null),
+    licence: z.string().min(1),
+    loginFile: z.string().min(1).optional(),
+    requestsPerSecond: z.number().min(0.001).max(1_000).optional(),
+  }),
 ])
 export const sourcesSchema = z.record(z.string(), accessSchema).prefault({})
 
@@ -49,7 +57,7 @@ export type Sources = Record<string, SourceAccess>
 export const resolveSources = (sources: z.infer<typeof sourcesSchema>, at: (file: string) => string): Sources =>
   Object.fromEntries(
     Object.entries(sources).map(([dataset, access]) => {
-      if (access.kind === 'http' && access.loginFile) return [dataset, { ...access, loginFile: at(access.loginFile) }]
+      if ('loginFile' in access && access.loginFile) return [dataset, { ...access, loginFile: at(access.loginFile) }]
       if (access.kind !== 'pinned') return [dataset, access]
       const { sha256, retrievedAt, ...rest } = access
       const known = { ...(sha256 ? { sha256 } : {}), ...(retrievedAt ? { retrievedAt } : {}) }

@@ -7,7 +7,7 @@ import type { Catalogue } from './catalogue.ts'
 import { isCollected } from './collected-name.ts'
 import { type Computed, type NamedInput, runCode } from './compute.ts'
 import { isExpressionResult } from './expression.ts'
-import { PLAN } from './feed-sources.ts'
+import { listSignedDatasets, PLAN } from './feed-sources.ts'
 import { isProvisional } from './provisional.ts'
 
 export interface WaitingInput {
@@ -61,6 +61,7 @@ function stillGrowing(input: WaitingInput): string[] {
   // The newest version speaks for the service, also to feeds of older code.
   const ofSource = Math.max(
     catalogue.source(adapter).settlesAfterSeconds,
+    ...listSignedDatasets(feed).map(signed => catalogue.source(signed.adapter).settlesAfterSeconds),
     catalogue.source(adapter, codeHash).settlesAfterSeconds,
   )
   const settlesAfter = known?.settlesAfterHours === undefined ? ofSource : known.settlesAfterHours * 3600

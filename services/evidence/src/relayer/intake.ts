@@ -11,7 +11,8 @@ import { readDocument } from '../aep/pack.ts'
 import { verifyPack } from '../aep/verify.ts'
 import { unzipPack } from '../aep/zip.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
-import { datasetsOf } from '../packs/feed-sources.ts'
+import { type FeedDataset, listDatasets } from '../packs/feed-sources.ts'
+import { findGridSource } from '../packs/grid-sources.ts'
 import { needsNoSetup } from '../packs/named-sources.ts'
 import type { PackRecord, State } from './state.ts'
 import type { AnyPackStore } from './store.ts'
@@ -128,7 +129,8 @@ export function requireComputable({ catalogue, datasets }: IntakeDeps, feed: Fee
   ] as const)
     if (mine !== theirs)
       throw inputError('code-differs', `the feed was made for other ${what} code`, { what, mine, theirs })
-  for (const { name: dataset } of datasetsOf(feed))
+  const isCut = (one: FeedDataset) => catalogue.cutGrid !== undefined && findGridSource(catalogue, feed, one) !== null
+  for (const { dataset } of listDatasets(feed).filter(one => !isCut(one)))
     if (!datasets.has(dataset) && !catalogue.datasets().some(one => one.id === dataset && needsNoSetup(one)))
       throw inputError('no-access', `this operator has no access to dataset ${dataset}`, { dataset })
 }

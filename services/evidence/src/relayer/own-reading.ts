@@ -6,7 +6,7 @@ import type { Catalogue } from '../packs/catalogue.ts'
 import type { Collection } from '../packs/collection.ts'
 import type { NamedInput } from '../packs/compute.ts'
 import { fallbackOf, PLAN } from '../packs/feed-sources.ts'
-import { accessOf, type ObtainedInput, obtainSource, type ReadStations } from '../packs/fetch.ts'
+import { type ObtainedInput, obtainSource, type ReadStations } from '../packs/fetch.ts'
 import type { Sources } from '../packs/sources-config.ts'
 import { reasonsOf, review } from '../packs/waiting.ts'
 
@@ -43,7 +43,7 @@ export const obtainFrom =
   async (feed, window) => {
     const { adapter, dataset } = feed.source
     // the sources of a plan have names of their own
-    const access = adapter === PLAN ? undefined : (sources[dataset] ?? accessOf(catalogue.dataset(dataset)))
+    const access = adapter === PLAN ? undefined : sources[dataset]
     const now = { nowSeconds: () => Math.floor(clock.nowMs() / 1000) }
     const fallbackAccess = sources[fallbackOf(feed) ?? '']
     const { inputs } = await obtainSource({
@@ -57,7 +57,8 @@ export const obtainFrom =
       readStations,
       collection,
     })
-    const obtained = access?.kind === 'pinned' ? 'own-copy' : 'own-fetch'
+    const known = adapter === PLAN ? undefined : catalogue.datasets().find(({ id }) => id === dataset)?.access
+    const obtained = (access ?? known)?.kind === 'pinned' ? 'own-copy' : 'own-fetch'
     return inputs.map(input => ({ ...input, obtained }))
   }
 

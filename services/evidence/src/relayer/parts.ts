@@ -24,6 +24,7 @@ import { feedWaits } from '../observatory/feed-waits.ts'
 import { loadCatalogue } from '../packs/catalogue.ts'
 import { openCollection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
+import { type OpenGrids, withGrids } from '../packs/grid-inputs.ts'
 import { parseOnce } from '../packs/parse-once.ts'
 import { stationReader } from '../stations/records/reader.ts'
 import type { RelayerConfig } from './config.ts'
@@ -54,6 +55,7 @@ export interface RelayerDeps {
   log?: Log
   transport?: Transport
   chain?: Chain
+  openGrids?: OpenGrids
   obtain?: Obtain
   compute?: Compute
   /** Called after each step that must survive a kill. */
@@ -121,7 +123,10 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   })
   const looks = createPoller(config.chain, clock)
   const { metrics } = instruments
-  const catalogue = withPackSources(loadCatalogue(config.packsDir), config.scope?.packs)
+  const catalogue = withPackSources(
+    withGrids(loadCatalogue(config.packsDir), deps.openGrids, config.storeDir),
+    config.scope?.packs,
+  )
   const readWait = feedWaits(chain, config.chain.coverPools, catalogue)
   const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics, readWait }, config.chain)
   life.add('unpaid covers', unpaid.stop)

@@ -3,6 +3,7 @@ import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
 import { adoptedFile, networkFiles } from '../network/files.ts'
+import type { OpenGrids } from '../packs/grid-inputs.ts'
 import { sourceFiles } from '../packs/source-files.ts'
 import { operatorFiles } from './operator/files.ts'
 
@@ -22,9 +23,9 @@ export const relayer = {
   command: ['relayer'],
   file: 'relayer.json',
   create: ['operator', 'init'],
-  async run(file, onServing) {
+  async run(file, onServing, deps: { openGrids?: OpenGrids } = {}) {
     await requireRestored({ files }, file)
-    return (await import('./main.ts')).runRelayer(file, onServing)
+    return (await import('./main.ts')).runRelayer(file, onServing, deps)
   },
   async doctor(file, shared?: SharedChecks) {
     const { readRelayerConfig } = await import('./config.ts')

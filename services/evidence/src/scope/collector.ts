@@ -8,7 +8,8 @@ import { errorFields } from '@nexus/runtime/log'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { byImportance } from '@nexus/runtime/unpaid/late-evidence'
 import { parseInputs } from '../packs/compute.ts'
-import type { HttpAccess } from '../packs/fetch.ts'
+import { readableAlone, splitFeed } from '../packs/feed-sources.ts'
+import { type HttpAccess, inputsFrom } from '../packs/fetch.ts'
 import { askForAll, neededFor, type Retention, retentionOf, stamped } from '../packs/retention.ts'
 import { retryAfterMs } from '../packs/retry-after.ts'
 import { revisingService } from '../packs/revisions.ts'
@@ -78,12 +79,10 @@ export function createCollector(deps: CollectorDeps): Collector {
   const now = { nowSeconds: () => Math.floor(clock.nowMs() / 1_000) }
   let sweptAt = 0
 
-  async function toCollect(periods: readonly Wanted[]): Promise<Forgetting | Revising | null> {
-    const feed = await periods[0]?.feed()
-    if (!feed) return null
+  async function toCollect(feed: FeedSpec, periods: readonly Wanted[]): Promise<Forgetting | Revising | null> {
     const known = catalogue.datasets().find(({ id }) => id === feed.source.dataset)
     const access = sources[feed.source.dataset] ?? (known && { ...known.access, licence: known.licence })
-    if (access?.kind !== 'http') return null
+    if (access?.kind !== 'http' || (known?.service?.isGrid && !sources[known.id])) return null
     const retention = await retentionOf(catalogue, feed, access)
     if (retention === null) {
       const service = await revisingService(catalogue, feed)
@@ -99,9 +98,9 @@ export function createCollector(deps: CollectorDeps): Collector {
     if (collection.list(feedId).some(({ to }) => stepOf(to) === stepOf(now.nowSeconds()))) return
     const answer = await askForAll(access, retention, { catalogue, feed, clock: now })
     // An error page that was kept would spoil every later pack.
-    const { adapter, codeHash, dataset, options } = feed.source
+    const { adapter, codeHash, dataset, options } = readableAlone(feed.source)
     const source = catalogue.source(adapter, codeHash)
-    const inputs = stamped(answer).map(({ suffix, bytes }) => ({ name: dataset + suffix + source.extension, bytes }))
+    const inputs = inputsFrom(stamped(answer), { catalogue, feed, licence: access.licence })
     await parseInputs({ source, options, inputs })
     await collection.add(feedId, answer)
     log.info({ feedId, dataset }, 'source collected')
@@ -135,13 +134,18 @@ export function createCollector(deps: CollectorDeps): Collector {
         if (clock.nowMs() < (failures.get(feedId)?.nextAtMs ?? 0)) continue
         let found: Forgetting | null = null
         try {
-          const source = await toCollect(periods)
-          if (source && 'service' in source) revising.push(source)
-          else found = source
-          if (found && ++count > MAX_FEEDS) throw new Error(`${MAX_FEEDS} feeds with larger sums come first`)
-          if (found) await collectOne(found)
+          const whole = await periods[0]?.feed()
+          let isCollected = false
+          for (const feed of whole ? splitFeed(whole) : []) {
+            const source = await toCollect(feed, periods)
+            isCollected ||= source !== null
+            found = source && 'retention' in source ? source : null
+            if (whole && source && 'service' in source) revising.push({ ...source, whole })
+            if (found && ++count > MAX_FEEDS) throw new Error(`${MAX_FEEDS} feeds with larger sums come first`)
+            if (found) await collectOne(found)
+          }
           failures.delete(feedId)
-          if (source && now.nowSeconds() - sweptAt >= DAY) {
+          if (isCollected && now.nowSeconds() - sweptAt >= DAY) {
             sweptAt = now.nowSeconds()
             collection.removeBefore(sweptAt - KEEP_SECONDS)
           }

@@ -9,12 +9,14 @@ import type { Windows } from '@nexus/runtime/pools/windows'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { Collection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
-import { type HttpAccess, inputsFrom } from '../packs/fetch.ts'
+import { listSignedDatasets } from '../packs/feed-sources.ts'
+import { type HttpAccess, inputsFrom, obtainSource } from '../packs/fetch.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import { retryAfterMs } from '../packs/retry-after.ts'
 import { holdPeriod, MAX_WAIT_DAYS } from '../packs/revisions.ts'
 import type { Service } from '../packs/service.ts'
 import { askSource } from '../packs/source-documents.ts'
+import type { Sources } from '../packs/sources-config.ts'
 import { review } from '../packs/waiting.ts'
 import { type FeedWindow, windowsUntil } from './windows.ts'
 
@@ -26,6 +28,8 @@ const MAX_WINDOWS = 1_000
 export interface CollectingDeps {
   catalogue: Catalogue
   collection: Collection
+  /** For the other variables of a feed. */
+  sources?: Sources
   clock: Pick<Clock, 'nowMs'>
   log: Log
   /** Between two attempts at a feed. */
@@ -40,6 +44,8 @@ export interface WantedPeriod extends FeedWindow {
 /** A feed on a source that revises, with the periods of its covers. */
 export interface Revising {
   feed: FeedSpec
+  /** The feed that was sold, if `feed` is one of its variables. */
+  whole?: FeedSpec
   access: HttpAccess
   service: Service
   periods: readonly WantedPeriod[]
@@ -54,17 +60,25 @@ function recentWindows({ from, to, feedId, windows }: WantedPeriod, now: number)
 }
 
 /** @returns a step that never fails, and takes the most important feeds first */
-export function collectFinalAnswers({ catalogue, collection, clock, log, retryMs }: CollectingDeps) {
+export function collectFinalAnswers({ catalogue, collection, sources, clock, log, retryMs }: CollectingDeps) {
   const now = { nowSeconds: () => Math.floor(clock.nowMs() / 1_000) }
   let nextAtMs = new Map<string, number>()
 
-  async function saveIfFinal({ feed, access }: Revising, window: Window): Promise<void> {
-    const documents = await askSource(access, window, { catalogue, feed, clock: now })
-    const inputs = inputsFrom(documents, { catalogue, feed, licence: access.licence })
+  async function saveIfFinal({ feed: part, whole: feed = part, access }: Revising, window: Window): Promise<void> {
+    // Whether an index of gauges is final is known only with the chain.
+    if (listSignedDatasets(feed).length > 0) return
+    const documents = await askSource(access, window, { catalogue, feed: part, clock: now })
+    const feedId = feedIdOf(part)
+    const read: Collection['read'] = (id, period) =>
+      id === feedId ? { ...window, documents } : collection.read(id, period)
+    const inputs =
+      feed === part
+        ? inputsFrom(documents, { catalogue, feed, licence: access.licence })
+        : (await obtainSource({ catalogue, feed, window, sources, clock: now, collection: { ...collection, read } }))
+            .inputs
     const computed = await computeIndex({ catalogue, feed, window, inputs })
     if (computed.result.index.scaled === null || isProvisional(computed.dataset, computed.result)) return
     if ((await review({ catalogue, feed, window, inputs, computed })).waitingFor.length > 0) return
-    const feedId = feedIdOf(feed)
     await collection.add(feedId, { ...window, documents })
     log.info({ feedId, ...window, value: computed.result.index.value }, 'first final answer collected')
   }

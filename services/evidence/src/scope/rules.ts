@@ -7,6 +7,7 @@ import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
 import { readPackReference } from '../marketplace/reference.ts'
 import { type FeedModel, findSeasonEnd } from '../packs/expression.ts'
 import { datasetsOf, listDatasets } from '../packs/feed-sources.ts'
+import { findGrid, gridPublisher } from '../packs/grid-sources.ts'
 import type { Scope } from './scope.ts'
 import { contains, type FeedWindow, isInterimWindow, isScheduled, scheduleFor, statedWindows } from './windows.ts'
 
@@ -83,12 +84,20 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
   for (const source of listDatasets(feed)) {
     const [name, address] = [source.dataset, source.options['address']]
     const dataset = scope.datasets.find(one => one.name === name)
+    const grid = gridPublisher(findGrid(feed, source))
+    if (scope.grids?.some(one => one.name === grid)) continue
     const host = typeof address === 'string' && URL.canParse(address) ? new URL(address).host : undefined
     const isSigned = source.adapter === SIGNED_SOURCE
     const remedy = allow(
       `${isSigned ? '--receiver' : '--source'} ${safeName(name)}=${host || isSigned ? 'URL' : 'FILE'}`,
     )
-    if (!dataset) objections.push({ reason: `the dataset ${quoted(name)} is not listed`, remedy })
+    if (!dataset)
+      objections.push({
+        reason: `the dataset ${quoted(name)} is not listed`,
+        remedy: grid
+          ? `Operators list ${grid} under "sources" with "kind": "grid" (docs/grids.md). Or: ${remedy}`
+          : remedy,
+      })
     else if (host && dataset.host && host !== dataset.host && host !== dataset.replaces)
       objections.push({
         reason: `the dataset ${quoted(name)} is read from ${dataset.host}, not ${quoted(host)}`,
@@ -108,12 +117,16 @@ export function levelObjection(scopes: readonly Scope[], feed: FeedSpec, minEql:
   if (minEql > 3 && feed.source.adapter !== SIGNED_SOURCE)
     return { reason: reason('only signed readings of stations reach that'), remedy: lower(3) }
   // The licence of whoever builds the pack counts, so one operator with an open one may be enough.
-  const open = scopes.flatMap(scope => scope.datasets.filter(({ licence }) => PUBLIC_LICENCES.has(licence)))
-  const closed = datasetsOf(feed).find(({ name }) => !open.some(one => one.name === name))
+  const open = scopes.flatMap(scope =>
+    [...scope.datasets, ...(scope.grids ?? [])].filter(({ licence }) => PUBLIC_LICENCES.has(licence)),
+  )
+  const closed = listDatasets(feed).find(
+    source => !open.some(({ name }) => name === source.dataset || name === gridPublisher(findGrid(feed, source))),
+  )
   if (minEql < 3 || !closed || scopes.length === 0) return undefined
   return {
-    reason: reason(`no operator has the dataset ${quoted(closed.name)} under an open licence`),
-    remedy: `${lower(2)}, or: ${allow(`--source ${safeName(closed.name)}=FILE --licence ID`)}`,
+    reason: reason(`no operator has the dataset ${quoted(closed.dataset)} under an open licence`),
+    remedy: `${lower(2)}, or: ${allow(`--source ${safeName(closed.dataset)}=FILE --licence ID`)}`,
   }
 }
 

@@ -5,6 +5,7 @@ import { z } from 'zod'
 import { packDatasetName } from '../marketplace/reference.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { SourceAccess } from '../packs/fetch.ts'
+import { listGrids } from '../packs/grid-inputs.ts'
 import { findMirror } from '../packs/mirrors.ts'
 import { namedSources, needsNoSetup, publisherUrl } from '../packs/named-sources.ts'
 import type { Sources } from '../packs/sources-config.ts'
@@ -35,6 +36,8 @@ export const scopeSchema = z.object({
       replaces: z.string().optional(),
     }),
   ),
+  /** The publishers whose grids the operator cuts for any feed that names its cells. */
+  grids: z.array(z.object({ name: z.string(), licence: z.string() })).optional(),
   /** Hashes of the models and parsers that the operator has installed. */
   code: z.array(hash),
   /** Null: any feed on these datasets. */
@@ -81,15 +84,19 @@ export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalog
     ...builtIn
       .filter(({ id }) => !Object.hasOwn(sources, id))
       .map(({ id, access, licence }) => ({ name: id, host: hostOf(access), licence })),
-    ...Object.entries(sources).map(([name, access]) => describeDataset(catalogue, name, access)),
+    ...Object.entries(sources)
+      .filter(([, { kind }]) => kind !== 'grid')
+      .map(([name, access]) => describeDataset(catalogue, name, access)),
   ]
   const packs = scope?.packs?.map(pack => ({
     componentId: pack.componentId,
     authorBps: pack.authorBps,
     datasets: [...pack.datasets, ...pack.tables].map(({ id }) => packDatasetName(id, pack.componentId)),
   }))
+  const grids = [...listGrids(catalogue, sources, scope?.catalogue)].map(([name, { licence }]) => ({ name, licence }))
   return {
     datasets,
+    ...(grids.length > 0 && { grids }),
     ...(packs && { packs }),
     code: catalogue.packs().flatMap(pack => [...pack.models, ...pack.sources].map(({ codeHash }) => codeHash)),
     feeds: feeds ? [...feeds] : null,

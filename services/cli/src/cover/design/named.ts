@@ -15,6 +15,7 @@ import {
   bindSource,
   type Choices,
   choiceNames,
+  defaultExtras,
   exampleChoices,
   type NamedSource,
   namedSources,
@@ -87,7 +88,12 @@ export async function namedDesign(
   const variables = template?.design && Object.keys(listSheetVariables(applyTemplate(template.design, { settings })))
   const needed =
     variables && template?.variable === undefined ? variables : [template === null ? 'rain' : template.variable]
-  const feed = { source: id, variable: choices['variable'] ?? variableFor(source, templateName, needed), ...choices }
+  const feed = {
+    source: id,
+    variable: choices['variable'] ?? variableFor(source, templateName, needed),
+    ...defaultExtras(service),
+    ...choices,
+  }
 
   const { unit, step } = bindSource(source, { ...exampleChoices(service), ...choices, variable: feed.variable }).options
   const isSeries = template?.index === SERIES
@@ -235,10 +241,10 @@ function withFeed(
   return { name, ...about, ...design, places: located }
 }
 
-function notesOn(source: NamedSource, { dataset, options, choices }: Bound): string[] {
+function notesOn(source: NamedSource, { dataset, options, choices, variable }: Bound): string[] {
   const { id, licence, service } = source
   const waits = Number(options['finalAfterDays'] ?? 0)
-  const delay = `A result comes up to ${service.delayDays + waits} days after the season${waits > 0 ? `, of which ${waits} are for revisions (finalAfterDays=)` : ''}`
+  const delay = `A result comes up to ${(variable.delayDays ?? service.delayDays) + waits} days after the season${waits > 0 ? `, of which ${waits} are for revisions (finalAfterDays=)` : ''}`
   if (source.componentId !== undefined) return [delay, `Licence of the data: ${licence}, ${source.licencePage}`]
   const listed = {
     kind: 'http',

@@ -13,13 +13,8 @@ import { type DesignIndex, readDesign } from '@nexus/cover/design/design'
 import type { Found } from '@nexus/cover/design/fit'
 import { chooseCode, type FittedRules, fitRules, suggestRules } from '@nexus/cover/design/from-history'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
-import {
-  RAIN,
-  type WrittenDesign,
-  type WrittenGauges,
-  type WrittenRule,
-} from '@nexus/cover/design/schema'
-import { wholeTemplate } from '@nexus/cover/design/template'
+import { RAIN, type WrittenDesign, type WrittenGauges, type WrittenRule } from '@nexus/cover/design/schema'
+import { seasonWarnings, wholeTemplate } from '@nexus/cover/design/template'
 import {
   templates as builtInTemplates,
   modelTemplates,
@@ -291,6 +286,7 @@ async function fromTemplate(
     }),
   ]
   const seasons = answers.map(parseSeason)
+  asked.notes.push(...seasonWarnings(template, seasons.map(seasonText)))
   const settings = templateSettings(template, await settingsFor(asked, template))
   const model = template.index === RAIN ? null : template.index
   const index: DesignIndex = { model, ...describeIndex(catalogue)(model, settings) }

@@ -3,15 +3,18 @@ import { civilFromDays, daysFromCivil } from '../../../../../oracles/shared/cale
 import { type DayValue, stuckSpans } from '../anomalies.ts'
 import { findStuckSpans } from '../doubts.ts'
 import type { Report } from '../report.ts'
+import { findSpikes } from '../spikes.ts'
 import { columnsOf, PER_MM, type RainColumns } from './rain-columns.ts'
 
 /** What a report says about the measurements themselves. */
-export function inspectData(dataset: Dataset): Pick<Report, 'stuck' | 'unitOfData' | 'isWeak'> {
+export function inspectData(dataset: Dataset): Pick<Report, 'stuck' | 'spikes' | 'unitOfData' | 'isWeak'> {
   const columns = columnsOf(dataset)
   if (columns !== undefined)
     return { stuck: columns.isMonthly ? [] : stuckSpans(longRuns(columns), true), unitOfData: 'mm', isWeak: false }
   const { observations } = dataset
+  const spikes = findSpikes(dataset)
   return {
+    ...(spikes.length > 0 && { spikes }),
     stuck: findStuckSpans(dataset),
     unitOfData: observations[0]?.unit ?? '',
     isWeak: observations.some(({ attributes }) => attributes['weak'] === true),

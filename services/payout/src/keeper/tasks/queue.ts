@@ -2,6 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import type { Calls } from '@nexus/runtime/calls'
 import { type Chain, type Head, revertDataOf } from '@nexus/runtime/chain'
 import { explainFailure } from '@nexus/runtime/failures'
+import { readL1Gas } from '@nexus/runtime/l1-fee'
 import { finalRefusal } from '@nexus/runtime/refusals'
 import { describeRevert } from '@nexus/runtime/sender'
 import type { Shard, Work } from '@nexus/runtime/shard'
@@ -107,8 +108,11 @@ export function openQueue(deps: QueueDeps) {
     const gasLimit = Math.ceil(gas * 1.25)
     const perDay = budget === null ? Number.POSITIVE_INFINITY : budgets.perDayOf(budget)
     const reserve = budget !== null && row.weight === 0 ? perDay / 2 : 0
-    if (gas > row.max_gas || gasLimit + reserve > perDay) {
-      const limit = gas > row.max_gas ? `the ${row.max_gas} that such a call may use` : `the budget "${budget}" allows`
+    // The cap is on what a call does. The budget also pays for its data.
+    const l1Gas = gas > row.max_gas ? await readL1Gas(chain.client, chain.config.chainId, { to: row.target, data }) : 0n
+    const isOverCap = gas - Number(l1Gas) > row.max_gas
+    if (isOverCap || gasLimit + reserve > perDay) {
+      const limit = isOverCap ? `the ${row.max_gas} that such a call may use` : `the budget "${budget}" allows`
       retryLater(row, 'too-costly', `it needs ${gas} gas, more than ${limit}`, now)
       return 'not-sent'
     }

@@ -46,7 +46,7 @@ export function checkSources(
       findings.push(bad('sources', `${access.path}, your copy of ${dataset}, does not exist`, 'Put the file back.'))
   for (const access of Object.values(sources))
     try {
-      if (access.kind === 'http' && access.loginFile) readSecret(access.loginFile)
+      if ('loginFile' in access && access.loginFile) readSecret(access.loginFile)
     } catch (error) {
       findings.push(
         bad('sources', (error as Error).message, 'Put the login there, readable only by its owner and group.'),
