@@ -92,7 +92,8 @@ export function* listImport(
       change = `another number than ${isFull ? registered : maskAccount(registered)} before`
       urgency = Number.MAX_VALUE
     }
-    if (unusual.has(amount)) {
+    // A person's own last amount says more than those of the others.
+    if (unusual.has(amount) && !hasOtherAmount({ change })) {
       change = change ? `${change}; ${UNUSUAL}` : UNUSUAL
       urgency = Math.max(urgency, TYPED_URGENCY / 2)
     }

@@ -135,6 +135,7 @@ describe('INV-PAY-20: after a whole payout', () => {
 
 /** Tables that stay when a payout is erased. Add one only if it holds nothing about a payee. */
 const WITHOUT_PEOPLE = [
+  'payout_orders',
   'access_log',
   'approvers',
   'cash_cells',
