@@ -50,7 +50,7 @@ export function recordOrders<T extends OpenedOrder>(
 }
 
 const HELD =
-  'another copy of this database may have bought the cover or refunded her: look at the deposit, and whether she holds the cover'
+  'another copy of this database may have bought the cover or refunded her: look at the deposit, and whether she holds the cover already'
 
 /** Appends the request, purchase or refund that each sale's state calls for. @returns those that became unclear instead */
 export function recordSales(store: Store, sales: readonly Sale[], nowMs: number): Sale[] {
