@@ -41,6 +41,8 @@ interface SeriesDataset extends Dataset {
 const PRELIMINARY = new Set(['automatic', 'preliminary', 'provisional', 'estimated'])
 const NEVER_FINAL = new Set(['prelim', 'forecast'])
 
+export const isFinalQuality = (quality: string): boolean => !PRELIMINARY.has(quality) && !NEVER_FINAL.has(quality)
+
 /** @throws Refusal */
 export function readData(rule: Rule, dataset: SeriesDataset): Data {
   if ([dataset, ...(dataset.series ?? [])].some(({ coverage }) => coverage.truncated))

@@ -3,12 +3,10 @@ import { format } from '../../shared/decimal.ts'
 import type { Window } from '../../types.ts'
 import type { Data } from './data.ts'
 import { decide } from './decide.ts'
-import { compare, type Exact, max, min, ONE, round } from './exact.ts'
+import { add, compare, type Exact, ONE, round } from './exact.ts'
 import { load } from './load.ts'
 import { findNeeds } from './needs.ts'
-import { known, rangeAt } from './ranges.ts'
 import type { Rule } from './rule.ts'
-import { aggregate } from './series.ts'
 import { argument, listVariables, type Node } from './syntax.ts'
 
 /** Without data every outcome is possible, so this finds each stretch that can leave the season. @throws Refusal */
@@ -48,7 +46,7 @@ const MAX_MEANS = 366
 export function longTermMeans(rule: Rule, data: Data, name: string, windows: readonly Window[]): string | null {
   const variable = rule.variables.get(name)
   if (variable === undefined || !rule.fillable.has(name) || windows.length === 0) return null
-  const seasons = [data.source, ...data.gauges].flatMap(source =>
+  const seasons = [data.source, ...data.gauges].filter(source => source.has(name)).flatMap(source =>
     windows.map(window => {
       const tally = { total: 0, unknown: 0, used: new Set<never>() }
       const view = { rule, source, fallback: null, fills: false, until: Infinity, tally }
@@ -56,13 +54,16 @@ export function longTermMeans(rule: Rule, data: Data, name: string, windows: rea
     }),
   )
   const length = Math.min(...seasons.map(({ low }) => low.length))
-  const samples = Array.from({ length }, (_, n) =>
-    seasons.map(season => rangeAt(season, n)).flatMap(({ low, high }) => (compare(low, high) === 0 ? [low] : [])),
-  )
-  if (samples.some(sample => sample.length === 0)) return null
-  const mean = (values: readonly Exact[]) => rangeAt(aggregate(known(values), 'mean'), 0).low
-  const means = (length > MAX_MEANS ? [samples.flat()] : samples).map(mean)
-  const isSmall = compare(means.reduce(max), ONE) < 0 && compare(means.reduce(min), -ONE) > 0
-  const decimals = isSmall ? 3 : 1
-  return means.map(value => format(round(value, decimals) ?? 0n, decimals)).join()
+  const samples = Array.from({ length: length > MAX_MEANS ? 1 : length }, (): { sum: Exact; count: number } => ({ sum: 0, count: 0 }))
+  for (const { low, high } of seasons)
+    for (let n = 0; n < length; n++) {
+      const sample = samples[length > MAX_MEANS ? 0 : n]
+      if (sample === undefined || low[n] !== high[n]) continue
+      sample.sum = add(sample.sum, low[n] ?? 0)
+      sample.count++
+    }
+  if (samples.some(({ count }) => count === 0)) return null
+  const means = samples.map(({ sum, count }) => Number(round(sum, 4)) / ONE / count)
+  const decimals = means.every(mean => Math.abs(mean) < 1) ? 3 : 1
+  return means.map(mean => format(BigInt(Math.round(mean * 10 ** decimals)), decimals)).join()
 }

@@ -1,6 +1,6 @@
 /** Evaluates an expression for one station and season. */
 import type { Window } from '../../types.ts'
-import { ONE, parseExact, spend } from './exact.ts'
+import { ONE, spend } from './exact.ts'
 import { load, type View } from './load.ts'
 import { listOtherSeasons, listSpiWindows } from './needs.ts'
 import { fromRanges, hull, isKnown, known, type Range, rangeAt, VALUE_BY_VALUE, type Values } from './ranges.ts'
@@ -43,8 +43,7 @@ function branch(frame: Frame, index: number, limit: number): Range {
 }
 
 function compute(frame: Frame, node: Node): Values {
-  if (node.kind === 'number') return known([parseExact(node.text)])
-  if (node.kind === 'list') return known(node.items.map(parseExact))
+  if (node.kind === 'number' || node.kind === 'list') return known(frame.view.rule.constants.get(node) ?? [])
   const { view, season, shared, results } = frame
   if (node.kind === 'call') {
     const cache = node.name === 'years' || node.name === 'spi' ? shared : results

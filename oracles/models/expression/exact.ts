@@ -1,5 +1,5 @@
 /** Exact arithmetic, and the budget that bounds its cost. */
-import { isDecimal } from '../../shared/decimal.ts'
+import { isDecimal, MOST_DECIMALS } from '../../shared/decimal.ts'
 import { excerpt, Refusal } from '../../shared/refusal.ts'
 
 interface Fraction {
@@ -39,7 +39,9 @@ export function spend(steps: number): void {
 }
 
 export const isInfinite = (x: Exact): boolean => x === Infinity || x === -Infinity
-export const powerOfTen = (digits: number): bigint => BigInt(`1${'0'.repeat(digits)}`)
+const POWERS = Array.from({ length: MOST_DECIMALS + 1 }, (_, digits) => BigInt(`1${'0'.repeat(digits)}`))
+/** @param digits at most 17 */
+export const powerOfTen = (digits: number): bigint => POWERS[digits] ?? 0n
 const widen = (x: Exact): Fraction => (typeof x === 'number' ? { n: BigInt(x), d: BIG_ONE } : x)
 const sign = (x: Exact): number => compare(x, 0)
 const magnitude = (n: bigint): bigint => (n < 0n ? -n : n)

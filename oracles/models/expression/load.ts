@@ -27,17 +27,16 @@ export interface View {
   tally: Tally
 }
 
-export function findPeriods(
-  { periods }: Rule,
-  { name, calendar, holidays }: Variable,
-  window: Window,
-): readonly Window[] {
-  const key = `${name} ${window.from} ${window.to}`
-  const cached = periods.get(key)
-  if (cached) return cached
-  const listed = listPeriods(calendar, window, holidays)
-  if (listed.length <= 366) periods.set(key, listed)
-  return listed
+/** A back-test asks for the same seasons at each place. By their first day. */
+const keptPeriods = new Map<number, { calendar: string; to: number; periods: readonly Window[] }>()
+
+function findPeriods({ calendar, holidays }: Variable, window: Window): readonly Window[] {
+  const kept = keptPeriods.get(window.from)
+  if (kept?.calendar === calendar && kept.to === window.to) return kept.periods
+  const periods = listPeriods(calendar, window, holidays)
+  if (keptPeriods.size >= 1_000) keptPeriods.clear()
+  if (periods.length <= 366 && calendar !== 'workday') keptPeriods.set(window.from, { calendar, to: window.to, periods })
+  return periods
 }
 
 function firstRowFrom({ times }: Readings, time: number): number {
@@ -63,37 +62,20 @@ export function load(view: View, variable: Variable, window: Window): Values {
   if (variable.calendar === 'event') return loadEvents(view, variable, window)
   const { rule, tally, until } = view
   const { name, fill } = variable
-  const periods = findPeriods(rule, variable, window)
+  const periods = findPeriods(variable, window)
   spend(4 * periods.length)
-  const low = new Array<Exact>(periods.length).fill(variable.min)
   const due = periods.findLastIndex(({ to }) => to <= until) + 1
-
-  /** @returns the positions that are still unknown */
-  function take(readings: Readings | undefined, positions: readonly number[] | null): readonly number[] {
-    if (readings === undefined) return positions ?? Array.from({ length: due }, (_, n) => n)
-    const { times } = readings
-    const gaps: number[] = []
-    let row = firstRowFrom(readings, periods[0]?.from ?? 0)
-    for (let n = 0; n < (positions?.length ?? due); n++) {
-      const position = positions?.[n] ?? n
-      const { from, to } = periods[position] ?? window
-      while ((times[row] ?? Infinity) < from) row++
-      if ((times[row + 1] ?? Infinity) < to) throw tooFrequent(variable, from)
-      const hasRow = (times[row] ?? Infinity) < Math.min(to, readings.to)
-      const value = hasRow ? possible(variable, readings.value(row)) : null
-      const floor = value ?? (hasRow ? possible(variable, readings.atLeast?.(row) ?? null) : null)
-      if (value === null) gaps.push(position)
-      if (floor === null) continue
-      low[position] = positions ? max(low[position] ?? floor, floor) : floor
-      noteUsed(view, readings, row)
-    }
-    return gaps
-  }
-
-  let gaps = take(view.source.get(name), null)
+  const own = readPeriods(view, variable, view.source.get(name), due === periods.length ? periods : periods.slice(0, due))
+  const { low } = own
+  let { gaps } = own
+  while (low.length < periods.length) low.push(variable.min)
   tally.total += due
   tally.unknown += gaps.length
-  if (view.fallback) gaps = take(view.fallback.get(name), gaps)
+  if (view.fallback) {
+    const other = readPeriods(view, variable, view.fallback.get(name), own.gaps.flatMap(n => periods[n] ?? []))
+    for (const [gap, n] of own.gaps.entries()) low[n] = max(low[n] ?? variable.min, other.low[gap] ?? variable.min)
+    gaps = other.gaps.flatMap(gap => own.gaps[gap] ?? [])
+  }
   // Seasons differ by a leap day, or by two working days.
   const fits = fill.length === 1 || (fill.length > 1 && Math.abs(fill.length - periods.length) <= 2)
   if (view.fills && fits && gaps.length <= rule.maxFilled && 2 * gaps.length < periods.length) {
@@ -105,6 +87,32 @@ export function load(view: View, variable: Variable, window: Window): Values {
   for (const n of gaps) high[n] = variable.max
   return { low, high, periods }
 }
+
+/** The value of each period, or else the lowest that it can have; and the positions of the latter. */
+function readPeriods(view: View, variable: Variable, readings: Readings | undefined, periods: readonly Window[]) {
+  if (readings === undefined) return { low: periods.map(() => variable.min), gaps: [...periods.keys()] }
+  const { times } = readings
+  const low = new Array<Exact>(periods.length)
+  const gaps: number[] = []
+  let row = firstRowFrom(readings, periods[0]?.from ?? 0)
+  let n = 0
+  for (const { from, to } of periods) {
+    while (timeAt(times, row) < from) row++
+    const time = timeAt(times, row)
+    const hasRow = time < to && time < readings.to
+    let value = hasRow ? possible(variable, readings.value(row)) : null
+    if (value === null) {
+      gaps.push(n)
+      if (hasRow) value = possible(variable, readings.atLeast?.(row) ?? null)
+    }
+    if (value !== null) noteUsed(view, readings, row)
+    low[n++] = value ?? variable.min
+    if (hasRow && timeAt(times, ++row) < to) throw tooFrequent(variable, from)
+  }
+  return { low, gaps }
+}
+
+const timeAt = (times: Readings['times'], row: number): number => (row < times.length ? (times[row] ?? 0) : Infinity)
 
 const tooFrequent = ({ name, calendar }: Variable, time: number): Refusal =>
   new Refusal(

@@ -3,7 +3,7 @@ import { parseDay } from '../../shared/calendar.ts'
 import { readParams } from '../../shared/params.ts'
 import { partsOf } from '../../shared/parts.ts'
 import { Refusal } from '../../shared/refusal.ts'
-import type { Params, Window } from '../../types.ts'
+import type { Params } from '../../types.ts'
 import { checkTypes, readsOtherYears, type Type } from './check.ts'
 import { type Exact, parseExact } from './exact.ts'
 import { type Payout, readPayout } from './payout.ts'
@@ -28,6 +28,8 @@ export interface Rule {
   /** Those that the expression uses. */
   variables: ReadonlyMap<string, Variable>
   types: ReadonlyMap<Node, Type>
+  /** The values of each number and list. */
+  constants: ReadonlyMap<Node, readonly Exact[]>
   /** Of the index; empty if it has none. */
   unit: string
   decimals: number
@@ -43,8 +45,6 @@ export interface Rule {
   countsPreliminary: boolean
   /** The calls of `first` and `runs` in this season, inner ones first. Their few outcomes can be tried one by one. */
   branches: readonly Call[]
-  /** A cache: a back-test asks for the same seasons at each place. */
-  periods: Map<string, readonly Window[]>
 }
 
 const SETTINGS = 'expression unit payout maxFilled gapDays lastDay tolerance zoneMinutes preliminary decimals'.split(
@@ -85,6 +85,7 @@ export function readRule(params: Params): Rule {
     root,
     variables,
     types,
+    constants: new Map(listNodes(root).map(node => [node, listLiterals(node).map(parseExact)])),
     unit: types.get(root)?.unit ?? '',
     decimals,
     payout,
@@ -98,9 +99,10 @@ export function readRule(params: Params): Rule {
     branches: listNodes(root, call => !readsOtherYears(call)).flatMap(node =>
       node.kind === 'call' && ['first', 'runs'].includes(node.name) ? [node] : [],
     ),
-    periods: new Map(),
   }
 }
+
+const listLiterals = (node: Node): readonly string[] => node.kind === 'number' ? [node.text] : node.kind === 'list' ? node.items : []
 
 function isExtreme(node: Node, types: Rule['types']): boolean {
   const type = types.get(node)

@@ -1,10 +1,13 @@
 import { unreached } from '../../../../oracles/models/daily/v2/reach.ts'
+import { DAY } from '@nexus/kit/time'
+import { decide } from '../../../../oracles/models/expression/decide.ts'
+import { readRule } from '../../../../oracles/models/expression/rule.ts'
 import { lostDayUnits, readTotals, seasonOf } from '../../../../oracles/models/daily/v3/totals.ts'
 import { firstDayOfMonth, monthOfDay } from '../../../../oracles/shared/calendar.ts'
 import { rescale, scale } from '../../../../oracles/shared/decimal.ts'
 import type { Dataset } from '../../../../oracles/types.ts'
 import type { GapResult } from '../sheet/schema.ts'
-import { COLUMN_DECIMALS, columnsOf, rowFrom } from './history/rain-columns.ts'
+import { COLUMN_DECIMALS, columnsOf, toReadings } from './history/rain-columns.ts'
 import type { SeasonDays } from './season.ts'
 
 /** The index of one season. */
@@ -40,7 +43,7 @@ export function seasonTotals(
 }
 
 /**
- * The same from the columns of a dataset. Null if it has none, if a season cuts a month, or if the rain of a missing day depends on the
+ * The same from the columns of a dataset, by the model `expression`. Null if it has none, if a season cuts a month, or if the rain of a missing day depends on the
  * data: then `seasonTotals` has the answer.
  */
 export function columnTotals(
@@ -54,17 +57,14 @@ export function columnTotals(
   const { days, amounts, isMonthly } = columns
   const isFirstOfMonth = (day: number) => firstDayOfMonth(monthOfDay(day)) === day
   if (isMonthly && !seasons.every(({ first, end }) => isFirstOfMonth(first) && isFirstOfMonth(end))) return null
-  const sumOf = (first: number, end: number) => {
-    let sum = 0
-    let missing = end - first
-    for (let row = rowFrom(columns, first); (days[row] ?? end) < end; row++) {
-      const amount = amounts[row] ?? Number.NaN
-      if (Number.isNaN(amount)) continue
-      const day = days[row] ?? 0
-      sum += amount
-      missing -= isMonthly ? firstDayOfMonth(monthOfDay(day) + 1) - day : 1
-    }
-    return { sum: BigInt(sum), missing }
+  const data = { source: new Map([['amount', toReadings(columns, dataset.coverage)]]), gauges: [], fallback: new Map() }
+  const sumOf = (first: number, end: number): { sum: bigint; missing: number } => {
+    const { low, unknown, total } = decide(isMonthly ? MONTHLY_TOTAL : DAILY_TOTAL, data, { from: first * DAY, to: end * DAY })
+    const sum = low ?? 0n
+    if (!isMonthly || unknown === 0) return { sum, missing: unknown }
+    if (unknown === total) return { sum, missing: end - first }
+    const next = firstDayOfMonth(monthOfDay(first) + 1)
+    return { sum, missing: sumOf(first, next).missing + sumOf(next, end).missing }
   }
   const totals = {
     dataset: { observations: [], coverage: dataset.coverage },
@@ -75,6 +75,11 @@ export function columnTotals(
   }
   return indexFrom(totals, maxMissingDays)
 }
+
+/** Its lowest value is the sum of the known amounts. The reader has judged which are possible, so the quantity has no upper bound. */
+const totalRule = (calendar: string) =>
+  readRule({ expression: 'sum(amount)', 'amount.calendar': calendar, 'amount.min': 0, decimals: COLUMN_DECIMALS })
+const [DAILY_TOTAL, MONTHLY_TOTAL] = [totalRule('day'), totalRule('month')]
 
 const TENTHS = /^\d{1,4}(?:\.\d)?$/
 

@@ -9,8 +9,7 @@ import { columnsOf, PER_MM, type RainColumns } from './rain-columns.ts'
 /** What a report says about the measurements themselves. */
 export function inspectData(dataset: Dataset): Pick<Report, 'stuck' | 'spikes' | 'unitOfData' | 'isWeak'> {
   const columns = columnsOf(dataset)
-  if (columns !== undefined)
-    return { stuck: columns.isMonthly ? [] : stuckSpans(longRuns(columns), true), unitOfData: 'mm', isWeak: false }
+  if (columns !== undefined) return { stuck: findStuckColumns(dataset, columns), unitOfData: columns.unit, isWeak: false }
   const { observations } = dataset
   const spikes = findSpikes(dataset)
   return {
@@ -23,6 +22,29 @@ export function inspectData(dataset: Dataset): Pick<Report, 'stuck' | 'spikes' |
 
 /** `stuckSpans` reports no shorter run of one value. */
 const MIN_RUN = 7
+/** Nor a shorter one of dry days, or of anything but rain. */
+const MIN_USUAL_RUN = 30
+
+function findStuckColumns(dataset: Dataset, columns: RainColumns): Report['stuck'] {
+  const { amounts, unit, isMonthly } = columns
+  if (isMonthly || !mayBeStuck(amounts, unit === 'mm' ? MIN_RUN : MIN_USUAL_RUN)) return []
+  return unit === 'mm' ? stuckSpans(longRuns(columns), true) : findStuckSpans(dataset)
+}
+
+/** A run of n rows holds every n-th one, so only those need a look. */
+function mayBeStuck(amounts: Float64Array, minRun: number): boolean {
+  for (let row = 0; row < amounts.length; row += minRun) {
+    while (Number.isNaN(amounts[row])) row++
+    const amount = amounts[row] ?? Number.NaN
+    let length = 1
+    for (let step = -1; step <= 1; step += 2)
+      for (let other = row + step; other >= 0 && other < amounts.length; other += step)
+        if (amounts[other] === amount) length++
+        else if (!Number.isNaN(amounts[other])) break
+    if (length >= (amount === 0 ? MIN_USUAL_RUN : minRun)) return true
+  }
+  return false
+}
 
 /**
  * The days that can matter to `stuckSpans`, which are a tenth of all: long runs of one value, and dry runs that can be the longest of a

@@ -1,10 +1,11 @@
 import { type Computed, type NamedInput, parseInputs } from '@nexus/evidence/packs/compute'
+import { isFinalQuality } from '../../../../../oracles/models/expression/data.ts'
 import { NexusError } from '@nexus/kit/errors'
 import type { Dataset, Observation } from '@nexus/kit/observation'
 import { formatDay, monthOfDay } from '../../../../../oracles/shared/calendar.ts'
 import { decimalsOf, scale } from '../../../../../oracles/shared/decimal.ts'
 import { thousands } from '../../../../../oracles/shared/intake/describe.ts'
-import { layoutsOf, type PlainRows, scanRows } from './plain-rows.ts'
+import { layoutsOf, type PlainColumn, type PlainRows, scanRows } from './plain-rows.ts'
 import { COLUMN_DECIMALS, PER_MM, withColumns } from './rain-columns.ts'
 import { joinBytes } from './stations.ts'
 
@@ -15,16 +16,21 @@ type Reading = Omit<Computed, 'result'>
 const FIRST_ROWS = 3
 /** A shorter table is hardly longer than its sample. */
 const MIN_ROWS = 25
-/** How the adapter describes a sample. The unit of a column `prcp` depends on all rows. */
-const UNDERSTOOD = /^(table, (?!.*prcp).* in mm(?: \(not stated[^)]*\))?), [\d,]+ (days|months), [\d,]+ missing$/i
+/** How each reader describes a sample that it takes as it stands. The unit of a column `prcp` depends on all rows. */
+const UNDERSTOOD: Readonly<Record<string, RegExp>> = {
+  csv: /^(?:\w+: )?table, (?!.*prcp).* in mm(?: \(not stated[^)]*\))?$/i,
+  'temperature-csv': /^\w+: table, .* in °C$/,
+  series: /^(?!.*the file has)/,
+}
+const COUNTS = /^(.*), ([\d,]+) (days|months|values), [\d,]+ missing$/
 /** With these options, a plain amount is still itself. */
-const OPTIONS = ['date', 'value', 'unit', 'missing']
+const OPTIONS = ['date', 'time', 'value', 'unit', 'missing', 'reader', 'dataset']
 /** A code for a missing value that could be written as a plain amount. */
-const LIKE_AN_AMOUNT = /^(?!999)\d{1,3}(?:\.\d*)?$/
+const LIKE_AN_AMOUNT = /^ *(?!999|-99)-?\d{1,3}(?:\.\d*)? *$/
 
 /**
- * Reads a table of the commonest form in a hundredth of the time that its adapter needs, for files with 1,000 stations: mm by day or month, in
- * rows that differ in nothing but date and amount. The adapter reads a sample with the first rows, the last one, and each kind of cell. It must
+ * Reads a table of the commonest form in a hundredth of the time that its adapter needs, for files with 1,000 stations: values by day or month, in
+ * rows that differ in nothing but date and amounts. The adapter reads a sample with the first rows, the last one, the extremes, and each kind of cell. It must
  * agree on every row of the sample, and only it says what a cell such as `NA` means. Null for any other table: then the adapter has to read it.
  */
 export const readPlainDays = async (asked: Asked): Promise<Reading | null> =>
@@ -34,28 +40,59 @@ export const readPlainDays = async (asked: Asked): Promise<Reading | null> =>
 export async function readPlainTable(asked: Asked): Promise<{ reading: Reading; sample: NamedInput } | null> {
   const { source, options, inputs } = asked
   const [input, ...others] = inputs
-  if (input === undefined || others.length > 0 || source.adapter !== 'csv') return null
-  if (Number.parseInt(source.version, 10) < 4) return null // the scan was never compared with these
-  if (Object.keys(options).some(name => !OPTIONS.includes(name))) return null
-  if (`${options['missing'] ?? ''}`.split(',').some(code => LIKE_AN_AMOUNT.test(code))) return null
-  for (const layout of layoutsOf(input.bytes)) {
-    const rows = scanRows(input.bytes, layout)
-    if (rows === null || rows.days.length < MIN_ROWS) continue
+  // The adapter `variables` has the name of the variable before each option.
+  const own = Object.fromEntries(Object.entries(options).map(([name, value]) => [name.replace(/^\w+\./, ''), value]))
+  // the scan was never compared with earlier versions
+  const isTable = source.adapter === 'csv' && Number.parseInt(source.version, 10) >= 4
+  const reader = source.adapter === 'variables' ? `${own['reader']}` : isTable ? 'csv' : ''
+  if (input === undefined || others.length > 0 || !Object.hasOwn(UNDERSTOOD, reader)) return null
+  if (Object.keys(own).some(name => !OPTIONS.includes(name))) return null
+  const codes = `${own['missing'] ?? ''}`.split(',').filter(code => LIKE_AN_AMOUNT.test(code)).map(Number)
+  for (const rows of scanTable(input.bytes)) {
     const { starts } = rows
     const sampled = sampledRows(rows)
     const lines = sampled.map(row => input.bytes.subarray(starts[row], starts[row + 1]))
-    const sample = { ...input, bytes: joinBytes([input.bytes.subarray(0, layout.from), ...lines]) }
+    const sample = { ...input, bytes: joinBytes([input.bytes.subarray(0, starts[0]), ...lines]) }
     const known = await readSample({ source, options, inputs: [sample] })
-    const reading = known && extended(known, sampled, rows)
-    if (reading !== null) return { reading, sample }
+    if (known === null || !UNDERSTOOD[reader]?.test(COUNTS.exec(known.read[0]?.understood ?? '')?.[1] ?? '')) continue
+    const [found, second] = rows.columns.flatMap(column => {
+      const reading = extended(known, sampled, rows, column)
+      return reading ? [{ reading, column }] : []
+    })
+    if (found === undefined || second !== undefined) continue
+    const { min, max } = found.column
+    // The sample may lack the row that has the code.
+    return codes.some(code => min / PER_MM <= code && code <= max / PER_MM) ? null : { reading: found.reading, sample }
   }
   return null
 }
 
-function sampledRows({ days, odd, telling }: PlainRows): number[] {
+/** The variables of a design come from one scan. */
+const scanned = new WeakMap<Uint8Array, PlainRows>()
+
+function* scanTable(bytes: Uint8Array): Generator<PlainRows> {
+  const known = scanned.get(bytes)
+  if (known) yield known
+  for (const layout of layoutsOf(bytes)) {
+    const rows = scanRows(bytes, layout)
+    if (rows === null || rows.days.length < MIN_ROWS) continue
+    // Only all rows show whether they are weeks or dekads.
+    if (!rows.isMonthly && !rows.days.some((day, row, days) => days[row + 1] === day + 1)) return
+    if (rows.columns.length > 1) scanned.set(bytes, rows)
+    yield rows
+  }
+}
+
+function sampledRows({ days, columns }: PlainRows): number[] {
   const first = Array.from({ length: FIRST_ROWS }, (_, row) => row)
-  const ofOddCells = [...odd.values()].flatMap(rows => rows.slice(0, 1))
-  return [...new Set([...first, ...telling, ...ofOddCells, days.length - 1])].sort((a, b) => a - b)
+  const ofColumns = columns.flatMap(({ telling, minRow, maxRow, odd, amounts }) => [
+    ...telling,
+    minRow,
+    maxRow,
+    Math.max(0, amounts.findLastIndex(amount => !Number.isNaN(amount))),
+    ...[...odd.values()].flatMap(rows => rows.slice(0, 1)),
+  ])
+  return [...new Set([...first, ...ofColumns, days.length - 1])].sort((a, b) => a - b)
 }
 
 async function readSample(asked: Asked): Promise<Reading | null> {
@@ -68,17 +105,19 @@ async function readSample(asked: Asked): Promise<Reading | null> {
 }
 
 /** The adapter's reading of a sample, extended to all rows. Null if it reads one of them otherwise than the scan. */
-function extended({ dataset, read: [read] }: Reading, sampled: readonly number[], rows: PlainRows): Reading | null {
-  const { days, amounts, decimals, isMonthly } = rows
-  const [, understood, kind] = UNDERSTOOD.exec(read?.understood ?? '') ?? []
-  if (read === undefined || kind !== (isMonthly ? 'months' : 'days')) return null
+function extended({ dataset, read: [read] }: Reading, sampled: readonly number[], rows: PlainRows, column: PlainColumn): Reading | null {
+  const { days, isMonthly } = rows
+  const { decimals } = column
+  const amounts = column.odd.size > 0 ? column.amounts.slice() : column.amounts
+  const [, understood, count, kind] = COUNTS.exec(read?.understood ?? '') ?? []
+  if (read === undefined || kind === (isMonthly ? 'days' : 'months')) return null
   const byRow = new Map(sampled.map((row, n) => [row, dataset.observations[n]]))
-  const plain = byRow.get(rows.telling[0] ?? -1)
+  const plain = byRow.get(column.telling[0] ?? -1)
   if (plain === undefined || dataset.observations.length !== sampled.length) return null
 
   const odd = new Map<number, Observation>()
   let valueless = 0
-  for (const own of rows.odd.values()) {
+  for (const own of column.odd.values()) {
     const meant = byRow.get(own[0] ?? -1)
     if (meant === undefined || (meant.value !== null && decimalsOf(meant.value) > COLUMN_DECIMALS)) return null
     const amount = meant.value === null ? Number.NaN : Number(scale(meant.value, COLUMN_DECIMALS))
@@ -90,18 +129,22 @@ function extended({ dataset, read: [read] }: Reading, sampled: readonly number[]
   }
   const observationAt = (row: number): Observation => {
     const time = timeText(days[row] ?? 0, isMonthly)
+    const id = plain.id.replace(plain.time, time)
     const meant = odd.get(row)
-    if (meant !== undefined) return { ...meant, id: time, time }
-    return { ...plain, id: time, time, value: ((amounts[row] ?? 0) / PER_MM).toFixed(decimals[row]) }
+    if (meant !== undefined) return { ...meant, id, time }
+    return { ...plain, id, time, value: ((amounts[row] ?? 0) / PER_MM).toFixed(decimals[row]) }
   }
   if (JSON.stringify(sampled.map(observationAt)) !== JSON.stringify(dataset.observations)) return null
-  // columns say nothing of units and attributes
-  if (dataset.observations.some(({ unit, attributes }) => unit !== 'mm' || Object.keys(attributes).length > 0))
-    return null
+  // columns say nothing of quality and attributes
+  const isPlain = ({ unit, quality, attributes }: Observation) =>
+    unit === plain.unit && isFinalQuality(quality) && Object.keys(attributes).every(key => ['variable', 'step'].includes(key))
+  if (!dataset.observations.every(isPlain)) return null
 
   const [first = 0, last = 0] = [days[0], days.at(-1)].map(day => (isMonthly ? monthOfDay(day ?? 0) : day))
   const span = last - first + 1
-  const missing = span - days.length + valueless
+  // Readers differ in whether absent rows count.
+  const total = count === thousands(sampled.length) ? days.length : span
+  const missing = (kind === 'values' ? 0 : span - days.length) + valueless
   let observations: readonly Observation[] | undefined
   const all: Dataset = {
     get observations() {
@@ -111,8 +154,8 @@ function extended({ dataset, read: [read] }: Reading, sampled: readonly number[]
     coverage: dataset.coverage,
   }
   return {
-    dataset: withColumns(all, { isMonthly, days, amounts }),
-    read: [{ ...read, understood: `${understood}, ${thousands(span)} ${kind}, ${thousands(missing)} missing` }],
+    dataset: withColumns(all, { isMonthly, days, amounts, unit: plain.unit }),
+    read: [{ ...read, understood: `${understood}, ${thousands(total)} ${kind}, ${thousands(missing)} missing` }],
   }
 }
 

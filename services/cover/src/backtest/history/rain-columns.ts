@@ -1,17 +1,22 @@
-import type { Dataset } from '@nexus/kit/observation'
+import type { Coverage, Dataset } from '@nexus/kit/observation'
+import { DAY } from '@nexus/kit/time'
+import type { Readings } from '../../../../../oracles/models/expression/data.ts'
+import { fraction, ONE } from '../../../../../oracles/models/expression/exact.ts'
+import { observationDay } from './day-of.ts'
 import { format } from '../../../../../oracles/shared/decimal.ts'
 
 /** Of `amounts`. A season's sum of such whole numbers is exact in a double. */
 export const COLUMN_DECIMALS = 6
 export const PER_MM = 10 ** COLUMN_DECIMALS
 
-/** The rain of a dataset in arrays of numbers, a row for each observation, in the order of time. */
+/** The values of a dataset in arrays of numbers, a row for each observation, in the order of time. */
 export interface RainColumns {
   isMonthly: boolean
   /** Day numbers; of a month, its first day. */
   days: Int32Array
-  /** In millionths of a mm; NaN without a value. */
+  /** In millionths of the unit; NaN without a value. */
   amounts: Float64Array
+  unit: string
 }
 
 /** By the dataset itself, so that a changed copy of it has none. */
@@ -25,8 +30,37 @@ export function withColumns(dataset: Dataset, columns: RainColumns): Dataset {
 /** Undefined unless the dataset is from `readPlainDays`. With columns, nobody needs to build its observations. */
 export const columnsOf = (dataset: Dataset): RainColumns | undefined => known.get(dataset)
 
+/** The columns as the model `expression` reads them. */
+export function toReadings({ days, amounts }: RainColumns, { from, to }: Coverage): Readings {
+  const [first = 0, last = 0] = [days[0], days.at(-1)]
+  return {
+    times: listTimes(days),
+    value(row) {
+      const amount = amounts[row] ?? Number.NaN
+      const units = amount / (PER_MM / ONE)
+      if ((units | 0) === units) return units | 0
+      return Number.isNaN(amount) ? null : fraction(BigInt(amount), BigInt(PER_MM))
+    },
+    from: (from === null ? first : observationDay(from)) * DAY,
+    to: (to === null ? last + 1 : observationDay(to)) * DAY,
+  }
+}
+
+/** Stations without absent rows often have the same days. */
+let lastTimes = new Float64Array(0)
+
+function listTimes(days: Int32Array): Float64Array {
+  const [first = 0, last = 0] = [days[0], days.at(-1)]
+  const isWhole = last - first + 1 === days.length
+  if (isWhole && lastTimes.length === days.length && lastTimes[0] === first * DAY) return lastTimes
+  const times = new Float64Array(days.length)
+  for (let row = 0; row < days.length; row++) times[row] = (days[row] ?? 0) * DAY
+  if (isWhole) lastTimes = times
+  return times
+}
+
 /** The first row from a day on. */
-export function rowFrom({ days }: RainColumns, day: number): number {
+function rowFrom({ days }: RainColumns, day: number): number {
   let [low, high] = [0, days.length]
   while (low < high) {
     const middle = (low + high) >> 1

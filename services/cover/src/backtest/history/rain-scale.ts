@@ -20,7 +20,7 @@ const DAYS_PER_YEAR = 365.25
 /** Null for other measurements than rain. */
 export function measureRain(dataset: Dataset): RainScale | null {
   const columns = columnsOf(dataset)
-  if (columns !== undefined) return scale(columns.days, columns.amounts, !columns.isMonthly)
+  if (columns !== undefined) return columns.unit === 'mm' ? scale(columns.days, columns.amounts, !columns.isMonthly) : null
   const { observations } = dataset
   const [first] = observations
   if (first === undefined || !/^mm(?:\/\d+d)?$/.test(first.unit)) return null
@@ -34,23 +34,25 @@ export function measureRain(dataset: Dataset): RainScale | null {
 /** @param amounts in millionths of a mm, in the order of time */
 function scale(days: Int32Array, amounts: Float64Array, isDaily: boolean): RainScale {
   const years: { total: number; wettest: number }[] = []
-  let year = { total: 0, wettest: 0 }
-  let [yearEnd, wet, fine] = [Number.NEGATIVE_INFINITY, 0, 0]
-  for (let row = 0; row < days.length; row++) {
-    const amount = amounts[row] ?? 0
-    if (!(amount > 0)) continue
-    const day = days[row] ?? 0
-    if (day >= yearEnd) {
-      yearEnd = (Math.floor(day / DAYS_PER_YEAR) + 1) * DAYS_PER_YEAR
-      year = { total: 0, wettest: 0 }
-      years.push(year)
+  let wet = 0
+  let fine = 0
+  for (let row = 0; row < days.length; ) {
+    const yearEnd = (Math.floor((days[row] ?? 0) / DAYS_PER_YEAR) + 1) * DAYS_PER_YEAR
+    let total = 0
+    let wettest = 0
+    // No branch asks whether a day is wet: the processor cannot predict that.
+    for (; row < days.length && (days[row] ?? 0) < yearEnd; row++) {
+      const amount = amounts[row] ?? 0
+      if (!(amount >= 0)) continue
+      total += amount
+      if (amount > wettest) wettest = amount
+      wet += Math.ceil(amount / 2 ** 64)
+      const tenths = amount / (PER_MM / 10)
+      if (Math.floor(tenths) !== tenths) fine++
     }
-    year.total += amount
-    if (amount > year.wettest) year.wettest = amount
-    wet++
-    if (!Number.isInteger(amount / (PER_MM / 10))) fine++
+    if (total > 0) years.push({ total, wettest })
   }
-  const sorted = (key: keyof typeof year) => years.map(one => one[key] / PER_MM).sort((a, b) => a - b)
+  const sorted = (key: 'total' | 'wettest') => years.map(one => one[key] / PER_MM).sort((a, b) => a - b)
   const [middle, wettest] = [(years.length - 1) >> 1, sorted('wettest')]
   return {
     usualYear: sorted('total')[middle] ?? 0,

@@ -1,4 +1,5 @@
 /** Finds the station of each row in the bytes of a table. This runs for every row of millions, so it makes no text of a name that it knows. */
+import { isSame } from './plain-rows.ts'
 
 const LF = 0x0a
 const QUOTE = 0x22
@@ -40,6 +41,7 @@ export function rowScanner({ delimiter, column, stationIn, add }: RowReader): (b
 
   return bytes => {
     const length = bytes.lastIndexOf(LF) + 1
+    const view = new DataView(bytes.buffer, bytes.byteOffset, length)
     let first = 0
     let record = 0
     let station = -1
@@ -74,16 +76,41 @@ export function rowScanner({ delimiter, column, stationIn, add }: RowReader): (b
       if (!isSimple) name = null
       else if (name === null || !isAt(name.bytes, bytes, from, to)) name = nameAt(bytes, from, to, record, end)
       const own = name === null ? read(bytes, record, end) : name.station
+      const repeats = own === station && name !== null && field > column + 1 && to - record >= 3
       if (own !== station) {
         if (record > first) add(station, bytes, first, record)
         first = record
         station = own
       }
-      record = end
+      record = repeats ? skipAlike(view, record, to + 1 - record, end) : end
     }
     if (record > first) add(station, bytes, first, record)
     return record
   }
+}
+
+/** Skips the records from `from` on that begin as `model` does, up to the end of its name, and have no quote after that. */
+function skipAlike(view: DataView, model: number, prefix: number, from: number): number {
+  const limit = view.byteLength - 8
+  let record = from
+  while (record + prefix < limit && isSame(view, record, model, prefix)) {
+    let at = record + prefix
+    for (;;) {
+      if (at >= limit) return record
+      // Four bytes at a time: the lowest flag marks the first byte that is a quote or below it.
+      const word = view.getInt32(at, true)
+      const flags = (word - 0x2323_2323) & ~word & 0x8080_8080
+      if (flags === 0) at += 4
+      else {
+        at += (31 - Math.clz32(flags & -flags)) >> 3
+        const byte = view.getUint8(at++)
+        if (byte === LF) break
+        if (byte === QUOTE) return record
+      }
+    }
+    record = at
+  }
+  return record
 }
 
 function isAt(part: Uint8Array, bytes: Uint8Array, from: number, to: number): boolean {

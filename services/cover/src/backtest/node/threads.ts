@@ -13,6 +13,11 @@ const MAX_THREADS = 2
 /** A thread collects its garbage in time: one place needs some 20 MB, most of which is garbage before the young generation is full. */
 const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 48 }
 
+/** A thread takes seconds of processor time to load and compile the code. Less work than this is done without one. */
+const MIN_WORK_MS = 10_000
+/** The first places are slow, since their code is not compiled yet. */
+const WARM_UP_MS = 1_500
+
 /** So many places wait for each thread, so that it never waits for the next. */
 const QUEUE = 8
 
@@ -28,10 +33,19 @@ export interface ThreadPlace extends Omit<Place, 'report'> {
     | null
 }
 
-/** The results of `backtestPlace` for all places, in their order, from several threads. */
-export async function backtestInThreads(study: Study, all: readonly PlaceInput[], onPlace: OnPlace): Promise<Place[]> {
+/** The results of `backtestPlace` for all places, in their order, from several threads if the work is worth them. */
+export async function backtestInThreads(study: Study, all: readonly PlaceInput[], onPlace: OnPlace, minWorkMs = MIN_WORK_MS): Promise<Place[]> {
   const places: Place[] = []
-  let next = 0
+  const began = process.cpuUsage()
+  for (const [n, one] of all.entries()) {
+    const usedMs = process.cpuUsage(began).user / 1_000
+    const leftMs = (Math.max(0, usedMs - WARM_UP_MS) / Math.max(1, n)) * (all.length - n)
+    if (leftMs >= minWorkMs) break
+    onPlace(one.place.name, n, all.length)
+    places.push(placeFrom(study, one.place, await packedPlace(study, one)))
+  }
+  let next = places.length
+  if (next === all.length) return places
   const { host: _host, catalogue: _catalogue, bytes: _bytes, ...asked } = study
   const { places: _places, ...written } = study.design.written
   const workerData: ThreadStudy = { ...asked, design: { ...study.design, places: [], written } }
