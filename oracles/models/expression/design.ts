@@ -46,15 +46,20 @@ const MAX_MEANS = 366
 export function longTermMeans(rule: Rule, data: Data, name: string, windows: readonly Window[]): string | null {
   const variable = rule.variables.get(name)
   if (variable === undefined || !rule.fillable.has(name) || windows.length === 0) return null
-  const seasons = [data.source, ...data.gauges].filter(source => source.has(name)).flatMap(source =>
-    windows.map(window => {
-      const tally = { total: 0, unknown: 0, used: new Set<never>() }
-      const view = { rule, source, fallback: null, fills: false, until: Infinity, tally }
-      return load(view, variable, findNeeds(rule, window).season)
-    }),
-  )
+  const seasons = [data.source, ...data.gauges]
+    .filter(source => source.has(name))
+    .flatMap(source =>
+      windows.map(window => {
+        const tally = { total: 0, unknown: 0, used: new Set<never>() }
+        const view = { rule, source, fallback: null, fills: false, until: Infinity, tally }
+        return load(view, variable, findNeeds(rule, window).season)
+      }),
+    )
   const length = Math.min(...seasons.map(({ low }) => low.length))
-  const samples = Array.from({ length: length > MAX_MEANS ? 1 : length }, (): { sum: Exact; count: number } => ({ sum: 0, count: 0 }))
+  const samples = Array.from({ length: length > MAX_MEANS ? 1 : length }, (): { sum: Exact; count: number } => ({
+    sum: 0,
+    count: 0,
+  }))
   for (const { low, high } of seasons)
     for (let n = 0; n < length; n++) {
       const sample = samples[length > MAX_MEANS ? 0 : n]

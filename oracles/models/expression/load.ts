@@ -35,7 +35,8 @@ function findPeriods({ calendar, holidays }: Variable, window: Window): readonly
   if (kept?.calendar === calendar && kept.to === window.to) return kept.periods
   const periods = listPeriods(calendar, window, holidays)
   if (keptPeriods.size >= 1_000) keptPeriods.clear()
-  if (periods.length <= 366 && calendar !== 'workday') keptPeriods.set(window.from, { calendar, to: window.to, periods })
+  if (periods.length <= 366 && calendar !== 'workday')
+    keptPeriods.set(window.from, { calendar, to: window.to, periods })
   return periods
 }
 
@@ -65,14 +66,24 @@ export function load(view: View, variable: Variable, window: Window): Values {
   const periods = findPeriods(variable, window)
   spend(4 * periods.length)
   const due = periods.findLastIndex(({ to }) => to <= until) + 1
-  const own = readPeriods(view, variable, view.source.get(name), due === periods.length ? periods : periods.slice(0, due))
+  const own = readPeriods(
+    view,
+    variable,
+    view.source.get(name),
+    due === periods.length ? periods : periods.slice(0, due),
+  )
   const { low } = own
   let { gaps } = own
   while (low.length < periods.length) low.push(variable.min)
   tally.total += due
   tally.unknown += gaps.length
   if (view.fallback) {
-    const other = readPeriods(view, variable, view.fallback.get(name), own.gaps.flatMap(n => periods[n] ?? []))
+    const other = readPeriods(
+      view,
+      variable,
+      view.fallback.get(name),
+      own.gaps.flatMap(n => periods[n] ?? []),
+    )
     for (const [gap, n] of own.gaps.entries()) low[n] = max(low[n] ?? variable.min, other.low[gap] ?? variable.min)
     gaps = other.gaps.flatMap(gap => own.gaps[gap] ?? [])
   }

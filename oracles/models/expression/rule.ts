@@ -102,7 +102,8 @@ export function readRule(params: Params): Rule {
   }
 }
 
-const listLiterals = (node: Node): readonly string[] => node.kind === 'number' ? [node.text] : node.kind === 'list' ? node.items : []
+const listLiterals = (node: Node): readonly string[] =>
+  node.kind === 'number' ? [node.text] : node.kind === 'list' ? node.items : []
 
 function isExtreme(node: Node, types: Rule['types']): boolean {
   const type = types.get(node)

@@ -10,6 +10,7 @@ import { stationTables } from '../../../services/cover/src/backtest/history/stat
 import { stationSplitter, tableBytes } from '../../../services/cover/src/backtest/history/stations.ts'
 import { fileStore } from '../../../services/cover/src/backtest/node/file-store.ts'
 import { readHistoryFiles, streamHistory } from '../../../services/cover/src/backtest/node/history-files.ts'
+import { backtestInThreads } from '../../../services/cover/src/backtest/node/threads.ts'
 import { backtestPlace, backtestPlaces, backtestSinglePlace } from '../../../services/cover/src/backtest/run.ts'
 
 const NOTHING = { date: null, value: null }
@@ -132,7 +133,10 @@ describe('tables of many stations', () => {
     writeFileSync(file, `station,date,rain (mm)\n${rows.join('\n')}\n`)
     const study = await readStudy(file, [], options)
     const shown: string[] = []
-    const places = await backtestPlaces(study, name => shown.push(name))
+    const backtestInParallel: typeof backtestInThreads = (own, all, onPlace) => backtestInThreads(own, all, onPlace, 0)
+    const places = await backtestPlaces({ ...study, host: { ...study.host, backtestInParallel } }, name =>
+      shown.push(name),
+    )
     expect(shown).to.have.members(names)
     const { design } = study
     const alone = []

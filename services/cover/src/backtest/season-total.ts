@@ -1,8 +1,8 @@
-import { unreached } from '../../../../oracles/models/daily/v2/reach.ts'
 import { DAY } from '@nexus/kit/time'
+import { unreached } from '../../../../oracles/models/daily/v2/reach.ts'
+import { lostDayUnits, readTotals, seasonOf } from '../../../../oracles/models/daily/v3/totals.ts'
 import { decide } from '../../../../oracles/models/expression/decide.ts'
 import { readRule } from '../../../../oracles/models/expression/rule.ts'
-import { lostDayUnits, readTotals, seasonOf } from '../../../../oracles/models/daily/v3/totals.ts'
 import { firstDayOfMonth, monthOfDay } from '../../../../oracles/shared/calendar.ts'
 import { rescale, scale } from '../../../../oracles/shared/decimal.ts'
 import type { Dataset } from '../../../../oracles/types.ts'
@@ -59,7 +59,10 @@ export function columnTotals(
   if (isMonthly && !seasons.every(({ first, end }) => isFirstOfMonth(first) && isFirstOfMonth(end))) return null
   const data = { source: new Map([['amount', toReadings(columns, dataset.coverage)]]), gauges: [], fallback: new Map() }
   const sumOf = (first: number, end: number): { sum: bigint; missing: number } => {
-    const { low, unknown, total } = decide(isMonthly ? MONTHLY_TOTAL : DAILY_TOTAL, data, { from: first * DAY, to: end * DAY })
+    const { low, unknown, total } = decide(isMonthly ? MONTHLY_TOTAL : DAILY_TOTAL, data, {
+      from: first * DAY,
+      to: end * DAY,
+    })
     const sum = low ?? 0n
     if (!isMonthly || unknown === 0) return { sum, missing: unknown }
     if (unknown === total) return { sum, missing: end - first }

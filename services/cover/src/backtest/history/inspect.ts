@@ -9,7 +9,8 @@ import { columnsOf, PER_MM, type RainColumns } from './rain-columns.ts'
 /** What a report says about the measurements themselves. */
 export function inspectData(dataset: Dataset): Pick<Report, 'stuck' | 'spikes' | 'unitOfData' | 'isWeak'> {
   const columns = columnsOf(dataset)
-  if (columns !== undefined) return { stuck: findStuckColumns(dataset, columns), unitOfData: columns.unit, isWeak: false }
+  if (columns !== undefined)
+    return { stuck: findStuckColumns(dataset, columns), unitOfData: columns.unit, isWeak: false }
   const { observations } = dataset
   const spikes = findSpikes(dataset)
   return {

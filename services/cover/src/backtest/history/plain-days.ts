@@ -1,7 +1,7 @@
 import { type Computed, type NamedInput, parseInputs } from '@nexus/evidence/packs/compute'
-import { isFinalQuality } from '../../../../../oracles/models/expression/data.ts'
 import { NexusError } from '@nexus/kit/errors'
 import type { Dataset, Observation } from '@nexus/kit/observation'
+import { isFinalQuality } from '../../../../../oracles/models/expression/data.ts'
 import { formatDay, monthOfDay } from '../../../../../oracles/shared/calendar.ts'
 import { decimalsOf, scale } from '../../../../../oracles/shared/decimal.ts'
 import { thousands } from '../../../../../oracles/shared/intake/describe.ts'
@@ -47,7 +47,10 @@ export async function readPlainTable(asked: Asked): Promise<{ reading: Reading; 
   const reader = source.adapter === 'variables' ? `${own['reader']}` : isTable ? 'csv' : ''
   if (input === undefined || others.length > 0 || !Object.hasOwn(UNDERSTOOD, reader)) return null
   if (Object.keys(own).some(name => !OPTIONS.includes(name))) return null
-  const codes = `${own['missing'] ?? ''}`.split(',').filter(code => LIKE_AN_AMOUNT.test(code)).map(Number)
+  const codes = `${own['missing'] ?? ''}`
+    .split(',')
+    .filter(code => LIKE_AN_AMOUNT.test(code))
+    .map(Number)
   for (const rows of scanTable(input.bytes)) {
     const { starts } = rows
     const sampled = sampledRows(rows)
@@ -89,7 +92,10 @@ function sampledRows({ days, columns }: PlainRows): number[] {
     ...telling,
     minRow,
     maxRow,
-    Math.max(0, amounts.findLastIndex(amount => !Number.isNaN(amount))),
+    Math.max(
+      0,
+      amounts.findLastIndex(amount => !Number.isNaN(amount)),
+    ),
     ...[...odd.values()].flatMap(rows => rows.slice(0, 1)),
   ])
   return [...new Set([...first, ...ofColumns, days.length - 1])].sort((a, b) => a - b)
@@ -105,7 +111,12 @@ async function readSample(asked: Asked): Promise<Reading | null> {
 }
 
 /** The adapter's reading of a sample, extended to all rows. Null if it reads one of them otherwise than the scan. */
-function extended({ dataset, read: [read] }: Reading, sampled: readonly number[], rows: PlainRows, column: PlainColumn): Reading | null {
+function extended(
+  { dataset, read: [read] }: Reading,
+  sampled: readonly number[],
+  rows: PlainRows,
+  column: PlainColumn,
+): Reading | null {
   const { days, isMonthly } = rows
   const { decimals } = column
   const amounts = column.odd.size > 0 ? column.amounts.slice() : column.amounts
@@ -137,7 +148,9 @@ function extended({ dataset, read: [read] }: Reading, sampled: readonly number[]
   if (JSON.stringify(sampled.map(observationAt)) !== JSON.stringify(dataset.observations)) return null
   // columns say nothing of quality and attributes
   const isPlain = ({ unit, quality, attributes }: Observation) =>
-    unit === plain.unit && isFinalQuality(quality) && Object.keys(attributes).every(key => ['variable', 'step'].includes(key))
+    unit === plain.unit &&
+    isFinalQuality(quality) &&
+    Object.keys(attributes).every(key => ['variable', 'step'].includes(key))
   if (!dataset.observations.every(isPlain)) return null
 
   const [first = 0, last = 0] = [days[0], days.at(-1)].map(day => (isMonthly ? monthOfDay(day ?? 0) : day))

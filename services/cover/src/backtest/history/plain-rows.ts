@@ -11,7 +11,8 @@ const HEAD = 4_096
 const DATE = /(?<![\w.-])\d{4}-\d\d(-\d\d)?(?![\d-])/
 const CELLS = /(,"?)([\w.#/*+-]*)|([;|\t ]"?)(-?\d+,\d+|[\w.#/*+-]*)/g
 /** A column of such a name says nothing about another one, as a flag or a count of days does. */
-const MEASUREMENT = /^"?(?:rain|precip(?:itation)?|tmax|tmin|tmean|tavg|temp(?:_max|_min)?|pet|wind|humidity)(?: ?\([^()]*\))?"?\s*$/i
+const MEASUREMENT =
+  /^"?(?:rain|precip(?:itation)?|tmax|tmin|tmean|tavg|temp(?:_max|_min)?|pet|wind|humidity)(?: ?\([^()]*\))?"?\s*$/i
 /** A cell that is no plain amount, such as `NA`, `T` or `-99.9`. It has nothing that could end it, or change how other rows are read. */
 const ODD_CELL = /^[\w.#/*+-]{0,24}$/
 const MAX_ODD_CELLS = 200
@@ -80,7 +81,9 @@ export function layoutsOf(bytes: Uint8Array): Layout[] {
   }))
   const delimiter = /[,;|\t]/.exec(head.slice(rest, end))?.[0] ?? ','
   const names = head.slice(0, from).split(delimiter)
-  const measured = cells.filter(cell => MEASUREMENT.test(names[head.slice(from, cell.from).split(delimiter).length - 1] ?? ''))
+  const measured = cells.filter(cell =>
+    MEASUREMENT.test(names[head.slice(from, cell.from).split(delimiter).length - 1] ?? ''),
+  )
   return [...(measured.length > 1 ? [measured] : []), ...cells.map(cell => [cell])].map(varying => ({
     from,
     isMonthly: date[1] === undefined,
@@ -121,7 +124,13 @@ export function scanRows(bytes: Uint8Array, layout: Layout): PlainRows | null {
 }
 
 /** @returns the number of rows, or -1 */
-function fillRows(bytes: Uint8Array, layout: Layout, days: Int32Array, starts: Int32Array, columns: readonly ScannedColumn[]): number {
+function fillRows(
+  bytes: Uint8Array,
+  layout: Layout,
+  days: Int32Array,
+  starts: Int32Array,
+  columns: readonly ScannedColumn[],
+): number {
   const { isMonthly, before, between } = layout
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const toMonth = before.length + 'YYYY-MM'.length
@@ -166,7 +175,8 @@ function readCell(bytes: Uint8Array, cell: number, column: ScannedColumn, row: n
   let digits = (bytes[at] ?? 0) - ZERO
   if (digits >>> 0 > 9) return readOddCell(bytes, cell, column, row)
   let byte = bytes[++at] ?? 0
-  for (; (byte - ZERO) >>> 0 < 10 && digits > 0 && digits < 100; byte = bytes[++at] ?? 0) digits = 10 * digits + byte - ZERO
+  for (; (byte - ZERO) >>> 0 < 10 && digits > 0 && digits < 100; byte = bytes[++at] ?? 0)
+    digits = 10 * digits + byte - ZERO
   let isPlain = digits < (sign ? MIN_NEGATIVE_CODE : MIN_CODE)
   let places = 0
   let form = 1
@@ -199,7 +209,8 @@ function noteTelling(column: ScannedColumn, row: number, amount: number, form: n
 
 function readOddCell(bytes: Uint8Array, cell: number, { after, odd, amounts }: ScannedColumn, row: number): number {
   let text = ''
-  while (text.length <= 24 && !isAt(after, bytes, cell + text.length)) text += String.fromCharCode(bytes[cell + text.length] ?? 0)
+  while (text.length <= 24 && !isAt(after, bytes, cell + text.length))
+    text += String.fromCharCode(bytes[cell + text.length] ?? 0)
   const rows = odd.get(text)
   if (rows !== undefined) rows.push(row)
   else if (ODD_CELL.test(text) && odd.size < MAX_ODD_CELLS) odd.set(text, [row])
@@ -222,7 +233,8 @@ export function isSame(view: DataView, at: number, other: number, length: number
       view.getInt32(at, true) === view.getInt32(other, true) &&
       view.getInt32(at + length - 4, true) === view.getInt32(other + length - 4, true)
     )
-  for (let n = length - 8; n > 0; n -= 8) if (view.getFloat64(at + n, true) !== view.getFloat64(other + n, true)) return false
+  for (let n = length - 8; n > 0; n -= 8)
+    if (view.getFloat64(at + n, true) !== view.getFloat64(other + n, true)) return false
   return view.getFloat64(at, true) === view.getFloat64(other, true)
 }
 

@@ -2,8 +2,8 @@ import type { Coverage, Dataset } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import type { Readings } from '../../../../../oracles/models/expression/data.ts'
 import { fraction, ONE } from '../../../../../oracles/models/expression/exact.ts'
-import { observationDay } from './day-of.ts'
 import { format } from '../../../../../oracles/shared/decimal.ts'
+import { observationDay } from './day-of.ts'
 
 /** Of `amounts`. A season's sum of such whole numbers is exact in a double. */
 export const COLUMN_DECIMALS = 6

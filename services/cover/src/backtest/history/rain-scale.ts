@@ -20,7 +20,8 @@ const DAYS_PER_YEAR = 365.25
 /** Null for other measurements than rain. */
 export function measureRain(dataset: Dataset): RainScale | null {
   const columns = columnsOf(dataset)
-  if (columns !== undefined) return columns.unit === 'mm' ? scale(columns.days, columns.amounts, !columns.isMonthly) : null
+  if (columns !== undefined)
+    return columns.unit === 'mm' ? scale(columns.days, columns.amounts, !columns.isMonthly) : null
   const { observations } = dataset
   const [first] = observations
   if (first === undefined || !/^mm(?:\/\d+d)?$/.test(first.unit)) return null

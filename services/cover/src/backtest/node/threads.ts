@@ -34,7 +34,12 @@ export interface ThreadPlace extends Omit<Place, 'report'> {
 }
 
 /** The results of `backtestPlace` for all places, in their order, from several threads if the work is worth them. */
-export async function backtestInThreads(study: Study, all: readonly PlaceInput[], onPlace: OnPlace, minWorkMs = MIN_WORK_MS): Promise<Place[]> {
+export async function backtestInThreads(
+  study: Study,
+  all: readonly PlaceInput[],
+  onPlace: OnPlace,
+  minWorkMs = MIN_WORK_MS,
+): Promise<Place[]> {
   const places: Place[] = []
   const began = process.cpuUsage()
   for (const [n, one] of all.entries()) {
