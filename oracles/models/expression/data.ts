@@ -15,6 +15,8 @@ export interface Readings {
   times: ArrayLike<number>
   /** Null unless the row has a final value. */
   value(row: number): Exact | null
+  /** A short cut for data that have at most one row in a period: the values of these rows, or null to be asked for each. */
+  run?(row: number, count: number): Exact[] | null
   /** What an incomplete row shows for certain. */
   atLeast?(row: number): Exact | null
   observations?: readonly Observation[]

@@ -7,7 +7,7 @@ import { add, compare, type Exact, ONE, round } from './exact.ts'
 import { load } from './load.ts'
 import { findNeeds } from './needs.ts'
 import type { Rule } from './rule.ts'
-import { argument, listVariables, type Node } from './syntax.ts'
+import { argument, listNodes, listVariables, type Node } from './syntax.ts'
 
 /** Without data every outcome is possible, so this finds each stretch that can leave the season. @throws Refusal */
 export function checkPeriod(rule: Rule, window: Window): void {
@@ -46,13 +46,14 @@ const MAX_MEANS = 366
 export function longTermMeans(rule: Rule, data: Data, name: string, windows: readonly Window[]): string | null {
   const variable = rule.variables.get(name)
   if (variable === undefined || !rule.fillable.has(name) || windows.length === 0) return null
+  const hasSpi = listNodes(rule.root).some(node => node.kind === 'call' && node.name === 'spi')
   const seasons = [data.source, ...data.gauges]
     .filter(source => source.has(name))
     .flatMap(source =>
       windows.map(window => {
         const tally = { total: 0, unknown: 0, used: new Set<never>() }
         const view = { rule, source, fallback: null, fills: false, until: Infinity, tally }
-        return load(view, variable, findNeeds(rule, window).season)
+        return load(view, variable, hasSpi ? findNeeds(rule, window).season : window)
       }),
     )
   const length = Math.min(...seasons.map(({ low }) => low.length))

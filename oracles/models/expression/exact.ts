@@ -106,8 +106,9 @@ export function compare(a: Exact, b: Exact): number {
   return difference < 0n ? -1 : difference > 0n ? 1 : 0
 }
 
-export const min = (a: Exact, b: Exact): Exact => (compare(a, b) <= 0 ? a : b)
-export const max = (a: Exact, b: Exact): Exact => (compare(a, b) >= 0 ? a : b)
+export const isBelow = (a: Exact, b: Exact): boolean => typeof a === 'number' && typeof b === 'number' ? a < b : compare(a, b) < 0
+export const min = (a: Exact, b: Exact): Exact => (isBelow(b, a) ? b : a)
+export const max = (a: Exact, b: Exact): Exact => (isBelow(a, b) ? b : a)
 
 /** In units of 10^-decimals, half away from zero. Null for an infinite end. */
 export function round(x: Exact, decimals: number): bigint | null {

@@ -4,7 +4,7 @@ import { Refusal } from '../../shared/refusal.ts'
 import type { Observation, Window } from '../../types.ts'
 import { listPeriods, MAX_VALUES } from './calendars.ts'
 import type { Readings, Source } from './data.ts'
-import { compare, type Exact, max, spend } from './exact.ts'
+import { compare, type Exact, isBelow, max, spend } from './exact.ts'
 import { fromRanges, type Occurrence, type Range, type Values } from './ranges.ts'
 import type { Rule } from './rule.ts'
 import type { Variable } from './variables.ts'
@@ -66,6 +66,9 @@ export function load(view: View, variable: Variable, window: Window): Values {
   const periods = findPeriods(variable, window)
   spend(4 * periods.length)
   const due = periods.findLastIndex(({ to }) => to <= until) + 1
+  const whole = due === periods.length ? readWhole(variable, view.source.get(name), periods) : null
+  tally.total += due
+  if (whole) return { low: whole, high: whole, periods }
   const own = readPeriods(
     view,
     variable,
@@ -75,7 +78,6 @@ export function load(view: View, variable: Variable, window: Window): Values {
   const { low } = own
   let { gaps } = own
   while (low.length < periods.length) low.push(variable.min)
-  tally.total += due
   tally.unknown += gaps.length
   if (view.fallback) {
     const other = readPeriods(
@@ -97,6 +99,18 @@ export function load(view: View, variable: Variable, window: Window): Values {
   const high = [...low].fill(variable.max, due)
   for (const n of gaps) high[n] = variable.max
   return { low, high, periods }
+}
+
+/** Null unless each period has a possible value. */
+function readWhole(variable: Variable, readings: Readings | undefined, periods: readonly Window[]): Exact[] | null {
+  if (readings?.run === undefined || variable.calendar === 'workday') return null
+  const row = firstRowFrom(readings, periods[0]?.from ?? 0)
+  const isComplete = timeAt(readings.times, row + periods.length - 1) < Math.min(periods.at(-1)?.to ?? 0, readings.to)
+  const values = isComplete ? readings.run(row, periods.length) : null
+  if (values === null) return null
+  const { min: lowest, max: highest } = variable
+  for (const value of values) if (isBelow(value, lowest) || isBelow(highest, value)) return null
+  return values
 }
 
 /** The value of each period, or else the lowest that it can have; and the positions of the latter. */

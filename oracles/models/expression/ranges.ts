@@ -1,6 +1,6 @@
 /** Arithmetic on ranges, value by value. A result holds every outcome of its operands. */
 import type { Window } from '../../types.ts'
-import { add, compare, type Exact, invert, max, min, multiply, negate, ONE, spend } from './exact.ts'
+import { add, compare, type Exact, invert, isBelow, max, min, multiply, negate, ONE, spend, subtract } from './exact.ts'
 
 /** A number, a series or a set. Where `low` and `high` are one array, all is known, and the work is done once. */
 export interface Values {
@@ -60,8 +60,8 @@ function risingPair(a: Values, b: Values, operate: Operation): Values {
 const swapped = ({ low, high }: Values): Values => ({ low: high, high: low })
 const negative = (x: Values): Values => rising(swapped(x), values => values.map(negate))
 const not = (x: Values): Values => risingPair(known([ONE]), negative(x), add)
-const isAbove: Operation = (a, b) => (compare(a, b) > 0 ? ONE : 0)
-const isAtLeast: Operation = (a, b) => (compare(a, b) >= 0 ? ONE : 0)
+const isAbove: Operation = (a, b) => (isBelow(b, a) ? ONE : 0)
+const isAtLeast: Operation = (a, b) => (isBelow(a, b) ? 0 : ONE)
 const above = (a: Values, b: Values): Values => risingPair(a, swapped(b), isAbove)
 const atLeast = (a: Values, b: Values): Values => risingPair(a, swapped(b), isAtLeast)
 const equal = (a: Values, b: Values): Values => risingPair(atLeast(a, b), atLeast(b, a), min)
@@ -93,7 +93,7 @@ function where(condition: Values, a: Values, b: Values): Values {
 
 export const VALUE_BY_VALUE = new Map<string, (...operands: Values[]) => Values>([
   ['+', (a, b) => risingPair(a, b, add)],
-  ['-', (a, b) => risingPair(a, negative(b), add)],
+  ['-', (a, b) => risingPair(a, swapped(b), subtract)],
   ['*', product],
   ['/', quotient],
   ['neg', negative],

@@ -1,9 +1,14 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
 import { readPlainDays } from '../../../services/cover/src/backtest/history/plain-days.ts'
+import { findVariableColumns } from '../../../services/cover/src/backtest/history/rain-columns.ts'
+import { measureHistory } from '../../../services/cover/src/backtest/measure.ts'
 import { packYears, unpackYears } from '../../../services/cover/src/backtest/packed-years.ts'
 import { backtestPlace } from '../../../services/cover/src/backtest/run.ts'
 import { rainTables } from './rain-tables.ts'
@@ -109,5 +114,56 @@ describe('the quick way to read tables by day', () => {
       { numRuns: 150 },
     )
     expect(Math.min(seen.paid, seen.stuck)).to.be.above(15)
+  })
+
+  it('gives the back-test of a term sheet that the sealed readers give, for tables of several variables', async () => {
+    const temperature = { quantity: 'temperature', unit: '°C' }
+    const indexes = ['sum(max(18 - (tmax + tmin) / 2, 0))', 'max(runs(rain < 2.5 and tmin < 0))']
+    const design = {
+      name: 'Winter',
+      station: 'weather.csv',
+      limit: '200 USD',
+      variables: { rain: { quantity: 'rain', unit: 'mm' }, tmax: temperature, tmin: temperature },
+      phases: indexes.map((index, n) => ({
+        name: `Peril ${n}`,
+        season: '01-01..01-31',
+        index,
+        pays: { 0: '0 USD', 999: '100 USD' },
+      })),
+    }
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-plain-'))
+    writeFileSync(path.join(folder, 'weather.csv'), 'date,rain\n')
+    writeFileSync(path.join(folder, 'winter.json'), JSON.stringify(design))
+    const study = await readStudy(path.join(folder, 'winter.json'), [], {}).finally(() =>
+      rmSync(folder, { recursive: true }),
+    )
+
+    const tenths = (min: number, max: number) => fc.integer({ min, max }).map(n => `${n / 10}`)
+    const weather = fc.array(fc.tuple(tenths(0, 120), tenths(-50, 300), tenths(-300, 90)), {
+      minLength: 80,
+      maxLength: 80,
+    })
+    const odd = fc.constantFrom('', 'NA', '-0.0', '-99.9', '-1', '75', '99.99', '1.234567', '04', 'no row')
+    const faults = fc.array(fc.tuple(fc.nat(79), fc.nat(2), odd), { maxLength: 3 })
+    let quickly = 0
+    await fc.assert(
+      fc.asyncProperty(weather, faults, async (days, changes) => {
+        const lines = days.map((cells, day) => {
+          const own = cells.map((cell, n) => changes.find(([row, column]) => row === day && column === n)?.[2] ?? cell)
+          return own.includes('no row') ? '' : `Say,${dates[day]},${own}\n`
+        })
+        const bytes = Buffer.from(`station,date,rain (mm),tmax (°C),tmin (°C)\n${lines.join('')}`)
+        const asked = {
+          place: { ...study.design, station: 'Say' },
+          table: { name: 'Say', column: 'station', pieces: [bytes] },
+        }
+        const quick = await backtestPlace(study, asked)
+        expect(quick).to.deep.equal(await backtestPlace({ ...study, sealedReaderOnly: true }, asked))
+        if (quick.report && findVariableColumns((await measureHistory({ ...study, bytes, station: 'Say' })).dataset))
+          quickly++
+      }),
+      { numRuns: 60 },
+    )
+    expect(quickly).to.be.above(20)
   })
 })

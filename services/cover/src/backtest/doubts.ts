@@ -26,8 +26,17 @@ export function findStuckSpans({ observations }: Dataset): readonly StuckSpan[] 
 export const isStuckIn = (stuck: readonly StuckSpan[], { first, end }: YearResult): boolean =>
   stuck.some(span => Math.min(end, span.end) - Math.max(first, span.first) >= MIN_DAYS)
 
+/** Each document of a portfolio asks for them. */
+const knownDoubts = new WeakMap<Report, readonly string[]>()
+
 /** Signs of a broken or moved instrument in the history, and their effect on the price: a sentence each. */
 export function doubtsText(report: Report): string[] {
+  const doubts = knownDoubts.get(report) ?? findDoubts(report)
+  knownDoubts.set(report, doubts)
+  return [...doubts]
+}
+
+function findDoubts(report: Report): string[] {
   const { stuck, years, design, trends } = report
   const unit = design.index.unit === 'mm' && !design.sheet ? 'mm' : report.unitOfData
   const isDoubtful = (year: YearResult) => isStuckIn(stuck, year)
@@ -46,11 +55,10 @@ export function doubtsText(report: Report): string[] {
     ...design.phases.flatMap((phase, n) => {
       if (trends[n]?.isSignificant) return [] // which is named already
       const jump = jumpOf(
-        years.flatMap(({ year, phases }) => {
+        years.flatMap(result => {
+          const { year, phases } = result
           const x = phases[n]?.x ?? null
-          return x === null || years.some(one => one.year === year && isDoubtful(one))
-            ? []
-            : [{ year, value: Number(x) / 10 ** phase.formula.xDecimals }]
+          return x === null || isDoubtful(result) ? [] : [{ year, value: Number(x) / 10 ** phase.formula.xDecimals }]
         }),
       )
       return jump === null ? [] : [jumpText(report, jump, phase)]

@@ -2,10 +2,10 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { VARIABLES, variablesSource } from '@nexus/evidence/packs/feed-sources'
-import { checkUnit } from '@nexus/evidence/packs/plausible'
-import { adapterFor } from '@nexus/evidence/packs/source-of-file'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset } from '@nexus/kit/observation'
+import { readPlainDays } from '../backtest/history/plain-days.ts'
+import { checkRainUnit, detectAdapter } from '../backtest/history/seasons.ts'
 import { lookUp } from './language.ts'
 import type { Reader, Variable } from './schema.ts'
 
@@ -18,6 +18,8 @@ export interface Table {
   settings: readonly string[]
   /** If it was cut from a file of several. Without a `column` of names, each station has its own. */
   station?: { name: string; column: string | null } | undefined
+  /** Time counts, since there are many such tables. */
+  isOneOfMany?: boolean
 }
 
 export interface ReadVariable {
@@ -47,9 +49,10 @@ export async function readVariable(
     try {
       const { options } = variablesSource({ [name]: { ...reader, dataset: 'history' } })
       const inputs = [{ name: `${name}.txt`, bytes: table.bytes }]
-      const { dataset, read } = await parseInputs({ source: catalogue.source(VARIABLES), options, inputs })
+      const asked = { source: catalogue.source(VARIABLES), options, inputs }
+      const { dataset, read } = (table.isOneOfMany && (await readPlainDays(asked))) || (await parseInputs(asked))
       const understood = read.map(one => one.understood).join('; ')
-      if (reader.adapter === 'csv') checkUnit(dataset, understood, reader.options)
+      if (reader.adapter === 'csv') checkRainUnit(dataset, understood, reader.options)
       return { dataset, understood, reader: forStation(reader, table) }
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
@@ -87,7 +90,7 @@ async function listReaders(catalogue: Catalogue, table: Table, name: string, var
   const format = variable.format ?? table.format ?? (REGION.some(key => key in given) ? 'storms' : null)
   if (format !== null) return [createReader(format)]
   if (quantity === 'rain' && (name === 'rain' || column) && ['day', 'month'].includes(calendar)) {
-    const found = await adapterFor(catalogue, catalogue.model('rain-sum'), { name: table.file, bytes: table.bytes })
+    const found = await detectAdapter({ ...table, catalogue }, catalogue.model('rain-sum'))
     return [found, SERIES].map(createReader)
   }
   if (name === 'rain') return [SERIES, 'csv'].map(createReader)

@@ -2,11 +2,13 @@ import { VARIABLES } from '@nexus/evidence/packs/feed-sources'
 import { gridOfTable } from '@nexus/evidence/packs/grid-origin'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import type { Dataset } from '@nexus/kit/observation'
-import { type Data, readData } from '../../../../oracles/models/expression/data.ts'
+import { type Data, type Readings, readData } from '../../../../oracles/models/expression/data.ts'
+import type { Rule } from '../../../../oracles/models/expression/rule.ts'
 import { type BacktestInput, backtest } from '../backtest/backtest.ts'
 import { pairYears } from '../backtest/fallback.ts'
 import { fileName } from '../backtest/history/file-name.ts'
 import { inspectData } from '../backtest/history/inspect.ts'
+import { findVariableColumns, toReadings } from '../backtest/history/rain-columns.ts'
 import { measureRain } from '../backtest/history/rain-scale.ts'
 import type { Measured } from '../backtest/measured.ts'
 import { NO_MEMO } from '../backtest/memo.ts'
@@ -103,15 +105,28 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
 
 /** Phases on the same variables share their data. */
 function dataReader({ series, standIns }: Past, dataset: Dataset): (phase: DesignPhase) => Data {
-  const whole = { coverage: dataset.coverage, series, observations: dataset.observations.concat(standIns) }
+  const whole = () => ({ coverage: dataset.coverage, series, observations: dataset.observations.concat(standIns) })
   const known = new Map<string, Data>()
   return ({ params }) => {
     const rule = compile(params)
     const key = [...rule.variables.keys()].join()
-    const data = known.get(key) ?? sealed(() => readData(rule, whole))
+    const data = known.get(key) ?? readColumns(rule, dataset, series) ?? sealed(() => readData(rule, whole()))
     known.set(key, data)
     return data
   }
+}
+
+/** The same data without a row object for each day. Undefined where `readData` has something to convert, refuse or fill in. */
+function readColumns({ variables }: Rule, dataset: Dataset, series: Past['series']): Data | undefined {
+  if (series.some(({ isFallback }) => isFallback)) return undefined
+  const source = new Map<string, Readings>()
+  for (const { name, unit, calendar } of variables.values()) {
+    const columns = findVariableColumns(dataset)?.get(name)
+    const coverage = series.find(({ variable }) => variable === name)?.coverage
+    if (!coverage || columns?.unit !== unit || calendar !== (columns.isMonthly ? 'month' : 'day')) return undefined
+    source.set(name, toReadings(columns, coverage))
+  }
+  return { source, gauges: [], fallback: new Map() }
 }
 
 function inspectPast({ parts }: Past) {

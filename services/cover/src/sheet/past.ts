@@ -3,6 +3,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Coverage, Dataset, Observation } from '@nexus/kit/observation'
 import { plainName } from '@nexus/kit/tables/dialect'
+import { joinVariables } from '../backtest/history/rain-columns.ts'
 import { findSetting, stationTables } from '../backtest/history/station-tables.ts'
 import { type StationTable, tableBytes } from '../backtest/history/stations.ts'
 import type { History, Study } from '../backtest/study.ts'
@@ -29,7 +30,8 @@ const label = ({ observations }: Dataset, labels: Observation['attributes']): Ob
 export async function readPast(study: Study, catalogue: Catalogue, { variables }: Sheet): Promise<Past> {
   const { design, file, bytes } = study
   const station = study.station === undefined ? undefined : { name: study.station, column: study.stationColumn ?? null }
-  const table: Table = { file, bytes, format: design.adapter, settings: design.settings, station }
+  const isOneOfMany = station !== undefined && study.sealedReaderOnly !== true
+  const table: Table = { file, bytes, format: design.adapter, settings: design.settings, station, isOneOfMany }
   const gauges =
     design.gauges && findSetting(design, 'station') === null
       ? [...(await stationTables(study)).values()].filter(({ column }) => column !== null)
@@ -54,7 +56,7 @@ export async function readPast(study: Study, catalogue: Catalogue, { variables }
   const other = await readFallback(study, catalogue, variables)
   const standIns = other?.parts ?? []
   return {
-    dataset: { observations: parts.flatMap(({ dataset }) => dataset.observations), coverage: widest(parts) },
+    dataset: joinVariables(parts, widest(parts)),
     series: [
       ...series,
       ...standIns.map(({ name, dataset }) => ({ variable: name, isFallback: true, coverage: dataset.coverage })),

@@ -93,13 +93,23 @@ export function createCatalogue(packs: readonly PackManifest[], platform: Catalo
   )
   const modelOf = memoise((entry: ModelEntry) => toModel(entry, platform))
   const sourceOf = memoise((entry: SourceEntry) => toSource(entry, platform))
+  const listModels = memoise((entries: typeof models) => entries.map(modelOf))
+  const listSources = memoise((entries: typeof sources) => entries.map(sourceOf))
+  // Newest first. A back-test asks several times for each place.
+  const modelVersions = Map.groupBy(
+    models.toSorted((a, b) => compareVersions(b.version, a.version)),
+    ({ id }) => id,
+  )
+  const sourceVersions = Map.groupBy(
+    sources.toSorted((a, b) => compareVersions(versionOf(b), versionOf(a))),
+    ({ adapter }) => adapter,
+  )
 
   return {
     packs: () => packs,
-    models: () => models.map(modelOf),
+    models: () => [...listModels(models)],
     model(id, version) {
-      const candidates = models.filter(entry => entry.id === id && (version === undefined || entry.version === version))
-      const entry = candidates.sort((a, b) => compareVersions(b.version, a.version))[0]
+      const entry = modelVersions.get(id)?.find(known => version === undefined || known.version === version)
       if (entry === undefined) {
         const known = models.map(one => `${one.id}@${one.version}`)
         const choices = version === undefined ? [...new Set(models.map(one => one.id))] : known
@@ -108,11 +118,9 @@ export function createCatalogue(packs: readonly PackManifest[], platform: Catalo
       }
       return modelOf(entry)
     },
-    sources: () => sources.map(sourceOf),
+    sources: () => [...listSources(sources)],
     source(adapter, codeHash) {
-      const versions = sources
-        .filter(known => known.adapter === adapter)
-        .sort((a, b) => compareVersions(versionOf(b), versionOf(a)))
+      const versions = sourceVersions.get(adapter) ?? []
       const entry = versions.find(known => known.codeHash === codeHash) ?? versions[0]
       if (entry === undefined) {
         const known = [...new Set(sources.map(one => one.adapter))]

@@ -1,12 +1,12 @@
 import { type Computed, type NamedInput, parseInputs } from '@nexus/evidence/packs/compute'
 import { NexusError } from '@nexus/kit/errors'
-import type { Dataset, Observation } from '@nexus/kit/observation'
+import type { Observation } from '@nexus/kit/observation'
 import { isFinalQuality } from '../../../../../oracles/models/expression/data.ts'
 import { formatDay, monthOfDay } from '../../../../../oracles/shared/calendar.ts'
 import { decimalsOf, scale } from '../../../../../oracles/shared/decimal.ts'
 import { thousands } from '../../../../../oracles/shared/intake/describe.ts'
 import { layoutsOf, type PlainColumn, type PlainRows, scanRows } from './plain-rows.ts'
-import { COLUMN_DECIMALS, PER_MM, withColumns } from './rain-columns.ts'
+import { COLUMN_DECIMALS, lazyDataset, PER_MM, withColumns } from './rain-columns.ts'
 import { joinBytes } from './stations.ts'
 
 type Asked = Parameters<typeof parseInputs>[0]
@@ -22,7 +22,7 @@ const UNDERSTOOD: Readonly<Record<string, RegExp>> = {
   'temperature-csv': /^\w+: table, .* in °C$/,
   series: /^(?!.*the file has)/,
 }
-const COUNTS = /^(.*), ([\d,]+) (days|months|values), [\d,]+ missing$/
+const COUNTS = /^(.*), ([\d,]+) (days|months|values), ([\d,]+) missing$/
 /** With these options, a plain amount is still itself. */
 const OPTIONS = ['date', 'time', 'value', 'unit', 'missing', 'reader', 'dataset']
 /** A code for a missing value that could be written as a plain amount. */
@@ -120,7 +120,7 @@ function extended(
   const { days, isMonthly } = rows
   const { decimals } = column
   const amounts = column.odd.size > 0 ? column.amounts.slice() : column.amounts
-  const [, understood, count, kind] = COUNTS.exec(read?.understood ?? '') ?? []
+  const [, understood, count, kind, lacking] = COUNTS.exec(read?.understood ?? '') ?? []
   if (read === undefined || kind === (isMonthly ? 'days' : 'months')) return null
   const byRow = new Map(sampled.map((row, n) => [row, dataset.observations[n]]))
   const plain = byRow.get(column.telling[0] ?? -1)
@@ -157,15 +157,9 @@ function extended(
   const span = last - first + 1
   // Readers differ in whether absent rows count.
   const total = count === thousands(sampled.length) ? days.length : span
-  const missing = (kind === 'values' ? 0 : span - days.length) + valueless
-  let observations: readonly Observation[] | undefined
-  const all: Dataset = {
-    get observations() {
-      observations ??= Array.from(days, (_, row) => observationAt(row))
-      return observations
-    },
-    coverage: dataset.coverage,
-  }
+  const countsOnlyRows = lacking === thousands(dataset.observations.filter(({ value }) => value === null).length)
+  const missing = (countsOnlyRows ? 0 : span - days.length) + valueless
+  const all = lazyDataset(dataset.coverage, () => Array.from(days, (_, row) => observationAt(row)))
   return {
     dataset: withColumns(all, { isMonthly, days, amounts, unit: plain.unit }),
     read: [{ ...read, understood: `${understood}, ${thousands(total)} ${kind}, ${thousands(missing)} missing` }],

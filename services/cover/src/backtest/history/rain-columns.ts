@@ -30,6 +30,40 @@ export function withColumns(dataset: Dataset, columns: RainColumns): Dataset {
 /** Undefined unless the dataset is from `readPlainDays`. With columns, nobody needs to build its observations. */
 export const columnsOf = (dataset: Dataset): RainColumns | undefined => known.get(dataset)
 
+const variables = new WeakMap<Dataset, ReadonlyMap<string, RainColumns>>()
+
+/** The columns of each variable of a term sheet, if all have them. */
+export const findVariableColumns = (dataset: Dataset): ReadonlyMap<string, RainColumns> | undefined =>
+  variables.get(dataset)
+
+/** A dataset that builds its observations only if somebody asks for them. */
+export function lazyDataset(
+  coverage: Coverage,
+  build: () => Dataset['observations'],
+  columns?: ReadonlyMap<string, RainColumns>,
+): Dataset {
+  let observations: Dataset['observations'] | undefined
+  const dataset: Dataset = {
+    get observations() {
+      observations ??= build()
+      return observations
+    },
+    coverage,
+  }
+  if (columns) variables.set(dataset, columns)
+  return dataset
+}
+
+export function joinVariables(parts: readonly { name: string; dataset: Dataset }[], coverage: Coverage): Dataset {
+  const columns = new Map<string, RainColumns>()
+  for (const { name, dataset } of parts) {
+    const own = columnsOf(dataset)
+    if (own) columns.set(name, own)
+  }
+  const build = () => parts.flatMap(({ dataset }) => dataset.observations)
+  return lazyDataset(coverage, build, columns.size === parts.length ? columns : undefined)
+}
+
 /** The columns as the model `expression` reads them. */
 export function toReadings({ days, amounts }: RainColumns, { from, to }: Coverage): Readings {
   const [first = 0, last = 0] = [days[0], days.at(-1)]
@@ -40,6 +74,15 @@ export function toReadings({ days, amounts }: RainColumns, { from, to }: Coverag
       const units = amount / (PER_MM / ONE)
       if ((units | 0) === units) return units | 0
       return Number.isNaN(amount) ? null : fraction(BigInt(amount), BigInt(PER_MM))
+    },
+    run(row, count) {
+      const values = new Array<number>(count)
+      for (let n = 0; n < count; n++) {
+        const units = (amounts[row + n] ?? Number.NaN) / (PER_MM / ONE)
+        if ((units | 0) !== units) return null
+        values[n] = units | 0
+      }
+      return values
     },
     from: (from === null ? first : observationDay(from)) * DAY,
     to: (to === null ? last + 1 : observationDay(to)) * DAY,

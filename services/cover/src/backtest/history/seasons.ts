@@ -67,8 +67,7 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   const { dataset, read } = plain?.reading ?? (await parseInputs(asked))
   const line = read.map(one => one.understood).join('; ') || source.title
   const understood = source.adapter === 'series' ? completeUnderstood(line, dataset) : line
-  if (!columnsOf(dataset)?.amounts.some(amount => amount >= MIN_WETTEST * PER_MM))
-    checkUnit(dataset, understood, options)
+  checkRainUnit(dataset, understood, options)
   const isUnused = async (name: string): Promise<boolean> => {
     const { [name]: value, ...others } = options
     if (value === undefined) return false
@@ -95,11 +94,17 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   }
 }
 
+/** As `checkUnit`, without building the observations of plausible columns. */
+export function checkRainUnit(dataset: Dataset, understood: string, options: Params): void {
+  if (!columnsOf(dataset)?.amounts.some(amount => amount >= MIN_WETTEST * PER_MM))
+    checkUnit(dataset, understood, options)
+}
+
 /** The stations of a file have the same header, so the first one that is a table tells the format of all. */
 let lastTable = ''
 
-async function detectAdapter(
-  { catalogue, file, bytes, isOneOfMany }: HistoryInput,
+export async function detectAdapter(
+  { catalogue, file, bytes, isOneOfMany }: Pick<HistoryInput, 'catalogue' | 'file' | 'bytes' | 'isOneOfMany'>,
   model: CatalogueModel,
 ): Promise<string> {
   const input = { name: fileName(file), bytes }

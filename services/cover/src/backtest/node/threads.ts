@@ -14,7 +14,7 @@ const MAX_THREADS = 2
 const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 48 }
 
 /** A thread takes seconds of processor time to load and compile the code. Less work than this is done without one. */
-const MIN_WORK_MS = 10_000
+const MIN_WORK_MS = 20_000
 /** The first places are slow, since their code is not compiled yet. */
 const WARM_UP_MS = 1_500
 
