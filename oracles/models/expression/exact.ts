@@ -106,7 +106,8 @@ export function compare(a: Exact, b: Exact): number {
   return difference < 0n ? -1 : difference > 0n ? 1 : 0
 }
 
-export const isBelow = (a: Exact, b: Exact): boolean => typeof a === 'number' && typeof b === 'number' ? a < b : compare(a, b) < 0
+export const isBelow = (a: Exact, b: Exact): boolean =>
+  typeof a === 'number' && typeof b === 'number' ? a < b : compare(a, b) < 0
 export const min = (a: Exact, b: Exact): Exact => (isBelow(b, a) ? b : a)
 export const max = (a: Exact, b: Exact): Exact => (isBelow(a, b) ? b : a)
 

@@ -15,7 +15,7 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/dry-spell/v2/index.ts'),
   '0x1fa9c133ea61b797665829a28c1d6aea939406e76cb2bad7d590149ababe2852': () =>
     import('../../../../oracles/models/dry-spell/v3/index.ts'),
-  '0x974cf0fdc1ca1928f6ea9e185a3bbc3fa81e0910f8b5117b60d1a7ad352084bf': () =>
+  '0xccaf2d70e6d26d99e6cc9a321297c188b633c4863d57c55a989614af002c7d6f': () =>
     import('../../../../oracles/models/expression/index.ts'),
   '0x9bc5e06eba43e806f9d3d7736e88dc068846a6310c24363f50517624744de725': () =>
     import('../../../../oracles/models/hot-days/index.ts'),
