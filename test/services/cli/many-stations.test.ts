@@ -5,6 +5,7 @@ import { expect } from 'chai'
 import fc from 'fast-check'
 import { placesDocument } from '../../../services/cli/src/cover/backtest/print.ts'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
+import { withNewestReaders } from '../../../services/cover/src/backtest/earlier-code.ts'
 import { memoryStore, StationSorter } from '../../../services/cover/src/backtest/history/station-store.ts'
 import { stationTables } from '../../../services/cover/src/backtest/history/station-tables.ts'
 import { stationSplitter, tableBytes } from '../../../services/cover/src/backtest/history/stations.ts'
@@ -142,7 +143,7 @@ describe('tables of many stations', () => {
     const alone = []
     for (const table of (await stationTables(study)).values()) {
       const place = { ...design, name: table.name, station: table.name }
-      alone.push(await backtestPlace(study, { place, table }))
+      alone.push(await backtestPlace(withNewestReaders(study), { place, table }))
     }
     const { places: found } = placesDocument(places, [])
     const expected = placesDocument(alone, []).places

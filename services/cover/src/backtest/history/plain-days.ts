@@ -20,7 +20,7 @@ const MIN_ROWS = 25
 const UNDERSTOOD: Readonly<Record<string, RegExp>> = {
   csv: /^(?:\w+: )?table, (?!.*prcp).* in mm(?: \(not stated[^)]*\))?$/i,
   'temperature-csv': /^\w+: table, .* in °C$/,
-  series: /^(?!.*the file has)/,
+  series: /^\w+: (?!.*the file has)/,
 }
 const COUNTS = /^(.*), ([\d,]+) (days|months|values), ([\d,]+) missing$/
 /** With these options, a plain amount is still itself. */

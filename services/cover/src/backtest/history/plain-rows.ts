@@ -16,7 +16,6 @@ const MEASUREMENT =
 /** A cell that is no plain amount, such as `NA`, `T` or `-99.9`. It has nothing that could end it, or change how other rows are read. */
 const ODD_CELL = /^[\w.#/*+-]{0,24}$/
 const MAX_ODD_CELLS = 200
-const HASH_BITS = 11
 /** From here on, and below minus the second, a number may be a code for a missing value. */
 const [MIN_CODE, MIN_NEGATIVE_CODE] = [999, 77]
 const SCALES = Int32Array.from({ length: COLUMN_DECIMALS + 1 }, (_, decimals) => 10 ** (COLUMN_DECIMALS - decimals))
@@ -54,10 +53,6 @@ interface ScannedColumn extends PlainColumn {
   end: number
   /** A bit for each number of decimals, after a point or after a comma. */
   forms: number
-  /** The first byte of `after`, four times. */
-  ends: number
-  /** A hash table of short plain cells: their bytes, amount and decimals, in turn. */
-  seen: Int32Array
 }
 
 export interface PlainRows {
@@ -119,8 +114,6 @@ export function scanRows(bytes: Uint8Array, layout: Layout): PlainRows | null {
       after,
       end: onlyByte(after),
       forms: 0,
-      ends: Math.imul(after[0] ?? 0, 0x0101_0101),
-      seen: new Int32Array(3 << HASH_BITS).fill(-1),
     }),
   )
   const count = fillRows(bytes, layout, days, starts, columns)
@@ -166,38 +159,13 @@ function fillRows(
       at += toCell
       for (let n = 0; n < columns.length; n++) {
         const column = columns[n]
-        at = column ? recallCell(bytes, view, at, column, row) : -1
+        at = column ? readCell(bytes, at, column, row) : -1
         if (at < 0) return -1
       }
       row++
     } while (at + toMonth <= length && isSame(view, at, first, toMonth))
   }
   return row
-}
-
-/** As `readCell`. Most cells have up to four bytes and came before; finding those takes no branch that depends on their digits. */
-function recallCell(bytes: Uint8Array, view: DataView, cell: number, column: ScannedColumn, row: number): number {
-  if (cell + 5 > bytes.length) return readCell(bytes, cell, column, row)
-  const { seen, after } = column
-  const word = view.getInt32(cell, true)
-  const others = word ^ column.ends
-  // The lowest flag marks the first byte that ends the cell. The key has the bytes up to that one.
-  const flags = (others - 0x0101_0101) & ~others & 0x8080_8080
-  const key = word & (flags ^ (flags - 1))
-  const end = cell + ((32 - Math.clz32(~flags & (flags - 1))) >> 3)
-  const slot = 3 * (Math.imul(key, 0x9e37_79b1) >>> (32 - HASH_BITS))
-  if (seen[slot] === key && (bytes[end] === column.end || isAt(after, bytes, end))) {
-    column.amounts[row] = seen[slot + 1] ?? 0
-    column.decimals[row] = seen[slot + 2] ?? 0
-    return end + after.length
-  }
-  const next = readCell(bytes, cell, column, row)
-  if (next === end + after.length && !Number.isNaN(column.amounts[row])) {
-    seen[slot] = key
-    seen[slot + 1] = column.amounts[row] ?? 0
-    seen[slot + 2] = column.decimals[row] ?? 0
-  }
-  return next
 }
 
 /** @returns where the next cell or row begins, or -1 */
