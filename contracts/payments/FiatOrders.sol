@@ -187,7 +187,7 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
         if (progressOf[orderId].state != OrderState.None) return 0;
         if (
             order.provider != batch.provider ||
-            order.asset != batch.asset ||
+            address(order.asset) != address(batch.asset) ||
             !MerkleProof.verifyCalldata(item.proof, batch.root, OrderId.unwrap(orderId))
         ) revert Fiat_NotInBatch(orderId);
         bytes32 recipientId = keccak256(abi.encode(batch.initiator, batch.approver, item.id));
