@@ -159,6 +159,21 @@ describe('the technical price', () => {
     expect(offers[0]?.reportDays).to.equal(60)
   })
 
+  it('keeps a season with a gap, whose payout is no longer certain once it is moved', async () => {
+    const gap = daily(
+      'rain (mm)',
+      years.map((_, n) => (n === 9 ? [90] : [45, 45])),
+    )
+    const design = {
+      ...drought,
+      season: '01-01..01-02',
+      index: 'sum(rain)',
+      gaps: { maxFilled: 0 },
+      climateChange: '-50 %',
+    }
+    expect((await price({ design, history: gap })).basis).to.include({ pastYears: 40, moved: 39 / 40 })
+  })
+
   it('moves amounts by ratios, so a dry day stays dry', async () => {
     const rising = daily(
       'rain (mm)',

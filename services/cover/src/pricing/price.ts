@@ -109,15 +109,14 @@ function toRisk(report: Report, moved: Report | null | undefined, settings: Pric
   const { fromYear = 0 } = settings
   const { name, phases, combination, limit } = report.design
   const past = results(report).filter(({ year }) => year >= fromYear)
-  const byYear = new Map((moved ? results(moved) : []).map(result => [result.year, result]))
-  const years = past.map(({ year }) => {
-    const result = byYear.get(year)
-    if (result) return result
+  if (!moved?.counted)
     throw inputError(
       'no-result',
-      `${name}: the trend or the climate change gives ${year} impossible values: write "detrend": false, or a smaller climateChange`,
+      `${name}: the trend or the climate change gives impossible values: write "detrend": false, or a smaller climateChange`,
     )
-  })
+  const byYear = new Map(results(moved).map(result => [result.year, result]))
+  // A season with gaps can lose its result by the move. It then counts as it was.
+  const years = past.map(result => byYear.get(result.year) ?? result)
   const payouts = new Map(years.map(({ year, payout }) => [year, toShare(payout?.wad)]))
   return {
     payouts,
