@@ -1,3 +1,4 @@
+import { askSheetWords } from './sheet-words.ts'
 import { type Formula, payoutAt, WAD } from '@nexus/cover/terms/formula'
 import type { FeedSpec } from '@nexus/kit/feed'
 import * as formats from '../words/formats.ts'
@@ -62,6 +63,7 @@ export function Scale({ feed, formula, value, isResult = true }: ScaleProps) {
       <figcaption>
         {words.say('scale.caption')}{' '}
         {paid !== null && words.say('scale.paid', { percent: formats.percent(words.locale, paid) })}
+{value !== null && feed.params['payout'] && ` ${askSheetWords()?.clampWords(formula, value, words.language) ?? ''}`}
       </figcaption>
     </figure>
   )

@@ -126,6 +126,24 @@ describe('nexus cover new', () => {
         .and.match(/\nSouth .* premium \d\d\.\d\d USD/)
   })
 
+  it("takes a pack's whole term sheet, in another currency", async () => {
+    const phases = [
+      { season: '03-10..03-19', index: 'sum(rain)', pays: 'under 60 mm: 300 KES' },
+      { season: '03-10..03-19', index: 'max(runs(rain < 7))', pays: 'from 10 days: 700 KES' },
+    ]
+    await nexus(['pack', 'new', 'beans'], { cwd: folder })
+    const templates = {
+      beans: { title: 'dry beans', design: { limit: '1000 KES', phases } },
+      march: { title: 'dry March', index: 'rain-sum', side: 'less', season: '03-10..03-19' },
+    }
+    await writeFile(path.join(folder, 'beans/pack.json'), JSON.stringify({ ...designIn('beans/pack.json'), templates }))
+    const about = ['--pack', 'beans', '--station', 'rain.csv', '--limit', '10 USD', '--template']
+    const { status, stderr } = await run('new', 'beans.json', ...about, 'beans')
+    expect(status, stderr).to.equal(0)
+    expect((await run('backtest', 'beans.json')).stdout).to.include('Paid in 2 of 20 years: 1981 100 %, 1982 70 %')
+    expect((await run('new', 'x.json', ...about, 'march', '--season', '09-01..12-31')).stderr).to.include('made for the season')
+  })
+
   it('counts hot days', async () => {
     const seattle = path.resolve('node_modules/vega-datasets/data/seattle-weather.csv')
     const about = [

@@ -119,6 +119,16 @@ describe('nexus with a named source', () => {
     expect(options?.['address']).to.match(/^https:\/\/power\.larc\.nasa\.gov\/.*latitude=14&longitude=5\.25&/)
   })
 
+  it('fetches each variable of a term sheet for two places, and measures what its back-test says', async () => {
+    const places = ['--place', 'Niamey 13.5, 2.1', '--place', 'Tahoua 14, 5.25']
+    const sheet = ['--index', 'sum(rain * (tmax > 0))', '--pays', '0.05 USD per mm from 2000 to 0']
+    await run('cover', 'new', 'two.json', ...sheet, ...from('nasa-power'), ...places, ...MARCH)
+    const { measured } = await sellAndMeasure('two.json', 'nasa-power')
+    const backtest = await run('cover', 'backtest', 'two.json')
+    expect(measured[0]?.index).to.equal('496.00')
+    expect(backtest.places[0].years[1].payout.amount).to.equal('75.20')
+  })
+
   const COVERS = [
     ['open-meteo', 'heat', ['--place', '13.5, 2.1', 'atLeast=22'], '0 days: 0 %, 20 days: 100 %', 10],
     ['open-meteo', 'little-wind', ['--place', '13.5, 2.1'], '32 m/s: 0 %, 0 m/s: 100 %', 16],

@@ -116,6 +116,29 @@ describe('a term sheet', () => {
     }
   })
 
+  it("scales its amounts to each place's limit, also under that place's own trigger", async () => {
+    const places = [{ name: 'A', limit: '50 USD' }, { name: 'B', pays: 'trigger 80 mm, exit 40 mm' }]
+    const changes = { places, pays: '100 mm: 0 USD, 0 mm: 60 USD' }
+    const reports = await backtestReports(study(changes, stations({ A: () => 3, B: () => 3 })))
+    expect(reports.map(report => dollars(report)[0])).to.deep.equal([12, 30])
+  })
+
+  it('is advised where a simple model loses a certain payout', async () => {
+    const history = table((year, day) => (year !== 2013 ? 3 : day === 2 ? 310 : day === 6 ? '' : 0))
+    const simple = { index: 'rain-sum-extreme', settings: { days: 3 }, pays: 'over 200 mm: 100 %' }
+    const stored = await requireSinglePlace(study(simple, history))
+    expect(dollars(stored)[2]).to.equal(null)
+    expect(findings(stored).join()).to.include('pays nothing for 2013')
+    expect(dollars(await requireSinglePlace(study({ ...simple, gaps: {} }, history)))[2]).to.equal(100)
+  })
+
+  for (const index of ['river-level', 'max(level)'])
+    it(`names a lone spike of a river: ${index}`, async () => {
+      const history = `date,level (m)\n${rows((year, day) => (year === 2014 && day === 7 ? 13.2 : `1.${40 + day}`))}`
+      const report = await requireSinglePlace(study({ index, pays: 'over 4 m: 100 %' }, history))
+      expect(findings(report).join()).to.match(/13.20* m on 2014-06-07\./)
+    })
+
   it('prices gauges by the median of their seasons, and warns of fewer than three', async () => {
     const gauges = (count: number) => ({
       register: `0x${'1'.repeat(40)}`,

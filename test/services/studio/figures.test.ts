@@ -86,6 +86,22 @@ describe("the studio's figures", () => {
     expect(rules).to.deep.equal([{ trigger: `${driest[4]}`, exit: `${driest[1]}` }])
   })
 
+  it('come from the term sheets that the command makes', async () => {
+    const sheet = templates['sowing-phases']?.design ?? null
+    const drafts = {
+      'sowing-phases': [draftFor('sowing-phases', { sheet, phases: [] }), []],
+      'rain-sum': [draftFor('drought', { hasGapRule: true }), ['--season', season, '--pays', '300: 0 %, 180: 100 %']],
+    } as const
+    for (const [name, [draft, more]] of Object.entries(drafts)) {
+      const about = ['--template', name, '--station', 'rain.csv', '--limit', '200 nxUSD', ...more]
+      await nexus(['cover', 'new', `${name}.json`, ...about], { cwd })
+      const ran = await nexus(['cover', 'backtest', `${name}.json`, '--json'], { cwd })
+      const { years, phases, gaps } = (await price(draft)).backtest
+      expect(gaps).to.have.property('filled')
+      expect(JSON.parse(ran.stdout)).to.deep.include(asJson({ years, phases, gaps }))
+    }
+  })
+
   it('have a name for each template', () => {
     expect(readMessages('studio/words', 'en')).to.include.keys(Object.keys(templates).map(id => `template.${id}`))
   })

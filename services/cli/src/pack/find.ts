@@ -1,3 +1,4 @@
+import { ruleText } from '@nexus/cover/design/schema'
 import type { PackDescription } from '@nexus/cover/marketplace/catalogue'
 import type { Pack } from '@nexus/cover/marketplace/manifest'
 import { namesVersion } from '@nexus/cover/marketplace/registry'
@@ -111,9 +112,10 @@ const detailRows = ({ licence, datasets, tables, templates, clauses, vocabulary,
   ),
   ...listed(
     'indexes',
-    Object.entries(templates).map(([name, { index, settings }]) => {
+    Object.entries(templates).map(([name, { index, settings, design }]) => {
       const shown = Object.entries(settings).map(([key, value]) => `${key}=${shorten(`${value}`)}`)
-      return [`${name}: ${index}`, ...shown].join('; ')
+      const phases = design?.phases.map(phase => `${phase.season} ${phase.index} pays ${ruleText(phase.pays)}`) ?? []
+      return [`${name}: ${index}`, ...phases, ...shown].join('; ')
     }),
   ),
   ...listed(

@@ -1,3 +1,4 @@
+import { dayOfYear } from './season.ts'
 import type { Dataset } from '@nexus/kit/observation'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
 import { type DesignPhase, phaseIndex } from '../design/phase.ts'
@@ -48,6 +49,7 @@ function findDoubts(report: Report): string[] {
   const more = stuck.length > longest.length ? `, and ${stuck.length - longest.length} more such times` : ''
   return [
     ...(report.codeWarnings ?? []),
+    ...orderText(report),
     ...(stuck.length === 0
       ? []
       : [`Broken instrument? It said ${named.join('; ')}${more}. ${without(report, years.filter(isDoubtful))}`]),
@@ -64,6 +66,14 @@ function findDoubts(report: Report): string[] {
       return jump === null ? [] : [jumpText(report, jump, phase)]
     }),
   ]
+}
+
+/** Term sheets often list their perils in any order, but the first phase begins the cover's year. */
+function orderText({ design: { sheet, phases } }: Report): string[] {
+  const starts = phases.map(({ season }) => dayOfYear(season))
+  const next = starts.findIndex(start => start < (starts[0] ?? 0))
+  if (!sheet || next < 0 || (starts[next - 1] ?? 0) - (starts[next] ?? 0) > 183) return []
+  return [`Wrong order? ${phases[next]?.name} counts in the year after ${phases[0]?.name}. For the same year, write it first`]
 }
 
 const MAX_NAMED = 3

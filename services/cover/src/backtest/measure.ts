@@ -1,3 +1,5 @@
+import { isSimpleModel } from '../sheet/simple-models.ts'
+import { spikeWarnings } from './spikes.ts'
 import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import { inputError } from '@nexus/kit/errors'
@@ -15,6 +17,8 @@ import type { Report } from './report.ts'
 import type { Study } from './study.ts'
 
 const SERIES = 'series'
+const DAILY_MEDIANS =
+  'This design compares its gauges day by day, which loses showers and is not what the price assumes. To judge them by the season, add "gaps": {} to it'
 
 /** Reads the history of one place, and computes the index of each phase in each year. */
 export async function measureHistory(study: Study): Promise<Measured> {
@@ -74,7 +78,11 @@ export async function measureHistory(study: Study): Promise<Measured> {
       unused: history.isMissingUnused ? [`missing=${history.options['missing']} has no effect: no value is that`] : [],
       code: describeCode(history, model),
       versions: designVersions(catalogue, { ...design.written, format: history.source.adapter }),
-      codeWarnings: codeWarnings(study.catalogue, { source: history.source, model }),
+      codeWarnings: [
+        ...codeWarnings(study.catalogue, { source: history.source, model }),
+        ...(index.unit === 'm' ? cached(['spikes'], () => spikeWarnings(history.dataset)) : []),
+        ...(design.gauges && isSimpleModel(model.id) ? [DAILY_MEDIANS] : []),
+      ],
       fallback,
     },
   }

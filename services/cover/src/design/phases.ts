@@ -1,7 +1,7 @@
-import { inLimit, type Money } from '../backtest/money.ts'
+import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { parsePays } from '../backtest/pays.ts'
 import { dayOfYear, type Season, yearsAfter } from '../backtest/season.ts'
-import { readPayouts } from '../sheet/amounts.ts'
+import { readPayouts, readPlacePayouts } from '../sheet/amounts.ts'
 import { readSheetIndex, requireFit, withPayout } from '../sheet/read.ts'
 import { isSheet } from '../sheet/schema.ts'
 import type { DesignIndex, DesignPhase } from './phase.ts'
@@ -52,7 +52,9 @@ export function readPhases(written: Written, { index, start, at }: PhaseContext)
         if (pays === '') throw refuse(`${where} is missing`)
         const unit = indexes[n]?.index ?? index
         if (unit === null || max === null) return unit && { formula: parsePays(pays, unit, where) }
-        const read = readPayouts(pays, { index: unit, limit: max, isOpen: lower === undefined, place: where })
+        const context = { index: unit, limit: max, isOpen: lower === undefined, place: where }
+        const shared = ruleText(phase.pays ?? '')
+        const read = of ? readPlacePayouts(pays, shared, parseMoney(written.limit), context) : readPayouts(pays, context)
         return indexes[n] ? { ...read, ...withPayout(indexes[n], read.formula, early) } : read
       }
       return {

@@ -37,7 +37,7 @@ export function subjects(network: Readable): (parts: readonly Part[]) => Promise
         const spec = await specOf(feedId)
         return {
           place: spec?.source.dataset ?? feedId,
-          peril: spec ? perilOf(spec.model, formula) : 'unknown',
+          peril: spec ? perilOf(spec.model, formula, spec.params) : 'unknown',
           ...(spec?.model === 'plan' && { rule: `${spec.params['rule']}` }),
         }
       }),

@@ -5,7 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import { inLimit, type Money, moneyText } from '../backtest/money.ts'
 import { type IndexUnit, parsePays } from '../backtest/pays.ts'
 import { writtenNumber } from '../backtest/written-number.ts'
-import { maxOf } from '../onchain/pools/shares.ts'
+import { maxOf, minOf } from '../onchain/pools/shares.ts'
 import { type Formula, formula, WAD } from '../terms/formula.ts'
 import { MAX_LIFT_WAD } from '../terms/trigger.ts'
 
@@ -15,6 +15,10 @@ const MONEY = `${NUMBER} ?${CURRENCY}|${CURRENCY} ?${NUMBER}`
 const AMOUNT = new RegExp(`: ?(${MONEY})(?= ?(?:[,;]|$))`, 'gu')
 const VALUE = `(-?${NUMBER})(?: ?([^\\d\\s].*?))??`
 const RATE = new RegExp(`^(?:then )?(${MONEY}) (?:per|an?) (.+?) (?:from ${VALUE} )?(?:down |up )?to ${VALUE}$`, 'iu')
+const IS_RATE = /^(?!.*:).* (?:per|an?) /i
+const MAX_CHARACTERS = 2_000
+/** A terms file takes a smaller share for a mistyped percentage. */
+const MIN_LIFT_WAD = 10_001n
 const SHARE_DECIMALS = 16
 
 interface Context {
@@ -29,6 +33,7 @@ interface Context {
 /** Reads a rule of shares, amounts or rates. @throws NexusError `bad-pays`, `bad-amount` */
 export function readPayouts(written: string, context: Context): { formula: Formula; limit: Money } {
   const { index, place } = context
+  if (written.length > MAX_CHARACTERS) throw inputError('bad-pays', `${place}: a rule has at most ${MAX_CHARACTERS} characters`)
   const text = expandRates(written.replace(/\s+/g, ' ').trim(), context)
   const amounts = /^trigger/i.test(text)
     ? []
@@ -51,6 +56,19 @@ export function readPayouts(written: string, context: Context): { formula: Formu
   return { formula: liftSlopes(parsePays(shares, index, place)), limit }
 }
 
+const isInMoney = (text: string): boolean => !/^trigger/i.test(text) && (text.search(AMOUNT) >= 0 || IS_RATE.test(text))
+
+/**
+ * The rule of one place among many. The design's amounts follow the place's limit, and the place's percentages are of the largest of them.
+ * @param shared the design's rule, for its limit `whole`
+ */
+export function readPlacePayouts(own: string, shared: string, whole: Money, context: Context): ReturnType<typeof readPayouts> {
+  if (!context.isOpen || !isInMoney(shared) || (own !== shared && isInMoney(own))) return readPayouts(own, context)
+  const read = readPayouts(shared, { ...context, limit: whole })
+  const limit = { ...whole, assets: maxOf(1n, (read.limit.assets * context.limit.assets) / whole.assets) }
+  return own === shared ? { ...read, limit } : readPayouts(own, { ...context, limit })
+}
+
 const readAmount = (text: string, { limit, place }: Pick<Context, 'limit' | 'place'>): bigint =>
   /[1-9]/.test(text) ? inLimit(text, limit, place).assets : 0n
 
@@ -62,7 +80,7 @@ const plainMoney = (assets: bigint, { decimals, currency }: Money): string =>
 
 /** `50 INR per mm from 200 to 150, then 80 INR per mm to 100` as points. Any other rule stays as it is. */
 function expandRates(text: string, context: Context): string {
-  if (text.includes(':') || !/ (?:per|an?) /i.test(text)) return text
+  if (!IS_RATE.test(text)) return text
   const { index, limit, place } = context
   const refuse = (problem: string) => inputError('bad-pays', `${place}: ${problem}`)
   const read = (number: string) =>
@@ -98,7 +116,7 @@ function expandRates(text: string, context: Context): string {
  */
 function liftSlopes({ rounding, xDecimals, knots }: Formula): Formula {
   const lift = (low: bigint, high: bigint, steps: bigint) =>
-    high - low > MAX_LIFT_WAD && (high - low) % steps !== 0n ? low + (steps < MAX_LIFT_WAD ? steps : MAX_LIFT_WAD) : low
+    high - low > MAX_LIFT_WAD && (high - low) % steps !== 0n ? low + minOf(maxOf(steps, MIN_LIFT_WAD), MAX_LIFT_WAD) : low
   const lifted = knots.map((knot, n) => {
     const [before, after] = [knots[n - 1], knots[n + 1]]
     return {

@@ -1,4 +1,5 @@
 /** The wording that follows from a feed alone, so a page can show it without trusting the seller. */
+import { type Formula, payoutAt } from '../terms/formula.ts'
 import type { Params } from '@nexus/kit/observation'
 import { readRule } from '../../../../oracles/models/expression/rule.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
@@ -52,4 +53,10 @@ export function feedWords(
     ...gaugeWords(`${option('.sites')}`.split(',').length, Number(option('.lastsMinutes') ?? 0), language),
     ...(params['payout'] ? gapWords(params, fallback === undefined ? null : `${fallback}`, language) : []),
   ]
+}
+
+/** Explains a reading that stands for a level stretch of its formula. Empty for any other. */
+export function clampWords(formula: Formula, x: bigint, language: Language): string {
+  const isLevel = [x - 1n, x + 1n].some(next => payoutAt(formula, next).payoutWad === payoutAt(formula, x).payoutWad)
+  return isLevel ? sentence(language, 'clamped') : ''
 }

@@ -56,10 +56,12 @@ export async function readVariable(
       return { dataset, understood, reader: forStation(reader, table) }
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
-      if (!NOT_ITS_FORM.includes(error.code)) throw error
+      // Only the reader of rain knows a column that numbers the pentads of a month.
+      const mayBeNumbered = reader.adapter === SERIES && error.code === 'duplicate-time'
+      if (!mayBeNumbered && !NOT_ITS_FORM.includes(error.code)) throw error
       errors.push(error)
     }
-  const error = errors.find(({ code }) => code === 'no-column') ?? errors[0]
+  const error = errors.find(({ code }) => code === 'duplicate-time') ?? errors.find(({ code }) => code === 'no-column') ?? errors[0]
   if (error?.code !== 'no-column') throw error
   const advice = `A design names the column in "variables": { "${name}": { "column": "…" } }`
   throw inputError(error.code, `${error.message}. ${advice}`, error.details, error)

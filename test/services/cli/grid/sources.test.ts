@@ -151,6 +151,25 @@ describe('covers on grids', () => {
       ])
     })
 
+    it('sells a term sheet by the pentads of each cell', async () => {
+      const sheet = rule.map(word => (word === 'drought' ? 'rain-sum' : word))
+      await done(...cut('South 13.42, 2.22', 'cells.csv', '--place', 'North 13.57, 2.07'))
+      const made = await done('cover', 'new', 'cells.json', '--station', 'cells.csv', ...sheet)
+      expect(JSON.parse(read('cells.json')).variables, made).to.deep.equal({ rain: { calendar: 'pentad' } })
+      await done('cover', 'pool', 'cells.json', ...sale, '--starts-at', '2027-01-15T00:00:00Z', '--out', 'cells-pool.json')
+      const [{ terms }] = JSON.parse(read('cells-pool.json')).offers
+      expect(terms.feed.datasetVersion).to.include('place=South')
+      const [from = 0, to = 0, now = 0] = ['2027-05-01', '2027-06-01', '2026-11-20'].map(day => Date.parse(day) / 1000)
+      const [rehearsal] = await rehearseOffers({
+        catalogue: loadCatalogue(),
+        offers: [[{ feed: terms.feed, product: { minEql: 1, acceptsProvisional: false }, from, to, windows: null }]],
+        sources: { cells: read('cells.csv') },
+        times: [now],
+        readStations: () => Promise.reject(new Error('this feed has no stations')),
+      })
+      expect(rehearsal?.status, JSON.stringify(rehearsal)).to.equal('passed')
+    })
+
     it('names the cell of a fallback, and is rehearsed with it', async () => {
       await done(...cut('Niamey 13.5, 2.1', 'satellite.csv', '--source', 'chirps-v3-daily', '--to', '2024-07'))
       const days = numbers(31, 1, 1).map(day => `2024-05-${`${day}`.padStart(2, '0')},1\n`)

@@ -18,6 +18,7 @@ import { seasonWarnings, wholeTemplate } from '@nexus/cover/design/template'
 import {
   templates as builtInTemplates,
   modelTemplates,
+  requireTemplateSeason,
   type Shape,
   shapes,
   type Template,
@@ -78,7 +79,7 @@ export async function newDesign(file: string, settings: readonly string[], given
     }
     const drafted = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
     // A pack's author has chosen its model.
-    const own = ofPack && !ofPack.template.design ? drafted : await fitted(drafted, asked)
+    const own = ofPack && !ofPack.template.design ? drafted : await fitted({ ...drafted, ...ofPack?.design }, asked)
     const design = {
       ...own,
       ...ofPack?.design,
@@ -134,6 +135,7 @@ async function fitted(design: WrittenDesign, { file, options, catalogue, notes }
     return isSimpleModel(`${design.index ?? RAIN}`) ? { ...design, gaps: {} } : design
   const found = await fitToHistory(design, { ...(await readHistoryFiles([station])), host: nodeHost, catalogue })
   notes.push(...found.notes.map(printable))
+  if (design.source === undefined) notes.push('For the wording, add "place" and "source": where the station is, and who runs it')
   return found.design
 }
 
@@ -279,12 +281,15 @@ async function fromTemplate(
 ): Promise<Omit<WrittenDesign, 'name' | 'station' | 'limit'>> {
   const { options, questions, catalogue } = asked
   const answers = options.season ?? [
-    await questions.ask(undefined, {
+    await questions.ask(template.season, {
       flag: '--season',
       text: 'From which day to which, such as 03-01..05-31?',
       read: answer => seasonText(parseSeason(answer)),
     }),
   ]
+  requireTemplateSeason(template, answers)
+  if (template.index === 'learned' && template.season === undefined)
+    asked.notes.push('Warning: the template does not state the season of its training. In any other, its predictions mean nothing')
   const seasons = answers.map(parseSeason)
   asked.notes.push(...seasonWarnings(template, seasons.map(seasonText)))
   const settings = templateSettings(template, await settingsFor(asked, template))

@@ -53,7 +53,7 @@ export function describeParts(
   async function describeProduct({ productId, product, windows }: PartProduct): Promise<ProductDescription> {
     const { feedId, minEql, acceptsProvisional, paysAnyReading, reportSeconds } = product
     const [formula, feed] = await Promise.all([formulaOf(network, product), readFeed(feedId)])
-    const untrusted = feed && { feed, peril: perilOf(feed.model, formula), place: feed.source.dataset }
+    const untrusted = feed && { feed, peril: perilOf(feed.model, formula, feed.params), place: feed.source.dataset }
     return { productId, feedId, formula, minEql, acceptsProvisional, paysAnyReading, windows, reportSeconds, untrusted }
   }
 

@@ -93,6 +93,7 @@ export const sw: SheetWords = {
     slope: 'Kuanzia {from} hadi {to}, malipo hubadilika kwa uwiano kutoka {first} hadi {last}.',
     early:
       'Hulipa mara malipo yanapokuwa ya uhakika na muda wa pingamizi umepita, kisha huongeza siku zinazofuata zikiyaongeza.',
+    clamped: 'Matokeo yanayolipa sawa huandikwa kama thamani moja, hivyo kipimo halisi kinaweza kuwa tofauti nayo.',
     late: 'Hulipa baada ya siku ya mwisho.',
     sum: 'Malipo ya sehemu zote hujumlishwa, hadi {limit}.',
     largest: 'Sehemu inayolipa zaidi ndiyo pekee inayohesabiwa, hadi {limit}.',
