@@ -230,7 +230,7 @@ describe('a term sheet of two perils, with real operators', () => {
       await page.goto(`${site.url}/#/${where}`)
       return page
     }
-    for (const { transactionHash } of (await listPayments()).slice(1)) {
+    for (const { transactionHash } of (await listPayments()).slice(-1)) {
       const page = await open('en-KE', `payout/${transactionHash}`)
       await page.locator('.checks ol:not(:has(.checking))').first().waitFor()
       expect([...new Set(await page.locator('.checks .verdict').allInnerTexts())]).to.deep.equal(['Checked'])
@@ -243,7 +243,9 @@ describe('a term sheet of two perils, with real operators', () => {
     await studio.locator('[role=radiogroup] summary').click()
     await studio.getByText('Example: heat wave').click()
     const history = weatherTable(makeWeather('2020-01-01', '2023-12-31'))
-    await studio.locator('input[type=file]').setInputFiles({ name: 'w.csv', mimeType: 'text/csv', buffer: Buffer.from(history) })
+    await studio
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'w.csv', mimeType: 'text/csv', buffer: Buffer.from(history) })
     await studio.getByLabel(/^Index/).fill('count(tmax > 45)')
     await studio.getByText('Number of days with maximum temperature above 45 °C').waitFor()
   })

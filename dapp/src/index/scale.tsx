@@ -1,9 +1,9 @@
-import { askSheetWords } from './sheet-words.ts'
 import { type Formula, payoutAt, WAD } from '@nexus/cover/terms/formula'
 import type { FeedSpec } from '@nexus/kit/feed'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
 import { indexValue } from './phrases.ts'
+import { askSheetWords } from './sheet-words.ts'
 import { triggerOf } from './trigger.ts'
 
 const HEIGHT = 40
@@ -63,7 +63,9 @@ export function Scale({ feed, formula, value, isResult = true }: ScaleProps) {
       <figcaption>
         {words.say('scale.caption')}{' '}
         {paid !== null && words.say('scale.paid', { percent: formats.percent(words.locale, paid) })}
-{value !== null && feed.params['payout'] && ` ${askSheetWords()?.clampWords(formula, value, words.language) ?? ''}`}
+        {value !== null &&
+          feed.params['payout'] &&
+          ` ${askSheetWords()?.clampWords(formula, value, words.language) ?? ''}`}
       </figcaption>
     </figure>
   )

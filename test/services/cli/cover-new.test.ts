@@ -121,9 +121,9 @@ describe('nexus cover new', () => {
       { name: 'South', pays: { '95 mm': '0 %', '65 mm': '100 %' } },
     ])
     expect((await run('price', 'two.json')).stdout).to.match(/^place +burn 10 .* cost of capital .*\nNorth .*\nSouth /)
-      expect((await run('backtest', 'two.json')).stdout)
-        .to.match(/^2 places\nNorth +pays from 85 to 55 mm +paid in 4 of 20 years/)
-        .and.match(/\nSouth .* premium \d\d\.\d\d USD/)
+    expect((await run('backtest', 'two.json')).stdout)
+      .to.match(/^2 places\nNorth +pays from 85 to 55 mm +paid in 4 of 20 years/)
+      .and.match(/\nSouth .* premium \d\d\.\d\d USD/)
   })
 
   it("takes a pack's whole term sheet, in another currency", async () => {
@@ -134,14 +134,12 @@ describe('nexus cover new', () => {
     await nexus(['pack', 'new', 'beans'], { cwd: folder })
     const templates = {
       beans: { title: 'dry beans', design: { limit: '1000 KES', phases } },
-      march: { title: 'dry March', index: 'rain-sum', side: 'less', season: '03-10..03-19' },
     }
     await writeFile(path.join(folder, 'beans/pack.json'), JSON.stringify({ ...designIn('beans/pack.json'), templates }))
     const about = ['--pack', 'beans', '--station', 'rain.csv', '--limit', '10 USD', '--template']
     const { status, stderr } = await run('new', 'beans.json', ...about, 'beans')
     expect(status, stderr).to.equal(0)
     expect((await run('backtest', 'beans.json')).stdout).to.include('Paid in 2 of 20 years: 1981 100 %, 1982 70 %')
-    expect((await run('new', 'x.json', ...about, 'march', '--season', '09-01..12-31')).stderr).to.include('made for the season')
   })
 
   it('counts hot days', async () => {

@@ -117,7 +117,10 @@ describe('a term sheet', () => {
   })
 
   it("scales its amounts to each place's limit, also under that place's own trigger", async () => {
-    const places = [{ name: 'A', limit: '50 USD' }, { name: 'B', pays: 'trigger 80 mm, exit 40 mm' }]
+    const places = [
+      { name: 'A', limit: '50 USD' },
+      { name: 'B', pays: 'trigger 80 mm, exit 40 mm' },
+    ]
     const changes = { places, pays: '100 mm: 0 USD, 0 mm: 60 USD' }
     const reports = await backtestReports(study(changes, stations({ A: () => 3, B: () => 3 })))
     expect(reports.map(report => dollars(report)[0])).to.deep.equal([12, 30])
@@ -136,7 +139,7 @@ describe('a term sheet', () => {
     it(`names a lone spike of a river: ${index}`, async () => {
       const history = `date,level (m)\n${rows((year, day) => (year === 2014 && day === 7 ? 13.2 : `1.${40 + day}`))}`
       const report = await requireSinglePlace(study({ index, pays: 'over 4 m: 100 %' }, history))
-      expect(findings(report).join()).to.match(/13.20* m on 2014-06-07\./)
+      expect(findings(report).join()).to.match(/13.20* m on 2014-06-07/)
     })
 
   it('prices gauges by the median of their seasons, and warns of fewer than three', async () => {

@@ -2,7 +2,7 @@ import { openStudy } from '@nexus/cover/backtest/open-study'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
-import { requireTemplateSeason, suggestPays } from '@nexus/cover/design/templates'
+import { suggestPays } from '@nexus/cover/design/templates'
 import { designVersions } from '@nexus/cover/design/versions'
 import { subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import { fitToHistory } from '@nexus/cover/sheet/fit-history'
@@ -45,7 +45,6 @@ export function openHistory(history: HistoryFile) {
     const { template, phases } = draft
     const model = template.index === RAIN ? null : template.index
     const { unit } = describeIndex(getCatalogue())(model, readSettings(draft, history))
-    requireTemplateSeason(template, phases.map(({ from, to }) => `${from}..${to}`))
     for (const { rule } of phases) if (rule) requireDirection(rule, template.side)
     // Any rule of the right direction gives the indexes of the past.
     const trial = template.side === 'less' ? { trigger: '2', exit: '1' } : { trigger: '1', exit: '2' }

@@ -1,4 +1,3 @@
-import { dayOfYear } from './season.ts'
 import type { Dataset } from '@nexus/kit/observation'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
 import { type DesignPhase, phaseIndex } from '../design/phase.ts'
@@ -6,6 +5,7 @@ import { type DayValue, type Jump, jumpOf, type StuckSpan, stuckSpans } from './
 import { observationDay } from './history/day-of.ts'
 import { moneyText } from './money.ts'
 import type { Report } from './report.ts'
+import { dayOfYear } from './season.ts'
 import type { YearResult } from './year-result.ts'
 
 /** Units of instruments that measure each day. */
@@ -73,7 +73,9 @@ function orderText({ design: { sheet, phases } }: Report): string[] {
   const starts = phases.map(({ season }) => dayOfYear(season))
   const next = starts.findIndex(start => start < (starts[0] ?? 0))
   if (!sheet || next < 0 || (starts[next - 1] ?? 0) - (starts[next] ?? 0) > 183) return []
-  return [`Wrong order? ${phases[next]?.name} counts in the year after ${phases[0]?.name}. For the same year, write it first`]
+  return [
+    `Wrong order? ${phases[next]?.name} counts in the year after ${phases[0]?.name}. For the same year, write it first`,
+  ]
 }
 
 const MAX_NAMED = 3

@@ -1,10 +1,9 @@
-import { isSimpleModel } from '../sheet/simple-models.ts'
-import { spikeWarnings } from './spikes.ts'
 import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import { inputError } from '@nexus/kit/errors'
 import { designVersions } from '../design/versions.ts'
 import { measureSheet } from '../sheet/measure.ts'
+import { isSimpleModel } from '../sheet/simple-models.ts'
 import { codeWarnings, skipsMissingDays } from './earlier-code.ts'
 import { withFallback } from './fallback.ts'
 import { inspectData } from './history/inspect.ts'
@@ -80,7 +79,6 @@ export async function measureHistory(study: Study): Promise<Measured> {
       versions: designVersions(catalogue, { ...design.written, format: history.source.adapter }),
       codeWarnings: [
         ...codeWarnings(study.catalogue, { source: history.source, model }),
-        ...(index.unit === 'm' ? cached(['spikes'], () => spikeWarnings(history.dataset)) : []),
         ...(design.gauges && isSimpleModel(model.id) ? [DAILY_MEDIANS] : []),
       ],
       fallback,

@@ -54,7 +54,9 @@ export function readPhases(written: Written, { index, start, at }: PhaseContext)
         if (unit === null || max === null) return unit && { formula: parsePays(pays, unit, where) }
         const context = { index: unit, limit: max, isOpen: lower === undefined, place: where }
         const shared = ruleText(phase.pays ?? '')
-        const read = of ? readPlacePayouts(pays, shared, parseMoney(written.limit), context) : readPayouts(pays, context)
+        const read = of
+          ? readPlacePayouts(pays, shared, parseMoney(written.limit), context)
+          : readPayouts(pays, context)
         return indexes[n] ? { ...read, ...withPayout(indexes[n], read.formula, early) } : read
       }
       return {

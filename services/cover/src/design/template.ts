@@ -14,8 +14,6 @@ export interface Template {
   season?: string
   /** The side on which it pays. */
   side: 'less' | 'more'
-  /** The only season that it suits, such as that of a learned model's training. */
-  season?: string
   /** A whole term sheet. Its phases have their own indexes, dates and payouts. */
   design?: TermSheet
 }

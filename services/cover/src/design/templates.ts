@@ -1,4 +1,3 @@
-import { parseSeason, seasonText } from '../backtest/season.ts'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { IndexUnit } from '../backtest/pays.ts'
@@ -118,12 +117,6 @@ export function suggestPays(
 }
 
 const MIN_YEARS = 10
-
-/** @throws NexusError `bad-season` if the template is made for another season */
-export function requireTemplateSeason({ season }: Template, seasons: readonly string[]): void {
-  const other = season && seasons.find(one => seasonText(parseSeason(one)) !== seasonText(parseSeason(season)))
-  if (other) throw inputError('bad-season', `the template is made for the season ${season}, not for ${other}: use that one`)
-}
 
 /** A template's settings with the user's. Its `maxMissing` goes if the user's operation, such as a sum, cannot leave a value out. */
 export function templateSettings(template: Template, given: Template['settings']): Template['settings'] {

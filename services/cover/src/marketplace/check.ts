@@ -1,6 +1,5 @@
 /** Checks that the built-in models and parsers can use a pack's sources and templates. */
 
-import { parseSeason } from '../backtest/season.ts'
 import { standardsFindings } from '@nexus/evidence/conformance/standards'
 import {
   type PackSource,
@@ -34,7 +33,6 @@ export function findProblems(pack: Pack, catalogue: Catalogue | null): string[] 
     ...Object.entries(pack.templates).flatMap(([name, template]) =>
       attempt(`template ${name}`, () => {
         if (template.design) return checkTermSheet(template, template.design, pack, catalogue)
-        if (template.season) parseSeason(template.season)
         checkSettings(template, catalogue)
         checkFit(template, pack, catalogue)
       }),

@@ -16,7 +16,6 @@ const template = z.strictObject({
   title: line(200),
   index: name,
   side: z.enum(['less', 'more']),
-  season: line(40).exactOptional(),
   design: termSheetSchema.exactOptional(),
   settings: boundedRecord(
     settingName,

@@ -33,7 +33,8 @@ interface Context {
 /** Reads a rule of shares, amounts or rates. @throws NexusError `bad-pays`, `bad-amount` */
 export function readPayouts(written: string, context: Context): { formula: Formula; limit: Money } {
   const { index, place } = context
-  if (written.length > MAX_CHARACTERS) throw inputError('bad-pays', `${place}: a rule has at most ${MAX_CHARACTERS} characters`)
+  if (written.length > MAX_CHARACTERS)
+    throw inputError('bad-pays', `${place}: a rule has at most ${MAX_CHARACTERS} characters`)
   const text = expandRates(written.replace(/\s+/g, ' ').trim(), context)
   const amounts = /^trigger/i.test(text)
     ? []
@@ -62,7 +63,12 @@ const isInMoney = (text: string): boolean => !/^trigger/i.test(text) && (text.se
  * The rule of one place among many. The design's amounts follow the place's limit, and the place's percentages are of the largest of them.
  * @param shared the design's rule, for its limit `whole`
  */
-export function readPlacePayouts(own: string, shared: string, whole: Money, context: Context): ReturnType<typeof readPayouts> {
+export function readPlacePayouts(
+  own: string,
+  shared: string,
+  whole: Money,
+  context: Context,
+): ReturnType<typeof readPayouts> {
   if (!context.isOpen || !isInMoney(shared) || (own !== shared && isInMoney(own))) return readPayouts(own, context)
   const read = readPayouts(shared, { ...context, limit: whole })
   const limit = { ...whole, assets: maxOf(1n, (read.limit.assets * context.limit.assets) / whole.assets) }
@@ -116,7 +122,9 @@ function expandRates(text: string, context: Context): string {
  */
 function liftSlopes({ rounding, xDecimals, knots }: Formula): Formula {
   const lift = (low: bigint, high: bigint, steps: bigint) =>
-    high - low > MAX_LIFT_WAD && (high - low) % steps !== 0n ? low + minOf(maxOf(steps, MIN_LIFT_WAD), MAX_LIFT_WAD) : low
+    high - low > MAX_LIFT_WAD && (high - low) % steps !== 0n
+      ? low + minOf(maxOf(steps, MIN_LIFT_WAD), MAX_LIFT_WAD)
+      : low
   const lifted = knots.map((knot, n) => {
     const [before, after] = [knots[n - 1], knots[n + 1]]
     return {

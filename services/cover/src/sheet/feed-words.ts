@@ -1,8 +1,9 @@
 /** The wording that follows from a feed alone, so a page can show it without trusting the seller. */
-import { type Formula, payoutAt } from '../terms/formula.ts'
+
 import type { Params } from '@nexus/kit/observation'
 import { readRule } from '../../../../oracles/models/expression/rule.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
+import { type Formula, payoutAt } from '../terms/formula.ts'
 import { type Language, quantityText, sentence } from './language.ts'
 import { describeExpression } from './phrases.ts'
 

@@ -61,7 +61,8 @@ export async function readVariable(
       if (!mayBeNumbered && !NOT_ITS_FORM.includes(error.code)) throw error
       errors.push(error)
     }
-  const error = errors.find(({ code }) => code === 'duplicate-time') ?? errors.find(({ code }) => code === 'no-column') ?? errors[0]
+  const error =
+    errors.find(({ code }) => code === 'duplicate-time') ?? errors.find(({ code }) => code === 'no-column') ?? errors[0]
   if (error?.code !== 'no-column') throw error
   const advice = `A design names the column in "variables": { "${name}": { "column": "…" } }`
   throw inputError(error.code, `${error.message}. ${advice}`, error.details, error)

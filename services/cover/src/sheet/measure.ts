@@ -1,4 +1,3 @@
-import { spikeWarnings } from '../backtest/spikes.ts'
 import { VARIABLES } from '@nexus/evidence/packs/feed-sources'
 import { gridOfTable } from '@nexus/evidence/packs/grid-origin'
 import { withVersions } from '@nexus/evidence/packs/versions'
@@ -172,7 +171,7 @@ function compareFallback(
 }
 
 function warnSeller({ gauges, fallback, phases }: Design, past: Past): string[] {
-  const warnings = past.parts.flatMap(({ name, dataset }) => (name === 'level' ? spikeWarnings(dataset) : []))
+  const warnings: string[] = []
   const count = gauges?.sites.length
   if (count === 1)
     warnings.push(

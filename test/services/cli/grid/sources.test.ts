@@ -156,7 +156,16 @@ describe('covers on grids', () => {
       await done(...cut('South 13.42, 2.22', 'cells.csv', '--place', 'North 13.57, 2.07'))
       const made = await done('cover', 'new', 'cells.json', '--station', 'cells.csv', ...sheet)
       expect(JSON.parse(read('cells.json')).variables, made).to.deep.equal({ rain: { calendar: 'pentad' } })
-      await done('cover', 'pool', 'cells.json', ...sale, '--starts-at', '2027-01-15T00:00:00Z', '--out', 'cells-pool.json')
+      await done(
+        'cover',
+        'pool',
+        'cells.json',
+        ...sale,
+        '--starts-at',
+        '2027-01-15T00:00:00Z',
+        '--out',
+        'cells-pool.json',
+      )
       const [{ terms }] = JSON.parse(read('cells-pool.json')).offers
       expect(terms.feed.datasetVersion).to.include('place=South')
       const [from = 0, to = 0, now = 0] = ['2027-05-01', '2027-06-01', '2026-11-20'].map(day => Date.parse(day) / 1000)

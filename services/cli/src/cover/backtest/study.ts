@@ -1,3 +1,4 @@
+import { readPayouts } from '@nexus/cover/sheet/amounts'
 import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
 import { type Losses, readLosses } from '@nexus/cover/backtest/losses'
@@ -5,7 +6,6 @@ import { inLimit, type Money, parseMoney } from '@nexus/cover/backtest/money'
 import { readHistoryFiles } from '@nexus/cover/backtest/node/history-files'
 import { nodeHost } from '@nexus/cover/backtest/node/host'
 import { loadStudy } from '@nexus/cover/backtest/node/load-study'
-import { parsePays } from '@nexus/cover/backtest/pays'
 import type { Study } from '@nexus/cover/backtest/study'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { type Design, isDesign } from '@nexus/cover/design/design'
@@ -107,7 +107,8 @@ function designFromOptions(
     return { ...readWritten(catalogue, written), file: null }
   }
   const index = { model, ...describeIndex(catalogue)(model, Object.fromEntries(pairs)) }
-  const phase = { name: 'phase 1', ...fixedPhase(season), pays, formula: parsePays(pays, index), limit }
+  const payouts = readPayouts(pays, { index, limit, isOpen: true, place: '--pays' })
+  const phase = { name: 'phase 1', ...fixedPhase(season), pays, ...payouts }
   const { source: adapter = null } = options
   return {
     file: null,

@@ -18,7 +18,6 @@ import { seasonWarnings, wholeTemplate } from '@nexus/cover/design/template'
 import {
   templates as builtInTemplates,
   modelTemplates,
-  requireTemplateSeason,
   type Shape,
   shapes,
   type Template,
@@ -135,7 +134,8 @@ async function fitted(design: WrittenDesign, { file, options, catalogue, notes }
     return isSimpleModel(`${design.index ?? RAIN}`) ? { ...design, gaps: {} } : design
   const found = await fitToHistory(design, { ...(await readHistoryFiles([station])), host: nodeHost, catalogue })
   notes.push(...found.notes.map(printable))
-  if (design.source === undefined) notes.push('For the wording, add "place" and "source": where the station is, and who runs it')
+  if (design.source === undefined)
+    notes.push('For the wording, add "place" and "source": where the station is, and who runs it')
   return found.design
 }
 
@@ -287,9 +287,6 @@ async function fromTemplate(
       read: answer => seasonText(parseSeason(answer)),
     }),
   ]
-  requireTemplateSeason(template, answers)
-  if (template.index === 'learned' && template.season === undefined)
-    asked.notes.push('Warning: the template does not state the season of its training. In any other, its predictions mean nothing')
   const seasons = answers.map(parseSeason)
   asked.notes.push(...seasonWarnings(template, seasons.map(seasonText)))
   const settings = templateSettings(template, await settingsFor(asked, template))

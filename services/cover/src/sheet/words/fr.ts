@@ -94,7 +94,8 @@ export const fr: SheetWords = {
     slope: 'De {from} à {to}, le paiement passe régulièrement de {first} à {last}.',
     early:
       'Elle paie dès que le paiement est certain et le délai de contestation passé, puis complète si les jours suivants l’augmentent.',
-    clamped: 'Les résultats qui paient pareil sont enregistrés comme une seule valeur ; la valeur mesurée peut aller au-delà.',
+    clamped:
+      'Les résultats qui paient pareil sont enregistrés comme une seule valeur ; la valeur mesurée peut aller au-delà.',
     late: 'Elle paie après le dernier jour.',
     sum: 'Les paiements de toutes les parties s’ajoutent, jusqu’à {limit}.',
     largest: 'Seule compte la partie qui paie le plus, jusqu’à {limit}.',
