@@ -200,6 +200,8 @@ export function readSettings(
     if (name === 'from' || name === 'to') window[name] = value
     else if (Object.hasOwn(model.paramSchema.properties ?? {}, name)) params[name] = value
     else if (Object.hasOwn(source.optionSchema.properties ?? {}, name)) options[name] = value
+    // The settings of a variable, such as rain.unit. The model's schema checks them.
+    else if (model.id === 'expression' && name.includes('.')) params[name] = value
     else
       throw inputError(
         'unknown-param',

@@ -5,6 +5,7 @@ import { run } from '../../../../oracles/models/expression/index.ts'
 import { findNeeds } from '../../../../oracles/models/expression/needs.ts'
 import { readRule } from '../../../../oracles/models/expression/rule.ts'
 import { run as runSpi } from '../../../../oracles/models/spi/index.ts'
+import { request } from '../../../../oracles/sources/variables/request.ts'
 import type { Observation, Params } from '../../../../oracles/types.ts'
 import { between, DAY, dataset, days, firstDays, JUNE, RAIN, row, seconds } from './support.ts'
 
@@ -112,6 +113,13 @@ describe('the model expression', () => {
   })
 
   describe('other years', () => {
+    it('are in the operators’ request', () => {
+      const params = { ...RAIN, expression: 'sum(rain) / mean(years(sum(rain), -3, -1))' }
+      const options = { reader: 'series', address: 'https://rain.example/{first}/{last}' }
+      const { url } = request({ params, options, window: firstDays(30), baseUrl: 'https://rain.example' })
+      expect(url).to.equal('https://rain.example/2020-06-01/2023-06-30')
+    })
+
     it('gives the published threshold yield of India’s scheme', () => {
       const rows = [4500, 3750, 2000, 4250, 1800, 4300, 1750].map((value, n) => row(`${2016 + n}-01-01`, value))
       const expression = '0.8 * mean(nlargest(years(sum(yield), -7, -1), 5))'
