@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { createOffers, priceCover } from '@nexus/lib/index'
+import { backtestPortfolio, createOffers, priceCover } from '@nexus/lib/index'
 import { expect } from 'chai'
 import { seededNormal, trySeeded } from '../../support/pricing-trial.ts'
 
@@ -173,6 +173,24 @@ describe('the technical price', () => {
     }
     expect((await price({ design, history: gap })).basis).to.include({ pastYears: 40, moved: 39 / 40 })
   })
+
+  for (const index of ['rain-sum', 'sum(rain)'])
+    it(`sells ${index} at the price of the quick back-test of many stations`, async () => {
+      const rows = daily(
+        'rain',
+        rain.slice(0, 15).map((mm, n) => Array.from({ length: 365 }, () => Math.round(mm) + 9 * n)),
+      )
+        .split('\n')
+        .slice(1, -1)
+      const table = ['station,date,rain (mm)', ...['A', 'B'].flatMap(name => rows.map(row => `${name},${row}`))].join(
+        '\n',
+      )
+      const design = { ...drought, index, detrend: true, climateChange: '-60 %', pricing: { year: 2003 } }
+      const { places } = await backtestPortfolio({ design, history: table })
+      const [sold] = (await createOffers({ design, history: table, year: 2003 })).basis
+      expect(sold?.technicalPrice?.moved).to.be.above(0)
+      expect(places[0]).to.deep.include({ technicalPrice: sold?.technicalPrice })
+    })
 
   it('moves amounts by ratios, so a dry day stays dry', async () => {
     const rising = daily(

@@ -2,7 +2,14 @@
 import type { Dataset, Observation } from '@nexus/kit/observation'
 import { civilFromDays, daysFromCivil } from '../../../../oracles/shared/calendar.ts'
 import { observationDay } from '../backtest/history/day-of.ts'
-import { columnsOf, PER_MM } from '../backtest/history/rain-columns.ts'
+import {
+  columnsOf,
+  findVariableColumns,
+  lazyDataset,
+  PER_MM,
+  type RainColumns,
+  withColumns,
+} from '../backtest/history/rain-columns.ts'
 import type { SeasonDays } from '../backtest/season.ts'
 import type { Signal } from './selection.ts'
 import { clamp, type Yearly } from './statistics.ts'
@@ -53,8 +60,15 @@ const MONTH = 31
 const variableName = ({ attributes }: Observation) => `${attributes['variable'] ?? attributes['place'] ?? ''}`
 
 export function splitSeries(dataset: Dataset): Series[] {
-  const columns = columnsOf(dataset)
-  if (columns) return [{ name: '', unit: 'mm', days: columns.days, values: columns.amounts.map(one => one / PER_MM) }]
+  const single = columnsOf(dataset)
+  const columns = single ? new Map([['', single]]) : findVariableColumns(dataset)
+  if (columns)
+    return [...columns].map(([name, { unit, days, amounts }]) => ({
+      name,
+      unit,
+      days,
+      values: amounts.map(one => one / PER_MM),
+    }))
   const own = dataset.observations.filter(({ attributes }) => attributes['fallback'] !== true)
   return [...Map.groupBy(own, variableName)].map(([name, observations]) => {
     const rows = observations.map(({ time, value }) => ({ day: observationDay(time), value }))
@@ -150,5 +164,19 @@ export function moveDataset(dataset: Dataset, seasons: readonly SeasonDays[], mo
       if (move === undefined || observation.value === null) return observation
       return { ...observation, value: `${move(observationDay(observation.time), Number(observation.value))}` }
     })
-  return { ...dataset, observations: moveRows() }
+  const moveColumns = (name: string, columns: RainColumns): RainColumns => {
+    const move = movers.get(name)
+    if (move === undefined) return columns
+    const amounts = columns.amounts.map((one, row) => Math.round(move(columns.days[row] ?? 0, one / PER_MM) * PER_MM))
+    return { ...columns, amounts }
+  }
+  const single = columnsOf(dataset)
+  if (single) return withColumns(lazyDataset(dataset.coverage, moveRows), moveColumns('', single))
+  const named = findVariableColumns(dataset)
+  if (named === undefined) return { ...dataset, observations: moveRows() }
+  return lazyDataset(
+    dataset.coverage,
+    moveRows,
+    new Map([...named].map(([name, one]) => [name, moveColumns(name, one)])),
+  )
 }
