@@ -3,7 +3,7 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { expect } from 'chai'
 import { type Address, createWalletClient, erc20Abi, type Hex, http } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
-import { deployNetwork, type Network, type Nodes, OPERATORS, setUpNodes } from '../more/support/installed-network.ts'
+import { controlNode, deployNetwork, type Network, type Nodes, OPERATORS } from '../more/support/installed-network.ts'
 import { asStranger, publishedPayout } from '../more/support/stranger.ts'
 import { lakeFiles, lakeTable, toZip } from '../services/marketplace/fixture.ts'
 import { readSection } from '../support/page-section.ts'
@@ -58,7 +58,7 @@ describe('docs/marketplace.md, with the installed package', function () {
   async function openPool(design: string): Promise<string> {
     const sale = `--year 2027 --asset nxUSD --manager ${names['INSURER']} --starts-at 2027-03-10T00:00:00Z`
     await network.nexus(`cover pool ${design}.json ${sale} --out ${design}-pool.json`)
-    return (await network.json(`pool create ${design}-pool.json --yes`, 'deployer')).effects.poolId
+    return (await network.json(`pool create ${design}-pool.json --yes`, 'admin')).effects.poolId
   }
 
   /** A second pack, which the deployer certifies before the hand-over. */
@@ -78,16 +78,16 @@ describe('docs/marketplace.md, with the installed package', function () {
     writeFileSync(network.file('www/catch.zip'), toZip({ ...files, 'catch.json': JSON.stringify(COEFFICIENTS) }))
     await network.person('modeller')
     await nexus(`pack publish www/catch.zip --uri ${web.url}/catch.zip --yes`, 'modeller')
-    await nexus('registry certify catch --cl 1 --eql 1 --expires 2028-01-01 --reason Reviewed --yes', 'deployer')
+    await nexus('registry certify catch --cl 1 --eql 1 --expires 2028-01-01 --reason Reviewed --yes', 'admin')
   }
 
   before(async () => {
     network = await deployNetwork('2027-03-01T00:00:00Z')
-    nodes = await setUpNodes(network)
+    nodes = controlNode(network)
     author = await network.person('author')
     holder = await network.person('holder')
     fisher = await network.person('fisher')
-    names['INSURER'] = network.addressIn('deployer')
+    names['INSURER'] = network.addressIn('admin')
     names['URL'] = `${network.web.url}/lakes.zip`
     names['HOST'] = new URL(network.web.url).host
     network.write('www/north.csv', lakeTable(new Date().toISOString().slice(0, 10)))
@@ -96,7 +96,7 @@ describe('docs/marketplace.md, with the installed package', function () {
     for (let n = 0; n < 6; n++)
       seats.push({ name: `Institution ${n}`, owner: await network.person(`seat-${n}`), until: `2029-0${n + 1}-01` })
     network.write('seats.json', { version: 1, disputeBond: '500 nxUSD', seats })
-    await network.nexus('deploy hand-over seats.json --yes', 'deployer')
+    await network.nexus('deploy hand-over seats.json --yes', 'admin')
   })
   after(() => network?.stop())
 
@@ -117,12 +117,12 @@ describe('docs/marketplace.md, with the installed package', function () {
   it('operators add it, and an insurer sells it', async () => {
     const { nexus, json } = network
     for (const n of OPERATORS) {
-      names['RELAYER_JSON'] = `node-${n}/relayer/relayer.json`
+      names['RELAYER_JSON'] = `node/operator-${n}/relayer.json`
       await follow('4. Operators add it', 'holder')
       await nexus(`pack add catch@1.0.0 --allow-host ${names['HOST']} --config ${names['RELAYER_JSON']}`)
     }
     await nodes.start()
-    const poolId = JSON.parse(await follow('5. An insurer sells it', 'deployer')).effects.poolId
+    const poolId = JSON.parse(await follow('5. An insurer sells it', 'admin')).effects.poolId
     names['POOL'] = poolId
     network.write('late.json', { ...network.read('lake.json'), season: '04-01..04-20' })
     pools.late = await openPool('late')
@@ -132,15 +132,15 @@ describe('docs/marketplace.md, with the installed package', function () {
     pools.learned = await openPool('catch')
     expect(await nexus(`pool show ${pools.learned.slice(0, -1)}2`)).to.include('Nobody weighs the catch.')
     await eventually('a quorum to agree', async () => {
-      const { effects } = await json('pool create lake-pool.json --dry-run', 'deployer')
+      const { effects } = await json('pool create lake-pool.json --dry-run', 'admin')
       return effects.measurements[0].verdict === 'yes' || undefined
     })
     for (const id of [poolId, pools.late, pools.learned])
-      await nexus(`pool deposit ${id} --amount "5000 nxUSD" --yes`, 'deployer')
+      await nexus(`pool deposit ${id} --amount "5000 nxUSD" --yes`, 'admin')
     await network.moveTo('2027-03-10T00:00:00Z')
     await nexus(`deploy mint ${holder} --amount "500 nxUSD" --yes`, 'holder')
     await nexus(`pool buy ${poolId} --offer 0 --amount "1000 nxUSD" --yes`, 'holder')
-    await nexus(`pool buy ${pools.learned} --offer 0 --amount "100 nxUSD" --holder ${fisher} --yes`, 'deployer')
+    await nexus(`pool buy ${pools.learned} --offer 0 --amount "100 nxUSD" --holder ${fisher} --yes`, 'admin')
     premiumAssets = 500n * USD - (await network.balanceOf(holder))
     expect(Number(premiumAssets / USD)).to.be.within(50, 250)
   })
@@ -188,8 +188,8 @@ describe('docs/marketplace.md, with the installed package', function () {
     await network.nexus(
       `aep build --feed late-terms.json --input www/north.csv --from 2027-04-01 --to 2027-04-21 --sequence 9 ${source} --out late.zip`,
     )
-    const { url } = network.read('node-2/relayer/operator.json')
-    expect((await network.attempt(`aep send late.zip --to ${url} --certificates node-2/relayer`)).stderr).to.include(
+    const { url } = network.read('node/operator-2/operator.json')
+    expect((await network.attempt(`aep send late.zip --to ${url} --certificates node/operator-2`)).stderr).to.include(
       'was suspended',
     )
 

@@ -1,13 +1,16 @@
-import { appendFileSync } from 'node:fs'
+import { appendFileSync, copyFileSync } from 'node:fs'
 import { feedIdOf } from '@nexus/kit/feed'
 import { expect } from 'chai'
-import type { Address } from 'viem'
-import { eventually, getJson } from '../support/process.ts'
+import { type Address, parseEther, toHex } from 'viem'
+import { launchChromium } from '../dapp/support/chromium.ts'
+import { eventually, getJson, WITHIN_MS } from '../support/process.ts'
+import { FARMER, type Guide, openGuide } from './support/guide.ts'
 import { enrolHouseholds } from './support/households.ts'
-import { deployNetwork, type Network, type Nodes, setUpNodes, setUpPayments } from './support/installed-network.ts'
+import { controlNode, type Network, type Nodes, openWorkplace, setUpPayments } from './support/installed-network.ts'
 import { asStranger, confirmedReceipt, publishedPayout } from './support/stranger.ts'
 
 const USD = 1_000_000n
+const APRIL_FARMER = '0x2222222222222222222222222222222222222222'
 const DAY_MS = 86_400_000
 
 /** Rows as NOAA exports them from GHCN-Daily: tenths of a millimetre, with flags. The rain is made up. */
@@ -42,42 +45,57 @@ describe('the main job, with the installed package and no script', () => {
   let sellerBalance: bigint
   const pools = { drought: '', anyDay: '', attacker: '' }
 
+  let guide: Guide
+
   before(async () => {
-    network = await deployNetwork('2027-02-01T00:00:00Z')
-    nodes = await setUpNodes(network)
-    households = await enrolHouseholds(network, await setUpPayments(network))
-    seller = network.addressIn('deployer')
-    holder = await network.person('holder')
-    await network.nexus(`deploy mint ${holder} --amount "99 nxUSD" --yes`, 'holder')
-    await nodes.start()
+    network = await openWorkplace('2027-02-01T00:00:00Z')
+    nodes = controlNode(network)
+    guide = await openGuide(network)
   })
-  after(() => network?.stop())
+  after(() => Promise.all([network?.stop(), guide?.close()]))
+
+  it('starts a network from one file and one funding, and opens a pool, as docs/deploy.md says', async () => {
+    await guide.follow('1. Write the file')
+    seller = network.addressIn('admin')
+    guide.names['ADMIN'] = seller
+    network.editFile()
+    const plan = await guide.follow('2. Plan, fund and apply')
+    const [, gas = ''] = /send at least ([\d.]+) xDAI and 42000 USDC/.exec(plan) ?? expect.fail(plan)
+    // With the capital of five pools, and the bonds of the second committee.
+    await network.chain.request('anvil_setBalance', seller, toHex(parseEther(gas) + parseEther('1')))
+    await network.mint(seller, 112_000n * USD, guide.token)
+    await guide.follow('2. Plan, fund and apply', 1)
+    await guide.follow('3. Sell a cover')
+  })
 
   function writePool(name: string, terms: string): void {
     const offers = [{ terms, premiumPercent: 10 }]
     network.write(name, {
       version: 1,
-      asset: 'nxUSD',
+      asset: 'USDC',
       manager: seller,
       startsAt: '2027-02-02T00:00:00Z',
-      complaintBond: '10 nxUSD',
+      complaintBond: '10 USDC',
       offers,
     })
   }
   const check = async (pool: string) =>
-    (await network.json(`pool offer ${pool} --dry-run`, 'deployer')).effects.measurements[0]
+    (await network.json(`pool offer ${pool} --dry-run`, 'admin')).effects.measurements[0]
   const jobs = async () => (await getJson<{ jobs: Job[] }>(`${nodes.observatories[0]}/jobs`))?.jobs ?? []
 
   it('tells a seller what to ask the operators for, and then that a quorum will measure', async () => {
     const { nexus, read, write } = network
+    households = await enrolHouseholds(network, await setUpPayments(network))
+    holder = await network.person('holder')
+    await network.mint(holder, 99n * USD)
     write('kisumu.csv', HISTORY)
     const drought = '--season 03-01..03-31 --pays "100 mm: 0 %, 20 mm: 100 %"'
-    await nexus(`cover new drought.json --template drought --station kisumu.csv ${drought} --limit "100 USD"`)
-    const sale = `--year 2027 --asset nxUSD --manager ${seller} --starts-at 2027-02-02T00:00:00Z`
-    await nexus(`cover pool drought.json ${sale} --out priced.json`)
+    await nexus(`cover new gauge.json --template drought --station kisumu.csv ${drought} --limit "100 USD"`)
+    const sale = `--year 2027 --asset USDC --manager ${seller} --starts-at 2027-02-02T00:00:00Z`
+    await nexus(`cover pool gauge.json ${sale} --out priced.json`)
     // The designed terms, for a round premium.
     const terms = 'drought-terms.json'
-    write(terms, { ...read('priced.json').offers[0].terms, asset: read('manifest.json').assets.nxUSD })
+    write(terms, { ...read('priced.json').offers[0].terms, asset: read('manifest.json').assets.USDC })
     writePool('drought-pool.json', terms)
     // The same gauge, with a feed of its own: it pays in full if a reading has 50 mm.
     const cloudburst = {
@@ -110,34 +128,41 @@ describe('the main job, with the installed package and no script', () => {
   it('sells to a holder and to a list of households', async () => {
     const { nexus, json } = network
     const open = async (file: string) => {
-      const { poolId } = (await json(`pool offer ${file} --yes`, 'deployer')).effects
-      await nexus(`pool deposit ${poolId} --amount "5000 nxUSD" --yes`, 'deployer')
+      const { poolId } = (await json(`pool offer ${file} --yes`, 'admin')).effects
+      await nexus(`pool deposit ${poolId} --amount "5000 USDC" --yes`, 'admin')
       return poolId
     }
     pools.drought = await open('drought-pool.json')
     pools.anyDay = await open('any-day-pool.json')
     pools.attacker = await open('five-days-pool.json')
+    network.write('april.json', { ...network.read('drought.json'), season: '04-01..04-30' })
+    const sale = `--asset USDC --manager ${seller} --starts-at 2027-02-02T00:00:00Z --complaint-bond "100 USDC"`
+    await nexus(`cover pool april.json --year 2027 ${sale} --out april-pool.json`)
+    const april = await open(`april-pool.json --source open-meteo=${guide.mirror}`)
     await network.moveTo('2027-02-02T00:00:00Z')
-    await nexus(`pool buy ${pools.drought} --offer 0 --amount "800 nxUSD" --yes`, 'holder')
-    await nexus(`pool buy ${pools.anyDay} --offer 0 --amount "190 nxUSD" --yes`, 'holder')
-    await nexus(`pool buy ${pools.attacker} --offer 0 --amount "10 nxUSD" --yes`, 'deployer')
+    await guide.follow('3. Sell a cover', 1)
+    expect(guide.typed, 'the commands up to a sold cover').to.have.length.at.most(10)
+    await nexus(`pool buy ${april} --offer 0 --amount "1000 USDC" --holder ${APRIL_FARMER} --yes`, 'admin')
+    await nexus(`pool buy ${pools.drought} --offer 0 --amount "800 USDC" --yes`, 'holder')
+    await nexus(`pool buy ${pools.anyDay} --offer 0 --amount "190 USDC" --yes`, 'holder')
+    await nexus(`pool buy ${pools.attacker} --offer 0 --amount "10 USDC" --yes`, 'admin')
     const days = `--feed ${cloudburstFeed} --from 2027-03-01 --to 2027-03-06 --window-hours 24`
-    const listing = await network.attempt(`operator allow ${days} --config node-1/relayer/relayer.json`)
+    const listing = await network.attempt(`operator allow ${days} --config node/operator-1/relayer.json`)
     expect(listing.stderr).to.include('covers-excluded').and.include(pools.attacker.slice(0, -1))
-    await nexus(`pool buy ${pools.drought} --offer 0 --amount "1200 nxUSD" --list list.json --yes`, 'deployer')
+    await nexus(`pool buy ${pools.drought} --offer 0 --amount "1200 USDC" --list list.json --yes`, 'admin')
     expect(await network.balanceOf(holder)).to.equal(0n)
     sellerBalance = await network.balanceOf(seller)
   })
 
   it('pays the holder after a million empty blocks, though one observatory and one operator are gone', async () => {
-    await network.stopProcess('node-1')
+    await nodes.loseOperator(1)
     await network.addEmptyBlocks(1_000_000)
     appendFileSync(network.file('kisumu.csv'), SEASON)
-    await network.moveTo('2027-04-03T00:00:00Z')
+    await guide.moveTo('2027-04-09')
     nodes.observatories.shift()
-    await eventually('March, its first five days and their sum to be on chain', async () => {
+    await eventually('March at gauge and source, its first five days and their sum to be on chain', async () => {
       const anchored = (await jobs()).filter(({ outcome }) => outcome.kind === 'anchored')
-      return anchored.length === 7 || undefined
+      return anchored.length === 8 || undefined
     })
     await network.passHours(1)
     // 60 mm is halfway between 100 mm and 20 mm
@@ -156,15 +181,15 @@ describe('the main job, with the installed package and no script', () => {
     await network.nexus(
       `aep build --feed five-days.json --input kisumu.csv --from 2027-03-01 --to 2027-03-05 --sequence 9 ${source} --out four.zip`,
     )
-    const { url } = network.read('node-2/relayer/operator.json')
-    const sent = await network.attempt(`aep send four.zip --to ${url} --certificates node-2/relayer`)
+    const { url } = network.read('node/operator-2/operator.json')
+    const sent = await network.attempt(`aep send four.zip --to ${url} --certificates node/operator-2`)
     expect(sent.status).not.to.equal(0)
     expect(sent.stderr).to.include('counts only windows of 1 day')
   })
 
   it('pays the households on their phones once the two officers have approved', async () => {
     await households.approveWhenTold()
-    // 600 nxUSD as 1 : 2 : 3, at 129 shillings each
+    // 600 USDC as 1 : 2 : 3, at 129 shillings each
     expect(await households.paidAtProvider()).to.deep.equal([12_900, 25_800, 38_700])
   })
 
@@ -177,5 +202,55 @@ describe('the main job, with the installed package and no script', () => {
     const receipt = await confirmedReceipt(network, await households.receiptCodeOf('H-2'))
     expect(receipt.status, receipt.stderr).to.equal(0)
     expect(receipt.stdout).to.include('25,800 KES').and.not.include('Household')
+  })
+
+  const paid = (account: Address) =>
+    eventually('the payout', async () => (await network.balanceOf(account)) || undefined)
+
+  it("pays the guide's cover on the named source", async () => {
+    // 61 mm: (100 − 61) / 80 of 1,000
+    expect(await paid(FARMER)).to.equal(487_500_000n)
+  })
+
+  it('lets a stranger verify that payout on the site', async function () {
+    const browser = await launchChromium()
+    if (!browser) {
+      console.log('skipped: it needs Chromium: install the Debian package chromium-headless-shell or chromium')
+      return this.skip()
+    }
+    try {
+      const page = await browser.newPage({ locale: 'en' })
+      page.setDefaultTimeout(WITHIN_MS)
+      await page.goto(`${network.site}/#/payout/${await publishedPayout(network, FARMER)}`)
+      await page
+        .getByText(/Every step matches|A step does not match|Not fully checked/)
+        .first()
+        .waitFor()
+      expect(await page.locator('main').textContent())
+        .to.include('Every step matches')
+        .and.include('487.5')
+    } finally {
+      await browser.close()
+    }
+  })
+
+  it('lets a partner replace an operator while a cover is in force, and pays that cover with its signature', async () => {
+    const { file, read } = network
+    await guide.follow('A partner joins')
+    copyFileSync(file('partner/relayer/card.json'), file('university.json'))
+    network.editFile({ operators: read('network.json').operators.with(0, guide.readJson('A partner joins')) })
+    await guide.follow('A partner joins', 1)
+    await network.passHours(3)
+    // Two of ours are left, and a quorum is three.
+    await nodes.loseOperator(1)
+    await nodes.loseOperator(4)
+    await guide.moveTo('2027-05-09')
+    const aprilEnd = Date.parse('2027-05-01') / 1_000
+    await eventually('April to be on chain', async () =>
+      (await jobs()).find(({ to, outcome }) => to === aprilEnd && outcome.kind === 'anchored'),
+    )
+    await network.passHours(1)
+    // 60 mm: half of 1,000
+    expect(await paid(APRIL_FARMER)).to.equal(500n * USD)
   })
 })

@@ -5,7 +5,7 @@ import { serveForecasts } from '@nexus/practice/local/early-action/forecast-serv
 import { expect } from 'chai'
 import { eventually, getJson } from '../support/process.ts'
 import { enrolHouseholds } from './support/households.ts'
-import { deployNetwork, type Network, setUpNodes, setUpPayments } from './support/installed-network.ts'
+import { controlNode, deployNetwork, type Network, setUpPayments } from './support/installed-network.ts'
 import { asStranger, confirmedReceipt, publishedPayout } from './support/stranger.ts'
 
 const forecastAt = (url: string) => ({
@@ -29,7 +29,7 @@ interface Rule {
 /** Sells a plan of 600 USD for 1 to 4 August 2027, to three households. */
 async function fundPlan(network: Network, { sources, conditions, when, allowed }: Rule) {
   const { nexus, json, write } = network
-  const nodes = await setUpNodes(network, { bondedFrom: '2027-07-02T00:00:00Z' })
+  const nodes = controlNode(network)
   const households = await enrolHouseholds(network, await setUpPayments(network))
   write('karnali.json', {
     version: 1,
@@ -40,8 +40,8 @@ async function fundPlan(network: Network, { sources, conditions, when, allowed }
     conditions,
     phases: [{ name: 'activation', when, payees: 'households.csv', budget: '600 USD' }],
   })
-  await nexus(`plan pool karnali.json --year 2027 --asset nxUSD --manager ${network.addressIn('deployer')}`)
-  const offer = async (how: string) => (await json(`pool offer karnali-2027/pool.json ${how}`, 'deployer')).effects
+  await nexus(`plan pool karnali.json --year 2027 --asset nxUSD --manager ${network.addressIn('admin')}`)
+  const offer = async (how: string) => (await json(`pool offer karnali-2027/pool.json ${how}`, 'admin')).effects
   const { poolId } = await offer('--dry-run')
   await nodes.allow(`${allowed.map(source => `--source ${source}`).join(' ')} --pool ${poolId}`)
   await nodes.start()
@@ -50,9 +50,9 @@ async function fundPlan(network: Network, { sources, conditions, when, allowed }
     async () => (await offer('--dry-run')).measurements[0].verdict === 'yes' || undefined,
   )
   await offer('--yes')
-  await nexus(`pool deposit ${poolId} --amount "600 nxUSD" --yes`, 'deployer')
+  await nexus(`pool deposit ${poolId} --amount "600 nxUSD" --yes`, 'admin')
   await network.moveTo('2027-07-31T00:00:00Z')
-  await nexus(`pool buy ${poolId} --offer 0 --amount "600 nxUSD" --list list.json --yes`, 'deployer')
+  await nexus(`pool buy ${poolId} --offer 0 --amount "600 nxUSD" --list list.json --yes`, 'admin')
   await network.addEmptyBlocks(1_000_000)
   return {
     anchored: (count: number) =>
@@ -98,7 +98,7 @@ if (process.env['NEXUS_DEEP'] === '1')
     let network: Network
     let service: { stop(): Promise<void> }
     beforeEach(async () => {
-      network = await deployNetwork('2027-07-01T00:00:00Z', { operatorBond: '10000 nxUSD' })
+      network = await deployNetwork('2027-07-01T00:00:00Z')
     })
     afterEach(() => Promise.all([network?.stop(), service?.stop()]))
 

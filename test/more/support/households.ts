@@ -39,11 +39,11 @@ export async function enrolHouseholds(network: Network, payments: Payments) {
   const { holder } = await json(
     'distribution list --input accounts.csv --claims-end 2030-01-01T00:00:00Z --out list.json',
   )
-  copyFileSync(file('list.json'), file('node-3/keeper/lists/households.json'))
+  copyFileSync(file('list.json'), file('node/keeper/lists/households.json'))
   const inbox = await startInbox()
   const channel = (who: string) => ({ webhook: { url: `${inbox.url}/${who}` }, pauseSeconds: 0 })
-  write('node-3/keeper/keeper.json', {
-    ...read('node-3/keeper/keeper.json'),
+  write('node/keeper/keeper.json', {
+    ...read('node/keeper/keeper.json'),
     officers: { [`${officer}`]: channel('officer'), [`${manager}`]: channel('manager') },
   })
   await payments.startBridge()

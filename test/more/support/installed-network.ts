@@ -4,12 +4,18 @@ import { once } from 'node:events'
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { portOffsets } from '@nexus/deploy/apply/addresses'
+import { mergeSettings, type Settings } from '@nexus/deploy/apply/overlay'
 import { passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
-import { freePorts } from '@nexus/runtime/ports'
+import { ownArtifact } from '@nexus/runtime/create2'
+import { freePorts, isFree } from '@nexus/runtime/ports'
 import { expect } from 'chai'
-import { type Address, erc20Abi, getAddress, toHex } from 'viem'
+import { type Address, createWalletClient, encodeFunctionData, erc20Abi, getAddress, type Hex, http, toHex } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
 import { agingChain } from '../../support/aging-chain.ts'
 import { installedPackage } from '../../support/installed.ts'
+import { reserveNodePorts } from '../../support/node-ports.ts'
 import { startPlainNode } from '../../support/plain-node.ts'
 import { eventually } from '../../support/process.ts'
 import { staticHost } from '../../support/static-host.ts'
@@ -20,6 +26,19 @@ const MAX_LOG_BLOCKS = 10_000
 /** Documented settings. Days pass in seconds here, and the services ask for more blocks than the endpoint gives. */
 const QUICK_CHAIN = { pollMs: 400, idleMs: 2_000, logBlocks: 5 * MAX_LOG_BLOCKS }
 
+const FOLLOW = { checkMs: 2_000 }
+export const QUICK = {
+  relayer: {
+    chain: QUICK_CHAIN,
+    network: FOLLOW,
+    attestation: { takeOverMs: 3_000, roundMs: 500 },
+    packs: { pullMs: 2_000, freshMs: 500, sourceRetryMs: 500 },
+  },
+  observatory: { chain: QUICK_CHAIN, sourceRetryMs: 2_000, delivery: { retryMs: 500 } },
+  keeper: { chain: QUICK_CHAIN, network: FOLLOW, retryMs: 1_000 },
+}
+const outsider = privateKeyToAccount(toHex(1_000, { size: 32 }))
+
 /** Words as a shell splits them; quotes keep spaces. */
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 export const secondsAt = (time: string): number => Date.parse(time) / 1_000
@@ -27,15 +46,16 @@ export const secondsAt = (time: string): number => Date.parse(time) / 1_000
 // biome-ignore lint/suspicious/noExplicitAny: files and answers of the command, which the tests look into
 type Json = any
 
-/** Deploys the contracts on anvil, with a keystore, through an endpoint that limits log ranges. */
-export async function deployNetwork(startsAt: string, { operatorBond }: { operatorBond?: string } = {}) {
+/** An empty folder, and anvil with the ID of Gnosis behind an endpoint that limits log ranges. */
+export async function openWorkplace(startsAt: string) {
   const installed = installedPackage()
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-network-'))
   const file = (name: string) => path.join(folder, name)
-  const chain = await startPlainNode({ rich: [], blockTime: 0.2, startsAt: secondsAt(startsAt) })
+  const chain = await startPlainNode({ rich: [], blockTime: 0.2, startsAt: secondsAt(startsAt), chainId: 100 })
   const aging = agingChain(passOnTo(chain.url))
   const endpoint = await startFaultyEndpoint(aging.answer, { kind: 'few-blocks', most: MAX_LOG_BLOCKS })
   const web = await staticHost(file('www'))
+  const port = await reserveNodePorts()
   const running = new Map<string, ChildProcess>()
   const env = {
     HOME: folder,
@@ -71,7 +91,38 @@ export async function deployNetwork(startsAt: string, { operatorBond }: { operat
     await once(child, 'exit')
   }
 
-  const network = {
+  const token = () => Object.entries<Address>(read('manifest.json').assets)[0] ?? expect.fail('no token')
+  /** Sends as somebody outside the network, such as the issuer of a token. */
+  async function sendAsOutsider(request: { to?: Address; data: Hex }) {
+    await fund(outsider.address)
+    const wallet = createWalletClient({ account: outsider, transport: http(chain.url) })
+    return chain.client.waitForTransactionReceipt({ hash: await wallet.sendTransaction({ ...request, chain: null }) })
+  }
+
+  return {
+    /** Of the node's status page. */
+    port,
+    site: `http://127.0.0.1:${port + portOffsets.site}`,
+    symbol: () => token()[0],
+    /** Six decimals, a blocklist and signed transfers. */
+    async deployUsdc(): Promise<Address> {
+      const address = getAddress(
+        `${(await sendAsOutsider({ data: ownArtifact('AuthorizedStablecoin').bytecode })).contractAddress}`,
+      )
+      // The symbol of an ERC20 is in slot 4: its text, and twice its length.
+      await chain.request('anvil_setStorageAt', address, toHex(4, { size: 32 }), `${toHex('USDC', { size: 31 })}08`)
+      return address
+    },
+    mint: (account: Address, assets: bigint, to = token()[1]) =>
+      sendAsOutsider({
+        to,
+        data: encodeFunctionData({ abi: testStablecoinAbi, functionName: 'mint', args: [account, assets] }),
+      }),
+    /** The edit that every test makes to the network file. */
+    editFile(changes: object = {}): void {
+      const { rules, ...others } = read('network.json')
+      write('network.json', { ...others, rules: { ...rules, challengeWindow: '1 hour' }, settings: QUICK, ...changes })
+    },
     chain,
     endpoint,
     web,
@@ -113,7 +164,7 @@ export async function deployNetwork(startsAt: string, { operatorBond }: { operat
     passHours: async (hours: number) => chain.moveTo(Number((await chain.client.getBlock()).timestamp) + hours * 3_600),
     balanceOf: (account: Address): Promise<bigint> =>
       chain.client.readContract({
-        address: read('manifest.json').assets.nxUSD,
+        address: token()[1],
         abi: erc20Abi,
         functionName: 'balanceOf',
         args: [account],
@@ -124,68 +175,44 @@ export async function deployNetwork(startsAt: string, { operatorBond }: { operat
       rmSync(folder, { recursive: true, force: true })
     },
   }
-  await network.person('deployer')
-  write('parameters.json', { version: 2, preset: 'testnet', asset: 'test token', operatorBond })
-  await nexus('deploy --parameters parameters.json --yes', 'deployer')
+}
+export type Network = Awaited<ReturnType<typeof openWorkplace>>
+
+/** Applies the network file of one organisation, with the test token. */
+export async function deployNetwork(startsAt: string): Promise<Network> {
+  const network = await openWorkplace(startsAt)
+  await network.nexus(`deploy init --organisation Mutual --token test --site ${network.site} --port ${network.port}`)
+  await network.fund(network.addressIn('admin'))
+  network.editFile()
+  await network.nexus('deploy apply --yes', 'admin')
   return network
 }
-export type Network = Awaited<ReturnType<typeof deployNetwork>>
 
-function configure(network: Network, name: string, settings: object): void {
-  const config = network.read(name)
-  network.write(name, { ...config, ...settings, chain: { ...config.chain, ...QUICK_CHAIN } })
+export function configure(network: Network, name: string, settings: Settings): void {
+  network.write(name, mergeSettings(network.read(name), settings))
 }
 
-/** Four operators with a node each, which speak https to each other. The first two run an observatory, and the third a keeper. */
-export async function setUpNodes(network: Network, { bondedFrom }: { bondedFrom?: string } = {}) {
-  const { nexus, read, write, fund, addressIn, web } = network
-  const ports = await freePorts(2 * OPERATORS.length + 3)
-  const take = () => ports.pop() ?? 0
-  const pages = new Map<number, string>()
-  await Promise.all(
-    OPERATORS.map(async n => {
-      const publish = `--publish www/${n} --public-url ${web.url}/${n}`
-      await nexus(`node add --dir node-${n} relayer --url https://127.0.0.1:${take()} ${publish}`)
-      await fund(addressIn(`node-${n}/relayer`))
-      const port = take()
-      write(`node-${n}/node.json`, { ...read(`node-${n}/node.json`), listen: { port } })
-      pages.set(n, `http://127.0.0.1:${port}`)
-      configure(network, `node-${n}/relayer/relayer.json`, {
-        attestation: { takeOverMs: 3_000, roundMs: 500 },
-        packs: { pullMs: 2_000, freshMs: 500, sourceRetryMs: 500 },
-      })
-    }),
-  )
-  const files = OPERATORS.map(n => `node-${n}/relayer/operator.json`).join(' ')
-  const start = bondedFrom ? `--active-from ${bondedFrom}` : ''
-  for (const n of bondedFrom ? OPERATORS : [])
-    await nexus(`operator bond ${files} ${start} --operator ${addressIn(`node-${n}/relayer`)} --yes`, 'deployer')
-  await nexus(`deploy operators ${files} ${start} --yes`, 'deployer')
-  if (bondedFrom) await network.moveTo(bondedFrom)
-  await Promise.all(OPERATORS.map(n => nexus(`operator peers ${files} --config node-${n}/relayer/relayer.json`)))
-  const observatories = await Promise.all(
-    [1, 2].map(async n => {
-      const port = take()
-      await nexus(`node add --dir node-${n} observatory --operator node-${n}/relayer --port ${port}`)
-      configure(network, `node-${n}/observatory/observatory.json`, { sourceRetryMs: 2_000, delivery: { retryMs: 500 } })
-      return `http://127.0.0.1:${port}`
-    }),
-  )
-  const keeperPort = take()
-  await nexus(`node add --dir node-3 keeper --port ${keeperPort}`)
-  await fund(addressIn('node-3/keeper'))
-  configure(network, 'node-3/keeper/keeper.json', { retryMs: 1_000 })
+/** The node that apply has written. */
+export function controlNode(network: Network) {
+  const { nexus, read, write, port } = network
+  const page = `http://127.0.0.1:${port}`
   return {
-    observatories,
-    keeper: `http://127.0.0.1:${keeperPort}`,
-    /** Starts all nodes, or starts them again. */
-    start: () =>
-      Promise.all(OPERATORS.map(n => network.start(`node-${n}`, `node run --dir node-${n}`, `${pages.get(n)}/ready`))),
+    observatories: [0, 1].map(n => `http://127.0.0.1:${port + portOffsets.observatories + n}`),
+    /** Starts it, or starts it again. */
+    start: () => network.start('node', 'node run', `${page}/ready`),
     allow: (options: string) =>
-      Promise.all(OPERATORS.map(n => nexus(`operator allow ${options} --config node-${n}/relayer/relayer.json`))),
+      Promise.all(OPERATORS.map(n => nexus(`operator allow ${options} --config node/operator-${n}/relayer.json`))),
+    /** Ends an operator and its observatory, until the next apply. */
+    async loseOperator(n: number): Promise<void> {
+      const node = read('node/node.json')
+      const roles = Object.entries(node.roles).filter(([name]) => !name.startsWith(`operator-${n}`))
+      write('node/node.json', { ...node, roles: Object.fromEntries(roles) })
+      const { listen } = read(`node/operator-${n}/relayer.json`)
+      await eventually(`operator ${n} to stop`, async () => (await isFree(listen.port)) || undefined)
+    },
   }
 }
-export type Nodes = Awaited<ReturnType<typeof setUpNodes>>
+export type Nodes = ReturnType<typeof controlNode>
 
 /** Shillings for one token. */
 export const RATE = 129
@@ -216,13 +243,13 @@ export async function setUpPayments(network: Network) {
     `pay sandbox sandbox --provider mobile-money --port ${sandboxPort}`,
     `${sandbox}/answers`,
   )
-  await nexus(`deploy mint ${provider} --amount "30000 nxUSD" --yes`, 'provider')
-  await nexus('fiat deposit "30000 nxUSD" --yes', 'provider')
+  await network.mint(network.addressIn('provider'), 30_000_000_000n)
+  await nexus(`fiat deposit "30000 ${network.symbol()}" --yes`, 'provider')
 
   for (const [index, port] of memberPorts.entries()) {
-    const node = `node-${index + 2}`
+    const operator = `node/operator-${index + 2}`
     write(`member-${port}/member.json`, {
-      account: keyOf(`${node}/relayer`),
+      account: keyOf(operator),
       chain,
       listen: { port },
       databaseFile: 'member.db',
@@ -234,7 +261,7 @@ export async function setUpPayments(network: Network) {
       `http://127.0.0.1:${port}/ready`,
     )
     const [, feeds = ''] = /"feeds":(\[.*?\])/.exec(readFileSync(file(`member-${port}.log`), 'utf8')) ?? []
-    configure(network, `${node}/relayer/relayer.json`, { signedElsewhere: JSON.parse(feeds) })
+    configure(network, `${operator}/relayer.json`, { signedElsewhere: JSON.parse(feeds) })
   }
   write('bridge/bridge.json', {
     account: keyOf('provider'),
@@ -244,7 +271,7 @@ export async function setUpPayments(network: Network) {
     payments,
     vault: { folder: file('.nexus/payees'), keyFile: file('.nexus/payees.key') },
     purpose: 'Relief',
-    accepts: [{ asset: assets.nxUSD, decimals: 6, rate: `${RATE}` }],
+    accepts: [{ asset: assets[network.symbol()], decimals: 6, rate: `${RATE}` }],
     members: memberPorts.map(port => `http://127.0.0.1:${port}`),
     retryMs: 1_000,
   })
