@@ -53,7 +53,7 @@ export interface NetworkPlan {
   warnings: string[]
   /** Fees at the present price, and what goes to services and bonds. */
   cost: { feesWei: bigint; servicesWei: bigint; assets: bigint; text: string }
-  /** What the admin still lacks, with twice the fees. Null if it has enough. */
+  /** What the admin should be sent, with a margin for fees. Null if it has enough. */
   shortfall: { wei: bigint; assets: bigint; text: string } | null
 }
 
@@ -148,8 +148,10 @@ async function readCost(world: World, items: readonly Item[]): Promise<Pick<Netw
   const lack = (needed: bigint, held: bigint) => (needed > held ? needed - held : 0n)
   const held =
     contracts && file.token === 'test token' ? TEST_TOKEN_SUPPLY : await readBalance(world, asset.address, file.admin)
+  const missingWei = lack(feesWei * FEE_MARGIN + servicesWei, await client.getBalance({ address: file.admin }))
   const lacking = {
-    wei: lack(feesWei * FEE_MARGIN + servicesWei, await client.getBalance({ address: file.admin })),
+    // It asks for more than it needs, so that a higher fee until the apply takes no second funding.
+    wei: missingWei > 0n ? missingWei + feesWei : 0n,
     assets: lack(assets, held),
   }
   const amounts = [

@@ -15,6 +15,6 @@ export async function checkHandOver({ client, manifest }: Network): Promise<Find
   return bad(
     'hand-over',
     `${admins.join(', ') || 'nobody'} can give every role, and the manifest names ${safe ? `the Safe ${safe}` : 'no institutions'}`,
-    'whoever deployed the network runs `nexus deploy hand-over seats.json`, after the other steps',
+    'whoever deployed the network runs `nexus deploy hand-over seats.json`, after the other steps. With a network file, add "seats" and apply instead',
   )
 }
