@@ -127,8 +127,8 @@ describe('the main job, with the installed package and no script', () => {
 
   it('sells to a holder and to a list of households', async () => {
     const { nexus, json } = network
-    const open = async (file: string) => {
-      const { poolId } = (await json(`pool offer ${file} --yes`, 'admin')).effects
+    const open = async (file: string, verb = 'offer') => {
+      const { poolId } = (await json(`pool ${verb} ${file} --yes`, 'admin')).effects
       await nexus(`pool deposit ${poolId} --amount "5000 USDC" --yes`, 'admin')
       return poolId
     }
@@ -138,7 +138,7 @@ describe('the main job, with the installed package and no script', () => {
     network.write('april.json', { ...network.read('drought.json'), season: '04-01..04-30' })
     const sale = `--asset USDC --manager ${seller} --starts-at 2027-02-02T00:00:00Z --complaint-bond "100 USDC"`
     await nexus(`cover pool april.json --year 2027 ${sale} --out april-pool.json`)
-    const april = await open(`april-pool.json --source open-meteo=${guide.mirror}`)
+    const april = await open(`april-pool.json --source open-meteo=${guide.mirror}`, 'create')
     await network.moveTo('2027-02-02T00:00:00Z')
     await guide.follow('3. Sell a cover', 1)
     expect(guide.typed, 'the commands up to a sold cover').to.have.length.at.most(10)

@@ -55,6 +55,7 @@ export async function openGuide(network: Network) {
     if (!typed.at(-2)?.startsWith('nexus node join'))
       return network.start('node', 'node run', `http://127.0.0.1:${network.port}/ready`)
     configure(network, 'partner/relayer/relayer.json', QUICK.relayer)
+    configure(network, 'partner/observatory/observatory.json', QUICK.observatory)
     await network.start('partner', 'node run --dir partner', `http://127.0.0.1:${partnerPort}/health`)
   }
 
