@@ -139,7 +139,9 @@ describe('plan and apply', () => {
 
   it('writes a file that fits the published JSON Schema', () => {
     const published = JSON.parse(readFileSync('standards/network.schema.json', 'utf8'))
-    expect(published).to.deep.equal(JSON.parse(JSON.stringify(createJsonSchema())))
+    expect(published, 'copy the one that `nexus deploy init` writes').to.deep.equal(
+      JSON.parse(JSON.stringify(createJsonSchema())),
+    )
     const isValid = new Ajv2020({ validateFormats: false }).compile(read('network.schema.json'))
     expect([isValid(read('network.json')), isValid({ ...read('network.json'), operators: [] })]).to.deep.equal([
       true,
