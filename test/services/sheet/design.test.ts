@@ -156,6 +156,8 @@ describe('a term sheet', () => {
     const two = await requireSinglePlace(study({ gauges: gauges(2) }, stations(pair)))
     expect(dollars(two)[0]).to.equal(10)
     expect(findings(two).join()).to.include('Use three gauges')
+    const normal = study({ gauges: gauges(2), index: 'sum(rain) - mean(years(sum(rain), -2, -1))' }, stations(pair))
+    expect(await requireSinglePlace(normal).catch(String)).to.include('years and spi cannot read gauges')
   })
 
   it('pays early only where later days cannot lower the payout, and refuses terms that were edited apart from the feed', async () => {

@@ -6,6 +6,8 @@ import { namedSource, namedSources } from '@nexus/evidence/packs/named-sources'
 import { sourceDelaySeconds } from '@nexus/evidence/packs/source-delay'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
+import { readsOtherYears } from '../../../../oracles/models/expression/check.ts'
+import { listNodes, listVariables } from '../../../../oracles/models/expression/syntax.ts'
 import type { Report } from '../backtest/report.ts'
 import type { Design } from '../design/design.ts'
 import { feedOfDesign } from '../design/named-feed.ts'
@@ -27,11 +29,23 @@ export const lastingMinutes = ({ metric, lastsMinutes = DEFAULT_LASTING_MINUTES 
 /** @throws NexusError `wrong-source`, `unknown-source`, `bad-param` */
 export function phaseSource(builtIn: Catalogue, priced: Priced, phase: DesignPhase): FeedDataset {
   const catalogue = withDesignPack(builtIn, priced.design.written.pack)
+  requireSeasonOnly(priced.design, phase)
   const sources = [...compile(phase.params).variables.keys()].map(name => [
     name,
     { ...mainSource(catalogue, priced, name), fallback: fallbackSource(catalogue, priced, name) },
   ])
   return variablesSource(Object.fromEntries(sources))
+}
+
+/** Operators read gauges for the season only, so an index on their other years could never pay. */
+function requireSeasonOnly({ gauges, sheet }: Design, { name, params }: DesignPhase): void {
+  if (!gauges) return
+  const ofOtherYears = listNodes(compile(params).root).filter(readsOtherYears).flatMap(listVariables)
+  if (ofOtherYears.some(variable => sheet?.variables[variable]?.quantity === gauges.metric))
+    throw inputError(
+      'wrong-source',
+      `${name}: years and spi cannot read gauges. Write the normal into the index as a number`,
+    )
 }
 
 function mainSource(catalogue: Catalogue, { design, source, readers }: Priced, name: string): VariableSource {
