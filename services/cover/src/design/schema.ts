@@ -3,6 +3,7 @@ import { versionsSchema } from '@nexus/evidence/packs/versions'
 import { explainIssues } from '@nexus/kit/issues'
 import { z } from 'zod'
 import { designPackSchema } from '../marketplace/design.ts'
+import { pricingSchema } from '../pricing/settings.ts'
 import {
   gapsSchema,
   languageSchema,
@@ -14,7 +15,6 @@ import {
   variablesSchema,
   words,
 } from '../sheet/schema.ts'
-import { pricingSchema } from '../pricing/settings.ts'
 import { coordinatesSchema } from '../terms/offer-document.ts'
 import type { JsonText } from './json-text.ts'
 import type { Problems } from './problems.ts'

@@ -27,9 +27,9 @@ import {
   spanText,
 } from '@nexus/cover/backtest/report'
 import { phaseIndex } from '@nexus/cover/design/phase'
-import { gapsText } from '@nexus/cover/sheet/gap-report'
 import { PRICES_CAPTION, priceRows } from '@nexus/cover/pricing/tables'
 import { portfolioPriceText, priceBasisText, priceWarnings } from '@nexus/cover/pricing/text'
+import { gapsText } from '@nexus/cover/sheet/gap-report'
 import { printable } from '@nexus/kit/printable'
 
 export const backtestDocument = (report: Report, files: readonly string[]) => ({ ...describeBacktest(report), files })

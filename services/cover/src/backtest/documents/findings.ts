@@ -1,6 +1,6 @@
 import { phaseIndex } from '../../design/phase.ts'
-import { gapsText } from '../../sheet/gap-report.ts'
 import { priceBasisText, priceWarnings } from '../../pricing/text.ts'
+import { gapsText } from '../../sheet/gap-report.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
 import { moneyText } from '../money.ts'

@@ -1,7 +1,7 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatDay } from '../../../../../oracles/shared/calendar.ts'
-import { gapsText, yearsByStep } from '../../sheet/gap-report.ts'
 import { priceWarnings } from '../../pricing/text.ts'
+import { gapsText, yearsByStep } from '../../sheet/gap-report.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
