@@ -26,6 +26,7 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
 
     uint8 private constant SENIOR = 1;
     uint256 private constant MAX_POOLS = 16;
+    uint256 private constant MAX_COUPON_STEP_BPS = 200;
     uint256 private constant NOTICE_SECONDS = 14 days;
     uint256 private constant ONE_BPS = 10_000;
 
@@ -94,6 +95,7 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
         if (address(later.asset) != address(state.asset))
             revert Facilities_OtherAsset(address(state.asset), address(later.asset));
         if (later.sellersHash != state.sellersHash) revert Facilities_OtherSellers(next);
+        if (!_keepsLayers(_terms[facility], _terms[next])) revert Facilities_OtherLayers(next);
         uint40 rollsFrom = (block.timestamp + NOTICE_SECONDS).toUint40();
         if (later.closesAt <= rollsFrom) revert Facilities_NextClosesTooSoon(next, later.closesAt, rollsFrom);
         (state.next, state.rollsFrom) = (next, rollsFrom);
@@ -245,6 +247,13 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
         for (uint256 i = 0; i < sellers.length; ++i) {
             if (i == 0 || sellers[i] != sellers[i - 1]) sellersHash = keccak256(abi.encode(sellersHash, sellers[i]));
         }
+    }
+
+    /// @dev A curator could otherwise deposit in one layer, and give it the capital that followers roll into the other.
+    function _keepsLayers(FacilityTerms storage last, FacilityTerms storage next) private view returns (bool) {
+        if (next.maxSeniorPercent == 0) return true;
+        uint256 stepBps = Math.max(last.couponBps, next.couponBps) - Math.min(last.couponBps, next.couponBps);
+        return next.maxSeniorPercent <= last.maxSeniorPercent && stepBps <= MAX_COUPON_STEP_BPS;
     }
 
     function _canRoll(address facility, address account) private view returns (bool) {

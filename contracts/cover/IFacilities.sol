@@ -75,6 +75,8 @@ interface IFacilities {
     error Facilities_BadAllocations();
     error Facilities_OtherAsset(address expected, address given);
     error Facilities_OtherSellers(address next);
+    /// @notice The next facility raises the cap of senior capital, or moves the coupon by more than 200 basis points.
+    error Facilities_OtherLayers(address next);
     error Facilities_DepositsClosed(address facility, uint256 closesAt);
     error Facilities_NoRoom(address facility, uint256 assets, uint256 roomAssets);
     /// @notice Nobody could get back what goes to this address.
@@ -104,7 +106,7 @@ interface IFacilities {
     function setOrder(address facility, bool isStanding) external;
 
     /// @notice Names the facility that standing orders roll into after 14 days. Only for the curator, from `closesAt` on.
-    /// The next facility has the same token and sellers. Naming another one during the notice starts the notice again.
+    /// The next facility has the same token and sellers, and similar layers. Naming another one during the notice starts the notice again.
     function nameNext(address facility, address next) external;
 
     /// @notice Moves what is due to an account with a standing order into the same layer of the next facility, as far as that has room.

@@ -730,6 +730,7 @@ export type ContractErrorName =
   | 'Facilities_NothingDue'
   | 'Facilities_NoticeEnded'
   | 'Facilities_OtherAsset'
+  | 'Facilities_OtherLayers'
   | 'Facilities_OtherSellers'
   | 'Facilities_PoolHasSenior'
   | 'Facilities_PoolStarted'

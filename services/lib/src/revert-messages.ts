@@ -261,6 +261,8 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Pool ${pool} has a senior layer of its own, which would be paid before the facility. Open it without one.`,
   Facilities_NoSeller: pool => `Pool ${pool} has no seller yet. Its manager consents with \`nexus pool accept\`.`,
   Facilities_OtherSellers: next => `The pools of ${next} have other sellers. Orders roll only to the same sellers.`,
+  Facilities_OtherLayers: next =>
+    `Orders cannot roll into ${next}: it raises the cap of senior capital, or moves the coupon by more than 2 points.`,
   Facilities_DepositsClosed: (facility, closesAt) =>
     `Facility ${facility} took deposits until ${at(closesAt)}. What did not roll can be collected.`,
   Facilities_NoRoom: (facility, _, room) =>

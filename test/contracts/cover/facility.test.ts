@@ -64,7 +64,7 @@ describe('Facilities', () => {
     await refuses(facilities.connect(bob).deposit(id, 1, bob), 'DepositsClosed')
   })
 
-  it('lets no curator roll money to its own contract, token or seller (INV-FAC-3)', async () => {
+  it('lets no curator roll money to its own contract, token, seller or layer (INV-FAC-3)', async () => {
     const { w, facilities, first, next, nextPool, refuses } = await loadFixture(fixture)
     const name = (facility: string) => facilities.connect(carol).nameNext(first, facility)
     await refuses(name(next), 'StillFunding')
@@ -84,6 +84,10 @@ describe('Facilities', () => {
     )
     const foreign = await openSeasonPool(w, 1, 1, { asset: carol.address })
     await refuses(name(await openFacility(w, [[foreign, 10_000]])), 'OtherAsset')
+    for (const changes of [{ couponBps: 601 }, { couponBps: 199 }, { maxSeniorPercent: 201 }])
+      await refuses(name(await openFacility(w, [[nextPool, 10_000]], changes)), 'OtherLayers')
+    await goTo(seasonStart(w, 1) - NOTICE - DAY)
+    await name(await openFacility(w, [[nextPool, 10_000]], { couponBps: 600, maxSeniorPercent: 100 }))
     await goTo(seasonStart(w, 1) - NOTICE)
     await refuses(name(next), 'NextClosesTooSoon')
   })

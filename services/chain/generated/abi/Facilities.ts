@@ -16,6 +16,7 @@ export const facilitiesAbi = [
   {"inputs":[{"internalType":"address","name":"facility","type":"address"},{"internalType":"address","name":"account","type":"address"}],"name":"Facilities_NothingDue","type":"error"},
   {"inputs":[{"internalType":"address","name":"facility","type":"address"},{"internalType":"uint256","name":"rollsFrom","type":"uint256"}],"name":"Facilities_NoticeEnded","type":"error"},
   {"inputs":[{"internalType":"address","name":"expected","type":"address"},{"internalType":"address","name":"given","type":"address"}],"name":"Facilities_OtherAsset","type":"error"},
+  {"inputs":[{"internalType":"address","name":"next","type":"address"}],"name":"Facilities_OtherLayers","type":"error"},
   {"inputs":[{"internalType":"address","name":"next","type":"address"}],"name":"Facilities_OtherSellers","type":"error"},
   {"inputs":[{"internalType":"uint256","name":"poolId","type":"uint256"}],"name":"Facilities_PoolHasSenior","type":"error"},
   {"inputs":[{"internalType":"uint256","name":"poolId","type":"uint256"},{"internalType":"uint256","name":"startsAt","type":"uint256"}],"name":"Facilities_PoolStarted","type":"error"},

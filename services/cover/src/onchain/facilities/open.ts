@@ -15,6 +15,7 @@ import { type FacilityOutlook, readOutlook } from './outlook.ts'
 import { type Allocation, describeFacility, type FacilityTerms, facilitiesContract, isFacility } from './read.ts'
 
 const MAX_POOLS = 16
+const MAX_COUPON_STEP_BPS = 200
 const MAX_UINT16 = 65_535
 
 export interface FacilityDraft extends Omit<FacilityTerms, 'allocations'> {
@@ -124,6 +125,10 @@ async function checkSuccession(network: Readable, account: Address, after: Addre
   if (last.next && last.readAt >= last.next.rollsFrom)
     throw refuse(`its orders roll into ${last.next.facility} already`)
   if (!isAddressEqual(last.asset.address, next.asset.address)) throw refuse('it has another token')
+  if (next.maxSeniorPercent > last.maxSeniorPercent)
+    throw refuse(`its senior capital must stay within ${last.maxSeniorPercent} % of the junior capital`)
+  if (next.maxSeniorPercent > 0 && Math.abs(next.couponBps - last.couponBps) > MAX_COUPON_STEP_BPS)
+    throw refuse(`its coupon must be within 2 points of ${last.couponBps / 100} %`)
   const closing = formatUtcSeconds(next.closesAt)
   if (next.closesAt <= last.readAt + NOTICE_SECONDS)
     throw refuse(`its first pool starts on ${closing}, within the notice of 14 days. Open pools that start later`)
