@@ -184,6 +184,22 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       expect(await w.states(aepId)).to.deep.equal([state])
     })
 
+  for (const [licence, state] of [
+    ['proprietary', 'disputed'],
+    ['none', 'anchored'],
+    ['CC0-1.0', 'anchored'],
+  ] as const)
+    it(`finds a true value of level 3 ${state} in the end, if its own licence is ${licence}`, async () => {
+      w.source.licence = licence
+      await w.fund(2)
+      const packs = [await w.anchor({ day: 0, eql: 3 }), await w.anchor({ value: 315n, eql: 3 })]
+      await w.pass()
+      expect(await w.states(...packs)).to.deep.equal(['anchored', 'anchored'])
+      await w.clock.moveBy(w.challengeSeconds / 2)
+      await w.pass()
+      expect(await w.states(...packs), 'no cover pays on the first').to.deep.equal(['anchored', state])
+    })
+
   it('does not dispute because a live source was wrong for a moment', async () => {
     Object.assign(w.source, { rain: '3.1', isLive: true })
     await w.fund(1)

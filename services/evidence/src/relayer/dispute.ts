@@ -7,12 +7,13 @@ import { type Head, headOf } from '@nexus/runtime/chain'
 import { errorFields } from '@nexus/runtime/log'
 import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
 import type { Sender } from '@nexus/runtime/sender'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { type Blocked, extendDisputes, holdCommittee, openDisputes } from './disputes/act.ts'
 import { createDisputeAlarms, type Findings, NOTHING_FOUND } from './disputes/alarms.ts'
 import { watchBonds } from './disputes/bonds.ts'
 import { type CheckerDeps, createChecker } from './disputes/checker.ts'
 import { type Contracts, openContracts } from './disputes/contracts.ts'
-import { isUrgent, type Lie, planCommitteeHolds, planDisputes, type Rules } from './disputes/policy.ts'
+import { isLie, type Lie, planCommitteeHolds, planDisputes, type Rules } from './disputes/policy.ts'
 import { readSettings, readStandings, type WatchedAnchor } from './disputes/standing.ts'
 
 export interface DisputeDeps extends CheckerDeps {
@@ -24,10 +25,15 @@ export interface DisputeDeps extends CheckerDeps {
   maxOpen: number
 }
 
+/** The sold covers that an anchor's window can pay. */
+export type FindCovers = (anchor: AnchorRecord) => readonly SoldWindow[]
+
 export interface WatchDeps extends Omit<DisputeDeps, 'contract'> {
   contracts: Contracts
   /** Puts the anchors first that can move the most money. Left out, the oldest are first. */
   rank?(anchors: AnchorRecord[]): Promise<AnchorRecord[]>
+  /** Left out, no cover is known to be at stake. */
+  readCovers?(): Promise<FindCovers>
 }
 
 /** So long after it became final, false evidence is still an alarm. */
@@ -55,17 +61,19 @@ export function watchAnchors(deps: WatchDeps) {
     return undecided
   }
 
-  function classify(anchors: readonly WatchedAnchor[], rules: Rules): Omit<Findings, 'blocked'> {
+  async function classify(anchors: readonly WatchedAnchor[], rules: Rules): Promise<Omit<Findings, 'blocked'>> {
+    const findCovers = anchors.length > 0 ? await deps.readCovers?.() : undefined
     const lies: Lie[] = []
     const unchecked: Lie[] = []
     for (const anchor of anchors) {
       const { aepId, state, finalAt } = anchor
-      const { verdict, reason = checker.failure(aepId) } = checker.contradiction(aepId) ?? {}
+      const contradiction = checker.contradiction(aepId)
+      const { verdict, reason = checker.failure(aepId) } = contradiction ?? {}
       const isOverdue = finalAt - rules.now <= rules.challengeSeconds * (1 - QUIET_SHARE)
-      const isFalse = verdict === 'false' || (verdict === 'suspected' && isUrgent(anchor, rules))
+      const isFalse = contradiction && isLie(anchor, contradiction, findCovers?.(anchor) ?? [], rules)
       if (reason && isFalse) lies.push({ ...anchor, reason })
       else if (isFinal(state) && checker.wasTried(aepId)) checker.forget(aepId)
-      else if (verdict === 'revised')
+      else if (verdict === 'revised' || verdict === 'filled')
         unchecked.push({ ...anchor, reason: `${reason}; the publisher may have revised its data` })
       else if (reason && isOverdue && !isFinal(state)) unchecked.push({ ...anchor, reason })
     }
@@ -121,7 +129,7 @@ export function watchAnchors(deps: WatchDeps) {
       }
       settings ??= await readSettings(chain, head, contracts.registry)
       const rules = { ...settings, now: head.timestamp }
-      const { lies, unchecked } = classify(anchors, rules)
+      const { lies, unchecked } = await classify(anchors, rules)
       setAlarms({ lies, unchecked, blocked: await act(head, lies, rules) })
     },
   }

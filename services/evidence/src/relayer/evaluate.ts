@@ -3,14 +3,13 @@ import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { IndexResult, Observation, Window } from '@nexus/kit/observation'
 import type { Registry } from '@nexus/runtime/registry'
-import { codeOfFeed } from '../aep/catalogued.ts'
 import type { Claims, InputsDocument } from '../aep/documents.ts'
-import { eqlOf } from '../aep/eql.ts'
 import { readDocument } from '../aep/pack.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { EXPRESSION } from '../packs/expression.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { isProvisional } from '../packs/provisional.ts'
+import { computeLevel } from './own-level.ts'
 import type { Compute, OwnReading, OwnReadings } from './own-reading.ts'
 import { isInReach, lastInReach, MOST_SEQUENCES_AHEAD } from './sequences.ts'
 import { withRecordsOf } from './signed-records.ts'
@@ -122,9 +121,6 @@ async function revisionDifferences({ registry }: EvaluateDeps, claims: Claims, w
   return [{ check: 'revision', mine: `${before} is anchored already`, theirs: now }]
 }
 
-/** As `nexus up` and `nexus operator init` write it for a file of which the operator has not said the licence. */
-const NOT_STATED = 'none'
-
 /** Where the pack says something else than the source that we obtained ourselves. */
 function sourceDifferences(
   catalogue: Catalogue,
@@ -132,7 +128,7 @@ function sourceDifferences(
   claims: Claims & Pick<InputsDocument, 'inputs'>,
   own: OwnReading,
 ): Difference[] {
-  const { dataset, result, inputs, isWrong = false } = own
+  const { dataset, result, isWrong = false } = own
   const byId = new Map(dataset.observations.map(observation => [observation.id, observation]))
   // A rule can hold for several reasons, and operators need not reach the same sources. The value must be our own, and the
   // readings that the pack gives for it must be in our copy.
@@ -141,23 +137,7 @@ function sourceDifferences(
     feed.source.adapter === PLAN || feed.model === EXPRESSION ? claims.observations.map(({ id }) => id) : result.used
   const used = ids.flatMap(id => byId.get(id) ?? [])
   const ofPack = (name: string) => claims.inputs.find(one => one.name === name) ?? claims.inputs[0]
-  const eql = eqlOf({
-    inputs: inputs.map(({ name, url, licence, retrievedAt, sha256, bytes }) => ({
-      name,
-      adapter: feed.source.adapter,
-      url,
-      // Who obtained the data knows that it can. Under which licence, the pack says, unless the operator has said it.
-      licence: licence === NOT_STATED ? (ofPack(name)?.licence ?? null) : licence,
-      retrievedAt,
-      sha256,
-      bytes: bytes.length,
-    })),
-    claims: { uncertainty: feed.uncertainty, quality: result.quality, observations: used },
-    model: {
-      catalogue: codeOfFeed(catalogue, feed).catalogue,
-      model: { version: feed.modelVersion },
-    },
-  })
+  const eql = computeLevel(catalogue, feed, own, used, name => ofPack(name)?.licence ?? null)
   return [
     ...differ('value', result.index.scaled ?? 'missing', claims.index.scaled),
     ...observationDifferences(used, claims.observations),

@@ -56,6 +56,8 @@ export interface SoldWindow {
   from: number
   to: number
   paysAnyReading: boolean
+  /** Left out, it accepts any evidence. */
+  accepts?: Pick<Part, 'minEql' | 'acceptsProvisional'> | undefined
   /** Those of an any-reading product. Pools of the first version state none: every window inside the period pays there. */
   windows?: Windows | undefined
   /** The step of cumulative readings. `windows` then has only the closing one, which alone is owed. */

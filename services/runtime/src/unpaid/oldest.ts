@@ -145,6 +145,7 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
         from: part.from,
         to: part.to,
         paysAnyReading: part.acceptsParts,
+        accepts: { minEql: part.minEql, acceptsProvisional: part.acceptsProvisional },
         expiresAt,
         waitsSince: dueAt !== undefined && dueAt <= now && now < expiresAt ? dueAt : undefined,
         soldAssets: sale?.soldAssets ?? 0n,

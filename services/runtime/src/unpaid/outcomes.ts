@@ -62,6 +62,7 @@ function windowsOf({ id, terms, sale }: TermsCover, timelines: readonly ProductT
       from,
       to,
       paysAnyReading,
+      accepts: { minEql: product.minEql, acceptsProvisional: product.acceptsProvisional },
       expiresAt,
       waitsSince: waitsSince !== undefined && waitsSince <= now && now < expiresAt ? waitsSince : undefined,
       soldAssets: sale.soldAssets,

@@ -68,6 +68,7 @@ export function createReplacementsCheck({ registry, listLies, listedIn }: Replac
           ...sale,
           coverId: toHex(id, { size: 32 }),
           paysAnyReading: false,
+          accepts: { minEql: product.minEql, acceptsProvisional: product.acceptsProvisional },
           expiresAt,
           waitsSince: isMeasured ? undefined : voidedAt,
         },

@@ -27,9 +27,10 @@ interface Source {
   rain: string | null
   isLive: boolean
   isDown: boolean
+  licence: string
   requests: number
 }
-const HEALTHY: Source = { rain: '31.5', isLive: false, isDown: false, requests: 0 }
+const HEALTHY: Source = { rain: '31.5', isLive: false, isDown: false, licence: ORIGIN.licence, requests: 0 }
 
 export type Watching = Awaited<ReturnType<typeof startWatching>>
 
@@ -56,7 +57,14 @@ export async function startWatching(cluster: Network) {
     const bytes = new TextEncoder().encode(village.table(source.rain))
     const retrievedAt = formatUtcSeconds(await clock.nowSeconds())
     return [
-      { ...ORIGIN, name: 'village-rain.csv', bytes, retrievedAt, obtained: source.isLive ? 'own-fetch' : 'own-copy' },
+      {
+        url: ORIGIN.url,
+        licence: source.licence,
+        name: 'village-rain.csv',
+        bytes,
+        retrievedAt,
+        obtained: source.isLive ? 'own-fetch' : 'own-copy',
+      },
     ]
   }
 
@@ -108,7 +116,7 @@ export async function startWatching(cluster: Network) {
       }
     },
     /** Day 1 is the cover's. A pack that is shown is in the relayer's archive. */
-    async anchor({ value = 0n, day = 1, isProvisional = false, isShown = false }): Promise<Hex> {
+    async anchor({ value = 0n, day = 1, eql = 1, isProvisional = false, isShown = false }): Promise<Hex> {
       const aepRoot = keccak256(toHex(++sequence))
       const to = village.from + day * DAY
       const report = {
@@ -118,7 +126,7 @@ export async function startWatching(cluster: Network) {
         from: to - DAY,
         to,
         sequence,
-        eql: 1,
+        eql,
         flags: Number(isProvisional),
       }
       await anchorReport(cluster, report, { signing: 5, configVersion })

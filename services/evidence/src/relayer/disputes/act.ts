@@ -63,9 +63,10 @@ export async function openDisputes(deps: ActDeps, head: Head, lies: readonly Lie
   const { bonds, allowance, summary, remedy } = await readFunds(deps.chain, head, contract, deps.operator)
   const pending = lies.length - waiting.length
   const affordable = waiting.slice(0, Math.max(0, Math.min(bonds, room) - pending))
+  const shortage = bonds === 0 ? summary : `${summary}, which other disputes need`
   const blocked = block(
     waiting.slice(affordable.length),
-    bonds <= room ? `${summary}. ${remedy}` : 'as many disputes are open as disputes.maxOpen allows. Raise it.',
+    bonds <= room ? `${shortage}. ${remedy}` : 'as many disputes are open as disputes.maxOpen allows. Raise it.',
   )
   const approved = Number(allowance / contract.bondAssets)
   if (approved === 0 && pending === 0) return [...approve(deps, head, contract, allowance, affordable), ...blocked]

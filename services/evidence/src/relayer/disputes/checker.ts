@@ -47,6 +47,8 @@ export interface CheckerDeps {
     /** Those that the configuration names. */
     listed: readonly Hex[] | undefined
     compute: Compute
+    /** The highest evidence level that a reading supports. */
+    maxLevel?(feed: FeedSpec, own: OwnReading): number
   }
 }
 
@@ -156,23 +158,34 @@ export function createChecker(deps: CheckerDeps) {
     return gaps.explains(feed, anchor, own, await recomputePack(anchor, feed))
   }
 
+  /** For an anchor with a true value. A level below ours pays nothing that silence would not, and a cap can demand it. */
+  function judgeLevel(anchor: AnchorRecord, feed: FeedSpec, own: OwnReading, now: number): void {
+    const eql = Math.max(1, feeds?.maxLevel?.(feed, own) ?? anchor.eql)
+    const reason = `own source gives evidence level ${eql}, the anchored report says ${anchor.eql}`
+    if (anchor.eql <= eql) agree(anchor.aepId)
+    else ledger.contradict(anchor.aepId, { reason, dataAt: now, sinceMs: clock.nowMs(), verdict: 'overrated', eql })
+  }
+
   async function judge(anchor: AnchorRecord, attempt: Attempts, feed: FeedSpec, own: OwnReading, now: number) {
     const { aepId, value, provisional } = anchor
     const blockNumber = BigInt(anchor.blockNumber)
     attempt.anchoredAt ??= Number((await readChain(() => chain.client.getBlock({ blockNumber }))).timestamp)
     const { anchoredAt } = attempt
-    const found = compareAnchor(feed, { value, provisional, anchoredAt }, await addSignedRecords(anchor, feed, own))
+    const merged = await addSignedRecords(anchor, feed, own)
+    // Its value was confirmed, whatever the publisher has changed since.
+    if (ledger.contradiction(aepId)?.verdict === 'overrated') return judgeLevel(anchor, feed, merged, now)
+    const found = compareAnchor(feed, { value, provisional, anchoredAt }, merged)
     attempt.failure = found.kind === 'unknown' ? found.reason : undefined
-    if (found.kind === 'agrees') return agree(aepId)
+    if (found.kind === 'agrees') return judgeLevel(anchor, feed, merged, now)
     const isExplained = await explainByGaps(anchor, anchoredAt, feed, own)
-    if (isExplained === 'yes') return agree(aepId)
+    if (isExplained === 'yes') return judgeLevel(anchor, feed, merged, now)
     if (found.kind === 'unknown') return
     const retrievedAt = Math.max(...own.inputs.map(input => Date.parse(input.retrievedAt) / 1_000))
     const { dataAt = Math.min(now, retrievedAt), sinceMs = clock.nowMs() } = ledger.contradiction(aepId) ?? {}
     const confirmAtMs = sinceMs + (isLive(own) ? deps.confirmMs : 0)
     let verdict: Contradiction['verdict'] = 'suspected'
     const isLater = dataAt > anchoredAt + SAME_EDITION_SECONDS
-    if (isLater && isExplained === 'perhaps') verdict = 'revised'
+    if (isLater && isExplained === 'perhaps') verdict = 'filled'
     else if (found.kind === 'differs') {
       if (isLater && (await isRevisable(anchor, feed))) verdict = 'revised'
       else if (clock.nowMs() >= confirmAtMs) verdict = 'false'

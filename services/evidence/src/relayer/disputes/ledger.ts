@@ -25,8 +25,13 @@ export interface Contradiction {
   dataAt: number
   /** When this operator first saw that. */
   sinceMs: number
-  /** `suspected`: our source may be lagging. `revised`: the publisher may have changed its data after the anchor. */
-  verdict: 'suspected' | 'false' | 'revised'
+  /**
+   * `suspected`: our source may be lagging. `revised`, `filled`: the publisher may have changed its data, or filled a gap, after the
+   * anchor. `overrated`: the value is ours, but its level is higher.
+   */
+  verdict: 'suspected' | 'false' | 'revised' | 'filled' | 'overrated'
+  /** Our own level, if the anchor is overrated. */
+  eql?: number
 }
 
 export type Ledger = ReturnType<typeof openLedger>

@@ -1,5 +1,7 @@
 /** What an honest operator does about lies. It needs no chain. */
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { windowKey } from '@nexus/runtime/unpaid/events'
+import type { Contradiction } from './ledger.ts'
 import type { WatchedAnchor } from './standing.ts'
 
 /** An anchor that this operator's data contradict, and that nobody has ruled on. */
@@ -17,6 +19,27 @@ export interface Rules {
 /** The first half of a challenge window is for sources to catch up and for people to help. The second is for getting a transaction in. */
 export const isUrgent = ({ finalAt }: Pick<Lie, 'finalAt'>, { now, challengeSeconds }: Rules): boolean =>
   finalAt - now <= challengeSeconds / 2
+
+/**
+ * Whether a contradiction is worth a bond now. A revision, or another setting, can explain some: those must put a cover at stake.
+ * @param covers the sold covers of the anchor's window
+ */
+export function isLie(
+  anchor: Pick<Lie, 'finalAt' | 'eql' | 'provisional' | 'state'>,
+  { verdict, eql = 0 }: Pick<Contradiction, 'verdict' | 'eql'>,
+  covers: readonly Pick<SoldWindow, 'accepts'>[],
+  rules: Rules,
+): boolean {
+  if (verdict === 'false') return true
+  // A dispute or a hold moves `finalAt` away. The doubt stays, and now needs a ruling.
+  const isContested = anchor.state === 'disputed' || anchor.finalAt - rules.now > rules.challengeSeconds
+  if (verdict === 'suspected') return isUrgent(anchor, rules)
+  if (verdict === 'filled' || !(isContested || isUrgent(anchor, rules))) return false
+  return covers.some(
+    ({ accepts: { minEql, acceptsProvisional } = { minEql: 1, acceptsProvisional: true } }) =>
+      eql < minEql && minEql <= anchor.eql && (acceptsProvisional || !anchor.provisional),
+  )
+}
 
 /**
  * The lies to dispute, in the given order, as far as the bonds go; and the brief disputes to extend, since a stranger who opened one may

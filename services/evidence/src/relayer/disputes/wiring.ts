@@ -9,8 +9,9 @@ import { publishedFeeds, type ReadFeed, storedFeeds } from '../../observatory/pu
 import { revisingService } from '../../packs/revisions.ts'
 import { paysOn } from '../../scope/rules.ts'
 import { disputesSchema } from '../config.ts'
-import { watchAnchors } from '../dispute.ts'
+import { type FindCovers, watchAnchors } from '../dispute.ts'
 import { requireComputable } from '../intake.ts'
+import { computeMaxLevel } from '../own-level.ts'
 import type { Parts } from '../parts.ts'
 import { type Contracts, openContracts } from './contracts.ts'
 
@@ -45,8 +46,10 @@ export function createDisputeLoop(parts: Parts): Pick<LoopOptions, 'idleMs' | 's
       isRevised: async feed => (await revisingService(evaluation.catalogue, feed)) !== null,
       listed: config.feeds,
       compute: evaluation.compute,
+      maxLevel: (feed, own) => computeMaxLevel(evaluation.catalogue, feed, own),
     },
-    rank: anchors => rankBySumInsured(parts, anchors),
+    rank: async anchors => rankBySumInsured(await readCovers(parts), anchors),
+    readCovers: () => readCovers(parts),
   })
   life.add('alarms of disputes', async () => watch.clearAlarms())
   let searchAtMs = 0
@@ -91,15 +94,19 @@ function isServed({ intake, scope }: Parts, feedId: Hex, feed: FeedSpec): boolea
   }
 }
 
-/** Lies that pay nothing must not take the time and the bonds from one that pays. */
-async function rankBySumInsured({ config, registry, unpaid }: Parts, anchors: AnchorRecord[]): Promise<AnchorRecord[]> {
+async function readCovers({ config, registry, unpaid }: Parts): Promise<FindCovers> {
   const head = registry.head()
-  // Without a list of covers, only the order suffers, and `/ready` says so.
+  // Plain lies are disputed without a list of covers too. Doubts stay alarms, and `/ready` says that it is missing.
   const sold = head ? await unpaid.sold(head, 0).catch(() => []) : []
   const listed = sold.filter(({ pool }) => !pool || (config.chain.assets?.includes(pool.asset) ?? true))
   const byFeed = Map.groupBy(listed, ({ feedId }) => feedId)
+  return anchor => (byFeed.get(anchor.feedId) ?? []).filter(cover => paysOn(cover, anchor))
+}
+
+/** Lies that pay nothing must not take the time and the bonds from one that pays. */
+function rankBySumInsured(findCovers: FindCovers, anchors: AnchorRecord[]): AnchorRecord[] {
   const ranked = anchors.map(anchor => {
-    const covers = (byFeed.get(anchor.feedId) ?? []).filter(cover => paysOn(cover, anchor))
+    const covers = findCovers(anchor)
     // Covers of the earlier books state no sum.
     return { anchor, assets: covers.reduce((sum, { soldAssets }) => sum + (soldAssets || 1n), 0n) }
   })
