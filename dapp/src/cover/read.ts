@@ -1,5 +1,5 @@
 import { isFinal } from '@nexus/chain/states'
-import { readingsWithin, stateOf } from '@nexus/cover/onchain/evidence'
+import { readFinality, readingsWithin } from '@nexus/cover/onchain/evidence'
 import { publishedFeed } from '@nexus/cover/onchain/feed'
 import type { Formula } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'
@@ -45,8 +45,8 @@ export async function readSoFar(
   suite: Suite,
   terms: Pick<Terms, 'feedId' | 'from' | 'to' | 'minEql' | 'readings'>,
 ): Promise<Reading | null> {
-  for (const { aepId, value, to, finalAt, isWhole, blockNumber } of await readingsWithin(suite, terms)) {
-    const state = await stateOf(suite, aepId)
+  for (const { aepId, value, to, isWhole, blockNumber } of await readingsWithin(suite, terms)) {
+    const { state, finalAt } = await readFinality(suite, aepId)
     if (state === 'void') continue
     const { timestamp } = await suite.client.getBlock({ blockNumber })
     return { aepId, value, to, finalAt, isWhole, isFinal: isFinal(state), anchoredAt: Number(timestamp) }

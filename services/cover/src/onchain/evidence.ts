@@ -13,6 +13,18 @@ export async function stateOf({ client, manifest }: Readable, aepId: Hex): Promi
   )
 }
 
+/** The state of an anchored pack, and when it is final, with all disputes and holds so far. */
+export async function readFinality(
+  { client, manifest }: Readable,
+  aepId: Hex,
+): Promise<{ state: AnchorState; finalAt: number }> {
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const [{ finalAt }, state] = await reading(() =>
+    client.readContract({ ...registry, functionName: 'anchorOf', args: [aepId] }),
+  )
+  return { state: anchorStateOf(state), finalAt }
+}
+
 /** A reading of the time that terms insure, or of a part of it. */
 export interface ReadingWithin {
   aepId: Hex

@@ -8,7 +8,7 @@ import type { Blocks, Chain, Place } from './facts.ts'
 /** Evidence that somebody disputed. */
 export interface Dispute extends Place {
   aepId: Hex
-  outcome: 'open' | 'evidence stands' | 'evidence was false'
+  outcome: 'open' | 'evidence stands' | 'evidence was false' | 'voided with its committee'
 }
 
 export interface Complaint extends Place {
@@ -25,12 +25,15 @@ const rangeOf = ({ manifest }: Chain, { last }: Blocks) =>
 /** All that were opened in the period, with what became of them by its end. */
 export async function disputesIn(chain: Chain, blocks: Blocks): Promise<Dispute[]> {
   const { events, anchors } = await readPastAnchors(chain, blocks)
+  // A proof against another pack of its committee voids a pack too, and says nothing about its value.
+  const refuted = new Set(events.flatMap(event => (event.eventName === 'AepVoided' ? [event.args.aepId] : [])))
   return events
     .filter(event => event.eventName === 'AepDisputed')
     .filter(({ blockNumber }) => blockNumber >= blocks.first)
     .map(({ args: { aepId }, blockNumber, transactionHash }) => {
       const state = anchors.get(aepId)?.state
-      const outcome = state === 'void' ? 'evidence was false' : state === 'upheld' ? 'evidence stands' : 'open'
+      const whyVoid = refuted.has(aepId) ? 'evidence was false' : 'voided with its committee'
+      const outcome = state === 'void' ? whyVoid : state === 'upheld' ? 'evidence stands' : 'open'
       return { aepId, outcome, block: blockNumber, tx: transactionHash }
     })
 }
