@@ -7,7 +7,10 @@ import { type Network, reading } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 import { disputeRows } from './words.ts'
 
-const FAULT: Row = ['fault', 'the committee is closed, and `nexus operator accuse` takes the signers’ bonds']
+const FAULT: Row = [
+  'fault',
+  'the committee is closed, and a keeper or `nexus operator accuse` takes the signers’ bonds',
+]
 
 /** @throws NexusError `usage`, `not-disputed`, `for-a-panel` */
 export async function planRuling(

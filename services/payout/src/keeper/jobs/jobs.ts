@@ -36,6 +36,7 @@ import { createDeliveriesJob } from './deliveries.ts'
 import { createDisputeBondsJob } from './dispute-bonds.ts'
 import { createDraws } from './draws.ts'
 import { createFacilitiesJob } from './facilities.ts'
+import { createFaultsJob } from './faults.ts'
 import { createFeesJob } from './fees.ts'
 import { createRoundsJob, type PostedResult } from './funding-rounds.ts'
 import { createArbitersJob, createLedgerJob } from './grievance-accounts.ts'
@@ -165,7 +166,11 @@ export function createJobs(deps: JobsDeps) {
   if (disputeBond || bonds) jobs.push(createDisputeBondsJob(config.chain.registry, bonds))
   if (bonds && book && pools)
     jobs.push(createLossesJob({ client: chain.client, store, bonds, book, pools, coverIds: () => tasks.ids(HOLDERS) }))
-  if (bonds) jobs.push(createCompensationJob(bonds))
+  if (bonds)
+    jobs.push(
+      createFaultsJob({ client: chain.client, bonds, registry: config.chain.registry, deployedAtBlock: fromBlock }),
+      createCompensationJob(bonds),
+    )
   const gateways = [...(config.chain.gateways ?? [])]
   const gatewayBonds = bonds ?? config.accuse?.bonds
   if (gatewayBonds) gateways.push(address.parse(locateGateway(config.chain.registry, gatewayBonds).address))
