@@ -1,5 +1,6 @@
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { type OrderFile, readOrderFile } from '@nexus/payments/fiat-bridge/order-file'
 import { useState } from 'react'
 import { type Abi, type Address, encodeFunctionData, isAddressEqual } from 'viem'
@@ -12,6 +13,7 @@ import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { NameOf } from './names.ts'
+import { RateReview } from './rate.tsx'
 import { sumsText } from './sums.ts'
 import { usePaymentWords } from './words.ts'
 
@@ -62,6 +64,10 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
   const isSame = orders.every(({ order }) => order.asset === token && order.provider === provider)
   if (!isSame) return <p role="alert">{say('approve.bad')}</p>
   const assets = orders.reduce((sum, { order }) => sum + order.assets, 0n)
+  const byCurrency = Map.groupBy(
+    orders.map(({ order }) => order),
+    order => currencyCode(order.currency),
+  )
   const unknown = nameOf ? orders.filter(one => !nameOf(one)).length : 0
   const who = (account: Address) => names[account.toLowerCase()] ?? account
 
@@ -99,6 +105,10 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
           [say('approve.by'), who(first.recipient.approver)],
         ]}
       />
+      {asset &&
+        [...byCurrency].map(([currency, same]) => (
+          <RateReview key={currency} orders={same} asset={asset} currency={currency} />
+        ))}
       <ul className="list">
         {orders.slice(0, MAX_SHOWN).map(one => (
           <li key={one.orderId}>

@@ -274,7 +274,9 @@ export function* eachPayment(
   }
 }
 
-export const keepName = (store: Store, { name, destination, bank }: Payment, found: NameCheck): void => {
+type NamedAccount = Pick<Payment, 'name' | 'destination' | 'bank'>
+
+export const keepName = (store: Store, { name, destination, bank }: NamedAccount, found: NameCheck): void => {
   store.run(
     `INSERT INTO name_checks VALUES (?, ?, ?, ?, ?)
      ON CONFLICT (name, destination, bank) DO UPDATE SET result = excluded.result, found = excluded.found`,
@@ -288,13 +290,12 @@ export const keepName = (store: Store, { name, destination, bank }: Payment, fou
 export const namesOf = (store: Store, payments: readonly Payment[]): (NameCheck | undefined)[] =>
   payments.map(nameBook(store))
 
-export function nameBook(store: Store): (payment: Payment) => NameCheck | undefined {
+export function nameBook(store: Store): (payment: NamedAccount) => NameCheck | undefined {
   const all = store.all<{ name: string; destination: string; bank: string; result: NameResult; found: string }>(
     'SELECT * FROM name_checks',
   )
   if (all.length === 0) return () => undefined
-  const keyOf = ({ name, destination, bank }: Pick<Payment, 'name' | 'destination' | 'bank'>) =>
-    JSON.stringify([name, destination, bank])
+  const keyOf = ({ name, destination, bank }: NamedAccount) => JSON.stringify([name, destination, bank])
   const known = new Map(all.map(one => [keyOf(one), { result: one.result, name: one.found }]))
   return payment => known.get(keyOf(payment))
 }

@@ -47,6 +47,16 @@ export async function inTurns<T>(all: readonly T[], work: (one: T) => Promise<vo
   await Promise.all(Array.from({ length: AT_ONCE }, worker))
 }
 
+/** Asks a bank about each payee who has no clear answer yet, and closes the link. */
+export async function askNames<T extends Named & { found: NameCheck | undefined }>(
+  link: { check(payee: Named): Promise<NameCheck>; close(): unknown },
+  payees: readonly T[],
+  keep: (payee: T, found: NameCheck) => void | Promise<void>,
+): Promise<void> {
+  const open = payees.filter(({ found }) => !found || found.result === 'unknown')
+  await inTurns(open, async payee => keep(payee, await link.check(payee))).finally(() => link.close())
+}
+
 export type NameCounts = Record<NameResult | 'unchecked', number>
 export function countNames(found: readonly (NameResult | undefined)[]): NameCounts {
   const counts: NameCounts = { match: 0, close: 0, none: 0, unknown: 0, unchecked: 0 }

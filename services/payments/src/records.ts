@@ -7,6 +7,7 @@ import { ledgerTables } from './ledger-tables.ts'
 import { balances } from './owed/balances.ts'
 import { countRest, findParts } from './owed/parts.ts'
 import { TEXT_SUFFIX } from './paid-texts.ts'
+import { personal } from './personal.ts'
 import { plainText } from './same-person.ts'
 
 export { exportRows } from './export.ts'
@@ -71,10 +72,15 @@ function erasePayout(store: Store, purpose: string): void {
     for (const spelled of store.all<{ purpose: string }>(`SELECT DISTINCT purpose FROM ${name}`))
       if (plainText(spelled.purpose) === plainText(purpose))
         store.run(`DELETE FROM ${name} WHERE purpose = ?`, spelled.purpose)
-  store.run(
-    `DELETE FROM name_checks WHERE NOT EXISTS
-     (SELECT 1 FROM payments WHERE payments.destination = name_checks.destination AND payments.name = name_checks.name)`,
-  )
+  eraseNameChecks(store)
+}
+
+/** Deletes the answers about names that no payment has: all, or those of one account. */
+export function eraseNameChecks(store: Store, destination?: string): void {
+  const unused = `DELETE FROM name_checks WHERE NOT EXISTS
+    (SELECT 1 FROM payments WHERE payments.destination = name_checks.destination AND payments.name = name_checks.name)`
+  if (destination === undefined) store.run(unused)
+  else store.run(`${unused} AND destination = ?`, personal(store, destination))
 }
 
 /** Nobody knows any more who was paid. @throws NexusError `erased` */

@@ -4,7 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Row, Store } from '@nexus/runtime/sqlite'
 import { eachPayment, importOf, type Payment } from './ledger.ts'
 import { inTurns } from './name-check.ts'
-import { isFresh } from './sanctions/decision.ts'
+import { isCurrent } from './sanctions/decision.ts'
 import { carryHits, findEarlierHits } from './sanctions/earlier-hits.ts'
 import { listHits } from './sanctions/hits.ts'
 import { type DatedCheck, findDecision, keepCheck, lastCheck, unclearedHits } from './sanctions/records.ts'
@@ -62,7 +62,7 @@ async function screenUnsent(store: Store, number: number, file: string | undefin
   const isDue = (payment: Payment, check: DatedCheck | undefined) => {
     if (!check || check.result === 'unknown') return true
     if (['hit', 'confirmed'].includes(standingOf(store, payment, purpose, check))) return false
-    return check.service !== screening?.service || !isFresh(check.at, Date.parse(at))
+    return !isCurrent(check, screening?.service, Date.parse(at))
   }
   let people = 0
   try {

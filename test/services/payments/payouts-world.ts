@@ -14,8 +14,8 @@ import { getAddresses } from 'viem/actions'
 import type { TestBrowser } from './desk-world.ts'
 
 /** A network in this process, whose node is also the officers' wallet. */
-export async function startPayouts() {
-  const connection = await (await createHardhatRuntimeEnvironment({})).network.create()
+export async function startPayouts(initialDate = new Date().toISOString()) {
+  const connection = await (await createHardhatRuntimeEnvironment({})).network.create({ override: { initialDate } })
   const { client, manifest } = await deployNexus(connection.provider)
   const network = await connect(client, manifest)
   const [, initiator = zeroAddress, approver = zeroAddress, provider = zeroAddress] = await getAddresses(client)
@@ -29,7 +29,7 @@ export async function startPayouts() {
   const root = mkdtempSync(path.join(tmpdir(), 'nexus-payouts-'))
 
   /** Each has a vault, and so accounts, of its own. */
-  function newProgramme(hasAccount = true) {
+  function newProgramme(hasAccount = true, ownTerms = terms) {
     const folder = mkdtempSync(path.join(root, 'programme-'))
     const newVault = (name: string) => {
       const files = { folder: path.join(folder, name), keyFile: path.join(folder, `${name}.key`) }
@@ -39,7 +39,7 @@ export async function startPayouts() {
     const own = newVault('payees')
     const theirs = newVault('provider')
     const payouts = {
-      connect: async () => ({ network, terms, account: hasAccount ? client.account : undefined }),
+      connect: async () => ({ network, terms: ownTerms, account: hasAccount ? client.account : undefined }),
       openVault: own.open,
       openProviderVault: theirs.open,
       hasAccount,
@@ -49,7 +49,13 @@ export async function startPayouts() {
     async function register(rows: readonly string[], dollars = 0, more: { cooperative?: string } = {}) {
       const bytes = Buffer.from(['id,name,phone', ...rows].join('\n'))
       const list = { bytes, amount: '1', template: 'pawapay', consent: 'forms', by: 'Olive', ...more }
-      const done = await registerPeople(client, { manifest, vault: own.files, initiator, approver, ...list })
+      const done = await registerPeople(client, {
+        manifest,
+        vault: own.files,
+        initiator,
+        approver: ownTerms.approver,
+        ...list,
+      })
       if (dollars > 0)
         for (const { account } of done.people)
           await mintTokens(client, { manifest, to: account, assets: BigInt(dollars * 1e6) })

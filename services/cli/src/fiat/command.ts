@@ -53,6 +53,7 @@ const commands = {
     options: {
       connection: connectionField,
       out: optional('file', 'New table (CSV) of the people whose name does not match'),
+      ledger: ledgerOptions.ledger,
       ...vaultOptions,
       ...jsonOption,
     },
@@ -65,6 +66,7 @@ const commands = {
     options: {
       ...screenOptions,
       service: optional('file', 'Connection to Watchman or yente (JSON)'),
+      ledger: ledgerOptions.ledger,
       ...vaultOptions,
       ...jsonOption,
     },

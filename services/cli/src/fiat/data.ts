@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { scrub } from '@nexus/payments/encryption/convert'
-import { erasePayouts } from '@nexus/payments/payouts/record'
-import { count, folderOf, using, writePrivate } from '../pay/shared.ts'
+import { eraseFromRegister } from '@nexus/payments/register/erase'
+import { count, folderOf, lines, using, writePrivate } from '../pay/shared.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { openProgramme, type VaultOptions, vaultOf } from './shared.ts'
@@ -35,16 +35,16 @@ export function erasePerson(
   options: VaultOptions & { dryRun?: true; ledger?: string; json?: true },
 ): void {
   const vault = vaultOf(options)
-  const entries = vault.all().filter(one => one.person === person).length
+  const dryRun = options.dryRun === true
+  const { entries, inLists } = using(openProgramme(options), store =>
+    eraseFromRegister(store, vault, { person, isTrial: dryRun, scrub: () => scrub(store, folderOf(options)) }),
+  )
   if (entries === 0) throw unknown(person)
-  if (!options.dryRun)
-    using(openProgramme(options), store => {
-      if (erasePayouts(store, person) > 0) scrub(store, folderOf(options))
-      vault.erase(person)
-    })
-  emit(options.json === true, { entries, dryRun: options.dryRun === true }, () =>
-    options.dryRun
-      ? `Would erase ${count(entries, 'entry', 'entries')}`
-      : `Erased ${count(entries, 'entry', 'entries')}`,
+  emit(options.json === true, { entries, dryRun, ...(inLists > 0 && { inLists }) }, () =>
+    lines(
+      `${dryRun ? 'Would erase' : 'Erased'} ${count(entries, 'entry', 'entries')}`,
+      inLists > 0 &&
+        `Lists keep ${count(inLists, 'payment')} to this person, until \`nexus pay erase\` erases their payout`,
+    ),
   )
 }

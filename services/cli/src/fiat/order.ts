@@ -8,7 +8,8 @@ import { orderFileText } from '@nexus/payments/fiat-bridge/order-file'
 import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
 import { findingText } from '@nexus/payments/finding'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
-import { listPayees } from '@nexus/payments/register/payees'
+import { shareChecks } from '@nexus/payments/register/checks'
+import { listPayees, OPEN_HIT } from '@nexus/payments/register/payees'
 import { readTemplate } from '@nexus/payments/template'
 import { count, lines, now, people, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
@@ -18,7 +19,7 @@ import { emit } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { orderOptions } from './fields.ts'
-import { tokenOf, vaultOf, withProgramme } from './shared.ts'
+import { tokenOf, vaultOf, withChecksLedger, withProgramme } from './shared.ts'
 
 type OrderOptions = Input<typeof orderOptions>
 
@@ -41,10 +42,13 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const asset = await tokenOf(network, options.asset ?? due?.asset)
   const vault = vaultOf(options)
   const unpaid = options.unpaidVouchers ? await readDocument(options.unpaidVouchers) : ''
+  if (!dryRun) await withChecksLedger(options, store => shareChecks(store, vault))
   const payees = await withProgramme(options, store => listPayees(store, vault, unpaid))
-  const held = payees.flatMap(({ person, held }) => (held ? [{ person, reason: held }] : []))
+  const held = payees.flatMap(({ person, held, hasOpenHit }) =>
+    held || hasOpenHit ? [{ person, reason: held ?? OPEN_HIT }] : [],
+  )
   const { file, refusedBefore, belowVoucher, heldForVoucher, notInVault } = await signOwedOrders(network, account, {
-    people: payees.filter(({ held }) => held === null),
+    people: payees.filter(({ held, hasOpenHit }) => held === null && !hasOpenHit),
     approver: parseAddress(named),
     provider: parseAddress(options.provider),
     template,

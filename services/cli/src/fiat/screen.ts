@@ -1,23 +1,27 @@
 import { ExitCode, inputError } from '@nexus/kit/errors'
-import { decidePayee, screenPayees } from '@nexus/payments/fiat-bridge/screen'
+import { decidePayee, screenPayees } from '@nexus/payments/register/screen'
 import { openScreening } from '@nexus/payments/screening'
 import { hitLines, readDecision, type ScreenOptions } from '../pay/screen.ts'
 import { count, lines, now } from '../pay/shared.ts'
 import { emit } from '../shared/output.ts'
-import { type VaultOptions, vaultOf } from './shared.ts'
+import { type VaultOptions, vaultOf, withChecksLedger } from './shared.ts'
 
 /** Screens the people in the vault, or records the answer to a hit. */
-export async function screenVault(options: ScreenOptions & VaultOptions & { json?: true }): Promise<void> {
+export async function screenVault(
+  options: ScreenOptions & VaultOptions & { ledger?: string; json?: true },
+): Promise<void> {
   const vault = vaultOf(options)
   const answer = readDecision(options)
   if (answer) {
     const [person, { decision }] = answer
-    await decidePayee(vault, ...answer)
+    await withChecksLedger(options, store => decidePayee(vault, ...answer, store))
     return emit(options.json === true, { person, decision }, () => lines(`${person}: ${decision}`))
   }
   if (options.service === undefined) throw inputError('usage', 'give --service, --clear or --confirm')
   const screening = openScreening(options.service)
-  const found = await screenPayees(vault, screening, now()).finally(() => screening.close())
+  const found = await withChecksLedger(options, store => screenPayees(vault, screening, now(), store)).finally(() =>
+    screening.close(),
+  )
   const { clear, hits, unknown, problems } = found
   emit(options.json === true, found, () =>
     lines(

@@ -5,6 +5,7 @@ import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { openVault, type Vault, type VaultEntry } from '@nexus/payments/fiat-bridge/vault'
 import { hasLedger, openLedger } from '@nexus/payments/ledger'
+import { isEncrypted } from '@nexus/payments/personal'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
 import { folderOf, openLedgerOf } from '../pay/shared.ts'
@@ -57,3 +58,12 @@ export async function withProgramme<T>(
     store.close()
   }
 }
+
+/** The ledger that shares the vault's checks. At a provider, DATABASE_URL is the bridge's database: its unused ledger must get no names. */
+export const withChecksLedger = <T>(options: { ledger?: string }, work: (store: Store) => Promise<T>): Promise<T> =>
+  withProgramme(options, store => {
+    const isUsed = options.ledger !== undefined || isEncrypted(store) || store.get('SELECT number FROM imports LIMIT 1')
+    if (isUsed) return work(store)
+    const empty = openLedger(null)
+    return work(empty).finally(empty.close)
+  })

@@ -5,10 +5,10 @@ import { moneyText } from '@nexus/payments/currency'
 import { type KnownOrder, knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { findTextedOrders } from '@nexus/payments/payouts/batches'
-import { isNew, outboxMigrations, release, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
+import { openOrderOutbox, orderTextId } from '@nexus/payments/sms/order-outbox'
+import { isNew, release, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
 import { languageOf, type SmsEvent, smsLanguages, smsText } from '@nexus/payments/sms/text'
 import { httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
-import { openStore } from '@nexus/runtime/sqlite'
 import { count, lines, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
@@ -66,10 +66,10 @@ export async function sendSms(options: SmsOptions): Promise<void> {
     const money = moneyText(one.order.amount, currencyCode(one.order.currency))
     const spoken = languageOf(contact.language ?? '') ?? language
     const text = smsText(spoken, event, money, pages ? `${pages}/#/r/${one.code}` : '', sender)
-    return [{ id: `${one.orderId}:${event}`, phone, text }]
+    return [{ id: orderTextId(one.orderId, event), phone, text }]
   })
 
-  const store = openStore(path.join(path.dirname(vaultFiles(options).keyFile), 'sms.db'), outboxMigrations)
+  const store = openOrderOutbox(vaultFiles(options).keyFile)
   try {
     if (options.again && !dryRun) release(store)
     const done: Sent = dryRun

@@ -3,7 +3,7 @@ import { type Connection, openLink, readConnection } from '@nexus/payments/conne
 import { findingText } from '@nexus/payments/finding'
 import { countStates, eachPayment, importOf, keepName, namesOf, type Payment, paymentsOf } from '@nexus/payments/ledger'
 import { checkLimits } from '@nexus/payments/limits'
-import { countNames, inTurns, type NameCheck, type NameCounts } from '@nexus/payments/name-check'
+import { askNames, countNames, type NameCheck, type NameCounts } from '@nexus/payments/name-check'
 import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
@@ -30,8 +30,7 @@ export async function checkNames(text: string, options: CheckOptions): Promise<v
       const names = namesOf(store, payments)
       return payments.map((payment, n) => ({ ...payment, to: payment.destination, found: names[n] }))
     })
-  const link = openLink(connection, '.')
-  const open = read().filter(({ found }) => !found || found.result === 'unknown')
+  const payees = read()
   const answers: [Payment, NameCheck][] = []
   const keep = () =>
     withLedgerOf(options, store =>
@@ -39,9 +38,9 @@ export async function checkNames(text: string, options: CheckOptions): Promise<v
         for (const [payment, found] of answers.splice(0)) keepName(store, payment, found)
       }),
     )
-  await inTurns(open, async payment => {
-    if (answers.push([payment, await link.check(payment)]) >= KEEP_AFTER) keep()
-  }).finally(() => link.close())
+  await askNames(openLink(connection, '.'), payees, (payment, found) => {
+    if (answers.push([payment, found]) >= KEEP_AFTER) keep()
+  })
   keep()
   await tellNames(
     read().map(({ person, name, found }) => ({ person, name, found })),

@@ -1,5 +1,6 @@
-import { ExitCode } from '@nexus/kit/errors'
+import { ExitCode, inputError } from '@nexus/kit/errors'
 import { countTexts, previewTexts, textPaid } from '@nexus/payments/paid-texts'
+import { findBatch } from '@nexus/payments/payouts/batches'
 import { smsLanguages } from '@nexus/payments/sms/text'
 import { httpGateway, readGateway } from '@nexus/runtime/notify/sms'
 import { flag, type Input, optional, required } from '../shared/fields.ts'
@@ -31,6 +32,12 @@ export async function textImport(text: string, options: Input<typeof textOptions
   })
   const store = openLedgerOf(options)
   try {
+    if (findBatch(store, number))
+      throw inputError(
+        'paid-by-order',
+        `import ${number} has payouts on chain: text them from the desk, or with \`nexus fiat sms\``,
+        { number },
+      )
     const texts = previewTexts(store, number, wording)
     const done = dryRun
       ? { ...countTexts(store, number), sentNow: 0 }

@@ -5,10 +5,12 @@ import { httpGateway } from '@nexus/runtime/notify/sms'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Balance } from '../counterpart.ts'
 import { textPaid } from '../paid-texts.ts'
+import { findBatch } from '../payouts/batches.ts'
+import { textPayouts } from '../payouts/texts.ts'
 import { syncPayments } from '../sync.ts'
 import { readDeskImport } from './imports.ts'
 import { discardOldLists } from './lists.ts'
-import { type ChainContact, followPayouts } from './payouts.ts'
+import { type ChainContact, connectPayouts, followPayouts } from './payouts.ts'
 import type { Provider, Settings } from './settings.ts'
 import type { WithLedger } from './shared-ledger.ts'
 
@@ -86,7 +88,9 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
         const deliver = httpGateway(gateway, env, said => {
           problem = said
         })
-        await textPaid(store, number, { wording, deliver, knowsCopies: gateway.knowsCopies })
+        const request = { wording, deliver, knowsCopies: gateway.knowsCopies }
+        if (findBatch(store, number)) await textPayouts(await connectPayouts(store, settings), number, request)
+        else await textPaid(store, number, request)
       } catch (error) {
         problem = explain(error)
       }

@@ -4,6 +4,7 @@ import { listPending } from '../payouts/batches.ts'
 import { followOrders } from '../payouts/follow.ts'
 import { listOwedPayouts, type OwedPayout, type PayoutTerms } from '../payouts/prepare.ts'
 import { relayOrders, sharePayees } from '../payouts/relay.ts'
+import { shareChecks } from '../register/checks.ts'
 import type { Settings } from './settings.ts'
 
 /** What the last round found on chain. Without `found`, nothing is known. */
@@ -31,6 +32,7 @@ export async function followPayouts(
     const deps = await connectPayouts(store, settings)
     const { terms, account } = deps
     await followOrders(deps, at, terms.template)
+    await shareChecks(store, deps.vault).catch(note)
     const theirs = settings.payouts?.openProviderVault?.()
     if (theirs) await sharePayees(deps, terms.provider, theirs).catch(note)
     if (account && listPending(store, 'sent').length > 0) {

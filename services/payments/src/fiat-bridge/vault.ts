@@ -7,7 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import { readVoucherAccount } from '../cash/account.ts'
 import { createKeyFile, readKeyFile } from '../key-file.ts'
 import type { NameCheck } from '../name-check.ts'
-import type { Decision } from '../sanctions/decision.ts'
+import type { Answered } from '../sanctions/decision.ts'
 import type { Check } from '../screening.ts'
 
 /** The data that a provider needs to pay somebody. */
@@ -54,7 +54,7 @@ export interface KeptCheck extends Pick<Check, 'service' | 'version' | 'result'>
 /** The checks of `nexus fiat screen`, and what people decided about its hits, oldest first. */
 export interface Sanctions {
   checks: KeptCheck[]
-  decisions: (Decision & { matches: string[] })[]
+  decisions: Answered[]
 }
 
 /** People's names and numbers, encrypted, one file for each payee. A file is named by the hash that orders on chain contain. */
@@ -80,6 +80,7 @@ export type KeptEntry = VaultEntry & { payee: Hex }
 
 /** A vault that also finds people by their ID. It does not see those whom another process adds later. */
 export interface OpenVault extends Vault {
+  keyFile: string
   people(): string[]
   /** A person's entries, oldest first. Payouts go to the last. */
   entries(person: string): KeptEntry[]
@@ -147,6 +148,7 @@ export function openVault(folder: string, keyFile: string): OpenVault {
   const contentOf = ({ name, to, bank, town, country }: Payee) => JSON.stringify([name, to, bank, town, country])
 
   return {
+    keyFile,
     all,
     size: () => payees().length,
     people: () => [...index().keys()],

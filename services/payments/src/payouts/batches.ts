@@ -97,12 +97,13 @@ export const listPending = (store: Store, state: 'imported' | 'sent'): number[] 
     )
     .map(({ batch }) => batch)
 
-/** The orders whose people the desk texts once they are paid. */
+/** The orders whose people the desk has texted, or will once they are paid. It may run on another computer. */
 export const findTextedOrders = (store: Store): Set<Hex> =>
   new Set(
     store
       .all<{ orderId: Hex }>(
-        'SELECT orderId FROM payout_orders JOIN desk_imports ON import = batch WHERE texts IS NOT NULL',
+        `SELECT orderId FROM payout_orders LEFT JOIN desk_imports ON import = batch LEFT JOIN sms ON sms.id = paymentId || ':paid'
+         WHERE (sms.id IS NULL AND texts IS NOT NULL) OR (sms.state = 'sent' AND sms.file IS NULL)`,
       )
       .map(({ orderId }) => orderId),
   )

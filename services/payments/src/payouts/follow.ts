@@ -7,6 +7,7 @@ import type { Network } from '../fiat-bridge/known-orders.ts'
 import { currencyCode, recipientIdOf } from '../fiat-bridge/order.ts'
 import type { Vault } from '../fiat-bridge/vault.ts'
 import { personal } from '../personal.ts'
+import { takeInChecks } from '../register/checks.ts'
 import type { Template } from '../template.ts'
 import { findBatch, listOrders, listPending, parseOrder } from './batches.ts'
 import { type ChainOrder, readOrders } from './chain.ts'
@@ -36,6 +37,7 @@ const STATES = {
  */
 export async function followOrders(deps: PayoutDeps, at: string, template?: Template): Promise<void> {
   deps.store.atomically(await readChanges(deps, at, template))
+  takeInChecks(deps.store, deps.vault.all())
 }
 
 /** Reads the chain for `followOrders`. @returns the function that changes the ledger, to call in a transaction */

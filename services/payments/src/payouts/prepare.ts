@@ -8,6 +8,7 @@ import { type Address, getAbiItem, type Hex, toFunctionSignature } from 'viem'
 import { ordersAt } from '../fiat-bridge/contract.ts'
 import { draftOrders } from '../fiat-bridge/sign-orders.ts'
 import { listPayees, type RegisteredPayee } from '../register/payees.ts'
+import { carryHits } from '../sanctions/earlier-hits.ts'
 import type { Template } from '../template.ts'
 import { listOrders, listPending } from './batches.ts'
 import { readAllOwed } from './chain.ts'
@@ -97,7 +98,7 @@ export async function preparePayouts(
       throw inputError('nobody-to-pay', `nobody can get an order now${why}`)
     }
     for (const number of listPending(store, 'imported')) dropBatch(store, number)
-    return recordBatch(store, vault, {
+    const number = recordBatch(store, vault, {
       orders,
       template,
       by,
@@ -107,5 +108,7 @@ export async function preparePayouts(
       asset,
       signsOnce,
     })
+    carryHits(store, number)
+    return number
   })
 }

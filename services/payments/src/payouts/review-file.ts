@@ -3,7 +3,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { OrderFile } from '../fiat-bridge/order-file.ts'
 import { MAX_FINDING_ROWS } from '../finding.ts'
 import { attempt } from '../ledger.ts'
-import { listPayees } from '../register/payees.ts'
+import { listPayees, OPEN_HIT } from '../register/payees.ts'
 import { type Review, reviewImport } from '../review/review.ts'
 import type { Template } from '../template.ts'
 import { listPending } from './batches.ts'
@@ -38,7 +38,11 @@ export async function reviewOrderFile(
       at,
     )
   })
-  const held = new Map(listPayees(store, vault).map(({ id, held }) => [id, held]))
+  const payees = listPayees(store, vault)
+  const asked = new Set(payees.flatMap(({ id, hasOpenHit }) => (hasOpenHit ? id : [])))
+  const waiting = file.orders.filter(({ recipient }) => asked.has(recipient.id)).length
+  if (waiting > 0) review.warnings.push(`For ${waiting} of these people, ${OPEN_HIT}`)
+  const held = new Map(payees.map(({ id, held }) => [id, held]))
   for (const [text, places] of Map.groupBy(file.orders.entries(), ([, { recipient }]) => held.get(recipient.id))) {
     const rows = places.slice(0, MAX_FINDING_ROWS).map(([n]) => n + 1)
     if (text) review.findings.push({ check: 'register', text, problem: null, count: places.length, rows })

@@ -6,10 +6,11 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, hashTypedData, isAddressEqual, isHex, parseAbi, recoverAddress } from 'viem'
 import { type Answer, approveImport, checkApproval, requireApprovable, requirePassed } from '../approval.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
-import { eachPayment, importOf } from '../ledger.ts'
+import { importOf } from '../ledger.ts'
+import { shareChecks } from '../register/checks.ts'
 import { listPayees } from '../register/payees.ts'
-import { findDecision, lastCheck } from '../sanctions/records.ts'
-import { screenImport } from '../screen-import.ts'
+import { carryHits } from '../sanctions/earlier-hits.ts'
+import { countScreened, screenImport } from '../screen-import.ts'
 import { listOrders, requireBatch } from './batches.ts'
 import { readAllOwed } from './chain.ts'
 import type { PayoutDeps } from './follow.ts'
@@ -77,26 +78,15 @@ async function requireCurrent({ store, vault, network }: PayoutDeps, number: num
     if (problem)
       throw inputError('outdated', `row ${row} of import ${number}: ${problem}. Prepare the orders again`, { number })
   }
-  if (importOf(store, number).layout.screening === undefined) return
-  const { clear, cleared } = await screenImport(store, number, at)
-  if (clear + cleared < orders.length)
+  carryHits(store, number)
+  const isScreened = importOf(store, number).layout.screening !== undefined
+  const counts = isScreened ? await screenImport(store, number, at) : countScreened(store, number)
+  const held = isScreened ? orders.length - counts.clear - counts.cleared : counts.hit + counts.confirmed
+  if (held > 0)
     throw inputError(
       'not-screened',
-      `${orders.length - clear - cleared} people of import ${number} have not passed the sanctions check: answer its questions, or leave them out in the register and prepare the orders again`,
+      `${held} people of import ${number} have not passed the sanctions check: answer its questions, or leave them out in the register and prepare the orders again`,
     )
-}
-
-/** The bridge screens again, and reads the answers to its hits in the vault. */
-async function shareDecisions({ store, vault }: PayoutDeps, number: number): Promise<void> {
-  const { purpose } = importOf(store, number)
-  const payees = new Map(listOrders(store, number).map(({ row, order }) => [row, order.payee]))
-  for (const payment of eachPayment(store, number)) {
-    const check = lastCheck(store, payment)
-    const said = check?.result === 'hit' && findDecision(store, payment, purpose, check)
-    const payee = payees.get(payment.row)
-    if (said && payee)
-      await vault.keepSanctions(payee, { decisions: [{ ...said, matches: check.matches.map(({ id }) => id) }] })
-  }
 }
 
 /** Keeps the initiator's signature. @throws NexusError `bad-signature`, `not-allowed`, `replaced`, `already-approved` */
@@ -126,8 +116,8 @@ export async function approvePayouts(deps: PayoutDeps, answer: Answer, given: re
   if (!requireBatch(store, number).signatures)
     throw inputError('not-signed', `an officer must sign import ${number} first`, { number })
   const [approval = null] = await requireSigned(deps, number, 'approver', given)
+  await shareChecks(store, deps.vault)
   await requireCurrent(deps, number, at)
-  await shareDecisions(deps, number)
   journalOrders(store, listOrders(store, number))
   store.atomically(() => {
     store.run('UPDATE payout_batches SET approval = ? WHERE import = ?', approval, number)

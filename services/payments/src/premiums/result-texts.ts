@@ -5,6 +5,7 @@ import { moneyText } from '../currency.ts'
 import { orderOf } from '../fiat-bridge/book.ts'
 import { currencyCode } from '../fiat-bridge/order.ts'
 import { describeResult, describeTriggers } from '../sms/cover.ts'
+import { orderTextId } from '../sms/order-outbox.ts'
 import { createVoice } from '../sms/phrases.ts'
 import { languageOf, messageText } from '../sms/text.ts'
 import type { SellerDeps } from './deps.ts'
@@ -76,7 +77,7 @@ export function paidMessages(deps: SellerDeps, others: Set<Hex>): Sms[] {
       }
       const money = moneyText(order.amount, currencyCode(order.currency))
       return {
-        id: `${orderId}:paid`,
+        id: orderTextId(orderId, 'paid'),
         phone: contact.phone,
         text: messageText(contact.voice.language, 'paid', money, '', { payer: seller, ask }),
       }

@@ -14,6 +14,7 @@ import { pawaPayDeposits } from '../../providers/pawapay/deposits.ts'
 import { openComplaints } from '../complaints/complaints.ts'
 import { readConnection } from '../connection.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
+import { deliverOnce } from '../sms/order-outbox.ts'
 import { type Sent, sendAll } from '../sms/outbox.ts'
 import { isBank, paysPhones, type Template } from '../template.ts'
 import { serveUssd } from '../ussd/routes.ts'
@@ -139,7 +140,14 @@ export function startSeller(
     deps.buyers.refresh()
     const open = complaints.countOpen()
     setAlarm(deps, 'complaints-open', open > 0 ? `${open} without an answer: nexus fiat sales --complaints` : null)
-    return sendTexts([...complaints.messages(), ...paidMessages(deps, otherOrders)])
+    return sendTexts(complaints.messages())
+  })
+  const deliverPaid = deliverOnce(bridge.vault.keyFile, deliver, gateway.knowsCopies, error => {
+    smsProblem = `${error}`
+  })
+  repeatTexts('paid', config.confirmMs, async () => {
+    deps.buyers.refresh()
+    return sendAll(store, paidMessages(deps, otherOrders), deliverPaid, gateway.knowsCopies)
   })
   repeatTexts('results', Math.ceil(config.lateMs / 4), async () => {
     deps.buyers.refresh()

@@ -1,8 +1,12 @@
 /** The register's people who have an account on chain. */
+
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { liveVouchers } from '../cash/account.ts'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import { attempt } from '../ledger.ts'
+import { findDecision } from '../sanctions/records.ts'
+import { payeeHitFinder, REGISTER, takeInHits, toScreenable } from './checks.ts'
 import { exclusionFinder } from './exclusions.ts'
 import { hasCollision, knownName } from './identity.ts'
 
@@ -18,18 +22,42 @@ export interface RegisteredPayee {
   liveVoucher: Hex | undefined
   /** Why she gets no order. Her money stays owed. */
   held: string | null
+  /** Her order must wait until somebody answers a sanctions hit. */
+  hasOpenHit: boolean
 }
 
 const COLLISION = 'two people were registered under this ID: import its owner with `nexus fiat import --confirm ID`'
 
+const LISTED = 'confirmed to be on a list of sanctions'
+export const OPEN_HIT = 'a sanctions hit is open: answer it with `nexus fiat screen`'
+
+/** By the payee's hash. It counts what only the vault knows, and changes nothing. */
+const readHits = (store: Store, entries: readonly KeptEntry[]): Map<Hex, 'open' | 'confirmed'> =>
+  attempt(store, true, () => {
+    takeInHits(store, entries)
+    const findHit = payeeHitFinder(store)
+    const hits = new Map<Hex, 'open' | 'confirmed'>()
+    for (const entry of entries) {
+      const hit = findHit(entry)
+      if (hit) hits.set(entry.payee, findDecision(store, toScreenable(entry), REGISTER, hit) ? 'confirmed' : 'open')
+    }
+    return hits
+  })
+
 export function listPayees(store: Store, vault: Vault, unpaidVouchers = ''): RegisteredPayee[] {
   const all = vault.all()
   const vouchers = liveVouchers(all, unpaidVouchers)
+  const hits = readHits(store, all)
   const findExclusion = exclusionFinder(store, '')
   return [...Map.groupBy(all, ({ person }) => person)].flatMap(([person, entries]) =>
     entries.slice(-1).map(({ payee, to }) => {
       const name = entries.map(knownName).findLast(Boolean) ?? ''
       const exclusion = findExclusion?.({ person, name })
+      const reasons = [
+        hasCollision(entries) && COLLISION,
+        exclusion && `left out by ${exclusion.excludedBy}`,
+        hits.get(payee) === 'confirmed' && LISTED,
+      ]
       return {
         person,
         name,
@@ -38,7 +66,8 @@ export function listPayees(store: Store, vault: Vault, unpaidVouchers = ''): Reg
         to,
         earlierNumber: entries.findLast(entry => entry.to !== to)?.to,
         liveVoucher: vouchers.get(person)?.payee,
-        held: hasCollision(entries) ? COLLISION : exclusion ? `left out by ${exclusion.excludedBy}` : null,
+        held: reasons.find(Boolean) || null,
+        hasOpenHit: hits.get(payee) === 'open',
       }
     }),
   )

@@ -1,27 +1,21 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { Store } from '@nexus/runtime/sqlite'
-import { currencyDecimals } from '../currency.ts'
 import { addDays } from '../day.ts'
 import type { Finding } from '../finding.ts'
 import { importOf } from '../ledger.ts'
 import { type BatchTerms, findBatch, listOrders } from '../payouts/batches.ts'
 import { rateText, statedRates } from '../rates.ts'
+import { compareRate, findPeg, formatRate, MAX_PERCENT } from './compare-rate.ts'
 
 const RECENT_DAYS = 31
-const MAX_PERCENT = 10
 /** A sale can be a season ago. */
 const MAX_SALE_PERCENT = 30
 
-/** Rates are only compared here, so floating point will do. */
 interface Reference {
   rate: number
   text: string
   maxPercent: number
 }
-
-/** The currency that a token's symbol shows, as in USDC and cKES. */
-const findPeg = (symbol: string, currency: string): string | undefined =>
-  ['USD', 'EUR', currency].find(code => symbol.toUpperCase().includes(code)) ?? (symbol === 'DAI' ? 'USD' : undefined)
 
 /** What one token should be worth in a currency. */
 export function findReference(
@@ -53,8 +47,6 @@ export function findReference(
     : null
 }
 
-export const formatRate = (rate: number): string => `${Number(rate.toPrecision(6))}`
-
 export interface RateReview {
   /** The rate of the orders, and what it was compared with. */
   text: string
@@ -69,12 +61,11 @@ export function reviewRate(store: Store, number: number, at: string): RateReview
   if (!batch || orders.length === 0) return null
   const { currency } = importOf(store, number)
   const { asset } = batch
-  const scale = 10 ** (asset.decimals - currencyDecimals(currency))
-  const toRate = ({ amount, assets }: { amount: bigint; assets: bigint }) => (Number(amount) / Number(assets)) * scale
   const show = (rate: number) => `1 ${asset.symbol} = ${formatRate(rate)} ${currency}`
-  const sum = (field: 'amount' | 'assets') => orders.reduce((total, order) => total + order[field], 0n)
-  const own = `${show(toRate({ amount: sum('amount'), assets: sum('assets') }))}, for ${amountText(sum('assets'), asset)}`
   const reference = findReference(store, batch, currency, at)
+  const { rate, far } = compareRate(orders, asset, currency, reference)
+  const assets = orders.reduce((total, order) => total + order.assets, 0n)
+  const own = `${show(rate)}, for ${amountText(assets, asset)}`
   const advice = `State it: nexus pay rate "1 ${findPeg(asset.symbol, currency) ?? 'USD'} = … ${currency}" --source TEXT`
   if (!reference)
     return {
@@ -82,7 +73,6 @@ export function reviewRate(store: Store, number: number, at: string): RateReview
       findings: [],
       warning: `No rate of the last ${RECENT_DAYS} days is there to compare with. ${advice}`,
     }
-  const far = orders.map(toRate).find(rate => !(Math.abs(rate / reference.rate - 1) * 100 <= reference.maxPercent))
   const findings: Finding[] = []
   if (far !== undefined) {
     const text = `The rate ${show(far)} is more than ${reference.maxPercent} % ${far < reference.rate ? 'below' : 'above'} ${reference.text}`

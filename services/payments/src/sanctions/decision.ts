@@ -13,6 +13,24 @@ export interface Decision {
 const FRESH_MS = 86_400_000
 export const isFresh = (checkedAt: string, nowMs: number): boolean => nowMs - Date.parse(checkedAt) < FRESH_MS
 
+/** Whether a check still counts, so that the service need not be asked. */
+export const isCurrent = (
+  check: { service: string; at: string },
+  service: string | undefined,
+  nowMs: number,
+): boolean => check.service === service && isFresh(check.at, nowMs)
+
+/** A decision, with the IDs of the listed entries that it is about. */
+export interface Answered extends Decision {
+  matches: string[]
+}
+
+/** The newest decision that answers a hit on these entries. Copies can arrive in any order. */
+export const findAnswer = <T extends Answered>(decisions: readonly T[], found: readonly string[]): T | undefined =>
+  decisions
+    .toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at))
+    .findLast(({ decision, matches }) => found.length > 0 && isAnswer(decision, matches, found))
+
 /** Whether a decision about some entries of a list answers a hit on others. A new entry is a new question. */
 export const isAnswer = (
   decision: Decision['decision'],

@@ -4,7 +4,7 @@ import { requireNoLogin } from '../approval.ts'
 import { importOf, type Payment } from '../ledger.ts'
 import { holdBack } from '../send.ts'
 import { type Decision, requireSound } from './decision.ts'
-import { findDecision, keepDecision, lastCheck } from './records.ts'
+import { type DatedCheck, findDecision, keepDecision, lastCheck, type Screenable } from './records.ts'
 import type { Match } from './service.ts'
 
 /** A question for a person: is this payee one of those on a list? */
@@ -24,6 +24,19 @@ export interface Hit {
   reason: string
 }
 
+export function describeHit(store: Store, payee: Screenable, purpose: string, check: DatedCheck): Omit<Hit, 'payment'> {
+  const { person, name, birthDate = '' } = payee
+  const { at, service, version, matches } = check
+  const { decision = null, by = '', reason = '' } = findDecision(store, payee, purpose, check) ?? {}
+  return { person, name, birthDate, at, service, version, matches, decision, by, reason }
+}
+
+/** Who may answer a hit of an import. @throws NexusError `no-reason`, `same-person`, `needs-login` */
+export function requireEntitled(store: Store, number: number, said: Decision, hasLogin: boolean): void {
+  if (!hasLogin) requireNoLogin(store, number)
+  requireSound(said, importOf(store, number).importedBy)
+}
+
 /** The hits of an import, open ones first. */
 export function listHits(store: Store, number: number): Hit[] {
   const { purpose } = importOf(store, number)
@@ -33,11 +46,7 @@ export function listHits(store: Store, number: number): Hit[] {
   )
   const hits = payments.flatMap((payment): Hit[] => {
     const check = lastCheck(store, payment)
-    if (check?.result !== 'hit') return []
-    const { id, person, name, birthDate = '' } = payment
-    const { at, service, version, matches } = check
-    const { decision = null, by = '', reason = '' } = findDecision(store, payment, purpose, check) ?? {}
-    return [{ payment: id, person, name, birthDate, at, service, version, matches, decision, by, reason }]
+    return check?.result === 'hit' ? [{ payment: payment.id, ...describeHit(store, payment, purpose, check) }] : []
   })
   return hits.toSorted((a, b) => Number(a.decision !== null) - Number(b.decision !== null))
 }
@@ -56,10 +65,8 @@ export function decideHit(store: Store, id: string, { hasLogin, ...said }: Decis
       throw inputError('no-hit', `there is no hit for payment ${id}: see \`nexus pay screen\``, { payment: id })
     if (payment.part !== null)
       throw inputError('already-sent', `payment ${id} is sent already: ask the provider to stop it`, { payment: id })
-    const { purpose, importedBy } = importOf(store, payment.import)
-    if (!hasLogin) requireNoLogin(store, payment.import)
-    requireSound(said, importedBy)
-    keepDecision(store, payment, purpose, check, said)
+    requireEntitled(store, payment.import, said, hasLogin)
+    keepDecision(store, payment, importOf(store, payment.import).purpose, check, said)
     if (said.decision === 'confirmed') holdBack(store, [payment])
   })
 }

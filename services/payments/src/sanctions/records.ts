@@ -3,19 +3,33 @@ import type { Payment } from '../ledger.ts'
 import { personal } from '../personal.ts'
 import { personKey } from '../same-person.ts'
 import type { Check } from '../screening.ts'
-import { type Decision, isAnswer } from './decision.ts'
+import { type Answered, type Decision, findAnswer } from './decision.ts'
 import type { Match } from './service.ts'
 
 export interface DatedCheck extends Check {
   at: string
 }
 
-const subjectKey = (
-  store: Store,
-  { person, name, destination, bank, birthDate = '', nationality = '', country }: Payment,
-) => personal(store, JSON.stringify([personKey(person), name, destination, bank, birthDate, nationality, country]))
+/** A payment, or a person of the register under her payee's hash. */
+export type Screenable = Pick<
+  Payment,
+  'id' | 'person' | 'name' | 'destination' | 'bank' | 'birthDate' | 'nationality' | 'country'
+>
 
-export function keepCheck(store: Store, payment: Payment, purpose: string, check: DatedCheck): void {
+const subjectText = ({ person, name, destination, bank, birthDate = '', nationality = '', country }: Screenable) =>
+  JSON.stringify([personKey(person), name, destination, bank, birthDate, nationality, country])
+const subjectKey = (store: Store, payee: Screenable) => personal(store, subjectText(payee))
+
+/** As vaults and bridges keep a check. */
+export const withoutNames = ({ at, service, version, result, matches }: DatedCheck) => ({
+  at,
+  service,
+  version,
+  result,
+  matches: matches.map(({ id }) => id),
+})
+
+export function keepCheck(store: Store, payment: Screenable, purpose: string, check: DatedCheck): void {
   store.run(
     'INSERT INTO screenings (payment, purpose, subject, at, service, version, result, matches, problem) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
     payment.id,
@@ -31,7 +45,7 @@ export function keepCheck(store: Store, payment: Payment, purpose: string, check
 }
 
 /** The last check of this payee. */
-export function lastCheck(store: Store, payment: Payment): DatedCheck | undefined {
+export function lastCheck(store: Store, payment: Screenable): DatedCheck | undefined {
   const row = store.get<Omit<DatedCheck, 'matches'> & { matches: string }>(
     'SELECT at, service, version, result, matches, problem FROM screenings WHERE payment = ? AND subject = ? ORDER BY rowid DESC LIMIT 1',
     payment.id,
@@ -40,7 +54,11 @@ export function lastCheck(store: Store, payment: Payment): DatedCheck | undefine
   return row && { ...row, matches: JSON.parse(row.matches) as Match[] } // written by `keepCheck`
 }
 
-export function keepDecision(store: Store, payment: Payment, purpose: string, check: Check, said: Decision): void {
+export function keepDecision(store: Store, payment: Screenable, purpose: string, check: Check, said: Decision): void {
+  keepAnswer(store, payment, purpose, { ...said, matches: check.matches.map(({ id }) => id) })
+}
+
+export function keepAnswer(store: Store, payment: Screenable, purpose: string, said: Answered): void {
   store.run(
     'INSERT INTO screening_decisions (payment, purpose, subject, at, decision, decidedBy, reason, matches) VALUES (?, ?, ?, ?, ?, ?, ?, ?)',
     payment.id,
@@ -50,25 +68,72 @@ export function keepDecision(store: Store, payment: Payment, purpose: string, ch
     said.decision,
     said.by,
     personal(store, said.reason.trim()),
-    personal(store, JSON.stringify(check.matches.map(({ id }) => id))),
+    personal(store, JSON.stringify(said.matches)),
   )
 }
 
 /** The last decision that answers this hit. It holds for later payouts too, unless the service does not say which entries it found. */
-export const findDecision = (store: Store, payment: Payment, purpose: string, check: Check): Decision | undefined =>
+export const findDecision = (store: Store, payment: Screenable, purpose: string, check: Check): Decision | undefined =>
   decisionAbout(store, subjectKey(store, payment), purpose, check)
 
 function decisionAbout(store: Store, subject: Value, purpose: string, check: Check): Decision | undefined {
   const found = check.matches.map(({ id }) => id)
-  const row = store
-    .all<Omit<Decision, 'by'> & { decidedBy: string; purpose: string; matches: string }>(
-      'SELECT * FROM screening_decisions WHERE subject = ? ORDER BY rowid',
+  const rows = store.all<DecisionRow>('SELECT * FROM screening_decisions WHERE subject = ? ORDER BY rowid', subject)
+  const said =
+    found.length === 0
+      ? rows
+          .filter(one => one.purpose === purpose)
+          .map(toAnswered)
+          .at(-1)
+      : findAnswer(rows.map(toAnswered), found)
+  return said && { decision: said.decision, by: said.by, reason: said.reason, at: said.at }
+}
+
+type DecisionRow = Omit<Decision, 'by'> & Record<'decidedBy' | 'purpose' | 'subject' | 'matches', string>
+
+const toAnswered = ({ decision, decidedBy, reason, at, matches }: DecisionRow): Answered => ({
+  decision,
+  by: decidedBy,
+  reason,
+  at,
+  matches: JSON.parse(matches),
+})
+
+/** Reads all decisions at once. @returns a function that finds those about a payee */
+export function decisionBook(store: Store): (payee: Screenable) => Answered[] {
+  const rows = store.all<DecisionRow>('SELECT * FROM screening_decisions ORDER BY rowid')
+  const bySubject = Map.groupBy(rows, ({ subject }) => subject)
+  return payee => bySubject.get(subjectText(payee))?.map(toAnswered) ?? []
+}
+
+/** The imports with an unsent payment that a decision about this payee would also answer. */
+export const findHeldImports = (store: Store, payee: Screenable): number[] =>
+  store
+    .all<Payment>(
+      "SELECT * FROM payments WHERE destination = ? AND state IN ('imported', 'approved')",
+      personal(store, payee.destination),
+    )
+    .filter(payment => subjectText(payment) === subjectText(payee))
+    .map(payment => payment.import)
+
+/** Erases a payee's checks and decisions, also those of batches that were dropped. Those that a list's payment rests on go with its payout. */
+export function eraseScreenings(store: Store, payee: Screenable): void {
+  const subject = subjectKey(store, payee)
+  const list = store.get<{ id: string; purpose: string }>(
+    'SELECT id, purpose FROM screenings JOIN payments ON id = payment WHERE subject = ? ORDER BY import DESC LIMIT 1',
+    subject,
+  )
+  const orphaned = '(payment = ? OR subject = ?) AND payment NOT IN (SELECT id FROM payments)'
+  if (list)
+    store.run(
+      `UPDATE screening_decisions SET payment = ?, purpose = ? WHERE ${orphaned}`,
+      list.id,
+      list.purpose,
+      payee.id,
       subject,
     )
-    .findLast(one =>
-      found.length === 0 ? one.purpose === purpose : isAnswer(one.decision, JSON.parse(one.matches), found),
-    )
-  return row && { decision: row.decision, by: row.decidedBy, reason: row.reason, at: row.at }
+  for (const table of ['screenings', 'screening_decisions'])
+    store.run(`DELETE FROM ${table} WHERE ${orphaned}`, payee.id, subject)
 }
 
 export interface UnclearedHit {

@@ -1,6 +1,7 @@
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
 import { countTexts, previewTexts, type Wording } from '../../paid-texts.ts'
+import { findBatch } from '../../payouts/batches.ts'
 import { smsLanguages } from '../../sms/text.ts'
 import { oldestTexted, TEXTED_DAYS } from '../background.ts'
 import { button, hidden } from '../forms.ts'
@@ -94,7 +95,13 @@ export function addTexts(routes: Routes): void {
           : previews(visit, one, wording)
       return one.page(
         'Follow',
-        card('What people will read', [shown, actions(start, linkButton(`${one.path}/texts`, 'Back'))]),
+        card('What people will read', [
+          shown,
+          when(findBatch(visit.store, one.number), () =>
+            quiet("A cover's triggers and readings follow, which can take several SMS."),
+          ),
+          actions(start, linkButton(`${one.path}/texts`, 'Back')),
+        ]),
       )
     },
     again,

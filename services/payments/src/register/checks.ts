@@ -1,0 +1,89 @@
+/**
+ * The ledger judges every sanctions hit and name, of lists and of payouts on chain. A vault's entry carries a copy, because a bridge has no ledger.
+ * Each copy is made only if it is missing, so all of this can be repeated, and stopped at any moment.
+ */
+import type { Store } from '@nexus/runtime/sqlite'
+import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import { keepName, nameBook } from '../ledger.ts'
+import type { NameCheck } from '../name-check.ts'
+import { isEncrypted, personal } from '../personal.ts'
+import type { Answered } from '../sanctions/decision.ts'
+import { hitFinder } from '../sanctions/earlier-hits.ts'
+import { decisionBook, keepAnswer, keepCheck, type Screenable } from '../sanctions/records.ts'
+import { knownName } from './identity.ts'
+
+/** The purpose of records that belong to a person, and to no payout. */
+export const REGISTER = ''
+
+export const toScreenable = (entry: KeptEntry): Screenable => ({
+  ...entry,
+  id: entry.payee,
+  name: knownName(entry),
+  destination: entry.to,
+})
+
+/** Finds the open or confirmed hit that holds a payee. */
+export function payeeHitFinder(store: Store) {
+  const find = hitFinder(store, REGISTER, true)
+  return (entry: KeptEntry) => find?.(toScreenable(entry))
+}
+
+const answerKey = ({ at, decision, by, matches }: Answered): string => JSON.stringify([at, decision, by, matches])
+const missingAnswers = (given: readonly Answered[] = [], kept: readonly Answered[] = []): Answered[] =>
+  given.filter(one => one.matches.length > 0 && !kept.map(answerKey).includes(answerKey(one)))
+
+/** Answers about names have no date. Where two differ, the approver sees the worse. */
+const WEIGHTS = { unknown: 1, match: 2, close: 3, none: 4 }
+const outweighs = (given: NameCheck, kept: NameCheck | undefined): boolean =>
+  WEIGHTS[given.result] > (kept ? WEIGHTS[kept.result] : 0)
+
+/** A vault keeps only the IDs of listed people. */
+const unnamedMatch = (id: string) => ({ id, name: 'see `nexus fiat screen`', lists: [], score: 0, birthDate: '' })
+
+/** Gives the ledger the hits and decisions that only these entries have. Call it in a transaction. */
+export function takeInHits(store: Store, entries: readonly KeptEntry[]): void {
+  const findDecisions = decisionBook(store)
+  for (const entry of entries) {
+    if (!entry.sanctions) continue
+    const payee = toScreenable(entry)
+    const last = entry.sanctions.checks.findLast(({ result }) => result !== 'unknown')
+    if (last?.matches.length && !store.get('SELECT at FROM screenings WHERE payment = ? AND at = ?', payee.id, last.at))
+      keepCheck(store, payee, REGISTER, { ...last, matches: last.matches.map(unnamedMatch), problem: '' })
+    for (const said of missingAnswers(entry.sanctions.decisions, findDecisions(payee)))
+      keepAnswer(store, payee, REGISTER, said)
+  }
+}
+
+function takeInNames(store: Store, entries: readonly KeptEntry[]): void {
+  if (!entries.some(({ nameCheck }) => nameCheck)) return
+  const findName = nameBook(store)
+  const isPrivate = isEncrypted(store)
+  for (const { name, to: destination, bank, nameCheck } of entries) {
+    const account = { name, destination, bank }
+    if (!nameCheck || !outweighs(nameCheck, findName(account))) continue
+    // A ledger in plain text gets no further accounts for this.
+    if (isPrivate || store.get('SELECT id FROM payments WHERE destination = ?', personal(store, destination)))
+      keepName(store, account, nameCheck)
+  }
+}
+
+export function takeInChecks(store: Store, entries: readonly KeptEntry[]): void {
+  store.atomically(() => {
+    takeInHits(store, entries)
+    takeInNames(store, entries)
+  })
+}
+
+/** Makes the ledger and the vault agree about hits, decisions and names. */
+export async function shareChecks(store: Store, vault: Vault): Promise<void> {
+  const entries = vault.all()
+  takeInChecks(store, entries)
+  const findDecisions = decisionBook(store)
+  const findName = nameBook(store)
+  for (const entry of entries) {
+    const decisions = missingAnswers(findDecisions(toScreenable(entry)), entry.sanctions?.decisions)
+    if (decisions.length > 0) await vault.keepSanctions(entry.payee, { decisions })
+    const found = findName({ name: entry.name, destination: entry.to, bank: entry.bank })
+    if (found && outweighs(found, entry.nameCheck)) await vault.keepName(entry.payee, found)
+  }
+}
