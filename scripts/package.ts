@@ -82,7 +82,11 @@ const sources = new Set([ENTRY, LIBRARY, TESTING, PAYMENTS])
 for (const file of sources) {
   const rewrite = (all: string, before: string, specifier: string) => {
     const source = sourceOf(file, specifier)
-    if (!source || source.endsWith('.json')) return all // DATA has copied it
+    if (!source) return all
+    if (source.endsWith('.json')) {
+      if (!existsSync(join(next, source))) cpSync(source, join(next, source))
+      return all
+    }
     sources.add(source) // the loop comes to it
     return `${before}'./${relative(dirname(file), toJs(source))}'`
   }
