@@ -25,6 +25,7 @@ export interface Rate {
   statedAt: string
 }
 
+const MAX_JUMP_PERCENT = 10
 const RATE_DECIMALS = 12
 const RATE = /^1 ?([A-Z]{3}) ?= ?(\d{1,12}(?:\.\d{1,12})?) ?([A-Z]{3})$/
 
@@ -67,6 +68,19 @@ export const statedRates = (store: Store): Rate[] =>
 
 export const rateText = ({ base, rate, quote, day, source, statedBy }: Rate): string =>
   `1 ${base} = ${rate} ${quote} for ${day} (${source}; stated by ${statedBy})`
+
+/** A warning if the newest rate is far from the one stated before it, as after a slip of the decimal point. */
+export function describeJump(store: Store): string | null {
+  const rates = statedRates(store)
+  const newest = rates.pop()
+  const pair = ({ base, quote }: Rate) => [base, quote].sort().join()
+  const before = newest && rates.findLast(one => pair(one) === pair(newest))
+  if (!before) return null
+  const ratio = Number(newest.rate) / Number(before.rate) ** (before.base === newest.base ? 1 : -1)
+  return Math.abs(ratio - 1) * 100 > MAX_JUMP_PERCENT
+    ? `This differs by more than ${MAX_JUMP_PERCENT} % from ${rateText(before)}. If it is wrong, state it again`
+    : null
+}
 
 export interface Converter {
   /** In the smallest unit of `to`, exactly. Null without a rate for that day or its month: no other day's rate is used. */

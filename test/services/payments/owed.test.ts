@@ -6,6 +6,8 @@ import { importList, type ListRequest } from '@nexus/payments/import-list'
 import { countStates, openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { overviewOf } from '@nexus/payments/listing'
 import { balances, balanceText } from '@nexus/payments/owed/balances'
+import { readMembers } from '@nexus/payments/premiums/members'
+import { describeJump, stateRate } from '@nexus/payments/rates'
 import { eraseBefore } from '@nexus/payments/records'
 import { exclude } from '@nexus/payments/register/exclusions'
 import { type ReplyChoice, readReply } from '@nexus/payments/replies'
@@ -59,6 +61,49 @@ describe('amounts owed', () => {
   const answer = (number: number, ...rows: string[]) =>
     read(number, ['Reference,Status,Amount,Reason', ...rows.map(row => `${firstId(number)},${row}`)])
   const owed = () => balances(store).map(balanceText).join().replaceAll(' KES', '')
+
+  for (const status of ['Completed', 'Failed'])
+    it(`holds a corrected number if the cooperative is forgotten or misspelt, after "${status}"`, () => {
+      pay([ANN], { cooperative: 'Tana' })
+      answer(1, `${status},900,`)
+      for (const more of [{}, { cooperative: 'Tana Coop' }])
+        expect(add(['1,Moraa Ann,0712345099,900'], more).number).to.equal(null)
+      expect(owed()).to.match(/^900 = /)
+      expect(add([ZED], { cooperative: 'Bura' })).to.include({ people: 1, missing: 0 })
+    })
+
+  it('holds a person whom another list has at her refused number, but pays the owner of that number', () => {
+    pay([ANN], { cooperative: 'Tana' })
+    answer(1, 'Failed,900,')
+    pay(['1,Ann Moraa,0712345099,900'], { cooperative: 'Tana' })
+    expect(add(['7,Ann Moraa,0712345021,900'], { cooperative: 'Bura' }).people).to.equal(0)
+    expect(add(['7,Eve Wafula,0712345021,900'], { cooperative: 'Bura' }).people).to.equal(1)
+  })
+
+  it("reads a list of only numbers below Excel's sep= line", () => {
+    for (const first of ['sep=;', 'sep=,', '"sep=;"', 'SEP=\t']) {
+      const bytes = Buffer.from(`${first}\r\nphone\r\n0712 345 021\r\n`)
+      const { read } = readMembers('no-vault', bytes, readTemplate('pawapay'), { amount: '900' })
+      expect(
+        read.people.map(({ to }) => to),
+        first,
+      ).to.deep.equal(['+254712345021'])
+    }
+  })
+
+  it('warns of a name that two cooperatives list', () => {
+    pay([ANN], { cooperative: 'Tana' })
+    add([BEN, '7,MORAA Ann,0712345099,900'], { cooperative: 'Bura' })
+    expect(reviewImport(store, 2, at).warnings.join()).to.include('the same name as 1 row (3)')
+  })
+
+  it('warns of a stated rate that jumps, in either direction of the pair', () => {
+    const jumps = ['1 USD = 129.5 KES', '1 KES = 0.0077 USD', '1 EUR = 1.1 USD', '1 USD = 12.95 KES'].map(rate => {
+      stateRate(store, { rate, day: '2026-05', source: 'Bank', by: 'Olive', at })
+      return describeJump(store) !== null
+    })
+    expect(jumps).to.deep.equal([false, false, false, true])
+  })
 
   for (const [rows, expected] of [
     [['Completed,900,', 'Reversed,12.50,Transfer charge'], '900 = 900 paid'],

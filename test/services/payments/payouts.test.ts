@@ -16,9 +16,11 @@ import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
 import { openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { balances } from '@nexus/payments/owed/balances'
 import { followOrders } from '@nexus/payments/payouts/follow'
+import { preparePayouts } from '@nexus/payments/payouts/prepare'
 import { erasePayouts } from '@nexus/payments/payouts/record'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
 import { listPayees } from '@nexus/payments/register/payees'
+import { reviewImport } from '@nexus/payments/review/review'
 import { send } from '@nexus/payments/send'
 import { judgeConfirmers, readConfirmers } from '@nexus/payout/control/confirmers'
 import { expect } from 'chai'
@@ -61,6 +63,17 @@ describe('payouts on chain', () => {
     }
     return { ...p, store, desk, officer, approver, prepare, orders, approve }
   }
+
+  it('tell the approver what whole units leave unpaid', async () => {
+    const { store, own } = await start()
+    const deps = { store, vault: own.open(), network: w.network }
+    const warnings = async (rate: string) => {
+      const number = await preparePayouts(deps, { ...w.terms, wholeUnits: true }, { rate, by: 'Olive', at: now() })
+      return reviewImport(store, number, now()).warnings.join()
+    }
+    expect(await warnings('129.499999')).to.contain('leave 2.97 KES unpaid')
+    expect(await warnings('129.50')).to.equal('')
+  })
 
   it('appear by themselves, and leave only by one signature of each officer', async () => {
     const { store, desk, officer, approver, prepare, orders, register, theirs } = await start()

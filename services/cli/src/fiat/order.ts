@@ -47,7 +47,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const held = payees.flatMap(({ person, held, hasOpenHit }) =>
     held || hasOpenHit ? [{ person, reason: held ?? OPEN_HIT }] : [],
   )
-  const { file, refusedBefore, belowVoucher, heldForVoucher, notInVault } = await signOwedOrders(network, account, {
+  const signed = await signOwedOrders(network, account, {
     people: payees.filter(({ held, hasOpenHit }) => held === null && !hasOpenHit),
     approver: parseAddress(named),
     provider: parseAddress(options.provider),
@@ -60,6 +60,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     retry: options.retry === true,
     due,
   })
+  const { file, refusedBefore, belowVoucher, heldForVoucher, notInVault, rounding } = signed
   const review =
     file.orders.length === 0
       ? null
@@ -74,6 +75,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     amount: sum('amount'),
     currency,
     refusedBefore,
+    ...(rounding && { rounding }),
     ...(belowVoucher > 0 && { belowVoucher }),
     ...(heldForVoucher > 0 && { heldForVoucher }),
     ...(due && { notInVault }),
@@ -84,6 +86,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   emit(options.json === true, document, () =>
     lines(
       `${people(file.orders.length)}, ${moneyText(sum('amount'), currency)} for ${amountText(sum('assets'), asset)}`,
+      rounding ?? false,
       refusedBefore > 0 &&
         `${count(refusedBefore, 'payment')} refused before: correct the account and import it again, or add --retry`,
       belowVoucher > 0 && `${people(belowVoucher)} owed less than their voucher at this rate: no order`,

@@ -5,7 +5,7 @@ import { rejectImport } from '@nexus/payments/approval'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
 import { stateFees } from '@nexus/payments/fees'
 import { attempt, hasLedger, openLedger } from '@nexus/payments/ledger'
-import { rateText, statedRates, stateRate } from '@nexus/payments/rates'
+import { describeJump, rateText, statedRates, stateRate } from '@nexus/payments/rates'
 import { type AdoptedRules, adoptRules, MAX_RULES_BYTES, rulesHistory } from '@nexus/payments/rules/adopt'
 import { action } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
@@ -122,8 +122,11 @@ function showRules(options: LedgerOptions): void {
 function keepRate(rate: string, options: ByOptions & { source?: string; day?: string }): void {
   const at = now()
   const { source = '', day = at.slice(0, 10) } = options
-  const kept = withLedgerOf(options, store => stateRate(store, { rate, day, source, by: nameOf(options.by), at }))
-  emit(options.json === true, kept, () => lines(rateText(kept)))
+  const { kept, jump } = withLedgerOf(options, store => ({
+    kept: stateRate(store, { rate, day, source, by: nameOf(options.by), at }),
+    jump: describeJump(store),
+  }))
+  emit(options.json === true, kept, () => lines(rateText(kept), jump ?? false))
 }
 
 function showRates(options: LedgerOptions): void {

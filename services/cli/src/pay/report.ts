@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
+import { inputError } from '@nexus/kit/errors'
 import type { LedgerReport } from '@nexus/payments/report/describe'
 import { ledgerReportFiles } from '@nexus/payments/report/files'
 import {
@@ -26,7 +27,10 @@ export const reportOptions = {
     'file',
     'A list with IDs and place, sex, and age or date of birth, to count the people paid by these. Repeat it for others',
   ),
-  cooperative: optional('name', 'Whose IDs those lists have (default: their column "cooperative", if any)'),
+  cooperative: optionalRepeated(
+    'name',
+    'Whose IDs a list has, once for each --people (default: its column "cooperative", if any)',
+  ),
   out: optional('folder', 'New folder for report.html, report.csv and report.json'),
   ...ledgerOptions,
 }
@@ -35,9 +39,12 @@ export async function writeReport(number: string | undefined, options: Input<typ
   const { purpose, from, to, currency, out } = options
   if (out) await requireAbsent(out)
   const traits = new Map<string, Traits>()
-  for (const file of options.people ?? []) {
+  const { people = [], cooperative = [] } = options
+  if (cooperative.length > 0 && cooperative.length !== people.length)
+    throw inputError('bad-option', 'give one --cooperative for each --people, in the same order')
+  for (const [n, file] of people.entries()) {
     const bytes = await readBytes(file, MAX_BYTES)
-    reading(file, () => readTraits(bytes, now(), traits, options.cooperative))
+    reading(file, () => readTraits(bytes, now(), traits, cooperative[n]))
   }
   const request = {
     traits: traits.size > 0 ? traits : undefined,

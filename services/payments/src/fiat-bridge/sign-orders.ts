@@ -4,7 +4,7 @@ import type { DueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, type LocalAccount, zeroHash } from 'viem'
 import { REPORT_DAYS, readVoucherAccount, type VoucherTerms } from '../cash/account.ts'
-import { currencyDecimals } from '../currency.ts'
+import { currencyDecimals, moneyText } from '../currency.ts'
 import type { DraftOrder } from '../payouts/batches.ts'
 import { readAllOwed, readOrders } from '../payouts/chain.ts'
 import { paysVouchers, type Template } from '../template.ts'
@@ -44,6 +44,8 @@ export interface SignedOrders {
   belowVoucher: number
   /** People without an order because a cash voucher may have paid them. */
   heldForVoucher: number
+  /** Says what paying no decimals leaves unpaid, if anything. */
+  rounding?: string
 }
 
 /** Signs an order for each person who is owed money. @throws NexusError `same-person`, `other-orders` */
@@ -101,6 +103,7 @@ export async function draftOrders(
   let refusedBefore = 0
   let belowVoucher = 0
   let heldForVoucher = 0
+  let unpaidAmount = 0n
   for (const [n, { payee, liveVoucher, voucher, recipient, recipientId }] of chosen.entries()) {
     if (paysVouchers(template) !== (voucher !== null)) continue
     const owed = allOwed[n] ?? 0n
@@ -142,8 +145,19 @@ export async function draftOrders(
       replaces: isReturned ? last.orderId : zeroHash,
     }
     orders.push({ orderId: orderIdOf(chainId, contract, order), recipient, order })
+    if (paidDecimals < decimals)
+      unpaidAmount += exchange(owed, request.rateWad, asset.decimals, decimals).amount - amount
   }
-  return { orders, refusedBefore, belowVoucher, heldForVoucher, notInVault: wanted ? wanted.size - chosen.length : 0 }
+  const drafted = {
+    orders,
+    refusedBefore,
+    belowVoucher,
+    heldForVoucher,
+    notInVault: wanted ? wanted.size - chosen.length : 0,
+  }
+  if (unpaidAmount === 0n) return drafted
+  const rounding = `Whole units leave ${moneyText(unpaidAmount, template.currency)} unpaid, which stay in people's accounts. If an amount just misses a whole one, agree a slightly higher rate with the provider`
+  return { ...drafted, rounding }
 }
 
 /** INV-CASH-5 @throws NexusError `wrong-template`, `voucher-outlasts-order` */

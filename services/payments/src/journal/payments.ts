@@ -9,7 +9,7 @@ import type { KeyOptions } from '../encryption/open.ts'
 import { hear, heardOf } from '../heard.ts'
 import { ledgerHistory, paymentIdsIn } from '../history.ts'
 import { isEncrypted, personal } from '../personal.ts'
-import { personKey, retypedKey } from '../same-person.ts'
+import { personKey, retypedKey, targetKey } from '../same-person.ts'
 import {
   type Departure,
   type Doubt,
@@ -24,11 +24,13 @@ import { PAID_ELSEWHERE, SENT_ELSEWHERE } from './tables.ts'
 export interface Leaving extends Departure {
   id: string
   bank: string
+  /** Names the same amount by its number: another list can have the person under another ID. */
+  owedAt: string
 }
 
 const SAME = 'held: the journal shows that another copy of this ledger sent it. Read the provider’s results'
 const OTHER =
-  'held: another copy of this ledger may have paid this person, perhaps at another number. Look at the provider, and record it as paid or unpaid'
+  'held: another copy of this ledger may have paid this person, perhaps at another number or under another ID. Look at the provider, and record it as paid or unpaid'
 
 /** Names the amounts of one payout. After a restore, its purpose may be typed again in another spelling. */
 export function owedName(purpose: string): (person: string) => string {
@@ -55,6 +57,8 @@ export function openLedgerJournal(store: Store, folder: string, options: KeyOpti
   })
 }
 
+const byNumber = ({ owedAt, attempt }: Leaving): Departure => ({ owed: owedAt, attempt })
+
 const PAGE = 2_000
 
 /** @param where SQL about the payment `own` */
@@ -64,21 +68,23 @@ function* findPayments(store: Store, where: string, only?: number): Generator<Le
   )) {
     if (only !== undefined && number !== only) continue
     const name = owedName(purpose)
+    const payout = retypedKey(purpose)
     for (let after: number | undefined = -1; after !== undefined; ) {
-      const page: { id: string; row: number; person: string; bank: string }[] = store.all(
-        `SELECT id, row, person, bank FROM payments own WHERE import = ? AND row > ? AND ${where} ORDER BY row LIMIT ${PAGE}`,
+      const page: { id: string; row: number; person: string; destination: string; bank: string }[] = store.all(
+        `SELECT id, row, person, destination, bank FROM payments own WHERE import = ? AND row > ? AND ${where} ORDER BY row LIMIT ${PAGE}`,
         number,
         after,
       )
-      for (const { id, person, bank } of page) yield { id, bank, owed: name(person), attempt: id }
+      for (const { id, person, destination, bank } of page)
+        yield { id, bank, owed: name(person), owedAt: `${payout}\t${targetKey(destination, bank)}`, attempt: id }
       after = page[PAGE - 1]?.row
     }
   }
 }
 
 /** The doubts about a payment's amount that two people have not yet answered with "unpaid". */
-export function openDoubts(store: Store, journal: Journal, { id, owed }: Pick<Leaving, 'id' | 'owed'>): Doubt[] {
-  const doubts = journal.doubts(owed)
+export function openDoubts(store: Store, journal: Journal, { id, owed, owedAt }: Leaving): Doubt[] {
+  const doubts = [...journal.doubts(owed), ...journal.doubts(owedAt)]
   if (doubts.length === 0) return doubts
   const settled = [id, ...ledgerHistory(store).replacedBy(id)].flatMap(payment => {
     const heard = heardOf(store, payment)
@@ -89,7 +95,8 @@ export function openDoubts(store: Store, journal: Journal, { id, owed }: Pick<Le
 
 export function holdPayment(store: Store, id: string, doubts: readonly Doubt[]): void {
   if (doubts.length === 0) hear(store, id, { said: 'unknown', source: SENT_ELSEWHERE, reason: SAME })
-  for (const { batch } of doubts) hear(store, id, { said: 'unknown', source: PAID_ELSEWHERE + batch, reason: OTHER })
+  for (const batch of new Set(doubts.map(doubt => doubt.batch)))
+    hear(store, id, { said: 'unknown', source: PAID_ELSEWHERE + batch, reason: OTHER })
 }
 
 /** A voucher stays with its phone, whose report settles it. Its retry is held like any other. */
@@ -130,11 +137,13 @@ export function recordImport(
       .filter(payment => {
         if (!hasDoubts) return true
         const isRepeat = journal.adopt(payment)
+        journal.adopt(byNumber(payment))
         const doubts = openDoubts(store, journal, payment)
         if (isRepeat ? voucher !== undefined : doubts.length === 0) return true
         held.set(payment.id, doubts)
         return false
-      }),
+      })
+      .flatMap(payment => [payment, byNumber(payment)]),
   )
   return held
 }

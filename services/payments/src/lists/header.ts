@@ -38,6 +38,7 @@ export function findHeader(text: string, template: Template, choices: HeaderChoi
   let best: { header: Header; score: number } | null = null
   for (const { delimiter, headerLine, fields, title } of headerCandidates(text)) {
     const words = fields.filter(field => /\p{L}/u.test(field) && !/\d{4}/.test(field)).length
+    if (/^"?sep=.?"?$/i.test(fields.join(delimiter).trim())) continue // Excel's line that names the delimiter
     if (words === 0 || (delimiter === ' ' && fields.length === 1)) continue
     const header = { delimiter, headerLine, title, ...placeColumns(fields, template, choices) }
     if (header.missing.length === 0 || choices.kept?.has(header.signature)) return header

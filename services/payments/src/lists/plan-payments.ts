@@ -4,7 +4,7 @@ import { eachPayment, type ImportRow, type Payment } from '../ledger.ts'
 import type { HeldRow } from '../owed/held.ts'
 import { countRest, findParts, type PartPayment } from '../owed/parts.ts'
 import type { PeopleRead, Person, Problem } from '../people.ts'
-import { isOtherName, isScoped, memberId, OWN_IDS, STRANGER } from '../register/identity.ts'
+import { isOtherName, isScoped, memberId, OWN_IDS, readScope, STRANGER } from '../register/identity.ts'
 import { personKey, plainText, retypedKey, targetKey } from '../same-person.ts'
 import { indexByKey } from './key-index.ts'
 
@@ -66,6 +66,10 @@ export function planPayments(
   const taken = new Map<number, string>()
   /** The IDs that have left the list, and whether a payment to each stands. */
   const unlisted = new Map<string, boolean>()
+  const scopes = new Set(people.values().map(({ person }) => readScope(person)))
+  let byMember: ((id: string) => number) | undefined
+  /** By a person's place: a payment in her name under another ID, with her member ID or refused at her number. */
+  const aliases = new Map<number, Earlier>()
   const leftToEscrow = new Set(
     store.all<{ payment: string }>('SELECT payment FROM cash_left_to_escrow').map(row => row.payment),
   )
@@ -89,6 +93,12 @@ export function planPayments(
         strangers.set(place, payment.state === 'imported' ? 'duplicate' : 'changed after approval')
         continue
       }
+      if (!person && isRefused && hasName(store, payment, people[owner])) aliases.set(owner, payment)
+      if (!scopes.has(readScope(key))) {
+        byMember ??= indexByKey(people, one => memberId(one.person))
+        const member = byMember(memberId(key))
+        if (hasName(store, payment, people[member])) aliases.set(member, payment)
+      }
       if (person) plan.earlier.add(number)
       if (person && part && countRest(part) > 0n) rests.set(place, part)
       if (completing.has(payment.id)) continue
@@ -102,7 +112,7 @@ export function planPayments(
   plan.held = plan.held.filter(({ person }) => !unlisted.has(personKey(person)))
   if (unlisted.size > 0) for (const id of request.ids) unlisted.delete(personKey(id))
   const gone = new Set(unlisted.entries().flatMap(([key, stands]) => (stands ? [retypedKey(key)] : [])))
-  plan.missing = unlisted.size
+  for (const key of unlisted.keys()) if (scopes.size === 0 || scopes.has(readScope(key))) plan.missing++
   for (const person of people) {
     const { row } = person
     const place = byPerson(personKey(person.person))
@@ -110,6 +120,7 @@ export function planPayments(
     const other = taken.get(byTarget(targetKey(person.to, person.bank)))
     const rest = rests.get(place)
     const kind = strangers.get(place)
+    const alias = refused ? undefined : aliases.get(place)
     if (kind && change === undefined && !refused) {
       plan.problems.push({ row, kind, column: 'person', problem: `${STRANGER}. ${OWN_IDS}` })
       if (!other) plan.held.push({ row, person: person.person, amount: person.amount, kind: 'duplicate' })
@@ -120,6 +131,9 @@ export function planPayments(
     else if (change !== undefined) plan.problems.push({ row, kind: 'changed after approval', problem: change })
     else if (other) {
       const problem = `the number of ${other}, which has another ID: correct the ID or the number`
+      plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
+    } else if (alias && (!scopes.has(readScope(alias.person)) || unlisted.get(personKey(alias.person)))) {
+      const problem = `the person of row ${alias.row} of import ${alias.import}, by her name with her member ID or earlier number: use the ID and --cooperative of that import. A namesake needs an ID and a number of her own`
       plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
     } else if (!refused && gone.size > 0 && gone.has(retypedKey(person.person))) {
       const problem =
@@ -142,6 +156,12 @@ const readDetails = (store: Store, { id }: Earlier) =>
     name: '',
     phone: '',
   }
+
+function hasName(store: Store, payment: Earlier, person: Person | undefined): boolean {
+  if (!person?.name) return false
+  const { name } = readDetails(store, payment)
+  return name !== '' && !isOtherName(name, person.name)
+}
 
 function isOtherPerson(store: Store, payment: Earlier, name: string, mayBeCorrected: boolean): boolean {
   const known = readDetails(store, payment).name

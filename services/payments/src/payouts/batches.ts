@@ -14,6 +14,8 @@ export const payoutsMigration = `
   CREATE INDEX payout_orders_batch ON payout_orders (batch)`
 
 export interface BatchTerms {
+  /** Says what paying no decimals leaves unpaid. */
+  rounding?: string | undefined
   chainId: number
   contract: Hex
   asset: Asset

@@ -107,6 +107,7 @@ export async function preparePayouts(
       contract,
       asset,
       signsOnce,
+      rounding: drafted.rounding,
     })
     carryHits(store, number)
     return number

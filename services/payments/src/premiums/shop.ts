@@ -43,6 +43,8 @@ export async function quoteOrder(deps: SellerDeps, { cover, phone, sumAmount }: 
   if (!sold) return refusal('closed')
   const offer = await offers.read(cover)
   if (whyNotAsk(offer, deps.account)) return refusal('closed')
+  if (offer.subsidy && config.maxSubsidised === undefined)
+    deps.log.warn({ cover }, 'anyone with a phone can spend the budget of this sponsor: set premiums.maxSubsidised')
   const wallet = await provider.findWallet(number.to, '')
   if (typeof wallet === 'string') return refusal('phone')
   const { deposit, refund, payout } = wallet

@@ -15,6 +15,9 @@ export function scopedId(cooperative: string | undefined, id: string): string {
 
 export const isScoped = (id: string): boolean => id.includes(SCOPE)
 
+/** The cooperative of an ID, or ''. */
+export const readScope = (id: string): string => id.slice(0, Math.max(0, id.indexOf(SCOPE)))
+
 /** The ID as the cooperative's own list has it. */
 export const memberId = (id: string): string => personKey(id.split(SCOPE).at(-1) ?? id)
 

@@ -4,7 +4,9 @@ import { moneyText } from '../currency.ts'
 import { importOf } from '../ledger.ts'
 import { readSource } from '../lists/source.ts'
 import { listHeld } from '../owed/held.ts'
+import { findBatch } from '../payouts/batches.ts'
 import { findRepeats, type Repeat } from '../repeats.ts'
+import { findNamesakes } from './namesakes.ts'
 import { reviewRate } from './rate.ts'
 import { findUnusual } from './unusual.ts'
 
@@ -17,6 +19,8 @@ export interface Review extends ApprovalCheck {
   /** At which tokens become local money. */
   exchange: string | null
 }
+
+const MAX_ROWS = 100
 
 const counted = (n: number, noun: string): string => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' : 's'}`
 
@@ -31,8 +35,12 @@ export function reviewImport(store: Store, number: number, at: string): Review {
   const rests = store
     .all<{ import: number }>('SELECT import FROM payments WHERE completes IS NOT NULL')
     .filter(one => one.import === number).length
+  const namesakes = findNamesakes(store, number)
   const warnings = [
     rate?.warning,
+    findBatch(store, number)?.rounding,
+    namesakes.length > 0 &&
+      `Another cooperative lists the same name as ${counted(namesakes.length, 'row')} (${namesakes.slice(0, MAX_ROWS).join(', ')}${namesakes.length > MAX_ROWS ? ', …' : ''}): check that these are other people`,
     unusual.people > 0 &&
       `${counted(unusual.people, 'unusual amount')}: the typical one is ${moneyText(unusual.median, currency)}`,
     ...(source?.otherPhones ?? []).map(header => `The column "${header}" has other phone numbers, which are not paid`),

@@ -54,6 +54,15 @@ describe('the journal of payments (INV-PAY-14)', () => {
     ])
   })
 
+  it('holds a number that another copy paid under the ID of another list', () => {
+    const empty = backups.take()
+    approve('tana::1,0712345020,100,')
+    sentPhones()
+    restore(empty)
+    approve('bura::7,0712345020,100,', 'bura::1,0712345021,100,')
+    expect([sentPhones(), states()]).to.deep.equal([['254712345021'], ['unknown', 'sent']])
+  })
+
   it('lets nothing leave while it is missing, and holds all that is open once it is lost', () => {
     approve('A,0712345020,100,')
     renameSync(world.at('key.journal'), world.at('away'))

@@ -17,6 +17,7 @@ import { openProviders, type Provider } from './providers.ts'
 
 const SEED = Number(BigInt.asIntN(31, BigInt(process.env['NEXUS_FUZZ_SEED'] ?? 70)))
 const STEPS = process.env['NEXUS_DEEP'] === '1' ? 300 : 80
+const SEEDS = Array.from({ length: process.env['NEXUS_DEEP'] === '1' ? 4 : 1 }, (_, n) => SEED + n)
 const CURRENCIES = ['KES', 'KES', 'EUR', 'USD']
 const PEOPLE = Array.from({ length: 60 }, (_, n) => ({
   id: n + 10,
@@ -28,18 +29,22 @@ describe('a programme that pays through every provider (long)', () => {
   let world: PawaPayWorld
   let providers: Provider[]
   const http = httpTransport()
-  before(async () => {
+  beforeEach(async () => {
     world = await openPawaPay()
     providers = await openProviders(world)
   })
-  after(async () => {
-    http.close()
+  after(() => http.close())
+  afterEach(async () => {
     for (const one of providers) await one.close?.()
     await world.close()
   })
 
-  it('pays each person once, whatever is corrected, lost, killed or restored (INV-PAY-14)', async () => {
-    const random = seededRandom(SEED)
+  for (const seed of SEEDS)
+    it(`pays each person once, whatever is corrected, lost, killed or restored (INV-PAY-14), seed ${seed}`, () =>
+      runProgramme(seed))
+
+  async function runProgramme(seed: number) {
+    const random = seededRandom(seed)
     const pick = <T>(some: readonly T[]) => some[Math.floor(random() * some.length)] ?? expect.fail('nothing to pick')
     const open = () => openLedger(world.at('ledger'), { keyFile: world.at('key'), journal: world.at('journal') })
     const now = () => new Date(world.clock()).toISOString()
@@ -133,7 +138,7 @@ describe('a programme that pays through every provider (long)', () => {
 
     async function check() {
       const twice = [...(await countPaid()).values()].filter(accounts => accounts.length > 1)
-      expect(twice, `paid twice at step ${step} of seed ${SEED}`).to.deep.equal([])
+      expect(twice, `paid twice at step ${step} of seed ${seed}`).to.deep.equal([])
       const listed = new Set(store.all<Payment>('SELECT person FROM payments').map(({ person }) => person))
       for (const { currency, owed, paid, inFlight, unknown, open } of balances(store)) {
         const due = PEOPLE.filter(one => one.currency === currency && listed.has(`P${one.id}`)).reduce(
@@ -172,5 +177,5 @@ describe('a programme that pays through every provider (long)', () => {
     } finally {
       store.close()
     }
-  })
+  }
 })
