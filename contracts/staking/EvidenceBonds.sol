@@ -211,8 +211,11 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     function declareCulpable(AepId aepId, bytes32 reasonHash) external restricted {
         (Anchor memory anchor, AnchorState state) = registry.anchorOf(aepId);
         // Upheld without the flag: nobody ruled in time. Covers were paid, and the bonds still answer.
-        if ((state != AnchorState.Void && state != AnchorState.Upheld) || anchor.flags & AnchorFlags.UPHELD != 0)
-            revert Bonds_NotVoid(aepId);
+        bool isSuspect = state == AnchorState.Void || state == AnchorState.Upheld;
+        // Copies of a lie cost only gas. If each needed a panel, one would always count in place of the proved one.
+        if (state == AnchorState.Final && _hasHolds())
+            isSuspect = HOLDS.discreditedAt(HOLDS.timeline(aepId).configVersion) != 0;
+        if (!isSuspect || anchor.flags & AnchorFlags.UPHELD != 0) revert Bonds_NotVoid(aepId);
         _declareCulpable(aepId, state, reasonHash);
     }
 

@@ -93,7 +93,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     /// @notice It is no member of the report's committee, or not in the order of addresses.
     error Bonds_WrongSigner(address signer);
     error Bonds_NothingToSlash();
-    /// @notice It is neither void, nor upheld because nobody ruled in time.
+    /// @notice It is neither void, nor upheld because nobody ruled in time, nor final under a discredited committee.
     error Bonds_NotVoid(AepId aepId);
     error Bonds_NotCulpable(AepId aepId);
     /// @notice Nobody disputed this evidence there, the contract may not open disputes, or the reward was paid.
@@ -153,7 +153,8 @@ interface IEvidenceBonds is IEvidenceBacking {
     function accuseEquivocation(SignedReport calldata one, SignedReport calldata other) external;
 
     /// @notice Decides that signing what was anchored of this evidence was a fault. Restricted. The evidence is void, or was disputed
-    /// and nobody ruled in time. The registry marks it false at once, and its committee is closed.
+    /// and nobody ruled in time, or is undisputed and its committee is discredited. The registry marks it false at once,
+    /// and its committee is closed.
     function declareCulpable(AepId aepId, bytes32 reasonHash) external;
 
     /// @notice The same for final evidence that nobody disputed, and that a drawn panel found false. Restricted to the hearings.

@@ -198,7 +198,7 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Sequence ${sequence} is above ${max}, the chain’s time in seconds. Sign the report with a lower one.`,
   Bonds_NoHolds: () => 'This network’s registry is of an earlier release. Dispute each false pack before it is final.',
   Bonds_NotVoid: aepId =>
-    `Evidence pack ${aepId} can be ruled a fault only if it is void, or its dispute ended without a ruling.`,
+    `Evidence pack ${aepId} can be ruled a fault only if it is void, its dispute ended without a ruling, or it is undisputed and its committee was proved to lie.`,
   Hearings_NotUndisputed: aepId =>
     `Evidence pack ${aepId} is not both final and undisputed. If it is still open, dispute it.`,
   Hearings_NotLiable: (aepId, bonds) =>

@@ -80,6 +80,29 @@ describe('Covers of pools whose evidence was false', () => {
     expect(await collect(w, cover, who.carol)).to.equal(whole(900))
   })
 
+  it('are compensated although a copy of the lie is final, which needs no panel after the first proof', async () => {
+    const { cover } = await listed(w, 1_000)
+    await w.pools.connect(who.buyer).buy(cover, whole(1_000), who.holder.address)
+    await goTo(window().to)
+    const [lie, copy] = [await anchorLie(w, 100n, window()), await anchorLie(w, 99n, window())]
+    await time.increase(CHALLENGE)
+    await settle(w, cover)
+    const { adjudicator } = await roles()
+    const declare = (aepId: string) => w.bonds.connect(adjudicator).declareCulpable(aepId, hash('why'))
+    await expect(declare(copy.aepId)).to.be.revertedWithCustomError(w.bonds, 'Bonds_NotVoid')
+    await lie.prove()
+    await startCommittee(w, 2n)
+    const next = { ...w, evidence: { ...w.evidence, report: { ...w.evidence.report, configVersion: 3 } } }
+    const measured = await truth(next, 900n, window())
+    await time.increase(CHALLENGE)
+    await expect(declare(measured)).to.be.revertedWithCustomError(w.bonds, 'Bonds_NotVoid')
+    await expect(reportHarm(w, lie.aepId, cover)).to.be.revertedWithCustomError(w.bonds, 'Harm_NothingLost')
+    await declare(copy.aepId)
+    await reportHarm(w, lie.aepId, cover)
+    await payFromBonds(w, cover)
+    expect(await collect(w, cover, who.holder)).to.equal(whole(900))
+  })
+
   it('wait for evidence that is open, and leave out what is void or below the level of their product', async () => {
     const { cover, aepId, prove } = await paidBy(100n)
     const { disputer, adjudicator } = await roles()
