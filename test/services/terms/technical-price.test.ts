@@ -74,6 +74,24 @@ describe('the technical price', () => {
     expect(Number(premium.amount)).to.be.closeTo((10_000 * average(rain.map(pay))) / 0.98, 0.03)
   })
 
+  it("is not lowered by years in which a phase's premium returns", async () => {
+    const phase = (name: string, day: string) => ({
+      name,
+      season: `${day}..${day}`,
+      index: 'max(rain)',
+      pays: 'over 80 mm: 5000 USD',
+    })
+    const phases = [phase('first', '01-01'), phase('second', '01-02')]
+    // The first never pays. The second pays in 10 of the 20 years that measure it.
+    const days = years.map((_, n) => [1 + n, n % 2 === 1 ? Number.NaN : n % 4 === 0 ? 100 : 10, 1])
+    const { basis } = await price({
+      design: { name: 'Rain', limit: '10000 USD', phases, detrend: false, pricing: {} },
+      history: daily('rain', days).replaceAll('NaN', ''),
+    })
+    expect([basis.burningCost.all, basis.weighted, basis.expectedLoss]).to.deep.equal([0.125, 0.25, 0.25])
+    expect(basis.simulatedYears).to.equal(1_600)
+  })
+
   it('charges for a layer that never paid', async () => {
     const { backtest, basis } = await price({
       design: { ...drought, pays: `under ${Math.min(...rain)} mm: 100 %` },

@@ -96,9 +96,13 @@ export function portfolioText(portfolio: Portfolio): string[] {
     incomplete.length === 0
       ? 'that all of them have'
       : `that most of them have (in ${incomplete.length} of these, up to ${most} ${most === 1 ? 'has' : 'have'} no result and ${most === 1 ? 'counts' : 'count'} as the others)`
+  const burningCost = years.reduce((sum, { assets }) => sum + assets, 0n) / BigInt(years.length)
   const who = placesLeftOut === 0 ? 'All places' : `Only ${places} of ${places + placesLeftOut} places`
   return [
     `${who} together, in the ${yearsText(years.length)} ${have}: expected loss ${money(expectedLoss)} a year, at most ${money(limit.assets)}`,
+    ...(burningCost === expectedLoss
+      ? []
+      : [`That is by the technical price. As they were, these years cost ${money(burningCost)} on average, and:`]),
     ...(yearsLeftOut.length === 0
       ? []
       : [`Left out, because too few places have a result: ${yearsLeftOut.join(', ')}`]),

@@ -9,7 +9,7 @@ import { placeKey, planMoves } from './moves.ts'
 import { technicalPremium } from './premium-table.ts'
 import { type Signal, testSelection } from './selection.ts'
 import { DAYS_AFTER_SEASON, DAYS_BEFORE_SEASON, type PricingSettings, yearTable, yearWeight } from './settings.ts'
-import type { Risk } from './simulate.ts'
+import { createPayer, type Risk } from './simulate.ts'
 import { clamp, mean } from './statistics.ts'
 import type { TechnicalPrice } from './technical-price.ts'
 import { weighYears } from './weights.ts'
@@ -117,10 +117,7 @@ function toRisk(report: Report, moved: Report | null | undefined, settings: Pric
   const byYear = new Map(results(moved).map(result => [result.year, result]))
   // A season with gaps can lose its result by the move. It then counts as it was.
   const years = past.map(result => byYear.get(result.year) ?? result)
-  const payouts = new Map(years.map(({ year, payout }) => [year, toShare(payout?.wad)]))
-  return {
-    payouts,
-    ...weighYears(payouts, settings, report.design.written.detrend !== false),
+  const cover = {
     combination,
     phases: phases.map((phase, n) => ({
       formula: phase.formula,
@@ -133,6 +130,14 @@ function toRisk(report: Report, moved: Report | null | undefined, settings: Pric
       ),
     })),
   }
+  const pay = createPayer(cover)
+  const payouts = new Map(
+    years.map(({ year, payout, phases }) => [
+      year,
+      phases.some(phase => phase.payout === null) ? pay({ year, partner: year }) : toShare(payout?.wad),
+    ]),
+  )
+  return { ...cover, payouts, ...weighYears(payouts, settings, report.design.written.detrend !== false) }
 }
 
 function burningCost(report: Report): TechnicalPrice['burningCost'] {

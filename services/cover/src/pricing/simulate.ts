@@ -8,7 +8,7 @@ import { mean, variance, type Yearly } from './statistics.ts'
 
 /** One place's cover, with its past in the climate of the cover's year. */
 export interface Risk {
-  /** As shares of the limit, exactly as the back-test has them. */
+  /** As shares of the limit, exactly as the back-test has them, unless a phase's premium returns. */
   payouts: Yearly
   /** Of the same years. Their mean is 1. */
   weights: Yearly
@@ -40,15 +40,27 @@ export function pairYears(years: readonly number[], seed: number): SimulatedYear
 }
 
 /** Gives the payout of a simulated year, as a share of the limit. Null if no index of this risk can be nudged. */
-export function createSimulator({ phases, combination }: Risk): ((pair: SimulatedYear) => number) | null {
-  const parts = phases.map(phase => ({ phase, nudge: createNudge(phase.indexes), curve: toCurve(phase.formula) }))
-  if (parts.every(({ nudge }) => nudge === null)) return null
+export function createSimulator(risk: Risk): ((pair: SimulatedYear) => number) | null {
+  const nudges = risk.phases.map(({ indexes }) => createNudge(indexes))
+  return nudges.every(nudge => nudge === null) ? null : createPayer(risk, nudges)
+}
+
+/** A phase whose premium returns earns nothing, so that year must not lower the price: it counts at the phase's mean payout. */
+export function createPayer(
+  { phases, combination }: Pick<Risk, 'phases' | 'combination'>,
+  nudges: readonly ReturnType<typeof createNudge>[] = [],
+): (pair: SimulatedYear) => number {
+  const parts = phases.map((phase, n) => {
+    const curve = toCurve(phase.formula)
+    const meanShare = phase.indexes.size === 0 ? 0 : mean([...phase.indexes.values()].map(curve))
+    return { phase, nudge: nudges[n], curve, meanShare }
+  })
   const combine = { sum: (a: number, b: number) => a + b, largest: Math.max, smallest: Math.min }[combination]
   return pair => {
     let total = combination === 'smallest' ? 1 : 0
-    for (const { phase, nudge, curve } of parts) {
+    for (const { phase, nudge, curve, meanShare } of parts) {
       const index = nudge?.(pair) ?? phase.indexes.get(pair.year)
-      total = combine(total, index === undefined ? 0 : phase.shareOfLimit * curve(index))
+      total = combine(total, phase.shareOfLimit * (index === undefined ? meanShare : curve(index)))
     }
     return Math.min(1, total)
   }

@@ -8,7 +8,7 @@ import { sum } from './statistics.ts'
 export const YLT_START = 'Period,PeriodWeight,PastYear,PartnerYear,Loss'
 export const PRICES_START = 'place,burn 10,burn 20,burn all'
 export const PRICES_CAPTION =
-  'In per cent of each limit. Burn: the burning cost of the last 10, 20 and all years. Worst years: the share of what all places lose in their worst 5 % of years'
+  'In per cent of each limit. Burn: the burning cost of the last 10, 20 and all years. Alone: the expected loss before borrowing from neighbours. Worst years: the share of what all places lose in their worst 5 % of years'
 
 /** As many as a pool has offers. */
 const MAX_COLUMNS = 100
@@ -40,10 +40,26 @@ export function priceRows(reports: readonly Report[]): string[][] {
     if (!price || !premium) continue
     const parts = premiumParts(report, premium)
     if (rows.length === 0)
-      rows.push([...PRICES_START.split(','), ...parts.map(({ name }) => name), '1 in 20', '1 in 200', 'worst years'])
+      rows.push([
+        ...PRICES_START.split(','),
+        'alone',
+        ...parts.map(({ name }) => name),
+        '1 in 20',
+        '1 in 200',
+        'worst years',
+      ])
     const { last10, last20, all } = price.burningCost
     const rates = parts.map(({ assets }) => Number(assets) / Number(design.limit.assets))
-    const shares = [last10, last20, all, ...rates, price.oneIn20, price.oneIn200, price.shareOfWorstYears]
+    const shares = [
+      last10,
+      last20,
+      all,
+      price.simulated,
+      ...rates,
+      price.oneIn20,
+      price.oneIn200,
+      price.shareOfWorstYears,
+    ]
     rows.push([design.name, ...shares.map(share => (share === null ? '' : (100 * share).toFixed(2)))])
   }
   return rows

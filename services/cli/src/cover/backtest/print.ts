@@ -140,7 +140,7 @@ export function priceText(report: Report, premium: Premium): string {
       line =>
         `${line.name.padEnd(Math.max(...names))}  ${line.amount.padStart(Math.max(...amounts))} ${limit.currency}  ${percent(Number(line.assets) / Number(limit.assets))} of the limit`,
     ),
-    `The expected loss is from ${yearsText(counted)}; it can be from ${shareAmountText(report, low)} to ${shareAmountText(report, high)} ${limit.currency}`,
+    `The expected loss is from ${yearsText(report.price?.pastYears ?? counted)}; it can be from ${shareAmountText(report, low)} to ${shareAmountText(report, high)} ${limit.currency}`,
     ...fittedText(report),
     ...[...priceBasisText(report), ...priceWarnings(report)].map(printable),
     ...doubtsText(report).map(printable),
