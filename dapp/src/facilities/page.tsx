@@ -44,6 +44,10 @@ export function FacilityPage({ address }: { address: Address }) {
           hasSenior && { label: say('coupon'), value: formats.percent(locale, ppmToWad(facility.couponBps * 100)) },
           isFunding && { label: pools.say('stat.deposits'), value: formats.moment(locale, facility.closesAt) },
           !isFunding && { label: say('returned'), value: amount(facility.returnedAssets) },
+          ...(outlook.data?.realised ?? []).map(({ layer, returnWad }) => ({
+            label: say(`realised.${layer}`),
+            value: roundPercent(locale, returnWad),
+          })),
           maturity && { label: pools.say('stat.back'), value: formats.day(locale, maturity.earliestAt) },
         ]}
       />

@@ -1,8 +1,10 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { replayLayers } from '@nexus/cover/onchain/facilities/outlook'
-import { collectFromFacility } from '@nexus/lib/actions/collect-from-facility'
+import { collectFromFacility, prepareCollectFromFacility } from '@nexus/lib/actions/collect-from-facility'
 import { depositToFacility } from '@nexus/lib/actions/deposit-to-facility'
-import { openFacility } from '@nexus/lib/actions/open-facility'
+import { getFacilities } from '@nexus/lib/actions/get-facilities'
+import { getFacility } from '@nexus/lib/actions/get-facility'
+import { openFacility, prepareOpenFacility } from '@nexus/lib/actions/open-facility'
 import { setStandingOrder } from '@nexus/lib/actions/set-standing-order'
 import { expect } from 'chai'
 import { createWalletClient, custom, getAddress, toHex } from 'viem'
@@ -60,7 +62,20 @@ describe('facilities', () => {
     await goTo(w.startsAt)
     for (const pool of [a, b]) await buy(w, pool + 2n, 3_000)
     await measure(w, a + 2n, 260n)
+    const readRealised = async () => (await getFacility(as(alice), { manifest, facility })).outlook.realised
+    expect(await readRealised()).to.equal(null)
     await measure(w, b + 2n, 0n)
+    expect((await readRealised())?.map(({ returnWad }) => (Number(returnWad) / 1e16).toFixed(3))).to.deep.equal([
+      '-10.000',
+      '4.000',
+    ])
+    const readWarnings = async (who: typeof bob) =>
+      (await prepareCollectFromFacility(as(who), { manifest, facility })).warnings.join()
+    expect(await readWarnings(bob)).to.match(/^3120 .* do not roll/)
+    expect(await readWarnings(carol)).to.equal('')
+    const juniorOnly = { ...terms(c), couponBps: 0, maxSeniorPercent: 0, after: facility }
+    expect((await prepareOpenFacility(as(manager), juniorOnly)).warnings.join()).to.include('from 200 % to 0 %')
+    expect((await getFacilities(as(alice), { manifest })).facilities).to.have.length(1)
     const { facility: next } = await openFacility(as(manager), { ...terms(c), after: facility })
     await startKeeper()
     await gains(carol, -100)
@@ -72,6 +87,10 @@ describe('facilities', () => {
     await networkHelpers.time.increase(NOTICE)
     await eventually('both rolls', async () => (await w.facilities.getFacility(next))[1].seniorAssets > 0n || undefined)
     expect(await gain(bob)).to.equal(-3_000)
+    const { warnings } = await setStandingOrder(as(bob), { manifest, facility, roll: true })
+    expect(warnings[0])
+      .to.match(/^1320.* have not rolled/)
+      .and.include(`--account ${bob.address}`)
     await goTo(seasonStart(w, 1))
     await gains(bob, -1_680)
     await keeper.stop()

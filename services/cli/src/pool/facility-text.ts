@@ -1,4 +1,5 @@
 import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { describeDueRoll } from '@nexus/cover/onchain/facilities/invest'
 import type { FacilityOutlook, LayerOutlook } from '@nexus/cover/onchain/facilities/outlook'
 import type { FacilityDescription, FacilityHolding, FacilityTerms } from '@nexus/cover/onchain/facilities/read'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -19,14 +20,23 @@ const poolLine = ({ poolId, weightBps, seller, isUnderpriced, paysDuringDispute 
     ...(paysDuringDispute ? ['pays during disputes'] : []),
   ].join('; ')
 
+function returnRows({ layers, realised }: FacilityOutlook, asset: Asset): Row[] {
+  if (realised)
+    return realised.map(({ layer, assets, returnWad }) => [
+      `${layer} realised`,
+      `${signed(returnWad)} for the season: ${amountText(assets, asset)}`,
+    ])
+  const basis =
+    "the sellers' figures, unchecked. Until sales end: if the pools sell out. Until deposits close: with senior capital at its cap"
+  const unknown = 'unknown: the pools do not all state their payouts for the same past years'
+  return [...layers.map(layerRow), layers.length > 0 ? ['based on', basis] : ['return and risk', unknown]]
+}
+
 export function termsRows(
   facility: FacilityTerms & { asset: Asset; closesAt: number; outlook: FacilityOutlook },
 ): Row[] {
   const { couponBps, maxSeniorPercent } = facility
-  const { layers, pools, maturity } = facility.outlook
-  const basis =
-    "the sellers' figures, unchecked. Until sales end: if the pools sell out. Until deposits close: with senior capital at its cap"
-  const unknown = 'unknown: the pools do not all state their payouts for the same past years'
+  const { pools, maturity } = facility.outlook
   const latest = maturity?.latestAt ? `; with disputes or missing data by ${formatUtcSeconds(maturity.latestAt)}` : ''
   return [
     ...listed('pools', pools.map(poolLine)),
@@ -38,8 +48,7 @@ export function termsRows(
         : `up to ${maxSeniorPercent} % of the junior capital, with a coupon of ${couponBps / 100} % for the season`,
     ],
     ['curator', facility.curator ?? 'none: nothing rolls'],
-    ...layers.map(layerRow),
-    layers.length > 0 ? ['based on', basis] : ['return and risk', unknown],
+    ...returnRows(facility.outlook, facility.asset),
     ['deposits close', formatUtcSeconds(facility.closesAt)],
     [
       'last money back',
@@ -81,6 +90,7 @@ export function facilityText(facility: GetFacilityReturnType, more: readonly Row
         : [],
     ),
     ...(holding ? holdingRows(holding, asset) : []),
+    ...listed('note', holding ? describeDueRoll({ facility, holding }) : []),
     ...more,
   ])
 }

@@ -180,10 +180,11 @@ export async function planFacilityCollection(
   account: Address | undefined,
 ): Promise<Plan> {
   const wanted = { ...sending(deps), facility, owner: account }
-  const { calls, owner, asset, assets } = await prepareCollectFromFacility(deps.network.client, wanted)
+  const { calls, owner, asset, assets, warnings } = await prepareCollectFromFacility(deps.network.client, wanted)
   const title =
     calls.length > 0
       ? `Collect from facility ${facility} and its later seasons`
       : `Facility ${facility} has nothing for ${owner} now`
-  return { calls, effects: { assets }, text: rows(title, [[`${owner} gets`, amountText(assets, asset)]]) }
+  const text = rows(title, [[`${owner} gets`, amountText(assets, asset)], ...listed('warning', warnings)])
+  return { calls, effects: { assets, warnings }, text }
 }

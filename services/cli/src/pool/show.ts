@@ -47,7 +47,7 @@ export async function showCover({ client, manifest }: Network, coverId: Hex, hol
 
 async function showPools({ client, manifest }: Network): Promise<Shown> {
   const { pools, total } = await getPools(client, { manifest })
-  const facilities = await getFacilities(client, { manifest })
+  const { facilities } = await getFacilities(client, { manifest })
   const earlierPools = Object.keys(manifest.pools)
   const lines = [
     ...pools.map(poolLine),

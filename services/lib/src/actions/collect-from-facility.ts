@@ -16,8 +16,13 @@ export interface CollectFromFacilityParameters extends WriteParameters {
   to?: Address | undefined
 }
 
-export type PrepareCollectFromFacilityReturnType = Collected & Prepared
-export type CollectFromFacilityReturnType = Collected & { transactions: SentCall[] }
+type FacilityCollection = Collected & {
+  /** Show these to the investor. */
+  warnings: string[]
+}
+
+export type PrepareCollectFromFacilityReturnType = FacilityCollection & Prepared
+export type CollectFromFacilityReturnType = FacilityCollection & { transactions: SentCall[] }
 export type CollectFromFacilityErrorCode = SendErrorCode | GetFacilityErrorCode
 
 /**

@@ -5,14 +5,16 @@ import type { ChainErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
 
 export type GetFacilitiesParameters = NetworkParameters
-export type GetFacilitiesReturnType = FacilityDescription[]
+export interface GetFacilitiesReturnType {
+  facilities: FacilityDescription[]
+}
 export type GetFacilitiesErrorCode = ChainErrorCode
 
 /**
  * Lists the facilities in the manifest's tokens, the newest first. Anyone can open one: read it with `getFacility` before you deposit.
  * @throws NexusError with a `GetFacilitiesErrorCode`
  * @example
- * const facilities = await getFacilities(client, { manifest })
+ * const { facilities } = await getFacilities(client, { manifest })
  */
 export async function getFacilities(
   client: Client,
@@ -20,5 +22,6 @@ export async function getFacilities(
 ): Promise<GetFacilitiesReturnType> {
   requireNetwork(client, parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
-  return Promise.all((await listFacilities(network)).map(facility => describeFacility(network, facility)))
+  const addresses = await listFacilities(network)
+  return { facilities: await Promise.all(addresses.map(facility => describeFacility(network, facility))) }
 }

@@ -9,7 +9,7 @@ import { planPayment, requireAmount } from '../pools/payment.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
 import { facilityCall, orderCall } from './calls.ts'
 import { encodeLayerId } from './layers.ts'
-import { describeFacility, type FacilityDescription, readHolding, readSeasons } from './read.ts'
+import { describeFacility, type FacilityDescription, readHolding, readSeasons, type Season } from './read.ts'
 
 export const DILUTION_WARNING =
   'Anyone can deposit in these pools beside the facility. That dilutes its part of the premiums, and junior capital still pays the whole coupon.'
@@ -68,6 +68,22 @@ export async function planFacilityDeposit(
   return { calls: [...order, ...(await planPayment(sender, call, asset, assets))], asset, warnings }
 }
 
+/** What has returned, and waits for a standing order that can still roll it. */
+function countWaiting({ facility: { next, curator, readAt }, holding }: Season): bigint {
+  const canRoll = holding.hasStandingOrder && (next ? readAt < next.rollsUntil : curator !== null)
+  return canRoll ? holding.positions.reduce((sum, one) => sum + one.collectableAssets, 0n) : 0n
+}
+
+/** Says how to carry out an order that is due. Empty if none is. */
+export function describeDueRoll(season: Season): string[] {
+  const { facility, next, readAt, asset } = season.facility
+  const assets = countWaiting(season)
+  if (!next || readAt < next.rollsFrom || assets === 0n) return []
+  return [
+    `${amountText(assets, asset)} have not rolled yet. They can until ${formatUtcSeconds(next.rollsUntil)}, if there is room. Without a keeper: nexus pool roll ${facility} --account ${season.holding.owner}`,
+  ]
+}
+
 /** It also applies to the later facilities that the capital has reached. */
 export async function planOrder(
   { network, account }: Sender,
@@ -81,7 +97,10 @@ export async function planOrder(
     .map(season => orderCall(network.manifest, season.facility.facility, roll))
   const isEmpty = first.holding.positions.length === 0
   const warnings = isEmpty ? [`${account.address} has no capital in this facility. Is it the right account?`] : []
-  return { calls, warnings: roll ? [...warnings, ORDER_WARNING, DILUTION_WARNING] : warnings }
+  const due = [first, ...later].flatMap(season =>
+    describeDueRoll({ ...season, holding: { ...season.holding, hasStandingOrder: true } }),
+  )
+  return { calls, warnings: roll ? [...warnings, ...due, ORDER_WARNING, DILUTION_WARNING] : warnings }
 }
 
 /** Carries out a standing order, as a keeper does. Junior capital goes first, because it makes room for senior capital. */
@@ -102,7 +121,7 @@ export async function planRoll(sender: Sender, facility: Address, owner: Address
 export async function planFacilityCollection(
   sender: Sender,
   { facility, owner, to }: { facility: Address; owner: Address; to: Address },
-): Planned<{ asset: Asset; assets: bigint }> {
+): Planned<{ asset: Asset; assets: bigint; warnings: string[] }> {
   const { network } = sender
   const seasons = await readSeasons(network, facility, owner)
   const calls: PlannedCall[] = []
@@ -116,5 +135,8 @@ export async function planFacilityCollection(
       calls.push(call)
       assets += collectableAssets
     }
-  return { calls, asset: seasons[0].facility.asset, assets }
+  const { asset } = seasons[0].facility
+  const waiting = seasons.reduce((sum, season) => sum + countWaiting(season), 0n)
+  const warning = `${amountText(waiting, asset)} of this wait for your standing order. Once collected, they do not roll. The order stays for what returns later.`
+  return { calls, asset, assets, warnings: waiting > 0n ? [warning] : [] }
 }

@@ -140,7 +140,11 @@ async function checkSuccession(network: Readable, account: Address, after: Addre
     warnings.push(
       `Covers of ${after} can hold capital until ${formatUtcSeconds(outlook.maturity.dueAt)}. What returns after ${closing} is paid out, and does not roll.`,
     )
-  if (next.maxAssets < last.juniorAssets + last.seniorAssets || next.maxSeniorPercent < last.maxSeniorPercent)
+  if (next.maxSeniorPercent < last.maxSeniorPercent)
+    warnings.push(
+      `The cap of senior capital falls from ${last.maxSeniorPercent} % to ${next.maxSeniorPercent} % of the junior capital, and no later season can raise it again. Senior capital that does not fit is paid out.`,
+    )
+  if (next.maxAssets < last.juniorAssets + last.seniorAssets)
     warnings.push(`This facility has less room than ${after}. What does not fit is paid out.`)
   return { isNamed: false, warnings }
 }

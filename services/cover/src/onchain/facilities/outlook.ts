@@ -30,6 +30,8 @@ export interface FacilityOutlook {
   pools: (Allocation & { seller: Address | null; isUnderpriced: boolean; paysDuringDispute: boolean })[]
   /** When the last capital returns. Null if no cover holds any, or still can. */
   maturity: Maturity | null
+  /** What each layer has got back. Null until the last cover has closed. Late compensation can raise it. */
+  realised: { layer: Layer; assets: bigint; returnWad: bigint }[] | null
 }
 
 const sum = (values: readonly bigint[]) => values.reduce((total, value) => total + value, 0n)
@@ -78,6 +80,14 @@ export function replayLayers(
     })
 }
 
+function realiseLayers(facility: FacilityDescription): FacilityOutlook['realised'] {
+  const parts = divideReturns(facility.returnedAssets, facility.seniorAssets, facility.couponBps)
+  return layers.flatMap(layer => {
+    const capital = facility[`${layer}Assets`]
+    return capital === 0n ? [] : { layer, assets: parts[layer], returnWad: (parts[layer] * WAD) / capital - WAD }
+  })
+}
+
 /** Until deposits close, it assumes all the senior capital that the terms allow, which is the riskiest mix for both layers. */
 export async function readOutlook(
   network: Readable,
@@ -98,6 +108,11 @@ export async function readOutlook(
   const atRisk = pools.filter(({ isIdle }) => !isIdle)
   const known = atRisk.flatMap(({ allocation: { weightBps }, losses }) => (losses ? { weightBps, losses } : []))
   const { challengeSeconds } = await readClock(network)
+  const maturity = poolMaturity(
+    pools.flatMap(({ offers }) => offers),
+    challengeSeconds,
+  )
+  const hasEnded = maturity === null && pools.every(({ pool }) => pool.state === 'ended')
   return {
     layers: known.length === atRisk.length ? replayLayers(capital, facility.couponBps, known) : [],
     pools: pools.map(({ allocation, pool, offers }) => ({
@@ -106,9 +121,7 @@ export async function readOutlook(
       isUnderpriced: findUnderpriced(offers).length > 0,
       paysDuringDispute: pool.paysDuringDispute,
     })),
-    maturity: poolMaturity(
-      pools.flatMap(({ offers }) => offers),
-      challengeSeconds,
-    ),
+    maturity,
+    realised: 'state' in facility && facility.state === 'closed' && hasEnded ? realiseLayers(facility) : null,
   }
 }
