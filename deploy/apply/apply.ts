@@ -4,14 +4,14 @@ import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { headOf } from '@nexus/runtime/chain'
 import { systemClock } from '@nexus/runtime/clock'
-import { readFeeData } from '@nexus/runtime/fees'
 import { lockFolder } from '@nexus/runtime/lock'
 import type { Address, LocalAccount, PublicClient } from 'viem'
 import { TEST_TOKEN_SUPPLY } from '../modules/network.ts'
 import { awaitEarlier } from '../network/carry-out.ts'
+import { getDefaultMaxFee } from '../network/contracts.ts'
 import { etherText, FEE_MARGIN } from '../network/requirements.ts'
+import { limitFees, readGasPrice } from './fee-limit.ts'
 import { type Folder, names, openFolder } from './folder.ts'
 import { readNetworkFile } from './network-file.ts'
 import type { Item, Step } from './step.ts'
@@ -52,7 +52,7 @@ export interface NetworkPlan {
   waits: string[]
   warnings: string[]
   /** Fees at the present price, and what goes to services and bonds. */
-  cost: { feesWei: bigint; servicesWei: bigint; assets: bigint; text: string }
+  cost: { feesWei: bigint; servicesWei: bigint; assets: bigint; maxGweiPerGas: number; text: string }
   /** What the admin should be sent, with a margin for fees. Null if it has enough. */
   shortfall: { wei: bigint; assets: bigint; text: string } | null
 }
@@ -103,11 +103,13 @@ export async function applyNetwork(deps: ApplyDeps, { fileName, account, say, co
     if (plan.changes.length === 0 || !(await confirm(plan))) return { done, left: plan }
     // The question may have waited for hours.
     if (!world.contracts) world = await read()
+    const { maxGweiPerGas } = plan.cost
+    const limited = limitFees(deps, account, maxGweiPerGas)
     for (const step of steps) {
       const changes = (await step(world)).filter(item => item.kind === 'change')
       const network = { client: world.client, manifest: world.manifest }
       for (const change of changes) {
-        await change.run({ network, account, abi: eventsAndErrorsAbi, say })
+        await change.run({ network, account: limited, maxGweiPerGas, abi: eventsAndErrorsAbi, say })
         done.push(change.text)
       }
       if (changes.length > 0) world = await read()
@@ -138,12 +140,13 @@ async function readCost(world: World, items: readonly Item[]): Promise<Pick<Netw
   const client = world.client as PublicClient // it only reads
   const sum = (field: 'gas' | 'wei' | 'assets') =>
     items.reduce((total, item) => total + (item.kind === 'change' ? (item[field] ?? 0n) : 0n), 0n)
-  const { baseFeePerGas, tipPerGas } = await readFeeData({ client }, await headOf({ client }), 0n)
-  const feesWei = (contracts?.cost.wei ?? 0n) + sum('gas') * (baseFeePerGas + tipPerGas)
+  const price = await readGasPrice(world)
+  const maxGweiPerGas = contracts?.maxGweiPerGas ?? world.deps.maxFee ?? getDefaultMaxFee(file.chain.id, price)
+  const feesWei = (contracts?.cost.wei ?? 0n) + sum('gas') * price
   const [servicesWei, assets] = [sum('wei'), sum('assets')]
   const native = (wei: bigint) => etherText(wei, file.chain.id)
-  const text = `about ${native(feesWei)} in fees, ${native(servicesWei)} for the services' gas, and ${amountText(assets, asset)} in bonds`
-  const cost = { feesWei, servicesWei, assets, text }
+  const text = `about ${native(feesWei)} in fees, ${native(servicesWei)} for the services' gas, and ${amountText(assets, asset)} in bonds. Apply stops if gas costs more than ${maxGweiPerGas} gwei`
+  const cost = { feesWei, servicesWei, assets, maxGweiPerGas, text }
 
   const lack = (needed: bigint, held: bigint) => (needed > held ? needed - held : 0n)
   const held =

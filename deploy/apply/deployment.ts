@@ -39,7 +39,7 @@ export async function readToken(client: Network['client'], token: NetworkFile['t
 }
 
 export async function readDeployment(
-  deps: { client: Network['client']; openNetwork(manifestFile: string): Promise<Network> },
+  deps: { client: Network['client']; maxFee?: number | undefined; openNetwork(manifestFile: string): Promise<Network> },
   given: Given,
 ): Promise<Deployment> {
   const { file, fileName, folder } = given
@@ -65,6 +65,7 @@ export async function readDeployment(
     deployer: file.admin,
     parameters: { ...file.rules, version: 2, preset: 'public', asset: file.token, postedResults: {} },
     manifestFile: folder.at(names.manifest),
+    maxFee: deps.maxFee,
   })
   if (deployed) return complete(deployed)
   if (!isBegun && !contracts.isNew) throw missingManifest()
@@ -92,7 +93,7 @@ function requireFixed({ file, fileName, folder }: Given, isHandedOver: boolean):
   if (changed.length === 0) return
   throw inputError(
     'cannot-change',
-    `${fileName}: the deployment has fixed ${changed.join(', ')}. Put back what ${names.lock} has under "fixed", or start another network in a new folder`,
+    `${fileName}: the deployment has fixed ${changed.join(', ')}. Put back what ${names.lock} has under "fixed" (times are in seconds there), or start another network in a new folder`,
     { changed },
   )
 }

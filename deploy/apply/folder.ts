@@ -23,6 +23,8 @@ const lockSchema = z.strictObject({
   fixed: z.record(z.string(), z.unknown()).optional(),
   /** Every key that apply has made, by the name of its service, oldest first. */
   keys: z.record(z.string(), address).default({}),
+  /** The partners that have got their first funds. */
+  sponsored: z.array(address).default([]),
   /** By file: the settings that apply wrote. */
   owned: z.record(z.string(), z.array(z.array(z.string()))).default({}),
   /** The version of the site's pages. */

@@ -4,6 +4,7 @@ import { relayerSchema } from '@nexus/evidence/relayer/config'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { readJsonFile } from '@nexus/kit/read-file'
+import { DAY } from '@nexus/kit/time'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { z } from 'zod'
 import { isObject, listLeaves, readPath } from './overlay.ts'
@@ -38,6 +39,8 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
   const own = listOwnOperators(file)
   const problems = [
     ...findSecrets(json, []),
+    ...checkDay('arbiters.until', file.arbiters?.until),
+    ...(file.seats ?? []).flatMap(({ until }, n) => checkDay(`seats.${n}.until`, until)),
     ...findRepeats(own.map(({ name }) => name)).map(name => `two operators are named ${name}`),
     ...findRepeats(file.arbiters?.accounts ?? []).map(account => `arbiters.accounts has ${account} twice`),
     ...Object.entries(file.settings).flatMap(([name, settings]) => checkSettings(file, name, settings)),
@@ -45,11 +48,16 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
       .filter(key => key in file.site.settings)
       .map(key => `apply writes site.settings.${key}: remove it`),
   ]
+  if (file.rules.challengeWindow < 3_600 || file.rules.challengeWindow > 30 * DAY)
+    problems.push('rules.challengeWindow must be from 1 hour to 30 days')
   if (file.run === 'helm' && file.site.listen)
     problems.push('the chart does not serve the site: remove site.listen, and publish the folder yourself')
   if (problems.length > 0) throw badNetwork(fileName, ...problems)
   return file
 }
+
+const checkDay = (field: string, day: string | undefined): string[] =>
+  z.iso.date().optional().safeParse(day).success ? [] : [`${field}: the calendar has no ${day}`]
 
 export const findRepeats = <T>(items: readonly T[]): T[] => [
   ...new Set(items.filter((one, n) => items.indexOf(one) < n)),

@@ -95,14 +95,16 @@ export function describeNode(world: World) {
     }),
   ]
 
-  const observers: { name: string; registration?: { operator: Hex } | undefined }[] = own.slice(0, OBSERVATORIES)
-  const signs = ({ registration }: (typeof observers)[number]) =>
-    registration && inForce?.operators.includes(registration.operator)
-  // Relayers take packs only from members, so one observatory stays with the committee in force.
-  if (!observers.some(signs)) observers.push(...[...own, ...leavers].filter(signs).slice(0, 1))
   const byAge = [...new Set([...Object.keys(folder.lock.keys), ...own.map(({ name }) => name)])].filter(
     name => name !== names.keeper,
   )
+  // An observatory has saved answers that a source may not give again, so the file's order must not move it.
+  const oldest = own.toSorted((a, b) => byAge.indexOf(a.name) - byAge.indexOf(b.name))
+  const observers: { name: string; registration?: { operator: Hex } | undefined }[] = oldest.slice(0, OBSERVATORIES)
+  const signs = ({ registration }: (typeof observers)[number]) =>
+    registration && inForce?.operators.includes(registration.operator)
+  // Relayers take packs only from members, so one observatory stays with the committee in force.
+  if (!observers.some(signs)) observers.push(...[...oldest, ...leavers].filter(signs).slice(0, 1))
   const observatories = observers.map(({ name }) => {
     const port = file.port + portOffsets.observatories + byAge.indexOf(name)
     return { ...service(`${name}-observatory`, 'observatory', { listen: { port } }), operator: name }

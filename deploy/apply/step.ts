@@ -11,6 +11,7 @@ import type { World } from './world.ts'
 
 export interface Admin extends Sender {
   account: LocalAccount
+  maxGweiPerGas: number
   say(line: string): void
 }
 

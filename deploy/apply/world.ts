@@ -1,6 +1,7 @@
 /** The network file, with what the folder and the chain have of it. */
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Manifest } from '@nexus/chain/manifest'
+import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { tryAgainError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
@@ -14,6 +15,8 @@ export interface ApplyDeps {
   client: Network['client']
   /** For the services. They may contain keys, so they go only into the node's folder. */
   rpcUrls: readonly string[]
+  /** In gwei. Left out: twice the present fee, within the chain's own limit. */
+  maxFee?: number | undefined
   /** Checks that the chain is that of the manifest. */
   openNetwork(manifestFile: string): Promise<Network>
   /** @returns the folder with the web app, which a checkout first builds into `scratch` */
@@ -28,6 +31,8 @@ export interface Committee {
   operators: readonly Hex[]
   pqKeyHashes: readonly Hex[]
   activeFrom: number
+  /** By a proof against it, or after a member's notice. */
+  isClosed: boolean
 }
 
 export interface World extends Deployment, Members {
@@ -42,6 +47,8 @@ export interface World extends Deployment, Members {
   latest: Committee | undefined
   /** The members of both. */
   serving: ReadonlySet<Hex>
+  /** The operators that have lost a bond, in any committee. */
+  slashed: ReadonlySet<string>
 }
 
 export async function readWorld(deps: ApplyDeps, file: NetworkFile, fileName: string, folder: Folder): Promise<World> {
@@ -49,26 +56,35 @@ export async function readWorld(deps: ApplyDeps, file: NetworkFile, fileName: st
   const { client, manifest, contracts } = deployment
   const [inForce, latest] = contracts ? [] : await readCommittees(client, manifest)
   const serving = new Set([inForce, latest].flatMap(one => one?.operators ?? []))
+  const slashed = new Set(contracts ? [] : await listSlashed(deployment))
   const members = await readMembers({ file, fileName, folder }, deployment)
   const now = Number((await client.getBlock()).timestamp)
-  return { ...deployment, ...members, deps, file, fileName, folder, now, inForce, latest, serving }
+  return { ...deployment, ...members, deps, file, fileName, folder, now, inForce, latest, serving, slashed }
+}
+
+async function listSlashed(network: Network): Promise<string[]> {
+  const events = await readEvents(network.client, {
+    ...requireBonds(network),
+    eventName: 'BondSlashed',
+    strict: true,
+    fromBlock: BigInt(network.manifest.deployedAtBlock),
+  })
+  return events.map(({ args }) => args.operator.toLowerCase())
 }
 
 async function readCommittees(client: Network['client'], manifest: Manifest) {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const current = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
-  const events = await readEvents(client, {
-    ...registry,
-    eventName: 'ConfigurationAnnounced',
-    strict: true,
-    fromBlock: BigInt(manifest.deployedAtBlock),
-  })
+  const range = { ...registry, strict: true, fromBlock: BigInt(manifest.deployedAtBlock) } as const
+  const events = await readEvents(client, { ...range, eventName: 'ConfigurationAnnounced' })
+  const closings = await readEvents(client, { ...range, eventName: 'ConfigurationClosed' })
   const all = events.map(
     ({ args }): Committee => ({
       version: args.configVersion,
       operators: args.operators.map(one => one.toLowerCase() as Hex), // still hex
       pqKeyHashes: args.pqKeyHashes,
       activeFrom: args.activeFrom,
+      isClosed: closings.findLast(one => one.args.configVersion === args.configVersion)?.args.closed ?? false,
     }),
   )
   const inForce = all.find(({ version }) => version === current)

@@ -74,8 +74,7 @@ export async function planContracts(client: Network['client'], options: Contract
     there,
     draws,
   })
-  const chainMaxFee = chainProfile(chainId)?.maxFeeGwei ?? MAX_FEE_GWEI
-  const maxGweiPerGas = maxFee ?? Math.min(chainMaxFee, gweiUp(cost.weiPerGas * FEE_MARGIN))
+  const maxGweiPerGas = maxFee ?? getDefaultMaxFee(chainId, cost.weiPerGas)
   return { settings, attestations, plan, there, isNew, isOfRelease, manifest, findings, cost, maxGweiPerGas, execute }
 
   async function execute(account: LocalAccount, say: (line: string) => void): Promise<void> {
@@ -155,3 +154,7 @@ function withNewContracts(known: Manifest, { registry, termsStore, contracts, fu
   const attestations = known.funding?.attestations ?? funding?.attestations
   return known.funding && attestations ? { ...manifest, funding: { ...known.funding, attestations } } : manifest
 }
+
+/** In gwei: twice the present fee, within the chain's own limit. */
+export const getDefaultMaxFee = (chainId: number, weiPerGas: bigint): number =>
+  Math.min(chainProfile(chainId)?.maxFeeGwei ?? MAX_FEE_GWEI, gweiUp(weiPerGas * FEE_MARGIN))

@@ -31,17 +31,20 @@ export async function readWantedCommittee(world: World) {
 }
 type Wanted = Awaited<ReturnType<typeof readWantedCommittee>>
 
-/** The members without a bond for the wanted committee. */
-export async function listUnbonded(world: World, wanted: Wanted) {
-  if (wanted?.isAnnounced || world.bondAssets === 0n) return []
-  const members = [
-    ...world.own.map(({ name, registration }) => ({ name, operator: registration?.operator, isOurs: true })),
-    ...world.partners.map(({ card, sponsored }) => ({
+const listMembers = ({ own, partners, slashed }: World) =>
+  [
+    ...own.map(({ name, registration }) => ({ name, operator: registration?.operator, isOurs: true })),
+    ...partners.map(({ card, sponsored }) => ({
       name: `"${card.organisation}"`,
       operator: card.operator,
       isOurs: sponsored,
     })),
-  ]
+  ].map(member => ({ ...member, isSlashed: slashed.has(member.operator ?? '') }))
+
+/** The members without a bond for the wanted committee. */
+export async function listUnbonded(world: World, wanted: Wanted) {
+  if (wanted?.isAnnounced || world.bondAssets === 0n) return []
+  const members = listMembers(world)
   const bonds = await Promise.all(
     members.map(
       ({ operator }) =>
@@ -53,7 +56,25 @@ export async function listUnbonded(world: World, wanted: Wanted) {
   return members.filter((_, n) => bondStates[bonds[n]?.state ?? 0] !== 'posted')
 }
 
-export const planCommittee: Step = async world => {
+export const planCommittee: Step = async world => [...listFaults(world), ...(await planSuccessor(world))]
+
+/** A closed committee is never announced again unchanged: its keys may be stolen, and would lose the next bonds too. */
+function listFaults(world: World): Item[] {
+  const { inForce, latest } = world
+  const faults = listMembers(world)
+    .filter(({ isSlashed }) => isSlashed)
+    .map(({ name }) => warning(`${name} has lost a bond: find out why, and replace it in "operators"`))
+  if (!inForce?.isClosed) return faults
+  const remedy = latest?.isClosed
+    ? '. That needs other "operators" in place of those that signed falsely or gave notice'
+    : ''
+  return [
+    warning(`committee ${inForce.version} is closed, so no evidence is anchored until a new one takes over${remedy}`),
+    ...faults,
+  ]
+}
+
+async function planSuccessor(world: World): Promise<Item[]> {
   const { latest, now, asset, bondAssets, folder } = world
   const wanted = await readWantedCommittee(world)
   if (wanted?.isAnnounced) {
@@ -68,6 +89,14 @@ export const planCommittee: Step = async world => {
     return [...planDecision(world, 'committee'), ...waits]
   }
   const unbonded = await listUnbonded(world, wanted)
+  const barred = unbonded.filter(({ isOurs, isSlashed }) => isOurs && isSlashed)
+  if (barred.length > 0)
+    return [
+      ...planDecision(world, 'committee'),
+      ...barred.map(({ name }) =>
+        wait(`the new committee waits until you replace ${name}: apply posts no bond for a key that has lost one`),
+      ),
+    ]
   const theirs = unbonded.filter(({ isOurs }) => !isOurs)
   const bond = amountText(bondAssets, asset)
   const number = (latest?.version ?? 0) + 1
@@ -109,7 +138,7 @@ export const planCommittee: Step = async world => {
 }
 
 async function planAnnouncement(world: World, wanted: Wanted): Promise<Item[]> {
-  const { file, folder, manifest, now, inForce, own, partners } = world
+  const { file, folder, manifest, now, inForce, latest, own, partners } = world
   const size = file.operators.length
   const subject = wanted?.id ?? ''
   const written = folder.lock.decisions['committee']
@@ -142,10 +171,15 @@ async function planAnnouncement(world: World, wanted: Wanted): Promise<Item[]> {
   if (!inForce) return items
   const startsAt = await readStart()
   const { liabilitySeconds } = await readBondTerms(world)
-  items.push(
-    wait(`the new committee takes over at about ${formatUtcSeconds(startsAt)}. The present one signs until then`),
-  )
-  if (world.bondAssets > 0n)
+  const meanwhile = inForce.isClosed ? '' : '. The present one signs until then'
+  items.push(wait(`the new committee takes over at about ${formatUtcSeconds(startsAt)}${meanwhile}`))
+  if (latest && latest.version !== inForce.version)
+    items.push(
+      warning(
+        `this replaces committee ${latest.version}, which has not started. Its bonds are not reused, and stay locked until ${formatUtcSeconds(latest.activeFrom + liabilitySeconds)} or later`,
+      ),
+    )
+  if (world.bondAssets > 0n && !inForce.isClosed)
     items.push(
       wait(
         `the first bonds return ${durationText(liabilitySeconds)} later, at about ${formatUtcSeconds(startsAt + liabilitySeconds)}`,

@@ -21,7 +21,7 @@ export const planDeployment: Step = async ({ file, folder, contracts, asset, bon
   return [
     {
       kind: 'change',
-      text: `deploy ${contracts.plan.contracts.length - contracts.there.size} contracts, at no more than ${contracts.maxGweiPerGas} gwei for one gas`,
+      text: `deploy ${contracts.plan.contracts.length - contracts.there.size} contracts`,
       async run({ account, say }) {
         await record()
         await contracts.execute(account, say)

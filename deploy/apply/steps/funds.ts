@@ -1,7 +1,6 @@
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { mined } from '@nexus/runtime/create2'
-import { CARDS_FILE } from '@nexus/runtime/network/card'
 import { erc20Abi, type Hex, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { names } from '../folder.ts'
@@ -10,11 +9,13 @@ import { type Item, type Step, send, warning } from '../step.ts'
 const GAS = 100_000n
 
 export const planFunds: Step = async world => {
-  const { file, client, asset, own, partners, serving } = world
+  const { file, folder, client, asset, own, partners, serving, slashed, inForce } = world
   const gasWei = parseEther(file.funding.gas)
   const disputeAssets = world.disputeAssets * BigInt(file.funding.disputes)
   const items: Item[] = []
   async function fund(name: string, to: Hex | undefined, wantedAssets: bigint): Promise<void> {
+    // The key may be stolen, and has no work left.
+    if (to && slashed.has(to) && inForce?.isClosed) return
     const heldWei = to ? await client.getBalance({ address: to }) : 0n
     const heldAssets = to && !world.contracts ? await readBalance(world, asset.address, to) : 0n
     const wei = heldWei * 2n < gasWei ? gasWei - heldWei : 0n
@@ -41,6 +42,9 @@ export const planFunds: Step = async world => {
           await send(admin, [
             { label, address: asset.address, abi: erc20Abi, functionName: 'transfer', args: [to, assets] },
           ])
+        if (!partners.some(({ card }) => card.operator === to)) return
+        folder.lock.sponsored.push(to)
+        await folder.saveLock()
       },
     })
   }
@@ -49,8 +53,8 @@ export const planFunds: Step = async world => {
   for (const { card, sponsored } of partners) {
     const address = card.operator
     const name = `${address} ("${card.organisation}")`
-    // A partner could empty its account before each apply. So it gets nothing more once its card is published.
-    if (sponsored && !serving.has(address) && !world.folder.read(CARDS_FILE)?.includes(address))
+    // A partner could empty its account before each apply. So it is funded only once.
+    if (sponsored && !serving.has(address) && !folder.lock.sponsored.includes(address))
       await fund(name, address, disputeAssets)
     else if ((await client.getBalance({ address })) === 0n)
       items.push(warning(`${name} has no money for gas, so it cannot anchor or dispute`))

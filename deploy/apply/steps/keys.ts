@@ -8,13 +8,13 @@ import { readOwnCard } from '../cards.ts'
 import { names } from '../folder.ts'
 import { findKeystore } from '../members.ts'
 import { configName, describeFollowing, storeUrl } from '../services.ts'
-import type { Change, Step } from '../step.ts'
+import { type Item, type Step, warning } from '../step.ts'
 
 /** A folder appears whole, and is recorded before its account gets money. */
 export const planKeys: Step = async world => {
   const { file, folder, manifest, deps } = world
   const shared = { rpcUrls: deps.rpcUrls, manifest, network: describeFollowing(world) }
-  const changes: Change[] = []
+  const changes: Item[] = []
   function planKey(name: string, create: (place: string) => Promise<unknown>): void {
     if (Object.hasOwn(folder.lock.keys, name)) return
     const isMade = folder.has(names.node, name)
@@ -33,6 +33,12 @@ export const planKeys: Step = async world => {
     planKey(name, place => createOperator({ ...shared, folder: place, url, publicUrl, listen: listenFor(url) }))
     const card = await readOwnCard(world, name)
     if (card?.organisation === organisation && card.url === url && card.publicUrl === publicUrl) continue
+    if (card?.publicUrl && card.publicUrl !== publicUrl)
+      changes.push(
+        warning(
+          `the store of ${name} moves: keep serving ${new URL(card.publicUrl).origin} for partners and earlier links`,
+        ),
+      )
     changes.push({
       kind: 'change',
       text: `sign the card of ${name}: ${organisation}, at ${url}`,

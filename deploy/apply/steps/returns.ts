@@ -1,20 +1,26 @@
-/** Money that comes back to the admin: free bonds, and the tokens of operators that have left. */
+/** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left. */
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
+import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { bondStates } from '@nexus/payout/reconstruct/committees'
+import { mined } from '@nexus/runtime/create2'
 import { readEvents } from '@nexus/runtime/events'
 import { openKey } from '@nexus/runtime/keystore'
-import { erc20Abi } from 'viem'
+import { erc20Abi, parseEther } from 'viem'
+import { etherText } from '../../network/requirements.ts'
+import { limitFees, readGasPrice } from '../fee-limit.ts'
 import { findKeystore } from '../members.ts'
-import { type Item, type Step, send, wait, warning } from '../step.ts'
+import { type Admin, type Item, type Step, send, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 import { readWantedCommittee } from './committee.ts'
 
 const WITHDRAW_GAS = 120_000n
+/** A leaver keeps enough to send on a dispute bond that returns later. */
+const KEPT_GAS = 300_000n
 
 export const planReturns: Step = async world =>
-  world.contracts ? [] : [...(await planBonds(world)), ...(await planLeavers(world))]
+  world.contracts ? [] : [...(await planBonds(world)), ...(await planLeavers(world)), ...(await planGas(world))]
 
 async function planBonds(world: World): Promise<Item[]> {
   const { client, manifest, file, now, latest, asset, bondAssets } = world
@@ -29,7 +35,10 @@ async function planBonds(world: World): Promise<Item[]> {
   const items: Item[] = []
   for (const [id, posts] of Map.groupBy(ours, ({ committeeId }) => committeeId)) {
     const version = announced.find(({ args }) => args.committeeId === id)?.args.configVersion
-    if (version === undefined ? id === wanted?.id && !wanted.isAnnounced : version === latest?.version) continue
+    if (
+      version === undefined ? id === wanted?.id && !wanted.isAnnounced : version === latest?.version && !latest.isClosed
+    )
+      continue
     const all = await Promise.all(
       [...new Set(posts.map(({ operator }) => operator))].map(async operator => ({
         operator,
@@ -63,7 +72,7 @@ async function planBonds(world: World): Promise<Item[]> {
 }
 
 async function planLeavers(world: World): Promise<Item[]> {
-  const { client, file, folder, former, serving, asset } = world
+  const { client, file, former, serving, asset } = world
   const items: Item[] = []
   for (const { name, registration } of former) {
     const address = registration.operator
@@ -77,8 +86,34 @@ async function planLeavers(world: World): Promise<Item[]> {
       items.push({
         kind: 'change',
         text: label,
-        run: async admin => send({ ...admin, account: (await openKey(findKeystore(folder, name))).account }, [call]),
+        run: async admin => send(await openLeaver(world, admin, name), [call]),
       })
   }
   return items
+}
+
+async function planGas(world: World): Promise<Item[]> {
+  const { client, file, former, serving } = world
+  const items: Item[] = []
+  for (const { name, registration } of former.filter(one => !serving.has(one.registration.operator))) {
+    const address = registration.operator
+    // The share covers the data fee of a rollup, which the price of gas leaves out.
+    const keptWei = KEPT_GAS * (await readGasPrice(world)) + parseEther(file.funding.gas) / 100n
+    const readSpare = async () => (await client.getBalance({ address })) - keptWei
+    const spareWei = await readSpare()
+    if (spareWei < 2n * keptWei) continue
+    const text = `take back about ${etherText(spareWei, file.chain.id)} from ${name}, which keeps ${etherText(keptWei, file.chain.id)} for fees`
+    async function run(admin: Admin) {
+      const wiring = createWiring(await openLeaver(world, admin, name))
+      const { transactionHash } = await mined(wiring, text, { to: file.admin, data: '0x', value: await readSpare() })
+      admin.say(`${text}: ${transactionHash}`)
+    }
+    items.push({ kind: 'change', text, run })
+  }
+  return items
+}
+
+async function openLeaver(world: World, admin: Admin, name: string): Promise<Admin> {
+  const { account } = await openKey(findKeystore(world.folder, name))
+  return { ...admin, account: limitFees(world, account, admin.maxGweiPerGas) }
 }

@@ -27,7 +27,9 @@ export const planSeats: Step = async world => {
   requireDistinctHolders(seats)
   if (manifest.governance) return planSuccessors(world, seats)
   for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, now)
-  if ((await listUnbonded(world, await readWantedCommittee(world))).some(({ isOurs }) => !isOurs))
+  if (
+    (await listUnbonded(world, await readWantedCommittee(world))).some(({ isOurs, isSlashed }) => !isOurs || isSlashed)
+  )
     return [wait('the hand-over to the seats follows the announcement of the committee')]
   const holders = file.seats.map(({ name, owner, p256, slhDsa }) => `${name} (${owner ?? p256 ?? slhDsa})`)
   return [

@@ -6,7 +6,7 @@ import { listCards } from '../cards.ts'
 import { names, toJson } from '../folder.ts'
 import { mergeSettings } from '../overlay.ts'
 import { storeUrl } from '../services.ts'
-import { type Change, planFile, planSettings, type Step } from '../step.ts'
+import { type Item, planFile, planSettings, type Step, warning } from '../step.ts'
 
 export const planSite: Step = async world => {
   const { file, folder, own, partners, deps } = world
@@ -22,11 +22,17 @@ export const planSite: Step = async world => {
     names: Object.fromEntries([[file.admin, file.organisation], ...seats]),
   }
   const published = `${names.site}/${names.published}`
-  const changes: Change[] = [
+  const changes: Item[] = [
     ...[names.manifest, `${published}/${names.manifest}`].flatMap(name => planFile(folder, name, toJson(manifest))),
     ...['', `${names.site}/`, `${published}/`].flatMap(place => planFile(folder, `${place}${CARDS_FILE}`, cards)),
     ...planSettings(folder, `${names.site}/nexus.json`, mergeSettings(config, file.site.settings)),
   ]
+  if (folder.lock.pages && !folder.has(names.site) && file.run !== 'helm' && own.some(({ store }) => !store))
+    changes.push(
+      warning(
+        `${names.site}/ is missing. Apply does not write the published evidence again: restore ${names.site}/stores/ from your backup`,
+      ),
+    )
   if (folder.lock.pages === version && folder.has(names.site, 'index.html')) return changes
   async function run() {
     await copyPages(deps.buildPages, folder.at(names.site))

@@ -12,18 +12,34 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { createValues } from '@nexus/cli/node/values/values'
 import { openChain, openNetwork } from '@nexus/cli/shared/network'
+import { sendCalls } from '@nexus/cover/onchain/send-calls'
 import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
 import { createJsonSchema } from '@nexus/deploy/apply/schema'
 import { serveSite } from '@nexus/deploy/site/serve'
 import { listCredentials } from '@nexus/governance/credentials'
 import { readSeats } from '@nexus/governance/seats'
 import { DAY } from '@nexus/kit/time'
+import { openKey } from '@nexus/runtime/keystore'
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import { expect } from 'chai'
-import { type Address, erc20Abi, getAddress, type Hex, parseEther, toHex } from 'viem'
+import {
+  type Address,
+  concat,
+  erc20Abi,
+  getAddress,
+  type Hex,
+  parseEther,
+  parseGwei,
+  parseSignature,
+  serializeCompactSignature,
+  signatureToCompactSignature,
+  toHex,
+  zeroHash,
+} from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { nexus } from '../../support/nexus.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
@@ -165,6 +181,8 @@ describe('plan and apply', () => {
     await expectRefusal({ rules: { ...rules, disputeBond: '5 DAI' } }, 'rules.disputeBond: wrong token')
     await expectRefusal({ settings: { keeper: { chain: { pollMs: 'fast' } } } }, 'settings.keeper.chain.pollMs')
     await expectRefusal({ seats: seats.map(seat => ({ ...seat, owner: person(1) })) }, 'two seats have the same owner')
+    await expectRefusal({ rules: { ...rules, challengeWindow: '10 minutes' } }, 'rules.challengeWindow must be')
+    await expectRefusal({ arbiters: { accounts: [], until: '2030-02-30' } }, 'arbiters.until')
     await expectRefusal({}, 'nothing was sent: send at least')
   })
 
@@ -211,6 +229,34 @@ describe('plan and apply', () => {
     }
   })
 
+  it('keeps its observatories in any order of operators, and notices a lost or moved site', async () => {
+    const original = read('network.json')
+    edit({ operators: original.operators.toReversed(), site: { url: 'http://127.0.0.1:7408' } })
+    renameSync(at('site'), at('site.away'))
+    const { changes, warnings } = await plan()
+    renameSync(at('site.away'), at('site'))
+    edit(original)
+    expect(changes.join()).not.to.include('observatory')
+    expect(warnings.join()).to.include('restore site/stores/').and.include('keep serving http://127.0.0.1:7410')
+  })
+
+  it('pays no more for gas than the plan said, or than --max-fee', async () => {
+    async function setBaseFee(gwei: string) {
+      await chain.request('anvil_setNextBlockBaseFeePerGas', toHex(parseGwei(gwei)))
+      await chain.request('evm_mine')
+      return true
+    }
+    await chain.request('anvil_setBalance', accountAt('node/keeper'), '0x0')
+    const before = await nonce()
+    const options = { fileName: at('network.json'), account: admin, say() {}, confirm: () => setBaseFee('100') }
+    expect(await applyNetwork(deps, options).catch(error => error.code)).to.equal('fees-too-high')
+    expect(await nonce()).to.equal(before)
+    await applyNetwork({ ...deps, maxFee: 102 }, options)
+    const { transactions } = await chain.client.getBlock({ includeTransactions: true })
+    expect(transactions.map(one => one.maxFeePerGas)).to.deep.equal([parseGwei('102')])
+    await setBaseFee('0.1')
+  })
+
   it('takes back only its own settings', async () => {
     await run(`operator allow --source own=${chain.url} --config node/operator-1/relayer.json`)
     edit({ sources: { 'open-meteo': { kind: 'http', baseUrl: chain.url, licence: 'CC-BY-4.0' } } })
@@ -235,6 +281,7 @@ describe('plan and apply', () => {
     const secrets = [RPC_KEY, HOOK_KEY, passphrase.trim(), btoa(passphrase), 'PRIVATE KEY', 'ciphertext']
     const secretFiles = listFiles().filter(name => secrets.some(secret => readFileSync(at(name)).includes(secret)))
     expect(secretFiles.filter(name => !name.startsWith('node/'))).to.deep.equal(['hook'])
+    expect(readFileSync(at('.gitignore'), 'utf8')).to.equal('/admin/\n/node/\n')
     expect(read('node/node.json').alerts.webhook.url).to.include(HOOK_KEY)
   })
 
@@ -260,6 +307,9 @@ describe('plan and apply', () => {
     edit({ operators: operators.with(0, { card: 'partner/relayer/card.json' }) })
     const [, command = ''] = /nexus (operator bond .*)/.exec((await apply()).left.waits.join('\n')) ?? []
     expect(await tokens(admin.address)).to.equal(958_000n * USD)
+    edit({ operators: operators.with(0, { card: 'partner/relayer/card.json', sponsored: true }) })
+    expect((await plan()).cost.assets, 'a sponsor can step in later').to.equal(40_500n * USD)
+    edit({ operators: operators.with(0, { card: 'partner/relayer/card.json' }) })
     await run(`deploy mint ${person(1)} --amount 10000nxUSD --yes`, 1)
     await run(`${command} --yes`, 1)
     const { changes, waits } = await plan()
@@ -267,9 +317,17 @@ describe('plan and apply', () => {
     expect(waits.join()).to.include('the first bonds return 60 days later, at about 2027-04-04')
     await apply()
     expect(read('node/node.json').roles).to.have.property('operator-1')
+    const announced = read('network.json')
+    edit({ operators })
+    expect((await plan()).warnings.join()).to.include('this replaces committee 2')
+    edit(announced)
 
     await passDays(3)
+    const heldWei = await chain.client.getBalance(admin)
     await apply()
+    const returnedWei = (await chain.client.getBalance(admin)) - heldWei
+    expect(Number(returnedWei) / Number(parseEther(announced.funding.gas))).to.be.within(0.95, 1)
+    await expectNothingToDo()
     expect(await readCommittee())
       .to.include(getAddress(operator))
       .and.not.include(accountAt('node/operator-1'))
@@ -315,5 +373,55 @@ describe('plan and apply', () => {
     expect((await readSeats(network))[5]?.owner).to.equal(person(7))
     const valid = (await listCredentials(network)).filter(({ state }) => state === 'valid')
     expect(valid.map(({ holder }) => holder)).to.deep.equal([person(11), person(12)])
+  })
+
+  it('says that a proof has closed the committee, and spends nothing on the keys that lied', async () => {
+    const network = await deps.openNetwork(at('manifest.json'))
+    const liars = ['node/operator-5', 'node/operator-2'].sort((a, b) =>
+      Number(BigInt(accountAt(a)) - BigInt(accountAt(b))),
+    )
+    const keys = await Promise.all(
+      liars.map(name =>
+        openKey({ keystoreFile: at(`${name}/keystore.json`), passphraseFile: at(`${name}/passphrase`) }),
+      ),
+    )
+    const header = toHex(3n << 32n, { size: 32 }) // of committee 3
+    async function signReport(aepId: Hex) {
+      const hash = await chain.client.readContract({
+        address: network.manifest.registry,
+        abi: evidenceRegistryAbi,
+        functionName: 'reportDigest',
+        args: [zeroHash, aepId, zeroHash, header],
+      })
+      const signed = await Promise.all(keys.map(({ account }) => account.sign?.({ hash })))
+      const compact = signed.map(one =>
+        serializeCompactSignature(signatureToCompactSignature(parseSignature(one ?? '0x'))),
+      )
+      return { feedId: zeroHash, aepId, receiptsRoot: zeroHash, header, signatures: concat(compact) }
+    }
+    const args = [await signReport(keyAt(1)), await signReport(keyAt(2))]
+    await sendCalls({ network, account: admin, abi: [] }, [
+      {
+        label: 'accuse',
+        address: read('manifest.json').operatorBonds,
+        abi: evidenceBondsAbi,
+        functionName: 'accuseEquivocation',
+        args,
+      },
+    ])
+    await chain.request('anvil_setBalance', accountAt('node/operator-2'), '0x0')
+    const { changes, warnings, waits } = await plan()
+    expect(changes).to.deep.equal([])
+    expect(warnings.join()).to.include('committee 3 is closed').and.include('operator-2 has lost a bond')
+    expect(waits.join()).to.include('20000 nxUSD of bonds for committee 3 return')
+
+    const replace = (n: number) =>
+      edit({
+        operators: read('network.json').operators.with(n, { name: `new-${n}`, url: `https://127.0.0.1:743${n}` }),
+      })
+    replace(0)
+    expect((await plan()).cost.assets).to.equal(500n * USD)
+    replace(1)
+    expect((await plan()).cost.assets).to.equal(41_000n * USD)
   })
 })

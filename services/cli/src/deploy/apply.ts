@@ -14,14 +14,21 @@ import { asVerdict } from '../shared/refusal.ts'
 import { signerOf, signerOptions } from '../shared/signer.ts'
 import { confirmAndExecute } from '../shared/transact.ts'
 import { consentOptions } from '../shared/write.ts'
+import { parseMaxFee } from './max-fee.ts'
 
 export const networkFileArgument = { file: withDefault(optional('file', 'The network file'), 'network.json') }
 const rpc = rpcField('JSON-RPC URL of the chain, for this command and for the services')
+const maxFee = optional(
+  'gwei',
+  "Stop if gas costs more (default: twice the present fee, within the chain's own limit)",
+  parseMaxFee,
+)
 
-async function openDeps(options: { rpc?: string }): Promise<ApplyDeps> {
+async function openDeps(options: { rpc?: string; maxFee?: number }): Promise<ApplyDeps> {
   const urls = requireRpc(options)
   return {
     client: await openChain(options),
+    maxFee: options.maxFee,
     rpcUrls: splitRpcUrls(urls),
     openNetwork: manifest => openNetwork({ rpc: urls, manifest }),
     buildPages: buildWebApplication,
@@ -45,7 +52,7 @@ function planText(planned: NetworkPlan): string {
   ].join('\n')
 }
 
-async function showPlan(input: { file: string; rpc?: string; json?: true }): Promise<void> {
+async function showPlan(input: { file: string; rpc?: string; maxFee?: number; json?: true }): Promise<void> {
   const planned = await planNetwork(await openDeps(input), input.file)
   emit(input.json === true, planned, () => planText(planned))
 }
@@ -55,7 +62,7 @@ export const plan = action({
     'Show how the chain and this folder differ from the network file, with the cost and the waits. It changes nothing, and needs no key.',
   example: 'network.json --rpc $RPC_URL',
   args: networkFileArgument,
-  options: { rpc, ...jsonOption },
+  options: { rpc, maxFee, ...jsonOption },
   run: showPlan,
 })
 
@@ -74,7 +81,7 @@ export const apply = action({
     "Make the network as its file says: contracts, the services' keys and funds, bonds, committee, node and site. After the hand-over, it writes decisions for the seats. If it is interrupted, run it again.",
   example: 'network.json --rpc $RPC_URL --keystore admin/keystore.json --passphrase admin/passphrase',
   args: networkFileArgument,
-  options: { rpc, ...signerOptions, ...consentOptions },
+  options: { rpc, maxFee, ...signerOptions, ...consentOptions },
   async run(input) {
     if (input.dryRun) return showPlan(input)
     const deps = await openDeps(input)

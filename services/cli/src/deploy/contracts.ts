@@ -10,6 +10,7 @@ import { emit, type Row, rows } from '../shared/output.ts'
 import { type SignerOptions, signerOf } from '../shared/signer.ts'
 import { confirmAndExecute } from '../shared/transact.ts'
 import type { ConsentOptions } from '../shared/write.ts'
+import { parseMaxFee } from './max-fee.ts'
 import { type presetNames, presetParameters, readParameters, type WrittenParameters } from './parameters.ts'
 
 export interface DeployOptions extends SignerOptions, ConsentOptions {
@@ -39,9 +40,7 @@ export async function deployContracts(options: DeployOptions, isFeeChosen = fals
  */
 export async function placeContracts(options: DeployOptions, isFeeChosen: boolean, rules?: ChainRules) {
   const given = await parametersOf(options)
-  const maxFee = Number(options.maxFee)
-  if (!(maxFee > 0 && maxFee <= 1_000_000))
-    throw inputError('bad-fee', `invalid --max-fee "${options.maxFee}": expected gwei for one gas, such as 50`)
+  const maxFee = parseMaxFee(options.maxFee)
   const client = await openChain(options)
   const account = await signerOf(options)
   const planned = await planContracts(client, {

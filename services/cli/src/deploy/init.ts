@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { isLoopback } from '@nexus/deploy/apply/addresses'
 import { draftNetworkFile } from '@nexus/deploy/apply/draft'
@@ -55,6 +55,7 @@ export const init = action({
     const answers = await ask(input)
     const sources = await readSources(input)
     const beside = (name: string) => path.join(path.dirname(file), name)
+    ignoreKeys(beside('.gitignore'))
     const admin = input.admin ?? (await openAdmin(beside('admin')))
     const draft = await reading(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))
     parseNetworkFile(draft, file)
@@ -68,6 +69,14 @@ export const init = action({
     )
   },
 })
+
+/** The network file belongs in version control, and the keys beside it do not. */
+function ignoreKeys(file: string): void {
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').split(/\r?\n/) : []
+  const missing = ['/admin/', `/${names.node}/`].filter(line => !lines.includes(line))
+  mkdirSync(path.dirname(file), { recursive: true })
+  if (missing.length > 0) appendFileSync(file, `${lines.at(-1) ? '\n' : ''}${missing.join('\n')}\n`)
+}
 
 /** A run that failed has left its key, which may have money by now. */
 async function openAdmin(folder: string) {
