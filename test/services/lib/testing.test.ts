@@ -53,6 +53,30 @@ describe('nexus/testing', () => {
     return getTokenBalance(nexus.client, { ...cover, owner: farmer })
   }
 
+  it('measures a term sheet, which pays early and tops up', async () => {
+    const { client, manifest } = nexus
+    const table = (year: number) => `date,rain,tmin\n${year}-03-01,25.0,5\n${year}-03-02,20.0,5\n${year}-03-03,0.0,5\n`
+    const sheet = {
+      ...design,
+      season: '03-01..03-03',
+      index: 'sum(where(tmin > 0, rain, 0))',
+      pays: 'from 20 mm: 40 %, from 40 mm: 70 %, from 90 mm: 100 %',
+    }
+    const { offers } = await createOffers({ design: sheet, history: table(2026), year: 2027 })
+    const pool = { asset: 'nxUSD', startsAt: '2027-01-09', offers, sources: { rain: table(2026) } }
+    const { poolId } = await openPool(client, { manifest, pool })
+    await deposit(client, { manifest, poolId, assets: 5_000n * USD })
+    await skipTo(client, { time: pool.startsAt })
+    const { coverId } = await buyCover(client, { manifest, poolId, sumInsuredAssets: 1_000n * USD })
+    const paid: bigint[] = []
+    for (const to of ['2027-03-02', '2027-03-03']) {
+      await anchorReading(client, { manifest, coverId, from: '2027-03-01', to, data: table(2027) })
+      await settleCover(client, { manifest, coverId })
+      paid.push((await collect(client, { manifest, coverId })).assets)
+    }
+    expect(paid).to.deep.equal([400n * USD, 300n * USD])
+  })
+
   const payouts = [
     ['19.9', 0n],
     [31.5, 400n],

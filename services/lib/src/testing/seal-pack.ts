@@ -1,11 +1,13 @@
 import { localReceiptSigner, receiptName, receiptsRoot } from '@nexus/evidence/aep/receipt'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { type ProduceInput, produceAep } from '@nexus/evidence/observatory/produce'
+import { listDatasets } from '@nexus/evidence/packs/feed-sources'
 import { makeReceipt } from '@nexus/evidence/relayer/receipts'
 import { fromHex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Report } from '@nexus/kit/report'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { FALLBACK } from '../../../../oracles/sources/variables/names.ts'
 import { getCatalogue } from '../catalogue.ts'
 import { signingOperators } from './committee.ts'
 
@@ -19,12 +21,18 @@ interface SealParameters extends Pick<ProduceInput, 'feed' | 'window' | 'sequenc
 export async function sealPack(parameters: SealParameters): Promise<{ report: Report; zip: Uint8Array }> {
   const { data, configVersion, retrievedAt, ...job } = parameters
   const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data
-  const input = { name: 'data', retrievedAt: formatUtcSeconds(retrievedAt) }
+  const names = new Set(listDatasets(job.feed).map(({ part }) => part ?? 'data'))
+  // Each variable of a term sheet reads the file, and a fallback has nothing.
+  const obtained = [...names].sort().map(name => ({
+    name,
+    retrievedAt: formatUtcSeconds(retrievedAt),
+    bytes: name.endsWith(FALLBACK) ? new Uint8Array() : bytes,
+  }))
   const produced = await produceAep({
     ...job,
     catalogue: getCatalogue(),
     clock: { nowSeconds: () => retrievedAt },
-    obtain: async () => [{ ...input, bytes, url: 'file:data', licence: 'CC0-1.0' }],
+    obtain: async () => obtained.map(input => ({ ...input, url: 'file:data', licence: 'CC0-1.0' })),
   })
   if (produced.kind === 'no-index') {
     const reasons = produced.waitingFor ?? produced.result.quality.flags
@@ -32,7 +40,11 @@ export async function sealPack(parameters: SealParameters): Promise<{ report: Re
     throw inputError('no-index', message, { reasons })
   }
   const { report, files } = produced.pack
-  const inputs = [{ ...input, sha256: sha256Hex(bytes), obtained: 'own-copy' }] as const
+  const inputs = obtained.map(({ bytes: own, ...input }) => ({
+    ...input,
+    sha256: sha256Hex(own),
+    obtained: 'own-copy' as const,
+  }))
   const receipts = signingOperators.map(({ privateKey, mlDsaSeed }) =>
     makeReceipt(localReceiptSigner({ ecPrivateKey: fromHex(privateKey), mlDsaSeed }), report, configVersion, inputs),
   )
