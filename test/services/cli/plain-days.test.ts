@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
+import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
@@ -66,6 +67,24 @@ describe('the quick way to read tables by day', () => {
     it(`leaves the table to the adapter: ${what}`, async () => {
       expect((await both(...table))[0]).to.equal(null)
     })
+
+  it('reads impossible values of a variable as its adapter does', async () => {
+    for (const adapter of ['csv', 'temperature-csv', 'series'])
+      for (const every of [50, 5]) {
+        const [value, unit] = adapter === 'csv' ? ['rain', 'mm'] : ['tmax', '°C']
+        const lines = rows.map((row, n) => (n % every === 4 ? `Say,${dates[n]},${n % 3 ? -999 : 9999}` : row))
+        const bytes = Buffer.from(`station,date,${value} (${unit})\n${lines.join('\n')}\n`)
+        const { options } = variablesSource({
+          x: { adapter, dataset: 'say', options: adapter === 'series' ? { value } : {} },
+        })
+        const asked = { source: loadCatalogue().source('variables'), options, inputs: [{ name: 'x.txt', bytes }] }
+        const [quick, slow] = [await readPlainDays(asked), await parseInputs(asked).catch(() => null)]
+        expect(quick?.read, adapter).to.deep.equal(slow?.read)
+        const values = (one: typeof quick) => one?.dataset.observations.map(({ attributes: _, ...value }) => value)
+        expect(values(quick)).to.deep.equal(values(slow))
+        expect(quick === null).to.equal(adapter === 'series' && every === 5)
+      }
+  })
 
   it('gives what the adapter gives, or nothing, for any table', async () => {
     let quickly = 0

@@ -4,6 +4,7 @@ import type { Observation } from '@nexus/kit/observation'
 import { isFinalQuality } from '../../../../../oracles/models/expression/data.ts'
 import { formatDay, monthOfDay } from '../../../../../oracles/shared/calendar.ts'
 import { decimalsOf, scale } from '../../../../../oracles/shared/decimal.ts'
+import { areFew } from '../../../../../oracles/shared/guards/wild.ts'
 import { thousands } from '../../../../../oracles/shared/intake/describe.ts'
 import { layoutsOf, type PlainColumn, type PlainRows, scanRows } from './plain-rows.ts'
 import { COLUMN_DECIMALS, lazyDataset, PER_MM, withColumns } from './rain-columns.ts'
@@ -22,7 +23,7 @@ const UNDERSTOOD: Readonly<Record<string, RegExp>> = {
   'temperature-csv': /^\w+: table, .* in °C$/,
   series: /^\w+: (?!.*the file has)/,
 }
-const COUNTS = /^(.*), ([\d,]+) (days|months|values), ([\d,]+) missing$/
+const COUNTS = /^(.*), ([\d,]+) (days|months|values), ([\d,]+) missing( \((?:[\d,]+ )?impossible.*\))?$/
 /** With these options, a plain amount is still itself. */
 const OPTIONS = ['date', 'time', 'value', 'unit', 'missing', 'reader', 'dataset']
 /** A code for a missing value that could be written as a plain amount. */
@@ -120,7 +121,7 @@ function extended(
   const { days, isMonthly } = rows
   const { decimals } = column
   const amounts = column.odd.size > 0 ? column.amounts.slice() : column.amounts
-  const [, understood, count, kind, lacking] = COUNTS.exec(read?.understood ?? '') ?? []
+  const [, understood, count, kind, lacking, impossible = ''] = COUNTS.exec(read?.understood ?? '') ?? []
   if (read === undefined || kind === (isMonthly ? 'days' : 'months')) return null
   const byRow = new Map(sampled.map((row, n) => [row, dataset.observations[n]]))
   const plain = byRow.get(column.telling[0] ?? -1)
@@ -159,10 +160,16 @@ function extended(
   const total = count === thousands(sampled.length) ? days.length : span
   const countsOnlyRows = lacking === thousands(dataset.observations.filter(({ value }) => value === null).length)
   const missing = (countsOnlyRows ? 0 : span - days.length) + valueless
+  // A reader that marks impossible values counts their rows, of which the sample has too few.
+  const wild = [...odd.values()].filter(({ quality }) => quality === 'impossible').length
+  if (wild > 0 && !areFew(wild, days.length - valueless + wild)) return null
+  const remark = impossible.replace(/^ \([\d,]+/, ` (${thousands(wild)}`)
   const all = lazyDataset(dataset.coverage, () => Array.from(days, (_, row) => observationAt(row)))
   return {
     dataset: withColumns(all, { isMonthly, days, amounts, unit: plain.unit }),
-    read: [{ ...read, understood: `${understood}, ${thousands(total)} ${kind}, ${thousands(missing)} missing` }],
+    read: [
+      { ...read, understood: `${understood}, ${thousands(total)} ${kind}, ${thousands(missing)} missing${remark}` },
+    ],
   }
 }
 
