@@ -7,6 +7,7 @@ import { merge as mergeTables, parse as parseRain } from '../csv/v6/parse.ts'
 import { parse as parseGhcn } from '../ghcn-daily/v2/parse.ts'
 import { parse as parseLevels } from '../river-csv/v4/parse.ts'
 import { byTime } from '../series/v3/merge.ts'
+import { findLastReport } from '../series/v5/absent.ts'
 import { merge as mergeSeries, parse as parseSeries } from '../series/v5/parse.ts'
 import { parse as parseTemperatures } from '../temperature-csv/v4/parse.ts'
 import { parse as parseYields } from '../yield-csv/v4/parse.ts'
@@ -118,10 +119,12 @@ function labelFinal(part: string, { observations, coverage }: Dataset): Observat
     ? { variable: part.slice(0, -FALLBACK.length), fallback: true }
     : { variable: part }
   const { to } = coverage
+  const lastReport = findLastReport({ observations, coverage }) ?? ''
   // Comparing texts spares most rows the parsing of their time.
   const lastMonth = to?.slice(0, 7) ?? ''
   return observations
     .filter(({ time }) => time < lastMonth || (to !== null && spanOf(time).from < spanOf(to).from))
+    .map(one => (one.quality === 'absent' && one.time > lastReport ? { ...one, value: null } : one))
     .map(one => ({ ...one, id: `${part} ${one.id}`, attributes: { ...one.attributes, ...labels } }))
 }
 

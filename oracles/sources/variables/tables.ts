@@ -1,4 +1,6 @@
 import { areFew, MAX_WILD_TEXTS } from '../../shared/guards/wild.ts'
+import { tableText } from '../../shared/intake/table-text.ts'
+import { isZip } from '../../shared/intake/zip.ts'
 import type { ReadDataset } from '../../shared/reading.ts'
 import { Refusal } from '../../shared/refusal.ts'
 import type { Params } from '../../types.ts'
@@ -8,6 +10,17 @@ type Parse = (bytes: Uint8Array, options: Params) => ReadDataset
 const OF_ONE_VALUE = ['implausible', 'negative-value', 'bad-value']
 /** The ways in which the readers of tables name such a value. */
 const NAMED = [/(?:add|or) missing=([^\s,;]+)/, /"([^",]+)" is no/]
+/** Such as 9.96921e+36, which grids write for no value. The readers refuse it before they look at `missing`. */
+const HUGE = /(?<![\w.])-?\d(?:\.\d{1,20})?e\+?0?(?:1[6-9]|[2-9]\d)(?!\w)/gi
+
+function parseWithoutHuge(parse: Parse, bytes: Uint8Array, options: Params): ReadDataset {
+  try {
+    return parse(bytes, options)
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.code !== 'bad-number' || isZip(bytes)) throw error
+    return parse(new TextEncoder().encode(tableText(bytes).replace(HUGE, 'NaN')), options)
+  }
+}
 
 /** A reader of tables to which a few different impossible values are missing, however often each comes. It refuses the first of many. */
 export const tolerating =
@@ -18,7 +31,11 @@ export const tolerating =
     while (wild.length <= MAX_WILD_TEXTS)
       try {
         const missing = [options['missing'] ?? [], wild].flat().join()
-        const { observations, coverage, understood } = parse(bytes, first ? { ...options, missing } : options)
+        const { observations, coverage, understood } = parseWithoutHuge(
+          parse,
+          bytes,
+          first ? { ...options, missing } : options,
+        )
         if (first && !areFew(wild.length, observations.filter(({ value }) => value !== null).length + wild.length))
           break
         return {

@@ -168,6 +168,7 @@ describe('nexus with a named source', () => {
       .and.include('--login')
     const { notes } = await run(...args, ...more, '--login', 'token')
     expect(notes.join()).to.match(/"dhis2-at-127-0-0-1-\d+-dhis2": \{"kind":"http"/)
+    expect(notes.join()).to.include('without a row counts as 0')
     const { measured } = await sellAndMeasure('cholera.json', 'dhis2')
     const mondays = Array.from({ length: 31 }, (_, n) => n + 1).filter(
       day => new Date(Date.UTC(YEAR - 2, 2, day)).getUTCDay() === 1,

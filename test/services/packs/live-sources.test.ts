@@ -4,6 +4,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { fetchHistory } from '@nexus/cover/design/named-history'
 import { openGrids } from '@nexus/cover/grid/for-operators'
 import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
 import { produceAep } from '@nexus/evidence/observatory/produce'
@@ -183,6 +184,39 @@ describe('sources of sold covers', () => {
       observations.filter(({ time }) => time.startsWith('2026-03')).map(({ value }) => Number(value)),
     ).to.deep.equal([0, 40, 0, 0, 0])
     expect(dayNumber(`${coverage.to}`)).to.be.at.least(END)
+  })
+
+  it('do not take a DHIS2 server that has stopped for one without cases', async () => {
+    const [server, login] = [publishers.at('dhis2'), path.join(folder, 'key')]
+    const cases = named('dhis2', { server, absent: '0' })
+    const access = { kind: 'http', baseUrl: server, licence, loginFile: login } as const
+    const common = { catalogue, datasetVersion: '1', uncertainty: null }
+    const total = feedSpecFor({ ...common, ...cases, model: 'series', params: { by: 'value' } })
+    const params = {
+      expression: 'sum(cases)',
+      'cases.unit': 'cases',
+      'cases.min': '0',
+      'cases.calendar': 'week',
+      payout: '0:1/1/1 100:0/0/0',
+    }
+    const tooFew = feedSpecFor({ ...common, ...variablesSource({ cases }), model: 'expression', params })
+    async function measure(feed: FeedSpec, ...weeks: string[]) {
+      publishers.alter = ({ body }) => ({ body: { ...JSON.parse(body), rows: weeks.map(week => [week, '40.0']) } })
+      const window = { from: MARCH.from + DAY, to: MARCH.from + 29 * DAY }
+      const sources = { [cases.dataset]: access }
+      const { kind, result } = await produceAep({ catalogue, feed, window, access, sources, clock, sequence: 1 })
+      return kind === 'aep' ? Number(result.index.value) : null
+    }
+    expect(await measure(total, '2026W11')).to.equal(40)
+    expect(await measure(total, '2026W16')).to.equal(0)
+    expect(await measure(tooFew, '2026W11', '2026W16')).to.equal(40)
+    expect(await measure(tooFew, '2026W11')).to.equal(null)
+    expect(await measure(total, '2026W2')).to.equal(null)
+
+    const source = namedSource(catalogue, 'dhis2')
+    const place = { name: 'Bo', choices: { ...exampleChoices(source.service), server, absent: '0' } }
+    const past = await fetchHistory(source, [place], { catalogue, clock, login, from: '2026-01', column: 'cases' })
+    expect([past.last, past.stopped]).to.deep.equal(['2026-01-05', [{ name: 'Bo', last: '2026-01-05' }]])
   })
 
   it('ask which of two series of a USGS gauge counts', async () => {

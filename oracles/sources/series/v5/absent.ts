@@ -66,6 +66,10 @@ export function withZeros({ observations, coverage }: Dataset): Dataset {
   return { observations: fill(observations, next, '0'), coverage }
 }
 
+/** The time of the last value that the source itself wrote. Only up to there does silence mean 0: afterwards it may have stopped. */
+export const findLastReport = ({ observations }: Dataset): string | undefined =>
+  observations.findLast(({ value, quality }) => value !== null && quality !== 'absent')?.time
+
 /** The periods that an answer of DHIS2 is about, with or without a row. Other documents name none. */
 export function listAnsweredPeriods(bytes: Uint8Array): string[] {
   const [, list = ''] = /"pe"\s*:\s*\[([^[\]]*)\]/.exec(tableText(bytes)) ?? []

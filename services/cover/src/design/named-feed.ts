@@ -70,7 +70,9 @@ export function bindFeed(
 export function describeFeed({ title }: NamedSource, { variable, choices }: BoundSource, isSeveral: boolean): string {
   const hidden = ['variable', 'finalAfterDays', 'dataset', 'resource', ...(isSeveral ? ['latitude', 'longitude'] : [])]
   const chosen = Object.entries(choices).filter(([name]) => !hidden.includes(name))
-  return `${title.split(':')[0]} (${[variable.title, ...chosen.map(pair => pair.join(' '))].join('; ')})`
+  const describe = ([name, value]: (typeof chosen)[number]) =>
+    name === 'absent' && value === '0' ? 'a period without a report counts as 0' : `${name} ${value}`
+  return `${title.split(':')[0]} (${[variable.title, ...chosen.map(describe)].join('; ')})`
 }
 
 /** Whether a source has values for any latitude and longitude. */

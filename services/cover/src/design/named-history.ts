@@ -4,6 +4,7 @@ import { type Asking, readNamed, secondsAt } from '@nexus/evidence/packs/read-na
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset, Observation } from '@nexus/kit/observation'
 import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
+import { findLastReport } from '../../../../oracles/sources/series/v5/absent.ts'
 
 /** Enough for a price. Older years cost requests, and say little of today's climate. */
 const DEFAULT_YEARS = 40
@@ -42,7 +43,7 @@ export async function fetchHistory(
       if (!(error instanceof NexusError) || error.code !== 'no-rows') throw error
       throw noData(source, name, error)
     })
-    const newest = dataset.observations.findLast(({ value }) => value !== null)?.time
+    const newest = findLastReport(dataset)
     const hasStopped = newest !== undefined && secondsAt(newest) < due - MAX_LATE_DAYS * SECONDS_PER_DAY
     if (hasStopped) stopped.push({ name, last: newest })
     // The parser counts the days for revisions from the newest value. Here they have passed by the calendar.
@@ -71,8 +72,9 @@ function startOf({ id, service }: NamedSource, from: string | undefined, now: nu
 function finalRows({ observations, coverage }: Dataset, from: number, finalUntil: number): readonly Observation[] {
   const end = Math.max(finalUntil, coverage.to === null ? -Infinity : secondsAt(coverage.to))
   const rows = observations.filter(({ time }) => secondsAt(time) >= from && secondsAt(time) < end)
-  const hasValue = ({ value }: Observation) => value !== null
-  // Before its first report, a place did not count zero: it did not count.
+  const lastReport = findLastReport({ observations, coverage }) ?? ''
+  const hasValue = ({ value, time }: Observation) => value !== null && time <= lastReport
+  // Before its first report and after its last, a place did not count zero: it did not count.
   const first = rows.findIndex(row => hasValue(row) && row.quality !== 'absent')
   return first < 0 ? [] : rows.slice(first, rows.findLastIndex(hasValue) + 1)
 }

@@ -100,7 +100,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/plan/parse.ts'),
   '0x4ec34b5f438e3b492f598085defcbb67ff1aee8f86ed2987ffdf1489f5bfd6eb': () =>
     import('../../../../oracles/sources/plan/v2/parse.ts'),
-  '0x82f14cb9fd471693c5e3ee1e8426a3fe2261e23f2558b0d205e1ca84af6bd938': () =>
+  '0x1ed61570fb8151d214f3616e4c44dd5c9576f386f333618e721216ec320d575b': () =>
     import('../../../../oracles/sources/plan/v3/parse.ts'),
   '0xd4a207838649f81587b1ab43984b249cc7522103c0ccad39968e31393f700aeb': () =>
     import('../../../../oracles/sources/river-csv/parse.ts'),
@@ -118,7 +118,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/series/v3/parse.ts'),
   '0xface1c202bd2a36292db82f400651e36ad9a0d5b5399fae1c32424589b5d8d87': () =>
     import('../../../../oracles/sources/series/v4/parse.ts'),
-  '0xe2ac1b541eb27beb0236a6cec8e46d152168432e63a274fa5cbebf89a7922d99': () =>
+  '0x5babde58305e3b383d9ca960addfafa94803ed7991bf607e59abfe280ee8562b': () =>
     import('../../../../oracles/sources/series/v5/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
@@ -148,7 +148,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/usgs-geojson/parse.ts'),
   '0x08da320679adc34be3b7792581e5fb55d5abbd8d18049b60dd3c5390327a1554': () =>
     import('../../../../oracles/sources/usgs-geojson/v2/parse.ts'),
-  '0xfa65521371e331748dfbf3422bbdec8f8e5ea4ccc44ef3fef4bf1757397c1ed7': () =>
+  '0x50e54123ff217ff1e7f1ab670db36ace2f271b2a6e0fb47e9a40a80bfa8e0404': () =>
     import('../../../../oracles/sources/variables/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),

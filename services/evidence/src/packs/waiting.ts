@@ -3,6 +3,7 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import type { IndexResult, Window } from '@nexus/kit/observation'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { parseInstant, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
+import { findLastReport } from '../../../../oracles/sources/series/v5/absent.ts'
 import type { Catalogue } from './catalogue.ts'
 import { isCollected } from './collected-name.ts'
 import { type Computed, type NamedInput, runCode } from './compute.ts'
@@ -39,7 +40,13 @@ export const waitingFor = async (input: WaitingInput): Promise<readonly string[]
  */
 export async function review(input: WaitingInput): Promise<Review> {
   const { result } = input.computed
-  const own = [...stillGrowing(input), ...stillAhead(input), ...openGaps(input), ...reasonsOf(result)]
+  const own = [
+    ...stillGrowing(input),
+    ...stillAhead(input),
+    ...openGaps(input),
+    ...stillSilent(input),
+    ...reasonsOf(result),
+  ]
   if (own.length > 0 || result.index.scaled === null) return { waitingFor: own, objections: [], isWrong: false }
   return askNewerCode(input)
 }
@@ -103,6 +110,16 @@ function openGaps({ inputs, computed: { result } }: WaitingInput): string[] {
   const unknown = quality.missingDays === 0 ? '' : ` (unknown values: ${quality.missingDays})`
   return [
     `the index can be from ${range.low ?? 'any low'} to ${range.high ?? 'any high'}${unknown}. The rule for gaps needs data as of ${formatUtcSeconds(notBefore)} or later`,
+  ]
+}
+
+/** A source that leaves out its zeros must show that it has not stopped. To an expression, such silence is a gap. */
+function stillSilent({ feed: { source }, window, computed }: WaitingInput): string[] {
+  if (`${source.options['absent']}` !== '0') return []
+  const last = findLastReport(computed.dataset)
+  if (last !== undefined && seconds(last) >= window.from) return []
+  return [
+    `${source.dataset} has no row since this window began, so it may have stopped: its silence does not count as 0`,
   ]
 }
 

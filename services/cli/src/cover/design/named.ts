@@ -241,6 +241,9 @@ function withFeed(
   return { name, ...about, ...design, places: located }
 }
 
+const ABSENT_IS_ZERO =
+  'Warning: a week or month without a row counts as 0, even if nobody reported. If no row comes in or after a season, its premium returns. For a cover that pays on low counts, add absent=none'
+
 function notesOn(source: NamedSource, { dataset, options, choices, variable }: Bound): string[] {
   const { id, licence, service } = source
   const waits = Number(options['finalAfterDays'] ?? 0)
@@ -257,6 +260,7 @@ function notesOn(source: NamedSource, { dataset, options, choices, variable }: B
       ? `Operators fetch ${id} without any configuration`
       : `Operators add to their "sources": ${printable(`"${dataset}": ${JSON.stringify(listed)}`)}`,
     delay,
+    ...(options['absent'] === '0' ? [ABSENT_IS_ZERO] : []),
     `Licence: ${licence}. Read its terms and known defects: nexus source show ${id}`,
   ]
 }
