@@ -57,6 +57,44 @@ describe('a term sheet', () => {
       .and.include('nothing in 1 (2012); the fallback counted in 1 (2013); long-term means filled them in 1 (2014)')
   })
 
+  it('warns of a column of flags, until the design says what they mean', async () => {
+    const history = `date,rain (mm),Flag\n${rows((year, day) => (year === 2011 && day === 4 ? '500,suspect' : '60,'))}`
+    const unread = await requireSinglePlace(study(FLOOD, history))
+    expect(findings(unread).join()).to.include('The column "Flag" is not read')
+    const variables = { rain: { settings: { missingIf: 'Flag=suspect' } } }
+    const read = await requireSinglePlace(study({ ...FLOOD, variables }, history))
+    expect(findings(read).join()).not.to.include('is not read')
+    expect([dollars(unread)[0], dollars(read)[0]]).to.deep.equal([100, 40])
+  })
+
+  it('takes the fill value of a grid for a gap', async () => {
+    for (const name of ['rain', 'tmax', 'tmin']) {
+      const history = `date,${name}\n${rows((year, day) => (year === 2011 && day === 4 ? '9.96921e+36' : 20.5))}`
+      const design = { index: `max(${name})`, pays: 'from 20: 40 USD, from 50: 100 USD' }
+      expect(dollars(await requireSinglePlace(study(design, history)))[0], name).to.equal(40)
+    }
+  })
+
+  it('reads units as people write them, and quotes a wrong rule as it stands', async () => {
+    const first = async (index: string, pays: string) =>
+      dollars(await requireSinglePlace(study({ index, pays }, `date,tmin\n${rows(() => 3)}`)))[0]
+    expect(await first('count(tmin < 4)', 'from 1 day: 30 USD')).to.equal(30)
+    expect(await first('sum(max(4 - tmin, 0))', '2 USD per degree-day from 5 to 55')).to.equal(30)
+    expect(await first('count(tmin < 4)', 'from 2 degrees: 30 USD').catch(String)).to.include(
+      '"from 2 degrees: 30 USD" is in',
+    )
+  })
+
+  it('counts a dry spell from the start of the rains, and says so', async () => {
+    const index = 's = first(rolling(rain, 2, sum) >= 25, 6); max(runs(slice(rain, where(s > 0, s, 6) + 2, 10) < 2.5))'
+    const history = table((year, day) => (year === 2011 && day === 3 ? 30 : day === 12 ? 5 : 0))
+    const report = await requireSinglePlace(study({ index, pays: '10 USD per day from 0 to 10' }, history))
+    expect(dollars(report).slice(0, 2)).to.deep.equal([80, 50])
+    expect(report.design.index.title).to.include(
+      'below 2.5 mm, within 10 days. These begin 2 days after the rains start',
+    )
+  })
+
   it('pays what a broken gauge has shown, while the phase without a result pays nothing', async () => {
     const history = table((year, day) => (year !== 2013 ? 3 : day === 2 ? 60 : day < 21 ? '' : 0))
     const phases = [FLOOD, DROUGHT].map(({ index, pays }) => ({ index, pays, season: DROUGHT.season }))

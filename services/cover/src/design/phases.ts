@@ -44,7 +44,8 @@ export function readPhases(written: Written, { index, start, at }: PhaseContext)
       const rules = of?.place.pays
       const own = Array.isArray(rules) ? rules[n] : rules
       const pays = ruleText(own ?? phase.pays ?? '')
-      const where = of === undefined ? 'pays' : `${of.place.name}: pays`
+      const isShared = pays !== '' && pays === ruleText(phase.pays ?? '')
+      const where = of === undefined || isShared ? 'pays' : `${of.place.name}: pays`
       const { limit: lower, early = written.early === false ? false : undefined } = phase
       const max =
         lower === undefined || limit === null ? limit : at(pathOf(n, 'limit'), () => inLimit(lower, limit, 'limit'))

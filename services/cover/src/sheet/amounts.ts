@@ -1,13 +1,14 @@
 /** Payout rules in money, as term sheets state them. */
 
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import { inLimit, type Money, moneyText } from '../backtest/money.ts'
 import { type IndexUnit, parsePays } from '../backtest/pays.ts'
 import { writtenNumber } from '../backtest/written-number.ts'
 import { maxOf, minOf } from '../onchain/pools/shares.ts'
 import { type Formula, formula, WAD } from '../terms/formula.ts'
 import { MAX_LIFT_WAD } from '../terms/trigger.ts'
+import { namesUnit } from '../terms/written-values.ts'
 
 const NUMBER = String.raw`\d(?:[\d.,]*\d)?`
 const CURRENCY = String.raw`(?:\p{L}{0,3}\p{Sc}|\p{L}{2,10})`
@@ -50,11 +51,20 @@ export function readPayouts(written: string, context: Context): { formula: Formu
     )
   const limit = context.isOpen && max > 0n ? { ...context.limit, assets: max } : context.limit
   // Payouts round down, so a share rounds up.
-  const shares = text.replace(AMOUNT, (_, amount: string) => {
+  const asWritten = new Map<string, string>()
+  const shares = text.replace(AMOUNT, (whole, amount: string) => {
     const wad = (readAmount(amount, context) * WAD + limit.assets - 1n) / limit.assets
-    return `: ${unscaleDecimal(wad, SHARE_DECIMALS)} %`
+    const share = `: ${unscaleDecimal(wad, SHARE_DECIMALS)} %`
+    asWritten.set(share, whole)
+    return share
   })
-  return { formula: liftSlopes(parsePays(shares, index, place)), limit }
+  try {
+    return { formula: liftSlopes(parsePays(shares, index, place)), limit }
+  } catch (error) {
+    if (error instanceof NexusError)
+      error.message = error.message.replace(/: [\d.]+ %/g, share => asWritten.get(share) ?? share)
+    throw error
+  }
 }
 
 const isInMoney = (text: string): boolean => !/^trigger/i.test(text) && (text.search(AMOUNT) >= 0 || IS_RATE.test(text))
@@ -101,9 +111,8 @@ function expandRates(text: string, context: Context): string {
     const start = from === undefined ? last?.x : read(from)
     if (rate === undefined || start === undefined)
       throw refuse(`cannot read "${part}": write a rate as "50 ${limit.currency} per mm from 200 to 150"`)
-    const singular = (unit: string) => unit.toLowerCase().replace(/s$/, '')
     const other = [per, fromUnit, toUnit].find(
-      unit => unit && !['point', singular(index.unit)].includes(singular(unit)),
+      unit => unit && !namesUnit(unit, 'points') && !namesUnit(unit, index.unit),
     )
     if (other) throw refuse(`"${part}" is in ${other}, and the index is in ${index.unit || 'points'}`)
     const [paid, end] = [last?.assets ?? 0n, read(to)]

@@ -19,6 +19,7 @@ import type { Design } from '../design/design.ts'
 import { narrowGrid } from '../design/grid.ts'
 import type { DesignPhase } from '../design/phase.ts'
 import { designVersions } from '../design/versions.ts'
+import { warnOfUnreadFlags } from './flags.ts'
 import { type Past, readPast } from './past.ts'
 import { compile, sealed } from './rule.ts'
 import { EXPRESSION, type GapResult, type Sheet } from './schema.ts'
@@ -95,7 +96,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
         params: {},
       },
       versions: designVersions(catalogue, design.written),
-      codeWarnings: warnSeller({ ...design, phases }, past),
+      codeWarnings: [...warnSeller({ ...design, phases }, past), ...warnOfUnreadFlags(study.bytes, past.parts)],
       fallback,
       readers,
       gaps,

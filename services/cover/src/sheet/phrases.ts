@@ -5,6 +5,7 @@ import { type Language, lookUp, numberText, periodsText, quantityText, WORDS } f
 import type { SheetWords } from './words/en.ts'
 
 const SOWING = 'd = resample(x, dekad, sum); s = first(d >= a, n)'
+const RAINS = 's = first(rolling(x, m, sum) >= a, n); d = slice(x, where(s > 0, s, n) + z, k)'
 
 /**
  * The first pattern that fits counts. Its variables are holes: `c` and `e` take a condition, `k`, `m` and `n` a number, `v` and `w`
@@ -19,10 +20,16 @@ const PATTERNS: readonly (readonly [phrase: keyof SheetWords['indexes'], pattern
      need = slice(resample(y, dekad, sum), s, k) * z;
      where(s > 0, 100 * (1 - sum(shortfall(slice(d, s, k) - need, h)) / sum(need)), 0)`,
   ],
+  ['dryAfterRains', `${RAINS}; max(runs(d < b))`],
+  ['totalAfterRains', `${RAINS}; sum(d)`],
+  ['cappedPeriods', 'sum(min(resample(x, z, sum), a))'],
+  ['sumOfLargest', 'sum(nlargest(x, n))'],
   ['ofBestYears', '100 * sum(x) / mean(nlargest(years(sum(x), -n, -1), k))'],
   ['ofPastYears', '100 * u / mean(years(u, -n, -1))'],
   ['percentage', '100 * u / y'],
   ['deficit', 'sum(max(a - x, 0))'],
+  ['deficit', 'sum(max(0, a - x))'],
+  ['excess', 'sum(max(0, x - a))'],
   ['excess', 'sum(max(x - a, 0))'],
   ['midpoint', '(x + y) / 2'],
   ['longestRun', 'max(runs(c))'],
@@ -52,7 +59,7 @@ const PATTERNS: readonly (readonly [phrase: keyof SheetWords['indexes'], pattern
   ['floored', 'max(x, a)'],
   ['clip', 'clip(x, a, b)'],
   ['abs', 'abs(x)'],
-  ['where', 'where(c, x, y)'],
+  ['where', 'where(c, y, z)'],
   ['runs', 'runs(c)'],
   ['first', 'first(c)'],
   ['firstAmong', 'first(c, n)'],

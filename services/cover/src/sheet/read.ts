@@ -88,7 +88,7 @@ export function readSheet(written: Written, indexes: readonly SheetIndex[], miss
   if (unused) throw refuse(`variables: no index uses "${unused}": correct its name, or remove it`)
   if (written.starts !== undefined)
     throw refuse(
-      'starts: a term sheet finds the start in its index, with first(…) and slice(…): use these, or remove "gaps"',
+      'starts: remove it, and give each season its dates. A term sheet finds the start in its index: "s = first(rolling(rain, 3, sum) >= 25, 40); sum(slice(rain, where(s > 0, s, 40) + 3, 30))" is the rain of the 30 days after 25 mm in 3 days',
     )
   const metric = written.gauges?.metric
   if (metric && !Object.values(variables).some(({ quantity, calendar }) => quantity === metric && calendar === 'day'))

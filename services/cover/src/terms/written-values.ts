@@ -41,10 +41,16 @@ export function readIndexValues(values: readonly unknown[], index: { decimals: u
   return { xs, unit }
 }
 
+const singular = (unit: string): string => unit.toLowerCase().replace(/(?<=\p{L}{3})s$/u, '')
+
+/** Whether a word is the unit of an index: `day` is `days`, and `degree-day` is `°C`. */
+export const namesUnit = (word: string, unit: string): boolean =>
+  singular(word) === singular(unit) || (unit.startsWith('°') && /^degree(?:[- ]day)?$/.test(singular(word)))
+
 /** An index value in units of its last decimal. @throws NexusError `bad-terms` naming the place */
 export function readMeasure(measure: Measure, index: { place: string; decimals: number; unit: string | null }): string {
   const { place, decimals, unit } = index
-  if (measure.unit !== null && measure.unit.toLowerCase() !== unit?.toLowerCase())
+  if (measure.unit !== null && !namesUnit(measure.unit, unit ?? ''))
     throw refuse(place, `is in "${measure.unit}", the index is in ${unit}: convert it, and write "${unit}"`)
   return scaled(measure.number, decimals, place)
 }

@@ -1,3 +1,6 @@
+const RAINS =
+  'These begin {z:periods} after the rains start. The rains start on the first of {m:periods} that have at least {a} together, and at the latest on the last of the first {n:periods}'
+
 export const en = {
   quantities: {
     rain: 'rain',
@@ -33,6 +36,10 @@ export const en = {
       'total {x} in {k} ten-day periods from sowing on, each counted up to {b}. Sowing is the first ten-day period with at least {a}; if none of the first {n} has that, the total is 0',
     waterBalance:
       'percentage of the crop’s need for water that {x} meets in {k} ten-day periods from sowing on. The need is {y} times the crop’s factors ({z}), and the soil stores up to {h}. Sowing is the first ten-day period with {a} that two more with {b} together follow; if none of the first {n} has that, the result is 0',
+    dryAfterRains: `most {periods} in a row with {x} below {b}, within {k:periods}. ${RAINS}`,
+    totalAfterRains: `total {x} in {k:periods}. ${RAINS}`,
+    cappedPeriods: 'total {x}, counted by {z}, each up to {a}',
+    sumOfLargest: 'the {n} highest values of {x}, added up',
     ofBestYears: '{x}, in per cent of the average of the best {k} of the {n} years before',
     ofPastYears: '{u}, in per cent of its average in the {n} years before',
     percentage: '{u}, in per cent of {y}',
@@ -64,7 +71,7 @@ export const en = {
     floored: '{x}, counted as at least {a}',
     clip: '{x}, kept between {a} and {b}',
     abs: '{x} without its sign',
-    where: '{x} with {c}, and otherwise {y}',
+    where: '{y} with {c}, and otherwise {z}',
     runs: 'length of each run of {periods} with {c}',
     first: 'position of the first of the {periods} with {c}, or 0',
     firstAmong: 'first position with {c} within {n:periods}, or 0',

@@ -1,5 +1,8 @@
 import type { SheetWords } from './en.ts'
 
+const RAINS =
+  'Ese plazo empieza {z:periods} después del inicio de las lluvias. Las lluvias se inician el primero de {m:periods} que sumen al menos {a}, y a más tardar el último de los primeros {n:periods}'
+
 export const es: SheetWords = {
   quantities: {
     rain: 'lluvia',
@@ -35,6 +38,10 @@ export const es: SheetWords = {
       'total de {x} en {k} períodos de diez días desde la siembra, cada uno contado hasta {b}. La siembra es el primer período con al menos {a}; si ninguno de los primeros {n} llega a eso, el total es 0',
     waterBalance:
       'porcentaje de la necesidad de agua del cultivo cubierto por {x} en {k} períodos de diez días desde la siembra. La necesidad es {y} por los factores del cultivo ({z}), y el suelo guarda hasta {h}. La siembra es el primer período con {a} al que siguen dos con {b} en total; si no ocurre en los primeros {n}, el resultado es 0',
+    dryAfterRains: `racha más larga de {periods} con {x} por debajo de {b}, dentro de {k:periods}. ${RAINS}`,
+    totalAfterRains: `total de {x} en {k:periods}. ${RAINS}`,
+    cappedPeriods: 'total de {x} por {z}, con un máximo de {a} en cada caso',
+    sumOfLargest: 'suma de los {n} mayores valores de {x}',
     ofBestYears: '{x}, en porcentaje del promedio de los {k} mejores de los {n} años anteriores',
     ofPastYears: '{u}, en porcentaje de su promedio en los {n} años anteriores',
     percentage: '{u}, en porcentaje de {y}',
@@ -66,7 +73,7 @@ export const es: SheetWords = {
     floored: '{x}, con un mínimo de {a}',
     clip: '{x}, entre los límites {a} y {b}',
     abs: '{x} sin signo',
-    where: '{x} con {c}, y si no {y}',
+    where: '{y} con {c}, y si no {z}',
     runs: 'duración de cada racha de {periods} con {c}',
     first: 'primera posición entre {periods} con {c}, o 0',
     firstAmong: 'primera posición con {c} dentro de {n:periods}, o 0',

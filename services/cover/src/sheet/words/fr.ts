@@ -1,5 +1,8 @@
 import type { SheetWords } from './en.ts'
 
+const RAINS =
+  'Cette période commence {z:periods} après le début des pluies. Les pluies débutent le premier de {m:periods} qui totalisent au moins {a}, et au plus tard le dernier des premiers {n:periods}'
+
 export const fr: SheetWords = {
   quantities: {
     rain: 'pluie',
@@ -35,6 +38,10 @@ export const fr: SheetWords = {
       'cumul de {x} sur {k} décades à partir du semis, chacune comptée jusqu’à {b}. Le semis est la première décade avec au moins {a} ; si aucune des {n} premières ne l’atteint, le cumul est 0',
     waterBalance:
       'pourcentage du besoin en eau de la culture qui est couvert ({x}) sur {k} décades à partir du semis. Besoin : {y} fois les coefficients de la culture ({z}). Le sol garde jusqu’à {h}. Le semis est la première décade avec {a} suivie de deux autres avec {b} au total ; sans cela dans les {n} premières, le résultat est 0',
+    dryAfterRains: `plus longue suite de {periods} avec {x} sous {b}, sur {k:periods}. ${RAINS}`,
+    totalAfterRains: `cumul de {x} sur {k:periods}. ${RAINS}`,
+    cappedPeriods: 'cumul de {x} par {z}, au plus {a} à chaque fois',
+    sumOfLargest: 'somme des {n} plus hautes valeurs de {x}',
     ofBestYears: '{x}, en pourcentage de la moyenne des {k} meilleures des {n} années précédentes',
     ofPastYears: '{u}, en pourcentage de sa moyenne des {n} années précédentes',
     percentage: '{u}, en pourcentage de {y}',
@@ -66,7 +73,7 @@ export const fr: SheetWords = {
     floored: '{x}, au moins {a}',
     clip: '{x}, dans les bornes {a} et {b}',
     abs: '{x} sans signe',
-    where: '{x} avec {c}, et sinon {y}',
+    where: '{y} avec {c}, et sinon {z}',
     runs: 'durée de chaque suite de {periods} avec {c}',
     first: 'premier rang parmi les {periods} avec {c}, ou 0',
     firstAmong: 'premier rang avec {c} en {n:periods}, ou 0',

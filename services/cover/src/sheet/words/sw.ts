@@ -1,5 +1,8 @@
 import type { SheetWords } from './en.ts'
 
+const RAINS =
+  'Muda huo huanza {z:periods} baada ya mvua kuanza. Mvua huanza mwanzoni mwa {m:periods} zenye jumla ya angalau {a}, na kwa kuchelewa zaidi mwishoni mwa {n:periods} za kwanza'
+
 export const sw: SheetWords = {
   quantities: {
     rain: 'mvua',
@@ -35,6 +38,10 @@ export const sw: SheetWords = {
       'jumla ya {x} katika vipindi {k} vya siku kumi tangu kupanda, kila kimoja kikihesabiwa hadi {b}. Kupanda ni kipindi cha kwanza chenye angalau {a}; kisipopatikana katika vipindi {n} vya kwanza, jumla ni 0',
     waterBalance:
       'asilimia ya mahitaji ya maji ya zao yanayotimizwa na {x} katika vipindi {k} vya siku kumi tangu kupanda. Mahitaji ni {y} mara vigezo vya zao ({z}), na udongo huhifadhi hadi {h}. Kupanda ni kipindi cha kwanza chenye {a} kinachofuatwa na viwili vyenye jumla ya {b}; kisipopatikana katika {n} vya kwanza, matokeo ni 0',
+    dryAfterRains: `idadi kubwa zaidi ya {periods} mfululizo ambapo {x} ni chini ya {b}, ndani ya {k:periods}. ${RAINS}`,
+    totalAfterRains: `jumla ya {x} katika {k:periods}. ${RAINS}`,
+    cappedPeriods: 'jumla ya {x} kwa {z}, kila kipindi kikihesabiwa hadi {a}',
+    sumOfLargest: 'jumla ya thamani {n} za juu zaidi za {x}',
     ofBestYears: '{x}, kwa asilimia ya wastani wa miaka {k} bora kati ya miaka {n} iliyotangulia',
     ofPastYears: '{u}, kwa asilimia ya wastani wake wa miaka {n} iliyotangulia',
     percentage: '{u}, kwa asilimia ya {y}',
@@ -66,7 +73,7 @@ export const sw: SheetWords = {
     floored: '{x}, angalau {a}',
     clip: '{x}, ndani ya mipaka {a} na {b}',
     abs: '{x} bila ishara',
-    where: '{x} ikiwa {c}, la sivyo {y}',
+    where: '{y} ikiwa {c}, la sivyo {z}',
     runs: 'urefu wa kila mfululizo wa {periods} ambapo {c}',
     first: 'nafasi ya kwanza kati ya {periods} ambapo {c}, au 0',
     firstAmong: 'nafasi ya kwanza ambapo {c} ndani ya {n:periods}, au 0',
