@@ -46,7 +46,10 @@ export const withFiles: readonly Use[] = [
   {
     title: 'backtests a large table of many stations in threads',
     loads: ['ajv-formats', 'services/cover/src/backtest/node/place-thread.js'],
-    async run({ at, nexus, write }) {
+    async run({ at, env, nexus, write }) {
+      // Threads start only for long work, so the command is told that this machine is slow.
+      write('slow.cjs', 'process.cpuUsage = () => ({ user: 60e6, system: 0 })')
+      env['NODE_OPTIONS'] += ` --require "${at('slow.cjs')}"`
       const stations = Array.from({ length: 24 }, (_, n) => n + 1)
       const days = [2001, 2002, 2003].flatMap(year => Array.from({ length: 20 }, (_, n) => `${year}-01-${n + 10}`))
       // Only a table beyond this size is sorted in a temporary file.

@@ -1,10 +1,11 @@
 import { generateKeyPairSync } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { addList, makeReport, newPhone, pay, scan, unsealList } from '@nexus/payments/cash/phone'
 import { printedCodes } from '@nexus/practice/local/cut-off/field'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { expect } from 'chai'
 import { strToU8, zipSync } from 'fflate'
+import { startS3Sandbox } from '../../services/relayer/support/s3.ts'
 import { startPostgres } from '../../support/postgres.ts'
 import { sshdSkipReason, startSshd } from '../../support/sshd.ts'
 import type { Use } from './use.ts'
@@ -31,6 +32,24 @@ const paidReport = (messageId: string) => `<?xml version="1.0" encoding="UTF-8"?
 </CstmrPmtStsRpt></Document>`
 
 export const withProviders: readonly Use[] = [
+  {
+    title: 'keeps the restore journal in a bucket',
+    loads: ['services/payments/src/journal/bucket-worker.js'],
+    async run({ at, defer, env, nexus, write }) {
+      const s3 = await startS3Sandbox(at())
+      defer(async () => s3.close())
+      write('bucket.json', s3.bucket('journal'))
+      env['NEXUS_LEDGER_JOURNAL'] = at('bucket.json')
+      write('flood.csv', 'id,name,phone,amount\nF-1,Household 1,0772123456,50000\n')
+      await nexus(
+        'pay import flood.csv --provider mobile-money --country UG --currency UGX --by officer --ledger ledger',
+      )
+      await nexus('pay approve 1 --by manager --ledger ledger')
+      cpSync(at('ledger'), at('backup'), { recursive: true })
+      expect(await nexus('pay send 1 --out first --ledger ledger')).to.include('1 payment')
+      expect(await nexus('pay send 1 --out second --ledger backup')).to.include('Nothing was written')
+    },
+  },
   {
     title: 'sends payments to a bank by SFTP, and reads its answer',
     loads: ['@marcbachmann/cel-js', 'ibantools', 'sax', 'ssh2-sftp-client'],

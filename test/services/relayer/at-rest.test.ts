@@ -136,7 +136,7 @@ describe('services while nothing happens (long)', () => {
         return startKeeper(config, { clock, log: silentLog })
       })
       expect(cost.share).to.be.below(1)
-      expect(cost.bytes).to.be.below(19_000_000) // each request for logs names the events of all jobs
+      expect(cost.bytes).to.be.below(18_500_000) // each request for logs names the events of all jobs
     })
   }
 

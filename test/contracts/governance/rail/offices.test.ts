@@ -119,6 +119,7 @@ describe('The calls that need no consent (INV-RAIL-5)', () => {
     const anywhere = await aloneAt(anything, selectors)
     expect(namesOf(anywhere)).to.deep.equal([
       ...ofManager.map(name => `CoverPools.${name}`),
+      'Facilities.nameNext',
       ...ofReviewer.map(name => `QuadraticRound.${name}`),
     ])
     const expected = [
