@@ -55,10 +55,9 @@ describe('nexus feed', () => {
       ...{ chainId: CHAIN_ID, genesis, deployedAtBlock: 0, accessManager: world.access, registry: world.registry },
       ...{ termsStore: world.termsStore, policyBook: world.book, pools: {}, assets: { nxUSD: world.asset } },
     })
-    // as people write it: the hashes of its code are filled in
-    const { modelCodeHash: _, source, ...feed } = rainFeed()
-    const { codeHash: __, ...data } = source
-    await writeFile(file('rain.json'), JSON.stringify({ ...feed, source: data }))
+    // The model's hash is filled in. Without its hash, the adapter would be the fourth release's.
+    const { modelCodeHash: _, ...feed } = rainFeed()
+    await writeFile(file('rain.json'), JSON.stringify(feed))
   })
   after(async () => {
     await world?.stop()

@@ -158,6 +158,7 @@ describe('The calls that need no consent (INV-RAIL-5)', () => {
       'CoverPools.deposit',
       'CoverPools.fundSubsidy',
       'CoverPools.withdrawSubsidy',
+      'Facilities.deposit',
       'QuadraticRound.fundPool',
       'RoundFactory.openRailRound',
     ])
