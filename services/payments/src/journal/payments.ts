@@ -83,8 +83,12 @@ function* findPayments(store: Store, where: string, only?: number): Generator<Le
 }
 
 /** The doubts about a payment's amount that two people have not yet answered with "unpaid". */
-export function openDoubts(store: Store, journal: Journal, { id, owed, owedAt }: Leaving): Doubt[] {
-  const doubts = [...journal.doubts(owed), ...journal.doubts(owedAt)]
+export function openDoubts(
+  store: Store,
+  journal: Journal,
+  { id, owed, owedAt }: Pick<Leaving, 'id' | 'owed'> & Partial<Leaving>,
+): Doubt[] {
+  const doubts = [...journal.doubts(owed), ...(owedAt === undefined ? [] : journal.doubts(owedAt))]
   if (doubts.length === 0) return doubts
   const settled = [id, ...ledgerHistory(store).replacedBy(id)].flatMap(payment => {
     const heard = heardOf(store, payment)
