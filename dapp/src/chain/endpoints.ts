@@ -1,3 +1,4 @@
+import { systemClock } from '@nexus/runtime/clock'
 import { isTimeOut, isTooFast, revertDataOf } from '@nexus/runtime/failures'
 import { custom, http, type Transport } from 'viem'
 import { type Ask, type RpcRequest, withEvents } from './events.ts'
@@ -34,6 +35,19 @@ function askOf(url: string): Ask {
   }
 }
 
+/** A rate limit only slows a page. Most pages meet none, and never load the code for it. */
+function slowingDown(ask: Ask): Ask {
+  let slowly: Ask | undefined
+  return request =>
+    slowly?.(request) ??
+    ask(request).catch(async error => {
+      if (!isTooFast(error)) throw error
+      const { paced, PATIENT } = await import('@nexus/runtime/rate-limit')
+      slowly ??= paced(ask, systemClock, PATIENT)
+      return slowly(request)
+    })
+}
+
 /** An endpoint can answer well and be behind. So often, all of them are asked for their newest block. */
 const COMPARE_EVERY_MS = 60_000
 const FEW_BEHIND = 5
@@ -42,7 +56,7 @@ const FEW_BEHIND = 5
  * Asks the endpoint that answered last. The next one is asked at once if that fails or does not have something, and soon if it hangs.
  */
 export function endpoints(urls: readonly string[], deployedAtBlock?: number): Transport {
-  const all = urls.map(url => withEvents(askOf(url), url, deployedAtBlock))
+  const all = urls.map(url => withEvents(slowingDown(askOf(url)), url, deployedAtBlock))
   let preferred = 0
   let comparedAt = 0
   async function compare(): Promise<void> {

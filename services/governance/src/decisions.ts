@@ -176,7 +176,7 @@ export async function listDecisions(
   return wanted.map(one => ({ id: one.id, read: () => viewOf(network, one, ballots.get(one.id) ?? []) }))
 }
 
-async function viewOf(network: Network, opened: Opened, cast: readonly Cast[]): Promise<DecisionView> {
+export async function viewOf(network: Network, opened: Opened, cast: readonly Cast[]): Promise<DecisionView> {
   const { id, contextHash, proposal } = opened
   const decision = await network.client.readContract({
     ...{ ...moduleOf(network), functionName: 'decisionOf', args: [id] },

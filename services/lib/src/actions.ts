@@ -178,6 +178,7 @@ export {
 } from './actions/get-covers.ts'
 export * from './actions/get-decision.ts'
 export * from './actions/get-decisions.ts'
+export * from './actions/get-directory.ts'
 export {
   type GetDonorErrorCode,
   type GetDonorParameters,
@@ -275,4 +276,20 @@ export {
   type WithdrawSubsidyReturnType,
   withdrawSubsidy,
 } from './actions/withdraw-subsidy.ts'
+export type {
+  DecisionQuery,
+  DecisionRow,
+  Directory,
+  DirectoryPage,
+  HoldingQuery,
+  HoldingRow,
+  OfferQuery,
+  OfferRow,
+  PayoutQuery,
+  PayoutRow,
+  PoolQuery,
+  PoolRow,
+  RoundQuery,
+  RoundRow,
+} from './directory/types.ts'
 export { sendPrepared } from './write.ts'

@@ -9,6 +9,7 @@ import { createCompletion, type EventFilter, type RpcEvent } from './late-events
 import { localFetch } from './local-fetch.ts'
 import { type Log, silentLog } from './log.ts'
 import { askForLogs, type Blocks, type LogProgress, newPace, readLogs } from './logs.ts'
+import { paced } from './rate-limit.ts'
 import { rpcHeaders } from './rpc-headers.ts'
 import { hostOf, keepSecret, scrubError } from './secrets.ts'
 
@@ -81,45 +82,11 @@ function sender(url: string, { timeoutMs, rpcHeadersFile }: EndpointsOptions): E
   return (method, params) => (request as (call: unknown) => Promise<unknown>)({ method, params })
 }
 
-const MOST_GAP_MS = 2_000
 const MOST_ATTEMPTS = 12
 /** Once an endpoint has taken a transaction, the others are waited for this long. They get it in any case. */
 const BROADCAST_GRACE_MS = 500
 /** The pauses before a node that is indexing is asked again. After them the caller gets an error that is worth a retry. */
 const INDEXING_PAUSES_MS = [250, 500, 1_000, 2_000]
-
-/**
- * Leaves ever more time between requests while an endpoint says that they come too fast, and less again when it does not.
- * @param isOnly whether to wait, or to leave the request to another endpoint
- */
-function paced(send: Endpoint['send'], clock: Clock, isOnly: boolean): Endpoint['send'] {
-  let gapMs = 0
-  let nextAtMs = 0
-  let slowedAtMs = 0
-  return async (method, params) => {
-    for (let attempt = 1; ; attempt++) {
-      const now = clock.nowMs()
-      const waitMs = Math.max(0, nextAtMs - now)
-      nextAtMs = now + waitMs + gapMs
-      if (waitMs > 0) await clock.sleep(waitMs)
-      try {
-        const result = await send(method, params)
-        gapMs = gapMs < 5 ? 0 : gapMs * 0.95
-        return result
-      } catch (error) {
-        if (!isTooFast(error)) throw error
-        const refusedAtMs = clock.nowMs()
-        // Requests that were under way together are refused together: that is one reason to slow down, not many.
-        if (refusedAtMs >= slowedAtMs + 1_000) {
-          gapMs = Math.min(MOST_GAP_MS, Math.max(25, gapMs * 1.5))
-          slowedAtMs = refusedAtMs
-        }
-        nextAtMs = Math.max(nextAtMs, refusedAtMs + 250)
-        if (!isOnly || attempt === MOST_ATTEMPTS) throw error
-      }
-    }
-  }
-}
 
 /**
  * Failover between the RPC endpoints of one chain, as one transport. Each is asked for its chain before it is used, and again after a failure. One that fails,
@@ -131,7 +98,8 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
   const caches = new Map<Endpoint, ReadCached>()
   const endpoints = rpcUrls.map(url => {
     keepSecret(url)
-    const [host, send] = [hostOf(url), paced(sender(url, options), clock, rpcUrls.length === 1)]
+    const pacing = { minGapMs: 25, recovery: 0.95, maxAttempts: rpcUrls.length === 1 ? MOST_ATTEMPTS : 1 }
+    const [host, send] = [hostOf(url), paced(sender(url, options), clock, pacing)]
     const onLate = () => log.warn({ endpoint: host }, 'gives the last events late: reading them from receipts')
     const endpoint: Endpoint = {
       host,

@@ -1,6 +1,7 @@
 import { causeOf, isRefusal } from './failures.ts'
 import { type EventFilter, keepsEventsFrom, matches, type RpcEvent } from './late-events.ts'
 import type { Blocks, Pace } from './logs.ts'
+import { queues } from './queues.ts'
 
 /** A final block. While the chain has this hash at this number, all earlier blocks are unchanged too. */
 interface Anchor {
@@ -63,6 +64,7 @@ export function createEventCache(source: EventSource, options: EventCacheOptions
   const loads = sharing<CacheEntry | undefined>()
   const headers = sharing<Anchor | undefined>()
   const inTurn = queues()
+  let widest: { addresses: string[]; from: bigint } | undefined
 
   /** Undefined where the endpoint does not have the block, or does not know the tag. */
   async function header(block: number | 'finalized'): Promise<Anchor | undefined> {
@@ -91,7 +93,10 @@ export function createEventCache(source: EventSource, options: EventCacheOptions
   }
 
   /** A node that has pruned its logs may answer with none. Nothing is cached unless it gives some that are as old. */
-  async function keepsEvents({ ranges }: CacheEntry, gap: Blocks, final: Anchor): Promise<boolean> {
+  async function keepsEvents({ ranges, events }: CacheEntry, gap: Blocks, final: Anchor): Promise<boolean> {
+    // On a quiet chain, the search for a block with events takes many requests. The entry may know one.
+    const known = events.findLast(event => Number(event.blockNumber) < gap.from)?.blockNumber
+    if (known && (await keepsEventsFrom(source, [BigInt(known)], BigInt(known)).catch(() => false))) return true
     const starts = new Set([Number(gap.from), deployedAtBlock === 0 ? 1 : deployedAtBlock, ranges[0]?.[0]])
     const candidates = [...starts].flatMap(start => (start === undefined || start > gap.from ? [] : BigInt(start)))
     return keepsEventsFrom(source, candidates, BigInt(final.number))
@@ -129,10 +134,20 @@ export function createEventCache(source: EventSource, options: EventCacheOptions
     return gapsIn(entry, wanted).length === 0 ? entry : inTurn(key, () => extend(key, scope, wanted, final))
   }
 
+  /** Once all events of some contracts are cached, as for the directory, they answer narrower queries too. No query waits for such a scan. */
+  async function cachedOrWider(filter: EventFilter, blocks: Blocks): Promise<CacheEntry> {
+    const addresses = [filter.address ?? []].flat().map(address => address.toLowerCase())
+    const isWithin = addresses.length > 0 && addresses.every(address => widest?.addresses.includes(address))
+    if (widest && isWithin && widest.from <= blocks.from) return cached({ address: widest.addresses }, blocks)
+    const entry = await cached(filter, blocks)
+    if (entry.anchor && !filter.topics && addresses.length > 1) widest = { addresses, from: blocks.from }
+    return entry
+  }
+
   async function entryFor(filter: EventFilter, blocks: Blocks): Promise<CacheEntry> {
     const addresses = [filter.address ?? []].flat()
     const isShared = addresses.length > 0 && addresses.every(address => contracts.includes(address.toLowerCase()))
-    if (!isShared) return cached(filter, blocks)
+    if (!isShared) return cachedOrWider(filter, blocks)
     const pace = { ...source.pace }
     try {
       return await cached({ address: contracts }, blocks)
@@ -197,16 +212,6 @@ function sharing<T>(): (key: string, work: () => Promise<T>) => Promise<T> {
   return (key, work) => {
     const result = running.get(key) ?? work().finally(() => running.delete(key))
     running.set(key, result)
-    return result
-  }
-}
-
-/** Runs the work of each key in order, one at a time. */
-function queues(): <T>(key: string, work: () => Promise<T>) => Promise<T> {
-  const last = new Map<string, Promise<unknown>>()
-  return (key, work) => {
-    const result = (last.get(key) ?? Promise.resolve()).then(work, work)
-    last.set(key, result)
     return result
   }
 }

@@ -54,7 +54,8 @@ export const isAnswer = (error: unknown): boolean => answerOf(error) !== undefin
 const TOO_FAST = /too many requests|rate.?limit|per second|request limit|throttl|compute units/i
 
 /** Whether the endpoint wants fewer requests, not other ones. */
-export const isTooFast = (error: unknown): boolean => statusOf(error) === 429 || TOO_FAST.test(wordsOf(error))
+export const isTooFast = (error: unknown): boolean =>
+  statusOf(error) === 429 || answerOf(error)?.code === 429 || TOO_FAST.test(wordsOf(error))
 
 /** Whether the node cannot tell yet if it has a transaction. Geth says so while it builds its index, also after each start. */
 export const isIndexing = (error: unknown): boolean => /indexing (is )?(still )?in progress/i.test(wordsOf(error))

@@ -32,6 +32,7 @@ const MOST_READ = 60
 /** Offers that insurers published and can still sell, newest first. The parts of a cover are not sold alone. */
 export async function listOffers(suite: Suite): Promise<Offer[]> {
   const { manifest, chain, client } = suite
+  if (!manifest.policyBook && !manifest.covers) return [] // no contract could sell them
   const since = { fromBlock: chain.firstBlock, strict: true } as const
   const [policies, covers] = await Promise.all([
     readEvents(client, {

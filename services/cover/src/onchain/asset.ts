@@ -18,14 +18,22 @@ export async function assetAt(
   address: Address,
 ): Promise<Asset> {
   const token = { address, abi: erc20Abi } as const
-  const [known] = Object.entries(manifest?.assets ?? {}).find(([, at]) => isAddressEqual(at, address)) ?? []
   const [symbol, decimals] = await reading(() =>
     Promise.all([
-      known ?? client.readContract({ ...token, functionName: 'symbol' }),
+      listedSymbol(manifest, address) ?? client.readContract({ ...token, functionName: 'symbol' }),
       client.readContract({ ...token, functionName: 'decimals' }),
     ]),
   )
-  return { address, symbol: /^[\w.-]{1,16}$/.test(symbol) ? symbol : 'units', decimals }
+  return nameAsset(manifest, address, { symbol, decimals })
+}
+
+const listedSymbol = (manifest: Readable['manifest'] | undefined, address: Address): string | undefined =>
+  Object.entries(manifest?.assets ?? {}).find(([, at]) => isAddressEqual(at, address))?.[0]
+
+/** The same from what the token has said. */
+export function nameAsset(manifest: Readable['manifest'] | undefined, address: Address, said: Unit): Asset {
+  const symbol = listedSymbol(manifest, address) ?? said.symbol
+  return { address, symbol: /^[\w.-]{1,16}$/.test(symbol) ? symbol : 'units', decimals: said.decimals }
 }
 
 /** Whether the manifest lists a token. Any other token can give itself a false symbol. */

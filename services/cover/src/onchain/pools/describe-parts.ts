@@ -49,10 +49,12 @@ export function describeParts(
   network: Readable,
   { parts: [first, ...others] }: Pick<CoverParts, 'parts'>,
   readFeed: FeedReader,
+  readFormula = ({ product }: PartProduct) => formulaOf(network, product),
 ): Promise<[PartDescription, ...PartDescription[]]> {
-  async function describeProduct({ productId, product, windows }: PartProduct): Promise<ProductDescription> {
+  async function describeProduct(one: PartProduct): Promise<ProductDescription> {
+    const { productId, product, windows } = one
     const { feedId, minEql, acceptsProvisional, paysAnyReading, reportSeconds } = product
-    const [formula, feed] = await Promise.all([formulaOf(network, product), readFeed(feedId)])
+    const [formula, feed] = await Promise.all([readFormula(one), readFeed(feedId)])
     const untrusted = feed && { feed, peril: perilOf(feed.model, formula, feed.params), place: feed.source.dataset }
     return { productId, feedId, formula, minEql, acceptsProvisional, paysAnyReading, windows, reportSeconds, untrusted }
   }

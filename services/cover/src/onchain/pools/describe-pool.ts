@@ -64,12 +64,18 @@ async function lacksBonds({ client }: Readable, { bonds }: { bonds: Address | nu
   return (await reading(() => client.readContract(question))) === 0n
 }
 
+export const poolStateAt = (pool: { startsAt: number; endsAt: number }, now: number): PoolDescription['state'] =>
+  now < pool.startsAt ? 'funding' : now < pool.endsAt ? 'selling' : 'ended'
+
+export const awaitsConsent = (version: PoolsVersion, manager: Address, hasConsented: boolean): boolean =>
+  version === 2 && !hasConsented && manager !== zeroAddress
+
 /** @throws NexusError `no-such-pool`, `no-cover-pools` */
 export async function describePool(network: Readable, poolId: Hex): Promise<PoolDescription> {
   const [pool, version] = await Promise.all([viewOfferPool(network, poolId), readPoolsVersion(network)])
   const { terms } = pool
   const [seller, isBondLimitZero] = await Promise.all([findSeller(network, pool, version), lacksBonds(network, terms)])
-  const state = pool.now < pool.startsAt ? 'funding' : pool.now < pool.endsAt ? 'selling' : 'ended'
+  const state = poolStateAt(pool, pool.now)
   return {
     poolId: pool.poolId,
     version,
@@ -78,7 +84,7 @@ export async function describePool(network: Readable, poolId: Hex): Promise<Pool
     isAssetListed: isListedAsset(network.manifest, pool.asset.address),
     manager: pool.manager,
     seller,
-    awaitsConsent: version === 2 && seller === null && pool.manager !== zeroAddress,
+    awaitsConsent: awaitsConsent(version, pool.manager, seller !== null),
     // In the first version, a pool with a limit does so once it is listed, which can happen after the deposits.
     paysDuringDispute: version === 1 ? terms.maxBondPercent > 0 : terms.paysDuringDispute,
     maxBondPercent: terms.maxBondPercent || null,

@@ -87,7 +87,7 @@ const noSuchPool = (poolId: Hex) =>
   inputError('no-such-pool', `no pool has the ID ${poolId}: nexus pool audit lists all pools`, { poolId })
 
 /** An address without code has no events either, which would look like a chain without pools. @throws NexusError `no-contract` */
-async function requireCoverPools({ client, manifest }: Readable): Promise<void> {
+export async function requireCoverPools({ client, manifest }: Readable): Promise<void> {
   const { address } = coverPoolsOf(manifest)
   if (await reading(() => client.getCode({ address }))) return
   const message = `there is no contract at ${address}, the manifest's CoverPools: check that the manifest is for this chain`

@@ -109,11 +109,23 @@ export interface PoolWithOffers {
   offers: readonly OfferDescription[]
 }
 
+type PricedOffer = Pick<
+  OfferDescription,
+  'offer' | 'sale' | 'capacityAssets' | 'sumInsuredAssets' | 'premiumPpm' | 'windowStartsAt' | 'untrustedDocument'
+>
+
+/** The part of `PoolWithOffers` on which returns depend. */
+interface SellingPool {
+  pool: Pick<PoolDescription, 'state' | 'juniorAssets' | 'seniorAssets' | 'capacityAssets' | 'shares'>
+  terms: PoolTerms
+  offers: readonly PricedOffer[]
+}
+
 /**
  * The portfolio of a pool that sells all it still can, spread evenly over its offers. After the sales, that is what it sold.
  * @param isSeniorFull while the pool takes deposits: as if it had all the senior capital that it accepts
  */
-export function soldOutPortfolio({ pool, terms, offers }: PoolWithOffers, isSeniorFull: boolean): Portfolio {
+export function soldOutPortfolio({ pool, terms, offers }: SellingPool, isSeniorFull: boolean): Portfolio {
   const isFunding = pool.state === 'funding'
   // Returns are ratios, so any amount can stand for the first deposit.
   const juniorAssets = isFunding && pool.juniorAssets === 0n ? WAD : pool.juniorAssets
@@ -137,10 +149,10 @@ export function soldOutPortfolio({ pool, terms, offers }: PoolWithOffers, isSeni
   }
 }
 
-export const startYear = ({ windowStartsAt }: OfferDescription) => new Date(windowStartsAt * 1000).getUTCFullYear()
+export const startYear = ({ windowStartsAt }: PricedOffer) => new Date(windowStartsAt * 1000).getUTCFullYear()
 
 /** @param yearsLater a cover that starts a year after the pool's first one is paired with the following past year */
-function pastPayouts({ untrustedDocument }: OfferDescription, yearsLater: number): Map<number, number> {
+function pastPayouts({ untrustedDocument }: PricedOffer, yearsLater: number): Map<number, number> {
   const { backtest, price } = untrustedDocument ?? {}
   const firstYear = backtest?.firstYear ?? 0
   const payoutsPpm = price?.payoutsPpm ?? backtest?.payoutsPpm ?? []

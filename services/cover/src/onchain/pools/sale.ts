@@ -31,8 +31,13 @@ export interface Sale {
 }
 
 interface Offered {
-  pool: PoolDescription
-  cover: PoolCover
+  /** A list reads the capacity only if the sale is open. */
+  pool: Pick<
+    PoolDescription,
+    'version' | 'state' | 'awaitsConsent' | 'shares' | 'startsAt' | 'endsAt' | 'capitalAssets' | 'readAt'
+  > &
+    ({ capacityAssets: bigint } | { readCapacity(): Promise<bigint> })
+  cover: Pick<PoolCover, 'offer' | 'soldAssets'>
   subsidy: Subsidy | null
   /** The contract that has the product. */
   products: Address
@@ -41,16 +46,22 @@ interface Offered {
   readFeed?: FeedReader
 }
 
+export const saleEndOf = (pool: { endsAt: number }, offer: { from: number; waitingSeconds: number }): number =>
+  Math.min(offer.from - offer.waitingSeconds, pool.endsAt)
+
 export async function describeSale(network: Readable, offered: Offered): Promise<Sale> {
   const { pool, cover, subsidy } = offered
   const { offer, soldAssets } = cover
-  const saleEndsAt = Math.min(offer.from - offer.waitingSeconds, pool.endsAt)
+  const saleEndsAt = saleEndOf(pool, offer)
   if (pool.readAt >= saleEndsAt || saleEndsAt <= pool.startsAt)
     return { sale: 'closed', suspension: null, saleEndsAt, capacityAssets: 0n }
-  const limits = [(pool.capitalAssets * BigInt(offer.maxBps)) / ONE_BPS - soldAssets, pool.capacityAssets]
+  const [ofPool, suspension] = await Promise.all([
+    'readCapacity' in pool ? pool.readCapacity() : pool.capacityAssets,
+    findSuspension(network, offered),
+  ])
+  const limits = [(pool.capitalAssets * BigInt(offer.maxBps)) / ONE_BPS - soldAssets, ofPool]
   if (subsidy && offer.premiumPpm > 0) limits.push(maxSubsidised(subsidy, offer.premiumPpm))
   const capacityAssets = limits.reduce(minOf)
-  const suspension = await findSuspension(network, offered)
   const started = suspension ? 'suspended' : capacityAssets > 0n ? 'on-sale' : 'sold-out'
   return { sale: pool.state === 'funding' ? 'upcoming' : started, suspension, saleEndsAt, capacityAssets }
 }

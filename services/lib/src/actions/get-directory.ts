@@ -1,0 +1,48 @@
+import { inputError } from '@nexus/kit/errors'
+import { systemClock } from '@nexus/runtime/clock'
+import { PATIENT, paced } from '@nexus/runtime/rate-limit'
+import { type Client, createClient, type EIP1193RequestFn } from 'viem'
+import { connect, type NetworkParameters } from '../connect.ts'
+import { createDirectory } from '../directory/create.ts'
+import type { Directory } from '../directory/types.ts'
+import type { ChainErrorCode } from '../errors.ts'
+import { requireParameters } from '../usage.ts'
+
+export interface GetDirectoryParameters extends NetworkParameters {
+  /** The GraphQL URL of the network's subgraph. Without it, or if it fails or lags by over a minute, the chain is scanned. */
+  subgraph?: string | undefined
+}
+
+export type GetDirectoryReturnType = Directory
+export type GetDirectoryErrorCode = ChainErrorCode | 'bad-address' | 'bad-pool-id' | 'usage'
+
+/**
+ * Opens the lists of offers, pools, holdings, payouts, decisions and rounds, each with search, order and pages.
+ * Keep the result: later lists read only what has changed. Read a row with `getCover` or `getPool` before you sign for it.
+ * @throws NexusError with a `GetDirectoryErrorCode`, as each list does
+ * @example
+ * const directory = await getDirectory(client, { manifest })
+ * const { rows, total, nextOffset } = await directory.offers({ search: 'drought kisumu', isOnSale: true, orderBy: 'price' })
+ */
+export async function getDirectory(
+  client: Client,
+  parameters: GetDirectoryParameters,
+): Promise<GetDirectoryReturnType> {
+  requireParameters(parameters, '{ manifest }')
+  const { manifest, subgraph } = parameters
+  if (subgraph !== undefined && !(/^https?:\/\//.test(subgraph) && URL.canParse(subgraph)))
+    throw inputError('usage', 'invalid subgraph: expected an http:// or https:// URL')
+  const network = await connect(client, manifest)
+  // The transport of our commands splits ranges and slows down by itself.
+  const isOurs = client.transport.type === 'endpoints'
+  return createDirectory(isOurs ? network.client : slowingDown(network.client), {
+    manifest,
+    subgraph,
+    splitsRanges: isOurs,
+  })
+}
+
+function slowingDown(client: Client): Client {
+  const request = paced((call: never) => client.request(call), systemClock, PATIENT) as EIP1193RequestFn // the same answers
+  return createClient({ transport: () => ({ config: client.transport, request }), cacheTime: 0 })
+}

@@ -1,0 +1,110 @@
+/** Search, order and pages, the same for every list. */
+import { inputError, NexusError } from '@nexus/kit/errors'
+import type { Hex } from 'viem'
+import type { DirectoryPage, DirectoryQuery } from './types.ts'
+
+const DEFAULT_LIMIT = 12
+const ASCENDING: readonly string[] = ['name', 'price', 'saleEndsAt']
+/** Rows that are read at the same time. */
+const ROWS_AT_ONCE = 100
+
+export type Page<Row> = Omit<DirectoryPage<Row>, 'source' | 'subgraphProblem'>
+
+/** @throws NexusError `usage` */
+export function checkQuery(query: DirectoryQuery<string>, orders: readonly string[]): void {
+  const { limit = DEFAULT_LIMIT, offset = 0, orderBy, direction = 'asc' } = query
+  const isCount = (count: number) => Number.isInteger(count) && count >= 0
+  if (!isCount(offset) || !(isCount(limit) || limit === Number.POSITIVE_INFINITY))
+    throw inputError('usage', `invalid limit ${limit} or offset ${offset}: expected whole numbers from 0`)
+  if (orderBy !== undefined && !orders.includes(orderBy))
+    throw inputError('usage', `unknown order "${orderBy}"; use one of: ${orders.join(', ')}`)
+  if (direction !== 'asc' && direction !== 'desc')
+    throw inputError('usage', `unknown direction "${direction}"; use asc or desc`)
+}
+
+/** As people type it: in one case, and without accents or apostrophes. */
+const fold = (text: string): string =>
+  text
+    .normalize('NFKD')
+    .replace(/[\p{M}\p{Cf}'’ʼ]/gu, '')
+    .toLowerCase()
+
+export type Matcher = (text: string, ids: readonly (string | null)[]) => boolean
+
+/** Null for a search without words. */
+export function createMatcher(search = ''): Matcher | null {
+  const words = fold(search)
+    .split(/[\s,،·]+/)
+    .filter(Boolean)
+  if (words.length === 0) return null
+  return (text, ids) => {
+    const folded = fold(text)
+    // Nobody can take another's ID by writing it into a name.
+    return words.every(word =>
+      /^0x[0-9a-f]+$/.test(word) ? ids.some(id => id?.toLowerCase().startsWith(word)) : folded.includes(word),
+    )
+  }
+}
+
+/** Null comes last in either direction. */
+type SortKey = bigint | number | string | null
+
+/** @param items newest first @param keys of each order but `newest` */
+export function sortItems<Item, Order extends string>(
+  items: readonly Item[],
+  orderBy: Order | 'newest',
+  direction: DirectoryQuery<string>['direction'],
+  keys: Record<Order, (item: Item) => SortKey>,
+): readonly Item[] {
+  const sign = (direction ? direction === 'asc' : ASCENDING.includes(orderBy)) ? 1 : -1
+  if (orderBy === 'newest') return sign > 0 ? items.toReversed() : items
+  const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' })
+  function compare(a: SortKey, b: SortKey): number {
+    if (a === null || b === null) return Number(a === null) - Number(b === null)
+    if (typeof a === 'string' || typeof b === 'string') return sign * collator.compare(`${a}`, `${b}`)
+    return sign * (Number(a > b) - Number(a < b))
+  }
+  return items
+    .map(item => ({ item, key: keys[orderBy](item) }))
+    .sort((a, b) => compare(a.key, b.key))
+    .map(({ item }) => item)
+}
+
+export async function mapInGroups<Item, Result>(
+  items: readonly Item[],
+  read: (item: Item) => Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = []
+  for (let from = 0; from < items.length; from += ROWS_AT_ONCE)
+    results.push(...(await Promise.all(items.slice(from, from + ROWS_AT_ONCE).map(read))))
+  return results
+}
+
+/** Reads the rows of one page. A row that fails hides no other. @param prepare loads what all of them need */
+export async function readPage<Item extends { id: Hex }, Row>(
+  items: readonly Item[],
+  { offset = 0, limit = DEFAULT_LIMIT }: DirectoryQuery<string>,
+  read: (item: Item) => Promise<Row>,
+  prepare?: (items: readonly Item[]) => Promise<void>,
+): Promise<Page<Row>> {
+  const shown = items.slice(offset, offset + limit)
+  await prepare?.(shown)
+  const results = await mapInGroups(shown, item =>
+    read(item).then(
+      row => ({ rows: [row], unreadable: [] }),
+      error => ({ rows: [], unreadable: [{ id: item.id, ...describeFailure(error) }] }),
+    ),
+  )
+  return {
+    rows: results.flatMap(({ rows }): Row[] => rows),
+    unreadable: results.flatMap(({ unreadable }) => unreadable),
+    total: items.length,
+    nextOffset: offset + limit < items.length ? offset + limit : null,
+  }
+}
+
+/** An endpoint that is down is no fault of a row: the whole list fails, and can be tried again. */
+function describeFailure(error: unknown): { code: string; message: string } {
+  if (!(error instanceof NexusError) || error.code === 'chain-unavailable') throw error
+  return { code: error.code, message: error.message }
+}
