@@ -17,6 +17,11 @@ struct TokenRate {
     uint128 unitsWad; // units of the round for one base unit of the token, 1e18 = 1
 }
 
+/// @dev Add it to `capBps` when you open a round, and forfeits go back to the funders instead of the commons. A new field would
+/// change the selectors that deployed treasuries, roles and decision classes name. Earlier factories refuse it, and `termsOf`
+/// and events never show it: ask `IRoundFactory.forfeitsGoToFunders`.
+uint16 constant FORFEITS_TO_FUNDERS = 0x8000;
+
 struct RoundTerms {
     IERC20 asset; // what the pool is in; its base unit is the unit of the round
     MatchVariant variant;
@@ -96,7 +101,7 @@ struct Permit {
 /// much. For each project only S = Σ⌊√c⌋ and C = Σc count, where c is the total that one person gave to it, in units of
 /// the round. Until the window ends, contributors can change or take back donations without a trace. Donations go to
 /// the project in the token they were given in; the match is paid by milestones. What is not matched of the pool goes
-/// back to its funders, and what a project forfeits goes to the commons.
+/// back to its funders. What a project forfeits goes to the commons or to the funders, as the terms say.
 ///
 /// Nobody decides where donations and the pool go. The reviewer accepts and disqualifies projects, releases or forfeits milestones,
 /// and can propose another address for a project that lost its key, to which the old address can object. Compliance can hold a project's payouts for a limited time. A round can be cancelled until its result
@@ -284,7 +289,7 @@ interface IQuadraticRound is IPostedRound, IERC5267 {
 
     /// @notice Returns a funder's part of the pool: all of it if the round is cancelled; once the result stands, the part
     /// of what is not matched that the funder paid of the pool. Anyone can call. Each refund is rounded down, and the last
-    /// funder to be refunded gets the units that remain.
+    /// funder to be refunded gets the units that remain. If forfeits go to the funders, call it again after each forfeit.
     function refundPool(address funder) external;
 
     /// @notice Returns tokens that came by a plain transfer: any token, at any time. Only the reviewer can call, because a
@@ -329,7 +334,7 @@ interface IQuadraticRound is IPostedRound, IERC5267 {
     /// @notice Records that the next milestone is reached, once the result stands. Only the reviewer can call.
     function release(uint32 projectId, bytes32 evidenceHash) external;
 
-    /// @notice Forfeits what is not released of a project's match, until `payoutUntil`. It then goes to the commons. Only
+    /// @notice Forfeits what is not released of a project's match, until `payoutUntil`. It then goes where the terms say. Only
     /// the reviewer can call.
     /// @param leaf and `path`: as in `collectMatch`
     function forfeit(
@@ -392,10 +397,10 @@ interface IQuadraticRound is IPostedRound, IERC5267 {
 
     function poolAssets() external view returns (uint256);
 
-    /// @notice Returns what a funder paid into the pool, or 0 after its refund.
+    /// @notice Returns what a funder paid into the pool, or 0 after its refund, unless forfeits can still bring it more.
     function fundedBy(address funder) external view returns (uint256 assets);
 
-    /// @notice Returns what is not matched of the pool and still to be refunded; 0 before the result stands. (Rounds of
+    /// @notice Returns what is still to be refunded to the funders, unmatched or forfeited; 0 before the result stands. (Rounds of
     /// the first release do not have this function: there it goes to the commons, with `sendLeftover`.)
     function unmatched() external view returns (uint256);
 

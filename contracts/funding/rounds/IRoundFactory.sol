@@ -38,6 +38,12 @@ interface IRoundFactory is IPostedRounds {
     /// @notice Emitted after the others for a round that a rail opened.
     event RailRoundOpened(address indexed round, address indexed treasury);
 
+    /// @notice Emitted after `RoundTermsSet` if the round's forfeits go back to its funders.
+    event ForfeitsGoToFunders(address indexed round);
+    event ProgressReported(address indexed round, uint32 indexed projectId, bytes32 reportHash, string uri);
+
+    /// @notice The round has a project, or can still accept one.
+    error Rounds_CanStart(address round);
     error Rounds_NotARail(address caller);
     error Rounds_Unknown(address round);
     error Rounds_NoReviewer();
@@ -72,6 +78,12 @@ interface IRoundFactory is IPostedRounds {
     /// @notice Cancels a round, until the result stands. Restricted. Everybody gets back what they gave.
     function cancelRound(address round, bytes32 reasonHash) external;
 
+    /// @notice Cancels a round that has accepted no project by `contributeFrom`, so that its funders need not wait. Anyone can call.
+    function cancelUnstarted(address round) external;
+
+    /// @notice Publishes a project's progress report. Only its recipient can call.
+    function reportProgress(address round, uint32 projectId, bytes32 reportHash, string calldata uri) external;
+
     /// @notice Holds a project's payouts, once, for at most 30 days. Restricted. The money remains the project's.
     function holdPayouts(address round, uint32 projectId, uint40 until, bytes32 reasonHash) external;
 
@@ -80,6 +92,9 @@ interface IRoundFactory is IPostedRounds {
 
     /// @notice Returns the terms that a round was opened with.
     function termsOf(address round) external view returns (RoundTerms memory);
+
+    /// @notice Whether the round's forfeits go back to its funders, not to the commons. Factories of the first four releases lack it.
+    function forfeitsGoToFunders(address round) external view returns (bool);
 
     function roundCount() external view returns (uint256);
 

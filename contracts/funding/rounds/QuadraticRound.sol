@@ -64,8 +64,9 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
     // slot 1: 12 + 12 = 24 bytes
     uint96 private _unpaidMatch; // neither paid nor forfeited
     uint96 private _unmatched; // not refunded yet
-    // slot 2: 12 bytes
+    // slot 2: 12 + 12 = 24 bytes
     uint96 private _unrefunded; // what the funders paid who are not refunded yet
+    uint96 private _returned; // all that ever became the funders' again: unmatched or forfeited
 
     bytes32 private _resultRoot;
     GiftBook.Book private _book;
@@ -86,6 +87,8 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
     mapping(address account => uint256) public refundableFrom;
     /// @inheritdoc IQuadraticRound
     mapping(address contributor => uint256) public nonceOf;
+
+    mapping(address funder => uint256) private _returnedAtRefund; // only if forfeits go to the funders
 
     modifier onlyFactory() {
         if (msg.sender != RoundArgs.factory()) revert Rounds_NotFactory(msg.sender);
@@ -287,7 +290,10 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
         uint256 assets = refundablePool(funder);
         uint96 funded = uint96(_fundedBy[funder]);
         if (funded == 0 || (_status == RoundStatus.Matched && _unmatched == 0)) revert Rounds_NothingToPay();
-        delete _fundedBy[funder];
+        if (_status == RoundStatus.Matched && RoundArgs.forfeitsGoToFunders()) {
+            if (_returnedAtRefund[funder] == _returned) revert Rounds_NothingToPay();
+            _returnedAtRefund[funder] = _returned;
+        } else delete _fundedBy[funder];
         if (_status == RoundStatus.Cancelled) _pool -= funded;
         else (_unmatched, _unrefunded) = (_unmatched - uint96(assets), _unrefunded - funded);
         emit PoolRefunded(funder, assets);
@@ -416,7 +422,8 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
         assets = matched - _dueOf(matched, released);
         project.forfeited = true;
         _countPaid(assets);
-        _forfeited += uint96(assets);
+        if (!RoundArgs.forfeitsGoToFunders()) _forfeited += uint96(assets);
+        else if (assets != 0) _returnToFunders(assets);
         emit MilestonesForfeited(projectId, released, assets, reasonHash);
     }
 
@@ -594,6 +601,11 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
         assets = _fundedBy[funder];
         if (_status == RoundStatus.Cancelled || assets == 0) return assets;
         _requireStatus(RoundStatus.Matched);
+        if (RoundArgs.forfeitsGoToFunders()) {
+            // Its share of what came back since its last refund, rounded down. The last funder gets all that remains.
+            uint256 fresh = _returned - _returnedAtRefund[funder];
+            if (fresh == 0 || assets != _unrefunded) return (assets * fresh) / _pool;
+        }
         return (assets * _unmatched) / _unrefunded;
     }
 
@@ -756,8 +768,16 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
 
     function _match(uint256 matched, uint256 leftover, bytes32 root) internal {
         _status = RoundStatus.Matched;
-        (_unpaidMatch, _unmatched, _unrefunded) = (uint96(matched), uint96(leftover), _pool);
+        _unpaidMatch = uint96(matched);
+        _returnToFunders(leftover);
         emit RoundMatched(matched, leftover, root);
+    }
+
+    /// @dev Every funder has a refund due from now on.
+    function _returnToFunders(uint256 assets) internal {
+        _unmatched += uint96(assets);
+        _returned += uint96(assets);
+        _unrefunded = _pool;
     }
 
     /// @dev INV-ROUND-5: however wrong a posted root, it moves no more than the result said.

@@ -7,12 +7,12 @@ import {Bytes} from "@openzeppelin/contracts/utils/Bytes.sol";
 import {ICommonsInflow} from "../commons/ICommonsInflow.sol";
 import {IIdentityGate} from "./IIdentityGate.sol";
 import {IMatchResult} from "../posted/IMatchResult.sol";
-import {RoundTerms, TokenRate} from "./IQuadraticRound.sol";
+import {FORFEITS_TO_FUNDERS, RoundTerms, TokenRate} from "./IQuadraticRound.sol";
 import {MatchVariant} from "./MatchFormula.sol";
 
 /// @title The terms of a round, which its clone carries in its code
 /// @notice Words of 32 bytes:
-///  0  asset 20 | variant 1 | capBps 2 | tokens 1 | milestones 1 | 0 7
+///  0  asset 20 | variant 1 | capBps 2 | tokens 1 | milestones 1 | forfeits go to the funders 1 | 0 6
 ///  1  applyUntil 5 | contributeFrom 5 | contributeUntil 5 | reviewUntil 5 | payoutUntil 5 | 0 7
 ///  2  reviewer 20 | share of the match that is due from each milestone on, in bps of the whole, 2 each, rising to 10,000
 ///  3  gate 20 | 0 12
@@ -41,10 +41,10 @@ library RoundArgs {
         args = abi.encodePacked(
             terms.asset,
             terms.variant,
-            terms.capBps,
+            capBpsOf(terms),
             uint8(tokens),
             uint8(terms.milestoneBps.length),
-            uint56(0)
+            uint56(terms.capBps / FORFEITS_TO_FUNDERS) << 48
         );
         args = abi.encodePacked(
             args,
@@ -87,6 +87,18 @@ library RoundArgs {
             terms.others[i].unitsWad = uint128(_wordOf(args, next++));
         }
         terms.metadataURI = string(Bytes.slice(args, 32 * next));
+    }
+
+    function capBpsOf(RoundTerms calldata terms) internal pure returns (uint16) {
+        return terms.capBps & ~FORFEITS_TO_FUNDERS;
+    }
+
+    function unpackForfeitsGoToFunders(bytes memory args) internal pure returns (bool) {
+        return uint8(_wordOf(args, 0) >> 48) != 0;
+    }
+
+    function forfeitsGoToFunders() internal view returns (bool) {
+        return uint8(_word(0) >> 48) != 0;
     }
 
     function asset() internal view returns (IERC20) {

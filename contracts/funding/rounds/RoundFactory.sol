@@ -7,7 +7,7 @@ import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 
 import {IRailFactory, RailId} from "../../governance/rail/IRailFactory.sol";
 import {ICommonsInflow} from "../commons/ICommonsInflow.sol";
-import {IQuadraticRound, RoundTerms} from "./IQuadraticRound.sol";
+import {FORFEITS_TO_FUNDERS, IQuadraticRound, Phase, RoundTerms} from "./IQuadraticRound.sol";
 import {IRoundFactory} from "./IRoundFactory.sol";
 import {IPostedRounds} from "../posted/IPostedRound.sol";
 import {MatchFormula, MatchVariant} from "./MatchFormula.sol";
@@ -17,6 +17,7 @@ import {RoundArgs} from "./RoundArgs.sol";
 contract RoundFactory is IRoundFactory, AccessManaged {
     uint256 internal constant MOST_OTHERS = 7;
     uint256 internal constant MOST_SECONDS = 2 * 365 days;
+    bytes32 internal constant NO_PROJECTS = keccak256("No project was accepted");
 
     /// @inheritdoc IRoundFactory
     address public immutable implementation;
@@ -56,6 +57,25 @@ contract RoundFactory is IRoundFactory, AccessManaged {
     }
 
     /// @inheritdoc IRoundFactory
+    function cancelUnstarted(address round) external known(round) {
+        IQuadraticRound unstarted = IQuadraticRound(round);
+        if (unstarted.phase() == Phase.Application || unstarted.projectCount() != 0) revert Rounds_CanStart(round);
+        unstarted.cancel(NO_PROJECTS);
+    }
+
+    /// @inheritdoc IRoundFactory
+    function reportProgress(
+        address round,
+        uint32 projectId,
+        bytes32 reportHash,
+        string calldata uri
+    ) external known(round) {
+        address recipient = IQuadraticRound(round).projectOf(projectId).recipient;
+        if (_msgSender() != recipient) revert IQuadraticRound.Rounds_NotRecipient(recipient, _msgSender());
+        emit ProgressReported(round, projectId, reportHash, uri);
+    }
+
+    /// @inheritdoc IRoundFactory
     function holdPayouts(
         address round,
         uint32 projectId,
@@ -75,13 +95,18 @@ contract RoundFactory is IRoundFactory, AccessManaged {
         return RoundArgs.unpack(Clones.fetchCloneArgs(round));
     }
 
+    /// @inheritdoc IRoundFactory
+    function forfeitsGoToFunders(address round) external view known(round) returns (bool) {
+        return RoundArgs.unpackForfeitsGoToFunders(Clones.fetchCloneArgs(round));
+    }
+
     function _open(RoundTerms calldata terms) private returns (address round) {
         _requireOffered(terms.variant);
         _requireTimes(terms);
         _requireParties(terms);
         _requireTokens(terms);
         _requireMilestones(terms.milestoneBps);
-        if (terms.capBps == 0 || terms.capBps > 1e4) revert Rounds_CapOutOfRange(terms.capBps);
+        _requireCap(RoundArgs.capBpsOf(terms));
 
         round = Clones.cloneWithImmutableArgs(implementation, RoundArgs.pack(terms, commons, address(this)));
         isRound[round] = true;
@@ -110,7 +135,7 @@ contract RoundFactory is IRoundFactory, AccessManaged {
     function _announce(address round, RoundTerms calldata terms) private {
         emit RoundTermsSet(
             round,
-            terms.capBps,
+            RoundArgs.capBpsOf(terms),
             terms.applyUntil,
             terms.contributeFrom,
             terms.contributeUntil,
@@ -119,6 +144,7 @@ contract RoundFactory is IRoundFactory, AccessManaged {
             terms.postedParameter,
             terms.milestoneBps
         );
+        if (terms.capBps & FORFEITS_TO_FUNDERS != 0) emit ForfeitsGoToFunders(round);
         for (uint256 i = 0; i < terms.others.length; ++i) {
             emit RoundTokenSet(round, uint8(i + 1), address(terms.others[i].token), terms.others[i].unitsWad);
         }
@@ -130,6 +156,10 @@ contract RoundFactory is IRoundFactory, AccessManaged {
             variant != MatchVariant.CapitalConstrained &&
             variant != MatchVariant.Pairwise
         ) revert Rounds_VariantNotOffered(variant);
+    }
+
+    function _requireCap(uint256 capBps) private pure {
+        if (capBps == 0 || capBps > 1e4) revert Rounds_CapOutOfRange(capBps);
     }
 
     function _requireTimes(RoundTerms calldata terms) private view {

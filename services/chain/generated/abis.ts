@@ -57,8 +57,10 @@ import { railMembershipAbi } from './abi/RailMembership.ts'
 import { railTimelockAbi } from './abi/RailTimelock.ts'
 import { railTreasuryAbi } from './abi/RailTreasury.ts'
 import { randomBeaconAbi } from './abi/RandomBeacon.ts'
+import { residentRegisterAbi } from './abi/ResidentRegister.ts'
 import { respondentBondsAbi } from './abi/RespondentBonds.ts'
 import { riskPoolAbi } from './abi/RiskPool.ts'
+import { roundCreditsAbi } from './abi/RoundCredits.ts'
 import { roundFactoryAbi } from './abi/RoundFactory.ts'
 import { seasonPoolAbi } from './abi/SeasonPool.ts'
 import { seatOwnerAbi } from './abi/SeatOwner.ts'
@@ -129,8 +131,10 @@ export const abis = {
   RailTimelock: railTimelockAbi,
   RailTreasury: railTreasuryAbi,
   RandomBeacon: randomBeaconAbi,
+  ResidentRegister: residentRegisterAbi,
   RespondentBonds: respondentBondsAbi,
   RiskPool: riskPoolAbi,
+  RoundCredits: roundCreditsAbi,
   RoundFactory: roundFactoryAbi,
   SeasonPool: seasonPoolAbi,
   SeatOwner: seatOwnerAbi,

@@ -77,6 +77,8 @@ export const contracts = {
   AttestationGate: { folder: 'contracts/funding/rounds' },
   PassportAttestations: { folder: 'contracts/funding/rounds' },
   QuadraticRound: { folder: 'contracts/funding/rounds' },
+  ResidentRegister: { folder: 'contracts/funding/residents' },
+  RoundCredits: { folder: 'contracts/funding/residents' },
   TimedPanels: { folder: 'contracts/grievance' },
   RandomBeacon: { folder: 'contracts/grievance' },
   CoverLosses: { folder: 'contracts/staking', frozen: true },

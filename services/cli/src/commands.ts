@@ -131,6 +131,11 @@ export const commands: Record<string, Entry> = {
     summary: 'Run a quadratic funding round: open it, apply, donate, match and pay out',
     load: () => import('./round/command.ts'),
   },
+  residents: {
+    job: 'govern',
+    summary: "Let residents vote with a letter and the city's credits",
+    load: () => import('./residents/command.ts'),
+  },
   fund: {
     job: 'govern',
     summary: 'Calculate quadratic funding matches',

@@ -4,13 +4,13 @@ import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'
 import type { Address } from 'viem'
 
-const MAX_RESIDENTS = 100_000
+export const MAX_RESIDENTS = 100_000
 
 /** What people and programs write where a number is not known. */
 const NO_NUMBER = /^(?:n\/a|n\.a\.|nan|null|none|unknown|[-–—?.]+)$/
 
 /** Names of the columns, the surest first. */
-const COLUMNS = {
+export const COLUMNS = {
   account: ['account', 'wallet', 'wallet address', 'account address', 'address'],
   person: ['person', 'person id', 'person number', 'resident', 'resident id', 'resident number', 'id', 'number'],
 } as const

@@ -209,6 +209,12 @@ export {
 export * from './actions/get-rail-proposal.ts'
 export * from './actions/get-rail-proposals.ts'
 export {
+  type GetResidentRegisterErrorCode,
+  type GetResidentRegisterParameters,
+  type GetResidentRegisterReturnType,
+  getResidentRegister,
+} from './actions/get-resident-register.ts'
+export {
   type GetRoundErrorCode,
   type GetRoundParameters,
   type GetRoundReturnType,
@@ -220,6 +226,14 @@ export {
   type GetRoundsReturnType,
   getRounds,
 } from './actions/get-rounds.ts'
+export {
+  type LoadResidentsErrorCode,
+  type LoadResidentsParameters,
+  type LoadResidentsReturnType,
+  loadResidents,
+  type PrepareLoadResidentsReturnType,
+  prepareLoadResidents,
+} from './actions/load-residents.ts'
 export {
   type OpenFacilityErrorCode,
   type OpenFacilityParameters,
@@ -266,6 +280,14 @@ export {
 } from './actions/settle-cover.ts'
 export * from './actions/simulate-decision.ts'
 export * from './actions/simulate-rail-proposal.ts'
+export {
+  type PrepareSpendCreditsReturnType,
+  prepareSpendCredits,
+  type SpendCreditsErrorCode,
+  type SpendCreditsParameters,
+  type SpendCreditsReturnType,
+  spendCredits,
+} from './actions/spend-credits.ts'
 export * from './actions/vote-on-decision.ts'
 export * from './actions/vote-on-rail-proposal.ts'
 export {

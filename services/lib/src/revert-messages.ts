@@ -162,6 +162,13 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Other arbiters can commit to a ruling until ${at(commitBy)}. Reveal yours after that.`,
   Panels_NotSeated: (caseId, arbiter) => `Account ${arbiter} is not on the panel of case ${caseId}.`,
 
+  Credits_BadChoice: () => 'The ballot names a project that is not in the round. `nexus round show` lists them.',
+  Credits_NothingToReturn: () => 'No unused credits are left.',
+  Credits_VotingNotOver: () => 'Residents can still use these credits. Try again when voting is over.',
+  Residents_NotClerk: caller => `Account ${caller} is not the clerk of this register.`,
+  Residents_NotResident: account => `Account ${account} votes for no resident. Give the code of your newest letter.`,
+  Residents_Left: () => 'This resident is no longer in the register. Ask the clerk.',
+  Residents_OutOfDate: () => 'The register has changed meanwhile. Try again.',
   Rounds_Closed: until => `The deadline for this was ${at(until)}.`,
   Rounds_NotRegistered: account =>
     `Account ${account} has not registered for this round. Run \`nexus round register\` first.`,

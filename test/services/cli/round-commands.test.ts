@@ -20,6 +20,9 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
     openRound: ['round open'],
     openRailRound: [], // a rail's treasury calls it: `rail open-round`
     cancelRound: ['round cancel'],
+    cancelUnstarted: ['round refund-pool'],
+    forfeitsGoToFunders: ['round show'],
+    reportProgress: [], // no command yet
     holdPayouts: ['round hold'],
     endHold: ['round end-hold'],
     setAuthority: [], // the AccessManager's own: `nvm open`

@@ -18,7 +18,7 @@ import { flag, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { lastRun } from '../shared/last-run.ts'
 import { reading } from '../shared/network.ts'
-import { rows } from '../shared/output.ts'
+import { listed, rows } from '../shared/output.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -135,6 +135,7 @@ export const attest = transaction({
   options: {
     person: optional('id', 'Number of the resident in your register. On chain it becomes a pseudonym'),
     list: optional('file', 'Table of residents instead, as CSV or .xlsx, with columns such as "account" and "person"'),
+    revokeUnlisted: flag('Revoke your attestations that the list lacks, in all your identity checks'),
     sheet: optional('name', 'Sheet of the workbook, if several have residents'),
     accountColumn: optional('name', 'Name of the column of accounts, if it is called something else'),
     personColumn: optional('name', 'Name of the column of persons, if it is called something else'),
@@ -153,7 +154,15 @@ export const attest = transaction({
     const { score = gate.threshold } = input
     if (score < gate.threshold)
       throw inputError('bad-score', `--score ${score} is too low: this identity check wants at least ${gate.threshold}`)
-    const { calls, existing } = await planAttestations(network, account, { gate, residents, score })
+    const isList = input.list !== undefined
+    if (input.revokeUnlisted && !isList) throw inputError('usage', '--revoke-unlisted needs --list')
+    const { calls, existing, unlisted } = await planAttestations(network, account, { gate, residents, score, isList })
+    const unlistedAccounts = unlisted.map(one => one.account)
+    if (input.revokeUnlisted) calls.push(...unlisted.map(({ attestation }) => revokeCall(gate, attestation)))
+    else if (unlisted.length > 0 && !input.json)
+      process.stderr.write(
+        `warning: these accounts still count, though the list lacks them or names another person. To end that, add --revoke-unlisted:\n  ${unlistedAccounts.join('\n  ')}\n`,
+      )
     /** The output is only the table, because users write it to a file. */
     const table = (uids: ReadonlyMap<string, Hex>) => {
       const attested = residents.map(one => ({ account: one.account, attestation: uids.get(one.account) ?? null }))
@@ -163,10 +172,11 @@ export const attest = transaction({
     const before = table(existing)
     const plan = {
       calls: [],
-      effects: { gate: input.gate, residents: residents.length, score },
+      effects: { gate: input.gate, residents: residents.length, score, unlisted },
       text: rows('Attest residents', [
         ['residents', `${residents.length}, of whom ${existing.size} have a valid attestation already`],
         ['score', `${score}`],
+        ...listed('revoked', input.revokeUnlisted ? unlistedAccounts : []),
         ['transactions', `${calls.length}`],
       ]),
       json: { ...before.json, transactions: undefined }, // the document lists attestations instead
@@ -178,9 +188,9 @@ export const attest = transaction({
       async execute() {
         const transactions = await send(deps, calls)
         const uids = new Map<string, Hex>(existing)
-        for (const { events } of transactions) {
-          const { recipient, uid } = (events[0]?.args ?? {}) as { recipient?: Address; uid?: Hex } // as `Attested` has them
-          if (recipient && uid) uids.set(recipient.toLowerCase(), uid)
+        for (const { event, args } of transactions.flatMap(({ events }) => events)) {
+          const { recipient, uid } = args as { recipient?: Address; uid?: Hex } // as `Attested` has them
+          if (event === 'Attested' && recipient && uid) uids.set(recipient.toLowerCase(), uid)
         }
         return table(uids)
       },

@@ -4,7 +4,7 @@ import { roundCall } from '@nexus/funding/chain/contribution'
 import { type Forecast, forecast } from '@nexus/funding/chain/forecast'
 import { overTheCap } from '@nexus/funding/chain/heaviest'
 import { matchingCalls } from '@nexus/funding/chain/matching'
-import { isLeftoverForFunders, readPoolRefund } from '@nexus/funding/chain/payouts'
+import { isLeftoverForFunders, isUnstarted, listUnrefundedFunders, readPoolRefund } from '@nexus/funding/chain/payouts'
 import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { isPosted } from '@nexus/funding/chain/terms'
 import { getToken } from '@nexus/funding/chain/tokens'
@@ -15,7 +15,7 @@ import { optional, required, withDefault } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import type { Network } from '../shared/network.ts'
 import { reading } from '../shared/network.ts'
-import { rows } from '../shared/output.ts'
+import { listed, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { sentText } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -135,7 +135,7 @@ async function verifyMatch(network: Network, round: Address, expected: Forecast)
 
 export const refundPool = transaction({
   description:
-    'Refund an account its part of what is left of the matching pool, or all it paid if the round was cancelled. Anyone can do this.',
+    'Refund an account its part of what is left of the matching pool, or all it paid if the round was cancelled or accepted no project. Anyone can do this.',
   example: `${EXAMPLE_ROUND} ${EXAMPLE_ACCOUNT}`,
   args: {
     round: roundArgument,
@@ -150,9 +150,13 @@ export const refundPool = transaction({
           `what is left of the pool of this round goes to the commons, by the rule it was opened with: use \`nexus round leftover ${round}\``,
           { round },
         )
+      const cancels = await isUnstarted(network, view.round)
+      const refund = onRound(round, 'refundPool', [funder])
       return {
-        title: 'Refund a payment into the matching pool',
-        calls: [onRound(round, 'refundPool', [funder])],
+        title: cancels
+          ? 'Cancel a round that has no project, and refund its pool'
+          : 'Refund a payment into the matching pool',
+        calls: cancels ? [{ contract: 'RoundFactory', function: 'cancelUnstarted', args: [round] }, refund] : [refund],
         effects: { funder, assets },
         rows: [
           ['paid by', funder],
@@ -162,13 +166,25 @@ export const refundPool = transaction({
     }),
 })
 
+async function planFundersRefunds(network: Network, view: RoundView): Promise<NamedPlan> {
+  const funders = await listUnrefundedFunders(network, view.round)
+  const assets = view.round.leftoverAssets
+  return {
+    title: 'Send what is left over back to the funders',
+    calls: funders.map(funder => onRound(view.address, 'refundPool', [funder])),
+    effects: { assets, funders },
+    rows: [['amount', amountText(assets, getToken(view, 0))], ...listed('funders', funders)],
+  }
+}
+
 export const leftover = transaction({
   description:
-    'Send what projects forfeited to the commons, the shared fund; in rounds of the first release, also what is left of the matching pool. Anyone can do this.',
+    'Send what projects forfeited to the commons or the funders, as the terms say; in rounds of the first release, also what is left of the matching pool. Anyone can do this.',
   example: `${EXAMPLE_ROUND}`,
   args: { round: roundArgument },
   plan: ({ round }, { network }) =>
     planStep(network, round, view => {
+      if (view.terms.forfeits && isLeftoverForFunders(view.round)) return planFundersRefunds(network, view)
       if (isLeftoverForFunders(view.round))
         throw inputError(
           'for-funders',

@@ -65,6 +65,7 @@ export const termsRows = ({ terms, tokens }: RoundTokens): Row[] => [
     'milestones',
     `${terms.milestoneBps.map(bps => `${bps / 100} %`).join(', ')}; all paid by ${formatUtcSeconds(terms.payoutUntil)}`,
   ],
+  ['forfeits', `go to the ${terms.forfeits ?? 'commons'}`],
   ['reviewer', terms.reviewer],
   ['identity check', terms.gate],
   ['details', terms.metadataURI],

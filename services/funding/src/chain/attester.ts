@@ -1,16 +1,20 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
-import type { Account, Address, Hex } from 'viem'
+import { revertDataOf } from '@nexus/runtime/failures'
+import { type Abi, type Account, type Address, getAbiItem, type Hex } from 'viem'
 import type { Resident } from '../residents.ts'
 import {
   attestationsAbi,
   attestCall,
-  attestedAlready,
   attestedData,
+  attestTogether,
   type Gate,
+  isSamePerson,
+  pickAttested,
   pseudonymOf,
   readGate,
+  readValidAttestations,
   SECRET_MESSAGE,
 } from './gate.ts'
 
@@ -27,25 +31,52 @@ export async function readOwnGate(network: Readable, address: Address, account: 
 
 /**
  * Plans one attestation for each resident who has no valid one, so an interrupted list can be sent again.
- * @returns the calls, and the existing attestations by account in lower case
+ * @returns the calls, the existing attestations by account in lower case, and for a list the valid ones that it lacks
  */
 export async function planAttestations(
   { client, manifest }: Readable,
   attester: Account,
-  { gate, residents, score }: { gate: Gate; residents: readonly Resident[]; score: bigint },
-): Promise<{ calls: PlannedCall[]; existing: Map<Address, Hex> }> {
+  {
+    gate,
+    residents,
+    score,
+    isList = false,
+  }: { gate: Gate; residents: readonly Resident[]; score: bigint; isList?: boolean },
+): Promise<{ calls: PlannedCall[]; existing: Map<Address, Hex>; unlisted: { account: Address; attestation: Hex }[] }> {
   const secret = await attester.signMessage?.({ message: SECRET_MESSAGE })
   if (!secret) throw new Error('this account cannot sign messages')
   const wanted = new Map(
     residents.map(({ account, person }) => [account, attestedData(pseudonymOf(secret, person), score)]),
   )
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const existing = await reading(() => attestedAlready({ client, fromBlock }, gate, wanted))
-  const calls = [...wanted]
+  const valid = await reading(() =>
+    readValidAttestations({ client, fromBlock }, gate, one => isList || wanted.has(one)),
+  )
+  const existing = pickAttested(valid, wanted)
+  const missing = [...wanted]
     .filter(([account]) => !existing.has(account))
-    .map(([account, data]) => ({ label: 'attest', ...attestCall(gate, account, data) }))
-  return { calls, existing }
+    .map(([account, data]) => ({ account, data }))
+  const calls = (await reading(() => canAttestTogether(client, gate)))
+    ? attestTogether(gate, missing)
+    : missing.map(({ account, data }) => attestCall(gate, account, data))
+  const unlisted = valid
+    .filter(({ account, data }) => isList && !isSamePerson(data, wanted.get(account)))
+    .map(({ account, attestation }) => ({ account, attestation }))
+  return { calls: calls.map(call => ({ label: 'attest', ...call })), existing, unlisted }
 }
+
+/** `multiAttest` as a view. The test service of the first release lacks it. */
+const probeAbi: Abi = [{ ...getAbiItem({ abi: attestationsAbi, name: 'multiAttest' }), stateMutability: 'view' }]
+
+const canAttestTogether = (client: Readable['client'], { attestations }: Gate): Promise<boolean> =>
+  client.readContract({ address: attestations, abi: probeAbi, functionName: 'multiAttest', args: [[]] }).then(
+    () => true,
+    error => {
+      const data = revertDataOf(error)
+      if (data === undefined) throw error
+      return data !== '0x'
+    },
+  )
 
 export const revokeCall = ({ attestations, schema }: Gate, uid: Hex): PlannedCall => ({
   label: 'revoke',

@@ -3,6 +3,7 @@ import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, type Hex, isAddressEqual, zeroAddress, zeroHash } from 'viem'
+import { isRegister } from '../residents/register.ts'
 import { findAttestation } from './gate.ts'
 import type { GiftWish } from './gift.ts'
 import { roundsOn } from './network.ts'
@@ -54,6 +55,8 @@ export const requireAttestation = (network: Readable, round: RoundTokens, accoun
       if (revertDataOf(error) === undefined) throw error
       return null // the gate is no AttestationGate, and has no list to search
     })
+    if (!found && (await isRegister(network, round.terms.gate)))
+      throw inputError('no-attestation', "this round takes only the city's credits: vote with your letter", { account })
     if (!found)
       throw inputError(
         'no-attestation',

@@ -69,34 +69,61 @@ export const attestTogether = ({ attestations, schema }: Gate, people: readonly 
     ] as const,
   }))
 
-/**
- * The residents who are attested already, as the same person and with at least the same score, each with the attestation.
- * @param wanted what an attestation about each account is to say; accounts in lower case
- */
-export async function attestedAlready(
+export interface ValidAttestation {
+  /** In lower case. */
+  account: Address
+  attestation: Hex
+  data: Hex
+}
+
+const READS_AT_ONCE = 50
+
+/** The attester's attestations that are neither revoked nor expired, oldest first. */
+export async function readValidAttestations(
   { client, fromBlock }: Pick<RoundsOnChain, 'client' | 'fromBlock'>,
   { attestations: address, attester, schema }: Gate,
-  wanted: ReadonlyMap<Address, Hex>,
-): Promise<Map<Address, Hex>> {
-  const events = await readEvents(client, {
-    ...{ address, abi: attestationsAbi, eventName: 'Attested', fromBlock, strict: true },
-    args: { attester, schemaUID: schema },
-  })
+  isWanted: (account: Address) => boolean = () => true,
+): Promise<ValidAttestation[]> {
+  const service = { address, abi: attestationsAbi } as const
+  const args = { attester, schemaUID: schema }
+  const events = await readEvents(client, { ...service, eventName: 'Attested', fromBlock, strict: true, args })
   const { timestamp } = await client.getBlock()
-  const present = new Map<Address, Hex>()
-  for (const { args } of events) {
-    const account = args.recipient.toLowerCase() as Address
-    const data = wanted.get(account)
-    if (data === undefined) continue
-    const said = await client.readContract({
-      ...{ address, abi: attestationsAbi, functionName: 'getAttestation', args: [args.uid] },
-    } as const)
+  const made = events
+    .map(event => ({ account: event.args.recipient.toLowerCase() as Address, attestation: event.args.uid }))
+    .filter(({ account }) => isWanted(account))
+  async function ifValid(one: Omit<ValidAttestation, 'data'>): Promise<ValidAttestation[]> {
+    const said = await client.readContract({ ...service, functionName: 'getAttestation', args: [one.attestation] })
     const isValid = said.revocationTime === 0n && (said.expirationTime === 0n || said.expirationTime > timestamp)
-    // the person is in the first word, the score in the second
-    if (isValid && said.data.startsWith(data.slice(0, 66)) && said.data >= data) present.set(account, args.uid)
+    return isValid ? [{ ...one, data: said.data }] : []
   }
-  return present
+  const valid: ValidAttestation[] = []
+  for (let first = 0; first < made.length; first += READS_AT_ONCE)
+    valid.push(...(await Promise.all(made.slice(first, first + READS_AT_ONCE).map(ifValid))).flat())
+  return valid
 }
+
+/** The person is in the first word of an attestation, and the score in the second. */
+export const isSamePerson = (data: Hex, wanted: Hex | undefined): wanted is Hex =>
+  data.slice(0, 66) === wanted?.slice(0, 66)
+
+/** The attestations that name the wanted person, with at least the wanted score, by account. */
+export function pickAttested(valid: readonly ValidAttestation[], wanted: ReadonlyMap<Address, Hex>): Map<Address, Hex> {
+  const isEnough = (data: Hex, min: Hex | undefined) => isSamePerson(data, min) && data >= min
+  return new Map(
+    valid.filter(one => isEnough(one.data, wanted.get(one.account))).map(one => [one.account, one.attestation]),
+  )
+}
+
+/**
+ * The residents who are attested already, each with the attestation.
+ * @param wanted what an attestation about each account is to say; accounts in lower case
+ */
+export const attestedAlready = async (
+  chain: Pick<RoundsOnChain, 'client' | 'fromBlock'>,
+  gate: Gate,
+  wanted: ReadonlyMap<Address, Hex>,
+): Promise<Map<Address, Hex>> =>
+  pickAttested(await readValidAttestations(chain, gate, account => wanted.has(account)), wanted)
 
 /** An attestation by which the gate takes an account for a person, and the person's pseudonym; null if there is none. */
 export async function findAttestation(

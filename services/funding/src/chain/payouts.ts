@@ -3,11 +3,13 @@ import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import { roundCall } from './contribution.ts'
 import { lineOf } from './line.ts'
+import { roundsOn } from './network.ts'
 import type { RoundOnChain } from './round.ts'
-import { tokensOf } from './terms.ts'
+import { canRefundFunders, tokensOf } from './terms.ts'
 
 export interface ProjectPayout {
   call: PlannedCall
@@ -54,8 +56,30 @@ export async function readPoolRefund(
 ): Promise<bigint | null> {
   const isFirstRelease = unmatchedAssets === null
   if (isFirstRelease && status === 'matched') return null
-  const functionName = isFirstRelease ? 'fundedBy' : 'refundablePool'
+  const functionName = isFirstRelease || status === 'open' ? 'fundedBy' : 'refundablePool'
   return reading(() => client.readContract({ address, abi: quadraticRoundAbi, functionName, args: [funder] }))
+}
+
+/** Whether anyone can cancel the round, because it has accepted no project in time. */
+export const isUnstarted = async (network: Readable, { status, phase, projects }: RoundOnChain): Promise<boolean> =>
+  status === 'open' &&
+  phase !== 'application' &&
+  projects.length === 0 &&
+  reading(() => canRefundFunders(roundsOn(network)))
+
+/** In a round whose forfeits go to its funders: those who were not refunded since the last forfeit. */
+export async function listUnrefundedFunders(network: Readable, { address, atBlock }: RoundOnChain): Promise<Address[]> {
+  const { fromBlock } = roundsOn(network)
+  const events = await reading(() =>
+    readEvents(network.client, { address, abi: quadraticRoundAbi, fromBlock, toBlock: atBlock, strict: true }),
+  )
+  const [funders, refunded] = [new Set<Address>(), new Set<Address>()]
+  for (const { eventName, args } of events) {
+    if (eventName === 'PoolFunded') funders.add(args.funder)
+    else if (eventName === 'PoolRefunded') refunded.add(args.funder)
+    else if (eventName === 'MilestonesForfeited' && args.forfeitedAssets > 0n) refunded.clear()
+  }
+  return [...funders].filter(funder => !refunded.has(funder))
 }
 
 /** Whether all that is left over belongs to the funders of the pool, because no project forfeited anything. */

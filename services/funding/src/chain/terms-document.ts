@@ -30,6 +30,8 @@ const schema = z.strictObject({
   /** Of `pairwise`: M, in base units. */
   parameter: whole.optional(),
   milestoneBps: z.array(bps).min(1).max(6).default([10_000]),
+  /** Who gets what projects forfeit. */
+  forfeits: z.enum(['commons', 'funders']).default('commons'),
   others: z
     .array(z.strictObject({ token: address, unitsWad: whole }))
     .max(7)
@@ -78,6 +80,7 @@ export function parseRoundTerms(
     variant,
     milestoneBps,
     capBps: data.capBps,
+    ...(data.forfeits === 'funders' && { forfeits: data.forfeits }),
     metadataURI: data.metadataURI,
     applyUntil: parseUtcSeconds(data.applyUntil),
     contributeFrom: parseUtcSeconds(data.contributeFrom),

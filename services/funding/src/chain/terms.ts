@@ -1,4 +1,5 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { revertDataOf } from '@nexus/runtime/failures'
 import type { Address, PublicClient } from 'viem'
 
 /** As in `MatchVariant`, by the names of the standards. */
@@ -42,7 +43,12 @@ export interface RoundTerms {
   milestoneBps: readonly number[]
   others: readonly TokenRate[]
   metadataURI: string
+  /** Who gets what projects forfeit. Absent: the commons. */
+  forfeits?: 'funders'
 }
+
+/** As in IQuadraticRound.sol: the bit of `capBps` by which a new round asks for it. */
+export const FORFEITS_TO_FUNDERS = 0x8000
 
 /** The factory of rounds on a chain. Nothing of it is older than `fromBlock`. */
 export interface RoundsOnChain {
@@ -55,13 +61,31 @@ export interface RoundsOnChain {
 
 /** The terms with which a round was opened; it never changes. */
 export async function readTerms({ client, factory }: RoundsOnChain, round: Address): Promise<RoundTerms> {
-  const terms = await client.readContract({
-    ...{ address: factory, abi: roundFactoryAbi, functionName: 'termsOf', args: [round] },
-  } as const)
+  const about = { address: factory, abi: roundFactoryAbi, args: [round] } as const
+  const [terms, toFunders] = await Promise.all([
+    client.readContract({ ...about, functionName: 'termsOf' }),
+    client.readContract({ ...about, functionName: 'forfeitsGoToFunders' }).catch(error => {
+      if (revertDataOf(error) === undefined) throw error
+      return false // a factory of the first four releases
+    }),
+  ])
   const variant = variantNames[terms.variant]
   if (!variant) throw new Error(`round ${round} has variant ${terms.variant}`)
-  return { ...terms, variant }
+  return { ...terms, variant, ...(toFunders && { forfeits: 'funders' }) }
 }
+
+/** Factories of the first four releases send all forfeits to the commons, and cannot cancel a round that has no project. */
+export const canRefundFunders = ({ client, factory }: RoundsOnChain): Promise<boolean> =>
+  client
+    .readContract({ address: factory, abi: roundFactoryAbi, functionName: 'forfeitsGoToFunders', args: [factory] })
+    .then(
+      () => true,
+      error => {
+        const data = revertDataOf(error)
+        if (data === undefined) throw error
+        return data !== '0x' // `Rounds_Unknown`, so it has the function
+      },
+    )
 
 /** The tokens of a round, by their numbers: 0 is the asset. */
 export const tokensOf = ({ asset, others }: Pick<RoundTerms, 'asset' | 'others'>): Address[] => [

@@ -9,6 +9,7 @@ import { type Address, type Hex, isAddressEqual, zeroHash } from 'viem'
 import type { Budget, BudgetName } from './budget.ts'
 import type { Settings } from './config.ts'
 import { accountsCallOf, decodeOrder, encodeOrder, nextBlockTime, type Order } from './order.ts'
+import { concernsResident } from './registers.ts'
 import { requireInScope } from './scope.ts'
 
 export interface AcceptDeps {
@@ -73,13 +74,16 @@ async function estimateOf({ chain, settings, payer }: AcceptDeps, data: Hex): Pr
 }
 
 /** A trusted person who helps a member counts as that member. */
-async function budgetsOf({ chain, settings }: AcceptDeps, { account, calls }: Order): Promise<BudgetName[]> {
-  const { accounts } = settings.chain
+async function budgetsOf({ chain, settings }: AcceptDeps, order: Order): Promise<BudgetName[]> {
+  const { account, calls } = order
+  const { accounts, registers = [] } = settings.chain
   const [first] = calls
   const only = first && calls.length === 1 && isAddressEqual(first.to, accounts) ? accountsCallOf(first.data) : null
   const members = settings.membersFile ? readLimited(settings.membersFile).toString().toLowerCase() : ''
   const concerned = only?.functionName === 'support' ? [account, only.args[0]] : [account]
-  const isMember = concerned.some(one => members.includes(one.toLowerCase()))
+  const isMember =
+    concerned.some(one => members.includes(one.toLowerCase())) ||
+    (await readChain(() => concernsResident(chain.client, registers, order, concerned)))
   const budgets: BudgetName[] = isMember ? ['members', 'strangers'] : ['strangers']
   if (only?.functionName !== 'stopRecovery') return budgets
   const { newKeyHash } = await readChain(() =>

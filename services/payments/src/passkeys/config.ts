@@ -29,6 +29,8 @@ export const settingsSchema = payingServiceSchema.omit({ account: true, tls: tru
     /** It also pays for calls of the rounds and the distributions that these factories open. */
     roundFactory: address.optional(),
     distributionFactory: address.optional(),
+    /** The residents of these registers count as members. */
+    registers: z.array(address).optional(),
   }),
   limits: limitsSchema.prefault({}),
   /** Text with the accounts of your own people. It is read for each order. */

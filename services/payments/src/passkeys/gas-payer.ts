@@ -53,6 +53,11 @@ export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Pro
     const chain = deps.chain ?? connectChain(settings.chain, undefined, { log })
     await requireChainId(chain)
     await requireAccounts(chain, account, settings.chain.accounts)
+    for (const address of settings.chain.registers ?? [])
+      if (!(await readChain(() => isDeployed(chain, address))))
+        throw inputError('no-contract', `chain.registers names ${address}, where this chain has no contract`, {
+          address,
+        })
 
     const budget = openBudget(store, clock, settings.limits)
     const sender = createSender({

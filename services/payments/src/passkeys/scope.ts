@@ -5,6 +5,7 @@ import { readChain } from '@nexus/runtime/chain'
 import { type Address, decodeFunctionData, getContractAddress, type Hex, isAddressEqual, type PublicClient } from 'viem'
 import type { Settings } from './config.ts'
 import { accountsCallOf, type Order } from './order.ts'
+import { hasRegisterCode, isResidentsCall } from './registers.ts'
 
 /** Each call can cost requests to the endpoint. */
 const MAX_CALLS = 8
@@ -15,7 +16,10 @@ const accountFunctions: readonly unknown[] = ['trust', 'support', 'stopRecovery'
 /** A gas payer pays only for calls of Nexus. @throws NexusError `not-paid-for` */
 export async function requireInScope(client: PublicClient, chain: Settings['chain'], { calls }: Order): Promise<void> {
   if (calls.length > MAX_CALLS) throw inputError('not-paid-for', `an order may have ${MAX_CALLS} calls at most`)
-  const { accounts, contracts, roundFactory, distributionFactory } = chain
+  const { accounts, contracts, roundFactory, distributionFactory, registers = [] } = chain
+
+  const isRegister = async (to: Address) =>
+    registers.some(one => isAddressEqual(one, to)) || hasRegisterCode(client, to)
 
   const isRound = async (to: Address) =>
     roundFactory !== undefined &&
@@ -37,7 +41,9 @@ export async function requireInScope(client: PublicClient, chain: Settings['chai
     const isPaid = isAddressEqual(to, accounts)
       ? accountFunctions.includes(accountsCallOf(data)?.functionName)
       : contracts.some(one => isAddressEqual(one, to)) ||
-        (await readChain(async () => (await isRound(to)) || isDistribution(to)))
+        (await readChain(async () =>
+          isResidentsCall(data) ? isRegister(to) : (await isRound(to)) || isDistribution(to),
+        ))
     if (!isPaid) throw inputError('not-paid-for', `this gas payer does not pay for this call of ${to}`, { to })
   }
 }

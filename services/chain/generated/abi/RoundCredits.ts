@@ -1,0 +1,23 @@
+// Written by scripts/build.ts from contracts/funding/residents/RoundCredits.sol.
+export const roundCreditsAbi = [
+  {"inputs":[{"internalType":"uint256","name":"index","type":"uint256"}],"name":"Credits_BadChoice","type":"error"},
+  {"inputs":[],"name":"Credits_EmptyOffer","type":"error"},
+  {"inputs":[{"internalType":"uint256","name":"assets","type":"uint256"},{"internalType":"uint256","name":"neededAssets","type":"uint256"}],"name":"Credits_NotFunded","type":"error"},
+  {"inputs":[{"internalType":"address","name":"caller","type":"address"}],"name":"Credits_NotRegister","type":"error"},
+  {"inputs":[],"name":"Credits_NothingToReturn","type":"error"},
+  {"inputs":[{"internalType":"uint256","name":"credits","type":"uint256"},{"internalType":"uint256","name":"creditsEach","type":"uint256"}],"name":"Credits_Overspent","type":"error"},
+  {"inputs":[{"internalType":"uint256","name":"count","type":"uint256"},{"internalType":"uint256","name":"max","type":"uint256"}],"name":"Credits_TooManyChoices","type":"error"},
+  {"inputs":[],"name":"Credits_VotingClosed","type":"error"},
+  {"inputs":[],"name":"Credits_VotingNotOver","type":"error"},
+  {"inputs":[],"name":"Credits_VotingStarted","type":"error"},
+  {"inputs":[],"name":"ReentrancyGuardReentrantCall","type":"error"},
+  {"inputs":[{"internalType":"address","name":"token","type":"address"}],"name":"SafeERC20FailedOperation","type":"error"},
+  {"anonymous":false,"inputs":[{"indexed":true,"internalType":"contract IERC20","name":"token","type":"address"},{"indexed":false,"internalType":"uint256","name":"assets","type":"uint256"}],"name":"CreditsReturned","type":"event"},
+  {"inputs":[{"internalType":"uint32","name":"id","type":"uint32"}],"name":"ballotOf","outputs":[{"internalType":"Choice[]","name":"choices","type":"uint32[]"},{"internalType":"bool","name":"isCounted","type":"bool"}],"stateMutability":"view","type":"function"},
+  {"inputs":[{"internalType":"uint32","name":"id","type":"uint32"},{"internalType":"address","name":"voter","type":"address"},{"internalType":"Choice[]","name":"choices","type":"uint32[]"}],"name":"cast","outputs":[],"stateMutability":"nonpayable","type":"function"},
+  {"inputs":[],"name":"isCasting","outputs":[{"internalType":"bool","name":"","type":"bool"}],"stateMutability":"view","type":"function"},
+  {"inputs":[],"name":"offer","outputs":[{"components":[{"internalType":"uint96","name":"creditAssets","type":"uint96"},{"internalType":"uint16","name":"creditsEach","type":"uint16"},{"internalType":"uint32","name":"residents","type":"uint32"},{"internalType":"uint32","name":"ballots","type":"uint32"},{"internalType":"bool","name":"hasStarted","type":"bool"}],"internalType":"struct CreditOffer","name":"","type":"tuple"}],"stateMutability":"view","type":"function"},
+  {"inputs":[{"internalType":"uint32","name":"id","type":"uint32"},{"internalType":"address","name":"voter","type":"address"},{"internalType":"bool","name":"hasLeft","type":"bool"}],"name":"recount","outputs":[],"stateMutability":"nonpayable","type":"function"},
+  {"inputs":[{"internalType":"contract IERC20","name":"token","type":"address"}],"name":"returnUnused","outputs":[{"internalType":"uint256","name":"assets","type":"uint256"}],"stateMutability":"nonpayable","type":"function"},
+  {"inputs":[{"internalType":"uint16","name":"creditsEach","type":"uint16"},{"internalType":"uint96","name":"creditAssets","type":"uint96"},{"internalType":"uint32","name":"residents","type":"uint32"}],"name":"setOffer","outputs":[],"stateMutability":"nonpayable","type":"function"},
+] as const

@@ -1,0 +1,75 @@
+/** The clerk's files: the secret, the list, and the numbers of earlier lists. */
+import { existsSync } from 'node:fs'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { plainPerson } from '@nexus/funding/residents'
+import { type RegisterListOptions, readRegisterList } from '@nexus/funding/residents/list'
+import { writeFileDurably } from '@nexus/kit/durable'
+import { inputError } from '@nexus/kit/errors'
+import { type Hex, isHash } from 'viem'
+import { optional, required, withDefault } from '../shared/fields.ts'
+import { readBytes, readText } from '../shared/files.ts'
+import { parseAddress } from '../shared/suite.ts'
+
+export const EXAMPLE_REGISTER = '0x71c95911e9a5d330f4d621842ec243ee1343292e'
+
+export const registerArgument = required(
+  'register',
+  'Address of the register, from `nexus residents open`',
+  parseAddress,
+)
+export const listArgument = required(
+  'list',
+  'All residents, as CSV or .xlsx, with the columns "person", "name" and "address"',
+)
+export const secretOption = {
+  secret: withDefault(optional('file', 'The secret from which all codes follow'), 'residents.secret'),
+}
+export const listOptions = {
+  ...secretOption,
+  sheet: optional('name', 'Sheet of the workbook, if several have residents'),
+  personColumn: optional('name', "Column with each person's permanent number, if it is called something else"),
+}
+
+export function parseCount(text: string, name: string): number {
+  if (/^\d{1,7}$/.test(text)) return Number(text)
+  throw inputError('usage', `invalid ${name} "${text}": expected a whole number`)
+}
+
+export function parsePerson(text: string): string {
+  try {
+    return plainPerson(text)
+  } catch (error) {
+    throw refusalAsInputError(error)
+  }
+}
+
+export async function readList(input: RegisterListOptions & { list: string }) {
+  try {
+    return readRegisterList(await readBytes(input.list), input)
+  } catch (error) {
+    throw refusalAsInputError(error, { file: input.list })
+  }
+}
+
+export async function readSecret(file: string): Promise<Hex> {
+  const secret = (await readText(file)).trim()
+  if (isHash(secret)) return secret
+  throw inputError('wrong-secret', `${file} is not a secret: use the file that \`nexus residents open\` wrote`, {
+    file,
+  })
+}
+
+/** Only its owner can read it. */
+export const writePrivate = (file: string, parts: Iterable<string>): Promise<void> =>
+  writeFileDurably(file, parts, 0o600).catch((cause: Error) => {
+    throw inputError('not-written', `${file} cannot be written: ${cause.message}`, { file }, cause)
+  })
+
+/** The chain cannot say who a leaver was. Nothing else depends on this file. */
+const personsFile = (secretFile: string) => `${secretFile}.persons`
+
+export const readEarlierPersons = async (secretFile: string): Promise<string[]> =>
+  existsSync(personsFile(secretFile)) ? (await readText(personsFile(secretFile))).split('\n') : []
+
+export const rememberPersons = (secretFile: string, persons: readonly string[]): Promise<void> =>
+  writePrivate(personsFile(secretFile), [[...new Set(persons)].join('\n')])

@@ -1,0 +1,61 @@
+import { type ListOptions, openList } from '@nexus/kit/tables/list'
+import { Refusal } from '@nexus/kit/tables/refusal'
+import { COLUMNS, MAX_RESIDENTS, plainPerson } from '../residents.ts'
+
+/** A row of the city's register. None of it goes on chain. */
+export interface ListedResident {
+  /** Her number in the register. It must be the same in every later list. */
+  person: string
+  name: string
+  /** Lines of the postal address. */
+  address: string[]
+}
+
+export interface RegisterListOptions extends ListOptions {
+  personColumn?: string | undefined
+  nameColumn?: string | undefined
+  addressColumn?: string | undefined
+}
+
+/** Reads the register as offices save it. @throws Refusal */
+export function readRegisterList(bytes: Uint8Array, options: RegisterListOptions = {}) {
+  const columns = {
+    person: {
+      names: ['person', 'register number', 'resident no', 'national id', ...COLUMNS.person],
+      chosen: options.personColumn,
+      ifMissing: 'no column of persons: call it "person" in the header, or name it with --person-column',
+    },
+    name: optionalColumn(['name', 'full name'], options.nameColumn),
+    firstName: { names: ['first name', 'given name', 'forename'] },
+    lastName: { names: ['last name', 'family name', 'surname'] },
+    address: optionalColumn(['address', 'postal address', 'street address', 'street'], options.addressColumn),
+    house: { names: ['house number', 'house no', 'street number'] },
+    postcode: { names: ['postcode', 'postal code', 'zip', 'zip code'] },
+    town: { names: ['city', 'town', 'village'] },
+  }
+  const residents: ListedResident[] = []
+  const lines = new Map<string, number>()
+  const { header, readRows } = openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns }, options)
+  readRows(({ cell, line }) => {
+    const person = plainPerson(cell('person'), line)
+    if (/^(grand |sub)?total\b/.test(person))
+      throw new Refusal('no-person', `line ${line}: a total is not a resident: remove the row`, { line })
+    const before = lines.get(person)
+    if (before !== undefined)
+      throw new Refusal(
+        'duplicate-person',
+        `line ${line}: the person is also on line ${before}: remove one of the rows`,
+        { line },
+      )
+    lines.set(person, line)
+    const words = (...names: (keyof typeof columns)[]) => names.map(cell).join(' ').trim()
+    const address = [...words('address', 'house').split(/\r?\n/), words('postcode', 'town')].filter(Boolean)
+    const name =
+      cell('firstName') && cell('lastName') ? words('firstName', 'lastName') : words('firstName', 'name', 'lastName')
+    residents.push({ person, name, address })
+  })
+  return { residents, personColumn: header.names[header.places.get('person') ?? -1] ?? '' }
+}
+
+/** A column that the user has named must be there. */
+const optionalColumn = (names: readonly string[], chosen: string | undefined) => ({ names, chosen, ifMissing: chosen })

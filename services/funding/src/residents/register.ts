@@ -1,0 +1,71 @@
+/** Reads what a register of residents shows to everybody. */
+import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { inputError } from '@nexus/kit/errors'
+import { revertDataOf } from '@nexus/runtime/failures'
+import type { Address, ContractFunctionArgs, ContractFunctionName } from 'viem'
+
+export interface Register {
+  address: Address
+  clerk: Address
+  /** Can replace the clerk. */
+  council: Address
+  /** Gets unused credits. */
+  treasury: Address
+  /** `residents` is `enrolled` less `left`. The letters count those of leavers too. */
+  counts: { residents: number; enrolled: number; left: number; lettersUsed: number; lettersReplaced: number }
+  /** The rounds with credits, oldest first. */
+  rounds: readonly Address[]
+}
+
+export const registerAt = (address: Address) => ({ address, abi: residentRegisterAbi }) as const
+
+export const registerCall = <Name extends ContractFunctionName<typeof residentRegisterAbi, 'nonpayable'>>(
+  address: Address,
+  functionName: Name,
+  args: ContractFunctionArgs<typeof residentRegisterAbi, 'nonpayable', Name> & readonly unknown[],
+): PlannedCall => ({ label: functionName, ...registerAt(address), functionName, args })
+
+/** Whether a round's gate is a register of residents. A failed request throws. */
+export const isRegister = ({ client }: Pick<Readable, 'client'>, gate: Address): Promise<boolean> =>
+  client.readContract({ ...registerAt(gate), functionName: 'secretHash' }).then(
+    () => true,
+    error => {
+      if (revertDataOf(error) === undefined) throw error
+      return false
+    },
+  )
+
+/** @throws NexusError `no-such-register` */
+export const readRegister = (network: Readable, address: Address): Promise<Register> =>
+  reading(async () => {
+    const { client } = network
+    if (!(await client.getCode({ address })) || !(await isRegister(network, address)))
+      throw inputError('no-such-register', `${address} is not a register of residents`, { register: address })
+    const register = registerAt(address)
+    const [clerk, council, treasury, counts, rounds] = await Promise.all([
+      client.readContract({ ...register, functionName: 'clerk' }),
+      client.readContract({ ...register, functionName: 'council' }),
+      client.readContract({ ...register, functionName: 'treasury' }),
+      client.readContract({ ...register, functionName: 'counts' }),
+      client.readContract({ ...register, functionName: 'creditRounds' }),
+    ])
+    return {
+      address,
+      clerk,
+      council,
+      treasury,
+      counts: { residents: counts.enrolled - counts.left, ...counts },
+      rounds,
+    }
+  })
+
+/** The resident for whom an account votes, or null. */
+export const readResident = ({ client }: Readable, register: Address, account: Address) =>
+  reading(async () => {
+    const id = await client.readContract({ ...registerAt(register), functionName: 'idOf', args: [account] })
+    if (id === 0) return null
+    const { hasLeft } = await client.readContract({ ...registerAt(register), functionName: 'residentOf', args: [id] })
+    return { id, hasLeft }
+  })
