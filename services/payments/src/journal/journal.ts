@@ -4,9 +4,12 @@
  * A batch of entries is committed to the ledger, then written to the journal, and only then does anything leave. So a crash never puts
  * the journal ahead, and a batch that a ledger does not know was written by another copy of it.
  */
+
 import { hash, randomUUID } from 'node:crypto'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
+import { personal } from '../personal.ts'
+import type { Bookmarks } from './bookmark.ts'
 import { openStorage, type Storage } from './storage.ts'
 
 export interface Departure {
@@ -31,6 +34,8 @@ export interface JournalOptions {
   keyed(): string | undefined
   /** The secret of a ledger without a key, which stores it. */
   unkeyed?(): string
+  /** For a ledger whose secret would be lost with it. */
+  bookmarks?: Bookmarks
   /** Runs in the transaction that found new doubts. */
   onDoubts?(store: Store): void
   /** Runs in place of the error `journal-missing`, and must call `restart`. */
@@ -80,6 +85,9 @@ const MAX_ENTRIES = 20_000
 /** The file in which a journal's old place names its new one, for backups that know only the old. */
 const MOVED = 'moved'
 const MAX_MOVES = 16
+const BOOKMARKS = 'ledgers'
+/** Stands for the batches of an earlier ledger until they are found, so that an absent journal does not pass for an empty one. */
+const INHERITED = 'inherited'
 const batchName = (text: string): string => hash('sha256', text).slice(0, 32)
 const listBatches = (storage: Storage): string[] => storage.list().filter(name => /^[0-9a-f]{32}$/.test(name))
 
@@ -93,8 +101,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
   // A truncated hash cannot be extended, and takes a third of the time of an HMAC.
   const digest = (text: string) => hash('sha256', `${secret}\n${text}`, 'base64url').slice(0, 16)
 
-  function storageAt(place: string): Storage {
-    const id = hash('sha256', `id\n${secret}`).slice(0, 16)
+  function storageAt(place: string, id = hash('sha256', `id\n${secret}`).slice(0, 16)): Storage {
     const storage = storages.get(`${id} ${place}`) ?? openStorage(place, id)
     storages.set(`${id} ${place}`, storage)
     return storage
@@ -140,8 +147,40 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       )
   }
 
+  /** The key's folder can be read-only, once the journal is elsewhere. */
+  function withBookmarks<T>(place: string, use: (storage: Storage) => T): T[] {
+    return [...new Set([place, options.besideKey ?? place])].flatMap(one => {
+      try {
+        return [use(storageAt(one, BOOKMARKS))]
+      } catch (error) {
+        if (one === place || !isJournalError(error)) throw error
+        return []
+      }
+    })
+  }
+
+  let bookmarked: string | undefined
+  function bookmark(place: string): void {
+    withBookmarks(place, storage => options.bookmarks?.write(storage, { place, secret }))
+    bookmarked = place
+  }
+
+  /** A ledger in the place of an earlier one is that ledger's oldest copy. @returns whether there was one */
+  function inherit(place: string): boolean {
+    const found = withBookmarks(place, storage => options.bookmarks?.read(storage)).find(Boolean)
+    if (!found) return false
+    inner.run(
+      'INSERT INTO journal (place, secret, wasLost) VALUES (?, ?, 0)',
+      found.place,
+      personal(inner, found.secret),
+    )
+    inner.run('INSERT INTO journal_batches (name) VALUES (?)', INHERITED)
+    return true
+  }
+
   /** The first batch is empty. It makes even the earliest backup notice a missing journal. */
   function begin(place: string): void {
+    if (inherit(place)) return
     const keyed = options.keyed()
     secret = keyed ?? options.unkeyed?.() ?? randomUUID()
     const text = randomUUID()
@@ -202,6 +241,8 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
         if (!foreign.delete(name) && size === null) unreadable.add(name)
         if (size !== null) mustWrite = true
       }
+      if (foreign.size > 0 && unreadable.delete(INHERITED))
+        inner.run('DELETE FROM journal_batches WHERE name = ?', INHERITED)
       for (const name of foreign) {
         const text = storage.read(name)
         if (batchName(text) !== name) unreadable.add(name)
@@ -211,7 +252,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
         }
       }
       if (foreign.size > 0) options.onDoubts?.(store)
-      if (unreadable.size === 0) return
+      if (unreadable.size === 0) return bookmarked === place ? undefined : bookmark(place)
       if (options.onLost) return options.onLost(store, journal)
       throw inputError(
         'journal-missing',
@@ -221,6 +262,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
     },
     restart(open) {
       moveTo(options.named ?? (peek(journal.place).length > 0 ? journal.place : (options.besideKey ?? journal.place)))
+      bookmark(journal.place)
       const damaged = new Set(peek(journal.place))
       for (const name of unreadable)
         if (damaged.has(name)) inner.run('INSERT OR IGNORE INTO journal_batches (name) VALUES (?)', name)

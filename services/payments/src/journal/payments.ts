@@ -1,15 +1,19 @@
 /** What the journal means for the payments of a programme's ledger. */
+
 import { hash, randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { isPostgresUrl } from '@nexus/runtime/postgres'
+import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
+import { createCipher } from '../encryption/cipher.ts'
 import { chosenKeyFile, defaultKeyFile, readKeyRecord } from '../encryption/key.ts'
 import type { KeyOptions } from '../encryption/open.ts'
 import { hear, heardOf } from '../heard.ts'
 import { ledgerHistory, paymentIdsIn } from '../history.ts'
+import { readKeyFile } from '../key-file.ts'
 import { isEncrypted, personal } from '../personal.ts'
 import { personKey, retypedKey, targetKey } from '../same-person.ts'
+import { createBookmarks } from './bookmark.ts'
 import {
   type Departure,
   type Doubt,
@@ -42,7 +46,13 @@ export function openLedgerJournal(store: Store, folder: string, options: KeyOpti
   const named = options.journal ?? (process.env['NEXUS_LEDGER_JOURNAL'] || undefined)
   const recorded = readKeyRecord(store)?.keyFile
   const keyFile = options.keyFile ?? chosenKeyFile() ?? (recorded && existsSync(recorded) ? recorded : defaultKeyFile())
+  const key = isEncrypted(store) ? readKeyFile(keyFile) : undefined
+  // A database can come back on another host, and a folder can move together with its key.
+  const homes = isPostgresUrl(folder)
+    ? [`database ${placeText(folder).split('/').at(-1)}`]
+    : [path.resolve(folder), path.relative(path.dirname(keyFile), folder)]
   return withJournal(store, {
+    bookmarks: createBookmarks(homes, key && createCipher(key, 'bookmarks')),
     named: named && path.resolve(named),
     besideKey: isPostgresUrl(folder) ? undefined : `${path.resolve(keyFile)}.journal`,
     keyed: () => (isEncrypted(store) ? `${personal(store, '\0the secret of the journal')}` : undefined),
@@ -95,6 +105,17 @@ export function openDoubts(
     return heard.slice(0, heard.findLastIndex(({ said }) => said === 'found unpaid') + 1).map(({ source }) => source)
   })
   return doubts.filter(({ batch }) => !settled.includes(PAID_ELSEWHERE + batch))
+}
+
+/** Tells the approver how many unsent payments of an import the journal knows, or gives null. */
+export function describeDoubted(store: Store, number: number): string | null {
+  const journal = store.get('SELECT owed FROM journal_doubts LIMIT 1') && findJournal(store)
+  if (!journal) return null
+  let count = 0
+  for (const payment of findPayments(store, "state IN ('imported', 'approved')", number))
+    if (openDoubts(store, journal, payment).length > 0) count++
+  if (count === 0) return null
+  return `A deleted ledger or another copy of this one may have paid ${count} of these people for this purpose, so they are not paid again. See "After a restore" in docs/pay-sync.md`
 }
 
 export function holdPayment(store: Store, id: string, doubts: readonly Doubt[]): void {

@@ -1,6 +1,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { type ApprovalCheck, checkApproval } from '../approval.ts'
 import { moneyText } from '../currency.ts'
+import { describeDoubted } from '../journal/payments.ts'
 import { importOf } from '../ledger.ts'
 import { readSource } from '../lists/source.ts'
 import { listHeld } from '../owed/held.ts'
@@ -37,6 +38,7 @@ export function reviewImport(store: Store, number: number, at: string): Review {
     .filter(one => one.import === number).length
   const namesakes = findNamesakes(store, number)
   const warnings = [
+    describeDoubted(store, number),
     rate?.warning,
     findBatch(store, number)?.rounding,
     namesakes.length > 0 &&

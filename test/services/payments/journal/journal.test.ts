@@ -5,6 +5,7 @@ import { openBridgeJournal } from '@nexus/payments/journal/bridge'
 import { examineLedgerJournal } from '@nexus/payments/journal/doctor'
 import { restartJournal } from '@nexus/payments/journal/payments'
 import { openLedger, paymentsOf } from '@nexus/payments/ledger'
+import { reviewImport } from '@nexus/payments/review/review'
 import { send } from '@nexus/payments/send'
 import { silentLog } from '@nexus/runtime/log'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
@@ -52,6 +53,41 @@ describe('the journal of payments (INV-PAY-14)', () => {
       ['254712345021'],
       ['unknown', 'sent'],
     ])
+  })
+
+  function makeAnew() {
+    store.close()
+    rmSync(world.at('ledger'), { recursive: true })
+    store = open()
+  }
+
+  it('holds whom a deleted ledger paid, however often it is made anew, and leaves other ledgers of the key alone', () => {
+    const rows = ['A,0712345020,100,', 'B,0712345021,100,', 'C,0712345022,100,']
+    for (const n of [0, 1, 2]) {
+      approve(...rows.slice(0, n + 1))
+      if (n > 0) expect(reviewImport(store, 1, at).warnings.join()).to.include(`may have paid ${n} of these`)
+      expect(sentPhones()).to.deep.equal([`25471234502${n}`])
+      makeAnew()
+    }
+    store.close()
+    store = openLedger(world.at('practice'), { keyFile: world.at('key') })
+    approve(...rows)
+    expect(sentPhones()).to.have.length(3)
+  })
+
+  it('is found after a ledger in plain text was moved and deleted, and is missed while its disk is away', () => {
+    store.close()
+    store = openLedger(world.at('old'), { keyFile: world.at('key'), encryptIfNew: false, journal: world.at('disk') })
+    approve('A,0712345020,100,')
+    sentPhones()
+    rmSync(world.at('key.journal'), { recursive: true })
+    restore(world.at('old'))
+    renameSync(world.at('disk'), world.at('away'))
+    makeAnew()
+    approve('A,0712345020,100,')
+    expect(sentPhones).to.throw('all open amounts are unknown')
+    renameSync(world.at('away'), world.at('disk'))
+    expect([sentPhones(), states()]).to.deep.equal([[], ['unknown']])
   })
 
   it('holds a number that another copy paid under the ID of another list', () => {
