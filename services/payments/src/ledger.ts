@@ -24,7 +24,7 @@ import type { NameCheck, NameResult } from './name-check.ts'
 import { payoutsMigration } from './payouts/batches.ts'
 import { personal } from './personal.ts'
 import { ratesMigration } from './rates.ts'
-import { registerMigration } from './register/tables.ts'
+import { payeesMigration, registerMigration } from './register/tables.ts'
 import { replyChoicesMigration } from './replies/choice.ts'
 import { rulesMigration } from './rules/migration.ts'
 import { screeningsMigration } from './sanctions/tables.ts'
@@ -161,6 +161,7 @@ export const migrations = [
   registerMigration,
   payoutsMigration,
   cashStepsMigration,
+  payeesMigration,
 ]
 
 const FILE = 'payments.db'

@@ -4,6 +4,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals, moneyText } from './currency.ts'
 import { eachPayment, type ImportRow, importOf, nameBook, type Payment } from './ledger.ts'
 import { countNames, type NameResult } from './name-check.ts'
+import { readNewest } from './register/entries.ts'
 import { isOtherName as isOtherPerson } from './register/identity.ts'
 import { findUnusual } from './review/unusual.ts'
 import { maskAccount, personKey, plainText, targetKey } from './same-person.ts'
@@ -78,7 +79,8 @@ export function* listImport(
   columns = '*',
 ): Generator<Listed & { payment: Payment; urgency: number }> {
   const last = lastPayments(store, number)
-  const { currency } = importOf(store, number)
+  const { currency, approvedAt } = importOf(store, number)
+  const accounts = approvedAt === null ? readNewest(store) : undefined
   const isFull = view?.showsChangedNumbers === true
   const unusual = findUnusual(store, number).amounts
   for (const payment of eachPayment(store, number, { columns })) {
@@ -87,8 +89,8 @@ export function* listImport(
     let { change, urgency } = before
       ? compare(payment, currency, JSON.parse(before), isFull)
       : { change: last.size === 0 ? '' : 'new', urgency: 0 }
-    const registered = before ? undefined : view?.earlierNumbers?.get(person)
-    if (registered) {
+    const registered = before ? undefined : (view?.earlierNumbers?.get(person) ?? accounts?.get(personKey(person))?.to)
+    if (registered && registered !== destination) {
       change = `another number than ${isFull ? registered : maskAccount(registered)} before`
       urgency = Number.MAX_VALUE
     }

@@ -16,6 +16,7 @@ export const personalColumns: Record<string, readonly string[]> = {
   payment_answers: ['reason', 'receipt'],
   name_checks: ['name', 'destination', 'bank', 'found'],
   exclusions: ['person', 'name', 'reason'],
+  payees: ['entry'],
   held_rows: ['person'],
   rejections: ['reason'],
   screenings: ['subject', 'matches'],

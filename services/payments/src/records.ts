@@ -23,7 +23,7 @@ export interface Erased {
 
 /**
  * Erases payouts whose last import is older than `before`: names, numbers, amounts and answers. A payout goes as a whole, or people who got their money
- * could be paid again, and stays while the result of a payment is unknown. People with cover are in the vault, which age does not erase.
+ * could be paid again, and stays while the result of a payment is unknown. People with an account on chain stay: see `findExpired`.
  * @param keepsOwed also keeps payouts that still owe money
  */
 export function eraseBefore(store: Store, before: string, at: string, keepsOwed = false): Erased[] {

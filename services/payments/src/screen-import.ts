@@ -3,26 +3,15 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Row, Store } from '@nexus/runtime/sqlite'
 import { eachPayment, importOf, type Payment } from './ledger.ts'
-import { inTurns } from './name-check.ts'
-import { isCurrent } from './sanctions/decision.ts'
 import { carryHits, findEarlierHits } from './sanctions/earlier-hits.ts'
 import { listHits } from './sanctions/hits.ts'
-import { type DatedCheck, findDecision, keepCheck, lastCheck, unclearedHits } from './sanctions/records.ts'
+import { keepCheck, lastCheck, unclearedHits } from './sanctions/records.ts'
+import { type Standing, screenEach, standingOf } from './sanctions/screen.ts'
 import { notScreened, openScreening } from './screening.ts'
 import { holdBack } from './send.ts'
 
-/** `hit`: a person has yet to decide. `unknown`: the service gave no clear answer. */
-type Standing = 'clear' | 'hit' | 'cleared' | 'confirmed' | 'unknown' | 'unchecked'
-
 /** The people of an import by their standing, and why answers were unclear. */
 export type Screenings = Record<Standing, number> & { problems: string[] }
-
-const AT_ONCE = 64
-
-function standingOf(store: Store, payment: Payment, purpose: string, check: DatedCheck | undefined): Standing {
-  if (check?.result !== 'hit') return check?.result ?? 'unchecked'
-  return findDecision(store, payment, purpose, check)?.decision ?? 'hit'
-}
 
 /** What the ledger knows, without asking the service. */
 export function countScreened(store: Store, number: number): Screenings {
@@ -37,19 +26,8 @@ export function countScreened(store: Store, number: number): Screenings {
   return { ...counts, problems: [...problems] }
 }
 
-function* unsentBatches(store: Store, number: number): Generator<Payment[]> {
-  let batch: Payment[] = []
-  for (const payment of eachPayment(store, number)) {
-    if (payment.state === 'imported' || payment.state === 'approved') batch.push(payment)
-    if (batch.length < AT_ONCE) continue
-    yield batch
-    batch = []
-  }
-  yield batch
-}
-
 /**
- * Asks about each unsent payment that lacks a fresh answer. A hit is not asked again until a person has cleared it.
+ * Screens the unsent payments of an import.
  * @param file of the service; without one, only hits that the ledger has count
  * @returns those who may not be paid now
  */
@@ -59,35 +37,27 @@ async function screenUnsent(store: Store, number: number, file: string | undefin
   const earlier = isTrial ? findEarlierHits(store, number) : undefined
   const screening = file === undefined ? undefined : openScreening(file)
   const stopped: { payment: Payment; standing: Standing; problem: string }[] = []
-  const isDue = (payment: Payment, check: DatedCheck | undefined) => {
-    if (!check || check.result === 'unknown') return true
-    if (['hit', 'confirmed'].includes(standingOf(store, payment, purpose, check))) return false
-    return !isCurrent(check, screening?.service, Date.parse(at))
-  }
+  const unsent = eachPayment(store, number).filter(({ state }) => state === 'imported' || state === 'approved')
+  const screened = screenEach(store, unsent, {
+    purpose,
+    at,
+    screening,
+    findKnown: payment => earlier?.get(payment.id) ?? lastCheck(store, payment),
+    keep(asked) {
+      if (isTrial) return
+      store.atomically(() => {
+        for (const [payment, check] of asked) keepCheck(store, payment, purpose, check)
+      })
+    },
+  })
   let people = 0
   try {
-    for (const batch of unsentBatches(store, number)) {
-      const known = new Map(batch.map(payment => [payment, earlier?.get(payment.id) ?? lastCheck(store, payment)]))
-      const asked = new Map<Payment, DatedCheck>()
-      if (screening)
-        await inTurns(
-          batch.filter(payment => isDue(payment, known.get(payment))),
-          async payment =>
-            void asked.set(payment, { ...(await screening.ask({ ...payment, to: payment.destination })), at }),
-        )
-      if (!isTrial)
-        store.atomically(() => {
-          for (const [payment, check] of asked) keepCheck(store, payment, purpose, check)
-        })
-      people += batch.length
-      for (const payment of batch) {
-        const check = asked.get(payment) ?? known.get(payment)
-        const standing = standingOf(store, payment, purpose, check)
-        const isStopped = screening
-          ? standing !== 'clear' && standing !== 'cleared'
-          : standing === 'hit' || standing === 'confirmed'
-        if (isStopped) stopped.push({ payment, standing, problem: check?.problem ?? '' })
-      }
+    for await (const { payee: payment, check, standing } of screened) {
+      people++
+      const isStopped = screening
+        ? standing !== 'clear' && standing !== 'cleared'
+        : standing === 'hit' || standing === 'confirmed'
+      if (isStopped) stopped.push({ payment, standing, problem: check?.problem ?? '' })
     }
   } finally {
     screening?.close()

@@ -9,7 +9,7 @@ import { sendCalls } from '@nexus/cover/onchain/send-calls'
 import { createSafe } from '@nexus/governance/create-safe'
 import { safeContracts } from '@nexus/governance/establish'
 import { buyCover, collect, createOffers, deposit, openPool, settleCover } from '@nexus/lib/actions'
-import { anchorReading, skipTo, skipToFinality } from '@nexus/lib/testing'
+import { anchorReading, mintTokens, skipTo, skipToFinality } from '@nexus/lib/testing'
 import { aepIdOf, proverOf, reportOf } from '@nexus/payments/fiat-bridge/answers'
 import { depositCalls, ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
@@ -23,9 +23,12 @@ import { followOrders } from '@nexus/payments/payouts/follow'
 import { listMessages } from '@nexus/payments/payouts/messages'
 import { readPeople } from '@nexus/payments/people'
 import { shareChecks } from '@nexus/payments/register/checks'
+import { eachEntry } from '@nexus/payments/register/entries'
 import { eraseFromRegister } from '@nexus/payments/register/erase'
+import { findExpired } from '@nexus/payments/register/expired'
 import { listPayees } from '@nexus/payments/register/payees'
 import { decidePayee, screenPayees } from '@nexus/payments/register/screen'
+import { syncRegister } from '@nexus/payments/register/sync'
 import { decideHit, listHits } from '@nexus/payments/sanctions/hits'
 import { screenImport } from '@nexus/payments/screen-import'
 import { openScreening } from '@nexus/payments/screening'
@@ -211,7 +214,7 @@ describe('lists, commands and the desk', () => {
     const first = open()
     for (const { name, to, bank } of stored) keepName(first, { name, destination: to, bank }, nameCheck)
     first.close()
-    for (const fatal of ['INSERT INTO payments', 'INSERT INTO screening_decisions', 'vault']) {
+    for (const fatal of ['INSERT INTO payees', 'INSERT INTO screening_decisions', 'INSERT INTO payments', 'vault']) {
       const job = JSON.stringify({ ...place, url, manifest: w.manifest, files: own.files, fatal })
       const child = spawn(process.execPath, [path.join(import.meta.dirname, 'take-in-killed.ts'), job], {
         stdio: 'inherit',
@@ -222,6 +225,8 @@ describe('lists, commands and the desk', () => {
     closing.push(ledger.close)
     await followOrders({ store: ledger, vault, network: w.network }, now())
     await shareChecks(ledger, vault)
+    await syncRegister(ledger, vault)
+    expect([...eachEntry(ledger)]).to.have.deep.members(vault.all())
     expect(paymentsOf(ledger, 1)).to.deep.equal(paymentsOf(store, 1))
     expect(balances(ledger)[0]).to.include({ owed: 390_000n, inFlight: 390_000n })
     expect(ledger.all('SELECT decision FROM screening_decisions').flatMap(Object.values)).to.have.members([
@@ -275,7 +280,7 @@ describe('lists, commands and the desk', () => {
     expect(await orders()).to.have.length(3)
   })
 
-  it('text each person once, under `automatic` with trigger, reading and amount (long)', async () => {
+  it('text each person once, under `automatic` with trigger, reading and amount, and erase her once nothing can come (long)', async () => {
     const { client, manifest, network, terms } = w
     const { store, vault, people, settings, file, signBatch, orders, fiat } = await start()
     const data = readFileSync('node_modules/vega-datasets/data/seattle-weather.csv', 'utf8')
@@ -294,6 +299,10 @@ describe('lists, commands and the desk', () => {
     await skipTo(client, { time: pool.startsAt })
     const holder = people[0]?.account
     const { coverId } = await buyCover(client, { manifest, poolId, holder, sumInsuredAssets: 90_000_000n })
+    const kept = async (more = {}) =>
+      (await findExpired(network, vault, { ...terms, before: now(), listed: new Set(), ...more })).kept
+    expect(await kept()).to.include({ covered: 1, owed: 2 })
+    expect(await kept({ approver: terms.provider })).to.include({ untraced: 3 })
     await anchorReading(client, { manifest, coverId, value: '12.5' })
     await settleCover(client, { manifest, coverId })
     await collect(client, { manifest, coverId, owner: holder })
@@ -329,6 +338,7 @@ describe('lists, commands and the desk', () => {
       await writeContract(client, { ...at, functionName: 'answer', args: [order, proverOf(answers)(orderId)] })
     }
     await pay('001')
+    expect(await kept()).to.include({ recent: 1, owed: 2 })
     await desk.background.run()
     await pay('002')
     // The command does not know of the desk's ledger.
@@ -345,5 +355,15 @@ describe('lists, commands and the desk', () => {
       .and.not.contain('Measured')
     expect(countTexts(store, 1)).to.include({ sent: 3, waiting: 0 })
     expect(desk.errors).to.deep.equal([])
+
+    await skipTo(client, { time: '2017-01-01' })
+    await mintTokens(client, { manifest, to: people[1]?.account ?? '0x', assets: 1_000_000n })
+    writeFileSync(file('accounts.csv'), `account,weight\n${people[2]?.account},1`)
+    const erase = `erase --older-than 0m --initiator ${terms.initiator} --approver ${terms.approver} --rpc ${url} --manifest manifest.json`
+    expect(await fiat(`${erase} --list accounts.csv`)).to.contain(
+      'Erased 1 person\nKept: 1 with cover, 1 with money owed',
+    )
+    await desk.background.run()
+    expect([...eachEntry(store)].map(({ person }) => person)).to.have.members(['002', '003'])
   })
 })

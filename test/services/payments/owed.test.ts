@@ -3,7 +3,7 @@ import { requireLists } from '@nexus/payments/cash/office'
 import { addList, makeReport, pay as payCash, scan } from '@nexus/payments/cash/phone'
 import { voucherSlips } from '@nexus/payments/cash/vouchers'
 import { importList, type ListRequest } from '@nexus/payments/import-list'
-import { countStates, openLedger, paymentsOf } from '@nexus/payments/ledger'
+import { countStates, paymentsOf } from '@nexus/payments/ledger'
 import { overviewOf } from '@nexus/payments/listing'
 import { balances, balanceText } from '@nexus/payments/owed/balances'
 import { readMembers } from '@nexus/payments/premiums/members'
@@ -20,6 +20,7 @@ import { expect } from 'chai'
 import { workbook } from '../../support/list-cases.ts'
 import { phones } from './cash/world.ts'
 import { openDesk } from './desk-world.ts'
+import { describeLedgers } from './ledgers.ts'
 
 const at = '2026-05-04T12:00:00.000Z'
 const HEADER = 'id,name,phone,amount'
@@ -27,10 +28,10 @@ const ANN = '1,Ann Moraa,0712345021,900'
 const BEN = '2,Ben Kiptoo,0712345022,900'
 const ZED = '1,Zed Barasa,0733000090,900'
 
-describe('amounts owed', () => {
+describeLedgers('amounts owed', newLedger => {
   let store: Store
   beforeEach(() => {
-    store = openLedger(null)
+    store = newLedger()
   })
   afterEach(() => store.close())
 
@@ -266,12 +267,15 @@ describe('amounts owed', () => {
       return { officer, approver: await desk.logIn('Peter', 'approver'), upload }
     }
 
+    /** In PostgreSQL, checking a list skips numbers. */
+    const number = () => Number(store.get('SELECT min(number) AS number FROM imports')?.['number'])
+
     it('keeps a person out of the next export, until an officer includes her', async () => {
       const { officer, approver, upload } = await open('mobile-money')
       await upload(ANN, BEN)
       await officer.post('/lists/1/row', { row: '2', column: 'out' })
       await officer.post('/lists/1/submit')
-      await approver.post('/approve/1')
+      await approver.post(`/approve/${number()}`)
       expect((await upload(BEN, ANN)).body)
         .to.contain('Left out by Olive')
         .and.contain('Nobody in this list')
@@ -286,24 +290,26 @@ describe('amounts owed', () => {
       const cell = { cell: 'North', reason: 'flood', payer: 'Relief', ask: '0800' }
       await upload(ANN)
       await officer.post('/lists/1/submit')
-      await approver.post('/approve/1')
-      await officer.upload('/imports/1/cash/cell', 'phone.json', JSON.stringify(phone.enrolment), cell)
-      await officer.post('/imports/1/cash/issue', { expires: new Date(Date.now() + 9e8).toISOString().slice(0, 10) })
-      expect((await officer.post('/imports/1/cash/list', cell)).body).to.match(/^age-encryption/)
-      expect((await officer.post('/imports/1/cash/vouchers', cell)).body).to.contain('900 KES')
-      const issued = requireLists(store, 1)[0] ?? expect.fail()
+      await approver.post(`/approve/${number()}`)
+      await officer.upload(`/imports/${number()}/cash/cell`, 'phone.json', JSON.stringify(phone.enrolment), cell)
+      await officer.post(`/imports/${number()}/cash/issue`, {
+        expires: new Date(Date.now() + 9e8).toISOString().slice(0, 10),
+      })
+      expect((await officer.post(`/imports/${number()}/cash/list`, cell)).body).to.match(/^age-encryption/)
+      expect((await officer.post(`/imports/${number()}/cash/vouchers`, cell)).body).to.contain('900 KES')
+      const issued = requireLists(store, number())[0] ?? expect.fail()
       const book = addList(phone, issued.list)
-      expect((await approver.post('/imports/1/cash/release', cell)).statusCode).to.equal(409)
-      await officer.post('/imports/1/cash/request', cell)
+      expect((await approver.post(`/imports/${number()}/cash/release`, cell)).statusCode).to.equal(409)
+      await officer.post(`/imports/${number()}/cash/request`, cell)
       expect((await approver.get('/')).body).to.contain('Cash to release')
       scan(
         phone,
-        /<code>(.*?)</.exec((await approver.post('/imports/1/cash/release', cell)).body)?.[1] ?? '',
+        /<code>(.*?)</.exec((await approver.post(`/imports/${number()}/cash/release`, cell)).body)?.[1] ?? '',
         Date.now(),
       )
       payCash(phone, voucherSlips(store, issued, cell)[0]?.code ?? '', Date.now())
-      await officer.upload('/imports/1/cash/report', 'report.json', JSON.stringify(makeReport(phone, book)))
-      expect(countStates(store, 1)).to.deep.equal({ paid: 1 })
+      await officer.upload(`/imports/${number()}/cash/report`, 'report.json', JSON.stringify(makeReport(phone, book)))
+      expect(countStates(store, number())).to.deep.equal({ paid: 1 })
     })
   })
 })

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import {
@@ -9,16 +9,21 @@ import {
   signOrders,
   stateExchangeRate,
 } from '@nexus/lib/payments'
+import { mintTokens } from '@nexus/lib/testing'
 import { readSettings } from '@nexus/payments/desk/settings'
 import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
-import { openLedger, paymentsOf } from '@nexus/payments/ledger'
+import { paymentsOf } from '@nexus/payments/ledger'
 import { balances } from '@nexus/payments/owed/balances'
+import { listOrders, requireBatch } from '@nexus/payments/payouts/batches'
 import { followOrders } from '@nexus/payments/payouts/follow'
 import { preparePayouts } from '@nexus/payments/payouts/prepare'
 import { erasePayouts } from '@nexus/payments/payouts/record'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
+import { eraseFromRegister } from '@nexus/payments/register/erase'
+import { exclude } from '@nexus/payments/register/exclusions'
+import { readHistory } from '@nexus/payments/register/history'
 import { listPayees } from '@nexus/payments/register/payees'
 import { reviewImport } from '@nexus/payments/review/review'
 import { send } from '@nexus/payments/send'
@@ -27,13 +32,14 @@ import { expect } from 'chai'
 import { mnemonicToAccount } from 'viem/accounts'
 import { writeContract } from 'viem/actions'
 import { openDesk } from './desk-world.ts'
+import { describeLedgers } from './ledgers.ts'
 import { startPayouts } from './payouts-world.ts'
 import { programme } from './programme-world.ts'
 
 const THREE = ['1,Ann Moraa,0712345021', '2,Ben Kiptoo,0712345022', '3,Cara Njeri,0712345023']
 const now = () => new Date().toISOString()
 
-describe('payouts on chain', () => {
+describeLedgers('payouts on chain', newLedger => {
   let w: Awaited<ReturnType<typeof startPayouts>>
   const closing: (() => Promise<void>)[] = []
   before(async () => {
@@ -48,7 +54,7 @@ describe('payouts on chain', () => {
   async function start(hasAccount = true) {
     const p = w.newProgramme(hasAccount)
     await p.register(THREE, 10)
-    const store = openLedger(null)
+    const store = newLedger()
     programme(store).rate('1 USD = 129.50 KES', now().slice(0, 10))
     const desk = openDesk(store, p.settings)
     closing.push(() => desk.server.close().then(store.close))
@@ -73,6 +79,55 @@ describe('payouts on chain', () => {
     }
     expect(await warnings('129.499999')).to.contain('leave 2.97 KES unpaid')
     expect(await warnings('129.50')).to.equal('')
+  })
+
+  it('pay a buyer the shilling that only the rounding of a pool takes, and any other rest with her next payout', async () => {
+    const { store, own, register, approve, desk } = await start()
+    const { people } = await register(['4,Dan Ouma,0712345024', '5,Eve Auma,0712345025'])
+    const vault = own.open()
+    for (const entry of vault.all().slice(3)) await vault.add({ ...entry, saleRate: '129.50 KES' })
+    const give = (n: number, assets: bigint) =>
+      mintTokens(w.client, { manifest: w.manifest, to: people[n]?.account ?? '0x', assets })
+    const order = async () => {
+      const number = await preparePayouts(
+        { store, vault, network: w.network },
+        { ...w.terms, wholeUnits: true },
+        { rate: '129.50', by: 'Olive', at: now() },
+      )
+      return listOrders(store, number).map(({ order }) => [order.amount, order.assets])
+    }
+    // 2,000 / 129.5 = 15.4440154…, and 1,999 / 129.5 = 15.4362934…
+    await give(0, 15_444_015n)
+    await give(1, 15_444_013n)
+    expect(await order()).to.deep.include.members([
+      [200_000n, 15_444_015n],
+      [199_900n, 15_436_294n],
+    ])
+    expect(reviewImport(store, 1, now()).warnings.join()).to.contain('leave 0.99 KES unpaid')
+    await approve(1)
+    await desk.background.run()
+    await give(1, 1_000_000n)
+    expect((await order()).map(([amount]) => amount)).to.deep.equal([13_000n])
+  })
+
+  it('reach the people of a lost vault, but nobody who was erased or left out', async () => {
+    const { store, own, desk, prepare } = await start()
+    eraseFromRegister(store, own.open(), { person: '2', isTrial: false, scrub() {} })
+    exclude(store, { person: '3', reason: 'moved away', by: 'Olive', at: now() })
+    rmSync(own.files.folder, { recursive: true })
+    expect(readHistory(store, undefined, '1')[0]).to.include({ name: 'Ann Moraa' })
+    await desk.background.run()
+    await prepare()
+    expect(paymentsOf(store, 1).map(({ name }) => name)).to.deep.equal(['Ann Moraa'])
+    expect(
+      own
+        .open()
+        .all()
+        .map(({ person, isExcluded }) => [person, isExcluded]),
+    ).to.have.deep.members([
+      ['1', undefined],
+      ['3', true],
+    ])
   })
 
   it('appear by themselves, and leave only by one signature of each officer', async () => {
@@ -136,7 +191,7 @@ describe('payouts on chain', () => {
     await prepare()
     await approve(2)
     await desk.background.run()
-    const other = openLedger(null)
+    const other = newLedger()
     for (const ledger of [store, other, other]) {
       await followOrders({ store: ledger, vault: own.open(), network: w.network }, now())
       expect(balances(ledger)[0]).to.include({ owed: 388_500n, inFlight: 388_500n })
@@ -150,7 +205,7 @@ describe('payouts on chain', () => {
     it(`go from the approver's wallet, with a signature for each ${signsOnce ? 'batch' : 'order'}`, async () => {
       const { store, approver, prepare, approve, orders } = await start(false)
       await prepare()
-      store.run("UPDATE payout_batches SET terms = json_set(terms, '$.signsOnce', json(?))", `${signsOnce}`)
+      store.run('UPDATE payout_batches SET terms = ?', JSON.stringify({ ...requireBatch(store, 1), signsOnce }))
       expect(await approve(1)).to.contain('Send from your wallet')
       expect(await prepare()).to.contain('Nobody can get an order')
       await w.useWallet(approver, 1, 'open')

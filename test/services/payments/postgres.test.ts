@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
+import { restartJournal } from '@nexus/payments/journal/payments'
 import { migrations, openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { checkLimits } from '@nexus/payments/limits'
 import { eraseBefore, exportRows } from '@nexus/payments/records'
@@ -109,6 +110,26 @@ describe('payments in PostgreSQL', () => {
       connected.close()
       tables.close()
     }
+  })
+
+  it('are held after the database is dropped and made anew, and once the journal is lost (INV-PAY-14)', () => {
+    const server = openPostgres(database.url, 'public', [])
+    const url = Object.assign(new URL(database.url), { pathname: 'dropped' }).href
+    const options = { keyFile: path.join(folder, 'dropped.key'), journal: path.join(folder, 'journal') }
+    const people = ['A,0733000001,100', 'B,0733000002,100']
+    for (const states of [['sent'], ['unknown', 'sent']]) {
+      server.run('DROP DATABASE IF EXISTS dropped WITH (FORCE)')
+      server.run('CREATE DATABASE dropped')
+      const store = openLedger(url, options)
+      const number = programme(store).pay(people.slice(0, states.length))
+      expect(paymentsOf(store, number).map(({ state }) => state)).to.deep.equal(states)
+      store.close()
+    }
+    server.close()
+    rmSync(options.journal, { recursive: true })
+    const store = openLedger(url, options)
+    expect(restartJournal(store)).to.equal(2)
+    store.close()
   })
 
   it('are matched by phone and reported to a donor', () => {

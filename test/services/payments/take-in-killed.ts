@@ -1,9 +1,11 @@
 /** Takes a vault and its orders into a ledger, and dies by SIGKILL right after the second write of one kind. */
+
 import { connect } from '@nexus/lib/connect'
 import { openVault } from '@nexus/payments/fiat-bridge/vault'
 import { openLedger } from '@nexus/payments/ledger'
 import { followOrders } from '@nexus/payments/payouts/follow'
 import { shareChecks } from '@nexus/payments/register/checks'
+import { syncRegister } from '@nexus/payments/register/sync'
 import { createClient, http } from 'viem'
 
 const { url, manifest, files, ledger, keyFile, fatal } = JSON.parse(process.argv[2] ?? '')
@@ -22,5 +24,6 @@ store.run = (sql, ...values) => {
 const { keepName } = vault
 vault.keepName = (payee, found) => keepName(payee, found).then(() => count('vault'))
 const network = await connect(createClient({ transport: http(url) }), manifest)
+await syncRegister(store, vault)
 await followOrders({ store, vault, network }, new Date().toISOString())
 await shareChecks(store, vault)

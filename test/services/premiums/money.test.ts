@@ -28,6 +28,7 @@ import {
   type SaleState,
   salesMigration,
 } from '../../../services/payments/src/premiums/sales.ts'
+import { isSubsidyOpen, openSubsidyMigration } from '../../../services/payments/src/premiums/subsidy.ts'
 import { startPostgres } from '../../support/postgres.ts'
 import { seededRandom } from '../../support/power-cut/random.ts'
 import { openBackups } from '../payments/journal/disk.ts'
@@ -175,6 +176,20 @@ describe('premiums at pawaPay', () => {
       const covers = bought.filter(id => id === `S${ending}`)
       expect(covers.length + refunds.length, `${ending}`).to.be.at.most(premium > 0 ? 1 : 0)
     }
+  })
+
+  it('keep sponsored offers in the shop of a seller from an earlier release, until it says otherwise', () => {
+    const isOpen = (endings: number[], config: object) => {
+      const store = openStore(':memory:', [salesMigration])
+      askFor(endings, store)
+      for (const sql of openSubsidyMigration.split(';')) store.run(sql)
+      const found = isSubsidyOpen({ store, config } as SellerDeps) // it reads two settings
+      store.close()
+      return found
+    }
+    const configs = [{}, { shop: { sponsored: true } }, { shop: { sponsored: false } }, { maxSubsidised: '1' }]
+    expect(configs.map(config => isOpen([50], config))).to.deep.equal([true, true, false, false])
+    expect(configs.map(config => isOpen([], config))).to.deep.equal([false, true, false, false])
   })
 
   it('count as paid only when two reports agree on the price, and go back whole, once', async () => {

@@ -1,11 +1,13 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { deposit, fundSubsidy, getCover, openPool, withdrawSubsidy } from '@nexus/lib/actions'
+import { openVault } from '@nexus/payments/fiat-bridge/vault'
 import { accounts } from '@nexus/practice/local/accounts'
 import { until } from '@nexus/practice/local/poll'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { type Hex, keccak256, parseEther, parseTransaction } from 'viem'
+import { startPostgres, type TestDatabase } from '../../support/postgres.ts'
 import { eventually, getJson, WITHIN_MS } from '../../support/process.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms, poolHelpers } from '../lib/pool-fixtures.ts'
@@ -23,6 +25,7 @@ describe('premiums by mobile money (long)', () => {
   let world: RecordsWorld
   let helpers: ReturnType<typeof poolHelpers>
   let poolId: Hex
+  let districts: { poolId: Hex; coverIds: Hex[] }
   let maize: Hex
   let beans: Hex
   let millet: Hex
@@ -93,6 +96,23 @@ describe('premiums by mobile money (long)', () => {
     ;[maize = '0x', beans = '0x', millet = '0x', sponsored = '0x'] = opened.coverIds
     await deposit(client, { manifest, poolId, assets: CAPITAL })
     await fundSubsidy(client, { manifest, coverId: sponsored, seller: seller.address, assets: 100n * USD })
+    const inPlace = (dataset: string) => {
+      const one = offer('2018-02-01', '2018-02-11')
+      one.terms.feed.source.dataset = dataset
+      return one
+    }
+    districts = await openPool(client, {
+      manifest,
+      allowUnmeasured: true,
+      pool: {
+        sources: { siaya: null, 'homa-bay': null },
+        asset: 'nxUSD',
+        startsAt: seconds('2018-01-01'),
+        complaintBond: 0n,
+        offers: [inPlace('siaya'), inPlace('homa-bay')],
+      },
+    })
+    await deposit(client, { manifest, poolId: districts.poolId, assets: 10_000n * USD })
     await pools.approve()
     await world.clock.moveTo(seconds('2018-01-02'))
   })
@@ -184,6 +204,97 @@ describe('premiums by mobile money (long)', () => {
       if (isDeep) console.log(`      ${JSON.stringify(seen)}`)
       expect(seen.kills).to.be.above(0)
       expect(seen.emptyWallet).to.be.above(0)
+    })
+  })
+
+  describe('for a whole pool, from a bridge in PostgreSQL', () => {
+    let fork: Fork
+    let database: TestDatabase
+    before(async () => {
+      ;[fork, database] = await Promise.all([forkChain(world), startPostgres()])
+      await giveGas(seller.address, fork)
+      await poolsOn(fork.rpc, world).mint(seller.address, 10_000n * USD)
+      shop = await openSeller(world, {
+        name: 'districts',
+        rpcUrl: fork.url,
+        offers: [
+          { pool: districts.poolId, name: 'Maize', rate: '125' },
+          { cover: sponsored, name: 'Sorghum', rate: '125' },
+        ],
+        shop: {},
+        databaseUrl: database.url,
+        more: { ussd: { secretFile: 'ussd.secret', languages: ['en'] } },
+      })
+      shop.write('ussd.secret', 'the-secret-of-the-test')
+      await shop.start()
+    })
+    after(async () => {
+      await shop.close()
+      await Promise.all([fork.close(), database.stop()])
+    })
+
+    it('insure each member in her district, and nobody again whose district is corrected (INV-PREM-4)', async () => {
+      const sell = async (...rows: string[]) => {
+        shop.write('members.csv', ['id,phone,amount,district', ...rows].join('\n'))
+        const { stdout, stderr } = await shop.sell('--list', 'members.csv', '--paid-by', 'Coop')
+        return stdout + stderr
+      }
+      expect(await sell('1,0712000150,1000,SIAYA', '2,0712000250,2000,Homa Bay', '3,0712000350,3000,Busia')).to.match(
+        /^2 people to be insured.*row 4: no offer is for this place: use one of siaya, homa-bay/s,
+      )
+      expect(await sell('1,0712000150,1000,Homa Bay', '3,0712000350,3000,Siaya')).to.match(
+        /^1 person to be insured.*still insured: 2\nrow 2: this ID or number has a cover for siaya/s,
+      )
+      for (const n of [1, 3]) expect(await textTo(`254712000${n}50`)).to.include('Maize, siaya is insured')
+      await textTo('254712000250')
+      const bought = await Promise.all(districts.coverIds.map(poolsOn(fork.rpc, world).purchases))
+      expect(
+        bought.map(some => some.map(({ coverAssets }) => Number(coverAssets / USD)).sort((a, b) => a - b)),
+      ).to.deep.equal([[8, 24], [16]])
+    })
+
+    it("spend a sponsor's budget on no stranger, and sell to nobody who is left out (INV-PREM-6)", async () => {
+      const listing = await getJson<{ offers: { cover: Hex }[] }>(`${shop.url()}/shop/offers`)
+      expect(listing?.offers.map(({ cover }) => cover)).to.deep.equal(districts.coverIds)
+      const order = {
+        cover: sponsored,
+        phone: '0712000950',
+        sumAmount: '1000000',
+        priceAmount: '20000',
+        language: 'en',
+        ticket: `0x${'1'.repeat(32)}`,
+      }
+      const answer = await fetch(`${shop.url()}/shop/orders`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify(order),
+      })
+      expect(await answer.json()).to.deep.equal({ kind: 'refused', reason: 'closed' })
+      const vault = openVault(shop.file('.nexus/payees'), shop.file('.nexus/payees.key'))
+      for (const entry of vault.entries('2')) await vault.copy({ ...entry, isExcluded: true })
+      expect((await sellTo('2', '0712000250', sponsored)).stdout).to.include('the register leaves this person out')
+    })
+
+    it('show the districts and her payments by USSD, and answer a complaint', async () => {
+      async function dial(...keys: string[]): Promise<string> {
+        let screen = ''
+        for (let n = 0; n <= keys.length; n++) {
+          const body = new URLSearchParams({
+            sessionId: `${keys[0]}`,
+            phoneNumber: '+254712000150',
+            text: keys.slice(0, n).join('*'),
+          })
+          screen = await (await fetch(`${shop.url()}/ussd/the-secret-of-the-test`, { method: 'POST', body })).text()
+        }
+        return screen
+      }
+      expect(await dial('1')).to.match(/1 Maize, siaya\n2 Maize, homa-bay$/)
+      expect(await dial('3')).to.include('no payments')
+      const [reference = ''] = (await dial('4', 'Wrong district')).match(/C\d{7}/) ?? expect.fail()
+      await shop.ask('sales', '--complaint', reference, '--answer', 'We will call', '--by', 'Olive')
+      await eventually('the answer', async () => shop.texts().find(({ text }) => text.includes('We will call')))
+      expect(existsSync(shop.file('bridge.db'))).to.equal(false)
+      expect(readFileSync(shop.file('bridge.log'), 'utf8').match(/^.*failed.*$/gm)).to.equal(null)
     })
   })
 
@@ -325,13 +436,13 @@ describe('premiums by mobile money (long)', () => {
 
       const terms = ['--approver', manager.address, '--provider', seller.address, '--template', 'pawapay']
       const order = ['fiat', 'order', ...terms, '--rate', '129.50', '--out', 'orders.json']
-      expect(await send('OFFICER_KEY', ...order, '--whole-units', '--dry-run')).to.match(/^2 people, 8,006 KES/)
+      expect(await send('OFFICER_KEY', ...order, '--whole-units', '--dry-run')).to.match(/^2 people, 8,007 KES/)
       await send('OFFICER_KEY', ...order)
       await send('MANAGER_KEY', 'fiat', 'approve', 'orders.json', '--yes')
       await eventually('both payouts', async () => shop.pawapay.payouts.size === 2 || undefined)
       expect(shop.movesOn(akinyi)).to.deep.equal([-50_100, 750_750])
-      // The pool and the order each round down, and less than a cent stays in her account.
-      expect(shop.movesOn(baraka)).to.deep.equal([-50_000, 49_999])
+      // The pool rounds her refund down by a base unit, which the provider bears.
+      expect(shop.movesOn(baraka)).to.deep.equal([-50_000, 50_000])
     })
 
     it('keep names and numbers out of the chain, the database and the log', async () => {

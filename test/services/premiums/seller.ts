@@ -51,17 +51,19 @@ export function poolsOn(rpc: LocalRpc, { manifest }: RecordsWorld) {
 interface SellerOptions {
   name: string
   rpcUrl: string
-  offers: { cover: Hex; name: string; rate: string }[]
+  offers: { cover?: Hex; pool?: Hex; name?: string; rate: string }[]
   times?: { confirmMs?: number; buyMs?: number; lateMs?: number }
   /** Further settings of `premiums`. */
   more?: object
   shop?: { maxOrdersPerHour?: number }
+  /** In place of the file `bridge.db`. */
+  databaseUrl?: string
 }
 
 /** A seller's bridge as a process of its own, with pawaPay's sandbox and a gateway for SMS. */
 export async function openSeller(
   world: Pick<RecordsWorld, 'file' | 'manifest' | 'manifestFile'>,
-  { name, rpcUrl, offers, times, shop, more }: SellerOptions,
+  { name, rpcUrl, offers, times, shop, more, databaseUrl }: SellerOptions,
 ) {
   const folder = world.file(name)
   const file = (name: string) => path.join(folder, name)
@@ -88,6 +90,7 @@ export async function openSeller(
     chain: { chainId, rpcUrls: [rpcUrl], fiatOrders, registry, fromBlock, confirmations: 1, pollMs: 300 },
     listen: { port: 0 },
     databaseFile: 'bridge.db',
+    ...(databaseUrl && { journal: 'journal' }),
     transactions: { rebroadcastMs: 300 },
     payments: { template: 'pawapay', folder: 'payments', connection: 'pawapay.json' },
     vault: { folder: '.nexus/payees', keyFile: '.nexus/payees.key' },
@@ -145,7 +148,11 @@ export async function openSeller(
     url: () => url,
     async start(): Promise<void> {
       const args = [exitWithParent, cli, 'fiat', 'bridge', '--config', 'bridge.json', '--json']
-      const started = spawn(process.execPath, args, { cwd: folder, env, stdio: 'pipe' })
+      const started = spawn(process.execPath, args, {
+        cwd: folder,
+        env: { ...env, DATABASE_URL: databaseUrl },
+        stdio: 'pipe',
+      })
       child = started
       started.stderr.on('data', text => appendFileSync(file('bridge.log'), text))
       let printed = ''

@@ -21,7 +21,7 @@ import { readJson, requireAbsent } from '../shared/files.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import { vaultOptions } from './fields.ts'
-import { type Known, vaultOf, withProgramme } from './shared.ts'
+import { type Known, openRegister, withProgramme } from './shared.ts'
 
 const MAX_SHOWN = 20
 
@@ -86,7 +86,7 @@ export const approve = transaction({
     const { file: name, people } = input
     if (people) await requireAbsent(people)
     const file = readOrderFile(name, await readJson(name))
-    const vault = vaultOf(input)
+    const vault = await openRegister(input)
     const { network, account } = deps
     const { calls, orders: open } = await planApproval(network, { name, file, approver: account.address, vault })
     const [first] = open

@@ -3,13 +3,13 @@ import { askNames } from '@nexus/payments/name-check'
 import { shareChecks } from '@nexus/payments/register/checks'
 import { tellNames } from '../pay/check.ts'
 import { requireAbsent } from '../shared/files.ts'
-import { newestOf, type VaultOptions, vaultOf, withChecksLedger } from './shared.ts'
+import { newestOf, openRegister, type VaultOptions, withChecksLedger } from './shared.ts'
 
 /** Asks a bank for the names of the people in the vault. Who was answered clearly is not asked again. */
 export async function checkPayees(
   options: VaultOptions & { connection: string; out?: string; ledger?: string; json?: true },
 ): Promise<void> {
-  const vault = vaultOf(options)
+  const vault = await openRegister(options)
   if (options.out) await requireAbsent(options.out)
   const connection = readConnection(options.connection)
   const read = async () => {

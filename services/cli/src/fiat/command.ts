@@ -7,9 +7,17 @@ import { lookOptions } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
 import { approve } from './approve.ts'
 import { checkPayees } from './check.ts'
-import { erasePerson, exportPerson } from './data.ts'
+import { eraseExpired, erasePerson, exportPerson } from './data.ts'
 import { deposit, withdraw } from './deposit.ts'
-import { importOptions, orderOptions, salesOptions, sellOptions, smsOptions, vaultOptions } from './fields.ts'
+import {
+  eraseOptions,
+  importOptions,
+  orderOptions,
+  salesOptions,
+  sellOptions,
+  smsOptions,
+  vaultOptions,
+} from './fields.ts'
 import { importPayees } from './import.ts'
 import { signOrders } from './order.ts'
 import { checkReceipt } from './receipt.ts'
@@ -17,6 +25,7 @@ import { reconcileBridge } from './reconcile.ts'
 import { apply, recover, unpaid } from './recover.ts'
 import { screenVault } from './screen.ts'
 import { sell, showSales } from './sell.ts'
+import { openRegister } from './shared.ts'
 import { show } from './show.ts'
 import { sendSms } from './sms.ts'
 
@@ -130,14 +139,13 @@ const commands = {
     description:
       'Erase a person from the vault. Payments that were not sent yet then go back, so wait until all are paid.',
     example: 'R-1 --dry-run',
-    args: { id: personArgument },
-    options: {
-      dryRun: flag('Show what would happen, but erase nothing'),
-      ledger: ledgerOptions.ledger,
-      ...vaultOptions,
-      ...jsonOption,
+    args: { id: optional('id', 'ID of the person in the spreadsheet') },
+    options: eraseOptions,
+    async run({ id, ...options }) {
+      if (id === undefined) return eraseExpired(options)
+      await openRegister(options) // an older vault can lack some of her entries
+      erasePerson(id, options)
     },
-    run: ({ id, ...options }) => erasePerson(id, options),
   }),
   deposit,
   withdraw,

@@ -1,10 +1,16 @@
 import { inputError } from '@nexus/kit/errors'
 import { scrub } from '@nexus/payments/encryption/convert'
-import { eraseFromRegister } from '@nexus/payments/register/erase'
-import { count, folderOf, lines, using, writePrivate } from '../pay/shared.ts'
-import { requireAbsent } from '../shared/files.ts'
+import { eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
+import { findExpired } from '@nexus/payments/register/expired'
+import { readCutOff } from '../pay/records.ts'
+import { count, folderOf, lines, MAX_BYTES, people, using, writePrivate } from '../pay/shared.ts'
+import type { Input } from '../shared/fields.ts'
+import { readBytes, requireAbsent } from '../shared/files.ts'
+import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
-import { openProgramme, type VaultOptions, vaultOf } from './shared.ts'
+import { parseAddress } from '../shared/suite.ts'
+import type { eraseOptions } from './fields.ts'
+import { openProgramme, openRegister, type VaultOptions, vaultOf } from './shared.ts'
 
 const unknown = (person: string) =>
   inputError('no-such-person', 'the vault has nobody with this ID: use the ID of the spreadsheet', {
@@ -30,10 +36,8 @@ export async function exportPerson(
 }
 
 /** Removes all that the vault knows of a person. */
-export function erasePerson(
-  person: string,
-  options: VaultOptions & { dryRun?: true; ledger?: string; json?: true },
-): void {
+export function erasePerson(person: string, options: Input<typeof eraseOptions>): void {
+  if (options.olderThan !== undefined) throw inputError('usage', 'give either an ID or --older-than')
   const vault = vaultOf(options)
   const dryRun = options.dryRun === true
   const { entries, inLists } = using(openProgramme(options), store =>
@@ -45,6 +49,57 @@ export function erasePerson(
       `${dryRun ? 'Would erase' : 'Erased'} ${count(entries, 'entry', 'entries')}`,
       inLists > 0 &&
         `Lists keep ${count(inLists, 'payment')} to this person, until \`nexus pay erase\` erases their payout`,
+    ),
+  )
+}
+
+/** A list's JSON and its table both spell out the accounts. An address too many only keeps a person. */
+async function readListed(files: readonly string[]): Promise<Set<string>> {
+  const listed = new Set<string>()
+  for (const file of files) {
+    const accounts = Buffer.from(await readBytes(file, MAX_BYTES))
+      .toString('latin1')
+      .replaceAll('\0', '')
+      .match(/0x[\da-f]{40}\b/gi)
+    if (!accounts)
+      throw inputError(
+        'bad-option',
+        `${file} has no accounts: give the file of \`nexus distribution list\`, or its CSV table`,
+        { file },
+      )
+    for (const account of accounts) listed.add(account.toLowerCase())
+  }
+  return listed
+}
+
+/** Erases the people who were kept long enough. */
+export async function eraseExpired(options: Input<typeof eraseOptions>): Promise<void> {
+  const { olderThan, initiator, approver, list = [], dryRun = false } = options
+  if (!olderThan || !initiator || !approver)
+    throw inputError('usage', 'give the ID of a person, or --older-than with --initiator and --approver')
+  if (list.length === 0 && !options.withoutLists)
+    throw inputError(
+      'usage',
+      'the chain does not show who is insured through a list: name each that can still pay with --list, or add --without-lists',
+    )
+  const request = {
+    before: readCutOff(olderThan).toISOString(),
+    initiator: parseAddress(initiator),
+    approver: parseAddress(approver),
+    listed: await readListed(list),
+  }
+  const vault = await openRegister(options)
+  const { expired, kept } = await findExpired(await openNetwork(options), vault, request)
+  const { entries } = using(openProgramme(options), store =>
+    eraseEntries(store, vault, expired, { isTrial: dryRun, scrub: () => scrub(store, folderOf(options)) }),
+  )
+  const erased = new Set(expired.map(({ person }) => person)).size
+  emit(options.json === true, { people: erased, entries, kept, dryRun }, () =>
+    lines(
+      `${dryRun ? 'Would erase' : 'Erased'} ${people(erased)}`,
+      `Kept: ${kept.covered} with cover, ${kept.owed} with money owed, ${kept.recent} too recent`,
+      kept.untraced > 0 &&
+        `Also kept: ${people(kept.untraced)} with no cover or order on chain under these officers. Check both accounts, or erase them by ID`,
     ),
   )
 }

@@ -29,6 +29,7 @@ export const importOptions = {
   initiator: optional('address', 'Account that will sign the orders of these people'),
   approver: optional('address', 'Account of another person, who will approve them'),
   accounts: optional('file', 'New table of their accounts on chain, for `nexus distribution list`'),
+  ledger: ledgerOptions.ledger,
   dryRun: flag('Show what would happen, but write nothing'),
   ...networkOptions,
   ...vaultOptions,
@@ -81,6 +82,26 @@ export const smsOptions = {
   ...vaultOptions,
 }
 
+export const eraseOptions = {
+  olderThan: optional(
+    'time',
+    'In place of an ID: everybody without a cover, money owed or any activity for so long, such as 18m or 7y',
+  ),
+  initiator: optional('address', 'With --older-than: the account that signs the orders of these people'),
+  approver: optional('address', 'With --older-than: the account that approves them'),
+  list: optionalRepeated(
+    'file',
+    'With --older-than: a list or table of accounts that can still be paid. Its people stay',
+    file => file,
+  ),
+  withoutLists: flag('With --older-than: no list, and no policy of an earlier release, can still pay these people'),
+  dryRun: flag('Show what would happen, but erase nothing'),
+  ledger: ledgerOptions.ledger,
+  ...networkOptions,
+  ...vaultOptions,
+  ...jsonOption,
+}
+
 const bridgeOptions = {
   bridge: required('url', 'URL of your bridge'),
   tokenFile: required('file', 'File with the token that premiums.tokenFile of the bridge has'),
@@ -92,7 +113,8 @@ export const sellOptions = {
   phone: optional('number', 'The number that pays, and gets the payout'),
   network: optional('name', 'The phone company, if the number was ported'),
   language: optional('language', 'Of the SMS: en, fr, es, sw, ar or am'),
-  cover: optional('id', 'One of the covers that the bridge sells (default: its only one)'),
+  cover: optional('id', 'One of the covers that the bridge sells (default: its only one, or that of each place)'),
+  place: optional('name', 'Where the one buyer is insured, if the bridge sells a pool'),
   consent: importOptions.consent,
   by: byField,
   paidBy: optional('name', 'Who has paid you for these people, such as their cooperative. No phone is asked for money'),

@@ -6,14 +6,15 @@ import { printWarning } from '@nexus/kit/tables/list'
 import { readInbox } from '@nexus/payments/fiat-bridge/contract'
 import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
-import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
+import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
+import { openLedger } from '@nexus/payments/ledger'
 import type { Person } from '@nexus/payments/people'
 import { differencesText } from '@nexus/payments/register/compare'
 import { enrol } from '@nexus/payments/register/enrol'
 import { readTemplate } from '@nexus/payments/template'
 import { writeProblems } from '../pay/import.ts'
 import { columnsLine, listChoices } from '../pay/list-options.ts'
-import { count, lines, MAX_BYTES, nameOf, now, people, reading, writePrivate } from '../pay/shared.ts'
+import { count, folderOf, lines, MAX_BYTES, nameOf, now, people, reading, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { keepHeapLean } from '../shared/lean-heap.ts'
@@ -21,7 +22,7 @@ import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { importOptions } from './fields.ts'
-import { vaultFiles } from './shared.ts'
+import { openRegister, vaultFiles, withRegister } from './shared.ts'
 
 type ImportOptions = Input<typeof importOptions>
 
@@ -43,17 +44,19 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   let known = 0
   let differences: string | null = null
   if (!isDry && !existsSync(keyFile)) createVaultKey(keyFile)
+  if (!isDry && options.ledger !== undefined) openLedger(folderOf(options)).close()
   if (existsSync(keyFile)) {
-    const vault = openVault(folder, keyFile)
+    const vault = await openRegister(options)
     const before = vault.size()
-    const done = await enrol(vault, {
+    const request = {
       people: read.people,
       consent,
       by,
       now,
       confirmed: options.confirm,
       isTrial: isDry,
-    })
+    }
+    const done = await withRegister(options, vault, store => enrol(vault, request, store))
     read.people = done.people
     read.problems = [...read.problems, ...done.held].sort((a, b) => a.row - b.row)
     differences = differencesText(done.differences)

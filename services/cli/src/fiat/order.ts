@@ -19,7 +19,7 @@ import { emit } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { orderOptions } from './fields.ts'
-import { tokenOf, vaultOf, withChecksLedger, withProgramme } from './shared.ts'
+import { openRegister, tokenOf, withChecksLedger, withProgramme } from './shared.ts'
 
 type OrderOptions = Input<typeof orderOptions>
 
@@ -40,7 +40,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     throw inputError('usage', "required option '--approver <address>' not specified; --due FILE names it too")
   const [network, account] = await Promise.all([openNetwork(options), signerOf(options)])
   const asset = await tokenOf(network, options.asset ?? due?.asset)
-  const vault = vaultOf(options)
+  const vault = await openRegister(options)
   const unpaid = options.unpaidVouchers ? await readDocument(options.unpaidVouchers) : ''
   if (!dryRun) await withChecksLedger(options, store => shareChecks(store, vault))
   const payees = await withProgramme(options, store => listPayees(store, vault, unpaid))

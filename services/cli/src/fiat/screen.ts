@@ -4,13 +4,13 @@ import { openScreening } from '@nexus/payments/screening'
 import { hitLines, readDecision, type ScreenOptions } from '../pay/screen.ts'
 import { count, lines, now } from '../pay/shared.ts'
 import { emit } from '../shared/output.ts'
-import { type VaultOptions, vaultOf, withChecksLedger } from './shared.ts'
+import { openRegister, type VaultOptions, withChecksLedger } from './shared.ts'
 
 /** Screens the people in the vault, or records the answer to a hit. */
 export async function screenVault(
   options: ScreenOptions & VaultOptions & { ledger?: string; json?: true },
 ): Promise<void> {
-  const vault = vaultOf(options)
+  const vault = await openRegister(options)
   const answer = readDecision(options)
   if (answer) {
     const [person, { decision }] = answer

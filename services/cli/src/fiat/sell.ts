@@ -62,13 +62,14 @@ async function readBuyers(options: SellOptions, place: { country: string; curren
           phone,
           network,
           language,
+          place: options.place,
           sumAmount,
         },
       ],
       problems: [],
     }
   }
-  if (list === undefined || (id ?? phone ?? network ?? language) !== undefined)
+  if (list === undefined || (id ?? phone ?? network ?? language ?? options.place) !== undefined)
     throw inputError('usage', 'give either --list with a spreadsheet, or --id, --phone and --amount')
   const bytes = await readBytes(list, MAX_BYTES)
   const { read, columns, sheet, warnings, keepColumns } = reading(list, () =>
@@ -85,6 +86,7 @@ async function readBuyers(options: SellOptions, place: { country: string; curren
       name: one.listedName?.slice(0, 200),
       network: one.bank || undefined,
       language: one.language,
+      place: one.place?.slice(0, 200),
       sumAmount: one.amount,
     })),
     problems: read.problems.map(({ row, problem }) => ({ row, problem })),
@@ -101,16 +103,20 @@ export function sell(options: SellOptions): Promise<void> {
   if (!consent) throw inputError('no-consent', 'say with --consent how these people agreed that you keep their data')
   const cover = options.cover === undefined ? undefined : parseCoverId(options.cover)
   return withBridge(options, async client => {
-    const { country, currency, covers = [] } = await client.summary()
+    const { country, currency, covers = [], hasPools } = await client.summary()
     const read = await readBuyers(options, { country, currency })
     const payer = options.paidBy
     const isPrepaidList = payer !== undefined && options.list !== undefined
-    const earlier = isPrepaidList
-      ? (await client.list()).filter(sale => sale.cover === (cover?.toLowerCase() ?? covers[0]))
-      : []
+    if (options.place !== undefined && !hasPools)
+      throw inputError('usage', '--place needs an entry with "pool" in premiums.offers of the bridge')
+    // The bridge checks each offer once for a request, so a place's people go together.
+    if (hasPools) read.buyers.sort((a, b) => (a.place ?? '').localeCompare(b.place ?? ''))
+    const current: (string | undefined)[] =
+      hasPools && !cover ? (await client.offers()).map(one => one.cover) : [cover?.toLowerCase() ?? covers[0]]
+    const earlier = isPrepaidList ? (await client.list()).filter(sale => current.includes(sale.cover)) : []
     const { buyers: listed, held, missing } = compareMembers(read.buyers, earlier, options.cooperative)
     read.problems.push(...held.map(({ row }) => ({ row, problem: MAYBE_CORRECTED })))
-    const buyers = listed.map(({ row: _, ...buyer }) => buyer)
+    const buyers = listed.map(({ row: _, place, ...buyer }) => (hasPools ? { ...buyer, place } : buyer))
     const outcomes = await client.start({ cover, buyers, consent, by, payer, retry: options.retry, isTrial: dryRun })
     if (!dryRun) await read.keepColumns?.()
     const all = outcomes.map((outcome, n) => ({ row: listed[n]?.row ?? null, ...outcome }))

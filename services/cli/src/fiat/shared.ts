@@ -2,13 +2,14 @@ import { homedir } from 'node:os'
 import path from 'node:path'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { Readable } from '@nexus/cover/onchain/reading'
-import { inputError } from '@nexus/kit/errors'
-import { openVault, type Vault, type VaultEntry } from '@nexus/payments/fiat-bridge/vault'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { type OpenVault, openVault, type Vault, type VaultEntry } from '@nexus/payments/fiat-bridge/vault'
 import { hasLedger, openLedger } from '@nexus/payments/ledger'
 import { isEncrypted } from '@nexus/payments/personal'
+import { knowsVault, syncRegister } from '@nexus/payments/register/sync'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
-import { folderOf, openLedgerOf } from '../pay/shared.ts'
+import { count, folderOf, openLedgerOf } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { vaultOptions } from './fields.ts'
@@ -23,7 +24,7 @@ export const vaultFiles = ({ vault, vaultKey }: VaultOptions): { folder: string;
   }
 }
 
-export const vaultOf = (options: VaultOptions): Vault => {
+export const vaultOf = (options: VaultOptions): OpenVault => {
   const { folder, keyFile } = vaultFiles(options)
   return openVault(folder, keyFile)
 }
@@ -67,3 +68,38 @@ export const withChecksLedger = <T>(options: { ledger?: string }, work: (store: 
     const empty = openLedger(null)
     return work(empty).finally(empty.close)
   })
+
+type RegisterOptions = VaultOptions & { ledger?: string; dryRun?: true }
+
+/** The work gets the ledger that has this vault's people, if any. Another vault than the usual one may be a rehearsal, so it joins only a ledger that is named. */
+export async function withRegister<T>(
+  options: RegisterOptions,
+  vault: OpenVault,
+  work: (store: Store | undefined) => Promise<T>,
+): Promise<T> {
+  if (options.ledger !== undefined) return withProgramme(options, work)
+  let store: Store | undefined
+  try {
+    if (hasLedger(folderOf(options))) store = openLedgerOf(options)
+  } catch (error) {
+    // Earlier releases imported without it. Whatever pays opens it again, and fails.
+    if (!(error instanceof NexusError)) throw error
+    console.error(`warning: the register is not up to date, because ${error.message}`)
+  }
+  try {
+    const isOwn = store && (vault.folder === vaultFiles({}).folder || knowsVault(store, vault))
+    return await work(isOwn ? store : undefined)
+  } finally {
+    store?.close()
+  }
+}
+
+/** Opens the vault, once it agrees with the ledger's register. */
+export async function openRegister(options: RegisterOptions): Promise<OpenVault> {
+  const vault = vaultOf(options)
+  if (options.dryRun) return vault
+  const restored = await withRegister(options, vault, async store => store && syncRegister(store, vault))
+  if (restored)
+    console.error(`warning: the vault was older than the ledger, and got ${count(restored, 'entry', 'entries')} back`)
+  return vault
+}

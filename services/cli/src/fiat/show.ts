@@ -9,7 +9,7 @@ import { count, lines, now, writePrivate } from '../pay/shared.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
-import { type VaultOptions, vaultOf, withProgramme } from './shared.ts'
+import { openRegister, type VaultOptions, vaultOf, withProgramme } from './shared.ts'
 
 /** The answer for a person who asks. */
 const WORDS = {
@@ -23,7 +23,7 @@ const WORDS = {
 
 /** Shows what became of the orders whose payees are in the vault. */
 export async function show(options: LookOptions & VaultOptions & { out?: string; ledger?: string }): Promise<void> {
-  const vault = vaultOf(options)
+  const vault = options.ledger === undefined ? vaultOf(options) : await openRegister(options)
   if (options.out) await requireAbsent(options.out)
   const orders = await look(options, async network => {
     if (options.ledger !== undefined)

@@ -1,29 +1,21 @@
 import path from 'node:path'
 import { csvText } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
-import { moneyText } from '@nexus/payments/currency'
-import { type KnownOrder, knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
-import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { findTextedOrders } from '@nexus/payments/payouts/batches'
+import { readOrderNews, writeOrderTexts } from '@nexus/payments/payouts/texts'
 import { openOrderOutbox, orderTextId } from '@nexus/payments/sms/order-outbox'
-import { isNew, release, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
-import { languageOf, type SmsEvent, smsLanguages, smsText } from '@nexus/payments/sms/text'
+import { isNew, isSent, release, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
+import { languageOf, smsLanguages } from '@nexus/payments/sms/text'
 import { httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
-import { count, lines, writePrivate } from '../pay/shared.ts'
+import { count, lines, using, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { look } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
 import type { smsOptions } from './fields.ts'
-import { type Known, newestOf, vaultFiles, vaultOf, withProgramme } from './shared.ts'
+import { openRegister, withProgramme } from './shared.ts'
 
 type SmsOptions = Input<typeof smsOptions>
-
-/** The next message for a person, if there is one. */
-function eventOf({ state, isLate }: KnownOrder): SmsEvent | null {
-  if (isLate) return 'late'
-  return state === 'sent' || state === 'paid' || state === 'returned' ? state : null
-}
 
 /** Tells people what became of their payments, each time once. */
 export async function sendSms(options: SmsOptions): Promise<void> {
@@ -46,30 +38,20 @@ export async function sendSms(options: SmsOptions): Promise<void> {
   const problems = new Set<string>()
   const deliver = gateway && httpGateway(gateway, process.env, problem => problems.add(problem))
 
-  const vault = vaultOf(options)
-  const contacts = new Map(newestOf(vault).map(one => [one.person, one]))
-  const orders = await look(options, knownOrders)
-  const replaced = new Set(orders.map(({ order }) => order.replaces))
+  const vault = await openRegister(options)
   const texted = await withProgramme(options, findTextedOrders)
-  let withoutPhone = 0
-  const messages = orders.flatMap((one): Sms[] => {
-    const event = eventOf(one)
-    const person = vault.get(one.order.payee)?.person
-    if (!event || person === undefined || replaced.has(one.orderId)) return []
-    if (event === 'paid' && texted.has(one.orderId)) return []
-    const contact = contacts.get(person)
-    const phone = contact && phoneOf(contact)
-    if (!phone) {
-      withoutPhone++
-      return []
-    }
-    const money = moneyText(one.order.amount, currencyCode(one.order.currency))
-    const spoken = languageOf(contact.language ?? '') ?? language
-    const text = smsText(spoken, event, money, pages ? `${pages}/#/r/${one.code}` : '', sender)
-    return [{ id: orderTextId(one.orderId, event), phone, text }]
+  const { messages, withoutPhone, errors } = await look(options, async network => {
+    const news = await readOrderNews(network)
+    const untold = using(openOrderOutbox(vault.keyFile), outbox =>
+      news.filter(
+        ({ orderId, event }) =>
+          !(event === 'paid' && texted.has(orderId)) && !isSent(outbox, orderTextId(orderId, event)),
+      ),
+    )
+    return writeOrderTexts(network, vault, untold, { language, sender, pages })
   })
 
-  const store = openOrderOutbox(vaultFiles(options).keyFile)
+  const store = openOrderOutbox(vault.keyFile)
   try {
     if (options.again && !dryRun) release(store)
     const done: Sent = dryRun
@@ -94,10 +76,8 @@ export async function sendSms(options: SmsOptions): Promise<void> {
   } finally {
     store.close()
   }
+  if (errors.length > 0) throw errors[0]
 }
-
-/** People who are paid by phone are told there too. */
-const phoneOf = ({ phone, to }: Known): string | undefined => phone ?? (/^\+\d{8,15}$/.test(to) ? to : undefined)
 
 /** Without the plus, which spreadsheets take for a formula. */
 const tableOf = (messages: readonly Sms[]): string =>

@@ -39,16 +39,19 @@ export async function exportLedger(
   emit(options.json === true, { file, payments }, () => `${file}: ${count(payments, 'payment')}`)
 }
 
-/** Erases payouts that were kept long enough. */
-export function eraseOld(options: TrialOptions & { olderThan: string; writeOff?: true }): void {
-  const [, number, unit] = /^(\d{1,4})([my])$/.exec(options.olderThan) ?? []
+/** The time before which `--older-than` erases. @throws NexusError `bad-option` */
+export function readCutOff(olderThan: string): Date {
+  const [, number, unit] = /^(\d{1,4})([my])$/.exec(olderThan) ?? []
   if (number === undefined)
-    throw inputError(
-      'bad-option',
-      `invalid --older-than "${options.olderThan}": expected months or years, such as 18m or 7y`,
-    )
+    throw inputError('bad-option', `invalid --older-than "${olderThan}": expected months or years, such as 18m or 7y`)
   const before = new Date(now())
   before.setUTCMonth(before.getUTCMonth() - Number(number) * (unit === 'y' ? 12 : 1))
+  return before
+}
+
+/** Erases payouts that were kept long enough. */
+export function eraseOld(options: TrialOptions & { olderThan: string; writeOff?: true }): void {
+  const before = readCutOff(options.olderThan)
   const { dryRun = false } = options
   const erased = withLedgerOf(options, store => {
     const all = attempt(store, dryRun, () => eraseBefore(store, before.toISOString(), now(), !options.writeOff))

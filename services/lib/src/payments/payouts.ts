@@ -13,6 +13,7 @@ import { preparePayouts } from '@nexus/payments/payouts/prepare'
 import { relayOrders } from '@nexus/payments/payouts/relay'
 import { approvePayouts, signPayouts } from '@nexus/payments/payouts/sign'
 import { enrol } from '@nexus/payments/register/enrol'
+import { syncRegister } from '@nexus/payments/register/sync'
 import { type Address, type Client, getAddress, type Hex } from 'viem'
 import { signTypedData } from 'viem/actions'
 import { connect, type NetworkParameters } from '../connect.ts'
@@ -32,10 +33,10 @@ export interface Officers {
 
 export type OrderParameters = LedgerParameters & VaultParameters & WriteParameters
 
-/** Registers a list's people for payouts on chain. @returns each one's account, which can hold a cover */
+/** Registers a list's people for payouts on chain. With `ledger`, it also compares them with the people of its lists. @returns each one's account, which can hold a cover */
 export async function registerPeople(
   client: Client,
-  parameters: VaultParameters & ListParameters & Officers & { consent: string },
+  parameters: VaultParameters & ListParameters & Officers & Partial<LedgerParameters> & { consent: string },
 ): Promise<{ people: { person: string; account: Address }[]; problems: RowProblem[] }> {
   const network = await connect(client, parameters?.manifest)
   const {
@@ -53,12 +54,16 @@ export async function registerPeople(
     const { read } = readPayees(folder, bytes, readListTemplate(parameters), parameters)
     if (!existsSync(keyFile) && !existsSync(folder)) createVaultKey(keyFile)
     const vault = openVault(folder, keyFile)
-    const done = await enrol(vault, {
+    const request = {
       people: read.people,
       consent,
       by: requireName(parameters),
       now: () => new Date().toISOString(),
-    })
+    }
+    const { ledger } = parameters
+    const done = await (ledger === undefined
+      ? enrol(vault, request)
+      : withLedger({ ...parameters, ledger }, store => enrol(vault, request, store), true))
     const people: { person: string; account: Address }[] = []
     for (const { person } of done.people)
       people.push({
@@ -78,7 +83,14 @@ async function withPayouts<T>(
 ): Promise<T> {
   const network = await connect(client, parameters?.manifest)
   const vault = openVault(parameters.vault.folder, parameters.vault.keyFile)
-  return withLedger(parameters, (store, at) => work({ store, vault, network }, at), true)
+  return withLedger(
+    parameters,
+    async (store, at) => {
+      await syncRegister(store, vault)
+      return work({ store, vault, network }, at)
+    },
+    true,
+  )
 }
 
 export interface DraftOrdersParameters

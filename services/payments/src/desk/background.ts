@@ -80,6 +80,8 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
       'SELECT number FROM imports JOIN desk_imports ON import = number WHERE texts IS NOT NULL AND sentAt > ?',
       oldestTexted(now()),
     )
+    let payouts: ReturnType<typeof connectPayouts> | undefined
+    const connect = () => (payouts ??= connectPayouts(store, settings))
     for (const { number } of wanted) {
       const wording = readDeskImport(store, number).texts
       if (!wording) continue
@@ -89,7 +91,7 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
           problem = said
         })
         const request = { wording, deliver, knowsCopies: gateway.knowsCopies }
-        if (findBatch(store, number)) await textPayouts(await connectPayouts(store, settings), number, request)
+        if (findBatch(store, number)) await textPayouts(await connect(), number, request)
         else await textPaid(store, number, request)
       } catch (error) {
         problem = explain(error)

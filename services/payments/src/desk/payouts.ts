@@ -5,6 +5,7 @@ import { followOrders } from '../payouts/follow.ts'
 import { listOwedPayouts, type OwedPayout, type PayoutTerms } from '../payouts/prepare.ts'
 import { relayOrders, sharePayees } from '../payouts/relay.ts'
 import { shareChecks } from '../register/checks.ts'
+import { shareExclusions, syncRegister } from '../register/sync.ts'
 import type { Settings } from './settings.ts'
 
 /** What the last round found on chain. Without `found`, nothing is known. */
@@ -16,7 +17,9 @@ export interface ChainContact {
 /** @throws NexusError `no-such-page` */
 export async function connectPayouts(store: Store, { payouts }: Settings) {
   if (!payouts) throw inputError('no-such-page', 'this desk follows no chain: add "payouts" to its configuration')
-  return { store, vault: payouts.openVault(), ...(await payouts.connect()) }
+  const vault = payouts.openVault()
+  await syncRegister(store, vault)
+  return { store, vault, ...(await payouts.connect()) }
 }
 
 /** One round: follows the orders, sends the approved ones, and looks for new payouts. A step that fails stops no other. */
@@ -33,6 +36,7 @@ export async function followPayouts(
     const { terms, account } = deps
     await followOrders(deps, at, terms.template)
     await shareChecks(store, deps.vault).catch(note)
+    await shareExclusions(store, deps.vault).catch(note)
     const theirs = settings.payouts?.openProviderVault?.()
     if (theirs) await sharePayees(deps, terms.provider, theirs).catch(note)
     if (account && listPending(store, 'sent').length > 0) {

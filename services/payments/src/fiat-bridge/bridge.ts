@@ -30,6 +30,7 @@ import { ledgerMigrations } from '../ledger.ts'
 import { mayStart } from '../premiums/buy.ts'
 import { prepaidMigration, salesMigration } from '../premiums/sales.ts'
 import { startSeller } from '../premiums/seller.ts'
+import { openSubsidyMigration } from '../premiums/subsidy.ts'
 import { openScreening } from '../screening.ts'
 import { outboxMigrations } from '../sms/outbox.ts'
 import { paysVouchers, readTemplate } from '../template.ts'
@@ -64,6 +65,7 @@ export const bridgeMigrations = [
   journalMigration,
   prepaidMigration,
   complaintsMigration,
+  openSubsidyMigration,
 ]
 
 export interface Running {

@@ -90,6 +90,12 @@ export function exchange(
   return { amount, assets: (amount * tokens + money - 1n) / money }
 }
 
+/**
+ * A pool rounds a payout down twice, so a fifth of 10,000 shillings can arrive as 1,999.9999. An order may lack so many base units, at the
+ * provider's cost. A token whose base unit is worth something gets none.
+ */
+export const roundingAllowance = (assetDecimals: number): bigint => (assetDecimals < 6 ? 0n : 2n)
+
 /** Where an order was opened. */
 export interface Origin {
   chainId: number

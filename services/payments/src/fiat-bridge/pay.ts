@@ -6,7 +6,7 @@ import { currencyDecimals } from '../currency.ts'
 import { recordOrders } from '../journal/bridge.ts'
 import type { Screened } from '../screening.ts'
 import { type KnownOrder, type OpenedOrder, ordersIn, watchedOrders } from './book.ts'
-import { currencyCode, type Order, railName } from './order.ts'
+import { currencyCode, type Order, railName, roundingAllowance } from './order.ts'
 import type { Rail, Transfer } from './rail.ts'
 import type { Payee, Vault, VaultEntry } from './vault.ts'
 
@@ -88,16 +88,21 @@ function problemOf({ rail, accepts, nowSeconds }: PayDeps, known: OpenedOrder, p
   if (railName(order.rail) !== rail.name || currencyCode(order.currency) !== rail.currency)
     return `this provider pays ${rail.currency} by ${rail.name}`
   if (order.answerBy - nowSeconds() < MIN_ANSWER_SECONDS) return 'the time to answer is too short'
-  if (!isWorth(order, rail.currency, accepts)) return 'the amount is above the agreed rate'
+  if (!isWorth(order, rail.currency, accepts, roundingAllowance)) return 'the amount is above the agreed rate'
   return payee && (rail.check(payee) ?? rail.checkOrder?.(order, payee) ?? null)
 }
 
 /** Whether the escrow is worth what is to be paid. Compares whole numbers, so nothing is rounded. */
-export function isWorth(order: Order, currency: string, accepts: readonly Accepted[]): boolean {
+export function isWorth(
+  order: Order,
+  currency: string,
+  accepts: readonly Accepted[],
+  allowance = (_decimals: number) => 0n,
+): boolean {
   const accepted = accepts.find(({ asset }) => asset.toLowerCase() === order.asset.toLowerCase())
   if (!accepted) return false
   const rate = scaleDecimal(accepted.rate, 18)
-  const worth = order.assets * rate * 10n ** BigInt(currencyDecimals(currency))
+  const worth = (order.assets + allowance(accepted.decimals)) * rate * 10n ** BigInt(currencyDecimals(currency))
   return order.amount * 10n ** BigInt(accepted.decimals) * 10n ** 18n <= worth
 }
 

@@ -11,12 +11,21 @@ import { paysVouchers, type Template } from '../template.ts'
 import { ordersAt } from './contract.ts'
 import { railOf } from './files.ts'
 import type { Network } from './known-orders.ts'
-import { currencyHex, exchange, type Order, orderIdOf, orderTypedData, railHex, recipientIdOf } from './order.ts'
+import {
+  currencyHex,
+  exchange,
+  type Order,
+  orderIdOf,
+  orderTypedData,
+  railHex,
+  recipientIdOf,
+  roundingAllowance,
+} from './order.ts'
 import type { OrderFile } from './order-file.ts'
 
 export interface OrderRequest {
   /** The newest payee of each person in the vault, with the person's `recipientKey` and the payee of a cash voucher that may be paid. */
-  people: readonly { payee: Hex; id: Hex; to?: string; liveVoucher?: Hex | undefined }[]
+  people: readonly { payee: Hex; id: Hex; to?: string; liveVoucher?: Hex | undefined; isBuyer?: boolean }[]
   approver: Address
   provider: Address
   template: Template
@@ -86,9 +95,16 @@ export async function draftOrders(
   const sendBy = Number(timestamp) + request.sendSeconds
   const wanted = due && new Set(due.owed.map(({ recipientId }) => recipientId))
   const chosen = request.people
-    .map(({ payee, id, to = '', liveVoucher }) => {
+    .map(({ payee, id, to = '', liveVoucher, isBuyer }) => {
       const recipient = { initiator, approver, id }
-      return { payee, liveVoucher, voucher: readVoucherAccount(to), recipient, recipientId: recipientIdOf(recipient) }
+      return {
+        payee,
+        isBuyer,
+        liveVoucher,
+        voucher: readVoucherAccount(to),
+        recipient,
+        recipientId: recipientIdOf(recipient),
+      }
     })
     .filter(({ recipientId }) => wanted?.has(recipientId) ?? true)
   const orders: DraftOrder[] = []
@@ -104,12 +120,19 @@ export async function draftOrders(
   let belowVoucher = 0
   let heldForVoucher = 0
   let unpaidAmount = 0n
-  for (const [n, { payee, liveVoucher, voucher, recipient, recipientId }] of chosen.entries()) {
+  for (const [n, { payee, isBuyer, liveVoucher, voucher, recipient, recipientId }] of chosen.entries()) {
     if (paysVouchers(template) !== (voucher !== null)) continue
     const owed = allOwed[n] ?? 0n
-    const { assets, amount: steps } = exchange(owed, request.rateWad, asset.decimals, paidDecimals, voucher?.amount)
+    // Only a buyer was promised a sum in local money. Others may be paid by an earlier bridge, which allows nothing.
+    const counted = isBuyer && owed > 0n ? owed + roundingAllowance(asset.decimals) : owed
+    const { assets, amount: steps } = exchange(counted, request.rateWad, asset.decimals, paidDecimals, voucher?.amount)
     const amount = steps * 10n ** BigInt(decimals - paidDecimals)
-    if (amount === 0n && !voucher) continue
+    const rest =
+      paidDecimals < decimals ? exchange(counted, request.rateWad, asset.decimals, decimals).amount - amount : 0n
+    if (amount === 0n && !voucher) {
+      unpaidAmount += rest
+      continue
+    }
     const earlier = history.get(recipientId) ?? []
     const hasOrder = (some: Hex) => earlier.some(({ order, state }) => order.payee === some && state !== 'returned')
     // INV-CASH-6: an order also returns when its cell stays silent, and that proves nothing.
@@ -134,7 +157,7 @@ export async function draftOrders(
     const order: Order = {
       recipientId,
       asset: asset.address,
-      assets,
+      assets: assets < owed ? assets : owed,
       amount,
       currency: currencyHex(template.currency),
       rail: railHex(railOf(template)),
@@ -145,8 +168,7 @@ export async function draftOrders(
       replaces: isReturned ? last.orderId : zeroHash,
     }
     orders.push({ orderId: orderIdOf(chainId, contract, order), recipient, order })
-    if (paidDecimals < decimals)
-      unpaidAmount += exchange(owed, request.rateWad, asset.decimals, decimals).amount - amount
+    unpaidAmount += rest
   }
   const drafted = {
     orders,
@@ -156,7 +178,7 @@ export async function draftOrders(
     notInVault: wanted ? wanted.size - chosen.length : 0,
   }
   if (unpaidAmount === 0n) return drafted
-  const rounding = `Whole units leave ${moneyText(unpaidAmount, template.currency)} unpaid, which stay in people's accounts. If an amount just misses a whole one, agree a slightly higher rate with the provider`
+  const rounding = `Whole units leave ${moneyText(unpaidAmount, template.currency)} unpaid, which stay in people's accounts and go with their next payout`
   return { ...drafted, rounding }
 }
 

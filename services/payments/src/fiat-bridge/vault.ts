@@ -1,8 +1,9 @@
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/canonical'
+import { syncNames } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { readVoucherAccount } from '../cash/account.ts'
 import { createKeyFile, readKeyFile } from '../key-file.ts'
@@ -41,6 +42,9 @@ export interface VaultEntry extends Payee {
   listedName?: string
   /** What one token cost at this person's last purchase, such as `129.50 KES`. */
   saleRate?: string
+  soldAt?: string
+  /** The register leaves her out of all payouts, so a seller must not take her premium. */
+  isExcluded?: boolean
   /** An officer said that the ID is this person's, although somebody else had it before. */
   isConfirmed?: boolean
 }
@@ -80,7 +84,12 @@ export type KeptEntry = VaultEntry & { payee: Hex }
 
 /** A vault that also finds people by their ID. It does not see those whom another process adds later. */
 export interface OpenVault extends Vault {
+  folder: string
   keyFile: string
+  payees(): Hex[]
+  /** Erases one entry. An empty file then tells the register that it is not merely lost. */
+  remove(payee: Hex): void
+  wasErased(payee: Hex): boolean
   people(): string[]
   /** A person's entries, oldest first. Payouts go to the last. */
   entries(person: string): KeptEntry[]
@@ -91,7 +100,16 @@ export interface OpenVault extends Vault {
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
 /** These can change without changing the hash of a payee. */
-const DETAILS = ['phone', 'language', 'birthDate', 'nationality', 'listedName', 'saleRate', 'isConfirmed'] as const
+const DETAILS = [
+  'phone',
+  'language',
+  'birthDate',
+  'nationality',
+  'listedName',
+  'saleRate',
+  'soldAt',
+  'isConfirmed',
+] as const
 
 /** The hash in an order: it says nothing without the salt, which only the vault has. */
 export const commitmentOf = ({ salt, name, to, bank, town, country }: Payee & { salt: Hex }): Hex =>
@@ -146,8 +164,21 @@ export function openVault(folder: string, keyFile: string): OpenVault {
   let known: Map<string, Hex[]> | undefined
   const index = () => (known ??= Map.groupBy(payees(), payee => unseal(payee).person))
   const contentOf = ({ name, to, bank, town, country }: Payee) => JSON.stringify([name, to, bank, town, country])
+  const tombstone = (payee: Hex) => `${fileOf(payee)}.erased`
+  function remove(payee: Hex): void {
+    writeFileSync(tombstone(payee), '', { mode: 0o600 })
+    syncNames(folder)
+    rmSync(fileOf(payee), { force: true })
+  }
 
   return {
+    folder,
+    payees,
+    remove(payee) {
+      known = undefined
+      remove(payee)
+    },
+    wasErased: payee => existsSync(tombstone(payee)),
     keyFile,
     all,
     size: () => payees().length,
@@ -168,12 +199,15 @@ export function openVault(folder: string, keyFile: string): OpenVault {
       const whole = { ...entry, ...nameCheck, ...sanctions, salt }
       const last = own.at(-1)
       if (last?.saleRate) whole.saleRate ??= last.saleRate
+      if (last?.soldAt) whole.soldAt ??= last.soldAt
+      if (last?.isExcluded) whole.isExcluded = true
       if (found?.listedName) whole.listedName ??= found.listedName
       if (found?.isConfirmed) whole.isConfirmed = true
       const payee = commitmentOf(whole)
       // An account that counts again, after another one, becomes the newest.
       const isSame = DETAILS.every(detail => found?.[detail] === whole[detail])
       if (found && isSame && found === last) return payee
+      if (salt === NO_SALT) rmSync(tombstone(payee), { force: true })
       await writeFileDurably(fileOf(payee), seal(payee, whole), 0o600)
       if (!found) byPerson.set(entry.person, own.map(one => one.payee).concat(payee))
       return payee
@@ -191,7 +225,7 @@ export function openVault(folder: string, keyFile: string): OpenVault {
     },
     erase(person) {
       const found = all().filter(one => one.person === person)
-      for (const { payee } of found) rmSync(fileOf(payee))
+      for (const { payee } of found) remove(payee)
       known = undefined
       return found.length
     },

@@ -31,6 +31,9 @@ export async function readOrders({ client, manifest }: Network): Promise<Map<Hex
   return orders
 }
 
+/** Rounding leaves up to two cents in an account. They go with the next payout, and are none by themselves. */
+export const dustAssets = ({ decimals }: { decimals: number }): bigint => 10n ** BigInt(decimals) / 50n
+
 /** About 7 million gas if each of them has money. */
 const PEOPLE_AT_ONCE = 50
 

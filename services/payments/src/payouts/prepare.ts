@@ -11,7 +11,7 @@ import { listPayees, type RegisteredPayee } from '../register/payees.ts'
 import { carryHits } from '../sanctions/earlier-hits.ts'
 import type { Template } from '../template.ts'
 import { listOrders, listPending } from './batches.ts'
-import { readAllOwed } from './chain.ts'
+import { dustAssets, readAllOwed } from './chain.ts'
 import { followOrders, type PayoutDeps } from './follow.ts'
 import { dropBatch, recordBatch } from './record.ts'
 
@@ -50,7 +50,7 @@ export async function listOwedPayouts(
     payees.map(({ id }) => ({ initiator, approver, id })),
     asset.address,
   )
-  const dust = 10n ** BigInt(asset.decimals) / 50n
+  const dust = dustAssets(asset)
   return payees.map((payee, n) => ({ ...payee, assets: owed[n] ?? 0n })).filter(({ assets }) => assets > dust)
 }
 

@@ -1,18 +1,22 @@
-/** The texts of a batch of orders. */
+/** The texts about orders, for the desk and for `nexus fiat sms`. */
+
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverPoolsOf, isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { reading } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
-import type { Deliver } from '@nexus/runtime/notify/sms'
+import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Hex } from 'viem'
+import { moneyText } from '../currency.ts'
 import { readInbox } from '../fiat-bridge/contract.ts'
-import type { Network } from '../fiat-bridge/known-orders.ts'
-import type { OpenVault } from '../fiat-bridge/vault.ts'
-import { TEXT_SUFFIX, type TextRequest, textPaid } from '../paid-texts.ts'
+import { type KnownOrder, knownOrders, type Network } from '../fiat-bridge/known-orders.ts'
+import { currencyCode } from '../fiat-bridge/order.ts'
+import type { OpenVault, Vault } from '../fiat-bridge/vault.ts'
+import { previewTexts, TEXT_SUFFIX, type TextRequest, textPaid } from '../paid-texts.ts'
 import { describeTriggers } from '../sms/cover.ts'
 import { deliverOnce, orderTextId } from '../sms/order-outbox.ts'
 import { createVoice } from '../sms/phrases.ts'
-import { languageOf } from '../sms/text.ts'
+import { languageOf, type Sender, type SmsEvent, type SmsLanguage, smsText } from '../sms/text.ts'
+import { parseOrder } from './batches.ts'
 import { readOrders } from './chain.ts'
 import type { PayoutDeps } from './follow.ts'
 
@@ -54,6 +58,69 @@ async function coverFinder(network: Network): Promise<(orderId: Hex) => Promise<
   }
 }
 
+export interface OrderWording {
+  /** For people whose own is not known. */
+  language: SmsLanguage
+  sender: Sender | undefined
+  /** With it, a text links to its receipt and fits into one SMS. Without it, "paid" states the triggers and readings. */
+  pages?: string | undefined
+}
+
+export interface OrderNews extends Pick<KnownOrder, 'orderId' | 'order'> {
+  event: SmsEvent
+  /** Of the receipt. */
+  code?: string
+}
+
+/** What people can be told now of each order that no other has replaced. */
+export async function readOrderNews(network: Network): Promise<OrderNews[]> {
+  const orders = await knownOrders(network)
+  const replaced = new Set(orders.map(({ order }) => order.replaces))
+  return orders.flatMap(({ state, isLate, orderId, order, code }) =>
+    state === 'none' || state === 'open' || replaced.has(orderId)
+      ? []
+      : { orderId, order, code, event: isLate ? 'late' : state },
+  )
+}
+
+/**
+ * Writes to each person's newest number, in her language.
+ * @returns also the errors of covers that cannot be read. Their people get no text yet
+ */
+export async function writeOrderTexts(
+  network: Network,
+  vault: Vault,
+  news: readonly OrderNews[],
+  { language, sender, pages }: OrderWording,
+) {
+  const contacts = new Map(vault.all().map(one => [one.person, one]))
+  const findCovers = pages || news.length === 0 ? null : await coverFinder(network)
+  const messages: Sms[] = []
+  const errors: unknown[] = []
+  let withoutPhone = 0
+  for (const { orderId, order, event, code } of news) {
+    const contact = contacts.get(vault.get(order.payee)?.person ?? '')
+    if (!contact) continue
+    const phone = contact.phone ?? /^\+\d{8,15}$/.exec(contact.to)?.[0]
+    if (!phone) {
+      withoutPhone++
+      continue
+    }
+    const covers =
+      event === 'paid' && findCovers ? await findCovers(orderId).catch(error => void errors.push(error)) : []
+    if (!covers) continue
+    const voice = createVoice(languageOf(contact.language ?? '') ?? language)
+    const reasons = covers.flatMap(cover => [
+      describeTriggers(voice, cover),
+      ...(cover.refundAssets > 0n ? [voice.say('noEvidence')] : []),
+    ])
+    const money = moneyText(order.amount, currencyCode(order.currency))
+    const text = smsText(voice.language, event, money, pages ? `${pages}/#/r/${code}` : '', sender).trimEnd()
+    messages.push({ id: orderTextId(orderId, event), phone, text: [text, ...reasons].join(' ') })
+  }
+  return { messages, withoutPhone, errors }
+}
+
 /**
  * Texts those who are paid, as for a list, and adds the triggers and readings of their covers.
  * @throws the first error of a cover that cannot be read, after the other people are texted
@@ -63,30 +130,26 @@ export async function textPayouts(
   number: number,
   request: TextRequest,
 ): Promise<void> {
-  const due = store.all<{ id: string; orderId: Hex; language: string }>(
-    `SELECT payments.id, orderId, language FROM payout_orders JOIN payments ON payments.id = paymentId
+  const due = store.all<{ id: string; orderId: Hex; terms: string }>(
+    `SELECT payments.id, orderId, terms FROM payout_orders JOIN payments ON payments.id = paymentId
      LEFT JOIN sms ON sms.id = payments.id || '${TEXT_SUFFIX}'
      WHERE batch = ? AND payments.state = 'paid' AND (sms.state IS NULL OR sms.state = 'asked')`,
     number,
   )
   if (due.length === 0) return
-  const findCovers = await coverFinder(network)
-  const texts = new Map<string, { id: string; reasons: string[] }>()
-  const errors: unknown[] = []
-  for (const { id, orderId, language } of due) {
-    const voice = createVoice(languageOf(language) ?? languageOf(request.wording.language ?? '') ?? 'en')
-    const covers = await findCovers(orderId).catch(error => void errors.push(error))
-    const reasons = covers?.flatMap(cover =>
-      cover.refundAssets > 0n
-        ? [describeTriggers(voice, cover), voice.say('noEvidence')]
-        : describeTriggers(voice, cover),
-    )
-    if (reasons) texts.set(id + TEXT_SUFFIX, { id: orderTextId(orderId, 'paid'), reasons })
-  }
+  const { payer, ask, language = '' } = request.wording
+  previewTexts(store, number, request.wording)
+  const news = due.map(({ terms }): OrderNews => ({ ...parseOrder(terms), event: 'paid' }))
+  const { messages, errors } = await writeOrderTexts(network, vault, news, {
+    language: languageOf(language) ?? 'en',
+    sender: { payer: payer.trim(), ask: ask.trim() },
+  })
+  const written = new Map(messages.map(sms => [sms.id, sms]))
+  const texts = new Map(due.map(({ id, orderId }) => [id + TEXT_SUFFIX, written.get(orderTextId(orderId, 'paid'))]))
   const once = deliverOnce(vault.keyFile, request.deliver, request.knowsCopies, error => errors.push(error))
-  const deliver: Deliver = async ({ id, phone, text }) => {
+  const deliver: Deliver = async ({ id }) => {
     const known = texts.get(id)
-    return known ? once({ id: known.id, phone, text: [text, ...known.reasons].join(' ') }) : 'deferred'
+    return known ? once(known) : 'deferred'
   }
   await textPaid(store, number, { ...request, deliver })
   if (errors.length > 0) throw errors[0]

@@ -2,12 +2,14 @@ import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
 import type { Complaint } from '../complaints/complaints.ts'
 import { asker } from '../counterpart.ts'
+import type { SoldOffer } from './catalogue.ts'
 import { type ListedSale, MAX_BUYERS, type SalesSummary, START_TIMEOUT_MS } from './routes.ts'
 import type { SalesRequest, Started } from './start.ts'
 
 /** The sales of a running bridge. Every method is safe to repeat. */
 export interface SalesClient {
   summary(): Promise<SalesSummary>
+  offers(): Promise<SoldOffer[]>
   start(request: SalesRequest): Promise<Started[]>
   list(): Promise<ListedSale[]>
   close(sale: string, by: string): Promise<void>
@@ -35,6 +37,7 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
 
   return {
     summary: () => call('/sales/summary'),
+    offers: () => call('/sales/offers'),
     async start(request) {
       const outcomes: Started[] = []
       for (let n = 0; n < request.buyers.length; n += MAX_BUYERS) {

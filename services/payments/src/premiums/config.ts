@@ -1,18 +1,24 @@
+import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { address, hash, milliseconds, url } from '@nexus/runtime/config'
 import { z } from 'zod'
 import { smsLanguages } from '../sms/text.ts'
 
-const offer = z.strictObject({
-  cover: hash,
-  /** What is insured and against what, as buyers read it in their SMS. */
-  name: z.string().trim().min(1).max(40),
-  /** Units of the currency for one token. */
-  rate: z
-    .string()
-    .regex(/^\d+(\.\d{1,18})?$/, 'a number such as "129.50"')
-    .regex(/[1-9]/, 'a rate above zero'),
-})
-export type SoldOffer = z.infer<typeof offer>
+export const MAX_NAME = 40
+
+const offer = z
+  .strictObject({
+    cover: hash.optional(),
+    /** In place of `cover`: all offers of this pool, each with its place. */
+    pool: hash.refine(isPoolId, "a pool's ID").optional(),
+    /** What is insured and against what, as buyers read it in their SMS. A pool's offers have one in their documents. */
+    name: z.string().trim().min(1).max(MAX_NAME).optional(),
+    /** Units of the currency for one token. */
+    rate: z
+      .string()
+      .regex(/^\d+(\.\d{1,18})?$/, 'a number such as "129.50"')
+      .regex(/[1-9]/, 'a rate above zero'),
+  })
+  .refine(({ cover, pool, name }) => (pool ? !cover : cover && name), 'either "pool", or "cover" and "name"')
 
 /** What a bridge sells for mobile money. docs/premiums.md explains each field. */
 export const premiumsSchema = z
@@ -21,7 +27,10 @@ export const premiumsSchema = z
     tokenFile: z.string(),
     offers: z
       .array(offer)
-      .refine(all => new Set(all.map(({ cover }) => cover)).size === all.length, 'each cover only once'),
+      .refine(
+        all => new Set(all.map(({ cover, pool }) => cover ?? pool)).size === all.length,
+        'each cover or pool only once',
+      ),
     initiator: address,
     approver: address,
     sms: z.strictObject({
@@ -32,7 +41,13 @@ export const premiumsSchema = z
       language: z.enum(smsLanguages).default('en'),
     }),
     /** Lets anyone order from the web pages. */
-    shop: z.strictObject({ maxOrdersPerHour: z.number().int().min(1).max(10_000).default(120) }).optional(),
+    shop: z
+      .strictObject({
+        maxOrdersPerHour: z.number().int().min(1).max(10_000).default(120),
+        /** Lets anyone spend a sponsor's budget. */
+        sponsored: z.boolean().optional(),
+      })
+      .optional(),
     /** Lets anyone buy, ask and complain from a basic phone. The secret is the end of the callback's address. */
     ussd: z
       .strictObject({ secretFile: z.string(), languages: z.array(z.enum(smsLanguages)).min(1).optional() })
@@ -50,6 +65,10 @@ export const premiumsSchema = z
     buyMs: milliseconds.default(3_600_000),
     /** A sale that waits this long raises an alarm. */
     lateMs: milliseconds.default(1_800_000),
+  })
+  .refine(({ shop, maxSubsidised }) => !shop?.sponsored || maxSubsidised === undefined, {
+    path: ['shop', 'sponsored'],
+    error: 'false, because maxSubsidised keeps sponsored offers for listed people',
   })
   .refine(({ initiator, approver }) => initiator !== approver, {
     path: ['approver'],

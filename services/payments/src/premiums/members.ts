@@ -50,7 +50,7 @@ export function compareMembers<T extends Buyer>(
     isPhoneId(one.person) ? { ...one, person: byPhone.get(one.phone) ?? one.person } : one,
   )
   const [before, now] = [insured, all].map(people => new Set(people.map(({ person }) => personKey(person))))
-  const missing = insured.map(({ person }) => person).filter(person => !now?.has(personKey(person)))
+  const missing = [...new Set(insured.map(({ person }) => person))].filter(person => !now?.has(personKey(person)))
   const isDoubtful = ({ person }: T) => missing.length > 0 && isPhoneId(person) && !before?.has(person)
   return { buyers: all.filter(one => !isDoubtful(one)), held: all.filter(isDoubtful), missing }
 }

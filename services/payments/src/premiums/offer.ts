@@ -1,5 +1,6 @@
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
-import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { describeOffer, describeOffers, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { readCoverLedger } from '@nexus/cover/onchain/pools/ledger'
 import { checkCoverMeasurement, type Measurement } from '@nexus/cover/onchain/pools/measurement'
 import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
@@ -16,7 +17,15 @@ import { type Address, type Hex, isAddressEqual } from 'viem'
 export type Offer = Sale &
   Pick<
     OfferDescription,
-    'parts' | 'pool' | 'subsidy' | 'premiumPpm' | 'maxPayoutWad' | 'windowStartsAt' | 'windowEndsAt'
+    | 'coverId'
+    | 'untrustedDocument'
+    | 'parts'
+    | 'pool'
+    | 'subsidy'
+    | 'premiumPpm'
+    | 'maxPayoutWad'
+    | 'windowStartsAt'
+    | 'windowEndsAt'
   >
 
 export interface Offers {
@@ -24,6 +33,8 @@ export interface Offers {
   read(cover: Hex): Promise<Offer>
   /** The same, up to `maxAgeMs` old: a menu must answer within seconds. */
   recent(cover: Hex): Promise<Offer>
+  /** The fixed terms of a pool's offers. Their sales can be a day old. */
+  listPool(pool: Hex): Promise<Offer[]>
   /** With its readings and payout, up to `maxAgeMs` old. */
   describe(cover: Hex): Promise<CoverDescription>
   /** The findings of `checkSale`, by what operators have stated within the last hour. */
@@ -77,6 +88,10 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
 
   const offers: Offers = {
     recent: remember(cover => offers.read(cover)),
+    listPool: remember(
+      async pool => describeOffers(network, await describePool(network, pool)),
+      all => all.every(({ documentHash, untrustedDocument }) => !documentHash || untrustedDocument),
+    ),
     describe: remember(
       cover => describeCover(network, cover),
       ({ outcome }) => outcome !== 'open',

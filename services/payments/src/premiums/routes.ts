@@ -8,6 +8,7 @@ import { z } from 'zod'
 import { depositIdOf } from '../../providers/pawapay/deposits.ts'
 import { openComplaints } from '../complaints/complaints.ts'
 import { watchSales } from './alarms.ts'
+import { listCurrent, sellsPools } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
 import { changeSale, countSales, findSales, type SaleState } from './sales.ts'
 import { startSales } from './start.ts'
@@ -33,6 +34,7 @@ const salesRequest = z.strictObject({
         name: text.optional(),
         network: text.optional(),
         language: text.optional(),
+        place: text.optional(),
         sumAmount: moneyAmount,
       }),
     )
@@ -52,6 +54,8 @@ export interface SalesSummary {
   sales: Record<SaleState, number>
   /** The covers that it sells. */
   covers?: string[]
+  /** It also sells whole pools, by the buyers' places. */
+  hasPools?: boolean
   alarms: Pick<Alarm, 'code' | 'message'>[]
 }
 
@@ -119,9 +123,15 @@ export function serveSales(
         country,
         currency,
         sales: countSales(store),
-        covers: deps.config.offers.map(({ cover }) => cover),
+        covers: deps.config.offers.flatMap(({ cover }) => cover ?? []),
+        hasPools: sellsPools(deps),
         alarms,
       }
+    })
+
+    routes.get('/sales/offers', ({ socket }) => {
+      socket.setTimeout(START_TIMEOUT_MS)
+      return listCurrent(deps)
     })
 
     routes.get('/sales', async ({ query }): Promise<ListedSale[]> => {

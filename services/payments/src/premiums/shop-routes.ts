@@ -9,8 +9,9 @@ import { smsLanguages } from '../sms/text.ts'
 import { setAlarm } from './alarms.ts'
 import type { SellerDeps } from './deps.ts'
 import { type Enqueue, moneyAmount, parse } from './routes.ts'
-import { findOrder, placeOrder, quoteOrder, refusal } from './shop.ts'
+import { findOrder, listShopOffers, placeOrder, quoteInShop, refusal } from './shop.ts'
 import type { ShopListing } from './shop-api.ts'
+import { isSubsidyOpen } from './subsidy.ts'
 
 const HOUR_MS = 3_600_000
 const QUOTES_PER_ORDER = 10
@@ -48,14 +49,19 @@ export function serveShop(
   const admit = admission(MAX_CONCURRENT)
   const mayQuote = hourlyLimit(clock, maxOrdersPerHour * QUOTES_PER_ORDER)
   const mayOrder = hourlyLimit(clock, maxOrdersPerHour)
-  const listing: ShopListing = {
+  if (config.shop?.sponsored === undefined && isSubsidyOpen(deps))
+    log.warn(
+      {},
+      "anyone with a phone can spend a sponsor's budget in this shop: set premiums.shop.sponsored to false, or to true if that is meant",
+    )
+  const readListing = async (): Promise<ShopListing> => ({
     chainId: network.manifest.chainId,
     seller: config.sms.seller,
     contact: config.sms.ask,
     currency,
     decimals: currencyDecimals(currency),
-    offers: config.offers.map(({ cover, rate }) => ({ cover, rate })),
-  }
+    offers: (await listShopOffers(deps)).map(({ cover, rate }) => ({ cover, rate })),
+  })
   function turnAway() {
     setAlarm(
       deps,
@@ -81,11 +87,11 @@ export function serveShop(
       return reply.code(503).send({ code: 'no-answer', message: 'the shop cannot answer now: try again', details: {} })
     })
     routes.options('/shop/*', async (_, reply) => reply.code(204).header('access-control-max-age', '600').send())
-    routes.get('/shop/offers', async () => listing)
+    routes.get('/shop/offers', readListing)
 
     routes.post('/shop/quote', async ({ body }) => {
       const request = parse(quoteRequest, body)
-      return admit(async () => (mayQuote() ? quoteOrder(deps, request) : turnAway()))
+      return admit(async () => (mayQuote() ? quoteInShop(deps, request) : turnAway()))
     })
 
     routes.post('/shop/orders', async ({ body }) => {

@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto'
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { errorFields } from '@nexus/runtime/log'
 import type { Hex } from 'viem'
 import { readPhone } from '../destination.ts'
+import { listSold, listSoldWith, type SoldOffer } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
 import { whyNotAsk } from './offer.ts'
 import { findPersonSales, phoneKeyOf } from './person.ts'
@@ -10,6 +12,7 @@ import { quote } from './price.ts'
 import { findSales } from './sales.ts'
 import type { ShopQuote, ShopRefusal, ShopSale } from './shop-api.ts'
 import { startSales } from './start.ts'
+import { isSubsidyOpen } from './subsidy.ts'
 
 /** Anyone can type any number. One that has let so many requests pass unpaid within a day gets no more. */
 const MAX_UNPAID = 3
@@ -36,15 +39,13 @@ const personOf = (ticket: string) => `web-${createHash('sha256').update(ticket).
 
 /** The price for a number. It reads no sale, so it tells nothing of who is insured. */
 export async function quoteOrder(deps: SellerDeps, { cover, phone, sumAmount }: QuoteRequest): Promise<ShopQuote> {
-  const { config, country, currency, offers, provider } = deps
+  const { country, currency, offers, provider } = deps
   const number = readPhone(phone, country)
   if ('problem' in number) return refusal('phone')
-  const sold = config.offers.find(offer => offer.cover === cover)
+  const sold = (await listSoldWith(deps, cover)).find(offer => offer.cover === cover)
   if (!sold) return refusal('closed')
   const offer = await offers.read(cover)
   if (whyNotAsk(offer, deps.account)) return refusal('closed')
-  if (offer.subsidy && config.maxSubsidised === undefined)
-    deps.log.warn({ cover }, 'anyone with a phone can spend the budget of this sponsor: set premiums.maxSubsidised')
   const wallet = await provider.findWallet(number.to, '')
   if (typeof wallet === 'string') return refusal('phone')
   const { deposit, refund, payout } = wallet
@@ -62,13 +63,32 @@ export async function quoteOrder(deps: SellerDeps, { cover, phone, sumAmount }: 
   return { kind: 'quote', phone: number.to, priceAmount: `${priceAmount}` }
 }
 
+/** Whether an offer's sponsor pays only for listed people, which nobody on the web is. */
+async function isReserved(deps: SellerDeps, cover: Hex): Promise<boolean> {
+  if (isSubsidyOpen(deps) || !(await listSoldWith(deps, cover)).some(one => one.cover === cover)) return false
+  return (await deps.offers.recent(cover)).subsidy !== null
+}
+
+/** An offer that cannot be read stays listed: its quote checks it again. */
+export async function listShopOffers(deps: SellerDeps): Promise<SoldOffer[]> {
+  const warn = (error: unknown) => deps.log.warn(errorFields(error), 'an offer of the shop cannot be read')
+  const sold = await listSold(deps, warn)
+  const reserved = await Promise.all(sold.map(({ cover }) => isReserved(deps, cover).catch(warn)))
+  return sold.filter((_, n) => !reserved[n])
+}
+
+export const quoteInShop = async (deps: SellerDeps, request: QuoteRequest): Promise<ShopQuote> =>
+  (await isReserved(deps, request.cover)) ? refusal('closed') : quoteOrder(deps, request)
+
 export function findOrder(deps: SellerDeps, ticket: string): ShopSale | null {
   const [sale] = findPersonSales(deps, personOf(ticket))
   return sale ? { kind: 'sale', sale: sale.id, state: sale.state, holder: sale.holder } : null
 }
 
-export const placeOrder = (deps: SellerDeps, order: Order): Promise<ShopSale> =>
-  startOrder(deps, order, { person: personOf(order.ticket), consent: 'agreed in the web form', by: 'shop' })
+export const placeOrder = async (deps: SellerDeps, order: Order): Promise<ShopSale> =>
+  (await isReserved(deps, order.cover))
+    ? refusal('closed')
+    : startOrder(deps, order, { person: personOf(order.ticket), consent: 'agreed in the web form', by: 'shop' })
 
 /**
  * Starts a sale that nobody of the seller has seen, at the price that the buyer confirmed or not at all. It must not overlap with other sales.

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { requireNoRefusal } from '@nexus/cover/sale/findings'
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
 import type { Limits, Wallet } from '../../providers/pawapay/deposits.ts'
 import { moneyText } from '../currency.ts'
@@ -9,7 +9,7 @@ import { readPhone } from '../destination.ts'
 import { readInbox } from '../fiat-bridge/contract.ts'
 import { inTurns } from '../name-check.ts'
 import { hasCollision, isOtherName, isStranger, knownName, OWN_IDS, STRANGER } from '../register/identity.ts'
-import type { SoldOffer } from './config.ts'
+import { chooseOffer, listSoldWith, placeKey, readPlace, type SoldOffer } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
 import { findUnminedSales } from './funds.ts'
 import { type Offer, whyNotAsk } from './offer.ts'
@@ -27,12 +27,14 @@ export interface Buyer {
   /** The phone company, for a ported number. */
   network?: string | undefined
   language?: string | undefined
+  /** Chooses her offer among those of a pool. */
+  place?: string | undefined
   /** The sum insured, in the currency's smallest unit. */
   sumAmount: bigint
 }
 
 export interface SalesRequest {
-  /** May be left out if the seller has only one offer. */
+  /** May be left out if the seller has only one offer, or the buyers have places. */
   cover?: Hex | undefined
   buyers: readonly Buyer[]
   consent: string
@@ -69,9 +71,31 @@ type Draft = Omit<Sale, 'payee'> & { phone: string }
  * @throws NexusError `which-cover`, a finding's code, and retryable ones of the chain
  */
 export async function startSales(deps: SellerDeps, request: SalesRequest): Promise<Started[]> {
+  const { cover } = request
+  const catalogue = await listSoldWith(deps, cover)
+  deps.buyers.refresh()
+  const choices = new Map<string, SoldOffer | string>()
+  for (const { place = '' } of request.buyers)
+    if (!choices.has(place)) choices.set(place, await chooseOffer(deps, catalogue, cover, place))
+  const outcomes: Started[] = []
+  for (const [sold = '', group] of Map.groupBy(request.buyers.entries(), ([, { place = '' }]) => choices.get(place))) {
+    const buyers = group.map(([, buyer]) => buyer)
+    const started =
+      typeof sold === 'string'
+        ? buyers.map(() => refused(sold))
+        : await sellOffer(deps, { ...request, buyers }, sold).catch((error): Started[] => {
+            if (cover || !sold.place || !(error instanceof NexusError)) throw error
+            // One place holds up no other.
+            const kind = error.exitCode === ExitCode.tryAgain ? 'unknown' : 'refused'
+            return buyers.map(() => ({ kind, problem: error.message }))
+          })
+    for (const [n, [index]] of group.entries()) outcomes[index] = started[n] as Started // each has one
+  }
+  return outcomes
+}
+
+async function sellOffer(deps: SellerDeps, request: SalesRequest, sold: SoldOffer): Promise<Started[]> {
   const { buyers } = deps
-  const sold = chooseOffer(deps.config.offers, request.cover)
-  buyers.refresh()
   let described: Promise<Offer> | undefined
   const readOffer = () => (described ??= deps.offers.read(sold.cover))
 
@@ -94,7 +118,7 @@ export async function startSales(deps: SellerDeps, request: SalesRequest): Promi
   const outcomes: Started[] = []
   for (const [n, buyer] of people.entries()) {
     const draft = drafts[n] as Draft | Started // each has one
-    outcomes.push('kind' in draft ? draft : await keepSale(deps, request, buyer, draft))
+    outcomes.push('kind' in draft ? draft : await keepSale(deps, request, buyer, draft, sold))
   }
   return outcomes
 }
@@ -108,19 +132,46 @@ async function requireSellable(deps: SellerDeps, cover: Hex, sumAssets: bigint):
   for (const { code, message } of findings) deps.log.warn({ cover, code }, message)
 }
 
-async function keepSale(deps: SellerDeps, request: SalesRequest, given: Buyer, draft: Draft): Promise<Started> {
+/** INV-PREM-4: a corrected place looks like a new buyer of another offer. @returns the place where her ID or number is insured for this season */
+async function findOtherPlace(
+  { store, offers }: SellerDeps,
+  { cover, recipientId, phoneKey }: Draft,
+): Promise<string | undefined> {
+  const wanted = await offers.recent(cover)
+  for (const sale of findSales(store, 'recipientId = ? OR phoneKey = ?', recipientId, phoneKey)) {
+    if (isEnded(sale)) continue
+    const held = await offers.recent(sale.cover)
+    const overlaps = held.windowStartsAt < wanted.windowEndsAt && wanted.windowStartsAt < held.windowEndsAt
+    const isSameSeason = overlaps || held.pool.poolId === wanted.pool.poolId
+    if (isSameSeason && placeKey(readPlace(held)) !== placeKey(readPlace(wanted))) return readPlace(held)
+  }
+  return undefined
+}
+
+async function keepSale(
+  deps: SellerDeps,
+  request: SalesRequest,
+  given: Buyer,
+  draft: Draft,
+  sold: SoldOffer,
+): Promise<Started> {
   const { phone, ...fields } = draft
   const buyer = { ...given, phone }
   // The request itself can name a person or a number twice.
   const earlier = compare(deps, request, buyer, draft.cover)
   if ('kind' in earlier) return earlier
   const { cover, currency, sumAmount } = draft
+  const otherPlace = buyer.place ? await findOtherPlace(deps, draft) : undefined
+  if (otherPlace !== undefined)
+    return refused(
+      `this ID or number has a cover for ${otherPlace} this season, which cannot be moved. For a second one, sell with --id and --cover ${cover}`,
+    )
   const left = (await deps.offers.recent(cover)).subsidy && (await subsidyLeft(deps, buyer.person, phone))
   if (left !== null && sumAmount > left)
     return refused(
       `this person can insure only ${moneyText(left, currency)} more with a sponsor: see premiums.maxSubsidised`,
     )
-  const saleRate = `${chooseOffer(deps.config.offers, cover).rate} ${currency}`
+  const saleRate = `${sold.rate} ${currency}`
   const sale: Sale = { ...fields, payee: request.isTrial ? '0x' : await keepBuyer(deps, request, buyer, saleRate) }
   if (!request.isTrial) addSale(deps.store, sale)
   return outcome('started', sale)
@@ -138,13 +189,14 @@ async function keepBuyer(
   const known = newest?.to === phone ? buyers.get(newest.payee) : null
   const language = buyer.language ?? known?.language ?? newest?.language
   const listedName = buyer.name ?? newest?.listedName
+  const at = new Date(clock.nowMs()).toISOString()
   return buyers.add({
     ...(known ?? { person, name: '', to: phone, town: '', country: '', consent, by }),
     bank: buyer.network ?? known?.bank ?? '',
     ...(language && { language }),
     ...(listedName && { listedName }),
-    ...(rate && { saleRate: rate }),
-    at: new Date(clock.nowMs()).toISOString(),
+    ...(rate && { saleRate: rate, soldAt: at }),
+    at,
   })
 }
 
@@ -182,13 +234,6 @@ async function correctNumber(
   return outcome('corrected', sale)
 }
 
-function chooseOffer(offers: readonly SoldOffer[], cover: Hex | undefined): SoldOffer {
-  const [only, other] = offers.filter(offer => cover === undefined || offer.cover === cover.toLowerCase())
-  if (only && !other) return only
-  const known = offers.map(offer => `${offer.cover} (${offer.name})`).join(', ') || 'none'
-  throw inputError('which-cover', `name one of the covers in premiums.offers of the bridge: ${known}`)
-}
-
 export { phoneKeyOf }
 
 /** Compares a buyer with the earlier sales. @returns the outcome if they settle it, or else what identifies a new sale */
@@ -210,6 +255,10 @@ function compare(deps: SellerDeps, { retry, payer = '' }: SalesRequest, buyer: B
       sale.sumAmount === buyer.sumAmount,
   )
   if (same && !(isEnded(same) && (retry || (payer && !same.payer)))) return outcome('known', same)
+  if (newest && buyers.get(newest.payee)?.isExcluded)
+    return refused(
+      'the register leaves this person out, so she would get no payout: an officer can end that on the desk',
+    )
   const open = attempts.find(sale => !isEnded(sale))
   if (open)
     return refused(

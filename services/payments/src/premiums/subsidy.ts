@@ -3,6 +3,17 @@ import type { SellerDeps } from './deps.ts'
 import { deriveRecipientId, isRegistered, phoneKeyOf } from './person.ts'
 import { findSales, isEnded } from './sales.ts'
 
+/** A seller of an earlier release sold sponsored offers to anyone, and goes on until its configuration says otherwise. */
+export const openSubsidyMigration = `
+  CREATE TABLE earlier_defaults (setting TEXT NOT NULL) STRICT;
+  INSERT INTO earlier_defaults (setting) SELECT 'shop.sponsored' FROM sales LIMIT 1`
+
+/** Whether the shop sells sponsored offers. */
+export const isSubsidyOpen = ({ store, config }: Pick<SellerDeps, 'store' | 'config'>): boolean =>
+  config.maxSubsidised === undefined &&
+  (config.shop?.sponsored ??
+    store.get("SELECT setting FROM earlier_defaults WHERE setting = 'shop.sponsored'") !== undefined)
+
 /**
  * INV-PREM-6: how much more a person may insure with a sponsor's help. All covers of her ID or number count until their periods end.
  * @returns null if the seller has set no cap

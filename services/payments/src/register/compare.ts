@@ -3,6 +3,7 @@ import { eachPayment, type ImportRow } from '../ledger.ts'
 import { indexByKey } from '../lists/key-index.ts'
 import type { Person, Problem } from '../people.ts'
 import { personKey } from '../same-person.ts'
+import { readNewest } from './entries.ts'
 import { exclusionFinder } from './exclusions.ts'
 import { type Identity, isOtherName, isScoped, isStranger, knownName, STRANGER } from './identity.ts'
 
@@ -38,36 +39,52 @@ export function differencesText(counts: Differences): string | null {
 }
 
 /**
- * Compares people with their last approved payment, and with the exclusions. A stranger under a member's ID is held. Without a cooperative she is
- * only counted: lists of different purposes may each number their rows from 1.
+ * How each person differs from her newest name and number: those of an approved payment, or of her account on chain.
+ * @param purpose its own payments do not count
+ * @returns a function of her place in the list
+ */
+export function findDifferences(store: Store, people: readonly Person[], purpose = ''): (place: number) => Difference {
+  const found = new Uint8Array(people.length)
+  const imports = store.all<ImportRow>(
+    'SELECT number, importedAt FROM imports WHERE approvedAt IS NOT NULL AND purpose <> ? ORDER BY number',
+    purpose,
+  )
+  const registered = readNewest(store)
+  if (imports.length + registered.size > 0 && people.length > 0) {
+    const findPlace = indexByKey(people, ({ person }) => personKey(person))
+    const compare = (key: string, known: Identity) => {
+      const place = findPlace(key)
+      const listed = people[place]
+      if (listed) found[place] = DIFFERENCES.indexOf(compareIdentity(known, listed))
+    }
+    for (const [key, known] of registered) compare(key, known)
+    for (const { number, importedAt } of imports)
+      for (const { person, name, destination } of eachPayment(store, number, {
+        columns: 'row, person, name, destination',
+      })) {
+        const key = personKey(person)
+        if (importedAt >= (registered.get(key)?.at ?? '')) compare(key, { name, to: destination })
+      }
+  }
+  return place => DIFFERENCES[found[place] ?? 0] ?? 'new'
+}
+
+/**
+ * Compares people with the register and its exclusions. A stranger under a member's ID is held. Without a cooperative she is only counted: lists of
+ * different purposes may each number their rows from 1.
  */
 export function compareWithRegister(
   store: Store,
   people: readonly Person[],
   { purpose, list }: { purpose: string; list?: number | undefined },
 ): { differences: Differences; held: Problem[] } {
-  const found = new Uint8Array(people.length)
-  const imports = store.all<ImportRow>(
-    'SELECT number FROM imports WHERE approvedAt IS NOT NULL AND purpose <> ? ORDER BY number',
-    purpose,
-  )
-  if (imports.length > 0 && people.length > 0) {
-    const findPlace = indexByKey(people, ({ person }) => personKey(person))
-    for (const { number } of imports)
-      for (const { person, name, destination } of eachPayment(store, number, {
-        columns: 'row, person, name, destination',
-      })) {
-        const place = findPlace(personKey(person))
-        const listed = people[place]
-        if (listed) found[place] = DIFFERENCES.indexOf(compareIdentity({ name, to: destination }, listed))
-      }
-  }
+  const differenceAt = findDifferences(store, people, purpose)
   const findExclusion = exclusionFinder(store, purpose, list)
   const differences = noDifferences()
   const held: Problem[] = []
   for (const [place, person] of people.entries()) {
     const { row } = person
-    const difference = DIFFERENCES[found[place] ?? 0] ?? 'new'
+    const difference = differenceAt(place)
     const exclusion = findExclusion?.(person)
     differences[difference]++
     if (exclusion) {

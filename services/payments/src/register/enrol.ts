@@ -1,8 +1,10 @@
+import type { Store } from '@nexus/runtime/sqlite'
 import type { OpenVault, VaultEntry } from '../fiat-bridge/vault.ts'
 import type { Person, Problem } from '../people.ts'
 import { personKey } from '../same-person.ts'
-import { compareIdentity, type Differences, noDifferences } from './compare.ts'
+import { compareIdentity, type Differences, findDifferences, noDifferences } from './compare.ts'
 import { hasCollision, isScoped, knownName, memberId, OWN_IDS, STRANGER } from './identity.ts'
+import { syncRegister } from './sync.ts'
 
 export interface Enrolment {
   people: readonly Person[]
@@ -23,22 +25,27 @@ export interface Enrolled {
 /**
  * Gives people an account on chain, or corrects their number. The account follows from the ID as typed, so a row that would redirect another person's
  * payouts is held, and nobody is merged.
+ * @param store the programme's ledger, if it has one
  */
-export async function enrol(vault: OpenVault, request: Enrolment): Promise<Enrolled> {
+export async function enrol(vault: OpenVault, request: Enrolment, store?: Store): Promise<Enrolled> {
+  if (store && !request.isTrial) await syncRegister(store, vault)
+  const differenceAt = store && findDifferences(store, request.people)
   const confirmed = new Set(request.confirmed?.map(personKey))
   const byMember = Map.groupBy(vault.people(), memberId)
   const done: Enrolled = { people: [], held: [], differences: noDifferences() }
-  for (const listed of request.people) {
+  for (const [place, listed] of request.people.entries()) {
     const { person, row } = listed
     const entries = vault.entries(person)
     const last = entries.at(-1)
     const lastName = entries.map(knownName).findLast(Boolean) ?? ''
-    const difference = compareIdentity(last && { name: lastName, to: last.to }, listed)
+    const difference = last
+      ? compareIdentity({ name: lastName, to: last.to }, listed)
+      : (differenceAt?.(place) ?? 'new')
     const isConfirmed = confirmed.has(person) || confirmed.has(memberId(person))
     const isTwin = (other: string) =>
       (isScoped(other) || isScoped(person)) && vault.entries(other).at(-1)?.to === listed.to
     let problem: string | undefined
-    if (difference === 'otherPerson' || hasCollision(entries))
+    if ((difference === 'otherPerson' && (last || isScoped(person))) || hasCollision(entries))
       problem = `${STRANGER}. ${OWN_IDS}. If the ID and its payouts are this person's, add --confirm ID`
     else if (!last && byMember.get(memberId(person))?.some(isTwin))
       problem =
@@ -53,6 +60,7 @@ export async function enrol(vault: OpenVault, request: Enrolment): Promise<Enrol
     if (problem !== undefined) entry.isConfirmed = true
     if (!request.isTrial) await vault.add(entry)
   }
+  if (store && !request.isTrial) await syncRegister(store, vault)
   return done
 }
 

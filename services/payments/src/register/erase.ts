@@ -1,5 +1,5 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { KeptEntry, OpenVault } from '../fiat-bridge/vault.ts'
 import { attempt } from '../ledger.ts'
 import { erasePayouts } from '../payouts/record.ts'
 import { personal } from '../personal.ts'
@@ -7,6 +7,7 @@ import { eraseNameChecks } from '../records.ts'
 import { personKey } from '../same-person.ts'
 import { eraseScreenings } from '../sanctions/records.ts'
 import { toScreenable } from './checks.ts'
+import { eraseEntry } from './entries.ts'
 
 export interface ErasedPerson {
   entries: number
@@ -14,33 +15,54 @@ export interface ErasedPerson {
   inLists: number
 }
 
-/**
- * Erases a person's account, checks and payouts on chain, even if she is owed money. The vault goes last: after a stop, the same call finds her again.
- * @param erasure.scrub removes deleted rows from the ledger's file
- */
-export function eraseFromRegister(
+interface Erasure {
+  isTrial: boolean
+  /** Removes deleted rows from the ledger's file. */
+  scrub(): void
+}
+
+/** @returns how many payments in lists she keeps */
+function eraseInLedger(store: Store, person: string, entries: readonly KeptEntry[]): number {
+  erasePayouts(store, person)
+  for (const entry of entries) {
+    eraseEntry(store, entry.payee)
+    eraseScreenings(store, toScreenable(entry))
+    eraseNameChecks(store, entry.to)
+  }
+  return [...new Set(entries.map(({ to }) => to))]
+    .flatMap(to =>
+      store.all<{ person: string }>('SELECT person FROM payments WHERE destination = ?', personal(store, to)),
+    )
+    .filter(one => personKey(one.person) === personKey(person)).length
+}
+
+/** Erases people's accounts, checks and payouts on chain. The vault goes last: after a stop, the same call finds them again. */
+export function eraseEntries(
   store: Store,
-  vault: Vault,
-  { person, isTrial, scrub }: { person: string; isTrial: boolean; scrub(): void },
+  vault: OpenVault,
+  entries: readonly KeptEntry[],
+  { isTrial, scrub }: Erasure,
 ): ErasedPerson {
-  const entries = vault.all().filter(one => one.person === person)
-  if (entries.length === 0) return { entries: 0, inLists: 0 }
-  const inLists = attempt(store, isTrial, () => {
-    erasePayouts(store, person)
-    const kept = [...new Set(entries.map(({ to }) => to))]
-      .flatMap(to =>
-        store.all<{ person: string }>('SELECT person FROM payments WHERE destination = ?', personal(store, to)),
-      )
-      .filter(one => personKey(one.person) === personKey(person))
-    for (const entry of entries) {
-      eraseScreenings(store, toScreenable(entry))
-      eraseNameChecks(store, entry.to)
-    }
-    return kept.length
-  })
-  if (!isTrial) {
+  const people = [...Map.groupBy(entries, ({ person }) => person)]
+  const inLists = attempt(store, isTrial, () =>
+    people.reduce((sum, [person, own]) => sum + eraseInLedger(store, person, own), 0),
+  )
+  if (!isTrial && entries.length > 0) {
     scrub()
-    vault.erase(person)
+    for (const { payee } of entries) vault.remove(payee)
   }
   return { entries: entries.length, inLists }
 }
+
+/** Erases one person, even if she is owed money. */
+export const eraseFromRegister = (
+  store: Store,
+  vault: OpenVault,
+  erasure: Erasure & { person: string },
+): ErasedPerson =>
+  eraseEntries(
+    store,
+    vault,
+    vault.all().filter(({ person }) => person === erasure.person),
+    erasure,
+  )

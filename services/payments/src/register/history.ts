@@ -3,6 +3,7 @@ import { moneyText } from '../currency.ts'
 import type { Vault } from '../fiat-bridge/vault.ts'
 import { eachPayment, type ImportRow } from '../ledger.ts'
 import { personKey } from '../same-person.ts'
+import { eachEntry } from './entries.ts'
 import type { Exclusion } from './exclusions.ts'
 import { knownName, memberId } from './identity.ts'
 
@@ -21,7 +22,8 @@ export function readHistory(store: Store, vault: Vault | undefined, id: string):
   const key = personKey(id)
   const isWanted = ({ person }: { person: string }) => personKey(person) === key || memberId(person) === key
   const events: RegisterEvent[] = []
-  for (const entry of vault?.all().filter(isWanted) ?? [])
+  const entries = [...eachEntry(store).filter(isWanted), ...(vault?.all().filter(isWanted) ?? [])]
+  for (const entry of new Map(entries.map(one => [one.payee, one])).values())
     events.push({
       at: entry.at,
       by: entry.by,

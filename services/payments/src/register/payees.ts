@@ -20,6 +20,8 @@ export interface RegisteredPayee {
   /** The number that she had before, if any. */
   earlierNumber: string | undefined
   liveVoucher: Hex | undefined
+  /** She has bought a cover in local money. */
+  isBuyer: boolean
   /** Why she gets no order. Her money stays owed. */
   held: string | null
   /** Her order must wait until somebody answers a sanctions hit. */
@@ -50,7 +52,7 @@ export function listPayees(store: Store, vault: Vault, unpaidVouchers = ''): Reg
   const hits = readHits(store, all)
   const findExclusion = exclusionFinder(store, '')
   return [...Map.groupBy(all, ({ person }) => person)].flatMap(([person, entries]) =>
-    entries.slice(-1).map(({ payee, to }) => {
+    entries.slice(-1).map(({ payee, to, saleRate }) => {
       const name = entries.map(knownName).findLast(Boolean) ?? ''
       const exclusion = findExclusion?.({ person, name })
       const reasons = [
@@ -66,6 +68,7 @@ export function listPayees(store: Store, vault: Vault, unpaidVouchers = ''): Reg
         to,
         earlierNumber: entries.findLast(entry => entry.to !== to)?.to,
         liveVoucher: vouchers.get(person)?.payee,
+        isBuyer: saleRate !== undefined,
         held: reasons.find(Boolean) || null,
         hasOpenHit: hits.get(payee) === 'open',
       }

@@ -3,10 +3,10 @@ import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Vault } from '../fiat-bridge/vault.ts'
 import { openLedger } from '../ledger.ts'
-import { inTurns } from '../name-check.ts'
-import { type Decision, isCurrent, requireSound } from '../sanctions/decision.ts'
+import { type Decision, requireSound } from '../sanctions/decision.ts'
 import { describeHit, type Hit, requireEntitled } from '../sanctions/hits.ts'
 import { findHeldImports, keepAnswer, keepCheck, lastCheck, withoutNames } from '../sanctions/records.ts'
+import { screenEach } from '../sanctions/screen.ts'
 import type { Screening } from '../screening.ts'
 import { payeeHitFinder, REGISTER, shareChecks, toScreenable } from './checks.ts'
 
@@ -30,17 +30,31 @@ export function screenPayees(vault: Vault, screening: Screening, at: string, led
     const findEarlier = payeeHitFinder(store)
     const found = new Map<string, PayeeHit>()
     const problems: string[] = []
-    await inTurns(entries, async entry => {
-      const last = entry.sanctions?.checks.at(-1)
-      if (last?.result === 'clear' && isCurrent(last, screening.service, Date.parse(at))) return
-      const payee = toScreenable(entry)
-      const check = { ...(await screening.ask({ ...payee, to: entry.to })), at }
-      if (check.result !== 'hit' && findEarlier(entry)) return
-      if (check.matches.length > 0) keepCheck(store, payee, REGISTER, check)
-      await vault.keepSanctions(entry.payee, { checks: [withoutNames(check)] })
-      if (check.result === 'unknown') problems.push(check.problem)
-      if (check.result === 'hit') found.set(entry.payee, describeHit(store, payee, REGISTER, check))
-    })
+    const screened = screenEach(
+      store,
+      entries.map(entry => ({ ...toScreenable(entry), entry })),
+      {
+        purpose: REGISTER,
+        at,
+        screening,
+        // An entry keeps no listed names, and the officer needs them to judge a hit.
+        findKnown({ entry }) {
+          const last = entry.sanctions?.checks.at(-1)
+          return last?.result === 'clear' ? { ...last, matches: [], problem: '' } : undefined
+        },
+        async keep(asked) {
+          for (const [payee, check] of asked) {
+            if (check.result !== 'hit' && findEarlier(payee.entry)) continue
+            if (check.matches.length > 0) keepCheck(store, payee, REGISTER, check)
+            await vault.keepSanctions(payee.entry.payee, { checks: [withoutNames(check)] })
+          }
+        },
+      },
+    )
+    for await (const { payee, check } of screened) {
+      if (check?.result === 'unknown' && !findEarlier(payee.entry)) problems.push(check.problem)
+      if (check?.result === 'hit') found.set(payee.id, describeHit(store, payee, REGISTER, check))
+    }
     const findHit = payeeHitFinder(store)
     const hits = entries.flatMap(entry => {
       const held = findHit(entry)

@@ -17,3 +17,12 @@ export const registerMigration = `
   ALTER TABLE payments ADD COLUMN completes TEXT;
   CREATE INDEX payments_replacing ON payments (replaces) WHERE replaces IS NOT NULL;
   CREATE INDEX payments_completing ON payments (completes) WHERE completes IS NOT NULL`
+
+/**
+ * The people with an account on chain: each name and number that they have had, with its salt. `vault` tells apart the programme's vaults, whose
+ * IDs can overlap. An erased entry keeps only its hash and time.
+ */
+export const payeesMigration = `
+  CREATE TABLE payees (
+    payee TEXT NOT NULL, vault TEXT NOT NULL, at TEXT NOT NULL, digest TEXT NOT NULL, entry TEXT NOT NULL, PRIMARY KEY (payee, vault)
+  ) STRICT`

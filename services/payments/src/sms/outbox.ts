@@ -23,6 +23,9 @@ const forget = (store: Store, id: string): void => void store.run('DELETE FROM s
 
 export const isNew = (store: Store, id: string): boolean => !store.get('SELECT id FROM sms WHERE id = ?', id)
 
+export const isSent = (store: Store, id: string): boolean =>
+  store.get("SELECT id FROM sms WHERE id = ? AND state = 'sent'", id) !== undefined
+
 /** Messages that the gateway refused or did not answer can be sent again: people looked what became of them. */
 export const release = (store: Store): number =>
   store.run("DELETE FROM sms WHERE state <> 'sent' AND file IS NULL").changes

@@ -1,5 +1,6 @@
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { parseMoney } from '../currency.ts'
+import { listSold } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { whyNotAsk } from '../premiums/offer.ts'
 import { isRegistered, phoneKeyOf } from '../premiums/person.ts'
@@ -13,15 +14,18 @@ import { findOwnSales, showCovers } from './account.ts'
 import { ask, choose, type Dialogue } from './screens.ts'
 
 /** One offer that cannot be read hides no other. */
-async function listOffers({ config, offers, account }: SellerDeps) {
+async function listOffers(deps: SellerDeps) {
+  const { offers, account } = deps
+  const failures: unknown[] = []
+  const sold = await listSold(deps, error => void failures.push(error))
   const results = await Promise.allSettled(
-    config.offers.map(async ({ cover, name }) => ({ cover, name, offer: await offers.recent(cover) })),
+    sold.map(async ({ cover, name }) => ({ cover, name, offer: await offers.recent(cover) })),
   )
   const open = results.flatMap(one =>
     one.status === 'fulfilled' && !whyNotAsk(one.value.offer, account) ? one.value : [],
   )
-  const failure = results.find(one => one.status === 'rejected')
-  if (failure && open.length === 0) throw failure.reason
+  failures.push(...results.flatMap(one => (one.status === 'rejected' ? [one.reason] : [])))
+  if (failures.length > 0 && open.length === 0) throw failures[0]
   return open
 }
 

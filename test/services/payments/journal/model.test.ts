@@ -39,11 +39,27 @@ describe('a programme that pays through every provider (long)', () => {
     await world.close()
   })
 
-  for (const seed of SEEDS)
+  for (const seed of SEEDS) {
     it(`pays each person once, whatever is corrected, lost, killed or restored (INV-PAY-14), seed ${seed}`, () =>
       runProgramme(seed))
+    it(`pays twice only after a false final answer, and then says so, seed ${seed}`, () => runProgramme(seed, true))
+  }
 
-  async function runProgramme(seed: number) {
+  /**
+   * @param hasLies pawaPay calls some payouts failed that have arrived, until everybody seems paid. Only a ledger that has both payments can name
+   * them, so this run is killed, and never restored
+   */
+  async function runProgramme(seed: number, hasLies = false) {
+    const liedAbout = new Set<number>()
+    const problems: string[] = []
+    let isLying = hasLies
+    function falsify(bytes: Uint8Array): Uint8Array {
+      const text = Buffer.from(bytes).toString()
+      const person = Number(/"COMPLETED".*"phoneNumber":"254712(\d\d)1\d{3}"/.exec(text)?.[1])
+      if (!isLying || person % 3 !== 0) return bytes
+      liedAbout.add(person)
+      return Buffer.from(text.replace('"COMPLETED"', '"FAILED","failureReason":{"failureCode":"UNSPECIFIED_FAILURE"}'))
+    }
     const random = seededRandom(seed)
     const pick = <T>(some: readonly T[]) => some[Math.floor(random() * some.length)] ?? expect.fail('nothing to pick')
     const open = () => openLedger(world.at('ledger'), { keyFile: world.at('key'), journal: world.at('journal') })
@@ -94,7 +110,7 @@ describe('a programme that pays through every provider (long)', () => {
         const isLost = image !== undefined || random() < loss
         const answer = await http.request(outgoing)
         if (isLost) throw lost()
-        return answer
+        return { ...answer, bytes: falsify(answer.bytes) }
       }
       const unsent = store
         .all<{ number: number; template: string }>(
@@ -102,7 +118,8 @@ describe('a programme that pays through every provider (long)', () => {
         )
         .filter(one => JSON.parse(one.template).title === template.title)
       for (const number of unsent.length > 0 ? unsent.map(one => one.number) : [undefined])
-        await syncPayments(store, { connection, number, clock: world.clock, transport: { request, close() {} } }).catch(
+        await syncPayments(store, { connection, number, clock: world.clock, transport: { request, close() {} } }).then(
+          synced => problems.push(...synced.problems),
           error => {
             if (!(error instanceof NexusError) || error.code !== 'peer-timeout') throw error
           },
@@ -137,7 +154,9 @@ describe('a programme that pays through every provider (long)', () => {
     }
 
     async function check() {
-      const twice = [...(await countPaid()).values()].filter(accounts => accounts.length > 1)
+      const twice = [...(await countPaid())].filter(
+        ([person, accounts]) => accounts.length > 1 && !liedAbout.has(person),
+      )
       expect(twice, `paid twice at step ${step} of seed ${seed}`).to.deep.equal([])
       const listed = new Set(store.all<Payment>('SELECT person FROM payments').map(({ person }) => person))
       for (const { currency, owed, paid, inFlight, unknown, open } of balances(store)) {
@@ -150,14 +169,15 @@ describe('a programme that pays through every provider (long)', () => {
     }
 
     try {
-      for (; step < STEPS; step++) {
+      for (; step < (hasLies ? STEPS / 2 : STEPS); step++) {
         ledger.take()
         journal.take()
         world.pass(5)
-        const [dice, provider] = [random(), pick(providers)]
+        const [dice, provider] = [random() * (hasLies ? 0.8 : 1), pick(providers)]
         if (dice < 0.55) list(provider)
         if (dice < 0.1) continue
         if (dice < 0.8) await sync(provider, { loss: 0.05, killAt: random() < 0.3 ? pick([1, 2, 3, 5, 8, 13]) : 0 })
+        else if (dice < 0.82) restart(() => rmSync(world.at('ledger'), { recursive: true }))
         else if (dice < 0.93) restart(() => ledger.restore(pick(ledger.copies.slice(-15))))
         else if (dice < 0.96) await reconcile()
         else
@@ -174,6 +194,21 @@ describe('a programme that pays through every provider (long)', () => {
         await check()
       } while (balances(store).some(({ owed, paid }) => owed !== paid))
       expect((await countPaid()).size).to.equal(PEOPLE.length)
+      if (!hasLies) return
+      isLying = false
+      world.pass(24 * 60)
+      await reconcile()
+      await check()
+      const paid = await countPaid()
+      const extra = ({ id }: { id: number }) => (paid.get(id)?.length ?? 0) - 1
+      const twice = PEOPLE.filter(extra)
+      expect(twice).not.to.deep.equal([])
+      const reported = problems.filter(problem => problem.includes('paid twice')).join()
+      const named = store.all<Payment>('SELECT * FROM payments').filter(({ id }) => reported.includes(id))
+      expect([...new Set(named.map(({ person }) => person))]).to.have.members(twice.map(({ id }) => `P${id}`))
+      expect(balances(store).find(({ currency }) => currency === 'KES')?.paidTwice).to.equal(
+        twice.reduce((sum, one) => sum + BigInt(extra(one)) * one.cents, 0n),
+      )
     } finally {
       store.close()
     }

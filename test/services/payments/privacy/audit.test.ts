@@ -157,7 +157,7 @@ const WITHOUT_PEOPLE = [
 describe('the tables of a ledger', () => {
   it('are erased with their payout, or hold nothing about a payee', () => {
     const unowned = ledgerTables().filter(({ owner }) => owner === undefined)
-    expect([...WITHOUT_PEOPLE, 'name_checks', 'sms']).to.include.members(unowned.map(({ name }) => name))
+    expect([...WITHOUT_PEOPLE, 'name_checks', 'payees', 'sms']).to.include.members(unowned.map(({ name }) => name))
   })
 
   it('have every column that is listed as personal', () => {

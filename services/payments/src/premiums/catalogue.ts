@@ -1,0 +1,119 @@
+/** What a seller sells, and which of it a buyer means. */
+import { inputError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
+import type { Hex } from 'viem'
+import { plainWords } from '../lists/letters.ts'
+import { MAX_NAME } from './config.ts'
+import type { SellerDeps } from './deps.ts'
+import type { Offer } from './offer.ts'
+
+export interface SoldOffer {
+  cover: Hex
+  name: string
+  rate: string
+  /** Only the offers of a pool's entry have one. */
+  place?: string
+}
+
+type CatalogueDeps = Pick<SellerDeps, 'config' | 'offers'>
+
+export const sellsPools = ({ config }: CatalogueDeps): boolean => config.offers.some(({ pool }) => pool)
+
+export const readPlace = ({ untrustedDocument, parts }: Offer): string =>
+  printable(untrustedDocument?.place.name ?? parts[0].untrusted?.place ?? '')
+
+export const placeKey = (place = ''): string => plainWords(place).replaceAll(' ', '')
+
+/** The place tells a pool's offers apart, so the rest is shortened first. */
+function nameOffer(offer: Offer, given: string | undefined): string {
+  const place = readPlace(offer).slice(0, MAX_NAME - 12)
+  const name = given ?? printable(offer.untrustedDocument?.name ?? offer.parts[0].untrusted?.peril ?? 'Cover')
+  if (name.length <= MAX_NAME && placeKey(name).includes(placeKey(place))) return name
+  return `${name.slice(0, MAX_NAME - place.length - 2).trim()}, ${place}`
+}
+
+/**
+ * A cover's own entry outranks that of its pool.
+ * @param onUnreadable hears of a pool that is then left out. Without it, the error is thrown
+ */
+export async function listSold(
+  { config, offers }: CatalogueDeps,
+  onUnreadable?: (error: unknown) => void,
+): Promise<SoldOffer[]> {
+  const sold = new Map<Hex, SoldOffer>()
+  for (const { cover, pool, name, rate } of config.offers) {
+    if (cover && name) sold.set(cover, { ...sold.get(cover), cover, name, rate })
+    if (!pool) continue
+    for (const offer of (await offers.listPool(pool).catch(onUnreadable)) ?? []) {
+      const { coverId } = offer
+      sold.set(coverId, {
+        cover: coverId,
+        name: nameOffer(offer, name),
+        rate,
+        ...sold.get(coverId),
+        place: readPlace(offer),
+      })
+    }
+  }
+  return [...sold.values()]
+}
+
+/** All offers that can be read. A pool that cannot is an error only if the wanted cover may be in it. */
+export async function listSoldWith(deps: CatalogueDeps, cover: Hex | undefined): Promise<SoldOffer[]> {
+  const failures: unknown[] = []
+  const sold = await listSold(deps, error => void failures.push(error))
+  if (failures.length > 0 && !sold.some(one => one.cover === cover)) throw failures[0]
+  return sold
+}
+
+/** @throws NexusError `which-cover` */
+function chooseCover(sold: readonly SoldOffer[], cover: Hex | undefined): SoldOffer {
+  const [only, other] = sold.filter(offer => cover === undefined || offer.cover === cover.toLowerCase())
+  if (only && !other) return only
+  const known = sold.map(offer => `${offer.cover} (${offer.name})`).join(', ') || 'none'
+  throw inputError('which-cover', `name one of the covers in premiums.offers of the bridge: ${known}`)
+}
+
+/** Of one place's offers, those whose sale is running. Between seasons it is the last one, whose list can still correct numbers. */
+async function keepCurrent({ offers }: CatalogueDeps, sold: SoldOffer[]): Promise<SoldOffer[]> {
+  if (sold.length < 2) return sold
+  const read = await Promise.all(sold.map(async one => ({ one, ...(await offers.read(one.cover)) })))
+  const begun = read.filter(({ sale }) => sale !== 'upcoming')
+  const running = begun.filter(({ sale }) => sale !== 'closed')
+  const lastEnd = Math.max(...begun.map(({ saleEndsAt }) => saleEndsAt))
+  const current = running.length > 0 ? running : begun.filter(({ saleEndsAt }) => saleEndsAt === lastEnd)
+  return current.length > 0 ? current.map(({ one }) => one) : sold
+}
+
+/** The offers that a list's places can choose now. */
+export async function listCurrent(deps: CatalogueDeps): Promise<SoldOffer[]> {
+  const current: SoldOffer[] = []
+  for (const some of Map.groupBy(await listSold(deps), ({ place }) => placeKey(place)).values())
+    current.push(...(await keepCurrent(deps, some)))
+  return current
+}
+
+/** @returns the offer for the buyers of a place, or why they get none @throws NexusError `which-cover` */
+export async function chooseOffer(
+  deps: CatalogueDeps,
+  sold: SoldOffer[],
+  cover: Hex | undefined,
+  place: string,
+): Promise<SoldOffer | string> {
+  const local = sold.filter(one => one.place && placeKey(one.place) === placeKey(place))
+  if (cover || !sellsPools(deps)) {
+    const named = chooseCover(sold, cover)
+    const isElsewhere = named.place && local.length > 0 && !local.includes(named)
+    return isElsewhere
+      ? `this cover is for ${named.place}, and this person's place has its own: leave out --cover`
+      : named
+  }
+  const places = [...new Set(sold.map(one => one.place))]
+  const [only, other] = await keepCurrent(deps, place === '' && places.length === 1 ? sold : local)
+  if (other) return 'this place has several offers: choose one with --cover'
+  const problem = place === '' ? 'the place is missing' : 'no offer is for this place'
+  return (
+    only ??
+    `${problem}: use one of ${places.filter(Boolean).join(', ')}. If another column has it, add --column place=HEADER`
+  )
+}

@@ -1,0 +1,114 @@
+/** Whom age may erase. An erased person cannot be paid, so the chain must show that nothing can come to her. */
+
+import { assetAt } from '@nexus/cover/onchain/asset'
+import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
+import { coverAt, coverPoolsOf, isCoverId, poolHoldings, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
+import { reading } from '@nexus/cover/onchain/reading'
+import { DAY } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events'
+import type { Address, Hex } from 'viem'
+import { readInbox, readOwed } from '../fiat-bridge/contract.ts'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+import { recipientIdOf } from '../fiat-bridge/order.ts'
+import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import { dustAssets, readOrders } from '../payouts/chain.ts'
+
+/** `untraced`: the chain has never seen her account under these officers, so it may be another. */
+export type Retention = 'recent' | 'covered' | 'owed' | 'untraced'
+
+export interface ExpiryRequest {
+  before: string
+  initiator: Address
+  approver: Address
+  /** In lower case: the accounts on lists that can still pay. The chain has only the hash of a list. */
+  listed: ReadonlySet<string>
+}
+
+/** So long after its end, a false "paid" or false evidence can still bring her money. */
+const CORRECTION_SECONDS = 90 * DAY
+
+/** The covers that each account has ever got. */
+async function readReceived({ client, manifest }: Network): Promise<Map<Address, Set<Hex>>> {
+  const received = new Map<Address, Set<Hex>>()
+  if (!manifest.contracts?.['CoverPools']) return received
+  const range = { ...coverPoolsOf(manifest), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  const transfers = await reading(() =>
+    Promise.all([
+      readEvents(client, { ...range, eventName: 'TransferSingle' }),
+      readEvents(client, { ...range, eventName: 'TransferBatch' }),
+    ]),
+  )
+  for (const { args } of transfers.flat())
+    for (const id of ('ids' in args ? args.ids : [args.id]).filter(isCoverId))
+      received.set(args.to, (received.get(args.to) ?? new Set<Hex>()).add(tokenIdText(id)))
+  return received
+}
+
+function memoize<T>(read: (id: Hex) => Promise<T>): (id: Hex) => Promise<T> {
+  const known = new Map<Hex, Promise<T>>()
+  return id => {
+    const value = known.get(id) ?? read(id)
+    known.set(id, value)
+    return value
+  }
+}
+
+/** @returns the entries that may go, and how many people stay for each reason */
+export async function findExpired(
+  network: Network,
+  vault: Vault,
+  { before, initiator, approver, listed }: ExpiryRequest,
+) {
+  const { timestamp } = await reading(() => network.client.getBlock())
+  const endedBy = Math.min(Date.parse(before) / 1_000, Number(timestamp) - CORRECTION_SECONDS)
+  const byPayee = Map.groupBy((await readOrders(network)).values(), ({ order }) => order.payee)
+  const received = await readReceived(network)
+  const readCover = memoize(id => coverAt(network, id))
+  const readPool = memoize(id => describePool(network, id))
+  const readAsset = memoize(address => assetAt(network, address))
+
+  async function examineAccount(recipientId: Hex, ordered: readonly Address[]): Promise<Retention | null> {
+    const account = await readInbox(network, recipientId)
+    if (listed.has(account.toLowerCase())) return 'covered'
+    const assets = new Set([...Object.values(network.manifest.assets), ...ordered])
+    for (const id of received.get(account) ?? []) {
+      const { status, offer } = await readCover(id)
+      if (coverStatuses[status] === 'open') return 'covered'
+      const { asset } = await readPool(poolIdOf(id))
+      const holdings = await poolHoldings(network, account, [id])
+      if (holdings.some(({ collectableAssets }) => collectableAssets > dustAssets(asset))) return 'owed'
+      if (offer.to >= endedBy) return 'recent'
+      assets.add(asset.address)
+    }
+    for (const asset of assets)
+      if ((await readOwed(network, recipientId, asset)) > dustAssets(await readAsset(asset))) return 'owed'
+    return received.has(account) || ordered.length > 0 ? null : 'untraced'
+  }
+
+  async function examine(person: string, entries: readonly KeptEntry[]): Promise<Retention | null> {
+    if (entries.some(({ at }) => at >= before)) return 'recent'
+    const orders = entries.flatMap(({ payee }) => byPayee.get(payee) ?? [])
+    if (orders.some(({ state }) => state === 'open')) return 'owed'
+    const own = recipientIdOf({ initiator, approver, id: vault.recipientKey(person) })
+    for (const recipientId of new Set([own, ...orders.map(({ order }) => order.recipientId)])) {
+      const ordered = orders.flatMap(({ order }) => (order.recipientId === recipientId ? order.asset : []))
+      const reason = await examineAccount(recipientId, ordered)
+      if (reason) return reason
+    }
+    return orders.some(({ order }) => order.answerBy >= endedBy) ? 'recent' : null
+  }
+
+  const readPeople = () => Map.groupBy(vault.all(), ({ person }) => person)
+  const reasons = new Map<string, Retention | null>()
+  for (const [person, entries] of readPeople()) reasons.set(person, await examine(person, entries))
+  const kept: Record<Retention, number> = { recent: 0, covered: 0, owed: 0, untraced: 0 }
+  const expired: KeptEntry[] = []
+  // She may have bought a cover while the chain was read.
+  for (const [person, entries] of readPeople()) {
+    const reason = entries.some(({ at }) => at >= before) ? 'recent' : reasons.get(person)
+    if (reason === null) expired.push(...entries)
+    else kept[reason ?? 'recent']++
+  }
+  return { expired, kept }
+}

@@ -1,0 +1,94 @@
+/**
+ * The ledger has the register. A bridge may not open the ledger, so it reads its payees from a vault, and leaves its buyers there.
+ * Both have each entry under its hash: the newer one counts, and an erasure outranks what is older. So the first run migrates a stored vault, a
+ * restore of either side loses nobody, and a run can be stopped at any moment.
+ */
+import path from 'node:path'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import type { OpenVault } from '../fiat-bridge/vault.ts'
+import { isEncrypted, personal } from '../personal.ts'
+import { takeInChecks } from './checks.ts'
+import { eraseEntry } from './entries.ts'
+import { exclusionFinder } from './exclusions.ts'
+import { knownName } from './identity.ts'
+
+const PAGE = 500
+
+/** Two folders can share a key, and still have other people under the same IDs. */
+const vaultId = (vault: OpenVault): string => vault.recipientKey(`\0vault ${path.resolve(vault.folder)}`).slice(2, 18)
+
+export const knowsVault = (store: Store, vault: OpenVault): boolean =>
+  store.get('SELECT at FROM payees WHERE vault = ? LIMIT 1', vaultId(vault)) !== undefined
+
+/** `digest` is empty once it is erased. */
+type Kept = { payee: Hex; at: string; digest: string }
+
+/** Brings the register up to date with some entries. @returns those that the vault lacks, or has in an older form */
+function takeIn(store: Store, vault: OpenVault, payees: readonly Hex[]): Hex[] {
+  const id = vaultId(vault)
+  const marks = payees.map(() => '?').join(', ')
+  const rows = store.all<Kept>(
+    `SELECT payee, at, digest FROM payees WHERE vault = ? AND payee IN (${marks})`,
+    id,
+    ...payees,
+  )
+  const known = new Map(rows.map(row => [row.payee, row]))
+  const outdated: Hex[] = []
+  const changed = payees.flatMap(payee => {
+    const kept = known.get(payee)
+    const entry = vault.get(payee)
+    if (vault.wasErased(payee) || (kept?.digest === '' && (entry?.at ?? '') <= kept.at)) {
+      if (kept?.digest) eraseEntry(store, payee)
+      if (entry) vault.remove(payee)
+      return []
+    }
+    if (!entry || entry.at < (kept?.at ?? '')) {
+      outdated.push(payee)
+      return []
+    }
+    const text = JSON.stringify(entry)
+    const digest = vault.recipientKey(`\0entry ${text}`).slice(2, 34)
+    if (digest === kept?.digest) return []
+    store.run(
+      `INSERT INTO payees (payee, vault, at, digest, entry) VALUES (?, ?, ?, ?, ?)
+       ON CONFLICT (payee, vault) DO UPDATE SET at = excluded.at, digest = excluded.digest, entry = excluded.entry`,
+      payee,
+      id,
+      entry.at,
+      digest,
+      personal(store, text),
+    )
+    return { ...entry, payee }
+  })
+  if (changed.length > 0) takeInChecks(store, changed)
+  return outdated
+}
+
+/** A ledger in plain text gets nobody, because the vault promises encryption. @returns how many entries the vault got back */
+export async function syncRegister(store: Store, vault: OpenVault): Promise<number> {
+  if (!isEncrypted(store)) return 0
+  const id = vaultId(vault)
+  const registered = store.all<Kept>("SELECT payee FROM payees WHERE vault = ? AND digest <> ''", id)
+  const payees = [...new Set([...vault.payees(), ...registered.map(({ payee }) => payee)])]
+  let restored = 0
+  for (let first = 0; first < payees.length; first += PAGE)
+    for (const payee of store.atomically(() => takeIn(store, vault, payees.slice(first, first + PAGE)))) {
+      const kept = store.get<{ entry: string }>('SELECT entry FROM payees WHERE payee = ? AND vault = ?', payee, id)
+      if (!kept?.entry) continue
+      await vault.copy(JSON.parse(kept.entry))
+      restored++
+    }
+  return restored
+}
+
+/** Tells the seller whom the register leaves out of all payouts. */
+export async function shareExclusions(store: Store, vault: OpenVault): Promise<void> {
+  const findExclusion = exclusionFinder(store, '')
+  for (const payee of vault.payees()) {
+    const entry = vault.get(payee)
+    if (!entry) continue
+    const isExcluded = findExclusion?.({ person: entry.person, name: knownName(entry) }) !== undefined
+    if (isExcluded !== (entry.isExcluded ?? false)) await vault.copy({ ...entry, isExcluded })
+  }
+}
