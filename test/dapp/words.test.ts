@@ -7,6 +7,7 @@ import {
 } from '@formatjs/icu-messageformat-parser'
 import { effectTexts } from '@nexus/governance/effects/text'
 import { sentences } from '@nexus/governance/rail/actions/words'
+import { callSentences } from '@nexus/governance/sentences/texts'
 import { sentences as controlSentences } from '@nexus/payout/control/sentences'
 import { expect } from 'chai'
 import { compileMessage } from '../../dapp/messages.ts'
@@ -63,6 +64,8 @@ describe('the texts of the web pages', () => {
     expect(readMessages('decision/words', 'en')).to.include(effectTexts)
     expect(readMessages('control/words', 'en')).to.deep.equal(controlSentences)
     expect(readMessages('rail/sentences/words', 'en')).to.include(sentences)
+    const calls = Object.entries(callSentences).map(([key, text]) => [`call.${key}`, text])
+    expect(readMessages('decision/calls/words', 'en')).to.deep.equal(Object.fromEntries(calls))
   })
 
   it('follow the plural rules of each language', () => {

@@ -57,8 +57,13 @@ function Clause({ clause }: { clause: ClauseDescription }) {
       </p>
       <p className="clauses-rule">
         <span>
-          {clause.isCommon ? say('wording.rule') : <Badge tone="warm">{say('wording.added')}</Badge>}{' '}
-          <code translate="no">{clause.function}</code>
+          {clause.bypassedBy && <Badge tone="bad">{say('wording.bypassed')}</Badge>}
+          {clause.isCommon ? (
+            !clause.bypassedBy && say('wording.rule')
+          ) : (
+            <Badge tone="warm">{say('wording.added')}</Badge>
+          )}{' '}
+          <code translate="no">{clause.bypassedBy?.join(', ') ?? clause.function}</code>
         </span>
         {shown.map(([name, value]) => (
           <span key={name}>

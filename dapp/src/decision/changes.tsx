@@ -26,7 +26,8 @@ export function Changes({ calls, money, effects }: ChangesProps) {
   const withoutWords = calls.filter(({ sentence }) => !sentence)
   const others = titlesOf(words, withoutWords).filter(sentence => sentence !== title)
   return (
-    <>
+    <EffectList effects={effects}>
+      <Warnings effects={effects} />
       {others.map(sentence => (
         <p key={sentence}>{sentence}</p>
       ))}
@@ -38,15 +39,13 @@ export function Changes({ calls, money, effects }: ChangesProps) {
       <Suspense fallback={<Loading />}>
         <Subjects calls={calls} />
       </Suspense>
-      <Warnings effects={effects} />
       {money.map(({ to, assets, token, isAllowance }) => (
         <p key={`${to}${assets}`} className="money">
           <strong>{formats.amount(locale, assets, token)}</strong>{' '}
           {say(isAllowance ? 'decision.allowance' : 'decision.to')} <Account address={to} />
         </p>
       ))}
-      <EffectList effects={effects} />
-    </>
+    </EffectList>
   )
 }
 

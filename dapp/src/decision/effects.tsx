@@ -1,9 +1,12 @@
 import { conditionTopic, isDangerous, isTechnical, revertCause } from '@nexus/governance/effects/caution'
 import type { CallEffects } from '@nexus/governance/effects/effect'
 import { type Statement, statementsOf, valuesOf } from '@nexus/governance/effects/text'
+import type { ReactNode } from 'react'
 import { useSuite } from '../chain/suite.tsx'
+import { useRailWords } from '../rail/words.ts'
 import * as formats from '../words/formats.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
+import { sentenceText } from './calls/text.ts'
 import type en from './words/en.json'
 
 type EffectMessages = typeof en
@@ -13,12 +16,14 @@ const load = textsIn<keyof EffectMessages>(language => import(`./words/${languag
 /** The sentences of commands and e-mails, in the reader's language, with names for accounts and plain words for errors. */
 function useSentences(effects: CallEffects) {
   const { say, locale } = usePageWords(load)
+  const railWords = useRailWords()
   const { names } = useSuite().config
   function sentenceOf(statement: Statement): string {
     const values = valuesOf(statement, ({ assets, token }) => formats.amount(locale, assets, token))
     if (values['account']) values['account'] = names[values['account'].toLowerCase()] ?? values['account']
     if (statement.kind === 'reverts') values['reason'] = say(`cause.${revertCause(statement.reason)}`)
     if (statement.kind === 'constitution') values['condition'] = say(`condition.${conditionTopic(statement.condition)}`)
+    if (statement.kind === 'safeguard') values['words'] = sentenceText(railWords, statement.sentence) ?? statement.words
     return say(statement.kind, values)
   }
   const { warnings, changes } = statementsOf(effects)
@@ -50,12 +55,14 @@ export function EffectWarnings({ effects }: { effects: CallEffects }) {
   )
 }
 
-export function EffectList({ effects }: { effects: CallEffects }) {
+/** The warnings stand first, then `children`, then the changes. */
+export function EffectList({ effects, children }: { effects: CallEffects; children: ReactNode }) {
   const { say } = usePageWords(load)
   const { changes, technical } = useSentences(effects)
   return (
     <div className="effects">
       <EffectWarnings effects={effects} />
+      {children}
       {changes.length > 0 && <Sentences sentences={changes} />}
       {technical.length > 0 && (
         <details>

@@ -5,7 +5,7 @@ import { PREMIUM_FEE } from '@nexus/governance/rail/budget'
 import type { RailTerms } from '@nexus/governance/rail/opening-text'
 import { printable } from '@nexus/kit/printable'
 import { type Address, zeroAddress } from 'viem'
-import { AccountName } from '../rail/names.tsx'
+import { MemberName } from '../rail/member-name.tsx'
 import { useRailWords } from '../rail/words.ts'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
@@ -23,7 +23,7 @@ export function NewRail({ call }: { call: DecodedCall }) {
   const feeBps = page.fees.find(({ kind }) => kind === PREMIUM_FEE)?.bps ?? 0
   const account = (address: Address) => (
     <div key={address}>
-      <AccountName address={address} />
+      <MemberName address={address} />
     </div>
   )
   return (

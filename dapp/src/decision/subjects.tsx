@@ -1,4 +1,4 @@
-/** Names what the calls of a decision are about. Their simulated effects only say that a contract records an event. */
+/** Names what the calls of a decision are about, with links. */
 
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { settings } from '@nexus/governance/commons/fund'
@@ -20,7 +20,8 @@ import type { Words } from '../words/words.tsx'
 import { NewRail, opensRail, TokenAmount } from './rail-terms.tsx'
 import { SeatName } from './seats.tsx'
 
-const CONTRACTS = /^(Evidence(Registry|Hearings)|ComponentRegistry|NexusValidationModule|PoolCompensation|CommonsFund)$/
+const CONTRACTS =
+  /^(Evidence(Registry|Hearings)|OperatorBonds|ComponentRegistry|NexusValidationModule|PoolCompensation|CommonsFund)$/
 
 /** A proposer can encode a larger time than its type holds. Formatting that would throw, and hide the veto. */
 const MAX_TIME = 2 ** 40

@@ -1,6 +1,7 @@
 import type { DecodedCall } from '@nexus/governance/decode'
 import { PUBLIC_ROLE } from '@nexus/governance/effects/names'
 import { powersGiven } from '@nexus/governance/powers/given'
+import { changesSafeguard } from '@nexus/governance/sentences/safeguards'
 import type { MessageKey, Say } from '../words/messages.ts'
 
 /** Plain names of the most important powers, by contract and function. */
@@ -49,17 +50,20 @@ const acts: Readonly<Record<string, MessageKey>> = {
 export function summaryOf(
   { say }: { say: Say },
   calls: readonly DecodedCall[],
-  titleOf?: (act: string) => string | undefined,
+  titleOf?: (act: string, call: DecodedCall, general: string | undefined) => string | undefined,
 ): string[] {
   const done = calls.flatMap(call => (call.carries?.length ? call.carries : [call]))
   const sentences = done
     .filter(({ contract }) => contract !== 'EvidenceGuard' && contract !== 'EffectsGuard')
-    .map(({ contract, function: signature, data, args }) => {
+    .toSorted((a, b) => Number(changesSafeguard(b)) - Number(changesSafeguard(a)))
+    .map(call => {
+      const { contract, function: signature, data, args } = call
       const name = signature?.split('(')[0]
       const act = `${contract?.split(':')[0]}.${name}`
       const known = acts[act]
       if (name === 'setTargetFunctionRole' && args[2]?.value === PUBLIC_ROLE) return say('act.everyone')
-      const title = titleOf?.(act) ?? (known && say(known))
+      const general = known && say(known)
+      const title = titleOf?.(act, call, general) ?? general
       if (title) return title
       if (contract && name) return say('act.other', { function: name, contract })
       return say(data === '0x' ? 'act.money' : 'act.unknown')

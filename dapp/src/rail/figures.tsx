@@ -24,7 +24,14 @@ export function Figures({ rail, treasury }: Pick<RailState, 'rail' | 'treasury'>
         {
           label: say('rail.budget'),
           value: budget ? formats.amount(locale, budget.leftAssets, budget.asset) : '–',
-          hint: budget ? <Budget {...budget} /> : say('rail.no-budget'),
+          hint:
+            rail.budgetBypasses.length > 0 ? (
+              <strong>{say('rail.budget-bypassed')}</strong>
+            ) : budget ? (
+              <Budget {...budget} />
+            ) : (
+              say('rail.no-budget')
+            ),
         },
         {
           label: say('rail.fee'),

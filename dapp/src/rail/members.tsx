@@ -9,7 +9,7 @@ import { ChooseAccount } from '../wallet/choose-account.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
-import { AccountName } from './names.tsx'
+import { MemberName } from './member-name.tsx'
 import type { RailState } from './read.ts'
 import { useRailWords } from './words.ts'
 
@@ -34,7 +34,7 @@ export function Members({ rail, changed }: MembersProps) {
         <ul className="rows">
           {members.map(({ account, votes }) => (
             <li key={account}>
-              <AccountName address={account} /> <small>{say('rail.votes', { votes: votesText(locale, votes) })}</small>
+              <MemberName address={account} /> <small>{say('rail.votes', { votes: votesText(locale, votes) })}</small>
             </li>
           ))}
         </ul>

@@ -1,5 +1,9 @@
 import type { DecodedCall } from '@nexus/governance/decode'
+import { withCarried } from '@nexus/governance/effects/from-arguments'
+import { changesSafeguard } from '@nexus/governance/sentences/safeguards'
+import { capitalize, isAmount, sentenceText, valueText } from '../decision/calls/text.ts'
 import { summaryOf } from '../decision/summary.ts'
+import { short } from '../words/formats.ts'
 import type { RailMessages, useRailWords } from './words.ts'
 
 /** By contract and function. These texts load with the pages of rails, and not with the first page. */
@@ -44,7 +48,21 @@ export function titlesOf(words: ReturnType<typeof useRailWords>, calls: readonly
     ({ sentence }) => sentence?.key === 'juniorFacility' || sentence?.key === 'seniorFacility',
   )
   const named: typeof titles = isJoining ? { ...titles, 'RailTreasury.deposit': 'action.joinFacility' } : titles
-  return summaryOf(words, main, act => named[act] && words.say(named[act]))
+  return summaryOf(words, main, (act, call, general) => {
+    const title = named[act] ? words.say(named[act]) : general
+    // The amount of one call must not stand for several.
+    const isOnly = main.flatMap(withCarried).filter(one => one.function === call.function).length === 1
+    if (title && !changesSafeguard(call)) return [title, isOnly && subjectOf(words, call)].filter(Boolean).join(': ')
+    const [sentence] = sentenceText(words, call.sentence)?.split(/ ?[;؛] /) ?? []
+    return sentence && capitalize(words.locale, sentence)
+  }).map(title => title.replace(/0x[0-9a-fA-F]{40,}/g, short))
+}
+
+/** What tells a call from others of its kind: the proposal behind a consent, an amount, or a reading. */
+function subjectOf(words: ReturnType<typeof useRailWords>, { sentence, consentsTo }: DecodedCall): string | undefined {
+  if (consentsTo) return titleOf(words, consentsTo)
+  const name = Object.keys(sentence?.values ?? {}).find(one => isAmount(one) || one === 'reading')
+  return sentence && name && valueText(words, sentence, name)
 }
 
 /** The most dangerous thing that calls do. */

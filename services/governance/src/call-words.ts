@@ -1,32 +1,27 @@
-/** Adds words and warnings to the calls of a decision, where their simulated effects alone would not tell a voter enough. */
-import { amountText } from '@nexus/cover/onchain/asset'
+/** Adds words and warnings to the calls of a decision. */
 import { type Address, isAddress, zeroAddress } from 'viem'
 import type { Network } from './contracts.ts'
 import type { DecodedCall } from './decode.ts'
-import { readUnit } from './money.ts'
-import { COMMONS_SETTINGS } from './name-arguments.ts'
 import { addNipWords } from './nips/words.ts'
 import { addRailWords } from './rail/consent.ts'
+import { explainCalls } from './sentences/explain.ts'
 
-export async function addCallWords(network: Network, calls: readonly DecodedCall[]): Promise<DecodedCall[]> {
+/** @param pastBlock for a decision that is over: the block in which it was opened */
+export async function addCallWords(
+  network: Network,
+  calls: readonly DecodedCall[],
+  pastBlock?: bigint,
+): Promise<DecodedCall[]> {
   async function add(call: DecodedCall): Promise<DecodedCall> {
     if (call.carries) return { ...call, carries: await Promise.all(call.carries.map(add)) }
-    const [words, empty] = await Promise.all([commonsWords(network, call), findEmptyAccount(network, call)])
-    const added = words ? { ...call, words } : call
-    return empty && !call.warning ? { ...added, warning: `there is no contract at ${empty} now` } : added
+    const empty = await findEmptyAccount(network, call)
+    return empty && !call.warning ? { ...call, warning: `there is no contract at ${empty} now` } : call
   }
-  return Promise.all((await addNipWords(network, await addRailWords(network, calls))).map(add))
+  const worded = await addNipWords(network, await addRailWords(network, calls))
+  return Promise.all((await explainCalls(network, worded, { pastBlock })).map(add))
 }
 
 const argumentOf = ({ args }: DecodedCall, name: string) => args.find(one => one.name === name)?.value
-
-async function commonsWords(network: Network, call: DecodedCall): Promise<string | undefined> {
-  if (call.contract !== 'CommonsFund' || !call.function?.startsWith('announce(')) return undefined
-  const setting = COMMONS_SETTINGS[Number(argumentOf(call, 'setting'))]
-  if (!setting) return undefined
-  const unit = await readUnit(network, argumentOf(call, 'asset') as Address) // the function's types
-  return `announce that the commons' ${setting} becomes ${amountText(argumentOf(call, 'assets') as bigint, unit)}`
-}
 
 /** The call's target or token, if it has no code. A call to such an account succeeds, and does nothing. */
 async function findEmptyAccount({ client }: Network, call: DecodedCall): Promise<Address | undefined> {

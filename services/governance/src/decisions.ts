@@ -67,6 +67,7 @@ async function eventsOf<L>({ client, manifest }: Network, read: (fromBlock: bigi
 }
 
 export interface Opened {
+  blockNumber?: bigint
   id: Hex
   contextHash: Hex
   proposal: Proposal
@@ -86,9 +87,9 @@ export async function readOpened(network: Network, id?: Hex): Promise<Opened[]> 
       strict: true,
     }),
   )
-  return logs.map(({ args, transactionHash }) => {
+  return logs.map(({ args, transactionHash, blockNumber }) => {
     const { id, contextHash, proposal } = args
-    return { id, contextHash, proposal, tx: transactionHash }
+    return { id, contextHash, proposal, tx: transactionHash, blockNumber }
   })
 }
 
@@ -189,6 +190,7 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
   const className = classNames[decision.actionClass] ?? 'constitutional'
   const rule = await ruleOf(network, className)
   const state = stateNames[decision.state] ?? 'none'
+  const isOver = state === 'executed' || state === 'killed' || state === 'expired'
   const view = {
     ...{ id, class: className, rule, state, tally, contextHash, proposal },
     ...{ openedAt: decision.openedAt, openedTx: opened.tx, expiresAt: decision.expiresAt },
@@ -197,7 +199,11 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
   }
   return {
     ...view,
-    calls: await addCallWords(network, await decodeCalls(asNvmReads(network), proposal.calls)),
+    calls: await addCallWords(
+      network,
+      await decodeCalls(asNvmReads(network), proposal.calls),
+      isOver ? opened.blockNumber : undefined,
+    ),
     cited: await citedStates(network, proposal.citedAeps),
     // what a seat said before it changed its vote or its holder is in the log and not in the bitmaps
     ballots: cast.map(({ seatId, choice: n, rationaleHash, tx }, i) => {
@@ -268,7 +274,8 @@ export async function listAnnouncements(network: Network): Promise<{ id: Hex; re
           other.blockNumber >= blockNumber &&
           !announced.some(a => a.args.id === id && a.blockNumber > blockNumber && a.blockNumber <= other.blockNumber),
       )
-      const [call] = await decodeCalls(asNvmReads(network), [{ to, value, data }])
+      const decoded = await decodeCalls(asNvmReads(network), [{ to, value, data }])
+      const [call] = await addCallWords(network, decoded, isUsed ? blockNumber : undefined)
       if (!call) throw new Error('one call decodes to one')
       const open = now < usableFrom ? 'waiting' : now < usableUntil ? 'usable' : 'over'
       const state = isUsed ? ('used' as const) : (open as 'waiting' | 'usable' | 'over')

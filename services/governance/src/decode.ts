@@ -37,7 +37,7 @@ export interface DecodedCall {
   args: DecodedArgument[]
   /** The calls inside it: the calls of a batch, of a timelock, of an AccessManager. */
   carries?: DecodedCall[]
-  /** The conditions that it adds to the constitution, in words. */
+  /** The conditions that it adds to the constitution or removes, in words. */
   conditions?: string[]
   /** A warning for those who vote. */
   warning?: string
@@ -45,7 +45,7 @@ export interface DecodedCall {
   words?: string
   /** The same, for pages to translate. */
   sentence?: { key: string; values: Readonly<Record<string, string>> }
-  /** The calls of the rail's proposal to which it consents. */
+  /** The calls of the rail's proposal to which it consents, or on which it votes. */
   consentsTo?: DecodedCall[]
 }
 

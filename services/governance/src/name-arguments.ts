@@ -1,4 +1,5 @@
 /** Puts the numbers in the arguments of calls into words: roles and contracts by name, amounts with their token, times as dates. */
+
 import { amountText, type Unit } from '@nexus/cover/onchain/asset'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, isAddress, maxUint64 } from 'viem'
@@ -6,14 +7,15 @@ import { contractsOf, type Network } from './contracts.ts'
 import type { DecodedCall } from './decode.ts'
 import { readUnit } from './money.ts'
 import { roleName } from './powers/roles.ts'
+import { callSentences } from './sentences/texts.ts'
 
 /** In the order of `Setting` in ICommonsFund. */
-export const COMMONS_SETTINGS = ['limit of grants in any 30 days', 'limit of compensation in any 30 days', 'floor']
-const TIME = /(At|Until|From|By)$|^(until|deadline)$/
-const DURATION = /(Seconds|Delay|Period|Extension)$|^delay$/
-const AMOUNT = /^assets$|Assets$/
+export const COMMONS_SETTINGS = ([0, 1, 2] as const).map((n): string => callSentences[`setting.${n}`])
+export const TIME = /(At|Until|From|By)$|^(until|deadline)$/
+export const DURATION = /(Seconds|Delay|Period|Extension)$|^delay$/
+export const AMOUNT = /^assets$|Assets$/
 /** The end of the year 9999. A proposer can write any number. */
-const MAX_SECONDS = 253_402_300_799n
+export const MAX_SECONDS = 253_402_300_799n
 
 type Fields = Readonly<Record<string, unknown>>
 

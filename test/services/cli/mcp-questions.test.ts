@@ -236,15 +236,19 @@ describe('questions to nexus mcp (long)', () => {
 
   it('What does this proposal change?', async () => {
     const { proposals } = await ask('list_proposals')
-    expect(proposals[0].changes).to.match(/^AccessManager\.grantRole\(roleId: FUNDING_ROUNDS, /)
-    const names = proposals[1].calls.map((call: string) => call.split('(')[0])
+    expect(proposals[0].changes).to.match(/the role FUNDING_ROUNDS, which is meant for calling RoundFactory\.openRound/)
+    const { calls } = proposals[1]
+    const names = calls.filter((line: string) => line.startsWith(' ')).map((line: string) => line.trim().split('(')[0])
     const setIssuer = 'CompetenceCredentials.setIssuer'
-    const limit = "announce that the commons' limit of compensation in any 30 days becomes 5000 nxUSD"
-    expect(names).to.deep.equal(['RoundFactory.openRound', limit, '  CommonsFund.announce', setIssuer, setIssuer])
+    expect(names).to.deep.equal(['RoundFactory.openRound', 'CommonsFund.announce', setIssuer, setIssuer])
+    expect(calls[2]).to.equal("announce that the commons' limit of compensation in any 30 days becomes 5000 nxUSD")
+    expect(proposals.map(({ changes }: { changes: string }) => changes).join('\n')).to.match(
+      /^take the bond of 10000 nxUSD from each operator who signed the reading [\d.]+ \(\d{4}-.*\): 0x/m,
+    )
     const { changes } = await ask('show_proposal', { id: proposals[1].id })
-    expect(changes[0]).to.include(`"applyUntil":"${new Date(1_523_970_111_000).toISOString().replace('.000', '')}"`)
-    expect(changes[0]).to.include('"capBps":"35 %"').and.include('"metadataURI":"<text 1>"')
-    expect(changes[2]).to.include('setting: limit of compensation in any 30 days, assets: 5000 nxUSD')
+    expect(changes[1]).to.include(`"applyUntil":"${new Date(1_523_970_111_000).toISOString().replace('.000', '')}"`)
+    expect(changes[1]).to.include('"capBps":"35 %"').and.include('"metadataURI":"<text 1>"')
+    expect(changes[3]).to.include('setting: limit of compensation in any 30 days, assets: 5000 nxUSD')
   })
 
   it('does not repeat the symbol of a token that the manifest does not list', async () => {

@@ -103,10 +103,10 @@ describe('nexus mcp', () => {
 
   it('says what a proposal changes, from its calls', async () => {
     const { proposals } = await ask('list_proposals')
-    const opened = proposals.find(({ changes }: { changes: string }) => changes.startsWith('RailFactory.'))
+    const opened = proposals.find(({ changes }: { changes: string }) => changes.startsWith('open a rail'))
     const shown = await ask('show_proposal', { id: opened.id })
     expect(shown).to.deep.include({ state: 'executed' })
-    expect(shown.changes[0]).to.match(/^RailFactory\.open/)
+    expect(shown.changes[1]).to.match(/^ +RailFactory\.open/)
     const ofRail = await ask('list_proposals', { rail: '1' })
     const one = await ask('show_proposal', { rail: '1', id: ofRail.proposals[0].id })
     expect(one.state).to.equal('canceled')
@@ -159,7 +159,7 @@ describe('nexus mcp', () => {
     try {
       const pause = { contract: 'EvidenceRegistry', function: 'pause', args: [3600] }
       const { changes, draft } = await askToo('draft_decision', { calls: [pause], reason: 'A feed is wrong' })
-      expect(changes[0]).to.match(/^EvidenceRegistry\.pause/)
+      expect(changes[1]).to.match(/^ +EvidenceRegistry\.pause/)
       const { requests } = await askToo('my_requests')
       expect(requests).to.have.length(1)
       expect(requests[0]).to.deep.include({

@@ -5,30 +5,10 @@ import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
 import { type Address, keccak256, toHex, zeroHash } from 'viem'
 import { anchorReport } from './anchor-report.ts'
-import { DAY, type RailCommands, type RailsWorld, railFile, startRails, UNIT } from './rail-world.ts'
+import { DAY, type RailCommands, type RailsWorld, railFile, startRails, terms, UNIT } from './rail-world.ts'
 
 const { underwriter: insurer, sponsor: seller, keeper: anyone, holders } = accounts
 const [ana, , builder, household] = holders
-
-const terms = {
-  version: 1,
-  feed: {
-    model: 'dry-spell',
-    modelVersion: '1.2.0',
-    params: { days: 10 },
-    datasetVersion: '2018',
-    decimals: 1,
-    source: { adapter: 'csv', dataset: 'village-rain', options: {} },
-    uncertainty: null,
-  },
-  xDecimals: 1,
-  formula: { rounding: 'down', knots: [{ x: '5 mm', below: '100 %', at: '100 %', above: '0 %' }] },
-  coverAssets: '1',
-  window: { from: '2018-03-11T00:00:00Z', to: '2018-03-21T00:00:00Z' },
-  minEql: 1,
-  waitingSeconds: DAY,
-  reportingDeadline: '2018-10-01T00:00:00Z',
-}
 
 describe('the ready-made proposals of a rail (long)', () => {
   let world: RailsWorld

@@ -31,6 +31,26 @@ export const railFile = {
   },
 }
 
+export const terms = {
+  version: 1,
+  feed: {
+    model: 'dry-spell',
+    modelVersion: '1.2.0',
+    params: { days: 10 },
+    datasetVersion: '2018',
+    decimals: 1,
+    source: { adapter: 'csv', dataset: 'village-rain', options: {} },
+    uncertainty: null,
+  },
+  xDecimals: 1,
+  formula: { rounding: 'down', knots: [{ x: '5 mm', below: '100 %', at: '100 %', above: '0 %' }] },
+  coverAssets: '1',
+  window: { from: '2018-03-11T00:00:00Z', to: '2018-03-21T00:00:00Z' },
+  minEql: 1,
+  waitingSeconds: DAY,
+  reportingDeadline: '2018-10-01T00:00:00Z',
+}
+
 /** A network with operators and an NVM, on which rails of two members are opened and run by commands. */
 export async function startRails(start: string) {
   const world = await startRecords({ start })

@@ -4,7 +4,7 @@ import { createCredential, parseCredential } from '@nexus/governance/identity/cr
 import { resolveAccount } from '@nexus/governance/identity/did'
 import { decodeCredential, toCredentialLink } from '@nexus/governance/identity/encoding'
 import { decodeMultibase, encodeMultibase, encodeMultikey } from '@nexus/governance/identity/multibase'
-import { addProof, createSigningKey, importSigningKey, verifyProof } from '@nexus/governance/identity/proof'
+import { addProof, createSigningKey, hasProofBy, importSigningKey, verifyProof } from '@nexus/governance/identity/proof'
 import { expect } from 'chai'
 import { encodeBase58 } from 'ethers'
 import { hexToBytes, toHex, zeroHash } from 'viem'
@@ -56,6 +56,15 @@ describe('a Verifiable Credential', () => {
     expect(await peer.verify({ ...ours.document, ...longer })).to.equal(false)
     expect(verifyProof({ ...theirs, ...longer })).to.equal(null)
     expect(importSigningKey(await peer.exportKey()).did).to.equal(peer.did)
+  })
+
+  it('can have a list of proofs, of which one must be by the issuer', () => {
+    const { proof, ...unsigned } = ours.document
+    const { proof: other } = addProof(unsigned, createSigningKey(), '2030-01-01T00:00:00Z')
+    const holds = (proofs: unknown, changes = {}) =>
+      hasProofBy({ ...unsigned, ...changes, proof: proofs }, ours.claims.issuerDid)
+    expect([holds(proof), holds([proof]), holds([other, proof])]).to.deep.equal([true, true, true])
+    expect([holds([]), holds([other]), holds([proof], { name: 'changed' })]).to.deep.equal([false, false, false])
   })
 
   it('has a signature that decodes whatever its first byte is', () => {

@@ -1,5 +1,5 @@
 import type { DecisionAction } from '@nexus/governance/nvm/actions'
-import { MAX_PERIOD_DAYS } from '@nexus/governance/rail/rail-file'
+import { MAX_PERIOD_DAYS, railNumberIn } from '@nexus/governance/rail/rail-file'
 import { readSeats } from '@nexus/governance/seats'
 import { decodeText } from '@nexus/kit/tables/text'
 import { useState } from 'react'
@@ -57,7 +57,7 @@ export function OpenRailForm() {
   const [name, setName] = useState('')
   const [list, setList] = useState('')
   const founders = list.split(/[\s,;]+/).filter(Boolean)
-  const addresses = founders.map(addressIn)
+  const addresses = founders.map(founder => railNumberIn(founder) ?? addressIn(founder))
   const wrong = founders[addresses.findIndex((address, n) => !address || addresses.indexOf(address) < n)]
   function action(typed: Typed): DecisionAction {
     const quorumPercent = Number(typed('quorum'))
@@ -86,6 +86,7 @@ export function OpenRailForm() {
       <Field label={say('form.site')} name="site" isCode required />
       <Field
         label={say('form.founders')}
+        hint={say('form.rail-founders')}
         rows={3}
         isCode
         required

@@ -8,6 +8,7 @@ import { useLive } from '../../ui/live.tsx'
 import { useRailWords } from '../words.ts'
 import type { FormProps } from './action-form.tsx'
 import { JoinFacilityForm, NextFacilityForm } from './facility-forms.tsx'
+import { EnvoyForm, VoteInRailForm } from './federation-forms.tsx'
 import { BudgetForm, FeeForm, SpendForm } from './money-forms.tsx'
 import { PacksForm } from './packs-form.tsx'
 import { EndorseForm, EndSubsidyForm, FundPlanForm, SubsidyForm, WithdrawalForm } from './pool-forms.tsx'
@@ -17,7 +18,7 @@ import { useProposeWords } from './words.ts'
 type Kind = RailAction['kind']
 
 /** Each action has a form, or this does not compile. They are listed in this order. */
-const actions: Record<Kind, { group: 'money' | 'covers' | 'rounds'; Form: ComponentType<FormProps> }> = {
+const actions: Record<Kind, { group: 'money' | 'covers' | 'rounds' | 'federation'; Form: ComponentType<FormProps> }> = {
   spend: { group: 'money', Form: SpendForm },
   setBudget: { group: 'money', Form: BudgetForm },
   setFee: { group: 'money', Form: FeeForm },
@@ -34,6 +35,8 @@ const actions: Record<Kind, { group: 'money' | 'covers' | 'rounds'; Form: Compon
   fundRound: { group: 'rounds', Form: FundRoundForm },
   review: { group: 'rounds', Form: ReviewForm },
   release: { group: 'rounds', Form: ReleaseForm },
+  nameEnvoy: { group: 'federation', Form: EnvoyForm },
+  voteInRail: { group: 'federation', Form: VoteInRailForm },
 }
 
 const isKind = (text: string): text is Kind => Object.hasOwn(actions, text)

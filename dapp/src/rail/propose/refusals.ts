@@ -5,6 +5,7 @@ import type { useProposeWords } from './words.ts'
 /** The refusals of `planAction` and `planDecisionAction` that the forms can lead to. */
 const TRANSLATED = [
   'earlier-rail',
+  'no-votes',
   'no-budget',
   'over-budget',
   'bad-amount',

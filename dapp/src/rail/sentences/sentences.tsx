@@ -1,13 +1,13 @@
-/** Renders the sentences of `@nexus/governance/rail/actions/words` in the reader's language. */
+/** Renders the sentences of calls in the reader's language, with names and links. */
 import { readRound } from '@nexus/funding/chain/round'
 import type { DecodedCall } from '@nexus/governance/decode'
 import type { Budget } from '@nexus/governance/rail/actions/action'
 import { sentences } from '@nexus/governance/rail/actions/words'
 import { printable } from '@nexus/kit/printable'
-import { parseUtcSeconds } from '@nexus/kit/time'
 import { Fragment, type ReactNode } from 'react'
 import { type Address, type Hex, isAddress } from 'viem'
 import { useSuite } from '../../chain/suite.tsx'
+import { capitalize, isCallSentence, valueText } from '../../decision/calls/text.ts'
 import { readTitle } from '../../round/dossier.ts'
 import { roundsOn } from '../../round/read.ts'
 import { useRead } from '../../ui/read.ts'
@@ -16,6 +16,7 @@ import * as formats from '../../words/formats.ts'
 import { textsIn, usePageWords } from '../../words/page-words.ts'
 import { useModelNames } from '../models.ts'
 import { AccountName, CoverName, PoolName, RoundName } from '../names.tsx'
+import { useRailWords } from '../words.ts'
 import type en from './words/en.json'
 
 type SentenceMessages = typeof en
@@ -40,7 +41,11 @@ export function Sentences({ calls }: { calls: readonly DecodedCall[] }) {
           <Sentence call={call} hasLinks />
         </p>
       )}
-      <Sentences calls={[...(call.carries ?? []), ...(call.consentsTo ?? [])]} />
+      {(call.carries ?? call.consentsTo) && (
+        <div className="inner-calls">
+          <Sentences calls={call.carries ?? call.consentsTo ?? []} />
+        </div>
+      )}
     </Fragment>
   ))
 }
@@ -54,25 +59,26 @@ interface SentenceProps {
 export function Sentence({ call, hasLinks }: SentenceProps) {
   const { say, locale } = usePageWords(load)
   const { key = '', values = {} } = call.sentence ?? {}
-  if (!isKnown(key)) return call.words ?? null
+  const words = useRailWords()
+  const text = isKnown(key) ? say(key) : isCallSentence(key) && words.say(`call.${key}`)
+  if (!text) return call.words ?? null
   const link = (href: string, name: ReactNode) => (hasLinks ? <a href={href}>{name}</a> : name)
   const argument = (name: string) => call.args.find(one => one.name === name)?.value
   const round = values['round'] as Address // the types of the values follow from their names
 
   function shown(name: string, value: string): ReactNode {
     switch (name) {
-      case 'amount': {
-        const [decimal = '', ...symbol] = value.split(' ')
-        return <bdi>{formats.money(locale, decimal, printable(symbol.join(' ')))}</bdi>
-      }
-      case 'percent':
-        return formats.number(locale, value)
       case 'period':
         return exactDuration(locale, (argument('budget') as Budget).periodSeconds)
-      case 'applyUntil':
-      case 'contributeFrom':
-      case 'contributeUntil':
-        return formats.moment(locale, parseUtcSeconds(value))
+      case 'proposalId':
+        return link(`#/proposal/${values['rail']}/${value}`, formats.short(value))
+      case 'operators':
+        return value.split(', ').map((address, n) => (
+          <Fragment key={address}>
+            {n > 0 && ', '}
+            <AccountName address={address} />
+          </Fragment>
+        ))
       case 'pool':
         return link(`#/pool/${value}`, <PoolName id={value as Hex} />)
       case 'cover':
@@ -95,11 +101,10 @@ export function Sentence({ call, hasLinks }: SentenceProps) {
         )
       default:
         if (value === 'the rail') return say('the-rail')
-        return isAddress(value) ? <AccountName address={value} /> : value
+        return isAddress(value) ? <AccountName address={value} /> : <bdi>{valueText(words, { key, values }, name)}</bdi>
     }
   }
-  const text = say(key)
-  const parts = `${text.charAt(0).toLocaleUpperCase(locale)}${text.slice(1)}.`.split(/\{(\w+)\}/)
+  const parts = `${capitalize(locale, text)}.`.split(/\{(\w+)\}/)
   return parts.map((part, n) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence keep their order
     <Fragment key={`${n} ${part}`}>{n % 2 === 0 ? part : shown(part, values[part] ?? '')}</Fragment>

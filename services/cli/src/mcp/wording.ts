@@ -193,12 +193,13 @@ export async function changeLines(network: Network, calls: readonly DecodedCall[
 
 /** Anyone can publish a component under any name, so only its ID stays. */
 function withoutComponentName(call: DecodedCall): DecodedCall {
-  const { words, sentence, consentsTo } = call
+  const { words, sentence, consentsTo, carries } = call
   const component = sentence?.values['component']
   const id = component?.match(/0x[0-9a-f]{64}/)?.[0]
   return {
     ...call,
     ...(words && component && id && { words: words.replace(component, id) }),
+    ...(carries && { carries: carries.map(withoutComponentName) }),
     ...(consentsTo && { consentsTo: consentsTo.map(withoutComponentName) }),
   }
 }

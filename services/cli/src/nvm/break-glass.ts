@@ -10,9 +10,11 @@ import {
   safeTxHashOf,
   standingOf,
 } from '@nexus/governance/break-glass'
+import { addCallWords } from '@nexus/governance/call-words'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { asNvmReads, decodeCalls } from '@nexus/governance/decode'
+import { warningLines } from '@nexus/governance/effects/read'
 import { announcementCall, breakGlassCall, requireSameSafe, signAsOwner } from '@nexus/governance/nvm/send-break-glass'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -20,7 +22,7 @@ import { scrubError } from '@nexus/runtime/secrets'
 import type { Hex } from 'viem'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
 import { type Network, reading } from '../shared/network.ts'
-import { type Row, rows } from '../shared/output.ts'
+import { listed, type Row, rows } from '../shared/output.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { type HolderOptions, holderOf } from './holder.ts'
 import { callRows } from './rows.ts'
@@ -60,7 +62,9 @@ function announcementText({ announcement }: BreakGlassStanding): string {
 export async function describe(network: Network, transaction: BreakGlass) {
   const standing = await reading(() => standingOf(network, transaction))
   const { to, value, data, nonce, signatures, announcement } = transaction
-  const calls = await reading(() => decodeCalls(asNvmReads(network), [{ to, value, data }]))
+  const calls = await reading(async () =>
+    addCallWords(network, await decodeCalls(asNvmReads(network), [{ to, value, data }])),
+  )
   const { announcement: announced } = standing
   const document = {
     safeTxHash: safeTxHashOf(transaction),
@@ -78,6 +82,7 @@ export async function describe(network: Network, transaction: BreakGlass) {
     announcementSignedBy: announcement?.owner ?? null,
   }
   const text = rows(`Break-glass transaction of the ${standing.class} class`, [
+    ...listed('warning', warningLines(calls)),
     ['hash', document.safeTxHash],
     [
       'nonce',

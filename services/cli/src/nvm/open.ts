@@ -15,7 +15,7 @@ import { transaction } from '../shared/transaction.ts'
 import type { Plan } from '../shared/write.ts'
 import { holderOf, holderOptions } from './holder.ts'
 import { parseSeatId, parseWhole, rationaleOf, rationaleOptions } from './options.ts'
-import { callRows, citedRows, effectRows } from './rows.ts'
+import { callRows, changeRows, citedRows, warningRows } from './rows.ts'
 import { bySeat, hinted } from './settings.ts'
 
 const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
@@ -81,9 +81,10 @@ export function showOpening(opening: OpeningPlan): Plan {
       rationaleHash: proposal.rationaleHash,
     },
     text: rows(`Open a decision of the ${opening.class} class`, [
+      ...warningRows(opening),
       ['decision', decisionId],
       ['seat', `${seat.seatId}, owned by ${seat.owner}`],
-      ...effectRows(opening),
+      ...changeRows(opening),
       ...callRows(decoded),
       ['requires', ruleText(rule)],
       ...citedRows(cited),

@@ -11,10 +11,15 @@ export const citedRows = (cited: DecisionDescription['cited']): Row[] =>
 
 export const callRows = (calls: readonly DecodedCall[]): Row[] => listed('calls', callLines(calls))
 
-export function effectRows({ effects }: Pick<DecisionDescription, 'effects'>): Row[] {
-  const { warnings, changes } = effectLines(effects)
-  return [...warnings.map((warning): Row => ['warning', warning]), ...listed('effects', changes)]
-}
+type WithEffects = Pick<DecisionDescription, 'effects'>
+
+/** These stand first. */
+export const warningRows = ({ effects }: WithEffects): Row[] =>
+  effectLines(effects).warnings.map(warning => ['warning', warning])
+
+export const changeRows = ({ effects }: WithEffects): Row[] => listed('effects', effectLines(effects).changes)
+
+export const effectRows = (described: WithEffects): Row[] => [...warningRows(described), ...changeRows(described)]
 
 export const assessmentRows = ({ isAssessmentMissing, untrusted: { assessment } }: DecisionDescription): Row[] => {
   if (isAssessmentMissing) return [['warning', MISSING_ASSESSMENT]]
@@ -23,10 +28,11 @@ export const assessmentRows = ({ isAssessmentMissing, untrusted: { assessment } 
 
 /** The facts that a user confirms before a transaction about a decision. */
 export const decisionRows = (decision: DecisionDescription): Row[] => [
+  ...warningRows(decision),
   ['decision', `${decision.decisionId}, ${decision.class}, ${decision.state}`],
   ['number', `${shortId(decision.decisionId)}, as the page and your wallet show it`],
   ...assessmentRows(decision),
-  ...effectRows(decision),
+  ...changeRows(decision),
   ...callRows(decision.calls),
   ['still needs', decision.nextText],
 ]

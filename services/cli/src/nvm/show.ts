@@ -5,6 +5,7 @@ import {
   readAnnouncements,
   readEmergencies,
 } from '@nexus/governance/decisions'
+import { warningLines } from '@nexus/governance/effects/read'
 import { readReplacement } from '@nexus/governance/lost-seats'
 import type { DecisionDescription, DecisionStep } from '@nexus/governance/nvm/describe'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
@@ -15,12 +16,12 @@ import { getDecisions } from '@nexus/lib/actions/get-decisions'
 import type { Hex } from 'viem'
 import { optional, optionalList } from '../shared/fields.ts'
 import { type Network, reading } from '../shared/network.ts'
-import { type Row, rows } from '../shared/output.ts'
+import { listed, type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAepId } from '../shared/suite.ts'
 import { DECISION, rationalesIn } from './options.ts'
 import { viewDocument, viewText } from './replacement.ts'
-import { assessmentRows, callRows, citedRows, effectRows } from './rows.ts'
+import { assessmentRows, callRows, changeRows, citedRows, warningRows } from './rows.ts'
 
 export const show = query({
   description:
@@ -77,11 +78,12 @@ export function decisionText(decision: DecisionDescription, words: Rationales): 
   const { rationale, rationaleUrl } = decision.untrusted
   const hashAndUrl = [decision.rationaleHash, rationaleUrl].filter(Boolean).join(' ')
   return rows(`Decision ${decision.decisionId}`, [
+    ...warningRows(decision),
     ...assessmentRows(decision),
     ['number', `${shortId(decision.decisionId)}, as the page and your wallet show it`],
     ['class', decision.class],
     ['state', decision.state],
-    ...effectRows(decision),
+    ...changeRows(decision),
     ...callRows(decision.calls),
     ['requires', ruleText(decision.rule)],
     ['opened', `${formatUtcSeconds(decision.openedAt)} by seat ${decision.openedBy}`],
@@ -147,6 +149,7 @@ export async function overviewOf(network: Network, words: Rationales, aepId?: He
     ),
     ...announcements.map(({ id, by, usableFrom, usableUntil, state, call }) =>
       rows(`Announced break-glass transaction: ${state}`, [
+        ...listed('warning', warningLines([call])),
         ['id', id],
         ['announced by', by],
         ['can be sent', `${formatUtcSeconds(usableFrom)} to ${formatUtcSeconds(usableUntil)}`],

@@ -24,7 +24,7 @@ import { type Network, reading } from '../shared/network.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { findModels } from './models.ts'
-import { byAnyone, railIn, railOptions, textOf } from './options.ts'
+import { byAnyone, railIn, railOptions, readProposalReference, textOf } from './options.ts'
 import { draftOptions, planAndSave } from './propose.ts'
 
 const POOL = '0x5d1e8c07b94a2f63e0d7c5b81a3f96e24c0b7d58f1a9e3c62b04d7f85a1c0000'
@@ -75,6 +75,26 @@ const spend = proposal({
     to,
     assets: await budgetAmount(network, rail, amount),
   }),
+})
+
+const represent = proposal({
+  description:
+    'Propose how a rail acts in another rail of which it is a member: by an envoy, or by one vote. The first such proposal needs the consent of the NVM.',
+  example: `3 --rail 1 --envoy ${EXAMPLE_ACCOUNT} --description "The mayor speaks for us in the region"`,
+  args: { other: required('other', 'Number of the other rail') },
+  options: {
+    envoy: optional('address', 'Account that proposes and votes there for this rail, or none'),
+    proposal: optional('id|file', 'Proposal of the other rail to vote on'),
+    vote: optional('support', 'With --proposal: the vote of this rail', oneOf(['against', 'for', 'abstain'])),
+  },
+  async toAction({ other, envoy, proposal: named, vote: support }, network) {
+    const { id: railId } = await railIn(network, other)
+    if (envoy && !named && !support)
+      return { kind: 'nameEnvoy', railId, envoy: envoy === 'none' ? null : parseAddress(envoy) }
+    if (envoy || !named || !support) throw inputError('usage', 'give either --envoy, or --proposal with --vote')
+    const { proposalId } = await readProposalReference(network, other, named)
+    return { kind: 'voteInRail', railId, proposalId, support }
+  },
 })
 
 function parseDays(text: string): number {
@@ -247,6 +267,7 @@ export const actions = {
   spend,
   budget,
   fee,
+  represent,
   enable,
   disable,
   endorse,

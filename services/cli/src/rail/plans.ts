@@ -5,7 +5,7 @@ import { prepareExecuteRailProposal } from '@nexus/lib/actions/execute-rail-prop
 import type { GetRailProposalParameters } from '@nexus/lib/actions/get-rail-proposal'
 import { prepareQueueRailProposal } from '@nexus/lib/actions/queue-rail-proposal'
 import { prepareVoteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
-import { effectRows } from '../nvm/rows.ts'
+import { changeRows, warningRows } from '../nvm/rows.ts'
 import { rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { hinted } from './options.ts'
@@ -17,8 +17,9 @@ export function showProposing(plan: ProposalPlan): Plan {
     calls,
     effects: { proposalId, rail: railId, governor: proposal.governor, description: proposal.description, ...content },
     text: rows(`Propose to rail ${railId}`, [
+      ...warningRows(plan),
       ['proposal', `${proposalId}`],
-      ...effectRows(plan),
+      ...changeRows(plan),
       ...contentRows(content),
     ]),
   }

@@ -6,6 +6,7 @@ import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
 import { planAdmission } from '@nexus/governance/rail/calls'
 import { parseEffects } from '@nexus/governance/rail/effects'
 import { proposalDocument } from '@nexus/governance/rail/proposal'
+import { railNumberIn, resolveMember } from '@nexus/governance/rail/rail-file'
 import { inputError } from '@nexus/kit/errors'
 import { type ProposeToRailParameters, prepareProposeToRail } from '@nexus/lib/actions/propose-to-rail'
 import type { Address } from 'viem'
@@ -89,7 +90,11 @@ function parseReason(text: string): string {
 const joinOptions = {
   ...railOptions,
   reason: required('text', 'Reason to admit the account. The proposal has the text, the call its hash', parseReason),
-  account: optional('address', 'Account that joins (default: the account of the key)', parseAddress),
+  account: optional(
+    'address',
+    'Account that joins, or the number of a rail that joins (default: the account of the key)',
+    text => railNumberIn(text) ?? parseAddress(text),
+  ),
   out: optional('file', 'Where to save the proposal or, without a key, the calls'),
   ...writeOptions,
 }
@@ -108,17 +113,24 @@ export const join = action({
   },
 })
 
+const memberIn = async (network: Deps['network'], text: string): Promise<Address> =>
+  parseAddress(await hinted(() => resolveMember(network, text)))
+
 async function planJoin(deps: Deps, input: JoinOptions): Promise<Plan> {
   const rail = await railIn(deps.network, input.rail)
-  const { call, description } = planAdmission(rail, input.account ?? deps.account.address, input.reason)
+  const { call, description } = planAdmission(
+    rail,
+    await memberIn(deps.network, input.account ?? deps.account.address),
+    input.reason,
+  )
   return planAndSave(deps, { rail: rail.id, calls: [encodeCall(call)], description }, input.out)
 }
 
-async function printAdmission(account: Address, input: JoinOptions): Promise<void> {
+async function printAdmission(account: string, input: JoinOptions): Promise<void> {
   const { out } = input
   const network = await openNetwork(input)
   const rail = await railIn(network, input.rail)
-  const { call, description } = planAdmission(rail, account, input.reason)
+  const { call, description } = planAdmission(rail, await memberIn(network, account), input.reason)
   await simulate({ network, account: toAccount(rail.timelock), abi: eventsAndErrorsAbi }, call)
   const decoded = await decodeCalls(asRailReads(network.manifest, rail), [encodeCall(call)])
   const calls = rawCalls(decoded)

@@ -8,7 +8,7 @@ import type { Simulation } from '@nexus/governance/rail/simulate'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { zeroAddress } from 'viem'
-import { effectRows } from '../nvm/rows.ts'
+import { changeRows, warningRows } from '../nvm/rows.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 
 const counted = (n: number, unit: string) => `${n} ${unit}${n === 1 ? '' : 's'}`
@@ -70,9 +70,10 @@ function guardianRows({ state, replacement }: RailProposalDescription): Row[] {
 export function proposalText(view: RailProposalDescription): string {
   const { votes } = view
   return rows(`Proposal ${view.proposalId}: ${view.state}`, [
+    ...warningRows(view),
     ['proposer', view.proposer],
     ...listed('description', `"${view.untrusted.rationale.replaceAll('\n', ' / ')}"`.match(/.{1,110}/g) ?? []),
-    ...effectRows(view),
+    ...changeRows(view),
     ...contentRows(view),
     [
       'votes',
@@ -112,6 +113,10 @@ export function railText(
     ['membership', rail.membership],
     ['treasury', rail.treasury],
     ...budgetRows(budget),
+    ...listed(
+      'WARNING',
+      rail.budgetBypasses.map(name => `no budget is enforced: the members can call RailTreasury.${name} alone`),
+    ),
     ['votes', rail.votes === rail.membership ? 'one member, one vote' : rail.votes],
     ['metadata', settings.metadataURI],
     [
@@ -152,8 +157,8 @@ export function railText(
     ...listed(
       'members',
       members.map(
-        ({ account, votes, admittedAt, delegated }) =>
-          `${account}: ${votes} votes, member since ${admittedAt}${delegated.length ? `, delegates to ${delegated.length} accounts` : ''}`,
+        ({ account, votes, admittedAt, delegated, railId }) =>
+          `${account}${railId ? ` (rail ${railId})` : ''}: ${votes} votes, member since ${admittedAt}${delegated.length ? `, delegates to ${delegated.length} accounts` : ''}`,
       ),
     ),
   ])

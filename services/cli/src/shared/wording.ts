@@ -14,7 +14,9 @@ export function wordingRows({ hash, status, preamble, clauses }: WordingDescript
       const values = clause.parameters.map(({ name, values }) => `${name} = ${formatValues(values)}`)
       return [
         [`clause ${n + 1}`, clause.isCommon ? text : JSON.stringify(text)],
-        [clause.isCommon ? '  enforced by' : '  stated rule', [clause.function, ...values].join('; ')],
+        clause.bypassedBy
+          ? ['  NOT ENFORCED', `the members can call ${clause.bypassedBy.join(' and ')} alone, for any amount`]
+          : [clause.isCommon ? '  enforced by' : '  stated rule', [clause.function, ...values].join('; ')],
       ]
     }),
   ]

@@ -26,6 +26,8 @@ export interface ClauseDescription {
   isCommon: boolean
   /** The function that enforces it, such as `CoverPools.buy`. */
   function: string
+  /** Set while the clause is not enforced: the functions that get round it. */
+  bypassedBy?: string[]
   parameters: { name: string; values: ParameterValue[] }[]
 }
 

@@ -1,5 +1,6 @@
 import type { Unit } from '@nexus/cover/onchain/asset'
 import type { Address } from 'viem'
+import type { DecodedCall } from '../decode.ts'
 
 /** An account. Only the manifest and a rail's own addresses give a name. */
 export interface Party {
@@ -33,6 +34,7 @@ export type Warning =
   | { kind: 'reverts'; call: number; reason: string }
   | { kind: 'constitution'; condition: string }
   | { kind: 'unexplained'; call: number; contract: Party }
+  | { kind: 'safeguard'; call: number; words: string; sentence: DecodedCall['sentence'] }
   | { kind: 'too-many'; count: number }
 
 /** What calls change, and what a voter must know about them. */

@@ -1,8 +1,10 @@
 /** What the arguments of calls tell. A simulation misses what comes later, such as an award or a scheduled call. */
+
 import type { Address, Hex } from 'viem'
 import type { DecodedCall } from '../decode.ts'
 import type { Transfer } from '../money.ts'
 import { powersGiven } from '../powers/given.ts'
+import { changesSafeguard } from '../sentences/safeguards.ts'
 import type { Change, Warning } from './effect.ts'
 import { type Names, roleText } from './names.ts'
 
@@ -34,12 +36,29 @@ export function changesInArguments(names: Names, calls: readonly DecodedCall[], 
 export const isConsent = (call: DecodedCall): boolean =>
   call.contract === 'RailBook' && call.function === 'consent(address,bytes32,bytes32)'
 
-const isExplained = (call: DecodedCall): boolean =>
-  isConsent(call) ? call.consentsTo !== undefined : call.function !== null || call.data === '0x'
+/** A plain transfer is a payment among the changes. A rail's guards only check, and the description shows what. */
+const isExplained = ({ words, data, contract, function: signature }: DecodedCall): boolean =>
+  words !== undefined ||
+  data === '0x' ||
+  (signature !== null && (contract === 'EvidenceGuard' || contract === 'EffectsGuard'))
 
-/** One warning for each call that is, or carries, a call of an unknown function, or a consent to an unknown proposal. */
-export const unexplainedCalls = ({ party }: Names, calls: readonly DecodedCall[]): Warning[] =>
-  calls.flatMap((call, index): Warning[] => {
-    const unknown = withCarried(call).find(one => !isExplained(one))
+/** The proposal behind a consent has warnings of its own. */
+const withInner = (call: DecodedCall): DecodedCall[] =>
+  withCarried(call).flatMap(one => [
+    one,
+    ...(one.contract === 'RailBook' ? [] : (one.consentsTo ?? []).flatMap(withInner)),
+  ])
+
+/** Warns of each call that is, carries or votes on one without a sentence; then of each that changes a safeguard. */
+export function callWarnings({ party }: Names, calls: readonly DecodedCall[]): Warning[] {
+  const unexplained = calls.flatMap((call, index): Warning[] => {
+    const unknown = withInner(call).find(one => !isExplained(one))
     return unknown ? [{ kind: 'unexplained', call: index + 1, contract: party(unknown.to) }] : []
   })
+  const safeguards = calls.flatMap((call, index) =>
+    withInner(call)
+      .filter(changesSafeguard)
+      .map(({ words = '', sentence }): Warning => ({ kind: 'safeguard', call: index + 1, words, sentence })),
+  )
+  return [...unexplained, ...safeguards]
+}

@@ -3,7 +3,7 @@ import type { Named, Network } from '../contracts.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { Transfer } from '../money.ts'
 import type { CallEffects, Change } from './effect.ts'
-import { changesInArguments, unexplainedCalls } from './from-arguments.ts'
+import { callWarnings, changesInArguments } from './from-arguments.ts'
 import { namesOf } from './names.ts'
 import { type Execution, simulate } from './simulate.ts'
 import { effectTexts, statementText } from './text.ts'
@@ -27,7 +27,7 @@ export function effectsInArguments(
     constitution: null,
     warnings: [
       ...(simulation === 'unavailable' ? [{ kind: 'not-simulated' } as const] : []),
-      ...unexplainedCalls(names, calls),
+      ...callWarnings(names, calls),
     ],
     changes: changesInArguments(names, calls, money),
   })
@@ -47,11 +47,14 @@ export async function readEffects(
   if (!simulated) return effectsInArguments(contracts, proposed, 'unavailable')
   const { refusals } = simulated
   const changes = simulated.changes ?? []
-  const promised = changesInArguments(names, proposed.calls, proposed.money)
+  // A seat that changes hands shows in the simulation. One that only gets another key is not given to its present owner.
+  const promised = changesInArguments(names, proposed.calls, proposed.money).filter(
+    ({ kind }) => kind !== 'seat' || !simulated.changes,
+  )
   return tidy({
     simulation: refusals.length > 0 ? 'fails' : 'succeeds',
     constitution: null,
-    warnings: [...refusals, ...unexplainedCalls(names, proposed.calls)],
+    warnings: [...refusals, ...callWarnings(names, proposed.calls)],
     changes: [...changes, ...promised.filter(one => !isShown(one, changes))],
   })
 }
@@ -83,3 +86,7 @@ function tidy(effects: CallEffects): CallEffects {
     warnings: [...(count > 0 ? [{ kind: 'too-many', count } as const] : []), ...effects.warnings],
   }
 }
+
+/** For calls that are never simulated, such as those of a break-glass transaction. */
+export const warningLines = (calls: readonly DecodedCall[]): string[] =>
+  callWarnings(namesOf([]), calls).map(statementText)

@@ -50,6 +50,7 @@ export const effectTexts = {
   'seats-differ': 'The NVM would refuse this. The owners of the Safe would differ from the holders of the seats.',
   commitment: 'The timelock would refuse this. The effects differ from those that the proposal declares.',
   unexplained: 'Nexus cannot explain call {call}, to {contract}. It can do more than is shown. Ask before you vote.',
+  safeguard: 'Call {call} changes a safeguard: {words}.',
   'too-many': 'More changes are not shown: {count}.',
 
   simulated: 'Simulated on the latest block: the calls succeed.',
@@ -60,6 +61,7 @@ export const effectTexts = {
 
 /** The values for the places of a statement's sentence. */
 export function valuesOf(statement: Statement, formatAmount: (amount: Amount) => string): Record<string, string> {
+  if (statement.kind === 'safeguard') return { call: `${statement.call}`, words: statement.words }
   const textOf = (value: string | number | Party | Amount): string => {
     if (typeof value !== 'object') return `${value}`
     return 'assets' in value ? formatAmount(value) : (value.name ?? value.address)

@@ -74,3 +74,7 @@ export function verifyProof({ proof, ...document }: JsonObject): string | null {
     ? DID_KEY + multikey
     : null
 }
+
+/** A document can have a set of proofs. Each covers the document without any of them, and one by this key is enough. */
+export const hasProofBy = (document: JsonObject, did: string): boolean =>
+  [document['proof']].flat().some(proof => verifyProof({ ...document, proof }) === did)

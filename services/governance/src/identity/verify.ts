@@ -3,7 +3,7 @@ import { readEvents } from '@nexus/runtime/events'
 import { isAddressEqual } from 'viem'
 import { competenceAt } from '../credentials.ts'
 import type { Credential } from './credential.ts'
-import { verifyProof } from './proof.ts'
+import { hasProofBy } from './proof.ts'
 
 /** In the order of the checks. */
 export const verdictTexts = {
@@ -31,7 +31,7 @@ export async function checkCredential(
 ): Promise<CredentialCheck> {
   const { document, claims, fieldId, hash } = credential
   const contract = competenceAt(manifest)
-  if (verifyProof(document) !== claims.issuerDid) return { verdict: 'bad-proof', id: null }
+  if (!hasProofBy(document, claims.issuerDid)) return { verdict: 'bad-proof', id: null }
   if (claims.chainId !== manifest.chainId || !isAddressEqual(claims.contract, contract.address))
     return { verdict: 'other-network', id: null }
   const issued = await readEvents(client, {

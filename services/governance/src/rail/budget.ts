@@ -2,7 +2,7 @@
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { type Asset, assetAt, readBalance } from '@nexus/cover/onchain/asset'
 import { hasFunction } from '@nexus/cover/onchain/has-function'
-import { keccak256, stringToHex } from 'viem'
+import { getAbiItem, type Hex, keccak256, stringToHex, toFunctionSelector } from 'viem'
 import { type Network, type RailAddresses, railsOf } from '../contracts.ts'
 import { OPEN_RAIL_WITH_BUDGET } from '../powers/signatures.ts'
 
@@ -12,6 +12,12 @@ export const PREMIUM_FEE = /* @__PURE__ */ keccak256(stringToHex('premium'))
 /** The rails of a network that an earlier release deployed have no budget, endorse no pool and open no round. */
 export const hasBudgets = (network: Network): Promise<boolean> =>
   hasFunction(network, railsOf(network.manifest).factory, OPEN_RAIL_WITH_BUDGET)
+
+/** Each of these functions of the treasury can move more than the budget. Only the need for the NVM's consent prevents that. */
+const BUDGET_BYPASSES = ['pay', 'setBudget', 'sign'] as const
+
+export const findBudgetBypass = (selector: Hex) =>
+  BUDGET_BYPASSES.find(name => toFunctionSelector(getAbiItem({ abi: railTreasuryAbi, name })) === selector)
 
 export interface BudgetView {
   asset: Asset

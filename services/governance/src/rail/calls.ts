@@ -84,16 +84,20 @@ export const supports = { against: 0, for: 1, abstain: 2 } as const
 export type Support = keyof typeof supports
 
 /** @throws NexusError `bad-choice` */
+export function supportNumber(support: Support): number {
+  if (Object.hasOwn(supports, support)) return supports[support]
+  throw inputError('bad-choice', `unknown vote "${support}"; use one of: ${Object.keys(supports).join(', ')}`)
+}
+
+/** @throws NexusError `bad-choice` */
 export function voteCall(
   { proposalId, rail }: RailProposalDescription,
   support: Support,
   reason?: string,
 ): PlannedCall {
-  if (!Object.hasOwn(supports, support))
-    throw inputError('bad-choice', `unknown vote "${support}"; use one of: ${Object.keys(supports).join(', ')}`)
   return reason === undefined
-    ? governorCall(rail.governor, 'castVote', [proposalId, supports[support]])
-    : governorCall(rail.governor, 'castVoteWithReason', [proposalId, supports[support], reason])
+    ? governorCall(rail.governor, 'castVote', [proposalId, supportNumber(support)])
+    : governorCall(rail.governor, 'castVoteWithReason', [proposalId, supportNumber(support), reason])
 }
 
 /** Reads the votes that an account had when voting started. It reverts before that time. */

@@ -2,7 +2,7 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { readDocument } from '@nexus/cover/onchain/documents'
 import { describeWording, type ParameterValue, type WordingDescription } from '@nexus/cover/wording/describe'
-import type { RailParameter } from '@nexus/evidence/packs/clause-rules'
+import { type RailParameter, railParameters } from '@nexus/evidence/packs/clause-rules'
 import { zeroAddress } from 'viem'
 import type { Network } from '../contracts.ts'
 import type { RailView } from './read.ts'
@@ -10,7 +10,7 @@ import type { RailView } from './read.ts'
 /** The values are today's: a vote that changes a setting changes what the charter says. */
 export async function readCharter(
   network: Network,
-  { page, settings, budget }: Pick<RailView, 'page' | 'settings' | 'budget'>,
+  { page, settings, budget, budgetBypasses }: Pick<RailView, 'page' | 'settings' | 'budget' | 'budgetBypasses'>,
 ): Promise<WordingDescription> {
   const feeBps = page.fees.find(({ kind }) => kind === 'premium')?.bps ?? 0
   const hasGuardian = settings.guardian !== zeroAddress
@@ -23,8 +23,16 @@ export async function readCharter(
     'rail.premiumFeeBps': [{ kind: 'ppm', value: feeBps * 100 }],
     'rail.minLevel': [{ kind: 'text', value: `${page.leastLevel}` }],
   } satisfies Record<RailParameter, ParameterValue[]>
-  return describeWording('charter', page.charterHash, await readDocument(network, page.charterHash), {
+  const charter = describeWording('charter', page.charterHash, await readDocument(network, page.charterHash), {
     conditions: { 'has-budget': budget !== null, 'has-guardian': hasGuardian },
     values: name => parameters[name] ?? [],
   })
+  if (budgetBypasses.length === 0) return charter
+  const bypassedBy = budgetBypasses.map(name => `RailTreasury.${name}`)
+  const clauses = charter.clauses.map(clause => {
+    const isOfBudget =
+      clause.function === railParameters['rail.budget'] || clause.parameters.some(({ name }) => name === 'rail.budget')
+    return isOfBudget ? { ...clause, bypassedBy } : clause
+  })
+  return { ...charter, clauses }
 }

@@ -10,7 +10,7 @@ import type { DecodedCall } from '../decode.ts'
 import type { Budget } from './actions/action.ts'
 import { budgetSentence, sentenceText } from './actions/words.ts'
 import type { RailProposalDescription } from './describe.ts'
-import { openingText, type RailTerms } from './opening-text.ts'
+import { foundersText, openingText, type RailTerms } from './opening-text.ts'
 import { operationIdOf } from './proposal.ts'
 import { createdProposals, readContent } from './read.ts'
 
@@ -44,10 +44,15 @@ export const addRailWords = (network: Network, calls: readonly DecodedCall[]): P
     calls.map(async call => {
       const [first, second] = call.args.map(({ value }) => value)
       switch (`${call.contract}.${call.function?.split('(')[0]}`) {
+        case 'RailFactory.openRail':
+          return {
+            ...call,
+            words: `${openingText(first as RailTerms)}; it has no budget; ${await foundersText(network, first as RailTerms)}`,
+          }
         case 'RailFactory.openRailWithBudget':
           return {
             ...call,
-            words: `${openingText(first as RailTerms)}; ${sentenceText(await budgetSentence(network, second as Budget))}`,
+            words: `${openingText(first as RailTerms)}; ${sentenceText(await budgetSentence(network, second as Budget))}; ${await foundersText(network, first as RailTerms)}`,
           }
         case 'RailBook.consent':
           return withProposal(network, call, 'consent to', first as Address, second as Hex)

@@ -1,8 +1,7 @@
-import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { readEvents } from '@nexus/runtime/events'
 import type { Network } from '../contracts.ts'
 import { isOpenState } from './describe.ts'
+import { listRails } from './list.ts'
 import { proposalStates } from './proposal.ts'
 import { type Created, createdProposals, type Rail } from './read.ts'
 
@@ -13,18 +12,9 @@ export interface OpenProposal {
 
 /** Lists the proposals of all rails that members can still decide or stop, newest first. It reads only the state of each, and keeps one whose state it cannot read. */
 export async function readOpenProposals(network: Network): Promise<OpenProposal[]> {
-  const { client, manifest } = network
-  if (!manifest.rails) return []
-  const rails = await readEvents(client, {
-    address: manifest.rails.factory,
-    abi: railFactoryAbi,
-    eventName: 'RailOpened',
-    strict: true,
-    fromBlock: BigInt(manifest.deployedAtBlock),
-  })
+  const { client } = network
   const found = await Promise.all(
-    rails.map(async ({ args: { railId, ...rest } }) => {
-      const rail: Rail = { ...rest, id: railId }
+    (await listRails(network)).map(async rail => {
       const governor = { address: rail.governor, abi: railGovernorAbi } as const
       const proposals = await createdProposals(network, rail)
       const states = await Promise.all(

@@ -1,6 +1,8 @@
 import { durationText } from '@nexus/kit/time'
 import { zeroAddress } from 'viem'
+import type { Network } from '../contracts.ts'
 import { PREMIUM_FEE } from './budget.ts'
+import { listRails } from './list.ts'
 import type { parseRailTerms } from './terms.ts'
 
 export type RailTerms = ReturnType<typeof parseRailTerms>
@@ -17,4 +19,11 @@ export function openingText({ founders, votes, timelockDelay, voting, page }: Ra
   if (votes !== zeroAddress) parts.push(`the holders of the token ${votes} vote`)
   if (voting.guardian !== zeroAddress) parts.push(`the guardian ${voting.guardian} can cancel proposals`)
   return parts.join('; ')
+}
+
+/** Names the founders that are rails, and counts the others. */
+export async function foundersText(network: Network, { founders }: RailTerms): Promise<string> {
+  const rails = (await listRails(network)).filter(({ timelock }) => founders.includes(timelock))
+  const others = founders.length - rails.length
+  return `its founders are ${[...rails.map(({ id }) => `rail ${id}`), ...(others > 0 ? [counted(others, 'account')] : [])].join(', ')}`
 }

@@ -1,17 +1,17 @@
 /** The effects of a rail's proposal: its calls run as the timelock, followed by the check of the effects that it declares. */
 import { effectsGuardAbi } from '@nexus/chain/abi/EffectsGuard'
-import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import { decodeFunctionResult, encodeFunctionData, getAddress, isAddressEqual } from 'viem'
+import { decodeFunctionResult, encodeFunctionData, isAddressEqual } from 'viem'
 import type { Call } from '../call.ts'
 import { contractsOf, type Network, type RailAddresses, railsOf } from '../contracts.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import { type Proposed, readEffects } from '../effects/read.ts'
 import type { Check } from '../effects/simulate.ts'
+import { findUnlisted } from '../sentences/explain.ts'
 import { governorQueue } from './governor-queue.ts'
 
 /** @param readyAt null until the proposal is queued */
-export function readProposalEffects(
+export async function readProposalEffects(
   network: Network,
   rail: RailAddresses,
   proposed: Proposed,
@@ -19,11 +19,9 @@ export function readProposalEffects(
 ): Promise<CallEffects> {
   const { client, manifest } = network
   const { calls } = proposed
-  // Rounds are not in the manifest. A call has this name only if their factory knows its target.
-  const rounds = calls
-    .filter(({ contract }) => contract === 'QuadraticRound')
-    .map(({ to }) => ({ name: 'QuadraticRound', address: getAddress(to), abi: quadraticRoundAbi }))
-  return readEffects(network, [...contractsOf(manifest, rail), ...rounds], proposed, async () => {
+  const listed = contractsOf(manifest, rail)
+  const { contracts } = await findUnlisted(network, listed, calls)
+  return readEffects(network, [...contracts, ...listed], proposed, async () => {
     const { evidenceGuard, effectsGuard } = railsOf(manifest)
     const { governor, timelock } = rail
     const delay = await client.readContract({ address: timelock, abi: railTimelockAbi, functionName: 'getMinDelay' })

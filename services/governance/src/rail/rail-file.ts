@@ -12,6 +12,7 @@ import type { Call } from '../call.ts'
 import { type Network, railsOf } from '../contracts.ts'
 import type { Budget } from './actions/action.ts'
 import { hasBudgets } from './budget.ts'
+import { findRail } from './read.ts'
 import { firstVersionSchema, parseRailTerms } from './terms.ts'
 
 const DAY = 86_400
@@ -31,6 +32,7 @@ export const feeSchema = z
 const { leastLevel, voteUnit, weights } = firstVersionSchema.shape.page.shape
 const schema = firstVersionSchema.omit({ version: true, page: true }).extend({
   version: z.literal(2),
+  founders: z.array(z.union([z.string(), z.int().positive()])).min(1),
   /** The name of a text file. */
   charter: z.string().min(1),
   clauses: packClausesSchema
@@ -61,6 +63,15 @@ export async function parseBudget(network: Network, amount: string, periodDays =
   const assets = parseAmount(amount, asset)
   if (assets > MAX_BUDGET_ASSETS) throw inputError('bad-amount', `the budget "${amount}" is too large`)
   return { asset: asset.address, assets, periodSeconds: periodDays * DAY }
+}
+
+/** The number in `3` or `rail 3`. */
+export const railNumberIn = (text: string): string | undefined => /^(?:rail\s*)?([1-9]\d{0,9})$/i.exec(text.trim())?.[1]
+
+/** A rail is a member by its timelock. Any other text is returned as it is. @throws NexusError `no-such-rail` */
+export async function resolveMember(network: Network, text: string): Promise<string> {
+  const number = railNumberIn(text)
+  return number ? (await findRail(network, number)).timelock : text
 }
 
 export interface CharterDeps {
@@ -115,7 +126,8 @@ export async function planRailOpening(network: Network, json: unknown, deps: Rai
     fees: feeBps === 0 ? {} : { premium: feeBps },
     weights,
   }
-  const terms = parseRailTerms({ ...common, version: 1, page })
+  const founders = await Promise.all(common.founders.map(founder => resolveMember(network, `${founder}`)))
+  const terms = parseRailTerms({ ...common, founders, version: 1, page })
   if (budget.amount.includes(','))
     throw inputError('bad-amount', 'terms: budget.amount has a comma: write it without, such as "10000.50 nxUSD"')
   const args = [terms, await parseBudget(network, budget.amount, budget.periodDays)] as const

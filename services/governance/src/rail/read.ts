@@ -1,5 +1,4 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
@@ -11,14 +10,14 @@ import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, getAddress, type Hex, isAddress, keccak256, stringToHex, zeroAddress } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
-import type { Call } from '../class-table.ts'
 import { type Network, type Rail, railsOf } from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
-import { isRound } from './actions/rounds.ts'
-import { addWords, componentText } from './actions/words.ts'
-import { hasBudgets, readBudget } from './budget.ts'
+import { explainCalls } from '../sentences/explain.ts'
+import { componentText } from './actions/words.ts'
+import { findBudgetBypass, hasBudgets, readBudget } from './budget.ts'
 import { readEndorsements, readRailRounds } from './dealings.ts'
 import { declaredBy } from './effects.ts'
+import { type Created, createdProposals, listRails } from './list.ts'
 import {
   type Content,
   citedBy,
@@ -30,6 +29,7 @@ import {
 } from './proposal.ts'
 
 export type { Rail } from '../contracts.ts'
+export { type Created, createdProposals }
 
 /** By its number, or by its governor's address. @throws NexusError `bad-rail`, `no-such-rail` */
 export async function findRail({ client, manifest }: Network, text: string): Promise<Rail> {
@@ -80,6 +80,7 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
 
   const admitted = await readEvents(client, { ...onMembership, ...since, eventName: 'MemberAdmitted' })
   const reasons = new Map(admitted.map(({ args }) => [args.account, args.reasonHash]))
+  const railIds = new Map((await listRails({ client, manifest })).map(one => [one.timelock, one.id]))
   const members = []
   for (const [account, reasonHash] of reasons) {
     if (!(await client.readContract({ ...onMembership, functionName: 'isMember', args: [account] }))) continue
@@ -89,7 +90,15 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
       client.readContract({ ...onMembership, functionName: 'getVotes', args: [account] }),
       client.readContract({ ...onMembership, functionName: 'sharesOf', args: [account] }),
     ])
-    members.push({ account, admittedAt: formatUtcSeconds(admittedAt), votes, keptVotes, delegated: shares, reasonHash })
+    members.push({
+      account,
+      admittedAt: formatUtcSeconds(admittedAt),
+      votes,
+      keptVotes,
+      delegated: shares,
+      reasonHash,
+      railId: railIds.get(account) ?? null,
+    })
   }
 
   const number = async (read: Promise<bigint | number>) => Number(await read)
@@ -138,20 +147,12 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
     readEndorsements(network, rail),
     readRailRounds(network, rail),
   ])
-  return { ...rail, members, settings, page, isEarlierRelease, budget, endorsements, rounds }
+  const budgetBypasses = tracks.flatMap(
+    ({ target, selector }) => (target === rail.treasury && findBudgetBypass(selector)) || [],
+  )
+  return { ...rail, members, settings, page, isEarlierRelease, budget, budgetBypasses, endorsements, rounds }
 }
 export type RailView = Awaited<ReturnType<typeof readRail>>
-
-/** Rounds are not in the manifest: their factory knows them. */
-async function decodeRailCalls(network: Network, rail: Rail, calls: readonly Call[]): Promise<DecodedCall[]> {
-  const reading = asRailReads(network.manifest, rail)
-  const contracts = [...reading.contracts]
-  for (const address of new Set(calls.map(({ to }) => getAddress(to)))) {
-    if (contracts.some(one => one.address === address) || !(await isRound(network, address))) continue
-    contracts.push({ name: 'QuadraticRound', address, abi: quadraticRoundAbi })
-  }
-  return decodeCalls({ ...reading, contracts }, calls)
-}
 
 /** The effects of a set of calls on a rail before or after it is proposed. */
 export async function readContent({ client, manifest }: Network, rail: Rail, content: Content) {
@@ -163,7 +164,9 @@ export async function readContent({ client, manifest }: Network, rail: Rail, con
       client.readContract({ ...timelock, functionName: 'isHighImpact', args: [to, value, data] }),
     ),
   )
-  const decoded = await addWords({ client, manifest }, rail, await decodeRailCalls({ client, manifest }, rail, calls))
+  const decoded = await explainCalls({ client, manifest }, await decodeCalls(asRailReads(manifest, rail), calls), {
+    rail,
+  })
   return {
     calls: decoded.map((call, n): DecodedCall & { highImpact: boolean } => ({
       ...call,
@@ -188,33 +191,6 @@ export const evidenceOf = (
       return { aepId, state: evidenceStates[state] ?? 'unknown' }
     }),
   )
-
-export interface Created extends Content {
-  proposalId: bigint
-  proposer: Address
-}
-
-/** All proposals of a rail, or the one with an id, from what the governor said when they were made. */
-export async function createdProposals(
-  { client, manifest }: Network,
-  { governor }: Rail,
-  proposalId?: bigint,
-): Promise<Created[]> {
-  const events = await readEvents(client, {
-    ...{ address: governor, abi: railGovernorAbi, eventName: 'ProposalCreated', strict: true },
-    fromBlock: BigInt(manifest.deployedAtBlock),
-  })
-  return events
-    .map(({ args }) => ({
-      ...{ proposalId: args.proposalId, proposer: args.proposer, description: args.description },
-      calls: args.targets.map(
-        (to, n): Call => ({
-          ...{ to: getAddress(to), value: args.values[n] ?? 0n, data: args.calldatas[n] ?? '0x' },
-        }),
-      ),
-    }))
-    .filter(created => proposalId === undefined || created.proposalId === proposalId)
-}
 
 /** @throws NexusError `no-such-proposal` */
 export async function findProposal(network: Network, rail: Rail, proposalId: bigint): Promise<Created> {

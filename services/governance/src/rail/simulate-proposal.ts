@@ -5,6 +5,7 @@ import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import { type OpenFork, type SimulationNetwork, simulatingOn, withFork } from '../fork.ts'
 import { readMoney, type Transfer } from '../money.ts'
+import { explainCalls } from '../sentences/explain.ts'
 import { tryAsTimelock } from '../try-calls.ts'
 import { declaredBy, effectsHashOf } from './effects.ts'
 import { readProposalEffects } from './proposal-effects.ts'
@@ -52,7 +53,7 @@ export async function simulateProposal(
   { readyAt, balancesOnly, openFork }: SimulationSettings,
 ): Promise<ProposalSimulation> {
   const { client, manifest } = network
-  const decoded = await decodeCalls(asRailReads(manifest, rail), calls)
+  const decoded = await explainCalls(network, await decodeCalls(asRailReads(manifest, rail), calls), { rail })
   const money = await readMoney(network, decoded)
   const { number: blockNumber, timestamp } = await client.getBlock()
   async function readFacts(on: Network) {

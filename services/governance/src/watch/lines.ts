@@ -3,7 +3,7 @@ import { callLines } from '../decode.ts'
 import { effectLines } from '../effects/text.ts'
 import type { DecisionDescription } from '../nvm/describe.ts'
 
-const MAX_LINES = 40
+const MAX_LINES = 80
 const MAX_LINE = 300
 
 /** A line below a notice's first. A proposer's text cannot leave it. */

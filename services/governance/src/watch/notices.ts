@@ -6,6 +6,7 @@ import type { AnnouncementView, DecisionView } from '../decisions.ts'
 import { callLines } from '../decode.ts'
 import type { CommitteeHold } from '../disputes/committee-holds.ts'
 import type { CallEffects } from '../effects/effect.ts'
+import { warningLines } from '../effects/read.ts'
 import type { HearingView } from '../grievance/hearing.ts'
 import type { ReplacementView } from '../lost-seats.ts'
 import type { Transfer } from '../money.ts'
@@ -167,6 +168,7 @@ const announcementNotice = ({ id, by, usableFrom, call }: AnnouncementView): Fin
   ...{ kind: 'announcement', subject: id },
   message: [
     `${by} announced a transaction that five owners of the Safe can send without a vote, from ${formatUtcSeconds(usableFrom)}. If you do not know it, sign nothing in the Safe's own app:`,
+    ...warningLines([call]).map(line => indented(`Warning: ${line}`)),
     ...callLines([call]).map(indented),
   ].join('\n'),
 })

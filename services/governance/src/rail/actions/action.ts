@@ -14,10 +14,13 @@ export interface Budget {
   periodSeconds: number
 }
 
-/** The members decide each of these alone, except `setBudget`. */
+/** The members decide each of these alone, except `setBudget` and their first action in another rail. */
 export type RailAction =
   | { kind: 'spend'; to: Address; assets: bigint }
   | { kind: 'setBudget'; budget: Budget }
+  /** In a rail of which this one is a member. Null recalls the envoy. */
+  | { kind: 'nameEnvoy'; railId: bigint; envoy: Address | null }
+  | { kind: 'voteInRail'; railId: bigint; proposalId: bigint; support: 'for' | 'against' | 'abstain' }
   | { kind: 'setFee'; bps: number }
   | { kind: 'enable' | 'disable'; componentIds: readonly Hex[] }
   | { kind: 'endorse' | 'withdrawEndorsement'; poolId: Hex }

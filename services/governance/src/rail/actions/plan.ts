@@ -15,12 +15,17 @@ import { eventsAndErrorsAbi, railsOf } from '../../contracts.ts'
 import { hasBudgets, PREMIUM_FEE } from '../budget.ts'
 import type { RailAction } from './action.ts'
 import { planJoining, planNextFacility } from './facilities.ts'
+import { planEnvoy, planVoteThere } from './federation.ts'
 import { requireBudget } from './limits.ts'
 import { planDeposit, planEndorsement, planEndorsementWithdrawal, planSubsidy, planSubsidyEnd } from './pools.ts'
 import { planRelease, planReview, planRound, planRoundFunding } from './rounds.ts'
 
 export type RailActionErrorCode =
   | 'earlier-rail'
+  | 'not-a-member'
+  | 'no-votes'
+  | 'no-such-proposal'
+  | 'bad-choice'
   | 'no-budget'
   | 'over-budget'
   | 'bad-amount'
@@ -51,7 +56,14 @@ export type RailActionErrorCode =
 type Network = Sender['network']
 
 /** A rail of an earlier release can propose these. Its reviews need the NVM's consent. */
-const OF_EVERY_RAIL: readonly RailAction['kind'][] = ['enable', 'disable', 'review', 'release']
+const OF_EVERY_RAIL: readonly RailAction['kind'][] = [
+  'nameEnvoy',
+  'voteInRail',
+  'enable',
+  'disable',
+  'review',
+  'release',
+]
 
 /**
  * Refuses what the contracts would refuse after the vote, as far as that is known now.
@@ -92,6 +104,10 @@ export async function planAction(network: Network, rail: Rail, action: RailActio
         ids.map(id => onBook(encodeFunctionData({ abi: railBookAbi, functionName, args: [id] }))),
       )
     }
+    case 'nameEnvoy':
+      return planEnvoy(network, rail, action)
+    case 'voteInRail':
+      return planVoteThere(network, rail, action)
     case 'endorse':
       return planEndorsement(network, rail, parsePoolId(action.poolId))
     case 'withdrawEndorsement':

@@ -1,0 +1,59 @@
+/** Lists rails and their proposals from events. */
+import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, getAddress } from 'viem'
+import type { Call } from '../call.ts'
+import type { Network, Rail } from '../contracts.ts'
+import type { Content } from './proposal.ts'
+
+export async function listRails({ client, manifest }: Network): Promise<Rail[]> {
+  if (!manifest.rails) return []
+  const opened = await readEvents(client, {
+    address: manifest.rails.factory,
+    abi: railFactoryAbi,
+    eventName: 'RailOpened',
+    strict: true,
+    fromBlock: BigInt(manifest.deployedAtBlock),
+  })
+  return opened.map(({ args: { railId, ...rest } }) => ({ ...rest, id: railId }))
+}
+
+/** The rails of which this one is a member. */
+export async function listFederations(network: Network, { timelock }: Rail): Promise<Rail[]> {
+  const rails = await listRails(network)
+  const isMember = await Promise.all(
+    rails.map(({ membership: address }) =>
+      network.client.readContract({ address, abi: railMembershipAbi, functionName: 'isMember', args: [timelock] }),
+    ),
+  )
+  return rails.filter((_, n) => isMember[n])
+}
+
+export interface Created extends Content {
+  proposalId: bigint
+  proposer: Address
+}
+
+/** All proposals of a rail, or the one with an id, from what the governor said when they were made. */
+export async function createdProposals(
+  { client, manifest }: Network,
+  { governor }: Rail,
+  proposalId?: bigint,
+): Promise<Created[]> {
+  const events = await readEvents(client, {
+    ...{ address: governor, abi: railGovernorAbi, eventName: 'ProposalCreated', strict: true },
+    fromBlock: BigInt(manifest.deployedAtBlock),
+  })
+  return events
+    .map(({ args }) => ({
+      ...{ proposalId: args.proposalId, proposer: args.proposer, description: args.description },
+      calls: args.targets.map(
+        (to, n): Call => ({
+          ...{ to: getAddress(to), value: args.values[n] ?? 0n, data: args.calldatas[n] ?? '0x' },
+        }),
+      ),
+    }))
+    .filter(created => proposalId === undefined || created.proposalId === proposalId)
+}

@@ -1,0 +1,89 @@
+/** Gives each call its sentence. A call whose sentence cannot be read gets none, and so a warning from effects/from-arguments.ts. */
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { type Address, type Hex, zeroAddress } from 'viem'
+import type { Call } from '../call.ts'
+import { contractsOf, type Named, type Network, type Rail, type RailAddresses, railContracts } from '../contracts.ts'
+import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
+import { withCarried } from '../effects/from-arguments.ts'
+import { namesOf } from '../effects/names.ts'
+import { isRound } from '../rail/actions/rounds.ts'
+import { addWords } from '../rail/actions/words.ts'
+import { createdProposals, listRails } from '../rail/list.ts'
+import { type CallContext, fillSentence, findArgument, type Proposer } from './fill.ts'
+import { draftSentence } from './table.ts'
+
+/** The NVM can hold the offices of a rail, such as that of a round's reviewer. */
+const NO_RAIL: RailAddresses = {
+  governor: zeroAddress,
+  timelock: zeroAddress,
+  membership: zeroAddress,
+  treasury: zeroAddress,
+}
+
+/** A vote in another rail can be about further votes. Each costs requests. */
+const MAX_OTHER_PROPOSALS = 16
+
+export async function explainCalls(
+  network: Network,
+  calls: readonly DecodedCall[],
+  proposer: Proposer,
+  budget = { proposals: MAX_OTHER_PROPOSALS },
+): Promise<DecodedCall[]> {
+  const listed = contractsOf(network.manifest, proposer.rail)
+  const { rails, contracts } = await findUnlisted(network, listed, calls)
+  const names = namesOf([...contracts, ...listed])
+
+  async function withSentence(plain: DecodedCall): Promise<DecodedCall> {
+    const [call = plain] = await addWords(network, proposer.rail ?? NO_RAIL, [plain])
+    // The function's ABI gives each argument its type.
+    const context: CallContext = {
+      ...proposer,
+      network,
+      names,
+      call,
+      arg: <T>(name: string) => findArgument(call, name) as T,
+    }
+    const draft = await draftSentence(context)
+    if (!draft) return call
+    const explained = await fillSentence(context, draft)
+    const rail = rails.find(({ governor }) => governor === call.to && governor !== proposer.rail?.governor)
+    if (!rail) return explained
+    const content = budget.proposals-- > 0 ? await findContent(context, rail) : undefined
+    if (!content) return call
+    const decoded = await decodeCalls(asRailReads(network.manifest, rail), content)
+    return { ...explained, consentsTo: await explainCalls(network, decoded, { rail }, budget) }
+  }
+
+  async function explain(given: DecodedCall): Promise<DecodedCall> {
+    const [named = given] = given.contract ? [] : await decodeCalls({ contracts, kindOf: async () => 'plain' }, [given])
+    const call = named.carries ? { ...named, carries: await Promise.all(named.carries.map(explain)) } : named
+    // Of the functions with a sentence, only carriers take a value.
+    if (call.words || (call.value > 0n && !call.carries)) return call
+    return withSentence(call).catch(() => call)
+  }
+  return Promise.all(calls.map(explain))
+}
+
+/** Rounds and rails are not in the manifest: their factories know them. Another rail's contracts go by its number, as `RailGovernor:3`. */
+export async function findUnlisted(network: Network, listed: readonly Named[], calls: readonly DecodedCall[]) {
+  const targets = calls
+    .flatMap(withCarried)
+    .flatMap(call => [call.to, (findArgument(call, 'target') as Address | undefined) ?? call.to])
+  const unknown = [...new Set(targets)].filter(target => !listed.some(({ address }) => address === target))
+  const rails = unknown.length > 0 ? await listRails(network) : []
+  const contracts = rails.flatMap(rail => railContracts(rail, `:${rail.id}`))
+  for (const address of unknown)
+    if (await isRound(network, address)) contracts.push({ name: 'QuadraticRound', address, abi: quadraticRoundAbi })
+  return { rails, contracts }
+}
+
+/** The calls of the proposal that a call to another rail's governor is about. */
+async function findContent({ network, arg }: CallContext, rail: Rail): Promise<readonly Call[] | undefined> {
+  const proposalId = arg<bigint | undefined>('proposalId')
+  if (proposalId !== undefined) return (await createdProposals(network, rail, proposalId))[0]?.calls
+  return arg<Address[]>('targets').map((to, n) => ({
+    to,
+    value: arg<bigint[]>('values')[n] ?? 0n,
+    data: arg<Hex[]>('calldatas')[n] ?? '0x',
+  }))
+}
