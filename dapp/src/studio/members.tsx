@@ -1,5 +1,6 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { ONLY_PHONES } from '@nexus/cover/onchain/pools/phone-members'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import { Suspense, useState } from 'react'
 import { type Hex, parseEventLogs } from 'viem'
@@ -16,14 +17,16 @@ import { useLive } from '../ui/live.tsx'
 import { Name } from '../ui/name.tsx'
 import { Stats } from '../ui/stats.tsx'
 import { Table } from '../ui/table.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import { Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { compute } from './compute.ts'
-import type { Batch, MembersTable } from './engine/members.ts'
+import type { MembersTable, Order } from './engine/members.ts'
 import { isPlan, offerName } from './offers.ts'
 import { explained } from './parts/explained.ts'
 import { FileField, type OpenedFile } from './parts/fields.tsx'
 import { useTask } from './parts/task.tsx'
+import { PhonesCard } from './phones.tsx'
 import { savedBudgets } from './saved.ts'
 import { useStudioWords } from './words.ts'
 
@@ -93,16 +96,24 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
   const { data: offer, pending, again } = useLive(`members ${coverId}`, suite => readOffer(suite, coverId))
   const [input, setInput] = useState<Input>({ file: null, sum: '', buysAgain: false })
   const [table, setTable] = useState<MembersTable>()
-  const { run, status } = useTask()
+  const { run, status, error } = useTask()
+  const [payer] = useOwnAccount()
   if (!offer) return pending
   const { pool } = offer
   function change(changes: Partial<Input>): void {
     const { file, sum, buysAgain } = { ...input, ...changes }
     setInput({ file, sum, buysAgain })
     setTable(undefined)
-    const reading = { coverId, unit: pool.asset, assets: assetsIn(sum, pool.asset), buysAgain }
-    if (file) void run(() => compute('readBatches', config, { ...file, ...reading }), setTable)
+    const reading = {
+      coverId,
+      unit: pool.asset,
+      assets: assetsIn(sum, pool.asset),
+      buysAgain,
+      payer: payer ?? undefined,
+    }
+    if (file) void run(() => compute('readOrder', config, { ...file, ...reading }), setTable)
   }
+  const hasOnlyPhones = Object(error).code === ONLY_PHONES
   const isList = /\.json$/i.test(input.file?.name ?? '')
   return (
     <Page
@@ -139,35 +150,55 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
             value={input.sum}
             changed={sum => change({ sum })}
           />
-          {(input.buysAgain || Boolean(table?.insured || table?.partlyInsured)) && (
-            <div className="warning">
-              {table && table.insured > 0 && <p>{say('members.insured', { count: table.insured })}</p>}
-              {table && table.partlyInsured > 0 && !input.buysAgain && (
-                <p>{say('members.partly', { count: table.partlyInsured })}</p>
-              )}
-              <label className="tick">
-                <input
-                  type="checkbox"
-                  checked={input.buysAgain}
-                  onChange={() => change({ buysAgain: !input.buysAgain })}
-                />
-                {say('members.again')}
-              </label>
-            </div>
-          )}
+          {table && <Standing {...table} buysAgain={input.buysAgain} changed={buysAgain => change({ buysAgain })} />}
           {table && <ListWarnings warnings={table.warnings} />}
-          {status}
+          {!hasOnlyPhones && status}
         </Card>
-        {table?.batches.map((batch, n) => (
-          <Card
-            key={batch.id}
-            title={table.batches.length > 1 && say('studio.of', { part: n + 1, all: table.batches.length })}
-          >
-            <Purchase offer={offer} batch={batch} changed={again} />
+        {hasOnlyPhones && <PhonesCard offer={offer} />}
+        {table?.order && (
+          <Card key={table.order.id}>
+            <Purchase offer={offer} order={table.order} changed={again} />
           </Card>
-        ))}
+        )}
       </Split>
     </Page>
+  )
+}
+
+/** What the members of a table hold already. */
+function Standing({
+  standing,
+  canBuyAgain,
+  buysAgain,
+  changed,
+}: MembersTable & { buysAgain: boolean; changed(buysAgain: boolean): void }) {
+  const { say } = useStudioWords()
+  if (standing === null) return null
+  const { insured, partlyInsured, overInsured, unlisted } = standing
+  const holders = insured.length + partlyInsured.length
+  if (holders + unlisted.length === 0) return null
+  const list = (key: 'members.over' | 'members.unlisted', accounts: readonly string[]) =>
+    accounts.length > 0 && (
+      <details>
+        <summary>{say(key, { count: accounts.length })}</summary>
+        <pre dir="ltr">{accounts.join('\n')}</pre>
+      </details>
+    )
+  return (
+    <div className="warning">
+      {(buysAgain || insured.length > 0) && (
+        <p>{say('members.insured', { count: buysAgain ? holders : insured.length })}</p>
+      )}
+      {partlyInsured.length > 0 && !buysAgain && <p>{say('members.partly', { count: partlyInsured.length })}</p>}
+      {list('members.over', overInsured)}
+      {list('members.unlisted', unlisted)}
+      {canBuyAgain && holders > 0 && (
+        <label className="tick">
+          <input type="checkbox" checked={buysAgain} onChange={() => changed(!buysAgain)} />
+          {say('members.again')}
+        </label>
+      )}
+    </div>
   )
 }
 
@@ -182,19 +213,20 @@ function OfferFindings({ offer }: { offer: OfferDescription }) {
   )
 }
 
-function Purchase({ offer, batch, changed }: { offer: OfferDescription; batch: Batch; changed(): void }) {
+function Purchase({ offer, order, changed }: { offer: OfferDescription; order: Order; changed(): void }) {
   const { say, locale } = useStudioWords()
   const { config } = useSuite()
+  const [isListed, setListed] = useState(false)
   const { coverId, pool, subsidy } = offer
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
-  const premium = total(batch.sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
+  const premium = total(order.sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
   const beyondBonds = isPlan(offer) && pool.maxBondPercent === null
   return (
     <Sending
-      name={`studio members ${coverId} ${batch.id}`}
+      name={`studio members ${coverId} ${order.id}`}
       only="wallets"
       plan={async account =>
-        (await explained(compute('prepareBatch', config, batch, { account, coverId, beyondBonds }))).calls
+        (await explained(compute('prepareOrder', config, order, { account, coverId, beyondBonds }))).calls
       }
       changed={changed}
       result={logs =>
@@ -205,23 +237,24 @@ function Purchase({ offer, batch, changed }: { offer: OfferDescription; batch: B
     >
       <Stats
         items={[
-          { label: say('members.count'), value: batch.count.toLocaleString(locale) },
-          { label: say('price.sum'), value: amount(total(batch.sums)) },
+          { label: say('members.count'), value: order.count.toLocaleString(locale) },
+          { label: say('price.sum'), value: amount(total(order.sums)) },
           { label: say('poster.pay'), value: amount(premium - subsidyOf(premium, subsidy?.bps ?? 0)), tone: 'accent' },
         ]}
       />
-      {total(batch.sums) > offer.capacityAssets && (
+      {total(order.sums) > offer.capacityAssets && (
         <p role="note" key={`${offer.capacityAssets}`}>
           {say('members.too-much', { amount: amount(offer.capacityAssets) })}
         </p>
       )}
+      {order.transactions > 1 && <p>{say('members.transactions', { count: order.transactions })}</p>}
       {beyondBonds && <p role="note">{say('plan.trial')}</p>}
-      {'members' in batch && (
-        <details>
+      {'members' in order && (
+        <details onToggle={({ currentTarget }) => setListed(currentTarget.open)}>
           <summary>{say('members.show')}</summary>
           <Table
             label={say('members.count')}
-            rows={batch.members}
+            rows={isListed ? order.members : []}
             rowKey={({ holder }) => holder}
             columns={[
               { title: say('members.count'), cell: ({ holder }) => <Account address={holder} /> },

@@ -354,6 +354,7 @@ export type NexusErrorCode =
   | 'peer-answer-too-long'
   | 'peer-timeout'
   | 'peer-unreachable'
+  | 'pending-transaction'
   | 'personal-data'
   | 'pinned-copy-differs'
   | 'plans-exceed-bonds'

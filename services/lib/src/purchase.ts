@@ -44,8 +44,10 @@ export async function preparePurchase(client: Client, parameters: PurchaseParame
 export type GroupPurchaseParameters = WriteParameters &
   CoverReference &
   Pick<PurchaseParameters, 'beyondBonds' | 'allowUnmeasured'> & {
-    /** 1 to 500 accounts, each with its own sum insured. */
+    /** 1 to 50,000 accounts, each with its own sum insured. */
     members: readonly Member[]
+    /** Buys only what each member lacks of its sum, so it is safe to repeat. Without it, the sums are added to what members hold. */
+    onlyMissing?: boolean | undefined
   }
 
 /** Plans a purchase for members, and refuses it as `buyForMembers` does. */
@@ -60,7 +62,12 @@ export async function prepareGroupPurchase(client: Client, parameters: GroupPurc
   const coverId = await resolveCoverId(sender.network, parameters)
   return {
     coverId,
-    ...(await planGroupPurchase(sender, { coverId, members, overrides: parameters })),
+    ...(await planGroupPurchase(sender, {
+      coverId,
+      members,
+      onlyMissing: parameters.onlyMissing,
+      overrides: parameters,
+    })),
     sellerBond: await describeSellerBond(sender.network, coverId),
   }
 }

@@ -34,7 +34,7 @@ import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { getAddress, type Hex, keccak256, toHex } from 'viem'
-import { readBatches } from '../../../dapp/src/studio/engine/members.ts'
+import { readOrder } from '../../../dapp/src/studio/engine/members.ts'
 import { offerAnswer } from '../../../services/cli/src/mcp/tools/pool-cover.ts'
 import { checkListCases, commandRead, sheetOption } from '../../support/list-cases.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
@@ -272,8 +272,8 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     checkListCases([], bytes => {
       const site = { rpcUrls: [`${world.on[world.on.indexOf('--rpc') + 1]}`], manifest, studioNodes: [] }
       const unit = { symbol: 'nxUSD', decimals: 6 }
-      return readBatches(site, { name: 'list', bytes, coverId: season, unit, assets: null, buysAgain: false }).then(
-        ({ batches, warnings }) => ({ count: batches[0]?.count ?? 0, said: JSON.stringify(warnings) }),
+      return readOrder(site, { name: 'list', bytes, coverId: season, unit, assets: null, buysAgain: false }).then(
+        ({ order, warnings }) => ({ count: order?.count ?? 0, said: JSON.stringify(warnings) }),
         error => ({ count: null, said: error.message }),
       )
     }))
@@ -300,7 +300,9 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
       return failure(prepareBuyForMembers(help.clientFor(cooperative), { manifest, coverId: season, members }))
     }
     expect(await refused([member(0), member(0)])).to.equal('bad-members')
-    expect(await refused(Array.from({ length: 501 }, (_, n) => member(n)))).to.equal('bad-members')
+    expect(await refused(Array.from({ length: 501 }, (_, n) => member(n))), 'a long list that would add').to.equal(
+      'bad-members',
+    )
     expect(await failure(withdrawSubsidy(help.clientFor(opener), { manifest, coverId: season }))).to.equal(
       'Pools_NotSponsor',
     )

@@ -81,6 +81,15 @@ describeLedgers('amounts owed', newLedger => {
     expect(add(['7,Eve Wafula,0712345021,900'], { cooperative: 'Bura' }).people).to.equal(1)
   })
 
+  it("reads a cooperative's table of member numbers and sums insured, in its own currency only", () => {
+    const read = (unit: string) => {
+      const bytes = Buffer.from(`Member No.,Phone,Acres,Sum insured (${unit})\n17,0712345021,2,9000\n`)
+      return readMembers('no-vault', bytes, readTemplate('pawapay'), {}).read.people
+    }
+    expect(read('KES')[0]).to.include({ person: '17', to: '+254712345021', amount: 900_000n })
+    expect(() => read('USD')).to.throw('USD')
+  })
+
   it("reads a list of only numbers below Excel's sep= line", () => {
     for (const first of ['sep=;', 'sep=,', '"sep=;"', 'SEP=\t']) {
       const bytes = Buffer.from(`${first}\r\nphone\r\n0712 345 021\r\n`)

@@ -6,7 +6,7 @@ import * as sdk from '@nexus/lib/actions'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { USD } from '@nexus/practice/local/scenario'
 import { type Address, getAddress, type Hex, keccak256, slice, toHex } from 'viem'
-import { prepareBatch, readBatches } from '../../../dapp/src/studio/engine/members.ts'
+import { prepareOrder, readOrder } from '../../../dapp/src/studio/engine/members.ts'
 import { checkPool, preparePool } from '../../../dapp/src/studio/engine/publishing.ts'
 import type { Assistant } from '../../support/assistant.ts'
 import type { RecordsWorld } from '../cli/records.ts'
@@ -135,11 +135,9 @@ export function saleFaces(world: RecordsWorld, assistant: Assistant): Face<Order
           assets: null,
           buysAgain: false,
         }
-        const { batches } = await readBatches(site, file)
+        const { order: read } = await readOrder(site, file)
         const purchase = { account: buyer.address, coverId, beyondBonds: false }
-        return (
-          await Promise.all(batches.map(batch => prepareBatch(site, batch, purchase).then(send).then(messages)))
-        ).join()
+        return read ? prepareOrder(site, read, purchase).then(send).then(messages) : ''
       },
     },
     {

@@ -8,7 +8,7 @@ import { getCatalogue } from '@nexus/lib/catalogue'
 import { connect } from '@nexus/lib/connect'
 import type { Address, Hex } from 'viem'
 import type { CoverDraft, CoverSale, HistoryFile, OfferedTemplate } from './draft.ts'
-import { prepareBatch, readBatches } from './members.ts'
+import { prepareOrder, readOrder } from './members.ts'
 import { draftCoverPool, draftPlanPool, type PlanSale } from './pools.ts'
 import { openHistory } from './pricing.ts'
 import { checkPool, preparePool } from './publishing.ts'
@@ -47,8 +47,8 @@ export function createEngine() {
     writePlan: (input: FloodPlanInput) => designText(createFloodPlan(input, getCatalogue())),
     checkPlan: (site: Site, text: string, sale: PlanSale) => checkPool(site, draftPlanPool(text, sale)),
     preparePool,
-    readBatches,
-    prepareBatch,
+    readOrder,
+    prepareOrder,
     async prepareCapital(site: Site, deposit: { account: Address; poolId: Hex; assets: bigint }) {
       return (await prepareDeposit(clientFor(site), { ...deposit, manifest: site.manifest })).calls
     },

@@ -68,5 +68,5 @@ export function useTask() {
       <Failure error={state.error} />
     </>
   )
-  return { run, cancel, status }
+  return { run, cancel, status, error: state.error }
 }

@@ -1,12 +1,14 @@
 /** What `nexus pool buy` shows before it sends. As released, it only warns of a cover that will not be measured. */
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
-import { findInsuredMembers } from '@nexus/cover/onchain/pools/insured-members'
+import type { MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
-import { assetOfPool } from '@nexus/cover/onchain/pools/read'
+import { ONLY_PHONES, sellByPhoneCommand } from '@nexus/cover/onchain/pools/phone-members'
+import { assetOfPool, coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/seller'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
 import { inputError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/tables/refusal'
 import { prepareGroupPurchase, preparePurchase } from '@nexus/lib/purchase'
 import type { Address, Hex } from 'viem'
 import { openList } from '../distribution/claims.ts'
@@ -28,6 +30,7 @@ interface Purchase {
   list?: string | undefined
   /** The file of a table of members. */
   members?: string | undefined
+  onlyMissing?: boolean | undefined
   sheet?: string | undefined
   beyondBonds?: boolean | undefined
 }
@@ -35,7 +38,9 @@ interface Purchase {
 export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Promise<Plan> {
   const { network } = deps
   const { members } = purchase
-  const { insured, prepared, warnings } =
+  if (purchase.onlyMissing && members === undefined)
+    throw inputError('usage', '--only-missing needs a table: add --members')
+  const { insured, prepared, warnings, json } =
     members === undefined ? await forHolder(deps, poolId, purchase) : await forMembers(deps, poolId, purchase, members)
   const { calls, coverId, asset, sumInsuredAssets, priceAssets, subsidyAssets, sellerBond, findings } = prepared
   const seller = sellerBond?.seller ?? (await readSeller(network, poolId))
@@ -49,7 +54,8 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
   ])
   const text = [table, ...warnings, ...findingWarnings(findings), ...measurementAdvice(measurements, 'buy')].join('\n')
   const effects = { assets: priceAssets, subsidyAssets, sumInsuredAssets, coverId, measurements, findings, sellerBond }
-  return { calls, effects, text }
+  const nothing = ['Every member holds its sum already: nothing to buy', ...warnings].join('\n')
+  return { calls, effects: { ...effects, ...json }, text: calls.length > 0 ? text : nothing }
 }
 
 async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list, beyondBonds }: Purchase) {
@@ -60,33 +66,69 @@ async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list,
   const sumInsuredAssets = parseAmount(amount, asset)
   const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, beyondBonds, allowUnmeasured: true }
   const prepared = await withAmountHints(asset, () => preparePurchase(deps.network.client, parameters, listTerms), list)
-  return { insured: prepared.holder, prepared, warnings: [] }
+  return { insured: prepared.holder, prepared, warnings: [], json: {} }
 }
 
 async function forMembers(
   deps: Deps,
   poolId: Hex,
-  { offer, amount, list, sheet, beyondBonds }: Purchase,
+  { offer, amount, list, sheet, onlyMissing, beyondBonds }: Purchase,
   file: string,
 ) {
   if (list !== undefined) throw inputError('usage', 'give either --members or --list')
   const asset = await assetOfPool(deps.network, poolId)
-  const members = await readMembersFile(file, asset, amount, sheet)
-  const parameters = { ...sending(deps), poolId, offer, members, beyondBonds, allowUnmeasured: true }
+  const members = await readMembersFile(file, asset, amount, sheet, coverIdOf(poolId, offer))
+  const parameters = { ...sending(deps), poolId, offer, members, onlyMissing, beyondBonds, allowUnmeasured: true }
   const prepared = await withAmountHints(asset, () => prepareGroupPurchase(deps.network.client, parameters), file)
-  const holders = await findInsuredMembers(deps.network, prepared.coverId, members)
-  const warning = `Warning: members who already hold this cover: ${holders.length} of ${members.length}, such as ${holders[0]}. This purchase adds to their sums. If ${file} is a corrected table, keep only what is missing`
-  const warnings = holders.length > 0 ? [warning] : []
-  return { insured: members.length === 1 ? '1 member' : `${members.length} members together`, prepared, warnings }
+  const { missing, insured, partlyInsured, overInsured, unlisted } = prepared.standing
+  const count = onlyMissing ? missing.length : members.length
+  const counts = { listed: members.length, bought: count, insured: insured.length, partlyInsured: partlyInsured.length }
+  return {
+    insured: count === 1 ? '1 member' : `${count} members together`,
+    prepared,
+    warnings: describeStanding(prepared.standing, members.length, onlyMissing),
+    json: { members: { ...counts, overInsured, unlisted } },
+  }
+}
+
+const MAX_NAMED = 10
+
+function describeStanding(standing: MembersStanding, listed: number, onlyMissing = false): string[] {
+  const holders = [...standing.insured, ...standing.partlyInsured]
+  const held = `who already hold this cover: ${holders.length} of ${listed}`
+  if (!onlyMissing)
+    return holders
+      .slice(0, 1)
+      .map(
+        one =>
+          `Warning: members ${held}, such as ${one}. This purchase adds to their sums. For a repeated or corrected table, add --only-missing`,
+      )
+  const warn = (what: string, accounts: readonly Address[]) => {
+    const more = accounts.length > MAX_NAMED ? ` and ${accounts.length - MAX_NAMED} more (--json lists all)` : ''
+    return accounts.length > 0 ? [`Warning: ${what}: ${accounts.slice(0, MAX_NAMED).join(', ')}${more}`] : []
+  }
+  return [
+    ...(holders.length > 0 ? [`Members ${held}. They get only what they lack`] : []),
+    ...warn('these members hold more than the table says, and only they can cancel it', standing.overInsured),
+    ...warn('you have insured these accounts, which the table lacks. They keep their cover', standing.unlisted),
+  ]
 }
 
 /** @param each the sum insured of every member */
-async function readMembersFile(file: string, asset: Asset, each: string | undefined, sheet: string | undefined) {
+async function readMembersFile(
+  file: string,
+  asset: Asset,
+  each: string | undefined,
+  sheet: string | undefined,
+  coverId: Hex,
+) {
   const eachAssets = each === undefined ? undefined : parseAmount(each, asset)
   const bytes = await readBytes(file, MAX_TABLE_BYTES)
   try {
     return readMembers(bytes, asset, eachAssets, { sheet })
   } catch (error) {
+    if (error instanceof Refusal && error.code === ONLY_PHONES)
+      throw inputError('no-column', `${file}: ${error.message}:\n  ${sellByPhoneCommand(coverId)}`, { file })
     throw refusalAsInputError(error, { file })
   }
 }

@@ -117,7 +117,7 @@ export const poolCommands = {
   }),
   buy: transaction({
     description:
-      'Buy a cover from a pool with fixed offers: for one holder, a list of households, or up to 500 members',
+      'Buy a cover from a pool with fixed offers: for one holder, a list of households, or a table of members',
     example: '0x0f…0000 --offer 0 --amount "1000 nxUSD" --holder 0x70997970c51812dc3a010c7d01b50e0d17dc79c8',
     args: { pool },
     options: {
@@ -132,6 +132,9 @@ export const poolCommands = {
         ...optional('file', 'buy one cover for each row of this table of accounts and sums insured (CSV or Excel)'),
         conflicts: 'holder',
       },
+      onlyMissing: flag(
+        'with --members: buy only what each member lacks of its sum, so that a table can be repeated or corrected',
+      ),
       sheet: optional('name', 'sheet of the workbook, if several have members'),
       beyondBonds,
     },

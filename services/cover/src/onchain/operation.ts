@@ -124,6 +124,7 @@ async function runAlone<P extends StoredPlan, T>(
     },
     async storePlan(sender, plan) {
       if (plan.calls.length === 0 || plan.calls.length > MAX_STORED_CALLS) return deletePlan()
+      if (plan.calls.some(call => call.isDifference)) return deletePlan()
       const indexName = `${callsId(sender.network.manifest, sender.account.address, plan.calls)}.calls`
       const otherId = await readRecord<string>(store, indexName)
       if (otherId && !turns.has(otherId)) await requireFinished(sender, store, otherId)

@@ -1,3 +1,4 @@
+import type { MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client } from 'viem'
 import { requireAccepted } from '../findings.ts'
@@ -9,18 +10,21 @@ import type { BoughtCover, BuyCoverErrorCode } from './buy-cover.ts'
 export type BuyForMembersParameters = GroupPurchaseParameters
 
 /** The amounts are those of all members together. */
-export type BoughtForMembers = Omit<BoughtCover, 'holder'>
+export type BoughtForMembers = Omit<BoughtCover, 'holder'> & {
+  /** What the members held before. */
+  standing: MembersStanding
+}
 export type PrepareBuyForMembersReturnType = BoughtForMembers & Prepared
 export type BuyForMembersReturnType = BoughtForMembers & { transactions: SentCall[] }
-export type BuyForMembersErrorCode = BuyCoverErrorCode | 'bad-members' | 'not-supported'
+export type BuyForMembersErrorCode = BuyCoverErrorCode | 'bad-members' | 'not-supported' | 'pending-transaction'
 
 /**
- * As `buyCover` for up to 500 members, in one transaction with one payment. Each member holds its own cover, and gets its own payouts
- * and refunds.
+ * As `buyCover` for a list of members, 500 in each transaction. Each member holds its own cover, and gets its own payouts
+ * and refunds. With `onlyMissing`, a repeated or corrected list buys only the difference.
  * @throws NexusError with a `BuyForMembersErrorCode`
  * @example
  * const members = [{ holder, sumInsuredAssets: parseUnits('200', 6) }]
- * const { priceAssets } = await buyForMembers(client, { manifest, coverId, members })
+ * const { priceAssets } = await buyForMembers(client, { manifest, coverId, members, onlyMissing: true })
  */
 export async function buyForMembers(
   client: Client,
@@ -28,7 +32,7 @@ export async function buyForMembers(
 ): Promise<BuyForMembersReturnType> {
   return sendAction(client, parameters, 'buyForMembers', async () => {
     const { calls, ...cover } = await prepareBuyForMembers(client, parameters)
-    requireAccepted(cover.findings, parameters)
+    if (calls.length > 0) requireAccepted(cover.findings, parameters)
     return { ...cover, calls }
   })
 }
@@ -44,6 +48,7 @@ export async function prepareBuyForMembers(
   parameters: BuyForMembersParameters,
 ): Promise<PrepareBuyForMembersReturnType> {
   requireNetwork(client, parameters, '{ manifest, coverId, members }')
+  requireBoolean('onlyMissing', parameters.onlyMissing)
   requireBoolean('beyondBonds', parameters.beyondBonds)
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
   return prepareGroupPurchase(client, { ...parameters, allowUnmeasured: true })

@@ -9,13 +9,30 @@ import { isPhoneId, phoneId } from './person.ts'
 import type { ListedSale } from './routes.ts'
 import type { Buyer } from './start.ts'
 
+/** Only in a list of members: in a list of payments, a sum insured is not what is paid. */
+const SUM_INSURED = /^(?:sum[ _]insured|somme assurée|suma asegurada)\s*(?:[([].*)?$/i
+const MEMBER_NUMBER = /^member[ _](?:no\.?|#)$/i
+
 /** As `readPayees`. In a list without IDs, each number is one member. @throws Refusal */
-export function readMembers(folder: string, bytes: Uint8Array, template: Template, choices: ListChoices) {
+export function readMembers(
+  folder: string,
+  bytes: Uint8Array,
+  template: Template,
+  choices: ListChoices,
+): ReturnType<typeof readPayees> {
   try {
     return readPayees(folder, bytes, template, choices)
   } catch (error) {
     if (!(error instanceof Question) || error.question.about !== 'columns') throw error
-    const { fields } = error.question
+    const { fields, headers } = error.question
+    const named = (pattern: RegExp) => headers.map(({ name }) => name).filter(name => pattern.test(name.trim()))
+    const [[amount, otherSum], [person]] = [named(SUM_INSURED), named(MEMBER_NUMBER)]
+    const lacksSums = fields.some(({ column, chosen }) => column === 'amount' && chosen === null)
+    if (amount && !otherSum && lacksSums && (choices.amount ?? choices.columns?.amount) === undefined) {
+      const columns = { ...(person && { person }), ...choices.columns, amount }
+      // Kept, the sum insured would count as the amount of a payment too.
+      return { ...readMembers(folder, bytes, template, { ...choices, columns }), async keepColumns() {} }
+    }
     const [id, phone] = (['person', 'phone'] as const).map(name => fields.find(({ column }) => column === name))
     const hasNoIds =
       choices.columns?.person === '' ||

@@ -1,4 +1,4 @@
-import { inputError } from '@nexus/kit/errors'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import type { OfferCheck } from '../../sale/check-offer.ts'
@@ -9,9 +9,10 @@ import type { Asset } from '../asset.ts'
 import { preparation } from '../distribution/calls.ts'
 import { findDistribution } from '../distribution/read.ts'
 import type { PlannedCall } from '../planned-call.ts'
-import type { Readable } from '../reading.ts'
+import { type Readable, reading } from '../reading.ts'
 import type { Sender } from '../send-calls.ts'
 import { buyCall, buyManyCall } from './calls.ts'
+import { compareWithHoldings, type MembersStanding } from './insured-members.ts'
 import { planPayment, requireAmount } from './payment.ts'
 import { assetOfPool, coverAt, poolIdOf } from './read.ts'
 import { premiumOf, subsidyOf } from './shares.ts'
@@ -20,6 +21,8 @@ import { readPoolsVersion } from './version.ts'
 
 /** Each costs about 30,000 gas, and a transaction can have 2^24. */
 export const MAX_MEMBERS = 500
+/** Of one list, which is divided into transactions. */
+export const MAX_LISTED_MEMBERS = 50_000
 
 export interface Purchase {
   coverId: Hex
@@ -85,17 +88,27 @@ export interface Member {
 export interface PlannedGroupPurchase extends Price, OfferCheck {
   calls: PlannedCall[]
   asset: Asset
-  /** Of all members together. */
+  /** What is bought now, for all members together. */
   sumInsuredAssets: bigint
+  /** What the members held before. */
+  standing: MembersStanding
+}
+
+export interface GroupPurchase {
+  coverId: Hex
+  members: readonly Member[]
+  /** The sums are what members should hold, and only the rest is bought. Otherwise they are added to what members hold. */
+  onlyMissing?: boolean | undefined
+  overrides: Overrides
 }
 
 /**
- * Buys for all members in one transaction, or for none. Each holds a cover of its own.
- * @throws NexusError `bad-members`, `not-supported`, and those of `planPurchase`
+ * Buys for 500 members in each transaction. Each holds a cover of its own. There are no calls if nobody lacks cover.
+ * @throws NexusError `bad-members`, `not-supported`, `pending-transaction`, and those of `planPurchase`
  */
 export async function planGroupPurchase(
   sender: Sender,
-  { coverId, members, overrides }: { coverId: Hex; members: readonly Member[]; overrides: Overrides },
+  { coverId, members, onlyMissing = false, overrides }: GroupPurchase,
 ): Promise<PlannedGroupPurchase> {
   const { network } = sender
   requireMembers(members)
@@ -106,30 +119,68 @@ export async function planGroupPurchase(
       'not-supported',
       'this chain has pools of the first version, which sell to one holder at a time: buy for each member, or for a list of households',
     )
-  const sums = members.map(member => member.sumInsuredAssets)
-  const sumInsuredAssets = sums.reduce((total, sum) => total + sum)
-  const checked = await checkSale(network, { coverId, sumInsuredAssets })
+  if (onlyMissing) await requireNothingPending(sender)
+  const standing = await compareWithHoldings(network, { coverId, members, payer: sender.account.address })
+  if (!onlyMissing) requireAddable(members, standing)
+  const wanted = onlyMissing ? standing.missing : members
+  const sumInsuredAssets = total(wanted.map(member => member.sumInsuredAssets))
+  const checked = await checkSale(network, { coverId, sumInsuredAssets: sumInsuredAssets || null })
+  const subsidyBps = (await readSubsidy(network, coverId))?.bps ?? 0
+  const batches = Array.from({ length: Math.ceil(wanted.length / MAX_MEMBERS) }, (_, n) => {
+    const batch = wanted.slice(n * MAX_MEMBERS, (n + 1) * MAX_MEMBERS)
+    const sums = batch.map(member => member.sumInsuredAssets)
+    const holders = batch.map(({ holder }) => holder)
+    // The pool rounds each member's premium up, and each transaction's subsidy down.
+    const premium = total(sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
+    return { call: buyManyCall(network.manifest, coverId, sums, holders), premium }
+  })
+  const premiumAssets = total(batches.map(({ premium }) => premium))
+  const subsidyAssets = total(batches.map(({ premium }) => subsidyOf(premium, subsidyBps)))
+  const priceAssets = premiumAssets - subsidyAssets
+  const facts = { asset, sumInsuredAssets, premiumAssets, subsidyAssets, priceAssets, standing, ...checked }
+  const [first, second] = batches
+  if (!first) return { calls: [], ...facts }
   requireNoRefusal(checked.findings, overrides)
-  // Each member's premium is rounded up by itself.
-  const premiumAssets = sums.reduce((total, sum) => total + premiumOf(sum, BigInt(offer.premiumPpm)), 0n)
-  const price = await readPrice(network, coverId, premiumAssets)
-  const holders = members.map(({ holder }) => holder)
-  const buy = buyManyCall(network.manifest, coverId, sums, holders)
-  return {
-    calls: await planPayment(sender, buy, asset, price.priceAssets),
-    asset,
-    sumInsuredAssets,
-    ...price,
-    ...checked,
-  }
+  // One purchase of the whole sum shows now whether the capacity and the subsidy last until the end of the list.
+  const trial = second ? buyCall(network.manifest, coverId, sumInsuredAssets, sender.account.address) : first.call
+  const approvals = (await planPayment(sender, trial, asset, priceAssets)).slice(0, -1)
+  const purchases = batches.map(
+    ({ call }, n): PlannedCall => ({
+      ...call,
+      ...(approvals.length + n > 0 && { afterOthers: true }),
+      ...(onlyMissing && { isDifference: true }),
+    }),
+  )
+  return { calls: [...approvals, ...purchases], ...facts }
+}
+
+const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => sum + assets, 0n)
+
+/** A purchase that is not mined yet is in nobody's holdings, so it would be made again. */
+async function requireNothingPending({ network: { client }, account: { address } }: Sender): Promise<void> {
+  const count = (blockTag: 'pending' | 'latest') => reading(() => client.getTransactionCount({ address, blockTag }))
+  if ((await count('pending')) <= (await count('latest'))) return
+  const message = `${address} has a transaction that is not mined yet, and it may insure some of these members: try again once it is mined`
+  throw tryAgainError('pending-transaction', message, { account: address })
+}
+
+/** A list of several transactions can stop halfway, and its repetition must not add the first half again. */
+function requireAddable(members: readonly Member[], { insured, partlyInsured }: MembersStanding): void {
+  const holders = insured.length + partlyInsured.length
+  if (members.length <= MAX_MEMBERS || holders === 0) return
+  throw inputError(
+    'bad-members',
+    `${holders} of ${members.length} members already hold this cover, and a list of more than ${MAX_MEMBERS} is never added to that: use \`onlyMissing\` to buy only what each lacks`,
+    { members: members.length, holders },
+  )
 }
 
 function requireMembers(members: readonly Member[]): void {
-  if (members.length === 0 || members.length > MAX_MEMBERS)
+  if (members.length === 0 || members.length > MAX_LISTED_MEMBERS)
     throw inputError(
       'bad-members',
-      `one purchase takes 1 to ${MAX_MEMBERS} members, and there are ${members.length}: divide more among several purchases, or buy for a list of households`,
-      { members: members.length, max: MAX_MEMBERS },
+      `one purchase takes 1 to ${MAX_LISTED_MEMBERS} members, and there are ${members.length}: divide more among several purchases, or buy for a list of households`,
+      { members: members.length, max: MAX_LISTED_MEMBERS },
     )
   const seen = new Set<string>()
   for (const [index, { holder, sumInsuredAssets }] of members.entries()) {

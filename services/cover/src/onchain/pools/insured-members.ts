@@ -1,23 +1,77 @@
-import type { Address, Hex } from 'viem'
+/** Compares a list of members with what they hold of a cover. */
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, getAddress, type Hex, isAddressEqual } from 'viem'
 import { type Readable, reading } from '../reading.ts'
+import type { Member } from './buy.ts'
 import { coverPoolsOf } from './read.ts'
+import { maxOf } from './shares.ts'
 
-const CONCURRENT_READS = 20
+const BALANCES_PER_CALL = 500
 
-/** The members who already hold a cover, as when a corrected table is bought again. */
-export async function findInsuredMembers(
-  { client, manifest }: Readable,
-  coverId: Hex,
-  members: readonly { holder: Address }[],
-): Promise<Address[]> {
-  const pools = coverPoolsOf(manifest)
-  const readBalance = (holder: Address) =>
-    reading(() => client.readContract({ ...pools, functionName: 'balanceOf', args: [holder, BigInt(coverId)] }))
-  const insured: Address[] = []
-  for (let start = 0; start < members.length; start += CONCURRENT_READS) {
-    const holders = members.slice(start, start + CONCURRENT_READS).map(({ holder }) => holder)
-    const balances = await Promise.all(holders.map(readBalance))
-    insured.push(...holders.filter((_, index) => balances[index] !== 0n))
+export interface MembersStanding {
+  /** The members who lack cover, each with the part of its sum that it lacks. */
+  missing: Member[]
+  /** Those who have their whole sum, or more. */
+  insured: Address[]
+  partlyInsured: Address[]
+  /** Those of `insured` who have more than the list says. Only a holder can cancel. */
+  overInsured: Address[]
+  /** Accounts that the payer has insured, and that the list lacks. */
+  unlisted: Address[]
+}
+
+/** Cover that a member has given away still counts as hers. Otherwise she could have it bought again with each corrected list. */
+export async function compareWithHoldings(
+  network: Readable,
+  { coverId, members, payer }: { coverId: Hex; members: readonly Member[]; payer?: Address | undefined },
+): Promise<MembersStanding> {
+  const { bought, byPayer } = await readPurchases(network, coverId, payer)
+  const listed = new Set(members.map(({ holder }) => getAddress(holder)))
+  const others = [...byPayer].filter(holder => !listed.has(holder))
+  const balances = await readBalances(network, coverId, [...listed, ...others])
+  const unlisted = others.filter(holder => balances.get(holder) !== 0n)
+  const standing: MembersStanding = { missing: [], insured: [], partlyInsured: [], overInsured: [], unlisted }
+  for (const member of members) {
+    const holder = getAddress(member.holder)
+    const held = maxOf(bought.get(holder) ?? 0n, balances.get(holder) ?? 0n)
+    const lacking = member.sumInsuredAssets - held
+    if (lacking > 0n) standing.missing.push({ holder, sumInsuredAssets: lacking })
+    else standing.insured.push(holder)
+    if (lacking > 0n && held > 0n) standing.partlyInsured.push(holder)
+    if (lacking < 0n) standing.overInsured.push(holder)
   }
-  return insured
+  return standing
+}
+
+/** `bought` is less what each holder has cancelled. */
+async function readPurchases({ client, manifest }: Readable, coverId: Hex, payer: Address | undefined) {
+  const filter = {
+    ...coverPoolsOf(manifest),
+    args: { coverId: BigInt(coverId) },
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  } as const
+  const bought = new Map<Address, bigint>()
+  const byPayer = new Set<Address>()
+  const add = (holder: Address, assets: bigint) => bought.set(holder, (bought.get(holder) ?? 0n) + assets)
+  for (const { args } of await reading(() => readEvents(client, { ...filter, eventName: 'CoverBought' }))) {
+    add(args.holder, args.coverAssets)
+    if (payer && isAddressEqual(args.payer, payer) && args.holder !== args.payer) byPayer.add(args.holder)
+  }
+  for (const { args } of await reading(() => readEvents(client, { ...filter, eventName: 'CoverCancelled' })))
+    add(args.holder, -args.coverAssets)
+  return { bought, byPayer }
+}
+
+async function readBalances({ client, manifest }: Readable, coverId: Hex, holders: readonly Address[]) {
+  const balances = new Map<Address, bigint | undefined>()
+  for (let start = 0; start < holders.length; start += BALANCES_PER_CALL) {
+    const some = holders.slice(start, start + BALANCES_PER_CALL)
+    const args = [some, some.map(() => BigInt(coverId))] as const
+    const read = await reading(() =>
+      client.readContract({ ...coverPoolsOf(manifest), functionName: 'balanceOfBatch', args }),
+    )
+    for (const [n, holder] of some.entries()) balances.set(holder, read[n])
+  }
+  return balances
 }

@@ -5,9 +5,10 @@ import { hasExtraCells, type ListOptions, openList, tidy } from '@nexus/kit/tabl
 import { plainNumber } from '@nexus/kit/tables/numbers'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { type Address, getAddress } from 'viem'
-import { ACCOUNT_COLUMNS, accountOf, MAX_HOUSEHOLDS, markOf } from '../../terms/distribution/households.ts'
+import { ACCOUNT_COLUMNS, accountOf, markOf } from '../../terms/distribution/households.ts'
 import type { Unit } from '../asset.ts'
-import type { Member } from './buy.ts'
+import { MAX_LISTED_MEMBERS, type Member } from './buy.ts'
+import { ONLY_PHONES } from './phone-members.ts'
 
 const SUM_COLUMNS = ['sum insured', 'insured', 'amount', 'cover']
 const COLUMNS = {
@@ -15,6 +16,16 @@ const COLUMNS = {
     names: ACCOUNT_COLUMNS,
     spellings: [columnName],
     ifMissing: 'no column of accounts: call it "account" in the header',
+  },
+}
+
+const LIMIT = { noun: 'members', maxRows: MAX_LISTED_MEMBERS }
+const PHONE = /phone|mobile|msisdn|m ?pesa|^tel\b|tel[eé]fono|celular|portable|simu\b|هاتف|جوال/
+const PHONE_COLUMNS = {
+  phone: {
+    names: ['phone'],
+    spellings: [(field: string) => (PHONE.test(columnName(field)) ? 'phone' : '')],
+    ifMissing: COLUMNS.account.ifMissing,
   },
 }
 
@@ -29,7 +40,7 @@ interface Row {
  * @throws Refusal
  */
 export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, options: ListOptions = {}): Member[] {
-  const list = openList(bytes, { noun: 'members', maxRows: MAX_HOUSEHOLDS, columns: COLUMNS }, options)
+  const list = openMembers(bytes, options)
   const place = sumPlace(list.header.names, unit, eachAssets === undefined)
   const sums: Row[] = []
   list.eachRow(({ fields, line }) => sums.push({ value: tidy(fields[place]), line }))
@@ -54,6 +65,19 @@ export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, 
     members.push({ holder, sumInsuredAssets: readSum({ value: tidy(fields[place]), line }) })
   })
   return members
+}
+
+function openMembers(bytes: Uint8Array, options: ListOptions) {
+  try {
+    return openList(bytes, { ...LIMIT, columns: COLUMNS }, options)
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.code !== 'no-column') throw error
+    openList(bytes, { ...LIMIT, columns: PHONE_COLUMNS }, options) // without phones, it refuses in the same words
+    throw new Refusal(
+      ONLY_PHONES,
+      'the table has phone numbers, and no column of accounts called "account". The seller\'s payments service insures members who have only a phone',
+    )
+  }
 }
 
 function sumPlace(header: readonly string[], { symbol }: Unit, needsSums: boolean): number {
