@@ -30,6 +30,7 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
   const start = useRef<HTMLDivElement>(null)
   useEffect(() => start.current?.focus(), [])
   const isPlan = checked.budgets.length > 0
+  const hasOneCover = !isPlan && checked.documents.length === 1
   async function plan(account: Address) {
     const { calls, poolId } = await explained(compute('preparePool', config, checked, account), {
       'too-late': say('failure.too-late'),
@@ -58,7 +59,7 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
       idle={change}
       result={logs =>
         parseEventLogs({ abi: coverPoolsAbi, eventName: 'PoolOpened', logs: [...logs] }).map(({ args }) => (
-          <Published key={`${args.poolId}`} poolId={tokenIdText(args.poolId)} isPlan={isPlan} />
+          <Published key={`${args.poolId}`} poolId={tokenIdText(args.poolId)} hasOneCover={hasOneCover} />
         ))
       }
     >
@@ -70,7 +71,7 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
       <Split
         aside={
           <Card title={say('step.publish')}>
-            {openPoolId ? <Published poolId={openPoolId} isPlan={isPlan} /> : wallet}
+            {openPoolId ? <Published poolId={openPoolId} hasOneCover={hasOneCover} /> : wallet}
           </Card>
         }
       >
@@ -82,11 +83,16 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
   )
 }
 
-function Checks({ rehearsals, sharedSeasons, measurements, findings, documents }: CheckedPool) {
+const hasPlaces = ({ documents, budgets }: CheckedPool) => documents.length > 1 && budgets.length === 0
+
+function Checks(checked: CheckedPool) {
+  const { rehearsals, sharedSeasons, measurements, findings, documents } = checked
+  const placeOf = (offer: number) => (hasPlaces(checked) ? documents[offer]?.place.name : undefined)
   const { say, locale } = useStudioWords()
   const rehearsed = (feed: FeedRehearsal, offer: number): TimelineStep => {
-    const time =
+    const part =
       documents.flatMap(({ parts }) => parts).length > 1 ? documents[offer]?.parts[feed.part]?.name : undefined
+    const time = placeOf(offer) ?? part
     if (feed.status !== 'passed')
       return { title: say('check.not-rehearsed'), time, detail: feed.reason, state: 'upcoming' }
     const period = formats.period(locale, feed.windowStartsAt, feed.windowEndsAt)
@@ -95,10 +101,17 @@ function Checks({ rehearsals, sharedSeasons, measurements, findings, documents }
   }
   const measured = ({ verdict, objections }: Measurement, offer: number): TimelineStep => ({
     title: say(`check.measured.${verdict}`),
-    time: documents.length > 1 ? documents[offer]?.name : undefined,
+    time: documents.length > 1 ? (placeOf(offer) ?? documents[offer]?.name) : undefined,
     detail: verdict !== 'yes' && <Notes notes={objections.map(({ reason, remedy }) => `${reason}. ${remedy}`)} />,
     state: ({ yes: 'done', unknown: 'upcoming', no: 'failed' } as const)[verdict],
   })
+  /** Of many places, those that passed are only counted. */
+  function fold(steps: TimelineStep[]): TimelineStep[] {
+    const passed = steps.filter(({ state }) => state === 'done')
+    if (!hasPlaces(checked) || !passed[0]) return steps
+    const time = say('studio.of', { part: passed.length, all: steps.length })
+    return [{ title: passed[0].title, time, state: 'done' }, ...steps.filter(({ state }) => state !== 'done')]
+  }
   return (
     <Card title={say('check.heading')}>
       <Timeline
@@ -108,12 +121,12 @@ function Checks({ rehearsals, sharedSeasons, measurements, findings, documents }
             detail: say('studio.no-node'),
             state: 'upcoming',
           },
-          ...rehearsals.flatMap(({ feeds }, offer) => feeds.map(feed => rehearsed(feed, offer))),
+          ...fold(rehearsals.flatMap(({ feeds }, offer) => feeds.map(feed => rehearsed(feed, offer)))),
           sharedSeasons !== null && {
             title: say('check.seasons', { count: sharedSeasons }),
             state: sharedSeasons > 0 ? 'done' : 'upcoming',
           },
-          ...measurements.map(measured),
+          ...fold(measurements.map(measured)),
           findings.some(({ code }) => code === 'no-waiting-period') && {
             title: say('check.no-waiting'),
             state: 'upcoming',
@@ -125,7 +138,8 @@ function Checks({ rehearsals, sharedSeasons, measurements, findings, documents }
 }
 
 /** From the pool that is sent, and not from the form. */
-function Terms({ pool, asset, shares, documents, budgets, unit }: CheckedPool) {
+function Terms(checked: CheckedPool) {
+  const { pool, asset, shares, documents, budgets, unit } = checked
   const { say, locale } = useStudioWords()
   const percent = (value: number | string) => `${formats.number(locale, `${value}`)}\u00a0%`
   const paidTo = (value: number | string, account: string) => (
@@ -134,10 +148,10 @@ function Terms({ pool, asset, shares, documents, budgets, unit }: CheckedPool) {
     </>
   )
   const bond = BigInt(pool.complaintBond ?? 0)
-  return documents.map(({ name, place, parts, wording }, n) => {
+  const terms = documents.map(({ name, place, parts, wording }, n) => {
     const [offer, budget] = [pool.offers[n], budgets[n]]
-    return (
-      <Card key={name} title={<bdi>{name}</bdi>}>
+    const facts = (
+      <>
         <Facts
           isAmounts
           rows={[
@@ -175,18 +189,33 @@ function Terms({ pool, asset, shares, documents, budgets, unit }: CheckedPool) {
             </p>
           ))}
         </details>
-      </Card>
+      </>
+    )
+    if (!hasPlaces(checked))
+      return (
+        <Card key={name} title={<bdi>{name}</bdi>}>
+          {facts}
+        </Card>
+      )
+    return (
+      <details key={place.name} open={n === 0}>
+        <summary>
+          <bdi>{place.name}</bdi> · <bdi>{offer && percent(offer.premiumPercent)}</bdi>
+        </summary>
+        {facts}
+      </details>
     )
   })
+  return hasPlaces(checked) ? <Card title={<bdi>{documents[0]?.name}</bdi>}>{terms}</Card> : terms
 }
 
-function Published({ poolId, isPlan }: { poolId: Hex; isPlan: boolean }) {
+function Published({ poolId, hasOneCover }: { poolId: Hex; hasOneCover: boolean }) {
   const { say } = useStudioWords()
   const coverId = coverIdOf(poolId, 0)
   return (
     <>
       <p>{say('publish.done')}</p>
-      {!isPlan && (
+      {hasOneCover && (
         <a href={`#/cover/${coverId}`}>
           <code>{coverUrl(coverId)}</code>
         </a>
@@ -195,12 +224,12 @@ function Published({ poolId, isPlan }: { poolId: Hex; isPlan: boolean }) {
         <a className="button main" href={`#/studio/pool/${poolId}`}>
           {say('publish.next')}
         </a>
-        {!isPlan && (
+        {hasOneCover && (
           <a className="button" href={`#/studio/poster/${coverId}`}>
             {say('poster.title')}
           </a>
         )}
-        {!isPlan && <Copy text={coverUrl(coverId)} label={say('share.copy')} />}
+        {hasOneCover && <Copy text={coverUrl(coverId)} label={say('share.copy')} />}
       </div>
     </>
   )

@@ -1,4 +1,5 @@
 import type { Template } from '@nexus/cover/design/template'
+import { unscaleDecimal } from '@nexus/kit/decimal'
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { percent } from '../../pictures/projection.ts'
 import * as formats from '../../words/formats.ts'
@@ -12,6 +13,11 @@ type Backtest = Priced['backtest']
 interface ChartProps {
   backtest: Backtest
   phase: number
+  /** Without it, the bends of the phase's payout are fixed lines. */
+  ramp?: Ramp
+}
+
+interface Ramp {
   rule: Rule
   side: Template['side']
   changed(rule: Rule): void
@@ -33,9 +39,14 @@ const column = (n: number, count: number) => ({ x: percent((n + 0.12) / count), 
 const middle = (n: number, count: number) => percent((n + 0.5) / count)
 
 /** The index of each past season as a bar, with the trigger and the exit as sliders. */
-export function SeasonChart({ backtest, phase, rule, side, changed }: ChartProps) {
+export function SeasonChart({ backtest, phase, ramp }: ChartProps) {
   const { say, locale } = useStudioWords()
-  const { years, index } = backtest
+  const { years } = backtest
+  const index = backtest.phases[phase]?.index ?? backtest.index
+  const bends = ramp
+    ? HANDLES.map(handle => ramp.rule[handle])
+    : (backtest.phases[phase]?.formula.knots ?? []).map(({ x }) => unscaleDecimal(x, index.decimals))
+  const caption = say(ramp ? 'chart.index' : 'chart.bends', { unit: index.unit || say('phase.index') })
   const plot = useRef<HTMLDivElement>(null)
   // The axis must not move under the pointer.
   const [drag, setDrag] = useState<{ scale: Scale; value: number; clientY: number } | null>(null)
@@ -44,14 +55,14 @@ export function SeasonChart({ backtest, phase, rule, side, changed }: ChartProps
     value: phases[phase]?.index,
     payout: phases[phase]?.payout,
   }))
-  const values = [...seasons.flatMap(({ value }) => value ?? []), rule.trigger, rule.exit].map(Number)
+  const values = [...seasons.flatMap(({ value }) => value ?? []), ...bends].map(Number)
   const scale = drag?.scale ?? createScale(values, index.decimals)
   const y = (value: string | number) => fromTop(scale, Number(value))
   const withUnit = (value: string) => `${formats.number(locale, value)} ${index.unit}`
 
   const perPixel = () => (scale.max - scale.min) / (plot.current?.clientHeight ?? 1)
 
-  function slider(handle: keyof Rule) {
+  function slider({ rule, side, changed }: Ramp, handle: keyof Rule) {
     const value = Number(rule[handle])
     const other = Number(rule[handle === 'trigger' ? 'exit' : 'trigger'])
     const isUpper = (handle === 'trigger') === (side === 'less')
@@ -97,13 +108,15 @@ export function SeasonChart({ backtest, phase, rule, side, changed }: ChartProps
 
   return (
     <figure className="seasons" translate="no">
-      <figcaption>{say('chart.index', { unit: index.unit })}</figcaption>
+      <figcaption>{caption}</figcaption>
       <div className="area" ref={plot}>
-        <svg role="img" aria-label={say('chart.index', { unit: index.unit })}>
-          {HANDLES.map(handle => {
-            const [top, bottom] = side === 'less' ? [y(rule[handle]), 1] : [0, y(rule[handle])]
-            return <rect key={handle} className="zone" width="100%" y={percent(top)} height={percent(bottom - top)} />
-          })}
+        <svg role="img" aria-label={caption}>
+          {ramp &&
+            HANDLES.map(handle => {
+              const { rule, side } = ramp
+              const [top, bottom] = side === 'less' ? [y(rule[handle]), 1] : [0, y(rule[handle])]
+              return <rect key={handle} className="zone" width="100%" y={percent(top)} height={percent(bottom - top)} />
+            })}
           {scale.ticks.map(tick => (
             <svg key={tick} y={percent(y(tick))} aria-hidden="true">
               <line className="grid" x2="100%" />
@@ -132,8 +145,17 @@ export function SeasonChart({ backtest, phase, rule, side, changed }: ChartProps
               </text>
             ),
           )}
+          {!ramp &&
+            bends.map(value => (
+              <svg key={value} y={percent(y(value))} aria-hidden="true">
+                <line className="bend" x2="100%" />
+                <text x="100%" dx="8" dy="0.35em">
+                  {formats.number(locale, value)}
+                </text>
+              </svg>
+            ))}
         </svg>
-        {HANDLES.map(slider)}
+        {ramp && HANDLES.map(handle => slider(ramp, handle))}
       </div>
       <Payouts {...backtest} />
     </figure>

@@ -6,30 +6,41 @@ import { useState } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
 import { Field, Form, Select, type Typed } from '../../ui/form.tsx'
 import { Card, Empty, Grid } from '../../ui/layout.tsx'
+import { compute } from '../compute.ts'
 import type { HistoryFile, OfferedTemplate } from '../engine/draft.ts'
 import { FileField } from '../parts/fields.tsx'
 import { PlacePicker } from '../parts/map.tsx'
 import { Failure, useTask } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
 import { useSources } from './sources.ts'
-import { firstPhase, type StepProps, withoutRules, withSheet } from './state.ts'
+import { type CoverState, firstPhase, type StepProps, withSheet } from './state.ts'
 import { TemplateCard } from './template.tsx'
 
 const EXAMPLE = 'date,rain (mm)\n1990-03-01,0.0\n1990-03-02,12.5'
 
-export function DataStep({ state, history, change, open }: StepProps & { open(history: HistoryFile | null): void }) {
+export interface DataProps extends StepProps {
+  open(history: HistoryFile | null): void
+  replace(cover: CoverState, history: HistoryFile): void
+}
+
+const datasetOf = ({ name }: HistoryFile) => slug(name.replace(/\.\w+$/, ''))
+
+export function DataStep({ state, history, change, open, replace }: DataProps) {
+  const { config } = useSuite()
+  const { run, status } = useTask()
   const { say } = useStudioWords()
   const { data: sources, error } = useSources()
-  const { template, phases } = state
+  const { template } = state
   function choose(chosen: OfferedTemplate): void {
     if (history?.publisher) open(null) // it was fetched for the other template
     const start = chosen.design ? withSheet(chosen.design) : { sheet: null, phases: [firstPhase(chosen)] }
     change({ template: chosen, needs: {}, ...start })
   }
+  /** All that was typed stays. The operators' name follows the file only until it is typed or reviewed. */
   function opened(file: HistoryFile, coordinates: Coordinates | null): void {
     open(file)
-    const dataset = slug(file.name.replace(/\.\w+$/, ''))
-    change({ step: 'design', dataset, coordinates, options: '', phases: withoutRules(phases) })
+    const isNamed = history && (state.dataset !== datasetOf(history) || state.reviewed || state.expiring)
+    change({ step: 'design', dataset: isNamed ? state.dataset : datasetOf(file), coordinates })
   }
   const ownSource = template.pack?.template.source
   const publishers = sources?.publishers.filter(({ id, variables }) =>
@@ -58,40 +69,63 @@ export function DataStep({ state, history, change, open }: StepProps & { open(hi
           {publishers && (
             <FromPublisher
               key={template.id}
-              template={template}
+              state={state}
+              history={history}
+              change={change}
               publishers={publishers}
-              first={state.coordinates}
               opened={opened}
             />
           )}
         </Card>
       </Grid>
+      <Card>
+        <FileField
+          label={say('file.open')}
+          hint={say('file.open.hint')}
+          opened={file =>
+            run(
+              () => compute('openDesign', config, file),
+              saved => replace({ ...saved.cover, step: 'design', checked: null }, saved.history),
+            )
+          }
+        />
+        {status}
+      </Card>
     </>
   )
 }
 
-interface PublisherProps {
-  template: OfferedTemplate
+interface PublisherProps extends StepProps {
   publishers: readonly Publisher[]
-  first: Coordinates | null
   opened(history: HistoryFile, coordinates: Coordinates | null): void
 }
 
-function FromPublisher({ template, publishers, first, opened }: PublisherProps) {
+function FromPublisher({ state, history, change, publishers, opened }: PublisherProps) {
   const { say } = useStudioWords()
   const { studioNodes } = useSuite().config
-  const [chosen, setChosen] = useState(0)
-  const [place, setPlace] = useState(first)
+  const { template } = state
+  const fetched = history?.publisher?.feed
+  const [chosen, setChosen] = useState(
+    Math.max(
+      0,
+      publishers.findIndex(({ id }) => id === fetched?.source),
+    ),
+  )
+  const [place, setPlace] = useState(state.coordinates)
   const { run, status } = useTask()
   const publisher = publishers[chosen]
   if (publisher === undefined) return <Empty>{say('data.no-publisher')}</Empty>
-  const coordinates = publisher.takesPoint ? place : null
+  const places = (publisher.takesPoint && state.places) || []
+  const coordinates = publisher.takesPoint ? (places[0]?.coordinates ?? place) : null
   const fetchHistory = async (typed: Typed): Promise<HistoryFile> => {
     const { index, settings, variable = publisher.variables[0] ?? '' } = template
     const source = publisher.id
     const choices = Object.fromEntries(publisher.choices.map(({ name }) => [name, typed(name)]))
     const request = { source, template: { index, variable, settings }, coordinates, choices }
-    const { table, ...about } = await askNode(studioNodes, 'history', request)
+    const { table, ...about } =
+      places.length > 1
+        ? { ...(await compute('fetchPlaces', studioNodes, request, places)), title: publisher.title }
+        : await askNode(studioNodes, 'history', request)
     const feed = { ...choices, source, variable }
     return { name: `${source}.csv`, bytes: new TextEncoder().encode(table), publisher: { ...about, feed } }
   }
@@ -100,11 +134,29 @@ function FromPublisher({ template, publishers, first, opened }: PublisherProps) 
       sent={typed =>
         run(
           () => fetchHistory(typed),
-          history => opened(history, coordinates),
+          file => {
+            if (places.length > 1) change({ places: places.map(one => ({ ...one, station: one.name })) })
+            opened(file, coordinates)
+          },
         )
       }
     >
-      {publisher.takesPoint && <PlacePicker value={place} changed={setPlace} />}
+      {publisher.takesPoint && places.length === 0 && <PlacePicker value={place} changed={setPlace} />}
+      {places.length > 0 && (
+        <p>
+          {say('places.some', { count: places.length })}{' '}
+          <button type="button" onClick={() => change({ places: null })}>
+            {say('places.one')}
+          </button>
+        </p>
+      )}
+      {publisher.takesPoint && (
+        <FileField
+          label={say('places.file')}
+          hint={say('places.file.hint')}
+          opened={file => run(() => compute('readPlaces', state, file), change)}
+        />
+      )}
       <Select
         label={say('data.publisher')}
         options={[...publishers.keys()]}
@@ -119,6 +171,7 @@ function FromPublisher({ template, publishers, first, opened }: PublisherProps) 
           label={name}
           hint={description}
           placeholder={example}
+          defaultValue={fetched?.source === publisher.id ? fetched[name] : undefined}
           isCode
           required
         />

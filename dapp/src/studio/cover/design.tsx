@@ -1,26 +1,33 @@
-import { designText } from '@nexus/cover/design/write'
 import { Field, Form } from '../../ui/form.tsx'
 import { Card, Grid, Split } from '../../ui/layout.tsx'
-import { FileField, NumberField, saveFile, TokenField } from '../parts/fields.tsx'
+import { FileField, NumberField, TokenField } from '../parts/fields.tsx'
 import { Notes } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
 import { KeyFigures, PriceParts } from './figures.tsx'
 import { PhasesCard } from './phases.tsx'
+import { PlacesCard } from './places.tsx'
 import { SheetCard } from './sheet.tsx'
 import type { StepProps } from './state.ts'
 import type { Price } from './use-price.ts'
+import { WordingCard } from './wording.tsx'
 
 type DesignProps = StepProps & { price: Price }
 
 export function DesignStep(props: DesignProps) {
   const { say } = useStudioWords()
   const { history, change } = props
-  const { priced, error, isCurrent } = props.price
+  const { priced, stations, error, isCurrent } = props.price
   return (
     <Form sent={() => change({ step: 'publish' })}>
       {/* Enter in a field must not leave this step. */}
       <button type="submit" disabled hidden />
       <div className="stack design">
+        {stations.length > 0 && <PlacesCard {...props} />}
+        {priced?.place && (
+          <h2 translate="no">
+            <bdi>{priced.place}</bdi>
+          </h2>
+        )}
         {priced && (
           <div
             className={error ? 'figures outdated' : 'figures'}
@@ -28,11 +35,15 @@ export function DesignStep(props: DesignProps) {
             aria-live="polite"
             aria-busy={!isCurrent}
           >
-            <KeyFigures {...priced} />
+            <KeyFigures
+              {...priced}
+              before={new Map(props.state.expiring?.quotes).get(priced.place ?? props.state.place.trim())}
+            />
           </div>
         )}
         <Split aside={<PriceCard {...props} />}>
           {props.state.sheet ? <SheetCard {...props} sheet={props.state.sheet} /> : <PhasesCard {...props} />}
+          {priced && !error && <WordingCard {...priced} />}
           {history?.publisher?.hasStopped && <p role="note">{say('data.stopped')}</p>}
           {priced && !error && <Notes notes={[...priced.implausible, ...priced.doubts]} />}
         </Split>
@@ -119,7 +130,7 @@ function RiskCard({ state: { losses, badYears }, change }: DesignProps) {
   )
 }
 
-function FileCard({ state, history, change, price: { priced, error } }: DesignProps) {
+function FileCard({ state, history, change, price: { priced } }: DesignProps) {
   const { say } = useStudioWords()
   return (
     <Card title={say('file.title')}>
@@ -148,16 +159,6 @@ function FileCard({ state, history, change, price: { priced, error } }: DesignPr
           />
         )}
       </div>
-      {priced && history && !error && (
-        <div className="tabs">
-          <button type="button" onClick={() => saveFile('design.json', designText(priced.design))}>
-            {say('file.save-design')}
-          </button>
-          <button type="button" onClick={() => saveFile(`${priced.design.station}`, history.bytes)}>
-            {say('file.save-data')}
-          </button>
-        </div>
-      )}
     </Card>
   )
 }

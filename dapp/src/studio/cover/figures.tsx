@@ -1,3 +1,4 @@
+import type { Quote } from '@nexus/cover/programme/next-season'
 import { Facts } from '../../ui/lists.tsx'
 import { Stats } from '../../ui/stats.tsx'
 import { Table } from '../../ui/table.tsx'
@@ -5,7 +6,18 @@ import * as formats from '../../words/formats.ts'
 import type { Priced } from '../engine/pricing.ts'
 import { useStudioWords } from '../words.ts'
 
-export function KeyFigures({ backtest, premium, premiumPercent, expectedLoss, currency }: Priced) {
+export const rateText = (locale: string, percent: number): string =>
+  (percent / 100).toLocaleString(locale, { style: 'percent', minimumFractionDigits: 2 })
+
+/** @param before the price of the season that is renewed */
+export function KeyFigures({
+  backtest,
+  premium,
+  premiumPercent,
+  expectedLoss,
+  currency,
+  before,
+}: Priced & { before: Quote | undefined }) {
   const { say, locale } = useStudioWords()
   const { paid, counted, years, basisRisk } = backtest
   // Rounds down, as the command does. The spare digits absorb the error of a float.
@@ -17,7 +29,9 @@ export function KeyFigures({ backtest, premium, premiumPercent, expectedLoss, cu
         {
           label: say('price.premium'),
           value: formats.money(locale, premium.amount, currency),
-          hint: say('price.of-sum', { percent: `${formats.number(locale, `${premiumPercent}`)}\u00a0%` }),
+          hint:
+            say('price.of-sum', { percent: `${formats.number(locale, `${premiumPercent}`)}\u00a0%` }) +
+            (before ? ` (${say('renew.before', { rate: rateText(locale, before.premiumPercent) })})` : ''),
           tone: 'accent',
         },
         {

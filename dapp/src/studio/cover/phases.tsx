@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Field } from '../../ui/form.tsx'
 import { Card } from '../../ui/layout.tsx'
-import type { PhaseDraft, Rule } from '../engine/draft.ts'
+import { type PhaseDraft, type Rule, typedRule } from '../engine/draft.ts'
 import { DayField, NumberField } from '../parts/fields.tsx'
 import { Failure } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
@@ -18,19 +18,21 @@ export function PhasesCard({ price, ...props }: StepProps & { price: Price }) {
   const { say } = useStudioWords()
   const { state, change } = props
   const { phases } = state
-  const { priced, error, isCurrent } = price
+  const { priced, error } = price
   const [shown, setShown] = useState(0)
   const [hasTable, setHasTable] = useState(false)
   const phase = phases[shown]
   if (phase === undefined) return null
-  const rule = phase.rule ?? priced?.rules[shown]
+  const place = priced?.place
+  const rule = typedRule(phase, place) ?? priced?.rules[shown]
   const edit = (changes: Partial<PhaseDraft>) => change({ phases: phases.with(shown, { ...phase, ...changes }) })
-  /** The other phases keep their suggestions, which need not be made again at each move. */
-  function setRule(moved: Rule): void {
-    const kept = isCurrent && !error ? priced?.rules : undefined
-    change({
-      phases: phases.map((one, n) => ({ ...one, rule: n === shown ? moved : (one.rule ?? kept?.[n] ?? null) })),
-    })
+  const setRule = (moved: Rule) =>
+    edit(place === undefined ? { rule: moved } : { placeRules: { ...phase.placeRules, [place]: moved } })
+  /** Other places keep what was typed for them. */
+  function suggest(): void {
+    const shared = (priced?.places ?? []).flatMap(({ name }) => (phase?.rule ? [[name, phase.rule] as const] : []))
+    const kept = [...shared, ...Object.entries(phase?.placeRules ?? {})].filter(([name]) => name !== place)
+    edit({ rule: null, placeRules: Object.fromEntries(kept) })
   }
   function setPhases(changed: readonly PhaseDraft[]): void {
     change({ phases: changed })
@@ -58,9 +60,7 @@ export function PhasesCard({ price, ...props }: StepProps & { price: Price }) {
         <SeasonChart
           backtest={priced.backtest}
           phase={shown}
-          rule={rule}
-          side={state.template.side}
-          changed={setRule}
+          ramp={{ rule, side: state.template.side, changed: setRule }}
         />
       )}
       {!priced && !error && (
@@ -99,9 +99,14 @@ export function PhasesCard({ price, ...props }: StepProps & { price: Price }) {
       </div>
       <Failure error={error} />
       <div className="tabs">
-        <button type="button" onClick={() => edit({ rule: null })}>
+        <button type="button" onClick={suggest}>
           {say('rule.suggest')}
         </button>
+        {rule && priced && priced.places.length > 1 && (
+          <button type="button" onClick={() => edit({ rule, placeRules: {} })}>
+            {say('places.same')}
+          </button>
+        )}
         {phases.length > 1 && (
           <button type="button" onClick={() => setPhases(phases.toSpliced(shown, 1))}>
             {say('phase.remove')}

@@ -1,3 +1,4 @@
+import { slug } from '@nexus/cover/design/slug'
 import { findAsset } from '@nexus/cover/onchain/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { useId } from 'react'
@@ -13,8 +14,9 @@ import { useTask } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
 import { useSources } from './sources.ts'
 import type { StepProps } from './state.ts'
+import type { Price } from './use-price.ts'
 
-export function SaleStep({ state, history, change }: StepProps) {
+export function SaleStep({ state, history, change, price }: StepProps & { price: Price }) {
   const { say } = useStudioWords()
   const suite = useSuite()
   const stationsId = useId()
@@ -22,12 +24,14 @@ export function SaleStep({ state, history, change }: StepProps) {
   const { data: now, pending } = useChainTime()
   const { run, cancel, status } = useTask()
   if (now === undefined) return pending
+  const places = price.stations.length > 0 ? (state.places ?? price.stations) : []
+  const hasManyFiles = state.hasOwnFiles && places.length > 1
   const waitingDays = Number(state.waitingDays)
   const dates = saleDates(state, { now, from: state.phases[0]?.from ?? '', waitingDays })
   async function check(typed: Typed) {
     const [agent, sponsor] = [typed('agent'), typed('sponsor')]
     const { decimals } = await findAsset(suite, state.asset)
-    const checked = await compute('checkCover', suite.config, state, {
+    return compute('checkCover', suite.config, state, {
       year: dates.year,
       startsAt: dates.startsAt,
       waitingDays,
@@ -35,7 +39,6 @@ export function SaleStep({ state, history, change }: StepProps) {
       agent: addressIn(agent),
       sponsor: addressIn(sponsor),
     })
-    return { checked, agent, sponsor }
   }
   return (
     <Form sent={typed => run(() => check(typed), change)}>
@@ -49,14 +52,29 @@ export function SaleStep({ state, history, change }: StepProps) {
               value={state.name}
               changed={name => change({ name })}
             />
-            <Field
-              label={say('sale.place')}
-              required
-              maxLength={150}
-              value={state.place}
-              changed={place => change({ place })}
-            />
-            {!history?.publisher && (
+            {places.length > 0 ? (
+              <p>{say('places.some', { count: places.length })}</p>
+            ) : (
+              <Field
+                label={say('sale.place')}
+                required
+                maxLength={150}
+                value={state.place}
+                changed={place => change({ place })}
+              />
+            )}
+            {places.length > 0 && !history?.publisher && (
+              <label className="tick">
+                <input
+                  type="checkbox"
+                  checked={state.hasOwnFiles === true}
+                  onChange={() => change({ hasOwnFiles: !state.hasOwnFiles })}
+                />
+                {say('places.own-files')}
+              </label>
+            )}
+            {hasManyFiles && <code dir="ltr">{places.map(({ station }) => slug(station)).join(', ')}</code>}
+            {!history?.publisher && !hasManyFiles && (
               <Field
                 label={say('sale.dataset')}
                 hint={say('sale.dataset.hint')}
@@ -92,7 +110,13 @@ export function SaleStep({ state, history, change }: StepProps) {
             </div>
             <small>{say('sale.hint')}</small>
             {!isZero(state.commission) && (
-              <AddressField label={say('sale.agent')} name="agent" required initial={state.agent} />
+              <AddressField
+                label={say('sale.agent')}
+                name="agent"
+                required
+                initial={state.agent}
+                changed={agent => change({ agent })}
+              />
             )}
             {!isZero(state.subsidy) && (
               <AddressField
@@ -101,6 +125,7 @@ export function SaleStep({ state, history, change }: StepProps) {
                 name="sponsor"
                 required
                 initial={state.sponsor}
+                changed={sponsor => change({ sponsor })}
               />
             )}
           </Card>
@@ -108,6 +133,7 @@ export function SaleStep({ state, history, change }: StepProps) {
         <button type="submit" className="main">
           {say('check.start')}
         </button>
+        {places.length > 1 && sources && <small>{say('places.slow')}</small>}
         {status}
       </div>
     </Form>

@@ -1,70 +1,109 @@
 import { ruleText } from '@nexus/cover/design/schema'
-import type { TermSheet } from '@nexus/cover/sheet/schema'
+import { MAX_PHASES, type TermSheet } from '@nexus/cover/sheet/schema'
+import { useState } from 'react'
 import { Field } from '../../ui/form.tsx'
 import { Card } from '../../ui/layout.tsx'
+import { ofPlace } from '../engine/draft.ts'
 import { DayField } from '../parts/fields.tsx'
 import { Failure } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
+import { SeasonChart } from './chart.tsx'
 import { YearsTable } from './figures.tsx'
 import { type StepProps, withSheet } from './state.ts'
 import { Needs } from './template.tsx'
 import type { Price } from './use-price.ts'
+
+/** Isolated, so that it runs from left to right in Arabic too. */
+const EXAMPLES = '\u2066sum(rain) · max(runs(rain < 2.5)) · count(tmax > 35)\u2069'
 
 /** The phases of a term sheet, each with its index and payout as text. */
 export function SheetCard({ sheet, price, ...props }: StepProps & { sheet: TermSheet; price: Price }) {
   const { say } = useStudioWords()
   const { phases } = sheet
   const { priced, error } = price
-  const setPhases = (changed: TermSheet['phases']) => props.change(withSheet({ ...sheet, phases: changed }))
-  function fields(phase: TermSheet['phases'][number], n: number) {
-    const edit = (changes: Partial<typeof phase>) => setPhases(phases.with(n, { ...phase, ...changes }))
-    const { from = '', to = '' } = props.state.phases[n] ?? {}
-    return (
-      <section key={`${n} of ${phases.length}`} className="stack">
-        <h3>{say('phase.number', { number: n + 1 })}</h3>
-        <div className="fields">
-          <Field
-            label={say('phase.name')}
-            maxLength={60}
-            value={phase.name ?? ''}
-            changed={name => edit({ name: name || undefined })}
-          />
-          <DayField label={say('phase.from')} value={from} changed={day => edit({ season: `${day}..${to}` })} />
-          <DayField label={say('phase.to')} value={to} changed={day => edit({ season: `${from}..${day}` })} />
-        </div>
-        <Field
-          label={say('phase.index')}
-          hint={(!error && priced?.backtest.phases[n]?.index?.title) || ''}
-          rows={2}
-          isCode
-          value={phase.index}
-          changed={index => edit({ index })}
-        />
-        <Field
-          label={say('phase.pays', { limit: sheet.limit })}
-          isCode
-          value={ruleText(phase.pays)}
-          changed={pays => edit({ pays })}
-        />
-        <div className="tabs">
-          <button type="button" onClick={() => setPhases(phases.toSpliced(n + 1, 0, { ...phase, name: undefined }))}>
-            {say('phase.add')}
-          </button>
-          {phases.length > 1 && (
-            <button type="button" onClick={() => setPhases(phases.toSpliced(n, 1))}>
-              {say('phase.remove')}
-            </button>
-          )}
-        </div>
-      </section>
-    )
+  const drafts = props.state.phases
+  const [shown, setShown] = useState(0)
+  const [phase, draft, place] = [phases[shown], drafts[shown], priced?.place]
+  if (!phase || !draft) return null
+  function setPhases(changed: TermSheet['phases'], kept = drafts, next = shown): void {
+    props.change(withSheet({ ...sheet, phases: changed }, kept))
+    setShown(next)
   }
+  const edit = (changes: Partial<typeof phase>) => setPhases(phases.with(shown, { ...phase, ...changes }))
+  const add = () =>
+    setPhases(
+      phases.toSpliced(shown + 1, 0, { ...phase, name: undefined }),
+      drafts.toSpliced(shown + 1, 0, draft),
+      shown + 1,
+    )
+  const tabs = (
+    <div className="tabs">
+      {phases.length > 1 &&
+        [...phases.keys()].map(n => (
+          <button key={n} type="button" aria-pressed={n === shown} onClick={() => setShown(n)}>
+            {phases[n]?.name?.trim() || say('phase.number', { number: n + 1 })}
+          </button>
+        ))}
+      {phases.length < MAX_PHASES && (
+        <button type="button" onClick={add}>
+          {say('phase.add')}
+        </button>
+      )}
+    </div>
+  )
   return (
-    <Card title={say('chart.title')}>
+    <Card title={say('chart.title')} side={tabs} className="sheet">
       <Needs {...props} />
-      {phases.map(fields)}
+      {priced && <SeasonChart backtest={priced.backtest} phase={shown} />}
+      <div className="fields">
+        <DayField
+          label={say('phase.from')}
+          value={draft.from}
+          changed={day => edit({ season: `${day}..${draft.to}` })}
+        />
+        <DayField label={say('phase.to')} value={draft.to} changed={day => edit({ season: `${draft.from}..${day}` })} />
+        <Field
+          label={say('phase.name')}
+          maxLength={60}
+          value={phase.name ?? ''}
+          changed={name => edit({ name: name || undefined })}
+        />
+      </div>
+      <Field
+        label={say('phase.index')}
+        hint={say('phase.index.hint', { examples: EXAMPLES })}
+        rows={2}
+        isCode
+        value={phase.index}
+        changed={index => edit({ index })}
+      />
+      <Field
+        label={say('phase.pays', { limit: sheet.limit })}
+        isCode
+        value={ruleText(phase.pays)}
+        changed={pays => edit({ pays })}
+      />
+      {place !== undefined && (
+        <Field
+          label={say('places.pays', { name: place })}
+          isCode
+          placeholder={ruleText(phase.pays)}
+          value={ofPlace(draft.placePays, place) ?? ''}
+          changed={pays =>
+            setPhases(phases, drafts.with(shown, { ...draft, placePays: { ...draft.placePays, [place]: pays } }))
+          }
+        />
+      )}
       <Failure error={error} />
-      <div translate="no">{priced && !error && <YearsTable {...priced} />}</div>
+      {phases.length > 1 && (
+        <button type="button" onClick={() => setPhases(phases.toSpliced(shown, 1), drafts.toSpliced(shown, 1), 0)}>
+          {say('phase.remove')}
+        </button>
+      )}
+      <details>
+        <summary>{say('chart.table')}</summary>
+        <div translate="no">{priced && !error && <YearsTable {...priced} />}</div>
+      </details>
     </Card>
   )
 }

@@ -1,20 +1,15 @@
 import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
-import { templates } from '@nexus/cover/design/templates'
 import type { TermSheet } from '@nexus/cover/sheet/schema'
-import type { CoverDraft, HistoryFile, OfferedTemplate, PhaseDraft } from '../engine/draft.ts'
+import type { CoverDraft, HistoryFile, OfferedTemplate, PhaseDraft, SavedCover } from '../engine/draft.ts'
 import type { CheckedPool } from '../engine/publishing.ts'
-import type { TypedDates } from '../parts/dates.tsx'
+import { builtInTemplates } from '../engine/templates.ts'
 
 export const STEPS = ['data', 'design', 'publish'] as const
 
-export interface CoverState extends CoverDraft, TypedDates {
+export interface CoverState extends SavedCover {
   step: (typeof STEPS)[number]
-  /** As typed, or the name of the file that `losses` is from. */
-  badYears: string
-  waitingDays: string
-  bond: string
-  agent: string
-  sponsor: string
+  /** The place whose figures are shown. */
+  shownPlace?: string
   /** Any other change clears it. */
   checked: CheckedPool | null
 }
@@ -25,21 +20,21 @@ export interface StepProps {
   change(changes: Partial<CoverState>): void
 }
 
-export const builtInTemplates = Object.entries(templates).map(
-  ([id, template]): OfferedTemplate => ({ ...template, id, pack: null }),
-)
-
 /** Yields and earthquakes have no season within the year. */
 export function firstPhase({ index }: OfferedTemplate): PhaseDraft {
   const [from, to] = index === 'area-yield' || index === 'quake-max-magnitude' ? ['01-01', '12-31'] : ['03-01', '05-31']
   return { name: '', from, to, limit: '', rule: null }
 }
 
-export const withSheet = (sheet: TermSheet): Pick<CoverDraft, 'sheet' | 'phases'> => ({
+/** @param before the same phases as the draft has them */
+export const withSheet = (
+  sheet: TermSheet,
+  before: readonly PhaseDraft[] = [],
+): Pick<CoverDraft, 'sheet' | 'phases'> => ({
   sheet,
-  phases: sheet.phases.map(({ name = '', season }) => {
+  phases: sheet.phases.map(({ name = '', season }, n) => {
     const [from = '', to = ''] = seasonText(parseSeason(season)).split('..')
-    return { name, from, to, limit: '', rule: null }
+    return { ...before[n], name, from, to, limit: '', rule: null }
   }),
 })
 
@@ -74,9 +69,6 @@ export function newCover(asset: string): CoverState {
     checked: null,
   }
 }
-
-export const withoutRules = (phases: readonly PhaseDraft[]): PhaseDraft[] =>
-  phases.map(phase => ({ ...phase, rule: null }))
 
 const dayAfter = (monthDay: string, days: number) =>
   new Date(Date.parse(`2001-${monthDay === '02-29' ? '02-28' : monthDay}`) + days * 86_400_000)

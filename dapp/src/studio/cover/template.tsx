@@ -6,9 +6,10 @@ import { Name } from '../../ui/name.tsx'
 import { useRead } from '../../ui/read.ts'
 import { compute } from '../compute.ts'
 import type { OfferedTemplate } from '../engine/draft.ts'
+import { builtInTemplates, ownExpression } from '../engine/templates.ts'
 import { Failure, Notes } from '../parts/task.tsx'
 import { type StudioKey, useStudioWords } from '../words.ts'
-import { builtInTemplates, type StepProps } from './state.ts'
+import type { StepProps } from './state.ts'
 
 const SHOWN_FIRST = 4
 
@@ -46,7 +47,7 @@ export function TemplateCard({ value, changed }: { value: OfferedTemplate; chang
   return (
     <Card title={say('data.template')}>
       <div role="radiogroup" aria-label={say('data.template')}>
-        {tiles([...builtInTemplates.slice(0, SHOWN_FIRST), ...(packs?.templates ?? [])])}
+        {tiles([...builtInTemplates.slice(0, SHOWN_FIRST), ownExpression, ...(packs?.templates ?? [])])}
         <details open={others.some(({ id }) => id === value.id)}>
           <summary>{say('data.more')}</summary>
           {tiles(others)}

@@ -6,7 +6,9 @@ import type { WrittenDesign, WrittenFeed } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { templateSettings } from '@nexus/cover/design/templates'
 import type { CertifiedTemplates } from '@nexus/cover/marketplace/catalogue'
+import type { NamedQuote } from '@nexus/cover/programme/next-season'
 import { applyTemplate } from '@nexus/cover/sheet/from-template'
+import type { Language } from '@nexus/cover/sheet/language'
 import type { TermSheet } from '@nexus/cover/sheet/schema'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'
 import { inputError } from '@nexus/kit/errors'
@@ -27,6 +29,17 @@ export interface PhaseDraft {
   limit: string
   /** Null: the past suggests it. */
   rule: Rule | null
+  /** By the name of each place that has its own. */
+  placeRules?: Readonly<Record<string, Rule>>
+  /** The same in a term sheet, whose payouts are text. */
+  placePays?: Readonly<Record<string, string>>
+}
+
+export interface PlaceDraft {
+  name: string
+  /** As the history calls it. */
+  station: string
+  coordinates: Coordinates | null
 }
 
 export interface OfferedTemplate extends Template {
@@ -58,6 +71,10 @@ export interface CoverDraft {
   name: string
   place: string
   coordinates: Coordinates | null
+  /** Those that are sold, of a history with several stations. By default, all. */
+  places?: readonly PlaceDraft[] | null
+  /** Operators read a file for each station, and not one with all. */
+  hasOwnFiles?: boolean
   /** The symbol of the token. */
   asset: string
   limit: string
@@ -69,6 +86,37 @@ export interface CoverDraft {
   /** In per cent of the premium. */
   commission: string
   subsidy: string
+}
+
+/** A season that was reviewed for sale. Its quotes go by the name of each place. */
+export interface PricedSale {
+  year: number
+  startsAt: number
+  quotes: readonly NamedQuote[]
+}
+
+/** All that a user has typed. */
+export interface SavedCover extends CoverDraft {
+  /** Null follows the season and the chain's time. */
+  year: string | null
+  startsOn: string | null
+  /** As typed, or the name of the file that `losses` is from. */
+  badYears: string
+  waitingDays: string
+  bond: string
+  agent: string
+  sponsor: string
+  reviewed?: PricedSale | null
+  /** The season that this one renews. */
+  expiring?: PricedSale | null
+}
+
+/** How a draft is shown. */
+export interface View {
+  /** The year of the cover, to which a trend is carried. Default: the one after the history. */
+  year?: number | undefined
+  place?: string | undefined
+  language?: Language
 }
 
 export interface CoverSale {
@@ -103,6 +151,37 @@ export function readSettings({ template, needs, options }: CoverDraft, { publish
   return templateSettings(template, { ...Object.fromEntries([...given, ...typed]), ...publisher?.settings })
 }
 
+export const stationFile = ({ dataset }: CoverDraft, { name }: HistoryFile): string =>
+  `${dataset}${/\.\w+$/.exec(name)?.[0] ?? '.csv'}`
+
+export const ofPlace = <T>(
+  byPlace: Readonly<Record<string, T>> | undefined,
+  name: string | undefined,
+): T | undefined => (byPlace && name !== undefined && Object.hasOwn(byPlace, name) ? byPlace[name] : undefined)
+
+/** Null if the past suggests it. */
+export const typedRule = ({ rule, placeRules }: PhaseDraft, place: string | undefined): Rule | null =>
+  ofPlace(placeRules, place) ?? rule
+
+/** An entry of the design's `places`. */
+export function toPlace(
+  draft: CoverDraft,
+  history: HistoryFile,
+  place: PlaceDraft & { rules: readonly Rule[] },
+  unit: string,
+) {
+  const { name, station, coordinates, rules } = place
+  const sheet = draft.sheet && {
+    ...draft.sheet,
+    phases: draft.sheet.phases.map((phase, n) => ({
+      ...phase,
+      pays: ofPlace(draft.phases[n]?.placePays, name)?.trim() || phase.pays,
+    })),
+  }
+  const { phases = [] } = toDesign({ ...draft, sheet: sheet ?? null }, history, rules, unit)
+  return { name, station, ...(coordinates && { coordinates }), pays: phases.map(({ pays = '' }) => pays) }
+}
+
 /** The design file, as `nexus cover` reads it. @param rules one for each phase, in `unit` */
 export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonly Rule[], unit: string): WrittenDesign {
   const { template, asset, place, coordinates, margin, commission, maxMissingDays } = draft
@@ -114,7 +193,7 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
     ...(place.trim() !== '' && { place }),
     ...(coordinates && { coordinates }),
     ...(publisher && { source: publisher.title, feed: publisher.feed }),
-    station: `${draft.dataset}${/\.\w+$/.exec(history.name)?.[0] ?? '.csv'}`,
+    station: stationFile(draft, history),
     ...(template.pack && { pack: template.pack.design.pack }),
     ...(draft.sheet
       ? applyTemplate(draft.sheet, { limit, settings: readSettings(draft, history) })

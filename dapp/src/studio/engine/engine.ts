@@ -1,18 +1,23 @@
 import { designText } from '@nexus/cover/design/write'
 import { takesCumulativeReadings } from '@nexus/cover/onchain/pools/version'
 import { createFloodPlan, type FloodPlanInput } from '@nexus/cover/plan/flood-plan'
+import { compareQuotes } from '@nexus/cover/programme/next-season'
 import { prepareDeposit } from '@nexus/lib/actions/deposit'
 import { prepareFundSubsidy } from '@nexus/lib/actions/fund-subsidy'
 import { getPackTemplates } from '@nexus/lib/actions/get-pack-templates'
 import { getCatalogue } from '@nexus/lib/catalogue'
 import { connect } from '@nexus/lib/connect'
 import type { Address, Hex } from 'viem'
-import type { CoverDraft, CoverSale, HistoryFile, OfferedTemplate } from './draft.ts'
+import { packDesign, unpackDesign } from './design-file.ts'
+import type { CoverDraft, CoverSale, HistoryFile, OfferedTemplate, SavedCover, View } from './draft.ts'
 import { prepareOrder, readOrder } from './members.ts'
+import { fetchPlaces, readPlaces } from './places.ts'
 import { draftCoverPool, draftPlanPool, type PlanSale } from './pools.ts'
 import { openHistory } from './pricing.ts'
 import { checkPool, preparePool } from './publishing.ts'
+import { pinTerms } from './renewal.ts'
 import { clientFor, type Site } from './site.ts'
+import { builtInTemplates, ownExpression } from './templates.ts'
 
 /** All that the studio computes. It runs in a worker, so its arguments and results are plain data. */
 export function createEngine() {
@@ -26,14 +31,34 @@ export function createEngine() {
     open(history: HistoryFile): void {
       opened = { history, price: openHistory(history) }
     },
-    price: (draft: CoverDraft) => current().price(draft),
-    async checkCover(site: Site, draft: CoverDraft, sale: CoverSale) {
+    price: (draft: CoverDraft, view: View) => current().price(draft, view),
+    listStations: (draft: CoverDraft) => current().price.listStations(draft),
+    readPlaces,
+    fetchPlaces,
+    async saveDesign(cover: SavedCover, view: View) {
       const { history, price } = current()
-      const priced = await price(draft)
+      // A draft with a mistake is worth saving too.
+      const priced = await price(cover, view).catch(() => null)
+      return packDesign(cover, history, priced?.design ?? null)
+    },
+    openDesign: (site: Site, file: { name: string; bytes: Uint8Array }) =>
+      unpackDesign(file, async id => {
+        const isNamed = (template: OfferedTemplate) => template.id === id
+        return (
+          [...builtInTemplates, ownExpression].find(isNamed) ?? (await listPackTemplates(site)).templates.find(isNamed)
+        )
+      }),
+    /** @returns the changes to the draft */
+    async checkCover(site: Site, draft: SavedCover, sale: CoverSale) {
+      const { history, price } = current()
+      const { year, startsAt } = sale
+      const priced = await price(draft, { year })
       const isEarly = priced.backtest.phases.some(({ paysEarly }) => paysEarly)
       if (isEarly && !(await takesCumulativeReadings(await connect(clientFor(site), site.manifest))))
         priced.design.early = false
-      return checkPool(site, await draftCoverPool({ draft, history, priced }, sale))
+      const { quotes, ...pool } = await draftCoverPool({ draft, history, priced }, sale)
+      if (draft.expiring) pool.warnings.unshift(...compareQuotes(draft.expiring.quotes, quotes).notes)
+      return { ...pinTerms(draft, priced), reviewed: { year, startsAt, quotes }, checked: await checkPool(site, pool) }
     },
     /** The description of each setting that a template needs. */
     describeNeeds({ index, needs }: OfferedTemplate): string[] {
@@ -58,15 +83,17 @@ export function createEngine() {
     ) {
       return (await prepareFundSubsidy(clientFor(site), { ...funding, manifest: site.manifest })).calls
     },
-    async listPackTemplates(site: Site) {
-      const { templates, unreadable } = await getPackTemplates(clientFor(site), { manifest: site.manifest })
-      return {
-        templates: templates.map(
-          (pack): OfferedTemplate => ({ ...pack.template, id: `${pack.design.pack.componentId} ${pack.name}`, pack }),
-        ),
-        problems: unreadable.map(({ name, version, problem }) => `${name} ${version}: ${problem}`),
-      }
-    },
+    listPackTemplates,
+  }
+}
+
+async function listPackTemplates(site: Site) {
+  const { templates, unreadable } = await getPackTemplates(clientFor(site), { manifest: site.manifest })
+  return {
+    templates: templates.map(
+      (pack): OfferedTemplate => ({ ...pack.template, id: `${pack.design.pack.componentId} ${pack.name}`, pack }),
+    ),
+    problems: unreadable.map(({ name, version, problem }) => `${name} ${version}: ${problem}`),
   }
 }
 

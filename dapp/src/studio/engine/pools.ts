@@ -1,12 +1,17 @@
 /** The pool of a cover or a plan. Its manager is left open: the account that publishes it. */
-import { parseSeason, seasonDays, yearsAfter } from '@nexus/cover/backtest/season'
+import type { CoverData } from '@nexus/cover/backtest/from-data'
+import { stationTables } from '@nexus/cover/backtest/history/station-tables'
+import { tableBytes } from '@nexus/cover/backtest/history/stations'
+import { openStudy } from '@nexus/cover/backtest/open-study'
+import { slug } from '@nexus/cover/design/slug'
 import type { PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
 import { totalBudgetAssets } from '@nexus/cover/plan/budget'
 import { createPlanPool } from '@nexus/cover/plan/pool'
 import { readPlan } from '@nexus/cover/plan/read'
+import { type NamedQuote, quoteOffer } from '@nexus/cover/programme/next-season'
 import type { PricedSeason } from '@nexus/cover/studio/rehearse'
 import { inputError } from '@nexus/kit/errors'
-import { DAY } from '@nexus/kit/time'
+import { plainName } from '@nexus/kit/tables/dialect'
 import { createOffers } from '@nexus/lib/actions/create-offers'
 import { getCatalogue } from '@nexus/lib/catalogue'
 import { type Address, zeroAddress } from 'viem'
@@ -15,7 +20,7 @@ import type { Priced } from './pricing.ts'
 
 export interface PoolDraft {
   pool: PoolDefinition
-  /** For a cover that was priced on the user's file: the past seasons of each phase. */
+  /** For a cover that was priced on the user's file: the past seasons of each phase of each offer. */
   seasons: PricedSeason[][]
   /** Reasons not to publish it, a sentence each. */
   warnings: string[]
@@ -29,11 +34,10 @@ export interface PoolDraft {
 export async function draftCoverPool(
   { draft, history, priced }: { draft: CoverDraft; history: HistoryFile; priced: Priced },
   sale: CoverSale,
-): Promise<PoolDraft> {
+): Promise<PoolDraft & { quotes: NamedQuote[] }> {
   const { year, waitingDays, startsAt, complaintBond } = sale
-  const { offers, operatorsPercent, basis } = await createOffers({
-    design: priced.design,
-    history: history.bytes,
+  const { offers, operatorsPercent, basis, implausible, skipped } = await createOffers({
+    ...(await asOperatorsRead(draft, history, priced)),
     year,
     waitingDays,
   })
@@ -50,9 +54,14 @@ export async function draftCoverPool(
       shares: commission ? [{ kind: 'commission', ...commission }] : [],
       offers: offers.map(offer => (sponsor ? { ...offer, sponsor } : offer)),
     },
-    seasons: history.publisher ? [] : pricedSeasons(priced),
+    seasons: history.publisher ? [] : priced.seasons,
     unit: priced.backtest.phases.some(({ index }) => index && index.unit !== unit) ? '' : unit,
-    warnings: [...priced.implausible, ...basis.flatMap(({ doubts }) => doubts)],
+    warnings: [
+      ...skipped.map(({ place, problem }) => `${place} is not offered: ${problem}`),
+      ...implausible,
+      ...groupDoubts(basis),
+    ],
+    quotes: offers.map(offer => [offer.document.place.name, quoteOffer(offer)]),
     budgets: [],
   }
 }
@@ -63,17 +72,35 @@ function payee(what: string, percent: string, account: Address | null) {
   return { account, percent: Number(percent) }
 }
 
-function pricedSeasons({ design, backtest }: Priced): PricedSeason[][] {
-  const seasons = (design.phases ?? []).map(({ season }) => parseSeason(`${season}`))
-  return seasons.map((season, n) =>
-    backtest.years.flatMap(({ year, phases, missingDays }) => {
-      // With gaps, a term sheet's index is only one of those that pay the same.
-      if (backtest.gaps && missingDays > 0) return []
-      const value = phases[n]?.index
-      const { first, end } = seasonDays(season, year + yearsAfter(seasons[0] ?? season, season))
-      return value ? { from: first * DAY, to: end * DAY, value } : []
-    }),
-  )
+/** Says each sentence once, after the places that it is about. */
+function groupDoubts(basis: readonly { place: string; doubts: string[] }[]): string[] {
+  return [...new Set(basis.flatMap(({ doubts }) => doubts))].map(text => {
+    const places = basis.filter(({ doubts }) => doubts.includes(text)).map(({ place }) => place)
+    return places.length === basis.length ? text : `${places.join(', ')}: ${text}`
+  })
+}
+
+/** Where operators have a file for each station, a feed names that file, and no station within it. @throws NexusError `same-name` */
+async function asOperatorsRead(draft: CoverDraft, history: HistoryFile, { design }: Priced): Promise<CoverData> {
+  const whole = { design, history: history.bytes }
+  if (!draft.hasOwnFiles || history.publisher || !Array.isArray(design.places)) return whole
+  const tables = await stationTables(await openStudy(getCatalogue(), whole))
+  const owners = new Map<string, string>()
+  const files: Record<string, Uint8Array> = {}
+  const places = design.places.map((place, _, all) => {
+    const station = plainName(`${place.station}`)
+    const dataset = all.length === 1 ? draft.dataset : slug(station)
+    if ((owners.get(dataset) ?? station) !== station)
+      throw inputError(
+        'same-name',
+        `${owners.get(dataset)} and ${station} would both be the operators' dataset "${dataset}": rename one in your file`,
+      )
+    owners.set(dataset, station)
+    const table = tables.get(station)
+    if (table) files[`${dataset}.csv`] = tableBytes(table)
+    return { ...place, station: `${dataset}.csv` }
+  })
+  return { design: { ...design, station: undefined, places }, files }
 }
 
 export interface PlanSale {

@@ -1,81 +1,149 @@
-import { openStudy } from '@nexus/cover/backtest/open-study'
+import { offerWording } from '@nexus/cover/backtest/documents/wording'
+import { premiumPercent } from '@nexus/cover/backtest/price'
+import type { Place, Report } from '@nexus/cover/backtest/report'
 import { describeIndex } from '@nexus/cover/design/describe-index'
+import { MAX_OFFERS } from '@nexus/cover/design/offers'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { suggestPays } from '@nexus/cover/design/templates'
-import { designVersions } from '@nexus/cover/design/versions'
 import { subsidyOf } from '@nexus/cover/onchain/pools/shares'
-import { fitToHistory } from '@nexus/cover/sheet/fit-history'
+import { sheetWording } from '@nexus/cover/sheet/wording'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import type { PriceCoverReturnType } from '@nexus/lib/actions/price-cover'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { describePrice, type PriceCoverReturnType } from '@nexus/lib/actions/price-cover'
 import { getCatalogue } from '@nexus/lib/catalogue'
-import { createPricer } from '@nexus/lib/pricer'
-import { type CoverDraft, type HistoryFile, type Rule, readSettings, toDesign } from './draft.ts'
+import {
+  type CoverDraft,
+  type HistoryFile,
+  type PlaceDraft,
+  type Rule,
+  readSettings,
+  toDesign,
+  toPlace,
+  typedRule,
+  type View,
+} from './draft.ts'
+import { listSeasons } from './seasons.ts'
+import { openStudies, withCode } from './studies.ts'
 
+export interface PricedPlace extends PlaceDraft {
+  rules: Rule[]
+  /** Null if its history gives none. */
+  price: { premiumPercent: number; expectedLossPercent: number; paid: number; counted: number } | null
+  problem: string
+}
+
+/** The figures are those of one place. */
 export interface Priced extends PriceCoverReturnType {
   design: WrittenDesign
   /** Of each phase, also where the draft has none. */
   rules: Rule[]
   /** The premium without the sponsor's part. */
   buyerPays: string
+  wording: { language: string; paragraphs: string[] }
+  /** Only for a history with several stations: the place of the figures, and all that are chosen. */
+  place: string | undefined
+  places: PricedPlace[]
+  /** The past of each phase, at each place that has a price. */
+  seasons: ReturnType<typeof listSeasons>
 }
 
-/** Prices drafts on one history. The function throws NexusError `rule-reversed`, and as `priceCover`. */
+/** Prices drafts on one history. The function throws NexusError `rule-reversed`, `bad-places`, and as `priceCover`. */
 export function openHistory(history: HistoryFile) {
-  const price = createPricer(history.bytes)
-  let fit: { key: string; fields: Partial<WrittenDesign> } | undefined
-  /** As `nexus cover new` does. A dragged trigger changes nothing here. */
-  async function fitted(design: WrittenDesign, { hasGapRule, sheet, template }: CoverDraft): Promise<WrittenDesign> {
-    if (!sheet && (!hasGapRule || template.pack)) return design
-    const key = JSON.stringify([
-      design.index,
-      design.settings,
-      design.variables,
-      design.phases?.map(one => [one.season, one.index]),
-    ])
-    if (fit?.key !== key) {
-      const study = await openStudy(getCatalogue(), { design, history: history.bytes })
-      const { gaps, variables } = (await fitToHistory(design, study)).design
-      fit = { key, fields: { ...(gaps && { gaps }), ...(variables && { variables }) } }
+  const studies = openStudies(history.bytes)
+  function write(draft: CoverDraft, places: readonly PlaceDraft[], rules: readonly Rule[][]): WrittenDesign {
+    const { index } = draft.template
+    const { unit } = describeIndex(getCatalogue())(index === RAIN ? null : index, readSettings(draft, history))
+    if (places.length === 0) return toDesign(draft, history, rules[0] ?? [], unit)
+    return {
+      ...toDesign({ ...draft, place: '', coordinates: null }, history, rules[0] ?? [], unit),
+      places: places.map((place, n) => toPlace(draft, history, { ...place, rules: rules[n] ?? [] }, unit)),
     }
-    return { ...design, ...fit.fields }
   }
-  return async (draft: CoverDraft): Promise<Priced> => {
-    const { template, phases } = draft
-    const model = template.index === RAIN ? null : template.index
-    const { unit } = describeIndex(getCatalogue())(model, readSettings(draft, history))
-    for (const { rule } of phases) if (rule) requireDirection(rule, template.side)
-    // Any rule of the right direction gives the indexes of the past.
-    const trial = template.side === 'less' ? { trigger: '2', exit: '1' } : { trigger: '1', exit: '2' }
-    let rules = phases.map(({ rule }) => rule ?? trial)
-    if (!draft.sheet && rules.includes(trial)) {
-      const { backtest } = await price(withCode(toDesign(draft, history, rules, unit)))
-      rules = phases.map(({ rule }, n) => rule ?? suggestRule(backtest, n, template.side))
-    }
-    const design = withCode(await fitted(toDesign(draft, history, rules, unit), draft))
-    const priced = await price(design, draft.losses ?? undefined)
+  /** Any rule of the right direction gives the indexes of the past. */
+  function writeTrial(draft: CoverDraft, places: readonly PlaceDraft[]): WrittenDesign {
+    const rules = listNames(places).map(() => draft.phases.map(() => anyRule(draft)))
+    return withCode({ ...write(draft, places, rules), name: 'trial', pricing: undefined, loadings: {} })
+  }
+  async function chooseRules(draft: CoverDraft, places: readonly PlaceDraft[]): Promise<Rule[][]> {
+    const { side } = draft.template
+    const typed = listNames(places).map(name => draft.phases.map(phase => typedRule(phase, name)))
+    for (const [at, rules] of typed.entries())
+      for (const rule of rules) if (rule) requireDirection(rule, side, places[at]?.name)
+    const past = !draft.sheet && typed.flat().includes(null) ? await studies.backtest(writeTrial(draft, places)) : []
+    return typed.map((rules, at) => {
+      const report = past[at]?.report
+      return rules.map((rule, n) => rule ?? (report?.counted ? suggestRule(report, n, side) : anyRule(draft)))
+    })
+  }
+  const listStations = (draft: CoverDraft) => studies.listStations(writeTrial(draft, []))
+
+  async function price(draft: CoverDraft, { year, place, language = 'en' }: View = {}): Promise<Priced> {
+    const places = choosePlaces(draft, await listStations(draft))
+    const rules = await chooseRules(draft, places)
+    const written = write(draft, places, rules)
+    if (year !== undefined) written.pricing = { ...written.pricing, year }
+    const isFitted = draft.sheet || (draft.hasGapRule && !draft.template.pack)
+    const design = withCode(isFitted ? await studies.fit(written) : written)
+    const results = await studies.backtest(design, draft.losses ?? undefined)
+    const sold = results.filter(({ report }) => report?.premium)
+    const shown = sold.find(({ name }) => name === place) ?? sold[0] ?? results[0]
+    if (!shown?.report) throw inputError('no-result', `no place has a price. ${shown?.name}: ${shown?.problem}`)
+    const { report } = shown
+    const priced = describePrice(report)
     const premium = priced.premium.minorUnits
     const subsidy = subsidyOf(premium, Number(scaleDecimal(draft.subsidy || '0', 2)))
-    return { ...priced, design, rules, buyerPays: unscaleDecimal(premium - subsidy, priced.backtest.limit.decimals) }
+    return {
+      ...priced,
+      design,
+      rules: rules[results.indexOf(shown)] ?? [],
+      buyerPays: unscaleDecimal(premium - subsidy, priced.backtest.limit.decimals),
+      wording: report.design.sheet
+        ? { language, paragraphs: sheetWording(report, language) }
+        : { language: 'en', paragraphs: offerWording(report) },
+      place: places.length > 0 ? shown.name : undefined,
+      places: places.map((one, n) => ({ ...one, rules: rules[n] ?? [], ...summarise(results[n]) })),
+      seasons: sold.flatMap(one => (one.report ? listSeasons(one.report) : [])),
+    }
   }
+  return Object.assign(price, { listStations })
 }
 
-const withCode = (design: WrittenDesign): WrittenDesign => ({
-  ...design,
-  versions: designVersions(getCatalogue(), design),
-})
+/** A history of one station is one place without a name. */
+const listNames = (places: readonly PlaceDraft[]) => (places.length > 0 ? places.map(({ name }) => name) : [undefined])
+
+const anyRule = ({ template }: CoverDraft): Rule =>
+  template.side === 'less' ? { trigger: '2', exit: '1' } : { trigger: '1', exit: '2' }
+
+function choosePlaces({ places: chosen }: CoverDraft, stations: readonly PlaceDraft[]): PlaceDraft[] {
+  if (stations.length === 0) return []
+  const places = chosen ?? stations
+  if (places.length === 0 || places.length > MAX_OFFERS)
+    throw inputError('bad-places', `${places.length} places are chosen: choose 1 to ${MAX_OFFERS} for one pool`)
+  const located = new Map(stations.map(({ station, coordinates }) => [plainName(station), coordinates]))
+  return places.map(one => ({ ...one, coordinates: one.coordinates ?? located.get(plainName(one.station)) ?? null }))
+}
+
+function summarise(place: Place | undefined): Pick<PricedPlace, 'price' | 'problem'> {
+  if (!place?.report?.premium) return { price: null, problem: place?.problem || 'no season has a result' }
+  const { premium, design, expectedLoss, paid, counted } = place.report
+  const rate = premiumPercent(premium.assets, design.limit.assets)
+  return { price: { premiumPercent: rate, expectedLossPercent: 100 * expectedLoss.share, paid, counted }, problem: '' }
+}
 
 /** Otherwise a drought cover would pay for much rain. */
-function requireDirection({ trigger, exit }: Rule, side: Template['side']): void {
+function requireDirection({ trigger, exit }: Rule, side: Template['side'], place: string | undefined): void {
   if (side === 'less' ? Number(exit) < Number(trigger) : Number(exit) > Number(trigger)) return
   const where = side === 'less' ? 'below' : 'above'
-  throw inputError('rule-reversed', `the exit (${exit}) must be ${where} the trigger (${trigger})`)
+  throw inputError(
+    'rule-reversed',
+    `${place ? `${place}: ` : ''}the exit (${exit}) must be ${where} the trigger (${trigger})`,
+  )
 }
 
-function suggestRule({ years, index }: Priced['backtest'], phase: number, side: Template['side']): Rule {
-  const values = years.flatMap(year => year.phases[phase]?.index ?? [])
-  const scaled = values.map(value => scaleDecimal(value, index.decimals))
+function suggestRule({ years, design: { index } }: Report, phase: number, side: Template['side']): Rule {
+  const scaled = years.flatMap(year => year.phases[phase]?.x ?? [])
   try {
     const [trigger = '', exit = ''] = Object.keys(suggestPays(scaled, index, 'ramp', side)).map(at => at.split(' ')[0])
     return { trigger, exit }

@@ -1,3 +1,4 @@
+import { bundlePublications } from '@nexus/cover/onchain/pools/bundle'
 import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import { planOpening } from '@nexus/cover/onchain/pools/open'
 import { type ParsedPool, parsePool } from '@nexus/cover/onchain/pools/pool-file'
@@ -7,6 +8,7 @@ import type { Finding } from '@nexus/cover/sale/findings'
 import { compareSeasons, rehearseOnNode } from '@nexus/cover/studio/rehearse'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { decodeDocument, type OfferDocument } from '@nexus/cover/terms/offer-document'
+import { NexusError, verificationError } from '@nexus/kit/errors'
 import { getCatalogue } from '@nexus/lib/catalogue'
 import { connect } from '@nexus/lib/connect'
 import { prepareRehearsedOpening } from '@nexus/lib/opening'
@@ -40,11 +42,23 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
   const sold = studioNodes.length > 0 ? await listSoldFeeds(network, pool) : []
   const rehearsals = sold.length > 0 ? await rehearseOnNode(studioNodes, sold) : []
   requireNoFailure(rehearsals, 'the rehearsal failed:')
+  const documents = pool.offers.flatMap(
+    ({ publicDocument }) => (publicDocument && decodeDocument(publicDocument.bytes)) ?? [],
+  )
   const shared: number[] = []
-  for (const [n, { feed }] of sold.flat().entries()) {
+  const differences: string[] = []
+  for (const [n, { feed, offer }] of sold
+    .flatMap((parts, offer) => parts.map(({ feed }) => ({ feed, offer })))
+    .entries()) {
     const seasons = draft.seasons[n]
-    if (seasons) shared.push(await compareSeasons(studioNodes, feed, seasons))
+    try {
+      if (seasons) shared.push(await compareSeasons(studioNodes, feed, seasons))
+    } catch (error) {
+      if (!(error instanceof NexusError) || error.code !== 'history-differs') throw error
+      differences.push(`${documents[offer]?.place.name}: ${error.message}`)
+    }
   }
+  if (differences.length > 0) throw verificationError('history-differs', differences.join('\n'))
   return {
     ...draft,
     asset: pool.asset,
@@ -53,9 +67,7 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
     sharedSeasons: shared.length > 0 ? Math.min(...shared) : null,
     measurements: offers.map(({ measurement }) => measurement),
     findings,
-    documents: pool.offers.flatMap(
-      ({ publicDocument }) => (publicDocument && decodeDocument(publicDocument.bytes)) ?? [],
-    ),
+    documents,
     warnings: [...draft.warnings, ...wouldHavePaidLines(rehearsals), ...stoppedLines(rehearsals)],
   }
 }
@@ -64,5 +76,5 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
 export async function preparePool(site: Site, { pool, rehearsals }: CheckedPool, account: Address) {
   const parameters = { manifest: site.manifest, account, pool }
   const { calls, poolId } = await prepareRehearsedOpening(clientFor(site), parameters, async () => rehearsals)
-  return { calls, poolId }
+  return { calls: await bundlePublications(await connect(clientFor(site), site.manifest), calls), poolId }
 }

@@ -20,12 +20,16 @@ import { NumberField } from './fields.tsx'
 /** The size of the close view, in degrees. */
 const HEIGHT = 10
 const WIDTH = (HEIGHT * WORLD.width) / WORLD.height
-const REACH_KM = 1_300
+const CLOSE = { width: WIDTH, height: HEIGHT }
+type Size = typeof CLOSE
+
+/** From the centre to a corner. */
+const reachKm = ({ width, height }: Size) => 55.5 * Math.hypot(width, height)
 
 const wrap = (longitude: number) => ((longitude + 540) % 360) - 180
-const inRegion = (centre: Point, { lat, lon }: Point) => ({
-  x: 0.5 + wrap(lon - centre.lon) / WIDTH,
-  y: 0.5 - (lat - centre.lat) / HEIGHT,
+const inRegion = (centre: Point, { lat, lon }: Point, { width, height } = CLOSE) => ({
+  x: 0.5 + wrap(lon - centre.lon) / width,
+  y: 0.5 - (lat - centre.lat) / height,
 })
 
 /** `x` and `y` are from 0 to 1. @param centre null for the whole world */
@@ -34,21 +38,23 @@ function pointAt(centre: Point | null, x: number, y: number): Point {
   return fromWorld(x, y)
 }
 
-const loadRegion = (centre: Point) =>
+const loadRegion = (centre: Point, size: Size) =>
   Promise.all(
-    tilesAround(centre, REACH_KM).map(async ({ name, turns }) => {
+    tilesAround(centre, reachKm(size)).map(async ({ name, turns }) => {
       const [coast, cities] = await Promise.all([coastTiles[name]?.(), cityTiles[name]?.()])
       addCities(cities?.text ?? '')
       return { key: `${name} ${turns}`, path: coast?.text, turns }
     }),
   )
 
-function Region({ centre }: { centre: Point }) {
-  const { data: coasts } = useRead(`studio map ${centre.lat} ${centre.lon}`, () => loadRegion(centre))
-  const box = [180 + centre.lon - WIDTH / 2, 90 - centre.lat - HEIGHT / 2, WIDTH, HEIGHT]
+function Region({ centre, size = CLOSE }: { centre: Point; size?: Size }) {
+  const { data: coasts } = useRead(`studio map ${centre.lat} ${centre.lon} ${size.width}`, () =>
+    loadRegion(centre, size),
+  )
+  const box = [180 + centre.lon - size.width / 2, 90 - centre.lat - size.height / 2, size.width, size.height]
   const named: { name: string; x: number; y: number }[] = []
-  for (const city of citiesNear(centre, REACH_KM)) {
-    const { x, y } = inRegion(centre, city)
+  for (const city of citiesNear(centre, reachKm(size))) {
+    const { x, y } = inRegion(centre, city, size)
     const isFree = named.every(other => Math.abs(other.y - y) > 0.1 || Math.abs(other.x - x) > 0.25)
     if (isFree && x > 0 && x < 0.85 && y > 0.05 && y < 0.95) named.push({ name: city.name, x, y })
   }
@@ -68,6 +74,87 @@ function Region({ centre }: { centre: Point }) {
         </svg>
       ))}
     </>
+  )
+}
+
+const World = () => (
+  <svg viewBox={`0 0 ${WORLD.width} ${WORLD.height}`} aria-hidden="true">
+    <path className="land" d={land} />
+  </svg>
+)
+
+/** As in studio.css. */
+const PRICE_MAP_RATIO = 3 / 2
+const SHADES = 5
+const MAX_REGION_DEGREES = 40
+
+/** The view around some points; null if they need the whole world. */
+function frame(points: readonly Point[]): { centre: Point; size: Size } | null {
+  const first = points[0]?.lon ?? 0
+  const range = (values: number[]) => ({
+    middle: (Math.min(...values) + Math.max(...values)) / 2,
+    span: Math.max(...values) - Math.min(...values),
+  })
+  const [lat, lon] = [range(points.map(one => one.lat)), range(points.map(one => wrap(one.lon - first)))]
+  const height = 1.3 * Math.max(0.5, lat.span, lon.span / PRICE_MAP_RATIO)
+  if (height > MAX_REGION_DEGREES) return null
+  return {
+    centre: { lat: lat.middle, lon: wrap(first + lon.middle) },
+    size: { height, width: height * PRICE_MAP_RATIO },
+  }
+}
+
+interface PriceMapProps {
+  dots: readonly { name: string; coordinates: Coordinates; value: number }[]
+  shown: string | undefined
+  textOf(value: number): string
+  picked(name: string): void
+}
+
+/** A dot for each place, shaded by its value. The table beside it does the same for a keyboard. */
+export function PriceMap({ dots, shown, textOf, picked }: PriceMapProps) {
+  const { say } = useStudioWords()
+  const points = dots.map(dot => ({ ...dot, lat: dot.coordinates.latitude, lon: dot.coordinates.longitude }))
+  const view = frame(points)
+  const values = dots.map(({ value }) => value)
+  const [min, max] = [Math.min(...values), Math.max(...values)]
+  function pick({ target }: MouseEvent): void {
+    const name = target instanceof Element && target.getAttribute('data-place')
+    if (name) picked(name)
+  }
+  return (
+    <figure className={view ? 'picker prices close' : 'picker prices'} translate="no">
+      <svg role="img" aria-label={say('places.map')} onMouseUp={pick}>
+        {view ? <Region {...view} /> : <World />}
+        {points.map(point => {
+          const { name, value } = point
+          const { x, y } = view ? inRegion(view.centre, point, view.size) : onWorld(point)
+          const shade = Math.round(((SHADES - 1) * (value - min)) / (max - min || 1))
+          return (
+            <circle
+              key={name}
+              data-place={name}
+              className={`shade-${shade} ${name === shown ? 'shown' : ''}`}
+              cx={percent(x)}
+              cy={percent(y)}
+              r={name === shown ? 12 : 9}
+            >
+              <title>{`${name}: ${textOf(value)}`}</title>
+            </circle>
+          )
+        })}
+      </svg>
+      <figcaption>
+        {say('places.map')}
+        <span>
+          {textOf(min)}
+          {[...Array(SHADES).keys()].map(shade => (
+            <i key={shade} className={`shade-${shade}`} />
+          ))}
+          {textOf(max)}
+        </span>
+      </figcaption>
+    </figure>
   )
 }
 
@@ -97,13 +184,7 @@ export function PlacePicker({ value, changed }: { value: Coordinates | null; cha
     <>
       <figure className="picker">
         <svg role="img" aria-label={say('map.label')} onMouseUp={pick}>
-          {centre ? (
-            <Region centre={centre} />
-          ) : (
-            <svg viewBox={`0 0 ${WORLD.width} ${WORLD.height}`} aria-hidden="true">
-              <path className="land" d={land} />
-            </svg>
-          )}
+          {centre ? <Region centre={centre} /> : <World />}
           {pin && <circle className="dot warm" cx={percent(pin.x)} cy={percent(pin.y)} r="8" />}
         </svg>
         {centre && (

@@ -11,7 +11,6 @@ const HEADLINES = new Map<unknown, StudioKey>([
   ['node-unavailable', 'failure.node'],
   ['busy', 'failure.node'],
   ['no-bonds', 'failure.no-bonds'],
-  ['several-places', 'failure.stations'],
 ])
 
 /** A sentence in the reader's language, and the SDK's own, which is in English. */

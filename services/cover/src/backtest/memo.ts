@@ -7,14 +7,14 @@ export const NO_MEMO: Memo = (_, compute) => compute()
 const MAX_ENTRIES = 24
 
 /** A least-recently-used cache for the back-tests of one history file. */
-export function createMemo(): Memo {
+export function createMemo(maxEntries = MAX_ENTRIES): Memo {
   const entries = new Map<string, unknown>()
   return <T>(parts: readonly unknown[], compute: () => T): T => {
     const key = JSON.stringify(parts)
     const value = entries.has(key) ? (entries.get(key) as T) : compute() // a key has one caller, and so one type
     entries.delete(key)
     entries.set(key, value)
-    if (entries.size > MAX_ENTRIES) entries.delete(entries.keys().next().value ?? '')
+    if (entries.size > maxEntries) entries.delete(entries.keys().next().value ?? '')
     return value
   }
 }

@@ -184,7 +184,7 @@ const fallbackDoubts = ({ design, fallback }: Report): string[] =>
       ]
     : []
 
-const MAX_OFFERS = 100
+export const MAX_OFFERS = 100
 
 /** The document that `nexus pool create` reads. @throws NexusError `too-late`, `too-many-offers` */
 export function createPoolFile(pool: {

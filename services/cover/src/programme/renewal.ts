@@ -6,8 +6,8 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
 import type { OnPlace, Study } from '../backtest/study.ts'
 import { addressSchema } from '../onchain/pools/offer-file.ts'
-import { statedLossPpm } from '../sale/check-price.ts'
 import { offerDocumentSchema } from '../terms/offer-document.ts'
+import { addYears, compareQuotes, quoteOffer } from './next-season.ts'
 import { originSchema } from './origin.ts'
 import { createProgramme, offerName, type ProgrammeInput } from './programme.ts'
 
@@ -52,32 +52,12 @@ export function planRenewal(json: unknown, file: string, asked: { year?: number;
   sale.year = asked.year ?? origin.year + 1
   if (sale.year <= origin.year) throw inputError('usage', `${file} is for ${origin.year}: choose a later \`year\``)
   if (sale.edition) sale.edition = sale.edition.replaceAll(`${origin.year}`, `${sale.year}`)
-  const start = new Date(1000 * (typeof startsAt === 'string' ? parseUtcSeconds(startsAt) : startsAt))
-  const sameDay = start.setUTCFullYear(start.getUTCFullYear() + sale.year - origin.year) / 1000
+  const sameDay = addYears(typeof startsAt === 'string' ? parseUtcSeconds(startsAt) : startsAt, sale.year - origin.year)
   return {
     expiringFile: file,
     expiring,
     designs: designs.map(design => relative('.', resolve(dirname(file), design))),
     input: { asset, manager, startsAt: asked.startsAt ? parseUtcSeconds(asked.startsAt) : sameDay, sale },
-  }
-}
-
-export interface PriceChange {
-  name: string
-  /** Null for a new offer. */
-  before: ReturnType<typeof quote> | null
-  after: ReturnType<typeof quote>
-}
-
-function quote({
-  premiumPercent,
-  document,
-}: Pick<Renewal['expiring']['offers'][number], 'premiumPercent' | 'document'>) {
-  const ppm = statedLossPpm(document ?? null)
-  return {
-    premiumPercent,
-    expectedLossPercent: ppm === null ? null : ppm / 10_000,
-    lastYear: document?.backtest?.lastYear ?? null,
   }
 }
 
@@ -92,23 +72,17 @@ export async function renewProgramme(renewal: Renewal, studies: readonly Study[]
     return { ...study, design: { ...study.design, written: { ...study.design.written, operatorsPercent } } }
   })
   const programme = await createProgramme(shared, { ...renewal.input, file }, onPlace)
-  const left = new Map(expiring.offers.map((one, n) => [one.document ? offerName(one.document) : `offer ${n}`, one]))
-  const changes: PriceChange[] = []
+  const earlier = new Map(expiring.offers.map((one, n) => [one.document ? offerName(one.document) : `offer ${n}`, one]))
   const offers = programme.pool.offers.map(offer => {
-    const name = offerName(offer.document)
-    const old = left.get(name)
-    left.delete(name)
-    changes.push({ name, before: old ? quote(old) : null, after: quote(offer) })
+    const old = earlier.get(offerName(offer.document))
     const kept = Object.fromEntries(Object.entries(old ?? {}).filter(([field]) => KEPT_TERMS.includes(field)))
     const reportDays = Math.max(old?.reportDays ?? 0, offer.reportDays ?? 0) || undefined
     return { ...offer, ...kept, reportDays }
   })
-  const stale = changes.filter(({ before, after }) => before?.lastYear === after.lastYear)
-  const notes = [...left.keys()].map(name => `Not renewed, because no design gives an offer of this name: ${name}`)
-  if (stale[0])
-    notes.push(
-      `Warning: ${stale.length} of ${changes.length} offers have no new season in their history, such as ${stale[0].name}, which ends with ${stale[0].after.lastYear}. Add the latest data to it, and renew again`,
-    )
+  const { changes, notes } = compareQuotes(
+    [...earlier].map(([name, offer]) => [name, quoteOffer(offer)]),
+    offers.map(offer => [offerName(offer.document), quoteOffer(offer)]),
+  )
   const sources = { ...keptSources(renewal, file), ...programme.pool.sources, ...keptAddresses(renewal) }
   const histories = expiring.histories?.length === 0 ? [] : programme.pool.histories
   const pool = { ...expiring, ...programme.pool, sources, histories, offers }

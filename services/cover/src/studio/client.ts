@@ -1,4 +1,4 @@
-import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { z } from 'zod'
 import { type RouteName, routes, type StudioAnswer, type StudioRequest } from './protocol.ts'
 
@@ -36,4 +36,25 @@ export async function askNode<Name extends RouteName>(
     }
   }
   throw failure
+}
+
+/** A node's budget is new each minute. */
+const BUSY_PAUSE_MS = 10_000
+const MAX_BUSY_TRIES = 14
+
+/** Waits while nodes are busy: thirty places need more requests than a node answers in a minute. */
+export async function askNodePatiently<Name extends RouteName>(
+  nodeUrls: readonly string[],
+  name: Name,
+  request: StudioRequest<Name>,
+  pause = () => new Promise<void>(resolve => setTimeout(resolve, BUSY_PAUSE_MS)),
+): Promise<StudioAnswer<Name>> {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await askNode(nodeUrls, name, request)
+    } catch (error) {
+      if (!(error instanceof NexusError) || error.code !== 'busy' || tries === MAX_BUSY_TRIES) throw error
+      await pause()
+    }
+  }
 }

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { coordinatesSchema } from '../terms/offer-document.ts'
 
 export const MAX_SEASONS = 64
-const MAX_FEEDS = 8
+export const MAX_FEEDS = 8
 const MAX_WINDOW_SECONDS = 367 * DAY
 
 const name = z.string().min(1).max(200)

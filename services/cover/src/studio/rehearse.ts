@@ -5,14 +5,20 @@ import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { type Rehearsal, summarise, windowText } from '../rehearsal/result.ts'
 import type { SoldFeed } from '../rehearsal/sold-feeds.ts'
-import { askNode } from './client.ts'
-import { MAX_SEASONS } from './protocol.ts'
+import { askNodePatiently } from './client.ts'
+import { MAX_FEEDS, MAX_SEASONS, type StudioAnswer } from './protocol.ts'
 
 /** @returns one rehearsal for each offer @throws NexusError `other-feeds`, and as `askNode` */
 export async function rehearseOnNode(nodeUrls: readonly string[], offers: SoldFeed[][]): Promise<Rehearsal[]> {
-  const answer = await askNode(nodeUrls, 'rehearsal', { offers })
+  // A request has room for a few feeds only, so each goes as an offer of its own.
+  const singles = offers.flat().map(sold => [sold])
+  const answers: StudioAnswer<'rehearsal'> = []
+  for (let start = 0; start < singles.length; start += MAX_FEEDS)
+    answers.push(
+      ...(await askNodePatiently(nodeUrls, 'rehearsal', { offers: singles.slice(start, start + MAX_FEEDS) })),
+    )
   return offers.map((parts, n) => {
-    const feeds = answer[n] ?? []
+    const feeds = answers.splice(0, parts.length).flatMap((results, part) => results.map(one => ({ ...one, part })))
     if (parts.every(({ feed }, part) => feeds.some(one => one.part === part && one.feedId === feedIdOf(feed))))
       return summarise(feeds)
     throw verificationError('other-feeds', `the node did not rehearse every feed of offer ${n}: use another node`)
@@ -31,7 +37,11 @@ export async function compareSeasons(
   priced: readonly PricedSeason[],
 ): Promise<number> {
   const seasons = priced.slice(-MAX_SEASONS)
-  const values = await askNode(nodeUrls, 'seasons', { feed, windows: seasons.map(({ from, to }) => ({ from, to })) })
+  if (seasons.length === 0) return 0
+  const values = await askNodePatiently(nodeUrls, 'seasons', {
+    feed,
+    windows: seasons.map(({ from, to }) => ({ from, to })),
+  })
   const shared = seasons.flatMap((season, n) => {
     const live = values[n]
     return live ? { ...season, live } : []

@@ -1,0 +1,58 @@
+/** Back-tests on one history, which keep what the next edit needs again. */
+import { createStudy, type FileContent } from '@nexus/cover/backtest/from-data'
+import { decodeIfParquet } from '@nexus/cover/backtest/history/parquet'
+import { stationTables } from '@nexus/cover/backtest/history/station-tables'
+import { createMemo } from '@nexus/cover/backtest/memo'
+import { backtestEveryPlace, backtestSinglePlace } from '@nexus/cover/backtest/run'
+import { MAX_OFFERS } from '@nexus/cover/design/offers'
+import type { WrittenDesign } from '@nexus/cover/design/schema'
+import { designVersions } from '@nexus/cover/design/versions'
+import { fitToHistory } from '@nexus/cover/sheet/fit-history'
+import { getCatalogue } from '@nexus/lib/catalogue'
+import type { PlaceDraft } from './draft.ts'
+
+export const withCode = (design: WrittenDesign): WrittenDesign => ({
+  ...design,
+  versions: designVersions(getCatalogue(), design),
+})
+
+/** A term sheet keeps three entries for each place. */
+const PLACE_ENTRIES = 4 * MAX_OFFERS
+
+export function openStudies(history: Uint8Array) {
+  const [ofOne, ofMany, results] = [createMemo(), createMemo(PLACE_ENTRIES), createMemo(8)]
+  let decoded: ReturnType<typeof decodeIfParquet> | undefined
+  async function open(design: WrittenDesign, losses?: FileContent) {
+    const data = { design, history, ...(losses !== undefined && { losses }) }
+    const study = createStudy(getCatalogue(), data, design.places ? ofMany : ofOne)
+    decoded ??= decodeIfParquet(study.file, study.bytes)
+    return { ...study, bytes: await decoded }
+  }
+  const reading = ({ index, settings, variables, phases }: WrittenDesign) => [
+    index,
+    settings,
+    variables,
+    phases?.map(one => [one.season, one.index]),
+  ]
+  return {
+    backtest: (design: WrittenDesign, losses?: FileContent) =>
+      results(['backtest', design, `${losses}`], async () => backtestEveryPlace(await open(design, losses))),
+    /** As `nexus cover new` does. A dragged trigger changes nothing here. */
+    async fit(design: WrittenDesign): Promise<WrittenDesign> {
+      const study = await open(design)
+      const key = ['fit', reading(design), study.design.places[0]?.station]
+      const { gaps, variables } = (await results(key, () => fitToHistory(design, study))).design
+      return { ...design, ...(gaps && { gaps }), ...(variables && { variables }) }
+    },
+    /** None if this design reads the file as one place. */
+    async listStations(design: WrittenDesign): Promise<PlaceDraft[]> {
+      const study = await open(design)
+      return results(['stations', design.index, design.settings, study.design.sheet?.variables], async () => {
+        // The back-test says what is wrong with a file that cannot be read.
+        const tables = [...(await stationTables(study).catch(() => [])).values()]
+        if (tables.length < 2 || (await backtestSinglePlace(study).catch(() => null))) return []
+        return tables.map(({ name, coordinates = null }) => ({ name, station: name, coordinates }))
+      })
+    },
+  }
+}
