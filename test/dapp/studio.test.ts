@@ -5,6 +5,7 @@ import { strToU8, zipSync } from 'fflate'
 import { parquetWriteBuffer } from 'hyparquet-writer'
 import type { Page } from 'playwright-core'
 import { rainHistory } from '../support/rain-history.ts'
+import { districtHistory } from '../services/studio/districts.ts'
 import { barriers } from './support/barriers.ts'
 import { desktop } from './support/screens.ts'
 import { startDemoSession } from './support/session.ts'
@@ -103,6 +104,12 @@ describe('the studio', () => {
     expect(await amounts()).to.deep.equal(expected)
   })
 
+  it('keeps a typed trigger when the file gets one more year', async () => {
+    await open('rain.csv', Buffer.from(rainHistory(2018, 2026).csv))
+    await page.locator('.figures').getByText('of 9').waitFor()
+    expect(await page.getByRole('textbox', { name: 'Trigger' }).inputValue()).to.equal('400.5')
+  })
+
   it('never lets the exit pass the trigger', async () => {
     const exit = page.getByRole('slider', { name: 'Exit' })
     await exit.press('End')
@@ -123,5 +130,27 @@ describe('the studio', () => {
     await button('Remove it').click()
     await page.getByLabel('Past measurements').waitFor()
     expect(await page.getByRole('button', { name: 'Continue with' }).count()).to.equal(0)
+  })
+
+  it('words and charts an expression as it is typed', async () => {
+    await page.getByText('Your own expression').click()
+    await open('districts.csv', Buffer.from(districtHistory(3, 2020, 2025).csv))
+    await page.getByLabel(/^Index/).fill('max(runs(rain < 2.5))')
+    await page.getByLabel(/^Payout, for/).fill('8: 0 %, 20: 100 %')
+    await page.locator('.wording').getByText('20 days or more').waitFor()
+    expect(await page.locator('.wording').innerText()).to.match(/days in a row with rain\w* below 2.5 mm/)
+    expect(await page.locator('.bend + text').allTextContents()).to.deep.equal(['8', '20'])
+  })
+
+  it('offers one station of several, and reopens that design from its file', async () => {
+    await page.getByLabel('Stations').selectOption('District 2')
+    await page.getByRole('heading', { name: 'District 2' }).waitFor()
+    const before = await amounts()
+    const [saved] = await Promise.all([page.waitForEvent('download'), button('Save the design').click()])
+    await button('New draft').click()
+    await button('Remove it').click()
+    await page.getByLabel('Or open a saved design').setInputFiles(await saved.path())
+    expect([await amounts(), await page.locator('.rows :checked').count()]).to.deep.equal([before, 1])
+    expect(await barriers(page)).to.deep.equal([])
   })
 })

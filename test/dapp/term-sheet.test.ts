@@ -244,7 +244,7 @@ describe('a term sheet of two perils, with real operators', () => {
     await studio.getByText('Example: heat wave').click()
     const history = weatherTable(makeWeather('2020-01-01', '2023-12-31'))
     await studio
-      .locator('input[type=file]')
+      .getByLabel('Past measurements')
       .setInputFiles({ name: 'w.csv', mimeType: 'text/csv', buffer: Buffer.from(history) })
     await studio.getByLabel(/^Index/).fill('count(tmax > 45)')
     await studio.getByText('Number of days with maximum temperature above 45 °C').waitFor()

@@ -1,6 +1,6 @@
 /** Synthetic daily rain of whole years, in whole mm. Some years are much drier than others. */
-export function rainHistory(firstYear: number, lastYear: number) {
-  let state = 7
+export function rainHistory(firstYear: number, lastYear: number, seed = 7) {
+  let state = seed
   const random = () => {
     state = (state * 48_271) % 2_147_483_647
     return state / 2_147_483_647

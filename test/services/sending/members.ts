@@ -7,7 +7,7 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
-import { type Address, createTestClient, erc20Abi, getAddress, type Hex, http, keccak256, slice, toHex } from 'viem'
+import { type Address, type Client, createWalletClient, custom, erc20Abi, getAddress, type Hex, keccak256, slice, toHex } from 'viem'
 import { nexus } from '../../support/nexus.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms } from '../lib/pool-fixtures.ts'
@@ -41,8 +41,8 @@ export function testMembersTable(count: number): void {
     const left = await world.rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [clerk.address] })
     return Number(FUNDS - left) / 1e6
   }
-  const insure = (holder: Address) =>
-    buyForMembers(world.rpc.walletOf(clerk), {
+  const insure = (holder: Address, client: Client = world.rpc.walletOf(clerk)) =>
+    buyForMembers(client, {
       manifest: world.manifest,
       coverId,
       members: [{ holder, sumInsuredAssets: 100n * USD }],
@@ -144,8 +144,11 @@ export function testMembersTable(count: number): void {
   })
 
   it('waits for a transaction of the payer that is not mined yet', async () => {
-    await createTestClient({ mode: 'hardhat', transport: http(world.chain.url) }).setAutomine(false)
-    await world.rpc.walletOf(clerk).sendTransaction({ to: clerk.address })
-    expect(await insure(member(-10)).catch(error => error.code)).to.equal('pending-transaction')
+    // This chain mines at once, so its endpoint only reports one.
+    const { account, chain, request } = world.rpc.walletOf(clerk)
+    const transport = custom({
+      request: async call => (call.method === 'eth_getTransactionCount' && call.params[1] === 'pending' ? '0xffff' : request(call)),
+    })
+    expect(await insure(member(-10), createWalletClient({ account, chain, transport })).catch(error => error.code)).to.equal('pending-transaction')
   })
 }

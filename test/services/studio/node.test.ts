@@ -4,7 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import type { SoldFeed } from '@nexus/cover/rehearsal/sold-feeds'
-import { askNode } from '@nexus/cover/studio/client'
+import { checkPast } from '@nexus/cover/studio/check-past'
+import { offerDocumentSchema } from '@nexus/cover/terms/offer-document'
+import { fetchPlaces } from '../../../dapp/src/studio/engine/places.ts'
+import { districtHistory } from './districts.ts'
+import { askNode, askNodePatiently } from '@nexus/cover/studio/client'
 import { listSources } from '@nexus/cover/studio/listed'
 import { compareSeasons, rehearseOnNode } from '@nexus/cover/studio/rehearse'
 import { createStudioServer, type StudioDeps } from '@nexus/cover/studio/server'
@@ -14,12 +18,12 @@ import type { SourceSpec } from '@nexus/kit/feed'
 import { createLog } from '@nexus/runtime/log'
 import { type FastifyInstance, listen } from '@nexus/runtime/server'
 import { expect } from 'chai'
-import type { HistoryFile } from '../../../dapp/src/studio/engine/draft.ts'
+import type { CoverDraft, HistoryFile } from '../../../dapp/src/studio/engine/draft.ts'
 import { draftCoverPool } from '../../../dapp/src/studio/engine/pools.ts'
 import { openHistory } from '../../../dapp/src/studio/engine/pricing.ts'
 import { dayNumber, type Publishers, startPublishers } from '../../support/publishers.ts'
 import { rainHistory } from '../../support/rain-history.ts'
-import { draftFor, ownFile } from './drafts.ts'
+import { draftFor, ownFile, phase } from './drafts.ts'
 
 const at = (day: string) => Date.parse(day) / 1_000
 const TODAY = '2026-12-20'
@@ -27,16 +31,19 @@ const coordinates = { latitude: -0.1, longitude: 34.75 }
 const drought = { index: 'rain-sum', variable: 'rain', settings: {} }
 const nasaRain = { title: 'NASA', feed: { source: 'nasa-power', variable: 'rain' }, settings: {}, hasStopped: false }
 
-async function sell(history: HistoryFile) {
-  const draft = draftFor('drought', { coordinates })
+async function sell(history: HistoryFile, changes: Partial<CoverDraft> = {}) {
+  const draft = draftFor('drought', { coordinates, ...changes })
   const priced = await openHistory(history)(draft)
   const sale = { year: 2027, startsAt: 1, waitingDays: 14, complaintBond: 0n, agent: null, sponsor: null }
   const { pool, seasons } = await draftCoverPool({ draft, history, priced }, sale)
-  const { feed, terms } = parseTerms(pool.offers[0]?.terms)
+  const { feed, terms, formula } = parseTerms(pool.offers[0]?.terms)
   assert(feed)
   const product = { minEql: 1, acceptsProvisional: false }
   const sold: SoldFeed = { feed, product, from: terms.from, to: terms.to, windows: null }
-  return { sold, feed, priced, seasons: seasons.flat() }
+  const period = { windowStartsAt: terms.from, windowEndsAt: terms.to }
+  const part = { ...period, formula, limit: 1n, paysAnyReading: false, windows: null, untrusted: { feed, peril: '', place: '' } }
+  const claim = offerDocumentSchema.shape.backtest.parse(Object(pool.offers[0]?.document).backtest) ?? expect.fail()
+  return { offer: { ...period, basket: null, parts: [part] }, claim, pool, sold, feed, priced, seasons: seasons.flat() }
 }
 
 const withSource = (sold: SoldFeed, changes: Partial<SourceSpec>): SoldFeed => ({
@@ -46,6 +53,7 @@ const withSource = (sold: SoldFeed, changes: Partial<SourceSpec>): SoldFeed => (
 
 describe('a node for the studio', () => {
   const rain = rainHistory(2023, 2026)
+  const several = districtHistory(2, 2023, 2025)
   const servers: FastifyInstance[] = []
   let folder = ''
   let nodes: string[] = []
@@ -59,6 +67,8 @@ describe('a node for the studio', () => {
       catalogue: loadCatalogue(),
       listed: {
         rain: file('rain.csv'),
+        districts: file('districts.csv'),
+        second: file('second.csv'),
         lost: file('lost.csv'),
         'nasa-power': { kind: 'http', baseUrl: publishers.at('nasa-power'), licence: 'public-domain' },
       },
@@ -76,6 +86,8 @@ describe('a node for the studio', () => {
   before(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'nexus-studio-'))
     writeFileSync(path.join(folder, 'rain.csv'), rain.csv.slice(0, rain.csv.indexOf('2026-12-11')))
+    writeFileSync(path.join(folder, 'districts.csv'), several.csv)
+    writeFileSync(path.join(folder, 'second.csv'), `${several.districts[1]?.csv}`)
     publishers = await startPublishers(dayNumber(TODAY))
     unlisted = await startPublishers(dayNumber(TODAY))
     nodes = [await startNode()]
@@ -97,6 +109,50 @@ describe('a node for the studio', () => {
   it('shows that a file differs in one day of an old season', async () => {
     const { feed, seasons } = await sell(ownFile(rain.csv.replace(/2023-04-02.*/, '2023-04-02,99.0')))
     await assert.rejects(compareSeasons(nodes, feed, seasons), { code: 'history-differs', message: /1 of 4 seasons/ })
+  })
+
+  it('sells one station of several, whether operators read all or only that one', async () => {
+    const places = [{ name: 'Hills', station: 'District 2', coordinates: null }]
+    for (const read of [{ dataset: 'districts' }, { dataset: 'second', hasOwnFiles: true }]) {
+      const { sold, feed, seasons } = await sell(ownFile(several.csv), { ...read, places, hasGapRule: true })
+      const rehearsals = await rehearseOnNode(nodes, [Array(7).fill(sold), [sold, sold]])
+      expect(rehearsals[1]?.feeds.map(({ part, status }) => `${part} ${status}`)).to.deep.equal(['0 passed', '1 passed'])
+      expect(await compareSeasons(nodes, feed, seasons)).to.equal(3)
+    }
+  })
+
+  it("checks a seller's past payouts against its own history", async () => {
+    async function check(csv: string, changes = {}) {
+      const { offer, claim } = await sell(ownFile(csv), { hasGapRule: true, phases: [phase('03-01', '05-31', '300', '100')] })
+      return checkPast(nodes, offer, { ...claim, ...changes })
+    }
+    const wet = [2023, 2024, 2025, 2026].filter(year => rain.total(`${year}-03-01`, `${year}-05-31`) >= 300)
+    const counts = { years: 4, paidYears: 4 - wet.length }
+    expect(wet.length).to.be.within(1, 3)
+    expect(await check(rain.csv)).to.deep.equal({ verdict: 'agrees', ...counts, differingYears: [] })
+    const drier = rain.csv.replace(new RegExp(`(${wet[0]}-0[345]-..),.*`, 'g'), '$1,1.0')
+    expect(await check(drier)).to.deep.equal({ verdict: 'differs', ...counts, differingYears: [wet[0]] })
+    expect(await check(drier, { payoutsPpm: undefined })).to.include({ verdict: 'differs' })
+    expect(await check(drier, { isAdjusted: true })).to.include({ verdict: 'partly', ...counts })
+    expect(await check(rainHistory(2001, 2003).csv)).to.include({ verdict: 'unknown' })
+  })
+
+  it('is asked again when its next minute begins', async () => {
+    let now = at(TODAY)
+    const busy = [await startNode({ maxRequestsPerMinute: 1, clock: { nowSeconds: () => now } })]
+    const request = { feed: (await sell(ownFile(rain.csv))).feed, window: { from: at('2026-11-01'), to: at(TODAY) } }
+    const answer = await askNode(busy, 'progress', request)
+    const pause = async () => {
+      now += 10
+    }
+    expect([await askNodePatiently(busy, 'progress', request, pause), now - at(TODAY)]).to.deep.equal([answer, 60])
+  })
+
+  it("fetches a table of places, and each offer then reads its own point (long)", async () => {
+    const places = [34.75, 37.25].map((longitude, n) => ({ name: `Ward, ${n}`, station: `Ward, ${n}`, coordinates: { latitude: 1, longitude } }))
+    const { table } = await fetchPlaces(nodes, { source: 'nasa-power', template: drought, choices: {} }, places)
+    const { pool } = await sell({ ...ownFile(table), publisher: nasaRain }, { places, hasGapRule: true })
+    expect(pool.offers.map(({ terms }) => /longitude=([\d.]+)/.exec(JSON.stringify(terms))?.[1])).to.deep.equal(['34.75', '37.25'])
   })
 
   it('gives the rain so far, and no figure where it has no data', async () => {
@@ -166,7 +222,7 @@ describe('a node for the studio', () => {
 
   it('refuses too much work, and the studio then asks the next node', async () => {
     const { sold, feed } = await sell(ownFile(rain.csv))
-    await assert.rejects(rehearseOnNode(nodes, [Array(9).fill(sold)]), { code: 'bad-request' })
+    await assert.rejects(askNode(nodes, 'rehearsal', { offers: [Array(9).fill(sold)] }), { code: 'bad-request' })
     await assert.rejects(rehearseOnNode(nodes, [[{ ...sold, from: 0 }]]), { code: 'bad-request' })
     const busy = await startNode({ maxRequestsPerMinute: 1 })
     const request = { feed, window: { from: at('2026-11-01'), to: at(TODAY) } }

@@ -52,6 +52,7 @@ export function DataStep({ state, history, change, open, replace }: DataProps) {
       <Grid columns={2}>
         <Card title={say('data.own')}>
           <FileField
+            name="history"
             label={say('data.file')}
             hint={say('data.file.hint')}
             opened={file => opened({ ...file, publisher: null }, null)}

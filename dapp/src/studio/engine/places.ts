@@ -10,8 +10,8 @@ import { plainName } from '@nexus/kit/tables/dialect'
 import { tableText } from '@nexus/kit/tables/table-text'
 import type { CoverDraft, PlaceDraft, Rule } from './draft.ts'
 
-/** A comma before exactly three digits can mean thousands, and is refused. */
-const NUMBER = String.raw`(-?\d+(?:\.\d+|,\d{1,2})?)`
+/** `1,200` and `1.200` can both mean thousands, and are refused. */
+const NUMBER = String.raw`(?![1-9]\d{0,2}[.,]\d{3}:)(-?\d+(?:[.,]\d+)?)`
 const RAMP = new RegExp(`^${NUMBER}: 0 %, ${NUMBER}: 100 %$`)
 
 /** The table that a design names in `places`. A place without a rule keeps the one that it has. @throws NexusError `bad-places` */

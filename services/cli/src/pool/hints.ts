@@ -4,6 +4,7 @@ import { ExitCode, NexusError } from '@nexus/kit/errors'
 /** What a user of the command line can do about an error of the SDK. */
 const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => string>> = {
   'plans-exceed-bonds': () => ', or add --beyond-bonds if you trust the operators',
+  'bad-members': ({ holders }) => (holders === undefined ? '' : ' (--only-missing)'),
   'no-bonds': () => ". Without it, a plan's covers are bought with --beyond-bonds",
   'other-asset': ({ asset }) => `: make the list with --asset ${asset}`,
   'claims-end-early': () => '. Make the list with a later --claims-end',

@@ -170,7 +170,7 @@ function requireAddable(members: readonly Member[], { insured, partlyInsured }: 
   if (members.length <= MAX_MEMBERS || holders === 0) return
   throw inputError(
     'bad-members',
-    `${holders} of ${members.length} members already hold this cover, and a list of more than ${MAX_MEMBERS} is never added to that: use \`onlyMissing\` to buy only what each lacks`,
+    `${holders} of ${members.length} members already hold this cover, and a list of more than ${MAX_MEMBERS} is never added to that: buy only what each lacks, with \`onlyMissing\``,
     { members: members.length, holders },
   )
 }
