@@ -2,13 +2,14 @@
  * From a rain file to a checked payout, in Chromium, with a keyboard and axe. On that way, the test only moves the
  * clock and lets it rain. `NEXUS_SCREENSHOTS=FOLDER` keeps a picture of each page, for a phone and a desktop.
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { getCover } from '@nexus/lib/actions/get-cover'
 import { getPool } from '@nexus/lib/actions/get-pool'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
+import { unzipSync } from 'fflate'
 import type { Browser, Page } from 'playwright-core'
 import { type Hex, parseUnits } from 'viem'
 import { barriers, isTooWide } from '../dapp/support/barriers.ts'
@@ -17,6 +18,7 @@ import { readerOf } from '../dapp/support/keyboard.ts'
 import { answerAsSafe, openSafe } from '../dapp/support/safe.ts'
 import { desktop, phone } from '../dapp/support/screens.ts'
 import { installWallet } from '../dapp/support/wallet.ts'
+import { districtHistory } from '../services/studio/districts.ts'
 import { eventually } from '../support/process.ts'
 import { NEAREST_RIVER } from '../support/publishers.ts'
 import { rainHistory } from '../support/rain-history.ts'
@@ -44,6 +46,7 @@ const figures = async (page: Page) =>
 describe('the studio, on a network of nexus deploy', function () {
   this.bail(true)
   const rain = rainHistory(1986, 2025)
+  const programme = districtHistory(30, 2020, 2025)
   const cleanUp: (() => unknown)[] = []
   const members = ['Achieng', 'Otieno', 'Wanjiru'].map(name => ({ name, ...person(name) }))
   const sentBodies: string[] = []
@@ -115,11 +118,65 @@ describe('the studio, on a network of nexus deploy', function () {
 
   before(async () => {
     browser = (await launchChromium()) ?? expect.fail('install the Debian package chromium')
-    network = await startStudioNetwork(rain.csv, cleanUp)
+    network = await startStudioNetwork(rain.csv, programme.csv, cleanUp)
   })
   after(async () => {
     await browser?.close()
     for (const stop of cleanUp.reverse()) await stop()
+  })
+
+  it('an insurer prices thirty districts, publishes them as one pool, and renews the saved design', async () => {
+    const csv = (name: string, text: string) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(text) })
+    const { page, priced } = await visit('donor', '#/studio/cover')
+    page.setDefaultTimeout(0)
+    const click = (name: string) => page.getByRole('button', { name }).first().click()
+    await page.getByLabel('Past measurements').setInputFiles(csv('districts.csv', programme.csv))
+    await page.getByText('Edit in a spreadsheet').click()
+    await page.getByLabel('Table of districts').setInputFiles(csv('places.csv', programme.placesCsv))
+    await page.locator('[data-place="District 7"]').click()
+    await page.getByRole('heading', { name: 'District 7' }).waitFor()
+    await page.getByRole('textbox', { name: 'Trigger' }).fill('444')
+    await page.locator('.wording').getByText('444 mm').waitFor()
+    await priced()
+    await inspect(page, 'districts')
+    const rates = (await page.locator('.rows td strong').allInnerTexts()).map(Number.parseFloat)
+    const triggers = await page.locator('.rows th + td').allInnerTexts()
+    await click('Continue to publish')
+    await page.getByLabel('Name', { exact: true }).fill('Maize')
+    await click('Rehearse')
+    expect(await page.locator('.timeline, [role=alert]').first().innerText()).to.match(/30 of 30.*in 6 seasons/s)
+    await inspect(page, 'districts-review')
+    await click('Continue with Test Wallet')
+    expect(await page.locator('.sending :is(.done, [role=alert])').first().innerText()).to.include('is published')
+    const [saved] = await Promise.all([page.waitForEvent('download'), click('Save the design')])
+    await saved.saveAs(network.at('maize.zip'))
+    await page.getByRole('link', { name: 'Fund and follow it' }).click()
+    await click('Check against')
+    const paid = programme.totals(0).filter(total => total < Number(triggers[0])).length
+    expect(await page.locator('[aria-live] > p:has(strong), [role=alert]').first().innerText())
+      .to.include('hold in every year')
+      .and.include(`${paid} of 6`)
+    const { offers } = await readPool(`0x${page.url().slice(-64)}`)
+    expect(offers.map(offer => offer.untrustedDocument?.place.name)).to.deep.equal(
+      programme.districts.map(({ name }) => name),
+    )
+    for (const [n, offer] of offers.entries()) expect(offer.premiumPpm / 10_000).to.be.closeTo(rates[n] ?? 0, 0.006)
+    expect(await network.chain.client.getTransactionCount({ address: person('donor').address })).to.be.at.most(13)
+    await page.context().close()
+
+    const later = await visit('donor', '#/studio/cover', 'ar')
+    later.page.setDefaultTimeout(0)
+    await later.page.emulateMedia({ colorScheme: 'dark' })
+    await later.page.getByLabel('أو افتح تصميمًا محفوظًا').setInputFiles(network.at('maize.zip'))
+    await later.page.getByRole('button', { name: '2027' }).click()
+    await later.page
+      .locator('[name=history]')
+      .setInputFiles(csv('export 2026.csv', districtHistory(30, 2020, 2026).csv))
+    await later.priced()
+    await inspect(later.page, 'districts-renewed-ar')
+    expect(await later.page.locator('.rows th + td').allInnerTexts()).to.deep.equal(triggers)
+    expect(await later.page.locator('.rows td small').count(), "last season's rates").to.equal(30)
+    await later.page.context().close()
   })
 
   it("an insurer drags the trigger over a rain file, and sees the command's figures", async () => {
@@ -159,13 +216,14 @@ describe('the studio, on a network of nexus deploy', function () {
     await inspect(page, 'design')
 
     const [download] = await Promise.all([page.waitForEvent('download'), press('file.save-design')])
-    await download.saveAs(network.at('design.json'))
-    const [data] = await Promise.all([page.waitForEvent('download'), press('file.save-data')])
-    await data.saveAs(network.at(data.suggestedFilename()))
+    mkdirSync(network.at('data'))
+    for (const [name, bytes] of Object.entries(unzipSync(readFileSync(await download.path()))))
+      writeFileSync(network.at(name), bytes)
     const command = JSON.parse(await network.run('cover backtest design.json --json'))
     premium = command.premium.amount
-    const [, low, high] = /can be from (\S+) to (\S+)/.exec(await network.run('cover price design.json')) ?? []
-    await reads(`range: ${Number(low)} to ${Number(high)}`)
+    const range = /range: (\S+) to (\S+)/.exec(await page.locator('.figures').innerText()) ?? []
+    expect(Number(range[1])).to.be.closeTo(command.expectedLoss.low, 0.01)
+    expect(Number(range[2])).to.be.closeTo(command.expectedLoss.high, 0.01)
     await reads('seasons compared: 37')
     const unpaid = [1986, 1999, 2009, 2022].filter(year => rain.total(`${year}-03-01`, `${year}-05-31`) >= 284)
     expect(await figures(page)).to.deep.equal([
@@ -239,6 +297,9 @@ describe('the studio, on a network of nexus deploy', function () {
     await inspect(page, 'home')
     await press('task.members')
     await press(`#/studio/members/${coverId}`)
+    await chooseFile('members.file', 'members.csv', 'Name,Phone\nAchieng,0700000001\n')
+    await reads('phones.title')
+    await inspect(page, 'phones')
     await chooseFile('members.file', 'members.csv', table(2).replace('150,50', 'many'))
     await reads('line 2')
     await chooseFile('members.file', 'members.csv', table(2).replace('150,50', '9000'))

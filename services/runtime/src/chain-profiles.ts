@@ -4,6 +4,9 @@
  */
 import { type Address, formatEther } from 'viem'
 
+/** Multicall3 has the same address on every chain where it is deployed. */
+export const MULTICALL3 = '0xcA11bde05977b3631167028862bE2a173976CA11'
+
 export interface NativeCurrency {
   name: string
   symbol: string

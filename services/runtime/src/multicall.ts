@@ -6,10 +6,8 @@ import {
   encodeFunctionData,
 } from 'viem'
 import { type Chain, type Head, readChain, revertDataOf } from './chain.ts'
+import { MULTICALL3 } from './chain-profiles.ts'
 import { explainFailure, isTooFast } from './failures.ts'
-
-/** Multicall3 has the same address on every chain where it is deployed. */
-export const MULTICALL3 = '0xcA11bde05977b3631167028862bE2a173976CA11'
 
 /**
  * A deployless multicall sends its calls as init code (at most 49,152 bytes) and gets the results as contract code (at most 24,576).

@@ -7,7 +7,9 @@ import path from 'node:path'
 import { readManifest } from '@nexus/chain/manifest'
 import { accounts } from '@nexus/practice/local/accounts'
 import { isReady } from '@nexus/practice/local/http'
+import { localRpc } from '@nexus/practice/local/rpc'
 import { serveWebApplication } from '@nexus/practice/local/web-application'
+import { MULTICALL3 } from '@nexus/runtime/chain-profiles'
 import { createLog } from '@nexus/runtime/log'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
@@ -16,6 +18,7 @@ import { privateKeyToAddress } from 'viem/accounts'
 import { builtPages } from '../../dapp/support/recorded-run.ts'
 import { serveFrame } from '../../dapp/support/safe.ts'
 import { lakeFiles, lakeTable, toZip } from '../../services/marketplace/fixture.ts'
+import { deployMulticall3 } from '../../support/multicall3.ts'
 import { nexus } from '../../support/nexus.ts'
 import { startPlainNode } from '../../support/plain-node.ts'
 import { eventually } from '../../support/process.ts'
@@ -38,7 +41,7 @@ async function stop(child: ChildProcess): Promise<void> {
 }
 
 /** The chain begins on 5 January 2026. @param cleanUp gets what stops each part */
-export async function startStudioNetwork(rainCsv: string, cleanUp: (() => unknown)[]) {
+export async function startStudioNetwork(rainCsv: string, districtsCsv: string, cleanUp: (() => unknown)[]) {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-studio-'))
   cleanUp.push(() => rmSync(folder, { recursive: true }))
   const at = (name: string) => path.join(folder, name)
@@ -52,6 +55,9 @@ export async function startStudioNetwork(rainCsv: string, cleanUp: (() => unknow
   cleanUp.push(chain.stop, www.close, mirrors.close)
   await chain.request('evm_setIntervalMining', 0)
   await chain.request('evm_setAutomine', true)
+  await chain.request('anvil_setBalance', accounts.deployer.address, toHex(10n ** 19n))
+  const multicall = await deployMulticall3(localRpc(chain.url))
+  await chain.request('anvil_setCode', MULTICALL3, await chain.client.getCode({ address: multicall }))
 
   async function run(line: string, who = 'deployer'): Promise<string> {
     const env = {
@@ -85,9 +91,10 @@ export async function startStudioNetwork(rainCsv: string, cleanUp: (() => unknow
   await run('deploy --parameters parameters.json --yes')
   await run(`deploy mint ${PAYING.map(name => person(name).address).join(' ')} --amount 100000000000 --yes`)
   writeFileSync(at('kisumu.csv'), rainCsv)
+  writeFileSync(at('districts.csv'), districtsCsv)
   for (const [n, dir] of OPERATORS.entries())
     await run(
-      `operator init --dir ${dir} --url http://127.0.0.1:${ports[n]} --source kisumu=kisumu.csv --publish www/${dir} --public-url ${www.url}/${dir}`,
+      `operator init --dir ${dir} --url http://127.0.0.1:${ports[n]} --source kisumu=kisumu.csv --source districts=districts.csv --publish www/${dir} --public-url ${www.url}/${dir}`,
     )
   const files = OPERATORS.map(dir => `${dir}/operator.json`).join(' ')
   await run(`deploy operators ${files} --yes`)

@@ -7,7 +7,18 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
-import { type Address, type Client, createWalletClient, custom, erc20Abi, getAddress, type Hex, keccak256, slice, toHex } from 'viem'
+import {
+  type Address,
+  type Client,
+  createWalletClient,
+  custom,
+  erc20Abi,
+  getAddress,
+  type Hex,
+  keccak256,
+  slice,
+  toHex,
+} from 'viem'
 import { nexus } from '../../support/nexus.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms } from '../lib/pool-fixtures.ts'
@@ -147,8 +158,11 @@ export function testMembersTable(count: number): void {
     // This chain mines at once, so its endpoint only reports one.
     const { account, chain, request } = world.rpc.walletOf(clerk)
     const transport = custom({
-      request: async call => (call.method === 'eth_getTransactionCount' && call.params[1] === 'pending' ? '0xffff' : request(call)),
+      request: async call =>
+        call.method === 'eth_getTransactionCount' && call.params[1] === 'pending' ? '0xffff' : request(call),
     })
-    expect(await insure(member(-10), createWalletClient({ account, chain, transport })).catch(error => error.code)).to.equal('pending-transaction')
+    expect(
+      await insure(member(-10), createWalletClient({ account, chain, transport })).catch(error => error.code),
+    ).to.equal('pending-transaction')
   })
 }

@@ -16,6 +16,9 @@ export function districtHistory(count: number, firstYear: number, lastYear: numb
     placesCsv: `district,latitude,longitude\n${places.join('')}`,
     /** The rain from March to May of each year. */
     totals: (district: number) =>
-      Array.from({ length: lastYear - firstYear + 1 }, (_, n) => districts[district]?.total(`${firstYear + n}-03-01`, `${firstYear + n}-05-31`) ?? 0),
+      Array.from(
+        { length: lastYear - firstYear + 1 },
+        (_, n) => districts[district]?.total(`${firstYear + n}-03-01`, `${firstYear + n}-05-31`) ?? 0,
+      ),
   }
 }

@@ -5,13 +5,11 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import type { SoldFeed } from '@nexus/cover/rehearsal/sold-feeds'
 import { checkPast } from '@nexus/cover/studio/check-past'
-import { offerDocumentSchema } from '@nexus/cover/terms/offer-document'
-import { fetchPlaces } from '../../../dapp/src/studio/engine/places.ts'
-import { districtHistory } from './districts.ts'
 import { askNode, askNodePatiently } from '@nexus/cover/studio/client'
 import { listSources } from '@nexus/cover/studio/listed'
 import { compareSeasons, rehearseOnNode } from '@nexus/cover/studio/rehearse'
 import { createStudioServer, type StudioDeps } from '@nexus/cover/studio/server'
+import { offerDocumentSchema } from '@nexus/cover/terms/offer-document'
 import { parseTerms } from '@nexus/cover/terms/terms'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import type { SourceSpec } from '@nexus/kit/feed'
@@ -19,10 +17,12 @@ import { createLog } from '@nexus/runtime/log'
 import { type FastifyInstance, listen } from '@nexus/runtime/server'
 import { expect } from 'chai'
 import type { CoverDraft, HistoryFile } from '../../../dapp/src/studio/engine/draft.ts'
+import { fetchPlaces } from '../../../dapp/src/studio/engine/places.ts'
 import { draftCoverPool } from '../../../dapp/src/studio/engine/pools.ts'
 import { openHistory } from '../../../dapp/src/studio/engine/pricing.ts'
 import { dayNumber, type Publishers, startPublishers } from '../../support/publishers.ts'
 import { rainHistory } from '../../support/rain-history.ts'
+import { districtHistory } from './districts.ts'
 import { draftFor, ownFile, phase } from './drafts.ts'
 
 const at = (day: string) => Date.parse(day) / 1_000
@@ -41,7 +41,14 @@ async function sell(history: HistoryFile, changes: Partial<CoverDraft> = {}) {
   const product = { minEql: 1, acceptsProvisional: false }
   const sold: SoldFeed = { feed, product, from: terms.from, to: terms.to, windows: null }
   const period = { windowStartsAt: terms.from, windowEndsAt: terms.to }
-  const part = { ...period, formula, limit: 1n, paysAnyReading: false, windows: null, untrusted: { feed, peril: '', place: '' } }
+  const part = {
+    ...period,
+    formula,
+    limit: 1n,
+    paysAnyReading: false,
+    windows: null,
+    untrusted: { feed, peril: '', place: '' },
+  }
   const claim = offerDocumentSchema.shape.backtest.parse(Object(pool.offers[0]?.document).backtest) ?? expect.fail()
   return { offer: { ...period, basket: null, parts: [part] }, claim, pool, sold, feed, priced, seasons: seasons.flat() }
 }
@@ -116,14 +123,20 @@ describe('a node for the studio', () => {
     for (const read of [{ dataset: 'districts' }, { dataset: 'second', hasOwnFiles: true }]) {
       const { sold, feed, seasons } = await sell(ownFile(several.csv), { ...read, places, hasGapRule: true })
       const rehearsals = await rehearseOnNode(nodes, [Array(7).fill(sold), [sold, sold]])
-      expect(rehearsals[1]?.feeds.map(({ part, status }) => `${part} ${status}`)).to.deep.equal(['0 passed', '1 passed'])
+      expect(rehearsals[1]?.feeds.map(({ part, status }) => `${part} ${status}`)).to.deep.equal([
+        '0 passed',
+        '1 passed',
+      ])
       expect(await compareSeasons(nodes, feed, seasons)).to.equal(3)
     }
   })
 
   it("checks a seller's past payouts against its own history", async () => {
     async function check(csv: string, changes = {}) {
-      const { offer, claim } = await sell(ownFile(csv), { hasGapRule: true, phases: [phase('03-01', '05-31', '300', '100')] })
+      const { offer, claim } = await sell(ownFile(csv), {
+        hasGapRule: true,
+        phases: [phase('03-01', '05-31', '300', '100')],
+      })
       return checkPast(nodes, offer, { ...claim, ...changes })
     }
     const wet = [2023, 2024, 2025, 2026].filter(year => rain.total(`${year}-03-01`, `${year}-05-31`) >= 300)
@@ -148,11 +161,18 @@ describe('a node for the studio', () => {
     expect([await askNodePatiently(busy, 'progress', request, pause), now - at(TODAY)]).to.deep.equal([answer, 60])
   })
 
-  it("fetches a table of places, and each offer then reads its own point (long)", async () => {
-    const places = [34.75, 37.25].map((longitude, n) => ({ name: `Ward, ${n}`, station: `Ward, ${n}`, coordinates: { latitude: 1, longitude } }))
+  it('fetches a table of places, and each offer then reads its own point (long)', async () => {
+    const places = [34.75, 37.25].map((longitude, n) => ({
+      name: `Ward, ${n}`,
+      station: `Ward, ${n}`,
+      coordinates: { latitude: 1, longitude },
+    }))
     const { table } = await fetchPlaces(nodes, { source: 'nasa-power', template: drought, choices: {} }, places)
     const { pool } = await sell({ ...ownFile(table), publisher: nasaRain }, { places, hasGapRule: true })
-    expect(pool.offers.map(({ terms }) => /longitude=([\d.]+)/.exec(JSON.stringify(terms))?.[1])).to.deep.equal(['34.75', '37.25'])
+    expect(pool.offers.map(({ terms }) => /longitude=([\d.]+)/.exec(JSON.stringify(terms))?.[1])).to.deep.equal([
+      '34.75',
+      '37.25',
+    ])
   })
 
   it('gives the rain so far, and no figure where it has no data', async () => {

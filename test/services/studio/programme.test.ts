@@ -21,7 +21,10 @@ describe('a programme in the studio', () => {
   const price = openHistory(history)
   const placeRules = { 'District 2': { trigger: '333', exit: '150' } }
   const draft: SavedCover = {
-    ...draftFor('drought', { hasGapRule: true, phases: [{ ...phase('03-01', '05-31', '', ''), rule: null, placeRules }] }),
+    ...draftFor('drought', {
+      hasGapRule: true,
+      phases: [{ ...phase('03-01', '05-31', '', ''), rule: null, placeRules }],
+    }),
     year: '2025',
     startsOn: '2025-01-10',
     badYears: '',
@@ -52,13 +55,17 @@ describe('a programme in the studio', () => {
       expect(pool.offers.map(offer => offer.premiumPercent)).to.deep.equal(shown)
     }
     mkdirSync(path.join(cwd, 'data'))
-    for (const [name, bytes] of Object.entries(unzipSync(packDesign(draft, history, priced.design)))) writeFileSync(path.join(cwd, name), bytes)
+    for (const [name, bytes] of Object.entries(unzipSync(packDesign(draft, history, priced.design))))
+      writeFileSync(path.join(cwd, name), bytes)
     const { places } = JSON.parse((await nexus(['cover', 'backtest', 'design.json', '--json'], { cwd })).stdout)
     expect(places.map((one: { premium: { amount: string } }) => Number(one.premium.amount) / 2)).to.deep.equal(shown)
   })
 
   it('names a place without data, and sells the others', async () => {
-    const chosen = { ...draft, ...readPlaces(draft, table('Place;Station;Trigger;Exit\nLost;;;\nHills;district 3;310,5;200\n')) }
+    const chosen = {
+      ...draft,
+      ...readPlaces(draft, table('Place;Station;Trigger;Exit\nLost;;;\nHills;district 3;310,5;200\n')),
+    }
     const priced = await price(chosen)
     const { quotes, warnings, seasons } = await draftCoverPool({ draft: chosen, history, priced }, sale)
     expect([quotes.map(([name]) => name), priced.rules]).to.deep.equal([['Hills'], [{ trigger: '310.5', exit: '200' }]])
@@ -70,7 +77,9 @@ describe('a programme in the studio', () => {
   })
 
   it("takes an expression, with a place's own payout", async () => {
-    const phases = [{ ...phase('03-01', '05-31', '', ''), rule: null, placePays: { 'District 3': '400: 0 %, 100: 100 %' } }]
+    const phases = [
+      { ...phase('03-01', '05-31', '', ''), rule: null, placePays: { 'District 3': '400: 0 %, 100: 100 %' } },
+    ]
     const { places } = await price({ ...draft, template: ownExpression, sheet: ownExpression.design ?? null, phases })
     expect(places.map(one => one.price?.paid)).to.deep.equal(
       [250, 250, 400].map((trigger, n) => rain.totals(n).filter(total => total < trigger).length),
@@ -92,6 +101,8 @@ describe('a programme in the studio', () => {
     expect(next).to.include({ year: '2026', startsOn: '2026-01-10' })
     const later = openHistory(ownFile(districtHistory(4, 2012, 2028).csv))
     const after = await later({ ...draft, ...pinTerms(draft, before), ...next })
-    expect(after.places.map(one => [one.rules, one.price?.counted])).to.deep.equal(before.places.map(one => [one.rules, 17]))
+    expect(after.places.map(one => [one.rules, one.price?.counted])).to.deep.equal(
+      before.places.map(one => [one.rules, 17]),
+    )
   })
 })

@@ -31,7 +31,9 @@ export function PhasesCard({ price, ...props }: StepProps & { price: Price }) {
   /** Other places keep what was typed for them. */
   function suggest(): void {
     const shared = (priced?.places ?? []).flatMap(({ name }) => (phase?.rule ? [[name, phase.rule] as const] : []))
-    const kept = [...shared, ...Object.entries(phase?.placeRules ?? {})].filter(([name]) => name !== place)
+    const kept = [...shared, ...Object.entries(phase?.placeRules ?? {})].filter(
+      ([name]) => place !== undefined && name !== place,
+    )
     edit({ rule: null, placeRules: Object.fromEntries(kept) })
   }
   function setPhases(changed: readonly PhaseDraft[]): void {

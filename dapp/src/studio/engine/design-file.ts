@@ -6,7 +6,7 @@ import { coordinatesSchema } from '@nexus/cover/terms/offer-document'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { isZip, zipReader } from '@nexus/kit/tables/archive'
-import { strFromU8, strToU8, zipSync } from 'fflate'
+import { zipSync } from 'fflate'
 import { z } from 'zod'
 import { type HistoryFile, type OfferedTemplate, type SavedCover, stationFile } from './draft.ts'
 
@@ -101,10 +101,10 @@ export function packDesign(cover: SavedCover, history: HistoryFile, design: Writ
     history: { ...history, file },
   })
   return zipSync({
-    [TYPED]: strToU8(JSON.stringify(saved, null, 2)),
+    [TYPED]: new TextEncoder().encode(JSON.stringify(saved, null, 2)),
     [file]: history.bytes,
     ...(losses instanceof Uint8Array && { [LOSSES]: losses }),
-    ...(design && { 'design.json': strToU8(designText({ ...design, station: file })) }),
+    ...(design && { 'design.json': new TextEncoder().encode(designText({ ...design, station: file })) }),
   })
 }
 
@@ -120,7 +120,7 @@ export async function unpackDesign(
   const read = isZip(bytes) ? zipReader(bytes) : () => null
   const found = read(TYPED)
   if (found === null) throw refuse('the studio has not saved this file: open the .zip of "Save the design"')
-  const json: unknown = JSON.parse(strFromU8(found))
+  const json: unknown = JSON.parse(new TextDecoder().decode(found))
   const parsed = schema.safeParse(json)
   if (!parsed.success) throw refuse(`${TYPED}: ${explainIssues(parsed.error, json)[0]}`)
   const { cover, history } = parsed.data

@@ -68,7 +68,11 @@ export function openHistory(history: HistoryFile) {
   }
   async function chooseRules(draft: CoverDraft, places: readonly PlaceDraft[]): Promise<Rule[][]> {
     const { side } = draft.template
-    const typed = listNames(places).map(name => draft.phases.map(phase => typedRule(phase, name)))
+    // A place that was chosen alone keeps its rule when the next file has only that station.
+    const only = draft.places?.length === 1 && places.length === 0 ? draft.places[0]?.name : undefined
+    const typed = listNames(places).map(name =>
+      draft.phases.map(phase => typedRule(phase, name) ?? typedRule(phase, only)),
+    )
     for (const [at, rules] of typed.entries())
       for (const rule of rules) if (rule) requireDirection(rule, side, places[at]?.name)
     const past = !draft.sheet && typed.flat().includes(null) ? await studies.backtest(writeTrial(draft, places)) : []
@@ -87,6 +91,8 @@ export function openHistory(history: HistoryFile) {
     const isFitted = draft.sheet || (draft.hasGapRule && !draft.template.pack)
     const design = withCode(isFitted ? await studies.fit(written) : written)
     const results = await studies.backtest(design, draft.losses ?? undefined)
+    if (results.length > rules.length)
+      throw inputError('several-places', 'the file has several stations: name one in the options, as station=NAME')
     const sold = results.filter(({ report }) => report?.premium)
     const shown = sold.find(({ name }) => name === place) ?? sold[0] ?? results[0]
     if (!shown?.report) throw inputError('no-result', `no place has a price. ${shown?.name}: ${shown?.problem}`)

@@ -50,7 +50,7 @@ export function openStudies(history: Uint8Array) {
       return results(['stations', design.index, design.settings, study.design.sheet?.variables], async () => {
         // The back-test says what is wrong with a file that cannot be read.
         const tables = [...(await stationTables(study).catch(() => [])).values()]
-        if (tables.length < 2 || (await backtestSinglePlace(study).catch(() => null))) return []
+        if (tables.length < 2 || (await backtestSinglePlace(study).catch(() => true))) return []
         return tables.map(({ name, coordinates = null }) => ({ name, station: name, coordinates }))
       })
     },

@@ -124,7 +124,15 @@ export interface OpenedFile {
 }
 
 /** The file is read here and goes nowhere. */
-export function FileField({ opened, ...field }: { label: string; name?: string; hint?: string; opened(file: OpenedFile): void }) {
+export function FileField({
+  opened,
+  ...field
+}: {
+  label: string
+  name?: string
+  hint?: string
+  opened(file: OpenedFile): void
+}) {
   const { run, status } = useTask()
   async function read(file: File): Promise<OpenedFile> {
     if (file.size > MAX_INPUT_BYTES) throw tooLarge(file.name, file.size, MAX_INPUT_BYTES)

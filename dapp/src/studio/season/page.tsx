@@ -1,5 +1,6 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
+import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
 import { UnknownToken } from '../../pools/unknown-token.tsx'
 import { Badge } from '../../ui/badge.tsx'
@@ -12,6 +13,7 @@ import { Stats } from '../../ui/stats.tsx'
 import { Timeline, type TimelineStep } from '../../ui/timeline.tsx'
 import * as formats from '../../words/formats.ts'
 import { coverUrl, isPlan, offerName } from '../offers.ts'
+import { PastCheck } from '../past-check.tsx'
 import { useStudioWords } from '../words.ts'
 import { AddCapital, FundSubsidy } from './funding.tsx'
 import { PartProgress } from './progress.tsx'
@@ -128,6 +130,7 @@ function CoverCard({ cover, asksNode, changed }: { cover: CoverDescription; asks
         </a>
       }
     >
+      {cover.untrustedDocument && <p dir="auto">{printable(cover.untrustedDocument.place.name)}</p>}
       {cover.parts.map((part, n) => (
         <PartProgress
           key={`${part.productId} ${part.windowStartsAt}`}
@@ -149,6 +152,7 @@ function CoverCard({ cover, asksNode, changed }: { cover: CoverDescription; asks
           ]}
         />
       </div>
+      <PastCheck offer={cover} />
       {isOpen && isPlan(cover) && cover.sumInsuredAssets === 0n && (
         <p role="note">{say('plan.no-payees', { period: formats.period(locale, pool.startsAt, cover.saleEndsAt) })}</p>
       )}

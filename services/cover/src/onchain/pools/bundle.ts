@@ -1,6 +1,6 @@
 /** Thirty offers take 120 calls to publish, and a wallet asks for each. Anyone may publish, so Multicall3 can. */
 
-import { MULTICALL3 } from '@nexus/runtime/multicall'
+import { MULTICALL3 } from '@nexus/runtime/chain-profiles'
 import { encodeFunctionData, parseAbi, size } from 'viem'
 import type { PlannedCall } from '../planned-call.ts'
 import { type Readable, reading } from '../reading.ts'

@@ -119,7 +119,8 @@ export async function planGroupPurchase(
       'not-supported',
       'this chain has pools of the first version, which sell to one holder at a time: buy for each member, or for a list of households',
     )
-  if (onlyMissing) await requireNothingPending(sender)
+  const dependsOnHoldings = onlyMissing || members.length > MAX_MEMBERS
+  if (dependsOnHoldings) await requireNothingPending(sender)
   const standing = await compareWithHoldings(network, { coverId, members, payer: sender.account.address })
   if (!onlyMissing) requireAddable(members, standing)
   const wanted = onlyMissing ? standing.missing : members
@@ -148,7 +149,7 @@ export async function planGroupPurchase(
     ({ call }, n): PlannedCall => ({
       ...call,
       ...(approvals.length + n > 0 && { afterOthers: true }),
-      ...(onlyMissing && { isDifference: true }),
+      ...(dependsOnHoldings && { isDifference: true }),
     }),
   )
   return { calls: [...approvals, ...purchases], ...facts }
