@@ -138,7 +138,7 @@ describe('the studio', () => {
     await page.getByLabel(/^Index/).fill('max(runs(rain < 2.5))')
     await page.getByLabel(/^Payout, for/).fill('8: 0 %, 20: 100 %')
     await page.locator('.wording').getByText('20 days or more').waitFor()
-    expect(await page.locator('.wording').innerText()).to.match(/days in a row with rain\w* below 2.5 mm/)
+    expect(await page.locator('.wording').textContent()).to.match(/days in a row with rain\w* below 2.5 mm/)
     expect(await page.locator('.bend + text').allTextContents()).to.deep.equal(['8', '20'])
   })
 

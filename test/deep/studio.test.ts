@@ -144,16 +144,16 @@ describe('the studio, on a network of nexus deploy', function () {
     await click('Continue to publish')
     await page.getByLabel('Name', { exact: true }).fill('Maize')
     await click('Rehearse')
-    expect(await page.locator('.timeline, [role=alert]').first().innerText()).to.match(/30 of 30.*in 6 seasons/s)
+    expect(await page.locator('.timeline, [role=alert]').first().textContent()).to.match(/30 of 30.*in 6 seasons/s)
     await inspect(page, 'districts-review')
     await click('Continue with Test Wallet')
-    expect(await page.locator('.sending :is(.done, [role=alert])').first().innerText()).to.include('is published')
+    expect(await page.locator('.sending :is(.done, [role=alert])').first().textContent()).to.include('is published')
     const [saved] = await Promise.all([page.waitForEvent('download'), click('Save the design')])
     await saved.saveAs(network.at('maize.zip'))
     await page.getByRole('link', { name: 'Fund and follow it' }).click()
     await click('Check against')
     const paid = programme.totals(0).filter(total => total < Number(triggers[0])).length
-    expect(await page.locator('[aria-live] > p:has(strong), [role=alert]').first().innerText())
+    expect(await page.locator('[aria-live] > p:has(strong), [role=alert]').first().textContent())
       .to.include('hold in every year')
       .and.include(`${paid} of 6`)
     const { offers } = await readPool(`0x${page.url().slice(-64)}`)
@@ -221,7 +221,7 @@ describe('the studio, on a network of nexus deploy', function () {
       writeFileSync(network.at(name), bytes)
     const command = JSON.parse(await network.run('cover backtest design.json --json'))
     premium = command.premium.amount
-    const range = /range: (\S+) to (\S+)/.exec(await page.locator('.figures').innerText()) ?? []
+    const range = /range: ([\d.]+) to ([\d.]+)/.exec(`${await page.locator('.figures').textContent()}`) ?? []
     expect(Number(range[1])).to.be.closeTo(command.expectedLoss.low, 0.01)
     expect(Number(range[2])).to.be.closeTo(command.expectedLoss.high, 0.01)
     await reads('seasons compared: 37')

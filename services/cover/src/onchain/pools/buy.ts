@@ -12,7 +12,7 @@ import type { PlannedCall } from '../planned-call.ts'
 import { type Readable, reading } from '../reading.ts'
 import type { Sender } from '../send-calls.ts'
 import { buyCall, buyManyCall } from './calls.ts'
-import { compareWithHoldings, type MembersStanding } from './insured-members.ts'
+import { compareWithHoldings, type Member, type MembersStanding } from './insured-members.ts'
 import { planPayment, requireAmount } from './payment.ts'
 import { assetOfPool, coverAt, poolIdOf } from './read.ts'
 import { premiumOf, subsidyOf } from './shares.ts'
@@ -78,12 +78,7 @@ async function readPrice(network: Readable, coverId: Hex, premiumAssets: bigint)
   return { premiumAssets, subsidyAssets, priceAssets: premiumAssets - subsidyAssets }
 }
 
-/** One of many holders for whom a cooperative buys. */
-export interface Member {
-  holder: Address
-  /** In base units of the pool's token. */
-  sumInsuredAssets: bigint
-}
+export type { Member }
 
 export interface PlannedGroupPurchase extends Price, OfferCheck {
   calls: PlannedCall[]

@@ -2,11 +2,17 @@
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAddress, type Hex, isAddressEqual } from 'viem'
 import { type Readable, reading } from '../reading.ts'
-import type { Member } from './buy.ts'
 import { coverPoolsOf } from './read.ts'
 import { maxOf } from './shares.ts'
 
 const BALANCES_PER_CALL = 500
+
+/** One of many holders for whom a cooperative buys. */
+export interface Member {
+  holder: Address
+  /** In base units of the pool's token. */
+  sumInsuredAssets: bigint
+}
 
 export interface MembersStanding {
   /** The members who lack cover, each with the part of its sum that it lacks. */
