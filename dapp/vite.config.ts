@@ -48,6 +48,15 @@ const noSignatureChecksOnChain = {
   },
 }
 
+/** After each refused call, viem loads 3 kB to see whether the contract sends it to a URL (ERC-3668). None of ours does. */
+const noOffchainLookups = {
+  name: 'no-offchain-lookups',
+  transform: {
+    filter: { id: /viem\/_esm\/actions\/public\/call\.js/ },
+    handler: (code: string) => code.replace("await import('../../utils/ccip.js')", '{ offchainLookupSignature: null }'),
+  },
+}
+
 /** Zod can write JSON Schemas, in 6 kB that every schema leads to. The pages only read. */
 const noJsonSchemas = {
   name: 'no-json-schemas',
@@ -166,6 +175,8 @@ const groups: Rolldown.CodeSplittingGroup[] = [
   { name: 'parts', test: /src\/(ui\/(account|form|layout|lists|live)|pictures\/key)\.tsx$/ },
   { name: 'shared', test: /src\/(ui\/(badge|headline|name|share|stats)\.tsx|words\/page-words\.ts)$/ },
   { name: 'payout', test: /src\/payout\/(transaction\.ts|measurement\.tsx)$/ },
+  { name: 'offer', test: /onchain\/pools\/(document|seller)\.ts$/ },
+  { name: 'pack', test: /src\/aep\/open-pack\.ts$/ },
   { name: 'tables', test: /oracles\/sources\/csv\/v2\/parse\.ts$/ },
   { name: 'newest-tables', test: /oracles\/sources\/csv\/v5\/parse\.ts$/ },
   { name: 'days', test: /oracles\/models\/daily\/((v2\/)?sums|fallback)\.ts$/ },
@@ -181,6 +192,7 @@ export default defineConfig({
     readingAbis,
     noUndeployedContracts,
     noSignatureChecksOnChain,
+    noOffchainLookups,
     noJsonSchemas,
     oneCopyOfHashes,
     namesOfPacks,

@@ -5,8 +5,9 @@ export type Route =
   | {
       screen: 'home' | 'passkey' | 'operators' | 'stop' | 'payments' | 'pools' | 'supervision' | 'openRound'
     }
-  | { screen: 'decisions' | 'rounds' }
-  | { screen: 'payout'; tx: string }
+  | { screen: 'decisions' | 'rounds' | 'payouts' | 'mine' }
+  /** `holder`: the account whose amount comes first. */
+  | { screen: 'payout'; tx: string; holder?: Address }
   /** Of pools and covers of earlier versions. */
   | { screen: 'cover'; id: string }
   | { screen: 'offerPool'; id: Hex }
@@ -36,7 +37,10 @@ export type Route =
 export function routeOf(hash: string): Route {
   const [place = '', query = ''] = hash.replace(/^#/, '').split('?')
   const [, screen, id = '', rest = '', action = ''] = place.split('/')
-  if (screen === 'payout' && id) return { screen, tx: id }
+  if (screen === 'payout' && id) {
+    const holder = new URLSearchParams(query).get('for') ?? ''
+    return isAddress(holder) ? { screen, tx: id, holder } : { screen, tx: id }
+  }
   if (screen === 'pool' && isHash(id)) return { screen: 'offerPool', id }
   if (screen === 'cover' && isHash(id)) return { screen: 'poolCover', id, query }
   if ((screen === 'cover' || screen === 'evidence' || screen === 'rail') && id) return { screen, id }
@@ -56,7 +60,7 @@ export function routeOf(hash: string): Route {
   if (screen === 'me') return { screen, task: id, code: rest }
   if (screen === 'r') return { screen: 'receipt', code: id } // short, for text messages
   if ((screen === 'complaint' || screen === 'decision') && id) return { screen, id, query }
-  if (screen === 'decisions' || screen === 'rounds') return { screen }
+  if (screen === 'decisions' || screen === 'rounds' || screen === 'payouts' || screen === 'mine') return { screen }
   if (screen === 'payments' || screen === 'pools' || screen === 'supervision') return { screen }
   return { screen: screen === 'passkey' || screen === 'operators' || screen === 'stop' ? screen : 'home' }
 }

@@ -1,10 +1,25 @@
 import { expect } from 'chai'
-import { amount } from '../../dapp/src/words/formats.ts'
+import { about, amount } from '../../dapp/src/words/formats.ts'
 import { readDecimal } from '../../dapp/src/words/read-decimal.ts'
 import { desktop } from './support/screens.ts'
 import { startSession } from './support/session.ts'
 
 describe('an amount on a page', () => {
+  it('has its usual decimals, and a small one never reads as 0', () => {
+    const cases = [
+      [2_504_324_321n, '2,504.32'],
+      [136_999_999n, '137'],
+      [5_495_000n, '5.50'],
+      [-1_005_000n, '-1.01'],
+      [4_321n, '0.0043'],
+      [1n, '0.000001'],
+      [0n, '0'],
+    ] as const
+    for (const [assets, text] of cases)
+      expect(about('en', assets, { symbol: 'T', decimals: 6 })).to.equal(`${text}\u00a0T`)
+    expect(about('en', 1_234n, { symbol: 'T', decimals: 0 })).to.equal('1,234\u00a0T')
+  })
+
   it('has no decimals or at least two, also of a token with more than browsers can show', () => {
     const shown = (assets: bigint, decimals: number) => amount('en', assets, { symbol: 'T', decimals }).slice(0, -2)
     expect([100_000_000n, 5_500_000n, 5_000_001n].map(assets => shown(assets, 6))).to.deep.equal([

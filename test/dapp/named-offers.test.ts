@@ -70,7 +70,7 @@ describe('an offer with a name and a place', () => {
     await page.goto(`${run.url}/#/payout/${tx}`)
     // It paid in one of two years, so its price is half of the sum insured.
     await page.getByRole('heading', { name: '100 nxUSD of premiums became refundable on 1 June 2020' }).waitFor()
-    await page.getByRole('link', { name: '<b>Long rains</b> · Kisumu, Kenya' }).waitFor()
+    await page.getByRole('link', { name: '<b>Long rains</b>, Kisumu, Kenya' }).waitFor()
     await page.getByText('Every step matches').waitFor()
     expect(await page.getByText('Payout rate').count()).to.equal(0)
 

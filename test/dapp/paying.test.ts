@@ -136,7 +136,7 @@ describe('paying on the web pages', () => {
     page = await browser.newPage({ locale: 'en-KE', timezoneId: 'Africa/Nairobi', ...phone })
     view = page
     await page.goto(`${url}/#/pool/${site.poolId}`)
-    await says('1 Feb 2018, 03:00', '.stats')
+    await says('1 Feb 2018, 03:00 EAT', '.stats')
   })
 
   it('refuses a wrong checksum and "0,500" at their fields, and offers window.ethereum', async () => {

@@ -64,7 +64,7 @@ describe('the page of a payout', () => {
     it("is reached from its holder's list of covers", async () => {
       await open(`account/${session.run.outcome.policies[0]?.holder}`)
       await page.locator('.stats dd', { hasText: '142,000' }).getByRole('link').click()
-      expect(await textOf('.payout h1')).to.equal('142,000 nxUSD sent on 4 January 2013')
+      expect(await textOf('.payout h1')).to.match(/^142,000 nxUSD sent for account \S+ on 4 January 2013$/)
     })
 
     it('marks a payment that is one unit too high', async () => {

@@ -180,9 +180,9 @@ describe('the pages of pools and their covers', () => {
     await says('No cover holds money any more')
     await press('Show it with Test Wallet')
     // 50,000.5 deposited, 5 of a cancelled cover, 100 of the price of the other, which paid 2,000; rounded down
-    await says('48,105.499999 nxUSD is ready')
+    await says('48,105.50 nxUSD is ready')
     await press('Continue with Test Wallet')
-    await says('48,105.499999 nxUSD arrived in your account.')
+    await says('48,105.50 nxUSD arrived in your account.')
   })
 
   it('add up open covers for the warning about bonds without reading an offer, unless the contract keeps no total', async () => {
@@ -295,7 +295,7 @@ describe('the pages of pools and their covers', () => {
     await says('(-0.1, 34.75)')
     await says('From 2001 to 2002 it would have paid in 1 of 2 years: on average 50%')
     await says('The seller says that it was rehearsed')
-    await says(/Seller\s*None/)
+    await page.locator('.seller-standing').getByText('No seller').waitFor()
 
     const contract = { address: pools.address, abi: coverPoolsAbi } as const
     await place.mint(depositor.address, 2_000n * USD)
@@ -310,7 +310,7 @@ describe('the pages of pools and their covers', () => {
     await says('A sponsor pays 40% of the price.')
     await page.getByLabel('Sum insured').fill('200')
     await says('You pay 60 nxUSD. The cover pays 200 nxUSD at most.')
-    await page.locator('.stats').getByTitle(manager.address).waitFor()
+    await page.locator('.seller-standing').getByTitle(manager.address).waitFor()
     await says(/Price after subsidy\s*30\snxUSD/)
     expect(await isTooWide(page)).to.equal(false)
     expect(await barriers(page)).to.deep.equal([])

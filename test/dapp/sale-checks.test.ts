@@ -84,6 +84,12 @@ describe("the checks of a sale on the household's page", () => {
       if (one.offer === 'unread') await inspect(page, 'not-measured')
     })
 
+  it('are not contradicted by the list', async () => {
+    await open(`offers?q=${market.cover('unread')}`)
+    await page.locator('.offer-card').waitFor()
+    expect(await page.locator('main').textContent()).not.to.match(/on sale/i)
+  })
+
   it('run again before the wallet opens', async () => {
     await open(`cover/${market.cover('instant')}?amount=80`)
     await says('no-waiting-period')

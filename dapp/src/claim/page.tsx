@@ -79,9 +79,9 @@ function SharePage({ code }: { code: string }) {
   const { claim, account, asset, dueAssets, paidAssets, isOver, claimsEndAt } = data
   const [title, lead] =
     dueAssets > 0n
-      ? [formats.amount(locale, dueAssets, asset), say('claim.waits')]
+      ? [formats.about(locale, dueAssets, asset), say('claim.waits')]
       : paidAssets > 0n
-        ? [formats.amount(locale, paidAssets, asset), say('claim.paid')]
+        ? [formats.about(locale, paidAssets, asset), say('claim.paid')]
         : [say('claim.nothing'), say(isOver ? 'claim.over' : 'claim.not-yet')]
   return (
     <article className="payout">

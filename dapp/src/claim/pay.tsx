@@ -54,7 +54,7 @@ export function Pay({ claims, ...rest }: PayProps) {
   function result(logs: readonly Log[]) {
     const to = claims.flatMap(({ entries }) => entries.map(({ account }) => account))
     const arrived = transfersIn(logs, { token: terms.asset, to })
-    const amount = asset ? formats.amount(locale, sumOf(arrived), asset) : ''
+    const amount = asset ? formats.about(locale, sumOf(arrived), asset) : ''
     return say('claim.done', { amount, households: arrived.length })
   }
 

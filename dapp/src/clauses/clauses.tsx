@@ -7,11 +7,25 @@ import { Loading } from '../ui/loading.tsx'
 import type { Read } from '../ui/read.ts'
 import { exactDuration } from '../words/exact-duration.ts'
 import { short } from '../words/formats.ts'
+import english from './words/en.json'
 import { type ClauseKey, useClauseWords } from './words.ts'
 import './clauses.css'
 
-/** Each clause beside the rule that enforces it. */
-export function Clauses({ read: { data, error } }: { read: Read<WordingDescription | null> }) {
+/** The clauses of our sector packs are translated too. They are known by their exact text, since anyone can use their IDs. */
+const PACK_CLAUSES = new Map(
+  Object.entries(english)
+    .filter(([key]) => /^model\..*\.text$/.test(key))
+    .map(([key, text]) => [text.replaceAll('{', '{model.'), key.replace(/\.text$/, '')]),
+)
+
+/** Each clause beside the rule that enforces it. Without `hasRules`, only the clauses. */
+export function Clauses({
+  read: { data, error },
+  hasRules = true,
+}: {
+  read: Read<WordingDescription | null>
+  hasRules?: boolean
+}) {
   const { say } = useClauseWords()
   if (!data) return error ? <p role="alert">{say('problem.unreachable')}</p> : <Loading />
   const { status, hash, preamble, clauses } = data
@@ -26,51 +40,64 @@ export function Clauses({ read: { data, error } }: { read: Read<WordingDescripti
       <ol className="clauses">
         {clauses.map((clause, n) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two packs can use one ID, and clauses keep their order
-          <Clause key={n} clause={clause} />
+          <Clause key={n} clause={clause} hasRule={hasRules} />
         ))}
       </ol>
-      {clauses.some(({ isCommon }) => !isCommon) && <p>{say('wording.added-note')}</p>}
-      <p className="clauses-preamble">
-        <small>
-          {say('wording.hash')} <code>{hash}</code>
-        </small>
-      </p>
+      {clauses.some(({ isCommon }) => !isCommon) && (
+        <p>{say(hasRules ? 'wording.added-note' : 'wording.added-folded')}</p>
+      )}
+      {hasRules && (
+        <p className="clauses-preamble">
+          <small>
+            {say('wording.hash')} <code>{hash}</code>
+          </small>
+        </p>
+      )}
     </>
   )
 }
 
-function Clause({ clause }: { clause: ClauseDescription }) {
+function Clause({ clause, hasRule }: { clause: ClauseDescription; hasRule: boolean }) {
   const { say, locale } = useClauseWords()
   const shown = clause.parameters.map(({ name, values }): [string, string] => [
     name,
     values.map(value => formatValue(locale, value)).join(' / ') || say('wording.not-set'),
   ])
   const byLastName = Object.fromEntries(shown.map(([name, value]) => [name.split('.').at(-1), value]))
+  const key = clause.isCommon ? `clause.${clause.id}` : PACK_CLAUSES.get(clause.template)
   // A test checks that each common clause has these two texts.
-  const translate = (part: 'title' | 'text') => say(`clause.${clause.id}.${part}` as ClauseKey, byLastName)
+  const translate = (part: 'title' | 'text') => say(`${key}.${part}` as ClauseKey, byLastName)
   const fill = () => clause.template.replace(PLACEHOLDER, (all, name) => new Map(shown).get(name) ?? all)
   return (
     <li>
       <p className="clauses-text" dir="auto">
-        <strong>{clause.isCommon ? translate('title') : clause.title}</strong>
-        {clause.isCommon ? translate('text') : fill()}
+        <strong>{key ? translate('title') : clause.title}</strong>
+        {key ? translate('text') : fill()}
       </p>
-      <p className="clauses-rule">
-        <span>
-          {clause.bypassedBy && <Badge tone="bad">{say('wording.bypassed')}</Badge>}
-          {clause.isCommon ? (
-            !clause.bypassedBy && say('wording.rule')
-          ) : (
-            <Badge tone="warm">{say('wording.added')}</Badge>
-          )}{' '}
-          <code translate="no">{clause.bypassedBy?.join(', ') ?? clause.function}</code>
-        </span>
-        {shown.map(([name, value]) => (
-          <span key={name}>
-            <code translate="no">{name}</code>: <bdi>{value}</bdi>
+
+      {!hasRule && !clause.isCommon && (
+        <p>
+          <Badge tone="warm">{say('wording.added')}</Badge>
+        </p>
+      )}
+      {hasRule && (
+        <p className="clauses-rule">
+          <span>
+            {clause.bypassedBy && <Badge tone="bad">{say('wording.bypassed')}</Badge>}
+            {clause.isCommon ? (
+              !clause.bypassedBy && say('wording.rule')
+            ) : (
+              <Badge tone="warm">{say('wording.added')}</Badge>
+            )}{' '}
+            <code translate="no">{clause.bypassedBy?.join(', ') ?? clause.function}</code>
           </span>
-        ))}
-      </p>
+          {shown.map(([name, value]) => (
+            <span key={name}>
+              <code translate="no">{name}</code>: <bdi>{value}</bdi>
+            </span>
+          ))}
+        </p>
+      )}
     </li>
   )
 }

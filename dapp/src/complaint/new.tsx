@@ -1,7 +1,8 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { AmountField } from '../ui/amount.tsx'
+import { discardDraft, useDraft } from '../ui/draft.ts'
 import type { Typed } from '../ui/form.tsx'
 import { Choices, Field, Form } from '../ui/form.tsx'
 import { Pending } from '../ui/pending.tsx'
@@ -45,15 +46,19 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
   const before = draft.claim?.text.replace(opening(draft.reason ?? 'other'), '')
   const [amount, setAmount] = useState(proposed(draft.amount, desk))
 
+  const form = useRef<HTMLFormElement>(null)
+  useDraft(form)
+
   function write(field: Typed) {
     const reason = reasons.find(one => one === field('why')) ?? 'other'
     const text = `${reason === 'other' ? '' : opening(reason)}${field('words')}`
     const asked = { reason, amount: trimDecimal(amount), claim: seal(text) }
+    discardDraft() // the link has it now
     window.location.hash = linkOf({ ...draft, ...asked, cover: draft.cover || `${BigInt(field('cover'))}` })
   }
 
   return (
-    <Form sent={write}>
+    <Form form={form} sent={write}>
       <h1>{say('new.title')}</h1>
       {draft.reason === 'not-arrived' && <p>{say('new.ask-first')}</p>}
       {draft.payout && (

@@ -1,12 +1,21 @@
 import { describeOperators } from '@nexus/payout/control/operators'
-import { parseAbi } from 'viem'
+
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { useRead } from '../ui/read.ts'
 import { fetchCards } from './cards.ts'
 import { useControlWords } from './words.ts'
 
-const abi = parseAbi(['function configuration(uint32) view returns (address[], uint8, uint40, uint40)'])
+/** As JSON: viem's parser of signatures would add 4 kB to a payout's page. */
+const abi = [
+  {
+    type: 'function',
+    name: 'configuration',
+    stateMutability: 'view',
+    inputs: [{ type: 'uint32' }],
+    outputs: [{ type: 'address[]' }, { type: 'uint8' }, { type: 'uint40' }, { type: 'uint40' }],
+  },
+] as const
 
 async function readSigners({ client, manifest }: Suite, configVersion: number) {
   const [[operators, quorum], published] = await Promise.all([

@@ -114,6 +114,7 @@ function IssueForm({ fields, changed }: { fields: readonly string[]; changed(): 
       button={say('credential.issue')}
       text={say('credential.public')}
       name="credential.issue"
+      hasDraft
       plan={plan}
       changed={changed}
       result={logs => {

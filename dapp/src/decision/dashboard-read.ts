@@ -1,24 +1,19 @@
-import { listDecisions } from '@nexus/governance/decisions'
-import { isOpenDecision } from '@nexus/governance/nvm/effects'
 import { readOpenProposals } from '@nexus/governance/rail/open-proposals'
 import { readContent } from '@nexus/governance/rail/read'
-import { readEach } from '@nexus/governance/read-each'
 import { readSeats } from '@nexus/governance/seats'
+import { directoryOf } from '../chain/directory.ts'
 import type { Suite } from '../chain/open.ts'
 
-/** The seats and all decisions, newest first. One that cannot be read hides no other. */
+export const readOpenDecisions = (suite: Suite) =>
+  directoryOf(suite).decisions({ isOpen: true, limit: Number.POSITIVE_INFINITY })
+
+/** The seats and the open decisions, newest first. One that cannot be read hides no other. */
 export async function readDashboard(suite: Suite) {
-  const [listed, seats] = suite.manifest.governance
-    ? await Promise.all([listDecisions(suite), readSeats(suite)])
-    : [[], []]
-  const { read: decisions, unread } = await readEach(listed.toReversed(), one => one.read())
-  return {
-    seats,
-    decisions,
-    open: decisions.filter(({ state }) => isOpenDecision(state)),
-    past: decisions.filter(({ state }) => !isOpenDecision(state)),
-    unreadable: unread.map(({ id }) => id),
-  }
+  const [{ rows, unreadable }, seats] = await Promise.all([
+    readOpenDecisions(suite),
+    suite.manifest.governance ? readSeats(suite) : [],
+  ])
+  return { seats, open: rows, unreadable: unreadable.map(({ id }) => id) }
 }
 
 export type Dashboard = Awaited<ReturnType<typeof readDashboard>>

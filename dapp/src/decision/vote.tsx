@@ -1,11 +1,12 @@
 import type { BallotFile } from '@nexus/governance/ballot-file'
 import type { ChoiceName } from '@nexus/governance/decision'
 import type { SeatView } from '@nexus/governance/seats'
-import { useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import type { RailMessages } from '../rail/words.ts'
 import { useRailWords } from '../rail/words.ts'
 import { Dialog } from '../ui/dialog.tsx'
+import { discardDraft, useDraft } from '../ui/draft.ts'
 import { Field, Form, typedIn } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
 import { WalletButtons } from '../wallet/buttons.tsx'
@@ -51,6 +52,11 @@ export function Vote({ decision, choice, isCautious, voted }: VoteProps) {
   const form = useRef<HTMLFormElement>(null)
   const [step, setStep] = useState<Step>({ kind: 'write' })
   const [problem, setProblem] = useState<string>()
+  const fields = useRef<HTMLDivElement>(null)
+  useDraft(fields, choice)
+  useEffect(() => {
+    if (step.kind === 'done') discardDraft(choice)
+  }, [step.kind, choice])
   const passkeys = decision.seats.filter(({ key }) => key.kind === 'verifier' && key.algorithm === 'P-256')
 
   /**
@@ -113,7 +119,7 @@ export function Vote({ decision, choice, isCautious, voted }: VoteProps) {
       isMain={isCautious && choice === 'veto'}
       closed={() => setStep(now => (now.kind === 'done' ? { kind: 'write' } : now))}
     >
-      <div className={isCautious && choice === 'yes' ? 'cautious' : ''}>
+      <div ref={fields} className={isCautious && choice === 'yes' ? 'cautious' : ''}>
         {choice === 'yes' && <Warnings effects={decision.effects} />}
         {choice === 'yes' && <EffectWarnings effects={decision.effects} />}
         {step.kind === 'write' && (

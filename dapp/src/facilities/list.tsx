@@ -39,7 +39,7 @@ function FacilityCard({ address }: { address: Address }) {
       <Facts
         isAmounts
         rows={[
-          [pools.say('stat.capital'), formats.amount(locale, data.juniorAssets + data.seniorAssets, data.asset)],
+          [pools.say('stat.capital'), formats.about(locale, data.juniorAssets + data.seniorAssets, data.asset)],
           [pools.say('stat.deposits'), formats.moment(locale, data.closesAt)],
         ]}
       />

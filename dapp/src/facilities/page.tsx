@@ -30,7 +30,7 @@ export function FacilityPage({ address }: { address: Address }) {
   const maturity = outlook.data?.maturity
   const isFunding = facility.state === 'funding'
   const hasSenior = facility.maxSeniorPercent > 0
-  const amount = (assets: bigint) => formats.amount(locale, assets, facility.asset)
+  const amount = (assets: bigint) => formats.about(locale, assets, facility.asset)
   return (
     <Page
       className="pool-page"

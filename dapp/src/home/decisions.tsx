@@ -1,11 +1,13 @@
-import type { DecisionView } from '@nexus/governance/decisions'
+import { awaitsSeat } from '@nexus/governance/awaited-votes'
 import { describeDecision } from '@nexus/governance/nvm/describe'
 import { printable } from '@nexus/kit/printable'
-import { useState } from 'react'
+import type { DecisionRow } from '@nexus/lib/directory/types'
 import { type Dashboard, readDashboard, readRailProposals } from '../decision/dashboard-read.ts'
 import { DecisionEvents } from '../decision/events.tsx'
 import { SeatName } from '../decision/seats.tsx'
 import { StateBadge, Tally } from '../decision/tally.tsx'
+import { Listing } from '../lists/listing.tsx'
+import { useListing } from '../lists/use-listing.ts'
 import { readRails } from '../rail/opened.ts'
 import { titleOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
@@ -16,7 +18,6 @@ import { useLive } from '../ui/live.tsx'
 import { Table } from '../ui/table.tsx'
 import * as formats from '../words/formats.ts'
 
-const FIRST_PAST = 8
 const MAX_EVENTS = 6
 
 /** The governance dashboard. */
@@ -24,8 +25,12 @@ export function DecisionsPage() {
   const words = useRailWords()
   const { say } = words
   const { data, pending } = useLive('decisions', readDashboard)
+  const past = useListing('past decisions', { orderBy: 'newest' }, (directory, query) =>
+    directory.decisions({ ...query, isOpen: false }),
+  )
   if (!data) return pending
-  const { seats, decisions, open, past, unreadable } = data
+  const { seats, open, unreadable } = data
+  const decisions = [...open, ...(past.page?.rows ?? [])]
   const hasNvm = seats.length > 0
   const titles = new Map(decisions.map(({ id, calls }) => [id, titleOf(words, calls)]))
   return (
@@ -64,16 +69,22 @@ export function DecisionsPage() {
           <OpenDecision key={decision.id} decision={decision} seatCount={seats.length} />
         ))}
         <Rails />
-        {past.length > 0 && <PastDecisions past={past} />}
+        {past.page?.total !== 0 && (
+          <Card title={say('board.past')}>
+            <Listing list={past} route="decision">
+              {rows => <PastDecisions past={rows} />}
+            </Listing>
+          </Card>
+        )}
       </Split>
     </Page>
   )
 }
 
-function OpenDecision({ decision, seatCount }: { decision: DecisionView; seatCount: number }) {
+function OpenDecision({ decision, seatCount }: { decision: DecisionRow; seatCount: number }) {
   const words = useRailWords()
   const { say, locale } = words
-  const { next, untrusted } = describeDecision(decision, [])
+  const { next, untrusted } = describeDecision({ ...decision, ballots: [] }, [])
   return (
     <Card
       level={3}
@@ -95,32 +106,21 @@ function OpenDecision({ decision, seatCount }: { decision: DecisionView; seatCou
   )
 }
 
-function PastDecisions({ past }: Pick<Dashboard, 'past'>) {
+function PastDecisions({ past }: { past: readonly DecisionRow[] }) {
   const words = useRailWords()
   const { say, locale } = words
-  const [isAll, setAll] = useState(false)
-  const links = (isAll ? past : past.slice(0, FIRST_PAST)).map(({ id, calls, state, openedAt, tally }) => ({
+  const links = past.map(({ id, calls, state, openedAt, tally }) => ({
     href: `#/decision/${id}`,
     main: titleOf(words, calls),
     side: <StateBadge state={state} />,
     about: `${formats.day(locale, openedAt)} · ${say('board.result', { yes: tally.yes.length, vetoes: tally.veto.length })}`,
   }))
-  return (
-    <Card title={say('board.past')}>
-      <Links links={links} />
-      {links.length < past.length && (
-        <button type="button" onClick={() => setAll(true)}>
-          {say('board.all')}
-        </button>
-      )}
-    </Card>
-  )
+  return <Links links={links} />
 }
 
 function Seats({ seats, open }: Pick<Dashboard, 'seats' | 'open'>) {
   const { say, locale } = useRailWords()
-  const awaited = (seatId: number) =>
-    open.filter(({ state, tally }) => state === 'open' && !Object.values(tally).flat().includes(seatId)).length
+
   return (
     <Card title={say('board.seats')}>
       <Table
@@ -137,8 +137,12 @@ function Seats({ seats, open }: Pick<Dashboard, 'seats' | 'open'>) {
           {
             title: say('board.awaited'),
             isNumeric: true,
-            cell: ({ seatId, lapsed }) =>
-              lapsed ? <Badge tone="bad">{say('board.lapsed')}</Badge> : formats.number(locale, `${awaited(seatId)}`),
+            cell: seat =>
+              seat.lapsed ? (
+                <Badge tone="bad">{say('board.lapsed')}</Badge>
+              ) : (
+                formats.number(locale, `${open.filter(decision => awaitsSeat(decision, seat)).length}`)
+              ),
           },
         ]}
       />

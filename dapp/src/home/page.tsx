@@ -20,7 +20,7 @@ export function HomePage() {
   const measurements = useLive('recent measurements', recentMeasurements)
   const paid = payouts.data?.map(({ href, assets, asset, feed, at }) => ({
     href,
-    main: formats.amount(locale, assets, asset),
+    main: formats.about(locale, assets, asset),
     side: formats.day(locale, at),
     about: indexTitle(words, feed),
   }))
@@ -41,7 +41,7 @@ export function HomePage() {
             {last && (
               <a href={last.href}>
                 {say('home.last', {
-                  amount: formats.amount(locale, last.assets, last.asset),
+                  amount: formats.about(locale, last.assets, last.asset),
                   day: formats.day(locale, last.at),
                 })}
               </a>
@@ -58,7 +58,7 @@ export function HomePage() {
       </ol>
       <Doors />
       <div className="columns cards">
-        <Card title={say('home.payouts')}>
+        <Card title={say('home.payouts')} side={<a href="#/payouts">{say('list.all')}</a>}>
           {paid ? <Links links={paid} none={say('home.no-payouts')} /> : payouts.pending}
         </Card>
         <Card title={say('home.measurements')}>

@@ -5,6 +5,7 @@ import { useState } from 'react'
 import { getAddress, type Hex, isAddress, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
+import { Seller } from '../pools/seller.tsx'
 import { hasWrongChecksum } from '../ui/checksum.ts'
 import { Lookup } from '../ui/form.tsx'
 import { Links } from '../ui/lists.tsx'
@@ -57,7 +58,16 @@ export function Search() {
       {found === 'looking' && <Loading />}
       {typeof found === 'object' && (
         <Links
-          links={found.map(({ href, name, about }) => ({ href, main: <bdi>{name}</bdi>, about }))}
+          links={found.map(({ href, name, about, seller }) => ({
+            href,
+            main: (
+              <>
+                {seller !== undefined && <Seller pool={{ seller }} />}
+                <bdi>{name}</bdi>
+              </>
+            ),
+            about,
+          }))}
           none={say('search.unknown')}
         />
       )}

@@ -1,6 +1,6 @@
 /// <reference path="../pictures/maps.d.ts" />
 import type { FeedSpec } from '@nexus/kit/feed'
-import { kmFrom, type Point, tilesAround } from '../pictures/projection.ts'
+import { kmFrom, type Point, tilesAround } from '../pictures/geometry.ts'
 
 interface City extends Point {
   name: string

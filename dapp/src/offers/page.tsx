@@ -1,53 +1,40 @@
-import { useState } from 'react'
-import type { Suite } from '../chain/open.ts'
 import { BookOffers, readBookOffers } from '../legacy/offers/book-offers.tsx'
 import { OfferPage } from '../legacy/offers/offer-page.tsx'
+import { Listing, SearchField } from '../lists/listing.tsx'
+import { linkQuery, useListing, useSearch } from '../lists/use-listing.ts'
 import { CoverCard } from '../pools/cover-card.tsx'
-import { coversOnSale } from '../pools/read.ts'
-import { coverTitle } from '../pools/titles.ts'
 import { usePoolsWords } from '../pools/words.ts'
-import { Field } from '../ui/form.tsx'
-import { Empty, Grid, Page } from '../ui/layout.tsx'
+import { Grid, Page } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
 
 /** One offer, or all that are on sale. */
 export const OffersPage = ({ code }: { code: string }) => (code ? <OfferPage code={code} /> : <AllOffers />)
 
-async function readAll(suite: Suite) {
-  const [ofPools, ofBooks] = await Promise.all([coversOnSale(suite), readBookOffers(suite)])
-  return { ofPools, ...ofBooks }
-}
-
-/** A longer list gets a search field. */
-const MAX_UNSEARCHED = 3
-
-const searchable = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
-
 function AllOffers() {
   const { say } = useMoneyWords()
   const pools = usePoolsWords()
-  const { data, pending } = useLive('offers', readAll)
-  const [search, setSearch] = useState('')
-  const { ofPools = [], offers = [], missing = 0 } = data ?? {}
-  const terms = searchable(search).split(/\s+/)
-  const found = ofPools.filter(offer => terms.every(term => searchable(coverTitle(pools, offer)).includes(term)))
+  const [search, setSearch] = useSearch()
+  const list = useListing('offers', { search, orderBy: 'capital' }, (directory, query) =>
+    directory.offers({ ...query, isOnSale: !linkQuery().has('all') }),
+  )
+  const books = useLive('offers of books', async suite =>
+    suite.manifest.policyBook || suite.manifest.covers ? readBookOffers(suite) : { offers: [], missing: 0 },
+  )
+  const hasNoOthers = books.data?.offers.length === 0 && books.data.missing === 0
   return (
     <Page title={say('home.buy-cover')} lead={pools.say('offers.lead')}>
-      {(ofPools.length > MAX_UNSEARCHED || search) && (
-        <Field label={pools.say('offers.search')} type="search" changed={setSearch} />
-      )}
-      {data
-        ? found.length + offers.length + missing === 0 && (
-            <Empty>{search ? pools.say('offers.no-match') : say('offers.none')}</Empty>
-          )
-        : pending}
-      <Grid>
-        {found.map(offer => (
-          <CoverCard key={offer.coverId} offer={offer} />
-        ))}
-      </Grid>
-      <BookOffers offers={offers} missing={missing} />
+      <SearchField search={search} changed={setSearch} />
+      <Listing list={list} route="cover" none={hasNoOthers && say('offers.none')}>
+        {offers => (
+          <Grid>
+            {offers.map(offer => (
+              <CoverCard key={offer.coverId} offer={offer} />
+            ))}
+          </Grid>
+        )}
+      </Listing>
+      {books.data ? <BookOffers {...books.data} /> : list.page && books.pending}
     </Page>
   )
 }

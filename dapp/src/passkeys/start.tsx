@@ -2,6 +2,7 @@ import { useState } from 'react'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { messageOf } from '../ui/message.ts'
+import { getWalletState, PASSKEY, signInWith } from '../wallet/account.ts'
 import { failureOf } from '../wallet/failure.ts'
 import { type Kept, keep } from './kept.ts'
 import { usePasskeyWords } from './words.ts'
@@ -18,6 +19,7 @@ export function useStart(started?: (kept: Kept) => void) {
     try {
       const kept = await (await import('./wallet.ts'))[how](suite, lost)
       keep(suite, kept)
+      if (!lost && !getWalletState().signedInWith) signInWith(PASSKEY)
       started?.(kept)
     } catch (error) {
       setProblem(failureOf(error) === 'refused' ? say('key.refused') : `${say('key.failed')} ${messageOf(error)}`)

@@ -1,20 +1,25 @@
-import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { Seller } from '../pools/seller.tsx'
+import { coverTitle } from '../pools/titles.ts'
 import { useRead } from '../ui/read.ts'
 import { useProofWords } from './words.ts'
 
-/** The name and place of the offer. The payout does not wait for them. */
+/** The seller, name and place of the offer. The payout does not wait for them. */
 export function OfferName({ coverId }: { coverId: Hex }) {
-  const { say } = useProofWords()
+  const words = useProofWords()
   const suite = useSuite()
-  const { data: document } = useRead(`document of ${coverId}`, async () => {
-    const { readOffer } = await import('../pools/read.ts')
-    return (await readOffer(suite, coverId)).untrustedDocument
-  })
+  const { data } = useRead(`document of ${coverId}`, async () =>
+    (await import('./read-offer.ts')).readOfferHead(suite, coverId),
+  )
   return (
-    <a href={`#/cover/${coverId}`} dir="auto">
-      {document ? printable(`${document.name} · ${document.place.name}`) : say('paid.cover')}
-    </a>
+    <>
+      {data && <Seller pool={data} />}
+      <a href={`#/cover/${coverId}`} dir="auto">
+        {data?.untrustedDocument
+          ? coverTitle(words, { ...data, basket: null, untrusted: null })
+          : words.say('paid.cover')}
+      </a>
+    </>
   )
 }

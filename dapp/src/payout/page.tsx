@@ -1,28 +1,42 @@
 import { lazy, Suspense } from 'react'
+import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { SummaryCheck } from '../summary/shown.tsx'
 import { headlineOf, summarizeCover } from '../summary/summary.ts'
 import { Answer } from '../ui/headline.tsx'
 import { Empty, Split } from '../ui/layout.tsx'
+import { useLive } from '../ui/live.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import { Stats } from '../ui/stats.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
 import { ComplaintLink } from './complaint-link.tsx'
 import { Measurement } from './measurement.tsx'
 import { OfferName } from './offer-name.tsx'
+import { type OwnAmount, readOwnAmount } from './own-amount.ts'
 import { type CoverPayout, readPayoutTransaction } from './transaction.ts'
 import { useProofWords } from './words.ts'
 
 const PolicyPayoutView = lazy(async () => ({ default: (await import('./policy-view.tsx')).PolicyPayoutView }))
 const CoverChecks = lazy(async () => ({ default: (await import('./proof-checks.tsx')).CoverChecks }))
 
-export function PayoutPage({ tx }: { tx: string }) {
+/** The amount of the link's holder, or else of the reader, comes first. */
+export function PayoutPage({ tx, holder }: { tx: string; holder?: Address }) {
+  const reader = useOwnAccount()
+  const account = holder ?? reader
   const suite = useSuite()
   const { data, error, again } = useRead(`payout ${tx}`, () => readPayoutTransaction(suite, tx))
+  const own = useLive(`own part of ${data && tx} ${account}`, async () =>
+    account && data ? Promise.all(data.covers.map(payout => readOwnAmount(suite, payout, account))) : [],
+  )
   if (!data) return <Pending error={error} retry={again} />
+  if (account && !own.data) return own.pending
+  const covers = data.covers
+    .map((payout, n) => ({ payout, own: own.data?.[n] ?? null }))
+    .sort((a, b) => Number(!a.own) - Number(!b.own))
   return (
     <div className="stack">
       <SummaryCheck tx={tx} />
@@ -31,23 +45,36 @@ export function PayoutPage({ tx }: { tx: string }) {
           <PolicyPayoutView key={`${payout.policyId}`} payout={payout} />
         ))}
       </Suspense>
-      {data.covers.map(payout => (
-        <CoverPayoutView key={payout.coverId} payout={payout} />
+      {covers.map(cover => (
+        <CoverPayoutView key={cover.payout.coverId} {...cover} account={account} />
       ))}
     </div>
   )
 }
 
-function CoverPayoutView({ payout }: { payout: CoverPayout }) {
+function CoverPayoutView({
+  payout,
+  own,
+  account,
+}: {
+  payout: CoverPayout
+  own: OwnAmount | null
+  account: Address | null
+}) {
   const { say, locale } = useProofWords()
   const { coverId, tx, asset, payments, readings, isShared, combine } = payout
   const summary = summarizeCover(payout)
-  const [title, lead] = headlineOf(say, locale, summary)
-  const assets = BigInt(summary.assets)
+  const [title, lead] = own
+    ? [
+        formats.about(locale, own.assets, asset),
+        say(`own.${own.kind}`, { account: formats.short(`${account}`), day: formats.day(locale, payout.settledAt) }),
+      ]
+    : headlineOf(say, locale, summary)
+  const assets = own?.assets ?? BigInt(summary.assets)
   const actions = (
     <>
-      {payments.length === 0 && assets > 0n && (
-        <a className="button main" href={`#/cover/${coverId}`}>
+      {(own ? own.kind === 'ready' : payments.length > 1 || (payments.length === 0 && assets > 0n)) && (
+        <a className="button main" href={own ? `#/account/${account}` : `#/cover/${coverId}`}>
           {say('paid.collect')}
         </a>
       )}
@@ -56,7 +83,7 @@ function CoverPayoutView({ payout }: { payout: CoverPayout }) {
         tx={tx}
         assets={assets}
         asset={asset}
-        isShared={isShared || payments.length !== 1}
+        isShared={isShared || (!own && payments.length !== 1)}
       />
       <Share title={`${title} ${lead}`} />
     </>
@@ -91,7 +118,7 @@ function CoverPayoutView({ payout }: { payout: CoverPayout }) {
 function Figures({ payout }: { payout: CoverPayout }) {
   const { say, locale } = useProofWords()
   const { asset, sumInsuredAssets, payoutWad, payoutAssets, refundAssets, outcome, readings, payments } = payout
-  const total = (assets: bigint) => ({ value: formats.amount(locale, assets, asset), hint: say('paid.all-holders') })
+  const total = (assets: bigint) => ({ value: formats.about(locale, assets, asset), hint: say('paid.all-holders') })
   const hasResult = readings.length > 0 || payoutWad > 0n
   return (
     <Stats
@@ -104,7 +131,11 @@ function Figures({ payout }: { payout: CoverPayout }) {
         },
         hasResult && { label: say('paid.total'), ...total(payoutAssets), tone: payoutAssets > 0n ? 'warm' : undefined },
         refundAssets > 0n && { label: say('paid.refund'), ...total(refundAssets) },
-        payments.length > 1 && { label: say('paid.payments'), value: formats.number(locale, `${payments.length}`) },
+        payments.length > 1 && {
+          label: say('paid.payments'),
+          value: formats.number(locale, `${payments.length}`),
+          hint: formats.about(locale, payout.paidAssets ?? 0n, asset),
+        },
       ]}
     />
   )

@@ -4,7 +4,7 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import type { PoolSettlement } from '@nexus/payout/reconstruct/pool-settlement'
 import { settlementsOf } from '@nexus/payout/reconstruct/settlement'
 import { readStatedPayout, type StatedPayout, type StatedReading } from '@nexus/payout/reconstruct/stated-payout'
-import { type Hex, isAddressEqual, isHash } from 'viem'
+import { type Address, type Hex, isAddressEqual, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { isList } from '../cover/is-list.ts'
 import { feedOf } from '../cover/read.ts'
@@ -14,6 +14,8 @@ import type { Payout } from './read.ts'
 export interface CoverPayout extends Omit<StatedPayout, 'readings'> {
   tx: Hex
   blockNumber: bigint
+  /** Whose money moved. A holder can have it sent to another account. */
+  collected: { account: Address; assets: bigint }[]
   /** The only payee is a list of households. */
   isShared: boolean
   /** A reading of an unreadable feed is left out. */
@@ -53,5 +55,6 @@ async function readCoverPayout(suite: Suite, tx: Hex, settlement: PoolSettlement
     Promise.all(stated.readings.map(addFeed)),
     payment !== undefined && others.length === 0 && isList(suite.client, payment.to),
   ])
-  return { ...stated, tx, blockNumber: settlement.blockNumber, isShared, readings: readings.flat() }
+  const collected = settlement.events.flatMap(event => (event.eventName === 'Collected' ? event.args : []))
+  return { ...stated, tx, collected, blockNumber: settlement.blockNumber, isShared, readings: readings.flat() }
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useWords } from '../words/words.tsx'
-import { percent } from './projection.ts'
+import { percent } from './geometry.ts'
 
 /** Unix seconds and a value; null leaves a gap. */
 export type Line = readonly (readonly [at: number, value: number | null])[]

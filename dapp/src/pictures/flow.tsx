@@ -44,7 +44,7 @@ export function Flow({ title, streams, asset }: { title: string; streams: readon
       <ul>
         {shown.map(({ kind, name, assets }) => (
           <li key={kind}>
-            <strong>{formats.amount(locale, assets, asset)}</strong> {name}
+            <strong>{formats.about(locale, assets, asset)}</strong> {name}
           </li>
         ))}
       </ul>

@@ -5,7 +5,7 @@ import { citiesNear } from '../index/places.ts'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
-import { kmFrom, type Point, percent, tilesAround, UNITS_PER_DEGREE } from './projection.ts'
+import { kmFrom, type Point, percent, tilesAround, UNITS_PER_DEGREE } from './geometry.ts'
 
 const MAX_CITIES = 5
 const STAR = 'M0-13 3.2-4.4 12.4-4 5.2 1.7 7.6 10.5 0 5.5-7.6 10.5-5.2 1.7-12.4-4-3.2-4.4z'

@@ -10,6 +10,6 @@ export function BeyondBonds() {
   const suite = useSuite()
   const { data } = useRead('what rests on bonds', () => beyondBonds(suite))
   if (!data) return null
-  const amount = (assets: bigint) => formats.amount(locale, assets, data.asset)
+  const amount = (assets: bigint) => formats.about(locale, assets, data.asset)
   return <p role="note">{say('beyond-bonds', { covers: amount(data.coverAssets), bonds: amount(data.bondAssets) })}</p>
 }

@@ -26,7 +26,7 @@ export function Cancel({ cover, holding: { units }, account, changed }: CancelPr
   const { base, manifest } = useSuite()
   const prepare = usePrepare()
   const { pool, coverId } = cover
-  const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
+  const amount = (assets: bigint) => formats.about(locale, assets, pool.asset)
   return (
     <Action
       button={money.say('cancel.title')}

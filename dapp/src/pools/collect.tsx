@@ -1,5 +1,5 @@
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
-import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
+import { coverPoolsOf, type PoolHolding, premiumSharesId } from '@nexus/cover/onchain/pools/read'
 import type { Address, Hex } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -10,7 +10,7 @@ import { useMoneyWords } from '../words/money/texts.ts'
 import { usePrepare } from './prepare.ts'
 
 interface CollectProps {
-  pool: PoolDescription
+  pool: Pick<PoolDescription, 'poolId' | 'asset'>
   account: Address
   /** The cover that this page is about; without one, the pool's capital. */
   coverId?: Hex | undefined
@@ -25,9 +25,9 @@ export function Collect({ pool, coverId, account, holdings, changed }: CollectPr
   const suite = useSuite()
   const prepare = usePrepare()
   const { asset, poolId } = pool
-  const amount = (assets: bigint) => formats.amount(locale, assets, asset)
+  const amount = (assets: bigint) => formats.about(locale, assets, asset)
   const ready = holdings.reduce((sum, { collectableAssets }) => sum + collectableAssets, 0n)
-  const name = `collect.${holdings[0]?.id}.${account}`
+  const name = `collect.${coverId ?? poolId}.${account}`
   if (ready === 0n && !sentBefore(suite, name)) return null // what was just sent stays, with its result
   return (
     <section>
@@ -36,7 +36,9 @@ export function Collect({ pool, coverId, account, holdings, changed }: CollectPr
         name={name}
         plan={async () => {
           const { prepareCollect } = await import('@nexus/lib/actions/collect')
-          const source = coverId ? { coverId } : { poolId, capitalOnly: true }
+          const source = coverId
+            ? { coverId }
+            : { poolId, capitalOnly: holdings.every(({ id }) => id !== premiumSharesId(poolId)) }
           const calls = await prepare(() =>
             prepareCollect(suite.base, { manifest: suite.manifest, owner: account, ...source }),
           )

@@ -1,32 +1,34 @@
-import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
-import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { premiumOf, subsidyOf, WAD } from '@nexus/cover/onchain/pools/shares'
+import type { OfferSummary } from '@nexus/lib/directory/types'
 import { indexName, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
 import { Badge } from '../ui/badge.tsx'
 import { Card } from '../ui/layout.tsx'
-import { Name } from '../ui/name.tsx'
 import { type Stat, Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
 import { useExample } from './example.ts'
+import { Seller } from './seller.tsx'
 import { coverTitle } from './titles.ts'
 import { usePoolsWords } from './words.ts'
 import './pools.css'
 
-export function CoverBadge({ offer: { status, sale, payoutWad } }: { offer: OfferDescription }) {
+/** @param isChecked whether the checks of a sale have passed. Lists do not run them, so they never say "On sale". */
+export function CoverBadge({
+  offer: { status, sale, payoutWad },
+  isChecked = false,
+}: {
+  offer: OfferSummary
+  isChecked?: boolean
+}) {
   const { say } = usePoolsWords()
   if (payoutWad) return <Badge tone="warm">{say('badge.pays')}</Badge>
   if (status !== 'open') return <Badge>{say('badge.over')}</Badge>
+  if (sale === 'on-sale' && !isChecked) return null
   return <Badge tone={sale === 'on-sale' ? 'good' : 'neutral'}>{say(`badge.${sale}`)}</Badge>
 }
 
-export function Seller({ pool: { seller } }: { pool: PoolDescription }) {
-  const { say } = usePoolsWords()
-  return seller ? <Name address={seller} /> : say('pool.nobody')
-}
-
 /** The price of an offer, and how often it would have paid. */
-export function useOfferStats(offer: OfferDescription): (Stat | null)[] {
+export function useOfferStats(offer: OfferSummary): [price: Stat, past: Stat | null] {
   const { say, locale } = usePoolsWords()
   const { insuredAssets, money } = useExample(offer)
   const premium = premiumOf(insuredAssets, BigInt(offer.premiumPpm))
@@ -52,7 +54,7 @@ export function useOfferStats(offer: OfferDescription): (Stat | null)[] {
 }
 
 /** An offer in the list of covers on sale. */
-export function CoverCard({ offer }: { offer: OfferDescription }) {
+export function CoverCard({ offer }: { offer: OfferSummary }) {
   const words = usePoolsWords()
   const { say, locale } = words
   const stats = useOfferStats(offer)
@@ -61,6 +63,7 @@ export function CoverCard({ offer }: { offer: OfferDescription }) {
   return (
     <Card
       className="offer-card"
+      eyebrow={<Seller pool={pool} />}
       href={`#/cover/${offer.coverId}`}
       title={<bdi>{coverTitle(words, offer)}</bdi>}
       side={<CoverBadge offer={offer} />}
@@ -68,16 +71,14 @@ export function CoverCard({ offer }: { offer: OfferDescription }) {
       <p>{formats.period(locale, offer.windowStartsAt, offer.windowEndsAt)}</p>
       <p className="source">
         {basket
-          ? say('basket.title')
+          ? say('offer.basket')
           : untrusted &&
             `${indexName(words, untrusted.feed)}. ${triggerText(words, untrusted.feed, triggerOf(offer.formula))}`}
       </p>
       <Stats items={stats} />
       <p className="source">
-        {say('document.seller')}: <Seller pool={pool} /> ·{' '}
-        {say(isUpcoming ? 'cover.from' : 'cover.until', {
-          day: formats.moment(locale, isUpcoming ? pool.startsAt : offer.saleEndsAt),
-        })}
+        {say(isUpcoming ? 'stat.from' : 'stat.until')}:{' '}
+        {formats.moment(locale, isUpcoming ? pool.startsAt : offer.saleEndsAt)}
       </p>
     </Card>
   )

@@ -2,6 +2,7 @@ import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools
 import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
 import { findRefusal } from '@nexus/cover/sale/findings'
 import { findPayout } from '@nexus/payout/reconstruct/find-payout'
+import { useRef } from 'react'
 import type { Address, Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { CoverWording } from '../clauses/cover-wording.tsx'
@@ -17,8 +18,9 @@ import { type Stat, Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
 import { Buy } from './buy.tsx'
 import { Cancel } from './cancel.tsx'
-import { CoverBadge, Seller, useOfferStats } from './cover-card.tsx'
+import { CoverBadge, useOfferStats } from './cover-card.tsx'
 import { DocumentProblem, OfferDocument } from './document.tsx'
+import { Essentials, Exclusions } from './essentials.tsx'
 import { Findings, useFindings } from './findings.tsx'
 import { History } from './history.tsx'
 import { Mine } from './mine.tsx'
@@ -26,7 +28,8 @@ import { Parts, toPart } from './parts.tsx'
 import { Payouts } from './payout-table.tsx'
 import { PremiumShares } from './premium-shares.tsx'
 import { cachedFeeds, keepingTerms } from './read.ts'
-import { offersPlace, offersTitle } from './titles.ts'
+import { Standing } from './standing.tsx'
+import { nameOffer } from './titles.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
 
@@ -78,17 +81,21 @@ export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
 function CoverView({ cover, query, changed }: { cover: CoverDescription; query: string; changed: () => void }) {
   const words = usePoolsWords()
   const { say, locale } = words
-  const stats = useOfferStats(cover)
+  const form = useRef<HTMLDivElement>(null)
+  const [price, past] = useOfferStats(cover)
   const given = new URLSearchParams(query)
   const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
   const { coverId, pool, suspension } = cover
-  const { data: findings = [] } = useFindings(cover)
-  const refusal = findRefusal(findings)
+  const { data: findings } = useFindings(cover)
+  const refusal = findRefusal(findings ?? [])
   const sale = refusal ? 'suspended' : cover.sale
   const checked: CoverDescription = { ...cover, sale }
-  const title = offersTitle(words, [cover])
-  const place = offersPlace([cover])
+  const { name: title, place } = nameOffer(words, cover)
   const isClosed = sale === 'closed'
+  function goToForm(): void {
+    form.current?.scrollIntoView()
+    form.current?.querySelector('input')?.focus({ preventScroll: true })
+  }
   const mine = (
     <Card title={say('mine.title')}>
       <Mine pool={pool} coverId={coverId} changed={changed}>
@@ -98,10 +105,11 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
   )
   return (
     <Page
-      className="pool-page"
+      className="pool-page cover-page"
+      banner={<Standing pool={pool} />}
       eyebrow={
         <>
-          <a href="#/offers">{say('offers.all')}</a> <CoverBadge offer={checked} />
+          <a href="#/offers">{say('offers.all')}</a> <CoverBadge offer={checked} isChecked={findings !== undefined} />
         </>
       }
       title={<bdi>{title}</bdi>}
@@ -109,7 +117,8 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
         <>
           {place && (
             <>
-              <bdi>{place}</bdi> ·{' '}
+              <bdi>{place}</bdi>
+              <br />
             </>
           )}
           {formats.period(locale, cover.windowStartsAt, cover.windowEndsAt)}
@@ -117,45 +126,41 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
           {!refusal && nextText(words, cover)}
         </>
       }
-      actions={
-        <>
-          {cover.payoutWad !== null && <PayoutLink coverId={coverId} />}
-          <Share title={title} />
-        </>
-      }
+      actions={cover.payoutWad !== null && <PayoutLink coverId={coverId} />}
     >
       <Disputes cover={cover} />
-      <Stats
-        items={[
-          resultStat(words, cover),
-          ...stats,
-          { label: say('document.seller'), value: <Seller pool={pool} /> },
-          !isClosed && !refusal && { label: say('stat.until'), value: formats.moment(locale, cover.saleEndsAt) },
-        ]}
-      />
+      {isClosed && <Stats items={[resultStat(words, cover), price, past]} />}
       {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}
       <UnknownToken pool={pool} />
       {suspension && <p role="note">{say(`sale.${suspension}`)}</p>}
       {!suspension && refusal && <Findings findings={[refusal]} />}
-      <DocumentProblem offer={cover} />
+      {cover.documentStatus !== 'none' && <DocumentProblem offer={cover} />}
+      {!isClosed && <Essentials offer={cover} buy={sale === 'on-sale' ? goToForm : null} />}
       <Split
+        isAsideFirst
         aside={
           <>
+            {isClosed && mine}
+            <Exclusions offer={cover} />
             {(sale === 'on-sale' || sale === 'sold-out') && (
-              <Card>
+              <div className="card" ref={form}>
                 <Buy cover={cover} proposed={proposed} changed={changed} />
-                <Findings findings={findings} />
-              </Card>
+                <Findings findings={findings ?? []} />
+              </div>
             )}
-            {isClosed ? <History offer={cover} /> : mine}
-            <About cover={checked} />
+            {!isClosed && mine}
           </>
         }
       >
-        {isClosed && mine}
+        {!isClosed && (
+          <Stats
+            items={[past, !refusal && { label: say('stat.until'), value: formats.moment(locale, cover.saleEndsAt) }]}
+          />
+        )}
         <Parts cover={cover} />
         <Payouts offer={cover} />
-        {!isClosed && <History offer={cover} />}
+        <History offer={cover} />
+        <About cover={checked} />
       </Split>
       <CoverWording offer={cover} />
     </Page>
@@ -200,11 +205,13 @@ function About({ cover }: { cover: CoverDescription }) {
       <Facts rows={[[say('measured.where'), <bdi key="sources">{[...sources].join(', ')}</bdi>]]} />
       <PremiumShares pool={pool} />
       <OfferDocument offer={cover} />
+      {cover.documentStatus === 'none' && <DocumentProblem offer={cover} />}
       <p className="links">
         <a href={`#/pool/${pool.poolId}`}>{say('cover.pool')}</a>
         {cover.sale === 'on-sale' && <a href={`#/studio/members/${coverId}`}>{say('cover.members')}</a>}
         <a href={`#/complaint/new?cover=${BigInt(coverId)}`}>{say('complaint.wrong')}</a>
       </p>
+      <Share />
     </Card>
   )
 }
@@ -225,7 +232,7 @@ function Held({ cover, holding, account, changed }: HeldProps) {
       {holding.units > 0n && (
         <p>
           {say('mine.insured', {
-            amount: local?.text(holding.units) ?? formats.amount(locale, holding.units, cover.pool.asset),
+            amount: local?.text(holding.units) ?? formats.about(locale, holding.units, cover.pool.asset),
           })}
         </p>
       )}

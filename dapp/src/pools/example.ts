@@ -1,4 +1,4 @@
-import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import type { OfferSummary } from '@nexus/lib/directory/types'
 import { useLocalMoney } from '../shop/local-money.ts'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
@@ -6,7 +6,7 @@ import { useWords } from '../words/words.tsx'
 const EXAMPLE_TOKENS = 100n
 
 /** A sum insured for examples, and amounts in the local currency if the site has one. */
-export function useExample({ pool: { asset }, coverId }: OfferDescription) {
+export function useExample({ pool: { asset }, coverId }: OfferSummary) {
   const { locale } = useWords()
   const local = useLocalMoney(asset, coverId)
   return {

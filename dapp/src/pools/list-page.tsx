@@ -1,10 +1,10 @@
 import { useSuite } from '../chain/suite.tsx'
 import { FacilityList } from '../facilities/list.tsx'
-import { Empty, Grid, Page } from '../ui/layout.tsx'
-import { useLive } from '../ui/live.tsx'
+import { SearchField } from '../lists/listing.tsx'
+import { useSearch } from '../lists/use-listing.ts'
+import { Page } from '../ui/layout.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
-import { PoolCard } from './pool-card.tsx'
-import { listPools } from './read.ts'
+import { PoolTable } from './pool-table.tsx'
 import { usePoolsWords } from './words.ts'
 
 /** Pools that people can put money into, then the others. */
@@ -12,18 +12,13 @@ export function PoolsPage() {
   const { say } = usePoolsWords()
   const money = useMoneyWords()
   const suite = useSuite()
-  const { data, pending } = useLive('pools', listPools)
+  const [search, setSearch] = useSearch()
   const earlier = Object.entries(suite.manifest.pools)
-  const funding = data?.filter(({ state }) => state === 'funding') ?? []
-  const others = data?.filter(({ state }) => state !== 'funding') ?? []
   return (
     <Page title={say('pools.title')} lead={say('pools.intro')}>
-      {data ? funding.length === 0 && <Empty>{say('pools.none')}</Empty> : pending}
-      <Grid>
-        {[...funding, ...others].map(pool => (
-          <PoolCard key={pool.poolId} pool={pool} />
-        ))}
-      </Grid>
+      <SearchField search={search} changed={setSearch} />
+      <PoolTable search={search} isFunding />
+      <PoolTable search={search} isFunding={false} />
       <FacilityList />
       {earlier.length > 0 && (
         <>

@@ -33,7 +33,6 @@ export function Payouts({ offer }: { offer: OfferDescription }) {
       ) : (
         <PayoutTable offer={offer} part={parts[0]} />
       )}
-      <p className="source">{say('pays.basis-risk')}</p>
     </Card>
   )
 }

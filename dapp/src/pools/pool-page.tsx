@@ -14,17 +14,17 @@ import { Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { BeyondBonds } from './beyond-bonds.tsx'
-import { CoverBadge, Seller } from './cover-card.tsx'
+import { CoverBadge } from './cover-card.tsx'
 import { PoolDates } from './dates.tsx'
 import { Deposit } from './deposit.tsx'
-import { Endorsers } from './endorsers.tsx'
 import { Mine } from './mine.tsx'
 import { FIRST_OFFERS, readPoolOutlook } from './outlook.ts'
 import { ppmToWad } from './percent.ts'
-import { PoolBadge } from './pool-card.tsx'
+import { PoolBadge } from './pool-badge.tsx'
 import { PremiumShares } from './premium-shares.tsx'
 import { Returns } from './returns.tsx'
-import { coverTitle, offersPlace, offersTitle } from './titles.ts'
+import { Standing } from './standing.tsx'
+import { coverTitle, namePool } from './titles.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
 import '../pictures/pictures.css'
@@ -41,9 +41,10 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   const { pool } = first.data
   const { offers, whole } = all.data ?? first.data
   const changed = first.again
-  const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
+  const amount = (assets: bigint) => formats.about(locale, assets, pool.asset)
   const isFunding = pool.state === 'funding'
   const { junior } = capitalIdsOf(pool.poolId)
+  const { name, place } = namePool(words, offers)
   const mine = (
     <Card title={money.say('pool.mine')}>
       <Mine pool={pool} changed={changed}>
@@ -54,13 +55,14 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   return (
     <Page
       className="pool-page"
+      banner={<Standing pool={pool} />}
       eyebrow={
         <>
           <a href="#/pools">{say('pools.all')}</a> <PoolBadge pool={pool} />
         </>
       }
-      title={<bdi>{offersTitle(words, offers)}</bdi>}
-      lead={<bdi>{offersPlace(offers)}</bdi>}
+      title={<bdi>{name || say('pool.unnamed')}</bdi>}
+      lead={<bdi>{place}</bdi>}
       actions={
         <>
           <a className="button" href={`#/studio/pool/${id}`}>
@@ -73,12 +75,12 @@ export function OfferPoolPage({ id }: { id: Hex }) {
       <Stats
         items={[
           { label: say('stat.capital'), value: amount(pool.capitalAssets) },
-          { label: say('document.seller'), value: <Seller pool={pool} /> },
+
           isFunding && { label: say('stat.deposits'), value: formats.moment(locale, pool.startsAt) },
           whole?.maturity && { label: say('stat.back'), value: formats.day(locale, whole.maturity.earliestAt) },
         ]}
       />
-      <Endorsers poolId={pool.poolId} />
+
       <UnknownToken pool={pool} />
       {!pool.seller && <p role="note">{say('pool.no-seller')}</p>}
       {pool.paysDuringDispute && <p role="note">{say('pool.disputes')}</p>}
@@ -161,8 +163,8 @@ function Capital({ pool }: { pool: PoolDescription }) {
       <Facts
         isAmounts
         rows={[
-          [say('returns.junior'), formats.amount(locale, juniorAssets, asset)],
-          seniorAssets > 0n && [say('returns.senior'), formats.amount(locale, seniorAssets, asset)],
+          [say('returns.junior'), formats.about(locale, juniorAssets, asset)],
+          seniorAssets > 0n && [say('returns.senior'), formats.about(locale, seniorAssets, asset)],
         ]}
       />
       <PremiumShares pool={pool} />

@@ -13,7 +13,7 @@ export function SellerBond({ coverId }: { coverId: Hex }) {
   const day = formats.day(locale, data.staysUntil)
   return (
     <p>
-      {say('buy.bond', { bond: formats.amount(locale, data.bondAssets, data.asset) })}{' '}
+      {say('buy.bond', { bond: formats.about(locale, data.bondAssets, data.asset) })}{' '}
       {say(data.status === 'committed' ? 'buy.bond-stays' : 'buy.bond-ends', { day })}
     </p>
   )

@@ -1,48 +1,45 @@
-/** Names of covers and pools. They are the seller's words, so pages show the seller and the index beside them. */
-import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
-import { printable } from '@nexus/kit/printable'
+/** Names of covers and pools. They are the seller's words, so pages show `Seller` or `Standing` above them. */
+import type { FeedSpec } from '@nexus/kit/feed'
 import { indexTitle } from '../index/phrases.ts'
-import type { usePoolsWords } from './words.ts'
+import type { Words } from '../words/words.tsx'
+import { plainWords } from './plain-words.ts'
 
-type Words = ReturnType<typeof usePoolsWords>
+export interface NamedOffer {
+  basket: object | null
+  untrusted: { feed: FeedSpec } | null
+  untrustedDocument: { name: string; place: { name: string } } | null
+}
 
 const MAX_NAMES = 3
 const MAX_TITLE = 60
 
-/** What the chain says is insured. */
-const insuredText = (words: Words, offer: OfferDescription): string =>
-  offer.basket ? words.say('basket.title') : indexTitle(words, offer.untrusted?.feed ?? null)
-
-/** For votes: what the chain says comes first, and the seller's words follow in quotes. */
-export function coverName(words: Words, offer: OfferDescription): string {
-  const { untrustedDocument: said } = offer
-  const insured = insuredText(words, offer)
-  return said ? `${insured}: “${printable(said.name)}, ${printable(said.place.name)}”` : insured
+/** Every page names an offer by this. `insured` is what the chain says, and stands in for a missing name. `place` can be empty. */
+export function nameOffer(words: Words, { basket, untrusted, untrustedDocument: said }: NamedOffer) {
+  const insured = basket ? words.say('offer.basket') : indexTitle(words, untrusted?.feed ?? null)
+  return { insured, name: plainWords(said?.name ?? '') || insured, place: plainWords(said?.place.name ?? '') }
 }
-
-function listed(names: readonly string[]): string {
-  const distinct = [...new Set(names)]
-  return `${distinct
-    .slice(0, MAX_NAMES)
-    .map(name => printable(name))
-    .join(' · ')}${distinct.length > MAX_NAMES ? ' …' : ''}`
-}
-
-/** A pool has no name of its own: it goes by its offers. */
-export function offersTitle(words: Words, offers: readonly OfferDescription[]): string {
-  const [first] = offers
-  if (!first) return words.say('pool.unnamed')
-  const names = new Set(offers.map(offer => offer.untrustedDocument?.name ?? insuredText(words, offer)))
-  const title = listed([...names])
-  return names.size > 1 && title.length > MAX_TITLE
-    ? words.say('pool.of-covers', { count: first.pool.coverIds.length })
-    : title
-}
-
-/** Empty if no offer names its place. */
-export const offersPlace = (offers: readonly OfferDescription[]): string =>
-  listed(offers.flatMap(offer => offer.untrustedDocument?.place.name ?? []))
 
 /** With its place, for lists. */
-export const coverTitle = (words: Words, offer: OfferDescription): string =>
-  [...new Set([offersTitle(words, [offer]), offersPlace([offer])])].filter(Boolean).join(', ')
+export function coverTitle(words: Words, offer: NamedOffer): string {
+  const { name, place } = nameOffer(words, offer)
+  return place && place !== name ? `${name}, ${place}` : name
+}
+
+/** For votes: what the chain says comes first, and the seller's words follow in quotes. */
+export function coverName(words: Words, offer: NamedOffer): string {
+  const { insured } = nameOffer(words, offer)
+  return offer.untrustedDocument ? `${insured}: “${coverTitle(words, offer)}”` : insured
+}
+
+const listed = (names: ReadonlySet<string>): string =>
+  `${[...names].slice(0, MAX_NAMES).join(' · ')}${names.size > MAX_NAMES ? ' …' : ''}`
+
+/** A pool has no name of its own: it goes by its offers. Of many long names, the first stands for all. */
+export function namePool(words: Words, offers: readonly NamedOffer[]): { name: string; place: string } {
+  const named = offers.map(offer => nameOffer(words, offer))
+  const names = new Set(named.map(({ name }) => name))
+  return {
+    name: names.size > 1 && listed(names).length > MAX_TITLE ? `${named[0]?.name} …` : listed(names),
+    place: listed(new Set(named.flatMap(({ place }) => place || []))),
+  }
+}

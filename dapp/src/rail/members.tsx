@@ -24,7 +24,7 @@ const MAX_OPEN = 10
 /** Who decides, with how many votes, and who votes for whom. */
 export function Members({ rail, changed }: MembersProps) {
   const { say, locale } = useRailWords()
-  const [account, setAccount] = useOwnAccount()
+  const account = useOwnAccount()
   const { members } = rail
   const mine = account && members.find(member => isAddressEqual(member.account, account))
   return (
@@ -39,7 +39,7 @@ export function Members({ rail, changed }: MembersProps) {
           ))}
         </ul>
       </details>
-      {!account && <ChooseAccount chosen={setAccount} />}
+      {!account && <ChooseAccount />}
       {account && !mine && <p>{say('rail.no-member')}</p>}
       {mine && (
         <>

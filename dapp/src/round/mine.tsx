@@ -15,15 +15,14 @@ import { useRoundWords } from './words.ts'
 interface MineProps {
   state: RoundState
   account: Address | null
-  chosen: (account: Address | null) => void
   changed: () => void
 }
 
 /** The gifts of an account, and how to take them back. */
-export function Mine({ state, account, chosen, changed }: MineProps) {
+export function Mine({ state, account, changed }: MineProps) {
   const { say } = useRoundWords()
   const suite = useSuite()
-  if (!account) return <ChooseAccount chosen={chosen} />
+  if (!account) return <ChooseAccount />
   const { given, projects, address } = state.round
   const giftTo = (projectId: number) =>
     given.find(gift => gift.projectId === projectId && isAddressEqual(gift.contributor, account))

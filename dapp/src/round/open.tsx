@@ -46,7 +46,7 @@ export function OpenRoundPage() {
     <>
       <h1>{say('new.title')}</h1>
       <p>{say('new.text')}</p>
-      <Sending name="round.new" plan={plan} result={logs => <Opened logs={logs} />}>
+      <Sending name="round.new" hasDraft plan={plan} result={logs => <Opened logs={logs} />}>
         <RoundFields />
         <Field label={say('new.office')} name="office" isCode />
         <p>{say('new.wallet')}</p>

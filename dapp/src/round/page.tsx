@@ -39,7 +39,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
   const { terms, projects, poolAssets, phase } = round
   const [token, setToken] = useState(0)
   const [typed, setTyped] = useState<Typed>({})
-  const [account, setAccount] = useOwnAccount()
+  const account = useOwnAccount()
   const gifts = useMemo(() => giftsIn(typed, state, token), [typed, state, token])
   const counted = useDeferredValue(gifts) // a large round takes longer to compute than a key press
   const estimates = useMemo(() => {
@@ -83,7 +83,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
               <Card title={say('give.title')}>
                 <Give state={state} token={token} gifts={gifts} changed={changed} done={() => setTyped({})} />
                 <h2>{say('mine.title')}</h2>
-                <Mine state={state} account={account} chosen={setAccount} changed={changed} />
+                <Mine state={state} account={account} changed={changed} />
               </Card>
             )}
             <Card title={say('rules.title')}>

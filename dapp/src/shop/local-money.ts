@@ -33,6 +33,6 @@ export function useLocalMoney(asset: Asset, coverId?: Hex): LocalMoney | null {
     return unscaleDecimal((exact * 10n ** BigInt(decimals) + one / 2n) / one, decimals)
   }
   const text = (assets: bigint) =>
-    `≈\u00a0${formats.money(locale, decimal(assets), currency)} (${formats.amount(locale, assets, asset)})`
+    `≈\u00a0${formats.money(locale, decimal(assets), currency)} (${formats.about(locale, assets, asset)})`
   return { currency, rate, decimal, text }
 }

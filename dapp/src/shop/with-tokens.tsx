@@ -48,7 +48,8 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
   const { asset, manager, isManagerSeller } = pool
   const { address, abi } = coverPoolsOf(suite.manifest)
   const local = useLocalMoney(asset, coverId)
-  const amount = (assets: bigint) => local?.text(assets) ?? formats.amount(locale, assets, asset)
+  const amount = (assets: bigint) => local?.text(assets) ?? formats.about(locale, assets, asset)
+  const exact = (assets: bigint) => formats.amount(locale, assets, asset)
   const insured = assetsIn(text, asset)
   const premium = insured === null ? null : premiumOf(insured, BigInt(premiumPpm))
   const price = premium === null ? null : premium - subsidyOf(premium, subsidy?.bps ?? 0)
@@ -64,7 +65,7 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
     const { preparePurchase } = await import('@nexus/lib/purchase')
     const purchase = { coverId, sumInsuredAssets: insured, holder: other ?? account }
     const notManager = () => say('buy.manager', { manager })
-    const soldOut = () => say('buy.left', { left: amount(capacityAssets) })
+    const soldOut = () => say('buy.left', { left: exact(capacityAssets) })
     return prepare(() => preparePurchase(suite.base, { manifest: suite.manifest, account, ...purchase }), {
       Pools_NotManager: notManager,
       Pools_SoldOut: soldOut,
@@ -77,8 +78,8 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
       'bad-address': () => say('buy.no-account'),
       'insufficient-balance': ({ balanceAssets, neededAssets }) =>
         money.say('buy.too-little', {
-          balance: amount(detailAssets(balanceAssets)),
-          price: amount(detailAssets(neededAssets)),
+          balance: exact(detailAssets(balanceAssets)),
+          price: exact(detailAssets(neededAssets)),
         }),
       'plans-exceed-bonds': ({ openAssets, bondAssets }) =>
         say('plan.bonds', {

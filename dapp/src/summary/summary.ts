@@ -66,5 +66,5 @@ export function headlineOf(say: Say<(typeof headlineKeys)[number]>, locale: stri
   const { state = summary.isOwed ? 'owed' : 'sent' } = summary
   if (state === 'waiting') return [say('cover.no-result'), say('payout.nothing-why', { day })]
   if (assets === 0n) return [say('payout.nothing'), say('payout.nothing-why', { day })]
-  return [formats.amount(locale, assets, summary), say(`payout.${state}`, { day })]
+  return [formats.about(locale, assets, summary), say(`payout.${state}`, { day })]
 }

@@ -4,6 +4,8 @@ interface PageProps {
   title: ReactNode
   /** Above the title: the kind of page, a link back or a badge. */
   eyebrow?: ReactNode
+  /** Above the whole head. */
+  banner?: ReactNode
   /** One sentence below the title. */
   lead?: ReactNode
   actions?: ReactNode
@@ -12,8 +14,9 @@ interface PageProps {
 }
 
 /** A page that uses the full width. Without it, content is one narrow sheet, which suits a form. */
-export const Page = ({ title, eyebrow, lead, actions, className = '', children }: PageProps) => (
+export const Page = ({ title, banner, eyebrow, lead, actions, className = '', children }: PageProps) => (
   <article className={`page ${className}`}>
+    {banner}
     <div className="page-head">
       <div>
         {eyebrow && <p className="eyebrow">{eyebrow}</p>}
@@ -48,6 +51,8 @@ export const Grid = ({ columns = 3, children }: { columns?: 2 | 3 | 4; children:
 
 interface CardProps {
   title?: ReactNode
+  /** Above the title. */
+  eyebrow?: ReactNode
   /** Beside the title: a badge or a link. */
   side?: ReactNode
   /** Makes the whole card a link, named by its title. */
@@ -58,10 +63,11 @@ interface CardProps {
   children?: ReactNode
 }
 
-export function Card({ title, side, href, level = 2, className = '', children }: CardProps) {
+export function Card({ title, eyebrow, side, href, level = 2, className = '', children }: CardProps) {
   const Heading = `h${level}` as const
   return (
     <section className={`card ${href ? 'card-link' : ''} ${className}`}>
+      {eyebrow && <p className="eyebrow">{eyebrow}</p>}
       {title && (
         <div className="card-head">
           <Heading>{href ? <a href={href}>{title}</a> : title}</Heading>

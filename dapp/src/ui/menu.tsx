@@ -14,6 +14,7 @@ interface Section {
 }
 
 const SECTIONS: readonly Section[] = [
+  { title: 'nav.mine', icon: 'person', routes: ['mine', 'me'], links: [{ href: '#/mine', label: 'nav.mine' }] },
   {
     title: 'nav.insurance',
     icon: 'umbrella',
@@ -58,9 +59,10 @@ const SECTIONS: readonly Section[] = [
   {
     title: 'nav.audit',
     icon: 'shield',
-    routes: ['supervision', 'operators', 'evidence', 'credential'],
+    routes: ['supervision', 'payouts', 'operators', 'evidence', 'credential'],
     links: [
       { href: '#/supervision', label: 'nav.supervision' },
+      { href: '#/payouts', label: 'nav.payouts' },
       { href: '#/operators', label: 'nav.operators' },
       { href: '#/credential', label: 'nav.credential' },
     ],

@@ -1,16 +1,28 @@
 import type { ReactNode } from 'react'
 import { textKey } from './text-key.ts'
 
-export interface Column<Row> {
+export interface Column<Row, Order = never> {
   title: string
   cell(row: Row): ReactNode
   isNumeric?: boolean
+  /** Makes its title a button that sorts. */
+  orderBy?: Order
 }
 
-interface TableProps<Row> {
+/** The table only shows the order. Its caller sorts, since the rows may be one page of many. */
+export interface Sorting<Order> {
+  orderBy: Order
+  isAscending: boolean
+  sort(orderBy: Order): void
+}
+
+interface TableProps<Row, Order> {
   /** Names the table for screen readers. */
   label: string
-  columns: readonly Column<Row>[]
+  columns: readonly Column<Row, NoInfer<Order>>[]
+  sorting?: Sorting<Order>
+  /** On a phone. Default: with more than three columns. */
+  isStacked?: boolean
   rows: readonly Row[]
   rowKey(row: Row): string | number
 }
@@ -20,14 +32,34 @@ const MAX_PHONE_COLUMNS = 3
 const Value = ({ children }: { children: ReactNode }) => <div key={textKey(children)}>{children}</div>
 
 /** The first column names its row. On a phone, each row of a wide table becomes a block of labelled values. */
-export function Table<Row>({ label, columns, rows, rowKey }: TableProps<Row>) {
+export function Table<Row, Order = never>({
+  label,
+  columns,
+  rows,
+  rowKey,
+  sorting,
+  isStacked,
+}: TableProps<Row, Order>) {
+  const layout = isStacked || columns.length > MAX_PHONE_COLUMNS ? 'table stacked' : 'table'
+  const [direction, arrow] = sorting?.isAscending ? (['ascending', '↑'] as const) : (['descending', '↓'] as const)
   return (
-    <table className={columns.length > MAX_PHONE_COLUMNS ? 'table stacked' : 'table'} aria-label={label}>
+    <table className={sorting ? `${layout} sortable` : layout} aria-label={label}>
       <thead>
         <tr>
-          {columns.map(({ title, isNumeric }) => (
-            <th key={title} scope="col" className={isNumeric ? 'numeric' : ''}>
-              {title}
+          {columns.map(({ title, isNumeric, orderBy }) => (
+            <th
+              key={title}
+              scope="col"
+              className={isNumeric ? 'numeric' : ''}
+              aria-sort={sorting && sorting.orderBy === orderBy ? direction : undefined}
+            >
+              {sorting && orderBy ? (
+                <button type="button" onClick={() => sorting.sort(orderBy)}>
+                  {title}&nbsp;<span aria-hidden="true">{sorting.orderBy === orderBy ? arrow : '⇅'}</span>
+                </button>
+              ) : (
+                title
+              )}
             </th>
           ))}
         </tr>

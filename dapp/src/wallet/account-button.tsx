@@ -17,7 +17,7 @@ export const AccountButton = ({ label }: { label: string }) => (
 function Button({ label }: { label: string }) {
   const suite = useSuite()
   const { signedInWith, connection } = useWalletState()
-  const [account] = useOwnAccount()
+  const account = useOwnAccount()
   const [isOpen, setOpen] = useState(false)
   const hasWallet = signedInWith !== null && signedInWith !== PASSKEY
   useEffect(() => {

@@ -17,7 +17,7 @@ export function AccountMenu({ closed }: { closed(): void }) {
   const wallets = useAllWallets()
   const state = useWalletState()
   const connection = state.signedInWith === PASSKEY ? null : state.connection
-  const [account] = useOwnAccount()
+  const account = useOwnAccount()
   const [problem, setProblem] = useState('')
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
@@ -63,7 +63,7 @@ export function AccountMenu({ closed }: { closed(): void }) {
             </div>
           )}
           <p className="actions">
-            <a href={`#/account/${account}`}>{say('menu.covers')}</a>
+            <a href="#/mine">{say('nav.mine')}</a>
             {!connection && <a href="#/me">{say('menu.money')}</a>}
           </p>
           <div className="actions">

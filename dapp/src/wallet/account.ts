@@ -1,4 +1,4 @@
-import { useState, useSyncExternalStore } from 'react'
+import { useSyncExternalStore } from 'react'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useKept } from '../passkeys/kept.ts'
@@ -46,14 +46,10 @@ export function signInWith(id: string | null): void {
   setWalletState({ signedInWith: id })
 }
 
-/** The reader's account, once they have signed in or chosen it on this page. It follows the wallet's account. */
-export function useOwnAccount(): [Address | null, (chosen: Address | null) => void] {
+/** The account that the reader signed in with, on every page. It follows the wallet's account. */
+export function useOwnAccount(): Address | null {
   const { connection, signedInWith } = useWalletState()
   const passkeyAccount = useKept(useSuite())?.account ?? null
-  const [choice, setChoice] = useState<{ account: Address | null; signedInWith: string | null }>()
-  const choose = (account: Address | null) => setChoice({ account, signedInWith })
-  const chosen = choice?.signedInWith === signedInWith ? choice.account : null // signing in or out overrides it
-  if (!chosen && !signedInWith) return [null, choose]
-  const isPasskey = chosen ? chosen === passkeyAccount : signedInWith === PASSKEY
-  return [isPasskey ? passkeyAccount : (connection?.account ?? null), choose]
+  if (!signedInWith) return null
+  return signedInWith === PASSKEY ? passkeyAccount : (connection?.account ?? null)
 }

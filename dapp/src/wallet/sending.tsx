@@ -1,6 +1,7 @@
 import { lazy, type ReactNode, Suspense, useEffect, useRef } from 'react'
 import type { Log } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { discardDraft, useDraft } from '../ui/draft.ts'
 import { Form, typedIn } from '../ui/form.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { PASSKEY, useOwnAccount, useWalletState } from './account.ts'
@@ -29,6 +30,8 @@ export interface SendingProps extends SendingOptions {
   label?: string
   /** Shown only while no wallet is asked and nothing is sent, such as the way back to a form. */
   idle?: ReactNode
+  /** Keeps the fields across a reload. A form with a longer text always does. */
+  hasDraft?: boolean
   /** The fields. No wallet is asked before they are right. */
   children?: ReactNode
 }
@@ -54,6 +57,12 @@ export function Sending(props: SendingProps) {
   const status = useRef<HTMLDivElement>(null)
   const chosen = (wallet: Wallet) => start(wallet, () => typedIn(form.current))
 
+  const fields = useRef<HTMLDivElement>(null)
+  useDraft(fields, props.name, props.hasDraft ? '*' : 'textarea[dir=auto]')
+  useEffect(() => {
+    if (stage.kind === 'done') discardDraft(props.name)
+  }, [stage.kind, props.name])
+
   // The form and its button are gone then. People who went on to something else keep their place.
   useEffect(() => {
     if (asked && stage.kind === 'done' && !document.activeElement?.matches('a, button, input, textarea, select'))
@@ -61,7 +70,7 @@ export function Sending(props: SendingProps) {
   }, [asked, stage.kind])
 
   // On a shared phone, the next person to sign in must not take the last one's tick for their own.
-  const [own] = useOwnAccount()
+  const own = useOwnAccount()
   const isForeign = stage.kind === 'done' && own && stage.account && own !== stage.account
   useEffect(() => {
     if (isForeign && (!asked || asked.info.uuid === state.signedInWith)) reset()
@@ -73,7 +82,7 @@ export function Sending(props: SendingProps) {
   const outcome = stage.kind === 'done' && (typeof result === 'function' ? result(stage.logs) : result)
   return (
     <div className="sending">
-      <div hidden={stage.kind === 'done' || (isPending && !asked)} translate="no">
+      <div ref={fields} hidden={stage.kind === 'done' || (isPending && !asked)} translate="no">
         {children && (
           <Form form={form}>
             <fieldset className="lock" disabled={stage.kind !== 'ready'}>

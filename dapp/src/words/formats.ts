@@ -23,10 +23,15 @@ export const money = (locale: string, decimal: string, currency: string): string
   return `${new Intl.NumberFormat(locale, { minimumFractionDigits }).format(whole as Intl.StringNumericLiteral)}\u00a0${currency}`
 }
 
-/** An amount that is only an estimate: two decimals say enough. */
-export const about = (locale: string, assets: bigint, { symbol, decimals }: Unit): string => {
-  const decimal = unscaleDecimal(assets, decimals) as Intl.StringNumericLiteral
-  return `${new Intl.NumberFormat(locale, { maximumFractionDigits: 2 }).format(decimal)}\u00a0${symbol}`
+/**
+ * Money with its usual decimals: '2,504.32 nxUSD'. Less than 0.1 keeps two digits, so it never reads as 0.
+ * What a person signs, votes on or must not exceed is shown exactly, by `amount`.
+ */
+export const about = (locale: string, assets: bigint, unit: Unit): string => {
+  const size = assets < 0n ? -assets : assets
+  const step = 10n ** BigInt(Math.max(Math.min(unit.decimals, `${size}`.length) - 2, 0))
+  const rounded = ((size + step / 2n) / step) * step
+  return amount(locale, assets < 0n ? -rounded : rounded, unit)
 }
 
 /** An index value or a threshold, without zeros that say nothing. */
@@ -42,9 +47,12 @@ const date = (seconds: number) => new Date(seconds * 1000)
 export const day = (locale: string, seconds: number): string =>
   new Intl.DateTimeFormat(locale, { dateStyle: 'long' }).format(date(seconds))
 
-/** Use it for deadlines: people take a day alone to include its evening. */
-export const moment = (locale: string, seconds: number): string =>
-  new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(date(seconds))
+/** With the reader's time zone. Use it for deadlines: people take a day alone to include its evening. */
+export const moment = (locale: string, seconds: number): string => {
+  const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(date(seconds))
+  const parts = new Intl.DateTimeFormat(locale, { timeZoneName: 'short' }).formatToParts(date(seconds))
+  return `${time} ${parts.find(({ type }) => type === 'timeZoneName')?.value}`
+}
 
 const MINUTE = 60
 const HOUR = 3_600

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { refusalText } from '../../rail/propose/refusals.ts'
 import { useProposeWords } from '../../rail/propose/words.ts'
+import { useDraft } from '../../ui/draft.ts'
 import { Field, Form, type Typed } from '../../ui/form.tsx'
 import { Loading } from '../../ui/loading.tsx'
 import { messageOf } from '../../ui/message.ts'
@@ -38,6 +39,8 @@ export function DraftForm<Draft>({
   const [isReading, setReading] = useState(false)
   const [error, setError] = useState<unknown>(null)
   const top = useRef<HTMLDivElement>(null)
+  const fields = useRef<HTMLDivElement>(null)
+  useDraft(fields)
 
   async function preview(typed: Typed): Promise<void> {
     if (isReading) return
@@ -70,7 +73,7 @@ export function DraftForm<Draft>({
         <li aria-current={draft ? 'step' : undefined}>{say('builder.review')}</li>
       </ol>
       {draft && review(draft, () => setDraft(null))}
-      <div hidden={draft !== null}>
+      <div ref={fields} hidden={draft !== null}>
         <h1>{title}</h1>
         <p>{about}</p>
         {instead || (

@@ -9,6 +9,7 @@ import { useSuite } from '../../chain/suite.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'
 import { titleOf } from '../../rail/titles.ts'
 import { useRailWords } from '../../rail/words.ts'
+import { discardDraft } from '../../ui/draft.ts'
 import { Stats } from '../../ui/stats.tsx'
 import { printableLines } from '../../ui/untrusted.ts'
 import { Impossible, Sending } from '../../wallet/sending.tsx'
@@ -66,6 +67,7 @@ export function Review({ draft, edit }: { draft: DecisionDraft; edit: () => void
         only="wallets"
         plan={plan}
         result={result}
+        done={discardDraft}
         idle={
           <button type="button" onClick={edit}>
             {say('confirm.edit')}

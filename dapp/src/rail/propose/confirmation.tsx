@@ -6,6 +6,7 @@ import { isRevert } from '@nexus/lib/errors'
 import { type Address, type Log, parseEventLogs } from 'viem'
 import { useSuite } from '../../chain/suite.tsx'
 import { Changes, Exact } from '../../decision/changes.tsx'
+import { discardDraft } from '../../ui/draft.ts'
 import { printableLines } from '../../ui/untrusted.ts'
 import { Impossible, Sending } from '../../wallet/sending.tsx'
 import { titleOf } from '../titles.ts'
@@ -53,6 +54,7 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
         only="wallets"
         plan={plan}
         result={result}
+        done={discardDraft}
         idle={
           <button type="button" onClick={edit}>
             {say('confirm.edit')}

@@ -63,7 +63,7 @@ export async function readPublishedDocument(
 /** @param current what the cover insures now */
 export async function describeDocument(
   network: Readable,
-  pool: PoolDescription,
+  pool: Pick<PoolDescription, 'poolId' | 'manager' | 'documentHashes'>,
   offer: number,
   current: CoverParts,
 ): Promise<DocumentDescription> {

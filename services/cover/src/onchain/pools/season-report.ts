@@ -3,6 +3,7 @@
 import { type Readable, reading } from '../reading.ts'
 import { readCoverLedger } from './ledger.ts'
 import { coverPoolsOf } from './read.ts'
+import { isSeasonOver } from './realised-return.ts'
 import type { PoolWithOffers } from './returns.ts'
 import { coverStatuses } from './settle.ts'
 import { layersOf, WAD } from './shares.ts'
@@ -42,7 +43,7 @@ export async function readSeasonReport(
   )
   const worth = layersOf({ ...state, juniorPremiumPercent: BigInt(terms.juniorPremiumPercent) })
   const openCovers = sold.length - closed.length
-  const isOver = pool.state === 'ended' && openCovers === 0
+  const isOver = isSeasonOver(pool, offers)
   return {
     openCovers,
     premiumAssets,

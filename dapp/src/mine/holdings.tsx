@@ -1,0 +1,181 @@
+import { isCoverId, poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { realisedReturn } from '@nexus/cover/onchain/pools/realised-return'
+import type { HoldingRow } from '@nexus/lib/directory/types'
+import type { Address } from 'viem'
+import { directoryOf } from '../chain/directory.ts'
+import { Unreadable } from '../lists/listing.tsx'
+import { Collect } from '../pools/collect.tsx'
+import { CoverBadge } from '../pools/cover-card.tsx'
+import { PoolBadge } from '../pools/pool-badge.tsx'
+import { Seller } from '../pools/seller.tsx'
+import { coverTitle } from '../pools/titles.ts'
+import { UnknownToken } from '../pools/unknown-token.tsx'
+import { usePoolsWords } from '../pools/words.ts'
+import { useLocalMoney } from '../shop/local-money.ts'
+import { Card, Grid } from '../ui/layout.tsx'
+import { useLive } from '../ui/live.tsx'
+import { Stats } from '../ui/stats.tsx'
+import * as formats from '../words/formats.ts'
+import { useMineWords } from './words.ts'
+
+const limit = Number.POSITIVE_INFINITY
+
+/** Money that waits comes first. Anyone can give an account a cover in a false token, so those come last. */
+const rank = ({ pool, collectableAssets }: HoldingRow) => (pool.isAssetListed ? Number(collectableAssets === 0n) : 2)
+
+/** An account's covers, deposits and shares of premiums. */
+export function Holdings({ account }: { account: Address }) {
+  const { say } = useMineWords()
+  const { data, pending, again } = useLive(`holdings of ${account}`, suite =>
+    directoryOf(suite).holdings({ account, limit }),
+  )
+  if (!data) return pending
+  const rows = data.rows.toSorted((a, b) => rank(a) - rank(b))
+  const covers = rows.filter(({ kind }) => kind === 'cover')
+  const byPool = Map.groupBy(
+    rows.filter(({ kind }) => kind !== 'cover'),
+    ({ pool }) => pool.poolId,
+  )
+  return (
+    <>
+      {data.total === 0 && (
+        <Card title={say('own.start')}>
+          <p className="links">
+            <a href="#/offers">{say('home.buy-cover')}</a> <a href="#/pools">{say('home.deposit')}</a>
+          </p>
+        </Card>
+      )}
+      {covers.length > 0 && (
+        <>
+          <h2>{say('own.covers')}</h2>
+          <Grid columns={2}>
+            {covers.map(row => (
+              <HeldCover key={row.id} row={row} account={account} changed={again} />
+            ))}
+          </Grid>
+        </>
+      )}
+      {byPool.size > 0 && (
+        <>
+          <h2>{say('own.deposits')}</h2>
+          <Grid columns={2}>
+            {[...byPool].map(
+              ([poolId, held]) =>
+                held[0] && <HeldPool key={poolId} row={held[0]} held={held} account={account} changed={again} />,
+            )}
+          </Grid>
+        </>
+      )}
+      {data.unreadable.map(({ id }) =>
+        isCoverId(BigInt(id)) ? (
+          <Unreadable key={id} route="cover" id={id} />
+        ) : (
+          <Unreadable key={id} route="pool" id={poolIdOf(id)} />
+        ),
+      )}
+    </>
+  )
+}
+
+interface HeldProps {
+  row: HoldingRow
+  account: Address
+  changed(): void
+}
+
+function HeldCover({ row, account, changed }: HeldProps) {
+  const words = useMineWords()
+  const { say, locale } = words
+  const { id, pool, offer, payments, collectableAssets } = row
+  const local = useLocalMoney(pool.asset, id)
+  const money = (assets: bigint) => local?.text(assets) ?? formats.about(locale, assets, pool.asset)
+  const links = payments.map(({ tx, assets }) => (
+    <div key={tx}>
+      <a href={`#/payout/${tx}?for=${account}`}>{payments.length > 1 ? money(assets) : say('cover.see-payout')}</a>
+    </div>
+  ))
+  return (
+    <Card
+      level={3}
+      href={`#/cover/${id}`}
+      eyebrow={<Seller pool={pool} />}
+      title={<bdi>{offer ? coverTitle(words, offer) : formats.short(id)}</bdi>}
+      side={offer && <CoverBadge offer={offer} />}
+    >
+      {offer && <p>{formats.period(locale, offer.windowStartsAt, offer.windowEndsAt)}</p>}
+      <UnknownToken pool={pool} />
+      <Stats
+        items={[
+          { label: say('account.insured'), value: money(row.units) },
+          links.length > 0 && {
+            label: say('own.collected'),
+            value: money(row.collectedAssets),
+            hint: links,
+            tone: 'good',
+          },
+          collectableAssets > 0n && {
+            label: say('account.collectable'),
+            value: money(collectableAssets),
+            tone: 'warm',
+          },
+        ]}
+      />
+      <Collect pool={pool} coverId={id} account={account} holdings={[row]} changed={changed} />
+    </Card>
+  )
+}
+
+function HeldPool({ row: { pool, offer }, held, account, changed }: HeldProps & { held: readonly HoldingRow[] }) {
+  const { say, locale } = useMineWords()
+  const words = usePoolsWords()
+  const { poolId, state } = pool
+  const { data: offers, pending } = useLive(`offers of ${state} ${poolId}`, async suite =>
+    state === 'ended' ? (await directoryOf(suite).offers({ poolId, assets: 'any', limit })).rows : [],
+  )
+  const money = (assets: bigint) => formats.about(locale, assets, pool.asset)
+  function figures(row: HoldingRow) {
+    const isShare = row.kind === 'shares'
+    const result = offers && realisedReturn(pool, offers, row)
+    const label = say('own.return')
+    return (
+      <Stats
+        key={row.id}
+        items={[
+          isShare
+            ? { label: say('own.shares'), value: formats.percent(locale, row.units * 10n ** 14n) }
+            : { label: say(row.kind === 'senior' ? 'own.senior' : 'own.junior'), value: money(row.units) },
+          row.collectedAssets > 0n && { label: say('own.collected'), value: money(row.collectedAssets) },
+          row.collectableAssets > 0n && {
+            label: say('account.collectable'),
+            value: money(row.collectableAssets),
+            tone: 'warm',
+          },
+          !isShare &&
+            (result
+              ? {
+                  label,
+                  value: formats.percent(locale, result.returnWad),
+                  hint: money(result.gainAssets),
+                  tone: result.gainAssets < 0n ? 'bad' : 'good',
+                }
+              : { label, value: '–', hint: say('own.return-later') }),
+        ]}
+      />
+    )
+  }
+  return (
+    <Card
+      level={3}
+      href={`#/pool/${poolId}`}
+      eyebrow={<Seller pool={pool} />}
+      title={<bdi>{offer ? coverTitle(words, offer) : words.say('pool.unnamed')}</bdi>}
+      side={<PoolBadge pool={pool} />}
+    >
+      {pool.coverIds.length > 1 && <p>{words.say('pool.of-covers', { count: pool.coverIds.length })}</p>}
+      <UnknownToken pool={pool} />
+      {held.map(figures)}
+      {!offers && pending}
+      <Collect pool={pool} account={account} holdings={held} changed={changed} />
+    </Card>
+  )
+}

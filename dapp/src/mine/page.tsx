@@ -1,0 +1,65 @@
+import type { Address } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { Account } from '../ui/account.tsx'
+import { Card, Page } from '../ui/layout.tsx'
+import { PASSKEY, useOwnAccount, useWalletState } from '../wallet/account.ts'
+import { ChooseAccount } from '../wallet/choose-account.tsx'
+import { useMoneyWords } from '../words/money/texts.ts'
+import { Complaints } from './complaints.tsx'
+import { Holdings } from './holdings.tsx'
+import { EarlierHoldings, Facilities } from './other-holdings.tsx'
+import { Votes } from './votes.tsx'
+
+/** All that the reader holds, can collect, or has to answer. */
+export function MinePage() {
+  const { say } = useMoneyWords()
+  const account = useOwnAccount()
+  const hasPasskey = useWalletState().signedInWith === PASSKEY
+  if (!account)
+    return (
+      <Page title={say('nav.mine')} lead={say('menu.text')}>
+        <Card>
+          <ChooseAccount />
+        </Card>
+      </Page>
+    )
+  return (
+    <Page
+      title={say('nav.mine')}
+      lead={<Account address={account} />}
+      actions={
+        hasPasskey && (
+          <a className="button" href="#/me">
+            {say('menu.money')}
+          </a>
+        )
+      }
+    >
+      <Sections key={account} account={account} />
+    </Page>
+  )
+}
+
+/** The same for any account: all of it is public. */
+export function AccountPage({ address }: { address: Address }) {
+  const { say } = useMoneyWords()
+  return (
+    <Page title={say('account.title')} lead={<Account address={address} />}>
+      <Sections account={address} />
+    </Page>
+  )
+}
+
+/** Each reads by itself, so one that fails hides no other. */
+function Sections({ account }: { account: Address }) {
+  const { manifest } = useSuite()
+  return (
+    <>
+      <Votes account={account} />
+      <Holdings account={account} />
+      <Facilities account={account} />
+      {(manifest.policyBook || manifest.covers) && <EarlierHoldings account={account} />}
+      {manifest.grievance && <Complaints account={account} />}
+    </>
+  )
+}

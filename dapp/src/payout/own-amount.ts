@@ -1,0 +1,34 @@
+import { coverPoolsOf, poolHoldings } from '@nexus/cover/onchain/pools/read'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, isAddressEqual } from 'viem'
+import type { Suite } from '../chain/open.ts'
+import type { CoverPayout } from './transaction.ts'
+
+/** `sent` by this transaction, `ready` to collect now, or `received` from this cover by other transactions. */
+export interface OwnAmount {
+  kind: 'sent' | 'ready' | 'received'
+  assets: bigint
+}
+
+const total = (amounts: readonly { assets: bigint }[]) => amounts.reduce((sum, { assets }) => sum + assets, 0n)
+
+/** It never multiplies a balance by the rate: a cover that changed hands leaves its earlier payouts behind. Null: it gave her nothing. */
+export async function readOwnAmount(
+  suite: Suite,
+  { coverId, collected }: CoverPayout,
+  account: Address,
+): Promise<OwnAmount | null> {
+  const sent = total(collected.filter(payment => isAddressEqual(payment.account, account)))
+  if (sent > 0n) return { kind: 'sent', assets: sent }
+  const [holding] = await poolHoldings(suite, account, [coverId])
+  if (holding?.collectableAssets) return { kind: 'ready', assets: holding.collectableAssets }
+  if (!holding?.units) return null
+  const events = await readEvents(suite.client, {
+    ...coverPoolsOf(suite.manifest),
+    eventName: 'Collected',
+    args: { id: BigInt(coverId), account },
+    fromBlock: suite.chain.firstBlock,
+    strict: true,
+  })
+  return events.length > 0 ? { kind: 'received', assets: total(events.map(({ args }) => args)) } : null
+}

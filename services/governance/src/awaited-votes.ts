@@ -1,0 +1,36 @@
+/** Whose vote a decision or a proposal still waits for. */
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { type Address, isAddressEqual } from 'viem'
+import type { Network } from './contracts.ts'
+import type { DecisionView } from './decisions.ts'
+import type { SeatView } from './seats.ts'
+
+/** `ProposalState.Active` of OpenZeppelin's Governor. */
+const ACTIVE = 1
+
+/** The seats for which an account votes, as their owner or their signer. */
+export const seatsOf = (seats: readonly SeatView[], account: Address): SeatView[] =>
+  seats.filter(
+    ({ owner, key }) => isAddressEqual(owner, account) || ('address' in key && isAddressEqual(key.address, account)),
+  )
+
+export const awaitsSeat = (
+  { state, tally }: Pick<DecisionView, 'state' | 'tally'>,
+  { seatId, lapsed }: SeatView,
+): boolean => state === 'open' && !lapsed && !Object.values(tally).flat().includes(seatId)
+
+export async function awaitsMember(
+  { client }: Network,
+  governor: Address,
+  proposalId: bigint,
+  account: Address,
+): Promise<boolean> {
+  const contract = { address: governor, abi: railGovernorAbi } as const
+  const [state, hasVoted, startsAt] = await Promise.all([
+    client.readContract({ ...contract, functionName: 'state', args: [proposalId] }),
+    client.readContract({ ...contract, functionName: 'hasVoted', args: [proposalId, account] }),
+    client.readContract({ ...contract, functionName: 'proposalSnapshot', args: [proposalId] }),
+  ])
+  if (state !== ACTIVE || hasVoted) return false
+  return (await client.readContract({ ...contract, functionName: 'getVotes', args: [account, startsAt] })) > 0n
+}
