@@ -97,7 +97,7 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
   const [input, setInput] = useState<Input>({ file: null, sum: '', buysAgain: false })
   const [table, setTable] = useState<MembersTable>()
   const { run, status, error } = useTask()
-  const [payer] = useOwnAccount()
+  const payer = useOwnAccount()
   if (!offer) return pending
   const { pool } = offer
   function change(changes: Partial<Input>): void {
