@@ -1,7 +1,7 @@
 /**
  * Builds `dist/`, the content of the npm package; see prepare.mjs for when. Node runs no TypeScript below node_modules, so the sources that
  * `nexus` reaches become JavaScript: types are blanked out, which keeps lines and columns, and imports of workspaces become relative
- * paths. Folders stay as they are here. Only what browsers get is bundled: `dapp`, `cell`, and the SDK in `browser`.
+ * paths. Folders stay as they are here. Only what browsers get is bundled: `dapp`, `cell`, `play`, and the SDK in `browser`.
  *
  * The npm package needs no others: what the sources import of them is built into `dist/node_modules`, where Node looks first. That is a
  * tenth of their size, and every user runs the versions in package-lock.json. `on-demand.ts` fetches the few that cannot be built in.
@@ -112,7 +112,7 @@ const bundled = await bundlePackages(imported, join(next, 'node_modules'))
 const lock: { packages: Record<string, { version: string }> } = JSON.parse(readFileSync('package-lock.json', 'utf8'))
 const fetched = Object.fromEntries(onDemand.map(name => [name, lock.packages[`node_modules/${name}`]?.version]))
 // Stdout belongs to `npm pack --json`.
-const pages = ['dapp', 'dapp/cell'].flatMap((app): { name: string; version: string }[] => {
+const pages = ['dapp', 'dapp/cell', 'dapp/play'].flatMap((app): { name: string; version: string }[] => {
   const out = join(next, path.basename(app))
   const vite = `node_modules/vite/bin/vite.js build ${app} --outDir ${relative(app, out)} --emptyOutDir --bypass-lock --logLevel warn`
   execFileSync(process.execPath, vite.split(' '), { stdio: ['ignore', process.stderr.fd, 'inherit'] })

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { buildWebApplication } from '@nexus/practice/local/web-application'
@@ -17,5 +17,13 @@ describe('two builds of the pages at once', () => {
     expect(existsSync(path.join(built, 'index.html'))).to.equal(true)
     expect(failed).to.have.property('code', 'not-built')
     expect(failed).to.have.property('message').that.contains('Not a directory')
+  })
+
+  it("have none of the demo's controls", () => {
+    const files = globSync(path.join(folder, 'pages/**/*.{js,html}'))
+    expect(files).to.have.length.above(10)
+    expect(
+      files.filter(file => /\bplay\/|Demo Wallet|nexus\.demo-role/.test(readFileSync(file, 'utf8'))),
+    ).to.deep.equal([])
   })
 })

@@ -21,6 +21,8 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { runLayout } from '@nexus/practice/local/layout'
 import { conserves, type Outcome } from '@nexus/practice/local/outcome'
 import { household, members } from '@nexus/practice/local/payments/lists'
+import { extras } from '@nexus/practice/local/play/cast'
+import type { PlayView } from '@nexus/practice/local/play/protocol'
 import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
 import type { Endpoints } from '@nexus/practice/local/stay-up'
@@ -261,11 +263,11 @@ describe('the main job', () => {
 
   it('accounts for every unit', () => {
     expect(conserves(outcome.conservation)).to.equal(true)
-    // 1,000,000 deposited and 37,650 of premiums; one cover still waits for its evidence
+    // 1,000,000 deposited in each of four pools, and 79,150 of premiums; one cover still waits for its evidence
     expect(outcome.conservation).to.include({ locked: usd(20_000), unearned: usd(600) })
-    expect(outcome.conservation).to.include({ in: usd(1_037_650), paid: usd(538_000) })
+    expect(outcome.conservation).to.include({ in: usd(4_079_150), paid: usd(538_000) })
     // investors collected the rest
-    expect(outcome.conservation).to.include({ redeemed: usd(479_050), free: '0' })
+    expect(outcome.conservation).to.include({ redeemed: usd(3_520_550), free: '0' })
   })
 
   it('re-derives every settlement, the zero one too', () => {
@@ -289,6 +291,16 @@ describe('the main job', () => {
         ...(payoutTx === policy('Tokyo earthquake').settleTx ? [] : ['transfer']),
       ])
     }
+  })
+
+  it('puts no day into a pack that had not ended when it was made', () => {
+    const zip = readFileSync(path.join(layout.operator(0).store, `${policy('Seattle driest 90 days').aepId}.zip`))
+    expect(
+      zip
+        .toString('latin1')
+        .match(/^\d{4}-\d\d-\d\d(?=,)/gm)
+        ?.at(-1),
+    ).to.equal('2012-11-01')
   })
 
   it('leaves a page for each pack', () => {
@@ -524,7 +536,31 @@ describe('the main job', () => {
     }
   })
 
-  it('pays the household that complained once the time for an appeal is over, as docs/complaint.md says', async () => {
+  /** With the requests of the demo's controls. test/deep/play.test.ts presses them in a browser. */
+  async function playDrySeason({ web, chain }: Endpoints): Promise<void> {
+    const headers = { origin: `${web}`, 'content-type': 'application/json' }
+    const start = async (move: string) =>
+      (await fetch(`${web}/play/move`, { method: 'POST', headers, body: JSON.stringify({ move }) })).status
+    const idleView = async () => {
+      const view = (await (await fetch(`${web}/play/season`)).json()) as PlayView // as the route sends it
+      return view.activity ? undefined : view
+    }
+    const ended = () => until(idleView, { what: 'the move', withinMs: WITHIN_MS, everyMs: 500 })
+    const held = async () => Number(await balanceOf(chain, extras.COOPERATIVE.address)) / 1e6
+    expect(await start('wait'), 'out of turn').to.equal(422)
+    expect(await Promise.all([start('dry'), start('dry')]), 'a double click').to.have.members([200, 422])
+    const measured = await ended()
+    expect(measured).to.deep.include({ stage: 'measured', problems: [] })
+    const before = await held()
+    await start('wait')
+    expect(await ended()).to.deep.include({ stage: 'settled', problems: [] })
+    // 16,000 on maize and as much on beans, which pay in full 150 and 250 mm below the trigger
+    const lacking = 400 - Number(measured.reading?.millimetres)
+    expect(lacking).to.be.closeTo(110, 1)
+    expect((await held()) - before).to.be.closeTo(16_000 * (lacking / 150 + lacking / 250), 0.001)
+  }
+
+  it('pays the household that complained once the time for an appeal is over, as docs/complaint.md says; then plays a dry season', async () => {
     const { caseId, complainant } = outcome.commons.grievance.practice
     const serving = await serve<Endpoints>('up', '--resume', '--json', '--dir', layout.root)
     try {
@@ -551,6 +587,7 @@ describe('the main job', () => {
       const isPaid = async () => `${BigInt(await balanceOf(chain, complainant)) - before}` === usd(760) || undefined
       await until(isPaid, { what: 'the compensation', withinMs: WITHIN_MS })
       expect(await type(show?.[1])).to.include({ state: 'closed' })
+      await playDrySeason(serving.document)
     } finally {
       await serving.stop()
     }

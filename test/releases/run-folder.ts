@@ -14,7 +14,16 @@ export const fixtureFiles = (file: string): Map<string, Uint8Array> =>
 
 const FILE = 'run-folder.zip.zst'
 /** Nothing reads these after a run. */
-const LEFT_OUT = ['deployment', 'logs', 'pages', 'web', 'indexer', 'forging-observatory', 'late-observatory']
+const LEFT_OUT = [
+  'deployment',
+  'logs',
+  'pages',
+  'web',
+  'controls',
+  'indexer',
+  'forging-observatory',
+  'late-observatory',
+]
 
 /** Lists files that have the bytes of another one, which stands for them: operators hold the same packs. */
 const COPIES = 'copies.json'

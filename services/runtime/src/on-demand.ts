@@ -54,11 +54,11 @@ function placeOf(packages: string, name: Name, fetched: Fetched) {
 }
 
 /** Fetches a package in another process, so that a service goes on with its work. @throws NexusError `not-fetched` */
-export async function prefetch(name: Name, signal?: AbortSignal): Promise<void> {
+export async function prefetch(name: Name, signal?: AbortSignal, module = ''): Promise<void> {
   if (existsSync(placeOf(packagesFolder(), name, {}).stamp)) return
   const script = `const { locate } = await import(process.argv[1])
-    try { locate(process.argv[2]) } catch (error) { console.log(error.message); process.exitCode = 1 }`
-  const args = ['--input-type=module', '--eval', script, import.meta.url, name]
+    try { locate(process.argv[2], process.argv[3]) } catch (error) { console.log(error.message); process.exitCode = 1 }`
+  const args = ['--input-type=module', '--eval', script, import.meta.url, name, module]
   await promisify(execFile)(process.execPath, args, { signal }).catch((cause: Error & { stdout?: string }) => {
     throw tryAgainError('not-fetched', cause.stdout?.trim() || `${name} could not be fetched`, { package: name }, cause)
   })

@@ -55,7 +55,7 @@ async function replay(
   const json = (name: string) => JSON.parse(new TextDecoder().decode(bytesOf(name)))
   const journal = path.join(folder, 'chain.jsonl')
   writeFileSync(journal, bytesOf('chain.jsonl'))
-  const manifest = json('manifest.json') as Manifest // as it was recorded
+  const recorded = json('manifest.json') as Manifest // as it was recorded
 
   const packs = new Map([...files].filter(([name]) => name.startsWith('packs/')))
   const operator = createServer((request, response) => {
@@ -65,6 +65,8 @@ async function replay(
   await new Promise<void>(resolve => operator.listen(0, '127.0.0.1', resolve))
   const { port } = operator.address() as { port: number } // a TCP server's address is never a path
   const relayerUrl = `http://127.0.0.1:${port}`
+  // The recorded stores were ports of the machine that made the run. Anything may listen there now.
+  const manifest = { ...recorded, ...(recorded.publicStores && { publicStores: [relayerUrl] }) }
 
   const [chain, pages] = await Promise.all([spawnLocalChain({ journal }), builtPages()])
   const web = await serveWebApplication({

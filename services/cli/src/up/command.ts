@@ -19,7 +19,7 @@ const up = action({
   example: '--once',
   options: {
     once: flag('Stop when the example is done, instead of keeping the services running'),
-    resume: flag('Serve the chain and evidence packs of the last run again, without a new run'),
+    resume: flag('Serve the last run again, and play a season on it in the browser'),
     story: optional(
       'name',
       'Tell another story, and stop. early-action: people are paid before a flood. city: a city runs its own rail. cut-off: cells pay cash without a network',
@@ -68,33 +68,39 @@ const up = action({
     const { resumeRun, serve } = await import('@nexus/practice/local/stay-up')
     if (resume) {
       const stopped = terminationSignal() // from now on: whoever sees a page may stop us before the last one is served
-      const serving = await resumeRun(folder, progress, sources)
-      emit(json === true, serving.endpoints, () => serving.text)
+      const onPages = json ? undefined : (text: string) => emit(false, null, () => text)
+      const serving = await resumeRun(folder, progress, sources, { onPages })
+      if (json) emit(true, serving.endpoints, () => serving.text)
       await stopped
-      return serving.stop()
+      await serving.stop()
+      return exitSoon()
     }
     const { runMainJob } = await import('@nexus/practice/local/up')
-    const run = await runMainJob({ folder, progress, sources, legacy })
+    const run = await runMainJob({ folder, progress, sources, legacy, playable: true })
     const { outcome, rows, unexpected, pages } = run
     const next = nextCommands(folder, outcome, pages)
+    const play = `${program} up --resume${dirOption(folder)}   # play a season in your browser: no wallet needed`
     emit(json === true, outcome, () =>
       short
-        ? shortSummary(outcome, rows, unexpected, [...next, `${program} up --once   # the whole report`])
-        : summary(outcome, rows, unexpected, next),
+        ? shortSummary(outcome, rows, unexpected, [...next, `${program} up --once   # the whole report`, play])
+        : summary(outcome, rows, unexpected, [...next, play]),
     )
     if (!outcome.ok) process.exitCode = ExitCode.verification
     try {
       if (once) return
       const stopped = terminationSignal()
-      const serving = await serve(folder, run.stack, progress)
-      process.stderr.write(`${serving.text}\n`)
+      const serving = await serve(folder, run.stack, progress, { onPages: text => process.stderr.write(`${text}\n`) })
       await stopped
       await serving.stop()
     } finally {
       await run.stop()
     }
+    exitSoon()
   },
 })
+
+/** A move of the demo may still wait for services that have stopped. It can be repeated after `--resume`. */
+const exitSoon = (): void => void setTimeout(() => process.exit(), 1_000).unref()
 
 export const command = (): Command => build('up', up)
 
@@ -111,7 +117,7 @@ const dirOption = (folder: string): string =>
 /** Commands to try next, ready to paste. The first five show the five results of the summary. */
 function nextCommands(
   folder: string,
-  { aeps, policies, governance, commons, payments }: Outcome,
+  { aeps, policies, governance, commons }: Outcome,
   pages: readonly string[],
 ): string[] {
   const relative = (...parts: string[]) => path.relative(process.cwd(), path.join(...parts))
@@ -127,7 +133,6 @@ function nextCommands(
     `${program} aep verify ${relative(folder, 'operators', '0', 'packs', `${pack?.aepId}.zip`)}`,
     `open in a browser: ${relative(pages[0] ?? folder)}`,
     `read what the people of the story typed: ${relative(runLayout(folder).log('commands'))}`,
-    `${program} up --resume${dir}   # see this run in a browser, and the receipt of a household (${payments.household.receipt}): prints links`,
     `${program} grievance list --account ${commons.grievance.practice.complainant}${dir}   # a household's complaint: docs/complaint.md`,
   ]
 }

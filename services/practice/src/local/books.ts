@@ -7,6 +7,24 @@ import type { LocalRpc } from './rpc.ts'
 const OPEN = 0
 const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n)
 
+/** The same as `readConservation`, for several pools together. */
+export async function readTotalConservation(
+  rpc: LocalRpc,
+  pools: CoverPools,
+  poolIds: readonly bigint[],
+): Promise<Conservation> {
+  const all = await Promise.all(poolIds.map(poolId => readConservation(rpc, pools, poolId)))
+  const total = (part: keyof Conservation) => `${sum(all.map(one => BigInt(one[part])))}`
+  return {
+    in: total('in'),
+    paid: total('paid'),
+    redeemed: total('redeemed'),
+    unearned: total('unearned'),
+    locked: total('locked'),
+    free: total('free'),
+  }
+}
+
 /** Where every unit that came into a pool is: counted from its events and read from its state, which must agree. */
 export async function readConservation(
   { client }: LocalRpc,

@@ -12,12 +12,8 @@ import { ASSET, suite } from './suite.ts'
 const CAPITAL = 200_000n * USD
 const PURSE = 20_000n * USD
 
-/** Prepares the chain for docs/cover.md: a holder, an investor and an underwriter with money, and seats that can pay gas. Also a pool whose covers are on sale. */
-export async function welcomeBuilders(
-  rpc: LocalRpc,
-  manifest: Manifest,
-  openPool: CoverPools['open'] = coverPools(rpc, manifest, suite(rpc, manifest)).open,
-): Promise<void> {
+/** Prepares the chain for docs/cover.md: a holder, an investor and an underwriter with money, and seats that can pay gas. */
+export async function fundBuilders(rpc: LocalRpc, manifest: Manifest): Promise<void> {
   const { [ASSET]: asset } = manifest.assets
   if (!asset) throw new Error('the manifest has no stablecoin')
   const {
@@ -30,6 +26,16 @@ export async function welcomeBuilders(
   await endow(rpc, seats)
   for (const one of [holder, investor, underwriter])
     await rpc.send(one, { ...token, functionName: 'mint', args: [one.address, PURSE] })
+}
+
+/** For tests: the same, and a pool whose covers are on sale. */
+export async function welcomeBuilders(
+  rpc: LocalRpc,
+  manifest: Manifest,
+  openPool: CoverPools['open'] = coverPools(rpc, manifest, suite(rpc, manifest)).open,
+): Promise<void> {
+  await fundBuilders(rpc, manifest)
+  const [investor] = accounts.depositors
   const { timestamp } = await rpc.client.getBlock()
   const startsAt = Number(timestamp) + DAY
   const year = new Date(startsAt * 1000).getUTCFullYear()

@@ -55,6 +55,8 @@ export function runLayout(root: string) {
     village: at('village'),
     /** The web pages, built. */
     web: at('web'),
+    /** The demo's controls, built. */
+    controls: at('controls'),
     indexer: at('indexer'),
     gasPayer: at('gas-payer', 'gas-payer.db'),
   }

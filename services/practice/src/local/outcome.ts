@@ -5,7 +5,7 @@ export interface Outcome {
   ok: boolean
   chainId: number
   aeps: AepOutcome[]
-  /** The pool that sold all covers. */
+  /** The pool that sold the first cover. Each season has its own. */
   poolId: Hex
   policies: PolicyOutcome[]
   /** Covers of a list of households. */

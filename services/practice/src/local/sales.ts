@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
+import { type OfferDraft, renderPart } from '@nexus/cover/terms/offer-document'
+import { parseTerms } from '@nexus/cover/terms/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { accounts } from './accounts.ts'
@@ -13,6 +14,18 @@ import { ASSET, termsOf } from './suite.ts'
 
 /** Pays first when the underwriter loses a complaint. */
 const COMPLAINT_BOND = 500n * USD
+
+const documentOf = (cover: Cover, asset: Hex): OfferDraft => ({
+  version: 1,
+  name: cover.name,
+  place: { name: cover.place ?? cover.name, coordinates: null },
+  source: cover.sourceName,
+  combine: 'sum',
+  limit: `${cover.coverAssets}`,
+  parts: [renderPart(cover.name, parseTerms(termsOf(cover, asset)), null)],
+  wording: [`${cover.name}. It pays by this rule: ${cover.trigger}.`],
+  backtest: null,
+})
 
 /**
  * The underwriter opens a pool with an offer for each cover, with `nexus pool create`.
@@ -32,17 +45,18 @@ export async function offerCovers(deps: NetworkDeps, covers: readonly Cover[], s
       premiumPercent: Number((cover.premiumAssets * 10_000n) / cover.coverAssets) / 100,
       cancelFeePercent: 10,
       maxPercent: 50,
+      document: documentOf(cover, token.address),
     }
   })
-  // The story's gauges are put up after the pool has opened.
-  const gauges = covers.filter(({ feed }) => listSignedDatasets(feed).length > 0)
+  // Only Seattle's rain has a past to rehearse on, and only after 2012.
+  const withoutPast = covers.filter(({ feed, from }) => feed.source.dataset !== 'vega-seattle-weather' || from < '2013')
   const file = shell.write(`pool-${formatUtcSeconds(startsAt).slice(0, 10)}.json`, {
     version: 1,
     asset: ASSET,
     manager: underwriter.address,
     startsAt: formatUtcSeconds(startsAt),
     complaintBond: amount(COMPLAINT_BOND),
-    sources: Object.fromEntries(gauges.map(({ feed }) => [feed.source.dataset, null])),
+    sources: Object.fromEntries(withoutPast.map(({ feed }) => [feed.source.dataset, null])),
     offers,
   })
   await token.mint(underwriter.address, COMPLAINT_BOND)

@@ -25,6 +25,8 @@ export interface Reading {
 }
 
 export interface Cover extends Reading {
+  /** For the offer's document. */
+  place?: string
   coverAssets: bigint
   premiumAssets: bigint
   boundAt: string
@@ -74,6 +76,7 @@ export function scenario(catalogue: Catalogue) {
       { from: '2012-01-01', to: '2013-01-01' },
       { value: '174', eql: 3 },
     ),
+    place: 'Seattle',
     coverAssets: 200_000n * USD,
     premiumAssets: 12_000n * USD,
     boundAt: '2011-12-05',
@@ -94,6 +97,7 @@ export function scenario(catalogue: Catalogue) {
       { from: '2015-01-01', to: '2016-01-01' },
       { value: '559', eql: 3 },
     ),
+    place: 'Seattle',
     coverAssets: 150_000n * USD,
     premiumAssets: 9_000n * USD,
     boundAt: '2014-12-01',
@@ -106,6 +110,7 @@ export function scenario(catalogue: Catalogue) {
   const step = (x: string) => [{ x, below: '0', at: WAD, above: WAD }]
   const hualien: Cover = {
     ...quake('Hualien earthquake', '23.9769', '121.6044', '50', '640'),
+    place: 'Hualien',
     coverAssets: 250_000n * USD,
     premiumAssets: 7_500n * USD,
     boundAt: '2018-01-10',
@@ -117,6 +122,7 @@ export function scenario(catalogue: Catalogue) {
   }
   const tokyo: Cover = {
     ...quake('Tokyo earthquake', '35.6762', '139.6503', '100', '0'),
+    place: 'Tokyo',
     coverAssets: 250_000n * USD,
     premiumAssets: 5_000n * USD,
     boundAt: '2018-01-10',

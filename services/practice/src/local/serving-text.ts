@@ -1,6 +1,7 @@
 import path from 'node:path'
 import type { RunLayout } from './layout.ts'
 import { people } from './people.ts'
+import { isPlayable } from './play/season.ts'
 
 export interface Endpoints {
   chain: string
@@ -50,5 +51,6 @@ export function servingText(endpoints: Endpoints, layout: RunLayout, noSubgraph:
     ...commands.map(([command, what]) => `  ${command.padEnd(34)} # ${what}`),
     '',
     'Your own cover, up to its payout: docs/cover.md. Stop with Ctrl-C.',
+    ...(web && isPlayable(layout) ? ['', `Play a season in your browser: ${web}`] : []),
   ].join('\n')
 }

@@ -34,6 +34,8 @@ export const NEXUS = fileURLToPath(import.meta.resolve('../../../cli/src/main.ts
 const CHAIN = fileURLToPath(import.meta.resolve('@nexus/runtime/localchain/main'))
 const FORGING_RELAYER = fileURLToPath(import.meta.resolve('@nexus/practice/sandbox/run-forging-relayer'))
 
+type Job = Pick<Reading, 'name' | 'feed' | 'from' | 'to'>
+
 /** Everything that runs: the chain, a relayer for each operator, the observatory, the keeper. */
 export interface Stack {
   rpcUrl: string
@@ -53,7 +55,7 @@ export interface Stack {
     /** An observatory that forges one reading, once. */
     forge(reading: Reading): Promise<void>
     /** A quorum of operators puts a value on chain that is wrong by so much. */
-    collude(reading: Reading, by: string): Promise<void>
+    collude(reading: Job, by: string): Promise<void>
   }
   /** @deprecated The observatory measures every sold cover. */
   lateObservatory(reading: Reading): Supervised
@@ -116,7 +118,7 @@ export function configureStack(
   const common = {
     chain: { ...localChain(rpcUrl, manifest.chainId), fromBlock: manifest.deployedAtBlock },
   }
-  const observatoryConfig = (observed: readonly Reading[], folder: string, port = ports.observatory) => ({
+  const observatoryConfig = (observed: readonly Job[], folder: string, port = ports.observatory) => ({
     ...fastObservatory,
     chain: { ...common.chain, registry: manifest.registry },
     listen: { port },
@@ -165,7 +167,7 @@ export function configureStack(
   ])
   const keeper = service('keeper', keeperUrl, [NEXUS, 'keeper', '--config', layout.keeper.config])
   // Observatories for one reading need no process of their own: nobody kills them.
-  const observatoryOf = (reading: Reading, { config, folder }: RunLayout['observatory'], port?: number) => {
+  const observatoryOf = (reading: Job, { config, folder }: RunLayout['observatory'], port?: number) => {
     json(config, observatoryConfig([reading], folder, port))
     return readObservatoryConfig(config)
   }
@@ -180,7 +182,7 @@ export function configureStack(
     async forge(reading: Reading) {
       await forgeOnce(observatoryOf(reading, layout.forgingObservatory), STRONGER_QUAKE, logOf('forging-observatory'))
     },
-    async collude(reading: Reading, by: string) {
+    async collude(reading: Job, by: string) {
       const liars = relayers.slice(0, leastQuorum(relayers.length))
       const running = liars.filter(({ pid }) => pid !== undefined)
       await Promise.all(running.map(relayer => relayer.stop()))

@@ -4,13 +4,19 @@ import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { createLog } from '@nexus/runtime/log'
+import { fetchPrograms } from '../indexer/platform.ts'
 import { type StartOutcome, startIndexer } from '../indexer/start.ts'
 import { writeAccountsFile } from './accounts-file.ts'
+import { stopCommandWorker } from './command-worker.ts'
 import { startLocalGasPayer } from './gas-payer.ts'
 import { type RunLayout, runLayout } from './layout.ts'
 import { lockFolder } from './lock.ts'
 import type { Outcome } from './outcome.ts'
 import { addOwnSources, type OwnSources } from './own-sources.ts'
+import { openGame } from './play/game.ts'
+import { playControls } from './play/routes.ts'
+import { isPlayable } from './play/season.ts'
+import { rainFile, rainSource } from './play/weather.ts'
 import { reclaimPorts, webPort } from './ports.ts'
 import type { Progress } from './progress.ts'
 import { serveRailDocuments } from './rail-documents.ts'
@@ -19,7 +25,7 @@ import { scenario as makeScenario } from './scenario.ts'
 import { type Endpoints, servingText } from './serving-text.ts'
 import { siteNames } from './site-names.ts'
 import { chainProcess, configureStack, type Stack } from './stack.ts'
-import { buildWebApplication, serveWebApplication, type WebConfig } from './web-application.ts'
+import { buildPlayControls, buildWebApplication, serveWebApplication, type WebConfig } from './web-application.ts'
 
 export type { Endpoints }
 
@@ -32,6 +38,7 @@ export interface Serving {
 /** If graph-node cannot start, the reason is shown and everything else goes on. */
 async function indexerOf(stack: Stack, layout: RunLayout): Promise<StartOutcome> {
   try {
+    await fetchPrograms()
     return await startIndexer({
       rpcUrl: stack.rpcUrl,
       manifest: readManifest(layout.manifest),
@@ -44,22 +51,28 @@ async function indexerOf(stack: Stack, layout: RunLayout): Promise<StartOutcome>
   }
 }
 
+export interface ServeOptions {
+  /** Gets the text for people as soon as the pages are served. The subgraph starts after that. */
+  onPages?: ((text: string) => void) | undefined
+  /** A build that has begun already. */
+  building?: ReturnType<typeof buildPages>
+}
+
+const buildPages = (layout: RunLayout): Promise<[pages: string, controls: string | undefined]> =>
+  Promise.all([buildWebApplication(layout.web), isPlayable(layout) ? buildPlayControls(layout.controls) : undefined])
+
 /** If the pages cannot be built, the reason is shown and everything else goes on. */
-async function webPagesOf(stack: Stack, layout: RunLayout, indexer: StartOutcome, more: Pick<WebConfig, 'passkeys'>) {
-  const { studio } = readObservatoryConfig(layout.observatory.config)
+async function webPagesOf(stack: Stack, layout: RunLayout, config: WebConfig, building = buildPages(layout)) {
   try {
+    const [folder, controls] = await building
+    const rpc = localRpc(stack.rpcUrl)
     return await serveWebApplication({
       log: createLog('web pages', 'warn'),
-      folder: await buildWebApplication(layout.web),
-      config: {
-        rpcUrls: [stack.rpcUrl],
-        manifest: readManifest(layout.manifest),
-        relayers: stack.relayerUrls,
-        names: siteNames,
-        ...more,
-        ...(studio && { studioNodes: [`http://127.0.0.1:${studio.listen.port}`] }),
-        ...(indexer.kind === 'started' && { subgraph: indexer.graphqlUrl }),
-      },
+      folder,
+      config,
+      extension: controls
+        ? playControls({ game: openGame(layout, stack), rpc, folder: controls, rainFile: rainFile(layout) })
+        : undefined,
       listen: { host: '127.0.0.1', port: await webPort(layout) },
     })
   } catch (error) {
@@ -74,14 +87,19 @@ function receiptOf({ outcome }: RunLayout): string | undefined {
   return kept.payments?.household.receipt
 }
 
-/** Adds the subgraph to a running stack, where it can run, and says where everything is. */
-export async function serve(folder: string, stack: Stack, progress: Progress): Promise<Serving> {
-  const parts: Part[] = []
+/** Adds the pages and the subgraph to a running stack, where they can run, and says where everything is. */
+export async function serve(
+  folder: string,
+  stack: Stack,
+  progress: Progress,
+  options: ServeOptions = {},
+): Promise<Serving> {
+  const parts: Part[] = [{ stop: stopCommandWorker }]
   const stop = async () => {
     for (let part = parts.pop(); part; part = parts.pop()) await part.stop()
   }
   try {
-    return { ...(await startParts(runLayout(folder), stack, progress, parts)), stop }
+    return { ...(await startParts(runLayout(folder), stack, progress, parts, options)), stop }
   } catch (error) {
     await stop()
     throw error
@@ -91,16 +109,10 @@ export async function serve(folder: string, stack: Stack, progress: Progress): P
 type Part = Pick<Serving, 'stop'>
 
 /** @param parts gets each part as soon as it runs */
-async function startParts(layout: RunLayout, stack: Stack, progress: Progress, parts: Part[]) {
+async function startParts(layout: RunLayout, stack: Stack, progress: Progress, parts: Part[], options: ServeOptions) {
   // First, because its first start adds blocks to the chain.
   const gasPayer = await startLocalGasPayer(stack.rpcUrl, readManifest(layout.manifest), layout.gasPayer)
   parts.push(gasPayer)
-  const indexer = await progress.step('start the subgraph', async say => {
-    const started = await indexerOf(stack, layout)
-    say(started.kind === 'started' ? started.graphqlUrl : `not available here: ${started.reason}`)
-    return started
-  })
-  if (indexer.kind === 'started') parts.push(indexer)
   const rails = await serveRailDocuments({
     log: createLog('rail documents', 'warn'),
     network: { client: localRpc(stack.rpcUrl).client, manifest: readManifest(layout.manifest) },
@@ -108,8 +120,17 @@ async function startParts(layout: RunLayout, stack: Stack, progress: Progress, p
     listen: { host: '127.0.0.1', port: Number(new URL(stack.railsUrl).port) },
   })
   parts.push(rails)
+  const { studio } = readObservatoryConfig(layout.observatory.config)
+  const config: WebConfig = {
+    rpcUrls: [stack.rpcUrl],
+    manifest: readManifest(layout.manifest),
+    relayers: stack.relayerUrls,
+    names: siteNames,
+    passkeys: gasPayer.passkeys,
+    ...(studio && { studioNodes: [`http://127.0.0.1:${studio.listen.port}`] }),
+  }
   const web = await progress.step('build the web pages', async say => {
-    const served = await webPagesOf(stack, layout, indexer, { passkeys: gasPayer.passkeys })
+    const served = await webPagesOf(stack, layout, config, options.building)
     if (served instanceof NexusError) say(`not available here: ${served.message}`)
     else parts.push(served)
     return served
@@ -125,7 +146,7 @@ async function startParts(layout: RunLayout, stack: Stack, progress: Progress, p
     rails: rails.url,
     web: webUrl,
     receipt: webUrl && receipt ? `${webUrl}/#/r/${receipt}` : null,
-    subgraph: indexer.kind === 'started' ? indexer.graphqlUrl : null,
+    subgraph: null,
   }
   writeAccountsFile({
     layout,
@@ -133,6 +154,17 @@ async function startParts(layout: RunLayout, stack: Stack, progress: Progress, p
     manifest: readManifest(layout.manifest),
     operatorUrl: stack.relayerUrls[0],
   })
+  options.onPages?.(servingText(endpoints, layout, 'starts next; the pages work without it'))
+  const indexer = await progress.step('start the subgraph', async say => {
+    const started = await indexerOf(stack, layout)
+    say(started.kind === 'started' ? started.graphqlUrl : `not available here: ${started.reason}`)
+    return started
+  })
+  if (indexer.kind === 'started') {
+    parts.push(indexer)
+    endpoints.subgraph = indexer.graphqlUrl
+    config.subgraph = indexer.graphqlUrl
+  }
   const text = servingText(endpoints, layout, indexer.kind === 'started' ? null : indexer.reason)
   return { endpoints, text }
 }
@@ -141,7 +173,12 @@ async function startParts(layout: RunLayout, stack: Stack, progress: Progress, p
  * Serves what an earlier run left: its chain from the journal, its packs by their operators.
  * @param sources data sets that the operators read from now on, beside those that they have
  */
-export async function resumeRun(folder: string, progress: Progress, sources: OwnSources = {}): Promise<Serving> {
+export async function resumeRun(
+  folder: string,
+  progress: Progress,
+  sources: OwnSources = {},
+  { onPages }: Pick<ServeOptions, 'onPages'> = {},
+): Promise<Serving> {
   const layout = runLayout(folder)
   const unlock = lockFolder(folder)
   let stop = async () => {}
@@ -156,15 +193,18 @@ export async function resumeRun(folder: string, progress: Progress, sources: Own
     const { covers, spi } = makeScenario(catalogue)
     const { rpcUrl, process: chain } = chainProcess(layout, ports.chain)
     stop = () => chain.stop()
+    const building = buildPages(layout) // on the core that the replay leaves idle
+    building.catch(() => {}) // `serve` shows why
     await progress.step('replay the chain', () => chain.start())
     const readings = [...Object.values(covers), spi]
-    const stack = configureStack({ layout, catalogue, readings }, { rpcUrl, chain, manifest, ports })
+    const gauge = isPlayable(layout) ? rainSource(layout) : {} // the folder may have moved
+    const stack = configureStack({ layout, catalogue, readings, sources: gauge }, { rpcUrl, chain, manifest, ports })
     stop = () => stack.stop()
-    addOwnSources(layout, sources)
+    addOwnSources(layout, { ...gauge, ...sources })
     await progress.step('start relayers, observatory and keeper', async () => {
       await Promise.all([...stack.relayers, stack.observatory, stack.keeper].map(service => service.start()))
     })
-    const serving = await serve(folder, stack, progress)
+    const serving = await serve(folder, stack, progress, { onPages, building })
     return {
       ...serving,
       async stop() {

@@ -51,14 +51,14 @@ async function forgedValue(teller: Teller): Promise<void> {
     teller
   const { dry } = teller.scenario.covers
   const [dryHolder] = accounts.holders
-  progress.chapter('Seattle 2012: the driest 90 days, and an operator that forges data')
+  progress.chapter('Seattle 2012: a drought that lasts into October, and an operator that forges data')
   await bind(dry, dryHolder)
   await step(`operator ${last + 1} starts to sign forged values`, async () => {
     await relayers[last]?.stop()
     await sandbox.relayer.start()
   })
   let began = performance.now()
-  const dryAnchor = await step('2013-01-02: the operators check the measurement and put it on chain', async say => {
+  const dryAnchor = await step('2012-11-02: the operators check the measurement and put it on chain', async say => {
     await clock.moveTo(seconds(dry.to) + DAY)
     began = performance.now()
     const anchor = await anchorOf(dry, began)

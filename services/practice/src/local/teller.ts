@@ -22,6 +22,8 @@ export interface StoryDeps {
   suite: Suite
   pools: CoverPools
   pool: Pool
+  /** Called before each purchase, to open the cover's pool. */
+  offer?: (cover: Cover) => Promise<void>
   households: Households
   clock: ChainClock
   events: ChainEvents
@@ -65,6 +67,7 @@ export function tellerOf(deps: StoryDeps) {
 
   const buy = (cover: Cover, holder: Account): Promise<BoundCover> =>
     step(`${cover.boundAt}: buy the cover "${cover.name}"`, async say => {
+      await deps.offer?.(cover)
       await clock.moveTo(seconds(cover.boundAt))
       const policyId = await pool.buy(cover, holder.address)
       say(`covers ${cover.from} to ${cover.to}; pays if ${cover.trigger}`)

@@ -7,12 +7,12 @@ import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { toHex } from 'viem'
-import { accounts } from './accounts.ts'
-import { readConservation } from './books.ts'
-import { welcomeBuilders } from './builders.ts'
+import { readTotalConservation } from './books.ts'
+import { fundBuilders } from './builders.ts'
 import { stopCommandWorker } from './command-worker.ts'
 import { share } from './commons.ts'
 import { appointIssuer } from './credentials.ts'
+import { demoScenario } from './demo-scenario.ts'
 import { chainEvents } from './events.ts'
 import { paymentSurprises, surprises } from './expectations.ts'
 import { floodOutcome } from './flood/outcome.ts'
@@ -31,13 +31,16 @@ import type { Outcome } from './outcome.ts'
 import { addOwnSources, type OwnSources } from './own-sources.ts'
 import { openPacks, writePages } from './pages.ts'
 import { passPayoutOn, payPeople, preparePayments } from './payments/pay-people.ts'
+import { openSeason } from './play/open-season.ts'
+import { playDeps } from './play/season.ts'
+import { rainSource, rainUntil } from './play/weather.ts'
 import { coverPools } from './pools.ts'
 import { choosePorts } from './ports.ts'
 import type { Progress } from './progress.ts'
+import { withRecordedRain } from './recorded-rain.ts'
 import { localRpc } from './rpc.ts'
-import { offerCovers } from './sales.ts'
-import { CHALLENGE_SECONDS, DAY, scenario as makeScenario, seconds } from './scenario.ts'
-import { openShell } from './shell.ts'
+import { CHALLENGE_SECONDS, DAY } from './scenario.ts'
+import { seasonPools } from './season-pools.ts'
 import { chainProcess, clearRun, configureStack, type Stack } from './stack.ts'
 import { type Told, tell } from './story.ts'
 import { suite as makeSuite } from './suite.ts'
@@ -54,6 +57,8 @@ export interface RunOptions {
   sources?: OwnSources
   /** Whether the frozen contracts are deployed too, although the story uses none. True if left out. */
   legacy?: boolean
+  /** Whether the run ends with a season that one can play in the browser. */
+  playable?: boolean
   /** When the services are configured; none has started yet. */
   onConfigured?: (rpcUrl: string) => Promise<void>
   /** Between two steps of the story, with everything that runs. */
@@ -76,6 +81,7 @@ export async function runMainJob({
   progress,
   sources = {},
   legacy = true,
+  playable = false,
   onConfigured,
   onStep,
 }: RunOptions): Promise<Run> {
@@ -89,9 +95,9 @@ export async function runMainJob({
     const layout = runLayout(folder)
     clearRun(layout)
     const catalogue = loadCatalogue()
-    const scenario = makeScenario(catalogue)
+    const scenario = demoScenario(catalogue)
 
-    progress.chapter('Set up a local chain, seven operators and an insurance pool')
+    progress.chapter('Set up a local chain and seven operators')
     const ports = await choosePorts(layout)
     const { rpcUrl, process: chain } = chainProcess(layout, ports.chain)
     stops.push(() => chain.stop())
@@ -100,7 +106,7 @@ export async function runMainJob({
       say(rpcUrl)
     })
     const rpc = localRpc(rpcUrl)
-    const clock = chainClock(rpc.request)
+    const clock = withRecordedRain(chainClock(rpc.request), layout, catalogue)
     stops.push(stopCommandWorker)
     const manifest = await progress.step('deploy the contracts with `nexus deploy`', async () => {
       await clock.moveBy(DAY) // the command compares `blockTime` with the chain's blocks
@@ -117,12 +123,13 @@ export async function runMainJob({
     const river = await openRiver(layout, flood.stations)
     stops.push(() => river.stop())
     const stack = await progress.step('form the committee: seven operators, of whom five must agree', async () => {
-      const options = { layout, catalogue, readings, sources: river.sources }
+      const options = { layout, catalogue, readings, sources: { ...river.sources, ...rainSource(layout) } }
+      await rainUntil(layout, await clock.nowSeconds())
       await formCommittee(network, ports)
       await configureServices(network, options, ports)
       return configureStack(options, { rpcUrl, chain, manifest, ports })
     })
-    addOwnSources(layout, sources)
+    addOwnSources(layout, { ...rainSource(layout), ...sources })
     stops.push(() => stack.stop())
     await onConfigured?.(rpcUrl)
     await progress.step('start the services: seven relayers, the observatory and the keeper', async say => {
@@ -130,21 +137,17 @@ export async function runMainJob({
       await Promise.all([...services.map(service => service.start()), appointIssuer(network)])
       say(`${services.length} processes`)
     })
-    const pool = await progress.step(
-      'the underwriter opens a pool with its offers; two investors fund it',
-      async () => {
-        const opened = await offerCovers(network, [...covers, flood.liedAbout], seconds(scenario.covers.dry.boundAt))
-        for (const [index, assets] of scenario.deposits.entries())
-          await opened.deposit('junior', accounts.depositors[index] ?? accounts.depositors[0], assets)
-        return opened
-      },
-    )
+    const { dry, wet, hualien, tokyo: quiet } = scenario.covers
+    const offered = [[dry], [wet], [hualien, quiet], [flood.cover, flood.liedAbout]]
+    const seasons = seasonPools({ ...network, clock }, offered, scenario.deposits)
+    const { pool, offer } = seasons
 
     const told = await tell({
       stack,
       suite,
       pools,
       pool,
+      offer,
       households: makeHouseholds({ rpc, manifest, layout, suite, pools, pool }),
       clock,
       events,
@@ -179,9 +182,12 @@ export async function runMainJob({
     await passPayoutOn(paymentDeps, prepared.list.holder)
     const payments = await payPeople(paymentDeps, prepared)
     unexpected.push(...paymentSurprises(payments))
-    await progress.step('prepare accounts and a pool for covers of your own: docs/cover.md', () =>
-      welcomeBuilders(rpc, manifest, (offered, startsAt) => offerCovers(network, offered, startsAt)),
-    )
+    progress.chapter('Your turn')
+    await progress.step('fund the accounts of docs/cover.md', () => fundBuilders(rpc, manifest))
+    if (playable)
+      await progress.step('price two drought covers on forty invented years; open a vote and a round', () =>
+        openSeason(playDeps(layout, rpcUrl)),
+      )
     await stopCommandWorker()
     const totalMs = Math.round(performance.now() - began)
     const outcome: Outcome = {
@@ -198,10 +204,7 @@ export async function runMainJob({
 
     async function conclude({ bound, faults, households, timings, flood: flooded }: Told) {
       progress.chapter('Check the accounts, and compute every payout again')
-      await progress.step('the investors collect what no open cover can take', async () => {
-        for (const investor of accounts.depositors)
-          await openShell(network).send(investor, `pool withdraw ${toHex(pool.poolId, { size: 32 })}`)
-      })
+      await progress.step('the investors collect what no open cover can take', seasons.withdraw)
       const aeps = await gatherAeps(rpc, events, readings)
       const policies = await gatherPolicies(pools, bound, suite.asset)
       await Promise.all(stack.relayers.map(relayer => relayer.ready()))
@@ -233,11 +236,12 @@ export async function runMainJob({
         say(path.relative(process.cwd(), path.dirname(layout.page('x'))))
         return writePages({ fileOf: layout.page, catalogue, packs, aeps, policies, covers })
       })
-      const conservation = await readConservation(rpc, pools, pool.poolId)
+      const poolIds = seasons.opened.map(({ poolId }) => poolId)
+      const conservation = await readTotalConservation(rpc, pools, poolIds)
       const results = {
         chainId: manifest.chainId,
         aeps,
-        poolId: toHex(pool.poolId, { size: 32 }),
+        poolId: toHex(poolIds[0] ?? pool.poolId, { size: 32 }),
         policies,
         households,
         reconstructions,

@@ -9,7 +9,7 @@ import { PAGE_TYPES, pageHeaders } from '@nexus/deploy/site/serve'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Log } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer, type FastifyInstance, listen } from '@nexus/runtime/server'
 
 /** `nexus.json`: see dapp/README.md. */
 export interface WebConfig {
@@ -31,12 +31,22 @@ const DAPP = path.join(import.meta.dirname, '../../../../dapp')
 /** The folder with the pages. A checkout builds them into `folder` first, which takes about a second. @throws NexusError `no-vite`, `not-built` */
 export async function buildWebApplication(folder: string): Promise<string> {
   if (!existsSync(path.join(DAPP, 'vite.config.ts'))) return DAPP
+  return buildWithVite(DAPP, folder)
+}
+
+/** The same for the demo's controls. They are built apart, so that no published site has them. */
+export async function buildPlayControls(folder: string): Promise<string> {
+  const sources = path.join(DAPP, 'play')
+  return existsSync(sources) ? buildWithVite(sources, folder) : path.join(DAPP, '../play')
+}
+
+async function buildWithVite(sources: string, folder: string): Promise<string> {
   const vite = path.join(DAPP, '../node_modules/vite/bin/vite.js')
   if (!existsSync(vite)) throw tryAgainError('no-vite', 'the development dependencies are not installed: run `npm ci`')
   // `native`: Vite otherwise writes a copy of its configuration into the checkout, which may belong to another user
   // `--bypass-lock`: each build has its own folder, so several runs can build at once
   const options = ['--configLoader', 'native', '--bypass-lock', '--emptyOutDir', '--logLevel', 'warn']
-  await promisify(execFile)(process.execPath, [vite, 'build', DAPP, '--outDir', folder, ...options]).catch(
+  await promisify(execFile)(process.execPath, [vite, 'build', sources, '--outDir', folder, ...options]).catch(
     (cause: { stderr?: string }) => {
       const [said = ''] = (cause.stderr ?? '').split(/^\s+at |Stack backtrace/m)
       const reason = said.replace(/\s+/g, ' ').trim()
@@ -46,7 +56,16 @@ export async function buildWebApplication(folder: string): Promise<string> {
   return folder
 }
 
+/** What a server adds to the published pages. */
+export interface WebExtension {
+  /** HTML that goes before the app's own script. */
+  head: string
+  /** Hooks that it adds apply only to its own routes. */
+  routes(server: FastifyInstance): Promise<void>
+}
+
 export interface WebApplicationDeps {
+  extension?: WebExtension | undefined
   log: Log
   /** The result of `buildWebApplication`. */
   folder: string
@@ -56,7 +75,7 @@ export interface WebApplicationDeps {
 
 /** Serves the pages with their `nexus.json`. Only files that are there when it starts can be asked for. */
 export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ url: string; stop(): Promise<void> }> {
-  const { folder, config } = deps
+  const { folder, config, extension } = deps
   const names = (await readdir(folder, { recursive: true })).filter(name => PAGE_TYPES[path.extname(name)])
   const files = new Map<string, Buffer>()
   for (const name of names) files.set(`/${name}`, await readFile(path.join(folder, name)))
@@ -65,6 +84,11 @@ export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ u
     ...{ mostBodyBytes: 1_024, requestTimeoutMs: 10_000, mostConnections: 64 },
     readiness: () => ({ ready: true }),
   })
+  if (extension) {
+    const page = `${files.get('/index.html')}`.replace('</title>', () => `</title>${extension.head}`)
+    files.set('/index.html', Buffer.from(page))
+    await server.register(extension.routes)
+  }
   server.get('/nexus.json', async (_, reply) => reply.header('cache-control', 'no-cache').send(config))
   server.get('/*', async (request, reply) => {
     const { pathname } = new URL(request.url, 'http://localhost')

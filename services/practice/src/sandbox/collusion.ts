@@ -1,4 +1,5 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import type { ObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
@@ -80,8 +81,10 @@ export async function collude({ operators, observatory, by }: Collusion): Promis
   return aepRoot
 
   async function nextSequence(): Promise<number> {
-    const [latest] = await client.readContract({ ...registry, functionName: 'latestOf', args: [job?.feedId ?? '0x'] })
-    return latest.sequence + 1
+    const latest = await unlessRefused(() =>
+      client.readContract({ ...registry, functionName: 'latestOf', args: [job?.feedId ?? '0x'] }),
+    )
+    return 'value' in latest ? latest.value[0].sequence + 1 : 1 // the registry refuses a feed without a reading
   }
 }
 

@@ -59,6 +59,7 @@ export function floodScenario(catalogue: Catalogue, register: Hex) {
   const all = `${10n ** 18n}`
   const cover: Cover = {
     ...{ name: 'River flood', sourceName: 'gauges', feed, feedId: feedIdOf(feed), from: FROM, to: TO },
+    place: 'An invented river',
     expected: { value: '430', eql: 4 },
     ...{ coverAssets: 50_000n * USD, premiumAssets: 2_500n * USD, boundAt: '2018-03-01', waitingDays: 7 },
     ...{ trigger: `${FLOOD_LEVEL} m or more`, unit: 'm', expectedPaid: 50_000n * USD },

@@ -5,7 +5,7 @@ import { leastQuorum } from '@nexus/kit/report'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Hex, keccak256, stringToHex, toHex } from 'viem'
 import { testToken } from '../faucet.ts'
-import { postBonds, registrationFiles } from '../network.ts'
+import { type NetworkDeps, postBonds, registrationFiles } from '../network.ts'
 import type { Seats } from '../nvm.ts'
 import type { LieOutcome } from '../outcome.ts'
 import { until } from '../poll.ts'
@@ -104,7 +104,7 @@ export async function lyingOperators(
 }
 
 /** The same operators again: a local chain has no others. */
-async function nextCommittee(deps: GovernanceDeps, nvm: Seats): Promise<void> {
+export async function nextCommittee(deps: NetworkDeps & Pick<GovernanceDeps, 'clock'>, nvm: Seats): Promise<void> {
   // after the decision, and the notice that the registry demands
   const activeFrom = (await deps.clock.nowSeconds()) + 7 * DAY
   await postBonds(deps, activeFrom)

@@ -1,0 +1,86 @@
+import { type Move, type PlayView, type Role, roles } from '../../services/practice/src/local/play/protocol.ts'
+import * as formats from '../src/words/formats.ts'
+import { ask } from './client.ts'
+import { openSample } from './sample.ts'
+import { useSeason } from './use-season.ts'
+import { signInAs } from './wallet.ts'
+import { usePlayWords } from './words.ts'
+
+export function Controls({ role }: { role: Role | undefined }) {
+  const { say, locale } = usePlayWords()
+  const { view, setView, isOffline, isActing, failure, act } = useSeason()
+  const choose = (next: Role) =>
+    act(async () => signInAs(next, (await ask<PlayView>('role', { role: next })).pages[next]))
+  const make = (move: Move) => act(async () => setView(await ask<PlayView>('move', { move })))
+  const problems = isOffline ? [say('offline')] : [...(failure ? [failure] : []), ...(view?.problems ?? [])]
+  return (
+    <aside className="play no-print" aria-label={say('title')} data-stage={view?.activity ? 'busy' : view?.stage}>
+      {!role && (
+        <p className="play-welcome">
+          <strong>{say('title')}</strong> {say('intro')}
+        </p>
+      )}
+      <div className={role ? 'play-tabs' : 'play-cards'}>
+        {roles.map(one => (
+          <button key={one} type="button" aria-current={one === role} disabled={isActing} onClick={() => choose(one)}>
+            <strong>{say(`role.${one}`)}</strong> {!role && say(`task.${one}`)}
+          </button>
+        ))}
+      </div>
+      {role && view && (
+        <>
+          <p className="play-date">{say('date', { date: formats.utcDay(locale, view.now) })}</p>
+          <p aria-live="polite">
+            <Situation view={view} player={role} />
+          </p>
+          <div className="play-moves">
+            {role === 'insurer' && view.stage === 'selling' && !view.activity && (
+              <button type="button" className="main" onClick={() => act(openSample)}>
+                {say('sample')}
+              </button>
+            )}
+            {view.moves.map(move => (
+              <button key={move} type="button" disabled={isActing} onClick={() => make(move)}>
+                {say(`move.${move}`)}
+              </button>
+            ))}
+            {view.activity && <progress aria-label={say(`doing.${view.activity}`)} />}
+          </div>
+        </>
+      )}
+      {problems.map(problem => (
+        <p key={problem} role="alert" dir="auto">
+          {problem}
+        </p>
+      ))}
+    </aside>
+  )
+}
+
+/** What has happened, with links to the pages that show it. */
+function Situation({ view, player }: { view: PlayView; player: Role }) {
+  const { say, locale } = usePlayWords()
+  const { stage, activity, reading, slashingId, pages } = view
+  if (activity) return say(`doing.${activity}`)
+  if (stage === 'selling')
+    return (
+      <>
+        <a href={pages[player]}>{say(`task.${player}`)}</a> {say('stage.selling')}
+      </>
+    )
+  const figures = reading && {
+    mm: formats.number(locale, reading.millimetres),
+    percent: formats.number(locale, reading.payoutPercent.toFixed(0)),
+  }
+  const result = player === 'seat' || player === 'resident' ? pages[player] : '#/mine'
+  return (
+    <>
+      {figures && say('reading', figures)} {say(`stage.${stage}`)}{' '}
+      <span className="play-links">
+        {stage === 'settled' && <a href={result}>{say('link.result')}</a>}
+        {reading && <a href={`#/evidence/${reading.aepId}`}>{say('link.evidence')}</a>}
+        {slashingId && <a href={`#/decision/${slashingId}`}>{say('link.slashing')}</a>}
+      </span>
+    </>
+  )
+}

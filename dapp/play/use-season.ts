@@ -1,0 +1,39 @@
+import { useEffect, useState } from 'react'
+import type { PlayView } from '../../services/practice/src/local/play/protocol.ts'
+import { ask } from './client.ts'
+
+const BUSY_POLL_MS = 1_000
+const IDLE_POLL_MS = 3_000
+
+/** Follows the season, and runs one action of the player at a time. */
+export function useSeason() {
+  const [view, setView] = useState<PlayView>()
+  const [isOffline, setOffline] = useState(false)
+  const [isActing, setActing] = useState(false)
+  const [failure, setFailure] = useState<string>()
+  useEffect(() => {
+    if (isActing) return undefined
+    let timer: number | undefined
+    let isCurrent = true
+    async function poll(): Promise<void> {
+      const next = await ask<PlayView>('season').catch(() => undefined)
+      if (!isCurrent) return
+      setOffline(!next)
+      if (next) setView(next)
+      timer = window.setTimeout(poll, next?.activity ? BUSY_POLL_MS : IDLE_POLL_MS)
+    }
+    void poll()
+    return () => {
+      isCurrent = false
+      clearTimeout(timer)
+    }
+  }, [isActing])
+  function act(work: () => Promise<void>): void {
+    setActing(true)
+    setFailure(undefined)
+    work()
+      .catch((error: Error) => setFailure(error.message))
+      .finally(() => setActing(false))
+  }
+  return { view, setView, isOffline, isActing, failure, act }
+}

@@ -1,0 +1,139 @@
+/** Which moves a season allows, one at a time. Its stage is read from the chain, so it follows what people do on the pages. */
+import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
+import { errorFields } from '@nexus/runtime/log'
+import { testToken } from '../faucet.ts'
+import { BOND } from '../governance/hand-over.ts'
+import type { RunLayout } from '../layout.ts'
+import { USD } from '../scenario.ts'
+import type { Stack } from '../stack.ts'
+import { players } from './cast.ts'
+import { disputeFalseReading, evidenceState, ruleOnFalseReading, signFalseReading } from './lie.ts'
+import { openSeason } from './open-season.ts'
+import { type MoveDeps, passChallengeWindow, passSeason, waitForReading } from './pass-season.ts'
+import type { Activity, Move, PlayView, Role, Stage } from './protocol.ts'
+import { type PlayDeps, playDeps, readSeason, type Season, updateSeason } from './season.ts'
+
+export interface Game {
+  view(): Promise<PlayView>
+  /** Tops up a role's test money. */
+  fund(role: Role): Promise<void>
+  /** Starts a move; `view` tells how it goes. @throws NexusError `usage` if it cannot be made now */
+  start(move: Move): Promise<void>
+}
+
+/** Every role can afford a dispute. */
+const purseOf = (role: Role): bigint => BOND + (role === 'insurer' || role === 'investor' ? 50_000n : 1_000n) * USD
+
+async function stageOf(deps: PlayDeps, { choice, falseAep }: Season, cover: CoverDescription): Promise<Stage> {
+  if (cover.status !== 'open') return cover.reading ? 'settled' : 'over'
+  if (falseAep) return (await evidenceState(deps, falseAep)) === 'anchored' ? 'lied' : 'disputed'
+  if (cover.reading) return 'measured'
+  return choice || cover.pool.readAt < cover.saleEndsAt ? 'selling' : 'over'
+}
+
+function movesAt(stage: Stage, { choice, decisionId }: Season): Move[] {
+  if (stage === 'selling') return choice ? [choice] : decisionId ? ['dry', 'good', 'lie'] : ['dry', 'good']
+  return [({ lied: 'dispute', disputed: 'rule', measured: 'wait', settled: 'next', over: 'next' } as const)[stage]]
+}
+
+async function play(deps: MoveDeps, move: Move): Promise<void> {
+  const { layout, stack, clock } = deps
+  const { coverId, falseAep } = readSeason(layout)
+  if (move === 'dispute' || move === 'rule') {
+    if (!falseAep) throw new Error('this season has no false evidence')
+    return (move === 'dispute' ? disputeFalseReading : ruleOnFalseReading)(deps, falseAep)
+  }
+  await Promise.all(stack.relayers.map(relayer => (relayer.pid ? undefined : relayer.start()))) // after a failed lie
+  if (move === 'wait') return passChallengeWindow(deps)
+  if (move === 'next') return openSeason(deps)
+  await updateSeason(layout, { choice: move })
+  const endsAt = await passSeason(deps, move === 'good' ? 'good' : 'dry')
+  if (move === 'lie') return signFalseReading(deps, endsAt)
+  await clock.moveTo(endsAt)
+  await waitForReading(deps, coverId)
+}
+
+const FIRST_ACTIVITY: Readonly<Record<Move, Activity>> = {
+  dry: 'buying',
+  good: 'buying',
+  lie: 'buying',
+  dispute: 'disputing',
+  rule: 'ruling',
+  wait: 'paying',
+  next: 'opening',
+}
+
+export function openGame(layout: RunLayout, stack: Stack): Game {
+  let activity: Activity | null = null
+  let problems: string[] = []
+  let startedMoves = 0
+  const deps: MoveDeps = {
+    ...playDeps(layout, stack.rpcUrl),
+    stack,
+    show(next) {
+      activity = next
+    },
+    report: error => void problems.push(errorFields(error).error),
+  }
+
+  async function view(): Promise<PlayView> {
+    const before = activity // a move that ends meanwhile must not offer the moves of the stage before it
+    const season = readSeason(layout)
+    const cover = await describeCover(deps, season.coverId)
+    const stage = await stageOf(deps, season, cover)
+    const { reading } = cover
+    const busy = activity ?? before
+    // After a failure, a new season is always a way on.
+    const moves = new Set<Move>([...movesAt(stage, season), ...(problems.length > 0 ? ['next' as const] : [])])
+    return {
+      now: cover.pool.readAt,
+      stage,
+      moves: busy ? [] : [...moves],
+      activity: busy,
+      pages: {
+        farmer: `#/cover/${season.coverId}`,
+        insurer: '#/studio/cover',
+        investor: `#/pool/${season.poolId}`,
+        seat: season.decisionId ? `#/decision/${season.decisionId}` : '#/decisions',
+        resident: `#/round/${season.round}`,
+      },
+      reading:
+        reading && reading.payoutWad !== null
+          ? {
+              aepId: reading.aepId,
+              millimetres: unscaleDecimal(reading.value, cover.formula.xDecimals),
+              payoutPercent: Number(unscaleDecimal(reading.payoutWad, 16)),
+            }
+          : null,
+      slashingId: season.slashingId ?? null,
+      problems,
+    }
+  }
+
+  return {
+    view,
+    async fund(role) {
+      const player = players[role]
+      const { address, abi, balanceOf } = testToken(deps)
+      const missing = purseOf(role) - (await balanceOf(player.address))
+      if (missing > 0n)
+        await deps.rpc.send(player, { address, abi, functionName: 'mint', args: [player.address, missing] })
+    },
+    async start(move) {
+      const before = startedMoves
+      const { moves } = await view()
+      if (startedMoves !== before || !moves.includes(move))
+        throw inputError('usage', `the move "${move}" is not possible now: the season has moved on`)
+      startedMoves++
+      activity = FIRST_ACTIVITY[move]
+      problems = []
+      void play(deps, move)
+        .catch(deps.report)
+        .finally(() => {
+          activity = null
+        })
+    },
+  }
+}

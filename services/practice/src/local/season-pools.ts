@@ -1,0 +1,55 @@
+import type { ChainClock } from '@nexus/runtime/localchain/clock'
+import { toHex } from 'viem'
+import { accounts } from './accounts.ts'
+import type { NetworkDeps } from './network.ts'
+import type { Pool } from './pools.ts'
+import { offerCovers } from './sales.ts'
+import { type Cover, DAY, seconds } from './scenario.ts'
+import { openShell } from './shell.ts'
+
+const FUNDING_SECONDS = 14 * DAY
+
+/**
+ * One pool for each season of the story. The investors collect from each before they fund the next.
+ * @param seasons the covers of each pool, in the order of their sales
+ * @param deposits of each investor, in every pool
+ */
+export function seasonPools(
+  deps: NetworkDeps & { clock: ChainClock },
+  seasons: readonly (readonly Cover[])[],
+  deposits: readonly bigint[],
+) {
+  const opened: Pool[] = []
+  function current(): Pool {
+    const pool = opened.at(-1)
+    if (!pool) throw new Error('no pool is open yet')
+    return pool
+  }
+  async function withdraw(): Promise<void> {
+    for (const investor of accounts.depositors)
+      await openShell(deps).send(investor, `pool withdraw ${toHex(current().poolId, { size: 32 })}`)
+  }
+  /** Always the newest. */
+  const pool: Pool = {
+    get poolId() {
+      return current().poolId
+    },
+    deposit: (...args) => current().deposit(...args),
+    buy: (...args) => current().buy(...args),
+  }
+  return {
+    pool,
+    opened,
+    withdraw,
+    /** Opens and funds the pool of this cover, unless it is open. */
+    async offer(cover: Cover): Promise<void> {
+      const covers = seasons[opened.length]
+      if (!covers?.includes(cover)) return
+      if (opened.length > 0) await withdraw()
+      await deps.clock.moveTo(seconds(cover.boundAt) - FUNDING_SECONDS)
+      opened.push(await offerCovers(deps, covers, seconds(cover.boundAt)))
+      for (const [index, investor] of accounts.depositors.entries())
+        await pool.deposit('junior', investor, deposits[index] ?? 0n)
+    },
+  }
+}

@@ -1,0 +1,216 @@
+/**
+ * A newcomer plays the demo in Chromium, each role in a new profile without a wallet.
+ * `NEXUS_RUN=FOLDER` plays on a copy of a finished run. `NEXUS_SCREENSHOTS=FOLDER` keeps pictures.
+ */
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { testToken } from '@nexus/practice/local/faucet'
+import { type RunLayout, runLayout } from '@nexus/practice/local/layout'
+import { extras, players } from '@nexus/practice/local/play/cast'
+import { type PlayDeps, playDeps, readSeason } from '@nexus/practice/local/play/season'
+import { rainFile } from '@nexus/practice/local/play/weather'
+import type { Endpoints } from '@nexus/practice/local/stay-up'
+import { expect } from 'chai'
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
+import type { Address } from 'viem'
+import { barriers, isTooWide } from '../dapp/support/barriers.ts'
+import { launchChromium } from '../dapp/support/chromium.ts'
+import { desktop, phone } from '../dapp/support/screens.ts'
+import { nexus, type Serving, serve } from '../e2e/support/nexus.ts'
+import { eventually } from '../support/process.ts'
+
+describe('the demo, played without a wallet', function () {
+  this.bail(true)
+  let layout: RunLayout
+  let up: Serving<Endpoints>
+  let deps: PlayDeps
+  let browser: Browser
+  let page: Page
+  let clicks = 0
+
+  const resume = () => serve<Endpoints>('up', '--resume', '--json', '--dir', layout.root)
+  const balanceOf = async ({ address }: { address: Address }) => Number(await testToken(deps).balanceOf(address)) / 1e6
+
+  async function press(name: string | RegExp): Promise<void> {
+    clicks++
+    await page.getByRole('button', { name }).or(page.getByRole('link', { name })).first().click()
+  }
+  async function type(label: string | RegExp, text: string): Promise<void> {
+    clicks++
+    await page.getByRole('textbox', { name: label }).first().fill(text)
+  }
+  async function send(): Promise<void> {
+    await press(/with Demo Wallet/)
+    await page.locator('.done').first().waitFor()
+  }
+  async function keepPicture(name: string): Promise<void> {
+    const folder = process.env['NEXUS_SCREENSHOTS']
+    if (folder) await page.screenshot({ path: path.join(folder, `${name}.png`) })
+  }
+  async function inspect(name: string): Promise<void> {
+    await page.locator('main h1').first().waitFor()
+    await keepPicture(name)
+    expect([await isTooWide(page), await barriers(page)], name).to.deep.equal([false, []])
+  }
+  async function visit(options: BrowserContextOptions = desktop): Promise<void> {
+    await page?.context().close()
+    page = await (await browser.newContext({ locale: 'en', ...options })).newPage()
+    await page.goto(`${up.document.web}`)
+    clicks = 0
+  }
+  async function playAs(role: string, options?: BrowserContextOptions): Promise<void> {
+    await visit(options)
+    await press(new RegExp(`^${role} `))
+    await page.locator('.play-date').waitFor()
+  }
+  async function move(name: string, stage: string): Promise<void> {
+    await press(name)
+    await page.locator(`.play[data-stage=${stage}], .play [role=alert]`).first().waitFor()
+    expect(await page.locator('.play [role=alert]').allInnerTexts()).to.deep.equal([])
+  }
+  /** @returns her balance after the premium */
+  async function insureMaize(): Promise<number> {
+    await playAs('Farmer', phone)
+    await type('Sum insured', '300')
+    await inspect('farmer')
+    await send()
+    return balanceOf(players.farmer)
+  }
+  /** 300 over the 150 mm below the trigger. */
+  function payoutOf(year: number): number {
+    const days = readFileSync(rainFile(layout), 'utf8').matchAll(new RegExp(`^${year}-0[345]-..,(.*)$`, 'gm'))
+    return 2 * (400 - [...days].reduce((sum, [, mm]) => sum + Number(mm), 0))
+  }
+  async function show(...command: string[]) {
+    const { stdout } = await nexus(...command, '--rpc', up.document.chain, '--manifest', layout.manifest, '--json')
+    return JSON.parse(stdout)
+  }
+
+  before(async () => {
+    layout = runLayout(path.join(mkdtempSync(path.join(tmpdir(), 'nexus-play-')), 'run'))
+    const finished = process.env['NEXUS_RUN']
+    if (finished) cpSync(finished, layout.root, { recursive: true })
+    else expect(await nexus('up', '--once', '--no-legacy', '--dir', layout.root)).to.include({ status: 0 })
+    browser = (await launchChromium()) ?? expect.fail('install the Debian package chromium')
+    const began = performance.now()
+    up = await resume()
+    await visit()
+    await page.locator('main h1').waitFor()
+    console.log(`      the first page took ${((performance.now() - began) / 1_000).toFixed(1)} s`)
+    deps = playDeps(layout, up.document.chain)
+  })
+  afterEach(async function () {
+    if (this.currentTest?.state === 'failed') console.log(await page.locator('body').ariaSnapshot())
+  })
+  after(async () => {
+    await browser?.close()
+    await up?.stop()
+    rmSync(path.dirname(layout.root), { recursive: true, force: true })
+  })
+
+  it('offers its roles, also in Arabic on a dark phone', async () => {
+    await inspect('roles')
+    await playAs('مزارع', { ...phone, locale: 'ar', colorScheme: 'dark' })
+    await inspect('arabic')
+  })
+
+  it('an investor deposits', async () => {
+    await playAs('Investor')
+    await type('Amount', '5000')
+    await inspect('investor')
+    await send()
+    expect(await balanceOf(players.investor)).to.equal(45_500)
+  })
+
+  it('a seat holder casts the deciding vote', async () => {
+    await playAs('Seat holder')
+    await inspect('seat')
+    await press(/^(Vote yes|Yes|Approve)/)
+    await page.getByRole('dialog').getByRole('textbox').fill('Our members need it')
+    await press(/^Sign.* Demo Wallet/)
+    await press(/^Send.* Demo Wallet/)
+    await page.getByText('Enough voted yes').waitFor()
+  })
+
+  it('a resident gives to a project', async () => {
+    await playAs('Resident')
+    await type(/Rainwater tanks/, '25')
+    await inspect('resident')
+    await send()
+  })
+
+  it('an insurer prices the sample file, publishes the cover, and funds it', async () => {
+    await playAs('Insurer')
+    await page.locator('input[name=history]').waitFor()
+    await press('Open the sample file')
+    await page.locator('.figures[aria-busy=false]').waitFor()
+    await inspect('insurer')
+    await press('Continue to publish')
+    await type('Name', 'Sorghum drought cover')
+    await type('Place', 'Demo Valley')
+    await press('Rehearse and review')
+    await press(/with Demo Wallet/)
+    await press('Fund and follow it')
+    await press(/^Add capital$/)
+    await type('Capital', '5000')
+    await send()
+  })
+
+  it('a farmer insures her maize, and sees the payout of a dry season, in at most ten clicks', async () => {
+    const before = await insureMaize()
+    await move('A dry season', 'measured')
+    expect(await balanceOf(players.farmer)).to.equal(before)
+    await move('Move time on', 'settled')
+    await press('See your result')
+    await page
+      .locator('main')
+      .getByText(new RegExp(`${Math.floor(payoutOf(2019))}[.\\d]*\\snxUSD`))
+      .first()
+      .waitFor()
+    await inspect('paid')
+    expect((await balanceOf(players.farmer)) - before).to.be.closeTo(payoutOf(2019), 0.000_01)
+    console.log(`      ${clicks} clicks`)
+    expect(clicks).to.be.at.most(10)
+  })
+
+  it('that season executed the decision, matched the gift, and settled the pools of investor and insurer', async () => {
+    expect(await show('nvm', 'show', '--decision', `${readSeason(layout).decisionId}`)).to.include({
+      state: 'executed',
+    })
+    await eventually('the match', async () => (await balanceOf(extras.TANKS)) > 50 || undefined)
+    type Holding = { account: string; collectedAssets: string; collectableAssets: string }
+    const { pools }: { pools: { tokens: { holdings: Holding[] }[] }[] } = await show('pool', 'audit')
+    const holdings = pools.flatMap(({ tokens }) => tokens.flatMap(token => token.holdings))
+    for (const { address } of [players.investor, players.insurer]) {
+      const own = holdings.find(({ account }) => account === address)
+      // 1,000 of each deposit was never at risk. The rest comes back only from a settled cover.
+      expect((Number(own?.collectedAssets) + Number(own?.collectableAssets)) / 1e6).to.be.within(1_100, 4_900)
+    }
+  })
+
+  it('next year operators lie, and lose their bonds; the true reading pays, though the demo was restarted', async () => {
+    await move('Next season', 'selling')
+    const before = await insureMaize()
+    await move('Dry, and operators lie', 'lied')
+    await press('See the evidence')
+    await move('Let the cooperative dispute it', 'disputed')
+    await inspect('disputed')
+    expect(await up.stop()).to.equal(0)
+    up = await resume()
+    await page.reload()
+    await move('Let the institutions rule', 'measured')
+    await move('Move time on', 'settled')
+    expect((await balanceOf(players.farmer)) - before).to.be.closeTo(payoutOf(2020), 0.000_01)
+    const { operators }: { operators: { slashedBonds: number }[] } = await show('operator', 'list')
+    expect(operators.map(({ slashedBonds }) => slashedBonds)).to.have.members([2, 2, 2, 2, 2, 0, 0])
+  })
+
+  it('good rains pay nothing', async () => {
+    await move('Next season', 'selling')
+    const before = await insureMaize()
+    await move('Good rains', 'measured')
+    await move('Move time on', 'settled')
+    expect(await balanceOf(players.farmer)).to.equal(before)
+  })
+})
