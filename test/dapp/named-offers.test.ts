@@ -75,7 +75,8 @@ describe('an offer with a name and a place', () => {
     expect(await page.getByText('Payout rate').count()).to.equal(0)
 
     await page.goto(`${run.url}/#/account/${underwriter.address}`)
-    await page.getByRole('link', { name: '<b>Long rains</b>, Kisumu, Kenya' }).waitFor()
-    expect(await page.locator('.stats strong').allTextContents()).to.deep.equal(['200\u00a0nxUSD', '100\u00a0nxUSD'])
+    const card = page.locator(`.card:has(a[href="#/cover/${coverId}"])`)
+    await card.getByRole('link', { name: '<b>Long rains</b>, Kisumu, Kenya' }).waitFor()
+    expect(await card.locator('.stats strong').allTextContents()).to.deep.equal(['200\u00a0nxUSD', '100\u00a0nxUSD'])
   })
 })
