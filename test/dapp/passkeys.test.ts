@@ -133,7 +133,6 @@ describe('people with a passkey and no wallet', () => {
     await ana.open(`/cover/${pool.coverId}?amount=1000`)
     await ana.press(CONTINUE)
     await ana.says('You paid 50 nxUSD, and the cover is bought.')
-    await ana.press('Show it for my fingerprint account')
     await ana.says('You are insured for 1,000 nxUSD.')
     await ana.isUsable('bought')
     expect([ana.signed, await insured(), await place.balanceOf(account)]).to.deep.equal([1, 1_000n * USD, 950n * USD])

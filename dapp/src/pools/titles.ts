@@ -1,5 +1,7 @@
 /** Names of covers and pools. They are the seller's words, so pages show `Seller` or `Standing` above them. */
+
 import type { FeedSpec } from '@nexus/kit/feed'
+import { printable } from '@nexus/kit/printable'
 import { indexTitle } from '../index/phrases.ts'
 import type { Words } from '../words/words.tsx'
 import { plainWords } from './plain-words.ts'
@@ -15,7 +17,7 @@ const MAX_TITLE = 60
 
 /** Every page names an offer by this. `insured` is what the chain says, and stands in for a missing name. `place` can be empty. */
 export function nameOffer(words: Words, { basket, untrusted, untrustedDocument: said }: NamedOffer) {
-  const insured = basket ? words.say('offer.basket') : indexTitle(words, untrusted?.feed ?? null)
+  const insured = basket ? words.say('offer.basket') : printable(indexTitle(words, untrusted?.feed ?? null))
   return { insured, name: plainWords(said?.name ?? '') || insured, place: plainWords(said?.place.name ?? '') }
 }
 
