@@ -9,6 +9,7 @@ import {IArbiterRegister} from "./IArbiterRegister.sol";
 import {Draw, IGrievancePanels, Panel, Seat, SeatState} from "./IGrievancePanels.sol";
 import {CaseId} from "./IGrievanceRail.sol";
 import {Ruling, RulingLib} from "./Ruling.sol";
+import {Topics} from "./Topics.sol";
 
 /// @title Panels of arbiters
 contract GrievancePanels is IGrievancePanels, AccessManaged {
@@ -125,6 +126,17 @@ contract GrievancePanels is IGrievancePanels, AccessManaged {
     }
 
     /// @inheritdoc IGrievancePanels
+    function unanimousAwardOf(CaseId caseId) external view returns (Ruling) {
+        Seat[] storage seats = _seats[caseId][1];
+        uint8 quarters = seats.length == 0 ? 0 : RulingLib.FULL;
+        for (uint256 i = 0; i < seats.length; ++i) {
+            uint8 given = seats[i].ruling.quarters(); // 0 unless it was revealed
+            if (given < quarters) quarters = given;
+        }
+        return RulingLib.pack(quarters != 0, quarters, 0);
+    }
+
+    /// @inheritdoc IGrievancePanels
     function drawBlockAt(uint64 drawBlock) public view virtual returns (uint64 blockNumber, bytes32 blockHash) {
         blockNumber = uint64(BlockHistory.current(drawBlock));
         blockHash = BlockHistory.hashOf(blockNumber);
@@ -160,7 +172,7 @@ contract GrievancePanels is IGrievancePanels, AccessManaged {
             );
     }
 
-    /// @dev INV-GRV-4, INV-GRV-6. Who was drawn for the first panel does not sit on the second.
+    /// @dev INV-GRV-4, INV-GRV-6. Neither the first panel nor the appellant sits on the second.
     function _deal(Draw calldata draw_, bytes32 seed) private view returns (address[] memory arbiters, uint8 free) {
         arbiters = new address[](draw_.size);
         uint256 asOf = draw_.filedAt - 1;
@@ -177,6 +189,8 @@ contract GrievancePanels is IGrievancePanels, AccessManaged {
     function _isBarred(Draw calldata draw_, address arbiter) private view returns (bool) {
         for (uint256 i = 0; i < draw_.parties.length; ++i) if (draw_.parties[i] == arbiter) return true;
         if (draw_.instance == 1) return false;
+        bytes32[] calldata topics = draw_.topics;
+        if (topics.length > Topics.APPELLANT && topics[Topics.APPELLANT] == Topics.account(arbiter)) return true;
         Seat[] storage seats = _seats[draw_.caseId][1];
         for (uint256 i = 0; i < seats.length; ++i) if (seats[i].arbiter == arbiter) return true;
         return false;

@@ -309,10 +309,12 @@ contract GrievanceRail is IGrievanceRail, AccessManaged, EIP712 {
         _closeRuled(caseId, c);
     }
 
-    /// @dev INV-GRV-17: a ruling that was appealed counts no more. Nobody loses a bond, and the complaint can be made again.
+    /// @dev INV-GRV-17: of a ruling that was appealed, only a unanimous award is left. Filer and appellant get their bonds back.
     function _lapse(CaseId caseId, Grievance storage c) private {
-        if (c.appellant != address(0)) _returnAppealBond(caseId, c, true);
-        (c.ruled, c.ruling) = (false, Ruling.wrap(0));
+        if (c.appellant != address(0)) {
+            _returnAppealBond(caseId, c, true);
+            c.ruling = PANELS.unanimousAwardOf(caseId);
+        }
         _close(caseId, c, Outcome.Unheard, 0);
     }
 
@@ -334,12 +336,16 @@ contract GrievanceRail is IGrievanceRail, AccessManaged, EIP712 {
         AccountId to = dismissed ? Accounts.forfeits(caseId) : Accounts.person(c.filer);
         LEDGER.move(Accounts.filingBond(caseId), to, c.bondAssets);
 
-        bool upheld = outcome == Outcome.Upheld;
-        uint256 due = upheld ? (uint256(c.claimedAssets) * c.ruling.quarters()) / RulingLib.FULL : 0;
+        uint256 due = (uint256(c.claimedAssets) * c.ruling.quarters()) / RulingLib.FULL;
         bytes32 payee = AccountId.unwrap(Accounts.person(c.complainant));
         uint256 paid = RESPONDENTS.conclude(c.respondent, c.claimedAssets, c.filedAt, payee, due);
         due -= paid;
-        if (upheld) {
+        if (outcome == Outcome.Unheard) {
+            // INV-GRV-17: the award stands as far as the respondent's own bond has paid it.
+            due = 0;
+            if (paid == 0) (c.ruled, c.ruling) = (false, Ruling.wrap(0));
+            else c.outcome = outcome = Outcome.Upheld;
+        } else if (outcome == Outcome.Upheld) {
             uint8 remedies = c.ruling.remedies();
             if (due != 0 || remedies != 0) {
                 ORDERS.issue(caseId, c.complainant, c.respondent, c.subjectId, uint96(due), remedies);
@@ -419,7 +425,7 @@ contract GrievanceRail is IGrievanceRail, AccessManaged, EIP712 {
         }
     }
 
-    /// @dev INV-GRV-4: everything in it was fixed when the case was opened, but the number of an appeal's block.
+    /// @dev INV-GRV-4: everything in it was fixed when the case was opened, but an appeal's block and its appellant.
     function _drawOf(CaseId caseId, Grievance storage c) private view returns (Draw memory draw) {
         GrievanceTerms memory terms = DESK.termsOf(c.termsVersion);
         (draw.caseId, draw.instance) = (caseId, c.instance);
@@ -428,7 +434,10 @@ contract GrievanceRail is IGrievanceRail, AccessManaged, EIP712 {
         (draw.filedAt, draw.drawBlock) = (c.filedAt, c.drawBlock);
         (draw.commitSeconds, draw.revealSeconds) = (terms.commitSeconds, terms.revealSeconds);
         draw.parties = [c.complainant, c.filer, c.respondent];
-        draw.topics = new bytes32[](5);
+        address appellant = c.appellant;
+        bool isNewParty = appellant != address(0) && appellant != c.respondent && appellant != c.complainant;
+        draw.topics = new bytes32[](isNewParty ? Topics.APPELLANT + 1 : Topics.APPELLANT);
+        if (isNewParty) draw.topics[Topics.APPELLANT] = Topics.account(appellant);
         draw.topics[0] = Topics.account(c.complainant);
         draw.topics[1] = Topics.account(c.filer);
         draw.topics[2] = Topics.account(c.respondent);

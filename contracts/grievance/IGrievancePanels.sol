@@ -42,7 +42,7 @@ struct Draw {
     uint32 revealSeconds;
     uint64 drawBlock; // fixed before it was mined
     address[3] parties; // who can never sit: complainant, filer, respondent
-    bytes32[] topics; // who declared a conflict with one of these cannot sit
+    bytes32[] topics; // who declared a conflict with one of these cannot sit; nor can the account at Topics.APPELLANT
 }
 
 /// @title Panels of arbiters: draw, commit, reveal
@@ -112,6 +112,10 @@ interface IGrievancePanels {
 
     /// @notice Returns the panel's ruling so far, and how many arbiters have revealed.
     function resultOf(CaseId caseId, uint8 instance) external view returns (Ruling ruling, uint8 revealed);
+
+    /// @notice Returns the compensation that every seat of the first panel awarded, without other remedies. It is 0 if a seat
+    /// dismissed, recused or did not reveal.
+    function unanimousAwardOf(CaseId caseId) external view returns (Ruling);
 
     /// @notice Returns the block that a draw fixed to `drawBlock` uses now, and its hash, or 0 if it cannot be read
     /// now.

@@ -221,7 +221,8 @@ interface IGrievanceRail {
     /// @notice Appeals the first ruling, once. Anyone can call. The bond is returned if the second ruling gives the
     /// complainant more, or less if somebody else than the complainant or filer appealed: the respondent, or anybody for
     /// the commons, which pay what a respondent's bond does not cover. If the second panel is not drawn, or no majority of its
-    /// seats votes, the case ends unheard and all bonds are returned.
+    /// seats votes, the filing and appeal bonds are returned. The respondent's bond then pays what every seat of the first panel
+    /// awarded, and the rest lapses. The case is upheld if that pays anything, and otherwise unheard.
     function appeal(CaseId caseId) external;
 
     /// @notice Moves a case to its next state, if a deadline has passed, the panel has ruled or the draw's block

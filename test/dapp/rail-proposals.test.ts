@@ -351,5 +351,23 @@ describe('the pages on which a rail is run (long)', () => {
     await confirm()
     await fetch.waitFor({ state: 'detached' })
     expect((await world.balance(treasury)) - held).to.equal(100n * UNIT)
+
+    wallet.privateKey = builder.privateKey
+    await open(`/round/${round}`)
+    await page.getByText('Public report').click()
+    await says('A wall')
+    await press('Report progress')
+    await page.getByRole('dialog').getByRole('textbox').fill('The clay is <b>here</b>')
+    await confirm()
+    await page.locator('.project-text', { hasText: 'The clay is <b>here</b>' }).waitFor()
+  })
+
+  it('announce a recovery of the quorum, and let a member answer', async () => {
+    await world.act(ben, 'rail', 'recover', 'request', '--reason', 'Ana is away', ...rail.of)
+    await open('/rail/1')
+    await press('Count me')
+    await confirm()
+    await says('The quorum counts your votes.')
+    expect((await rail.show()).recovery.presentVotes).to.equal('20000')
   })
 })

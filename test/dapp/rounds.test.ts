@@ -218,6 +218,15 @@ describe('the page of a funding round', () => {
     expect((await town.rpc.client.readContract(project)).forfeited).to.equal(true)
   })
 
+  it('reports what was paid and forfeited', async () => {
+    await office.reload()
+    await says(office, 'We dig.')
+    await office.getByText('Public report').click()
+    const row = office.getByRole('row', { name: /^Wells for three villages/ })
+    expect(await row.textContent()).to.match(/540\.80\snxUSD840\.20\snxUSD$/) // 40 % of 1,352 is forfeited
+    expect([await isTooWide(office), await barriers(office)]).to.deep.equal([false, []])
+  })
+
   it('opens a round and takes a project, by the page alone', async () => {
     const now = await town.clock.nowSeconds()
     const day = (days: number) => new Date((now + days * 86_400) * 1_000).toISOString().slice(0, 10)

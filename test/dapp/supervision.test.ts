@@ -27,6 +27,12 @@ describe('the page for supervisors', () => {
     await payouts.getByRole('link').first().waitFor()
   })
 
+  it('compares the rails', async () => {
+    const table = page.getByRole('table', { name: 'Rails compared' })
+    await table.getByText('Together').waitFor()
+    expect(await table.getByRole('link').first().getAttribute('href')).to.equal('#/rail/1')
+  })
+
   it('warns above a limit, and remembers it', async () => {
     await figure('In pools').getByText('Warn me when this is above').click()
     const limit = page.getByLabel('In pools', { exact: true })

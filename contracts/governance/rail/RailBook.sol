@@ -14,9 +14,10 @@ import {FieldWeights, IRailBook, PageTerms} from "./IRailBook.sol";
 import {IRailGovernor} from "./IRailGovernor.sol";
 import {IRailTimelock} from "./IRailTimelock.sol";
 import {OfferedModels} from "./OfferedModels.sol";
+import {QuorumRecovery} from "./QuorumRecovery.sol";
 
 /// @title The settings that each rail has decided for itself
-contract RailBook is IRailBook, AccessManaged, Extsload {
+contract RailBook is IRailBook, AccessManaged, Extsload, QuorumRecovery {
     using Checkpoints for Checkpoints.Trace208;
 
     uint16 private constant MOST_FEE_BPS = 1_000;
@@ -51,6 +52,7 @@ contract RailBook is IRailBook, AccessManaged, Extsload {
     mapping(address timelock => mapping(uint256 table => FieldWeights[])) private _tables;
     /// @dev Empty unless the pool is endorsed.
     mapping(address timelock => mapping(ICoverPools pools => mapping(uint256 poolId => bytes32[]))) private _models;
+    Recoveries private _quorumRecoveries;
 
     modifier onlyWithPage() {
         _requirePage(_msgSender());
@@ -149,9 +151,8 @@ contract RailBook is IRailBook, AccessManaged, Extsload {
     /// @inheritdoc IRailBook
     function consent(address timelock, bytes32 operationId, bytes32 rationaleHash) external restricted {
         _requirePage(timelock);
-        if (!TimelockControllerUpgradeable(payable(timelock)).isOperationPending(operationId)) {
-            revert Rails_NotPending(timelock, operationId);
-        }
+        bool isPending = TimelockControllerUpgradeable(payable(timelock)).isOperationPending(operationId);
+        if (!isPending && !_startRecovery(timelock, operationId)) revert Rails_NotPending(timelock, operationId);
         _consents[timelock][operationId] = true;
         emit ConsentGiven(timelock, operationId, rationaleHash);
     }
@@ -160,6 +161,7 @@ contract RailBook is IRailBook, AccessManaged, Extsload {
     function withdrawConsent(address timelock, bytes32 operationId, bytes32 rationaleHash) external restricted {
         if (!_consents[timelock][operationId]) revert Rails_NoConsent(timelock, operationId);
         _consents[timelock][operationId] = false;
+        _cancelRecovery(operationId);
         emit ConsentWithdrawn(timelock, operationId, rationaleHash);
     }
 
@@ -225,6 +227,10 @@ contract RailBook is IRailBook, AccessManaged, Extsload {
             if (level != 0) bps += row.bpsByLevel[level - 1];
         }
         return (bps * _pages[timelock].voteUnit) / MOST_WEIGHT_BPS;
+    }
+
+    function _recoveries() internal view override returns (Recoveries storage) {
+        return _quorumRecoveries;
     }
 
     function _setFee(address timelock, bytes32 kind, uint16 bps) private {

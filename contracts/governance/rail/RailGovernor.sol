@@ -8,6 +8,7 @@ import {GovernorProposalGuardianUpgradeable} from "@openzeppelin/contracts-upgra
 import {GovernorSettingsUpgradeable} from "@openzeppelin/contracts-upgradeable/governance/extensions/GovernorSettingsUpgradeable.sol";
 import {GovernorSuperQuorumUpgradeable} from "@openzeppelin/contracts-upgradeable/governance/extensions/GovernorSuperQuorumUpgradeable.sol";
 import {GovernorTimelockControlUpgradeable} from "@openzeppelin/contracts-upgradeable/governance/extensions/GovernorTimelockControlUpgradeable.sol";
+import {GovernorVotesQuorumFractionUpgradeable} from "@openzeppelin/contracts-upgradeable/governance/extensions/GovernorVotesQuorumFractionUpgradeable.sol";
 import {GovernorVotesSuperQuorumFractionUpgradeable} from "@openzeppelin/contracts-upgradeable/governance/extensions/GovernorVotesSuperQuorumFractionUpgradeable.sol";
 import {GovernorVotesUpgradeable} from "@openzeppelin/contracts-upgradeable/governance/extensions/GovernorVotesUpgradeable.sol";
 import {GovernorUpgradeable} from "@openzeppelin/contracts-upgradeable/governance/GovernorUpgradeable.sol";
@@ -24,6 +25,7 @@ import {AccountSignature} from "../../safety/AccountSignature.sol";
 import {Extsload} from "./Extsload.sol";
 import {IEffectsGuard} from "./IEffectsGuard.sol";
 import {IEvidenceGuard} from "./IEvidenceGuard.sol";
+import {IQuorumRecovery} from "./IQuorumRecovery.sol";
 import {IRailBook} from "./IRailBook.sol";
 import {IRailGovernor, VotingTerms} from "./IRailGovernor.sol";
 import {IRailMembership} from "./IRailMembership.sol";
@@ -179,6 +181,13 @@ contract RailGovernor is
         }
     }
 
+    /// @notice A fraction of all votes, without those that a recovery has dropped (IQuorumRecovery).
+    function quorum(
+        uint256 timepoint
+    ) public view override(GovernorUpgradeable, GovernorVotesQuorumFractionUpgradeable) returns (uint256) {
+        return _quorumOf(_quorumBase(timepoint, token().getPastTotalSupply(timepoint)), quorumNumerator(timepoint));
+    }
+
     /// @dev Credentials count for the result only: IRailGovernor.
     /// @inheritdoc IGovernor
     // solhint-disable-next-line func-name-mixedcase
@@ -280,6 +289,19 @@ contract RailGovernor is
         bytes32 descriptionHash
     ) internal override(GovernorUpgradeable, GovernorTimelockControlUpgradeable) returns (uint256) {
         return super._cancel(targets, values, calldatas, descriptionHash);
+    }
+
+    /// @dev INV-RAIL-14: each ballot answers a recovery, and a quorum cancels it.
+    function _castVote(
+        uint256 proposalId,
+        address account,
+        uint8 support,
+        string memory reason,
+        bytes memory params
+    ) internal override returns (uint256 weight) {
+        weight = super._castVote(proposalId, account, support, reason, params);
+        IQuorumRecovery recovery = IQuorumRecovery(address(book));
+        if (recovery.noteBallot(account) && _quorumReached(proposalId)) recovery.noteQuorum();
     }
 
     /// @dev Remembers which part of a vote came from competence. A vote that is split has it in every part, in proportion and
@@ -402,7 +424,10 @@ contract RailGovernor is
     ) internal view override(GovernorUpgradeable, GovernorCountingFractionalUpgradeable) returns (bool) {
         (, uint256 forVotes, uint256 abstainVotes) = proposalVotes(proposalId);
         uint256 held = forVotes + abstainVotes - _competenceCast[proposalId].forAndAbstainVotes;
-        return held >= quorum(proposalSnapshot(proposalId));
+        uint256 snapshot = proposalSnapshot(proposalId);
+        (uint256 supply, uint256 numerator) = (token().getPastTotalSupply(snapshot), quorumNumerator(snapshot));
+        // A recovery only lowers the quorum, so most proposals need not pay for asking the book.
+        return held >= _quorumOf(supply, numerator) || held >= _quorumOf(_quorumBase(snapshot, supply), numerator);
     }
 
     function _executor()
@@ -428,6 +453,15 @@ contract RailGovernor is
 
     function _EIP712Version() internal view override returns (string memory) {
         return version();
+    }
+
+    function _quorumBase(uint256 timepoint, uint256 supply) private view returns (uint256) {
+        return IQuorumRecovery(address(book)).quorumBaseAt(address(this), timepoint, supply);
+    }
+
+    /// @dev Rounded down, as OpenZeppelin's.
+    function _quorumOf(uint256 votes, uint256 numerator) private view returns (uint256) {
+        return Math.mulDiv(votes, numerator, quorumDenominator());
     }
 
     function _cites(address[] memory targets) private view returns (bool) {

@@ -13,7 +13,10 @@ import {IERC165} from "@openzeppelin/contracts/utils/introspection/IERC165.sol";
 import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol";
 
 import {Extsload} from "./Extsload.sol";
+import {IQuorumRecovery} from "./IQuorumRecovery.sol";
+import {IRailGovernor} from "./IRailGovernor.sol";
 import {DelegatedShare, IRailMembership} from "./IRailMembership.sol";
+import {IRailTimelock} from "./IRailTimelock.sol";
 import {Soulbound} from "./Soulbound.sol";
 
 /// @title Members of a rail, and their votes
@@ -219,6 +222,8 @@ contract RailMembership is IRailMembership, Soulbound, Initializable, EIP712Upgr
         _subtractVotes(account, VOTES);
         emit Transfer(account, address(0), uint160(account));
         if (before != address(0)) emit DelegateChanged(account, before, address(0));
+        address governor = IRailTimelock(timelock()).governor();
+        IQuorumRecovery(address(IRailGovernor(governor).book())).noteDeparture(governor, account);
     }
 
     function _delegate(address account, DelegatedShare[] memory shares) private {

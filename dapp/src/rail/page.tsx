@@ -14,6 +14,7 @@ import { Figures, Packs } from './figures.tsx'
 import { Members } from './members.tsx'
 import { Pools } from './pools.tsx'
 import { type Charter, MAX_LISTED, type RailState, readRailState } from './read.ts'
+import { Recovery } from './recovery.tsx'
 import { Rounds } from './rounds.tsx'
 import { Sentence } from './sentences/sentences.tsx'
 import { titlesOf } from './titles.ts'
@@ -52,6 +53,7 @@ export function RailPage({ id }: { id: string }) {
         </>
       }
     >
+      <Recovery rail={rail} />
       <Figures rail={rail} treasury={treasury} />
       <Split
         aside={

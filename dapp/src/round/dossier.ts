@@ -1,8 +1,8 @@
+import { type Dossier, parseDossier } from '@nexus/funding/chain/dossier'
 import { textIn } from '@nexus/governance/published-text'
 import { type Hex, keccak256 } from 'viem'
 
 const MAX_BYTES = 100_000
-const MAX_TITLE = 80
 const TIMEOUT_MS = 10_000
 
 /** A document from where its author keeps it; null if it is not there, or was changed. */
@@ -17,9 +17,7 @@ export async function readDocument(uri: string, hash: Hex): Promise<string | nul
   }
 }
 
-/** The first line of it that says something. */
-export async function readTitle(uri: string, hash: Hex): Promise<string | null> {
-  const text = await readDocument(uri, hash)
-  const [title = ''] = text?.split('\n').flatMap(line => line.replace(/^[#\s]+/, '').trim() || []) ?? []
-  return title.length > MAX_TITLE ? `${title.slice(0, MAX_TITLE)}…` : title || null
-}
+export const readDossier = async (uri: string, hash: Hex): Promise<Dossier> =>
+  parseDossier(await readDocument(uri, hash))
+
+export const readTitle = async (uri: string, hash: Hex): Promise<string | null> => (await readDossier(uri, hash)).name

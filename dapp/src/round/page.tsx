@@ -1,7 +1,7 @@
 import { MOST_GIFT } from '@nexus/funding/chain/gift'
 import { dataText } from '@nexus/governance/published-text'
 import { estimateMatch } from '@nexus/lib/actions/estimate-match'
-import { useDeferredValue, useMemo, useState } from 'react'
+import { lazy, Suspense, useDeferredValue, useMemo, useState } from 'react'
 import type { Address } from 'viem'
 import { assetsIn } from '../ui/amount.tsx'
 import { Select } from '../ui/form.tsx'
@@ -23,6 +23,8 @@ import { Run } from './run.tsx'
 import { useRoundWords } from './words.ts'
 import './round.css'
 
+const Report = lazy(async () => ({ default: (await import('./report.tsx')).Report }))
+
 export function RoundPage({ address }: { address: Address }) {
   const { data, again, pending } = useLive(`round ${address}`, suite => readRoundState(suite, address))
   if (!data) return pending
@@ -40,6 +42,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
   const [token, setToken] = useState(0)
   const [typed, setTyped] = useState<Typed>({})
   const account = useOwnAccount()
+  const [isReportOpen, setReportOpen] = useState(false)
   const gifts = useMemo(() => giftsIn(typed, state, token), [typed, state, token])
   const counted = useDeferredValue(gifts) // a large round takes longer to compute than a key press
   const estimates = useMemo(() => {
@@ -128,6 +131,10 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
           ))}
         </ul>
       </Split>
+      <details className="card" onToggle={({ currentTarget }) => setReportOpen(currentTarget.open)}>
+        <summary>{say('report.title')}</summary>
+        <Suspense fallback={null}>{isReportOpen && <Report state={state} />}</Suspense>
+      </details>
     </Page>
   )
 }

@@ -6,16 +6,19 @@ import { Bar } from '../ui/bar.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
-import { readTitle } from './dossier.ts'
+import { readDossier } from './dossier.ts'
 import type { RoundState } from './read.ts'
 import { useRoundWords } from './words.ts'
 
+const useDossier = ({ uri, dossierHash }: ProjectOnChain) =>
+  useRead(`dossier ${dossierHash} ${uri}`, () => readDossier(uri, dossierHash)).data
+
 /** As the project calls itself, in the document that was reviewed. */
-export function useTitle({ projectId, uri, dossierHash }: ProjectOnChain): string {
+export function useTitle(project: ProjectOnChain): string {
   const { say, language } = useRoundWords()
-  const { data } = useRead(`title ${dossierHash} ${uri}`, () => readTitle(uri, dossierHash))
-  if (!data) return say('project.unnamed', { number: projectId })
-  return language === 'ar' ? `\u2068${data}\u2069` : data // so that quotes and dots around it stay in their place
+  const name = useDossier(project)?.name
+  if (!name) return say('project.unnamed', { number: project.projectId })
+  return language === 'ar' ? `\u2068${name}\u2069` : name // so that quotes and dots around it stay in their place
 }
 
 interface ProjectProps {
@@ -33,6 +36,7 @@ interface ProjectProps {
 export function Project({ state: { round, asset }, project, estimate, typed = '', giftAsset, type }: ProjectProps) {
   const { say, locale } = useRoundWords()
   const title = useTitle(project)
+  const description = useDossier(project)?.description
   const { status, contributed, contributors, uri, heldUntil } = project
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const isFinal = round.status === 'matched'
@@ -40,6 +44,11 @@ export function Project({ state: { round, asset }, project, estimate, typed = ''
   return (
     <li className="card">
       <h3>{title}</h3>
+      {description && !uri.startsWith('https://') && (
+        <p className="project-text" dir="auto">
+          {description}
+        </p>
+      )}
       {uri.startsWith('https://') && (
         <a href={uri} rel="noreferrer">
           {say('project.read')}

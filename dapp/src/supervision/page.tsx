@@ -10,6 +10,7 @@ import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { storage } from '../ui/storage.ts'
 import * as formats from '../words/formats.ts'
+import { Rails } from './rails.tsx'
 import './supervision.css'
 import type { SupervisionMessages } from './words.ts'
 import { type SupervisionWords, useSupervisionWords } from './words.ts'
@@ -44,7 +45,7 @@ function Figures({ firstDay }: { firstDay: string }) {
   const period = { from: since, to: '9999-12-31' }
   const { data, error, again } = useRead(
     `supervision ${since}`,
-    () => makeReport(suite, { audience: 'supervisor', period, pools: null, pages: null }),
+    () => makeReport(suite, { audience: 'supervisor', period, pools: null, pages: null, withRails: true }),
     READ_EVERY_MS,
   )
   const title = say('supervision.title')
@@ -96,6 +97,7 @@ function Figures({ firstDay }: { firstDay: string }) {
           </li>
         ))}
       </ul>
+      <Rails rows={data.rails ?? []} />
       <ControlCard />
     </Page>
   )

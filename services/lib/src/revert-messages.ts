@@ -98,6 +98,10 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Account ${caller} is not the guardian of this rail. \`nexus rail show\` names the guardian.`,
   Rails_NotPending: () =>
     'This proposal is not queued. The guardian can object from when it is queued until it is executed.',
+  Rails_NoVotes: account => `Account ${account} has no votes in this rail. Use the account of a member or a delegate.`,
+  Rails_RecoveryOpen: () => 'This rail has an open recovery already: see `nexus rail show`.',
+  Rails_NoRecovery: () => 'This rail has no recovery in that state: see `nexus rail show`.',
+  Rails_RecoveryNotReady: () => 'The 90 days of the recovery are not over. `nexus rail show` has the date.',
   Rails_NeedsConsent: () => 'The NVM must consent to this operation before it can be executed.',
 
   Nip_ActivationOutOfRange: (_, least, most) =>

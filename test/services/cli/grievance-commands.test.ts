@@ -67,6 +67,7 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
     panelOf: [], // `show` has the deadline of the panel
     areCommitsOver: [], // `reveal` reports it
     isOver: ['list', 'show'],
+    unanimousAwardOf: [], // `advance` applies it
     resultOf: [], // `show` has the ruling
     drawBlockAt: ['list', 'show'],
     isTimed: [], // fixed when the contracts are deployed: panels are drawn by time or by block

@@ -10,7 +10,7 @@ import { encodeFunctionData, type Hex, parseAbi } from 'viem'
 import { z } from 'zod'
 import { othersWords } from '../../../services/cli/src/mcp/others-words.ts'
 import { own } from '../../../services/cli/src/mcp/own-words.ts'
-import { readPage } from '../../../services/cli/src/mcp/page.ts'
+import { pageOfLists, readPage } from '../../../services/cli/src/mcp/page.ts'
 import { type Tool, tool, type World } from '../../../services/cli/src/mcp/tool.ts'
 import { listCovers } from '../../../services/cli/src/mcp/tools/covers.ts'
 import { showDisputes } from '../../../services/cli/src/mcp/tools/disputes.ts'
@@ -79,6 +79,13 @@ describe('lists in the answers of nexus mcp', () => {
   it('end before an answer gets too long, and leave no gap', async () => {
     const page = await pageOf([9_000, 9_001, 9_002, 1])
     expect(page.map(({ id }) => id)).to.deep.equal([9_000, 9_001])
+  })
+
+  it('follow each other over pages', () => {
+    const [a, b, c] = ['a', 'b', 'c'].map(letter => letter.repeat(7_000))
+    const lists = { first: [a], second: [b, c], third: [1] }
+    expect(pageOfLists(lists, 0)).to.deep.equal({ first: [a], second: [b], third: [], next: 'call again with skip 2' })
+    expect(pageOfLists(lists, 2)).to.deep.equal({ first: [], second: [c], third: [1] })
   })
 
   it('go on after an item that is too long', async () => {

@@ -22,7 +22,7 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
     cancelRound: ['round cancel'],
     cancelUnstarted: ['round refund-pool'],
     forfeitsGoToFunders: ['round show'],
-    reportProgress: [], // no command yet
+    reportProgress: ['round progress'],
     holdPayouts: ['round hold'],
     endHold: ['round end-hold'],
     setAuthority: [], // the AccessManager's own: `nvm open`

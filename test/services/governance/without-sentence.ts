@@ -69,7 +69,7 @@ export const ofAnyAccount: Record<string, string> = {
   NexusGuard: 'announce announceFor',
   PolicyCompensation: 'refund',
   PoolCompensation: 'backDisputed compensate refund',
-  RailBook: 'requestRecovery confirmPresence completeRecovery',
+  RailBook: 'completeRecovery',
   RailGovernor:
     'castVoteBySig castVoteWithReasonAndParams castVoteWithReasonAndParamsBySig execute queue withdrawBallot',
   RailMembership: 'delegateBySig delegateShares',

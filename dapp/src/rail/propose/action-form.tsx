@@ -11,7 +11,7 @@ import { useProposeWords } from './words.ts'
 
 export interface FormProps {
   rail: RailView
-  kind: RailAction['kind']
+  kind: Exclude<RailAction['kind'], 'releaseMany'>
 }
 
 interface ActionFormProps extends FormProps {

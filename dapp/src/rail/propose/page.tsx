@@ -15,7 +15,7 @@ import { EndorseForm, EndSubsidyForm, FundPlanForm, SubsidyForm, WithdrawalForm 
 import { FundRoundForm, OpenRoundForm, ReleaseForm, ReviewForm } from './round-forms.tsx'
 import { useProposeWords } from './words.ts'
 
-type Kind = RailAction['kind']
+type Kind = Exclude<RailAction['kind'], 'releaseMany'>
 
 /** Each action has a form, or this does not compile. They are listed in this order. */
 const actions: Record<Kind, { group: 'money' | 'covers' | 'rounds' | 'federation'; Form: ComponentType<FormProps> }> = {

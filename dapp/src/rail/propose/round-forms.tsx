@@ -198,13 +198,17 @@ export function ReleaseForm(props: FormProps) {
     <ActionForm
       {...props}
       instead={missing}
-      action={typed => ({ kind: 'release', round: address, projectId: Number(typed('project')) })}
+      action={typed => {
+        if (!typed('project')) throw new Impossible(say('form.choose'))
+        return { kind: 'releaseMany', round: address, projectIds: typed('project').split(',').map(Number) }
+      }}
     >
       {field}
       <Choices
         key={address}
         label={say('form.project')}
         name="project"
+        isMany
         options={[...labels.keys()]}
         textOf={id => labels.get(id) ?? ''}
       />

@@ -15,6 +15,7 @@ import { listCovers, showCover } from './tools/covers.ts'
 import { lostBonds, showDisputes } from './tools/disputes.ts'
 import { showEvidence } from './tools/evidence.ts'
 import { gaugesToVisit } from './tools/gauges.ts'
+import { heldCovers, showRails, showSeats } from './tools/members.ts'
 import { paymentsToDo, unpaidPeople } from './tools/payments.ts'
 import { explainPayout } from './tools/payout.ts'
 import { peoplePaid } from './tools/people.ts'
@@ -40,6 +41,9 @@ const tools: readonly Tool[] = [
   showRounds,
   showDisputes,
   lostBonds,
+  showRails,
+  showSeats,
+  heldCovers,
 ]
 
 /** Only with a mandate. */

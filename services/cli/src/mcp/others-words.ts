@@ -16,9 +16,11 @@ export interface OthersWords {
 }
 
 /** Phone numbers, e-mail addresses and accounts are taken out; the text stays on one line and short. */
-export function othersWords(text: string): OthersWords {
+export const othersWords = (text: string): OthersWords => othersWordsUpTo(text, MAX_CHARACTERS)
+
+export function othersWordsUpTo(text: string, max: number): OthersWords {
   const line = CONTACTS.reduce((left, contact) => left.replace(contact, '[removed]'), text.replace(/\s+/g, ' ').trim())
-  const cut = line.length > MAX_CHARACTERS ? `${line.slice(0, MAX_CHARACTERS)}…` : line
+  const cut = line.length > max ? `${line.slice(0, max)}…` : line
   return { writtenByOthers: printable(cut) }
 }
 

@@ -48,3 +48,23 @@ export async function readPage<Item, Answer extends object, Identity extends obj
 /** @param skip the number of items up to the end of this page */
 export const nextPage = (skip: number, total: number) =>
   skip < total ? { next: own`call again with skip ${skip}` } : null
+
+/** The rest is for the fields that each page repeats. */
+const MAX_LISTS_PAGE = 16_000
+
+/** One page of several lists that follow each other. `skip` counts the items of all. */
+export function pageOfLists<Lists extends Record<string, readonly unknown[]>>(lists: Lists, skip: number) {
+  const all = Object.values(lists).flat()
+  let [end, length] = [skip, 0]
+  for (; end < all.length; end++) {
+    length += jsonOf([all[end]]).length
+    if (length > MAX_LISTS_PAGE && end > skip) break
+  }
+  let first = 0
+  const page = Object.entries(lists).map(([name, items]) => {
+    const shown = items.slice(Math.max(0, skip - first), Math.max(0, end - first))
+    first += items.length
+    return [name, shown]
+  })
+  return { ...(Object.fromEntries(page) as Lists), ...nextPage(end, all.length) } // the same names, with fewer items
+}

@@ -28,6 +28,7 @@ import { nameArguments } from '@nexus/governance/name-arguments'
 import type { DecisionDescription } from '@nexus/governance/nvm/describe'
 import * as rules from '@nexus/governance/nvm/rule-text'
 import type { RailProposalDescription } from '@nexus/governance/rail/describe'
+import * as recovery from '@nexus/governance/rail/recovery'
 import * as decimal from '@nexus/kit/decimal'
 import * as time from '@nexus/kit/time'
 import * as currency from '@nexus/payments/currency'
@@ -178,6 +179,7 @@ export function effectLines(found: CallEffects): { warnings: Own[]; changes: Own
   const { warnings, changes } = effects.effectLines(found)
   return { warnings: warnings.map(vouch), changes: changes.map(vouch) }
 }
+export const recoveryText = vouched(recovery.recoveryText)
 export const ruleText = vouched(rules.ruleText)
 export const missingAssessmentText = vouch(MISSING_ASSESSMENT)
 export const decisionWaitsFor = ({ nextText }: DecisionDescription): Own => vouch(nextText)

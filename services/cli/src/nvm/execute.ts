@@ -1,6 +1,8 @@
+import { findExecution } from '@nexus/governance/done-steps'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
 import { prepareExecuteDecision } from '@nexus/lib/actions/execute-decision'
 import type { Hex } from 'viem'
+import { planIfDone } from '../shared/done-by-another.ts'
 import { required } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -15,6 +17,8 @@ export const execute = transaction({
   options: { decision: required('id', 'ID of the decision', parseDecisionId) },
   ...byAnyone,
   plan: ({ decision }, deps) => planExecute(deps, decision),
+  ifDone: ({ decision }, deps) =>
+    planIfDone(deps, () => findExecution(deps.network, decision), { decisionId: decision }),
 })
 
 export async function planExecute({ network: { client, manifest }, account }: Deps, decisionId: Hex): Promise<Plan> {

@@ -8,7 +8,7 @@ import { type Rail, readRail } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { parseProject } from '../round/chain.ts'
-import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument } from '../round/fields.ts'
+import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from '../round/fields.ts'
 import { readTermsFile, termsArgument } from '../round/terms-file.ts'
 import {
   type Fields,
@@ -256,11 +256,14 @@ const review = proposal({
 })
 
 const release = proposal({
-  description: "Propose to release a project's next milestone, in a round whose reviewer is the rail",
-  example: `${EXAMPLE_ROUND} 0 --description "The dyke is built"`,
-  args: { round: roundArgument, project: projectArgument },
+  description: 'Propose to release the next milestone of one or more projects, in a round whose reviewer is the rail',
+  example: `${EXAMPLE_ROUND} 0 1 2 --description "The engineer has inspected the work"`,
+  args: {
+    round: roundArgument,
+    project: requiredList('project', 'Numbers of the projects, starting at 0', parseProject),
+  },
   options: {},
-  toAction: async ({ round, project }) => ({ kind: 'release', round, projectId: parseProject(project) }),
+  toAction: async ({ round, project }) => ({ kind: 'releaseMany', round, projectIds: project }),
 })
 
 export const actions = {

@@ -2,6 +2,7 @@ import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { railDocuments } from '@nexus/governance/rail/documents'
 import { readRail } from '@nexus/governance/rail/read'
+import { readRecovery, recoveryText } from '@nexus/governance/rail/recovery'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
@@ -30,8 +31,9 @@ import {
   railOptions,
   readProposalReference,
 } from './options.ts'
-import { planStep, planVote, type Step } from './plans.ts'
+import { planDoneStep, planStep, planVote, type Step } from './plans.ts'
 import { join, propose } from './propose.ts'
+import { recover } from './recover.ts'
 import { simulate } from './simulate.ts'
 import { describedDocument, proposalText, railText } from './text.ts'
 
@@ -55,8 +57,10 @@ const show = query({
     const warnings = unreadable.map(
       id => `Warning: cannot read proposal ${id}. For the cause: nexus rail show ${rail.id} --proposal ${id}`,
     )
+    const recovery = await readRecovery(network, rail)
+    if (recovery) warnings.push(`Recovery: ${recoveryText(rail, recovery)}`)
     return {
-      document: { ...view, proposals: proposals.map(describedDocument), unreadable },
+      document: { ...view, recovery, proposals: proposals.map(describedDocument), unreadable },
       text: [...warnings, railText(view, proposals)].join('\n'),
     }
   },
@@ -86,6 +90,8 @@ const step = (name: Step, description: string) =>
     ...byAnyone,
     plan: async ({ rail, proposal }, deps) =>
       planStep(deps, await readProposalReference(deps.network, rail, proposal), name),
+    ifDone: async ({ rail, proposal }, deps) =>
+      planDoneStep(deps, await readProposalReference(deps.network, rail, proposal), name),
   })
 
 /** @returns the URL without a slash at its end */
@@ -158,6 +164,7 @@ export function command(): Command {
       open,
       charter,
       consent,
+      recover,
     }),
   )
 }

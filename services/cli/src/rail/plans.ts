@@ -1,11 +1,14 @@
 /** Shows the SDK's prepared calls to the user who confirms them. */
+
+import { findRailStep } from '@nexus/governance/done-steps'
 import type { ProposalPlan, Support } from '@nexus/governance/rail/calls'
 import { prepareCancelRailProposal } from '@nexus/lib/actions/cancel-rail-proposal'
 import { prepareExecuteRailProposal } from '@nexus/lib/actions/execute-rail-proposal'
-import type { GetRailProposalParameters } from '@nexus/lib/actions/get-rail-proposal'
+import { type GetRailProposalParameters, getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
 import { prepareQueueRailProposal } from '@nexus/lib/actions/queue-rail-proposal'
 import { prepareVoteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
 import { changeRows, warningRows } from '../nvm/rows.ts'
+import { planIfDone } from '../shared/done-by-another.ts'
 import { rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { hinted } from './options.ts'
@@ -67,4 +70,17 @@ export async function planStep(
     effects: { proposalId: proposal.proposalId, step, proposal: describedDocument(proposal) },
     text: `${proposalText(proposal)}\n${rows(title, [['proposal', `${proposal.proposalId}`]])}`,
   }
+}
+
+export async function planDoneStep(
+  deps: Deps,
+  reference: GetRailProposalParameters,
+  step: Step,
+): Promise<Plan | undefined> {
+  if (step === 'cancel') return undefined
+  const proposal = await getRailProposal(deps.network.client, reference)
+  const { proposalId, rail, state } = proposal
+  if (state !== 'queued' && state !== 'executed') return undefined
+  const effects = { proposalId, step, proposal: describedDocument(proposal) }
+  return planIfDone(deps, () => findRailStep(deps.network, rail.governor, proposalId, step), effects)
 }

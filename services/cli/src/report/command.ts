@@ -12,6 +12,7 @@ import { reportFiles } from '@nexus/payout/report/page'
 import { reasonLines } from '@nexus/payout/report/reasons'
 import { differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
 import type { Command } from 'commander'
+import { table } from '../fund/text.ts'
 import { readCardsBeside } from '../shared/cards.ts'
 import { action, build, group } from '../shared/define.ts'
 import { type Input, optional, optionalList, required } from '../shared/fields.ts'
@@ -62,6 +63,13 @@ export function command(): Command {
         'climate',
         'Report what is insured against climate risks, as annual reports disclose it (IFRS S2)',
       ),
+      rails: action({
+        description:
+          'Compare the rails and add them up: people and sums insured, subsidy, payouts, and days from event to money',
+        example: '--from 2026-01-01 --to 2027-01-01 --out report',
+        options: makeOptions,
+        run: input => make('supervisor', input, true),
+      }),
       verify: action({
         description: 'Compute a report again from the chain, and name each number that is wrong (exit 3)',
         example: 'report',
@@ -78,9 +86,16 @@ export function command(): Command {
   )
 }
 
-function textOf({ figures, tables, period, lastBlock, control }: Report): string {
+function railLines(rails: NonNullable<Report['rails']>): string[] {
+  const [first] = rails
+  if (!first) return ['There are no rails.']
+  return table([Object.keys(first), ...rails.map(row => Object.values(row).map(cell => printable(`${cell ?? ''}`)))])
+}
+
+function textOf({ figures, tables, period, lastBlock, control, rails }: Report): string {
   const reasons = reasonLines(tables).map(line => `  ${printable(line)}`)
   return [
+    ...(rails ? [...railLines(rails), '', 'The whole network'] : []),
     rows(
       `From ${period.from} until before ${period.to}, as of ${lastBlock.time}`,
       figures.map(({ title, value, unit }) => [title, `${value} ${unit}`.trim()]),
@@ -90,7 +105,7 @@ function textOf({ figures, tables, period, lastBlock, control }: Report): string
   ].join('\n')
 }
 
-async function make(audience: Audience, options: Input<typeof donorOptions>): Promise<void> {
+async function make(audience: Audience, options: Input<typeof donorOptions>, withRails = false): Promise<void> {
   const { from, to, pool, pages, out, iati } = options
   if (iati !== undefined && !out) throw inputError('usage', '--iati needs --out: the folder that gets iati.xml')
   const activity = iati === undefined ? undefined : parseIatiActivity(await readJson(iati), iati)
@@ -100,7 +115,7 @@ async function make(audience: Audience, options: Input<typeof donorOptions>): Pr
       pages,
     })
   const cards = await readCardsBeside(options.manifest)
-  const request = { audience, cards, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
+  const request = { audience, cards, withRails, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
   const report = await look(options, network => makeReport(network, request))
   if (out) {
     const files = reportFiles(report)
@@ -131,6 +146,7 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
         pools,
         pages,
         version,
+        withRails: stated.rails !== undefined,
         cards: stated.control?.cards,
         lastBlock: BigInt(lastBlock.number),
       })

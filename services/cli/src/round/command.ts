@@ -18,6 +18,7 @@ import {
   rejectRecipient,
   release,
 } from './projects.ts'
+import { progress, report } from './report.ts'
 import { list, person, show } from './show.ts'
 
 export function command(): Command {
@@ -26,6 +27,7 @@ export function command(): Command {
     group('Run a quadratic funding round: open it, apply, donate, match and pay out', {
       list,
       show,
+      report,
       person,
       gate,
       attest,
@@ -50,6 +52,7 @@ export function command(): Command {
       refund,
       push,
       collect,
+      progress,
       release,
       forfeit,
       leftover,

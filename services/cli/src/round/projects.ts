@@ -1,7 +1,9 @@
 import { amountText } from '@nexus/cover/onchain/asset'
+import { dossierOf, formatDossier, publishProjectText } from '@nexus/funding/chain/dossier'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, type Hex, keccak256, toBytes } from 'viem'
+import { printable } from '@nexus/kit/printable'
+import { type Address, type Hex, isAddressEqual, keccak256, toBytes } from 'viem'
 import { type Input, optional, required } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
 import { type NamedPlan, roleOptions } from '../shared/named-calls.ts'
@@ -11,7 +13,7 @@ import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { Deps } from '../shared/write.ts'
-import { onRound, planStep, projectOf } from './chain.ts'
+import { onRound, planStep, projectOf, roundAt } from './chain.ts'
 import { BY_REVIEWER, EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
 
 const dossierOptions = {
@@ -28,25 +30,52 @@ async function readDossierHash({ dossier, dossierHash }: DossierOptions): Promis
     : keccak256(toBytes(await readText(dossier)))
 }
 
+const applyOptions = {
+  name: optional('text', 'Name of the project; published on chain, instead of a document'),
+  description: optional('text', 'With --name: what the project plans, where, and for whom'),
+  uri: optional('uri', 'Web address of the application document. Without it, the text of --dossier goes on chain'),
+  ...dossierOptions,
+}
+
+async function readApplication(input: Input<typeof applyOptions>): Promise<{ hash: Hex; uri: string }> {
+  const { name, description, uri, dossier, dossierHash } = input
+  const hasDocument = dossier !== undefined || dossierHash !== undefined
+  if (name !== undefined && !hasDocument) return publishProjectText(formatDossier(name, [description, uri]))
+  if (name === undefined && description === undefined) {
+    if (uri !== undefined) return { hash: await readDossierHash(input), uri }
+    if (dossier !== undefined && dossierHash === undefined) return publishProjectText(await readText(dossier))
+  }
+  throw inputError('usage', 'give either --name with --description, or --dossier FILE, or --dossier-hash with --uri')
+}
+
 export const apply = transaction({
   description: 'Apply to a round with a project. The account that applies is the one that will be paid.',
-  example: `${EXAMPLE_ROUND} --dossier wells.md --uri https://city.example/wells`,
+  example: `${EXAMPLE_ROUND} --name "Three wells" --description "For the villages north of the river"`,
   args: { round: roundArgument },
-  options: { uri: required('uri', 'Web address where the application document can be read'), ...dossierOptions },
+  options: applyOptions,
   async plan(input, { network }) {
-    const { round, uri } = input
-    const dossierHash = await readDossierHash(input)
+    const { round } = input
+    const { hash: dossierHash, uri } = await readApplication(input)
+    const { name } = dossierOf({ dossierHash, uri })
     return planStep(network, round, () => ({
       title: 'Apply with a project',
       calls: [onRound(round, 'applyAsProject', [dossierHash, uri])],
       effects: { dossierHash, uri },
-      rows: [
-        ['document hash', dossierHash],
-        ['document at', uri],
-      ],
+      rows: [['document hash', dossierHash], name ? ['name', printable(name)] : ['document at', uri]],
     }))
   },
 })
+
+/** A text that is on chain needs no file: an applicant cannot change it while it waits. */
+async function readReviewedHash(
+  network: Deps['network'],
+  input: DossierOptions & { round: Address; applicant: Address },
+) {
+  if (input.dossier !== undefined || input.dossierHash !== undefined) return readDossierHash(input)
+  const { round } = await roundAt(network, input.round)
+  const found = round.applications.find(({ applicant }) => isAddressEqual(applicant, input.applicant))
+  return found && dossierOf(found).name ? found.dossierHash : readDossierHash(input)
+}
 
 const review = (accepted: boolean, exampleReason: string) =>
   transaction({
@@ -59,7 +88,7 @@ const review = (accepted: boolean, exampleReason: string) =>
     options: { ...dossierOptions, ...reasonOptions, ...roleOptions },
     async plan(input, { network }) {
       const { round, applicant } = input
-      const dossierHash = await readDossierHash(input)
+      const dossierHash = await readReviewedHash(network, input)
       const reasonHash = await reasonHashOf(input)
       return planStep(network, round, ({ terms }) => ({
         title: accepted ? 'Accept an application' : 'Reject an application',

@@ -1,5 +1,6 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { RoundDescription } from '@nexus/funding/chain/describe'
+import { dossierOf } from '@nexus/funding/chain/dossier'
 import { unitsOf } from '@nexus/funding/chain/ledger'
 import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { getToken } from '@nexus/funding/chain/tokens'
@@ -62,14 +63,14 @@ export const show = query({
     const view = { address, tokens, terms: state.terms, round: state }
     return roundText(view, forecast, differences, plainTransferRows(view, plainTransfers))
   },
-  verify({ differences, isPostRight }) {
-    if (differences.length > 0)
-      throw verificationError('differs', 'totals in the contract differ from what its events add up to', {
-        differences,
-      })
-    if (isPostRight === false) throw verificationError('differs', WRONG_RESULT)
-  },
+  verify: requireRightTotals,
 })
+
+export function requireRightTotals({ differences, isPostRight }: RoundDescription): void {
+  if (differences.length > 0)
+    throw verificationError('differs', 'totals in the contract differ from what its events add up to', { differences })
+  if (isPostRight === false) throw verificationError('differs', WRONG_RESULT)
+}
 
 function roundDocument(round: RoundDescription) {
   const { state, forecast } = round
@@ -90,6 +91,7 @@ function roundDocument(round: RoundDescription) {
     applications: state.applications,
     projects: state.projects.map(project => ({
       ...project,
+      ...dossierOf(project),
       heldUntil: project.heldUntil === 0 ? null : formatUtcSeconds(project.heldUntil),
       matchedAssets: forecast.matched[project.projectId] ?? 0n,
     })),

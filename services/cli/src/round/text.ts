@@ -1,6 +1,7 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { bar, percent } from '@nexus/funding/bars'
 import { phaseEndsAt } from '@nexus/funding/chain/describe'
+import { dossierOf } from '@nexus/funding/chain/dossier'
 import { type Difference, type Forecast, isPostRight } from '@nexus/funding/chain/forecast'
 import type { RemovedDonor, RoundOnChain } from '@nexus/funding/chain/round'
 import { isPosted } from '@nexus/funding/chain/terms'
@@ -93,6 +94,11 @@ function removalText({ address, terms, timestamp }: RoundOnChain, donor: Removed
   return `${account}: removal pending, ${donations} count until they are refunded. Unless it registers again, a keeper or anyone can do that ${when}: nexus round refund ${address} ${projectIds[0]} ${account}`
 }
 
+function nameText(project: Parameters<typeof dossierOf>[0]): string {
+  const { name } = dossierOf(project)
+  return name ? ` "${name}"` : ''
+}
+
 function checkText(round: RoundOnChain, said: Forecast, differences: readonly Difference[]): string {
   if (differences.length > 0)
     return `Check FAILED: totals in the contract differ from its events: ${differences.map(differenceText).join('; ')}`
@@ -141,9 +147,9 @@ export function roundText(
       ],
       ...termsRows({ address: round.address, terms: round.terms, tokens }),
       ...round.applications.map(
-        ({ applicant, dossierHash }, n): Row => [
+        (one, n): Row => [
           n === 0 ? 'applicants' : '',
-          `${applicant}, document hash ${dossierHash}`,
+          `${one.applicant}${nameText(one)}, document hash ${one.dossierHash}`,
         ],
       ),
     ]),
@@ -163,7 +169,7 @@ export function roundText(
               ...(heldUntil > round.timestamp ? [`payouts suspended until ${formatUtcSeconds(heldUntil)}`] : []),
             ]
             return [
-              `${projectId} ${recipient}`,
+              `${projectId} ${recipient}${nameText(project)}`,
               text(contributed),
               `${contributors}`,
               text(matched),

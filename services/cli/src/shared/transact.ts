@@ -34,6 +34,8 @@ export interface TransactSettings {
   abi?: Abi
   /** Reports a revert as `would-revert` (exit 2), as some released commands do. By default it is `refused` (exit 3). */
   revertIsInputError?: true
+  /** After a failure: an empty plan, if another account has done the same. */
+  planIfDone?: (deps: Deps) => Promise<Plan | undefined>
   /** Options that may differ when the command is repeated to resume it. */
   remarks?: readonly string[]
   /** Opens the account that signs, if it is not the one of `--keystore` or `--key-env`. */
@@ -68,7 +70,12 @@ export function transact(
     const opened = await openDeps(options, settings)
     const intent = (settings.signer || namesKey(options)) && !options.asCalls && readIntent(settings)
     if (intent && options.dryRun) await warnIfInterrupted(opened, intent)
-    const sent = await (intent && !options.dryRun ? withOperation(opened, intent, resumeOrSend) : planAndSend(opened))
+    const sending = intent && !options.dryRun ? withOperation(opened, intent, resumeOrSend) : planAndSend(opened)
+    const sent = await sending.catch(async error => {
+      const done = await settings.planIfDone?.(opened).catch(() => undefined) // the first error is the one to report
+      if (!done) throw error
+      return confirmAndSend(options, opened, done)
+    })
     await sent?.verify?.()
   }
   return settings.revertIsInputError ? run() : asVerdict(run)

@@ -8,6 +8,8 @@ import type { Deps, Plan } from './write.ts'
 export interface TransactionSpec<A extends Fields, O extends Fields> extends Spec<A, O>, TransactSettings {
   /** Says what to send. It sends nothing. */
   plan(input: Input<A> & Input<O> & TransactOptions, deps: Deps): Promise<Plan | NamedPlan>
+  /** Asked when the command has failed. If it gives a plan, somebody else was faster, and that is printed instead. */
+  ifDone?(input: Input<A> & Input<O>, deps: Deps): Promise<Plan | undefined>
 }
 
 /** Defines a command that sends transactions. It has the options for chain, key and confirmation, and its example ends with them. */
@@ -20,7 +22,10 @@ export function transaction<A extends Fields = NoFields, O extends Fields = NoFi
     options: { ...spec.options, ...writeOptions, ...(spec.sender === 'role' && roleOptions) },
     run(parsed) {
       const input = parsed as Input<A> & Input<O> & TransactOptions // the fields of `spec` and those added here
-      return transact(input, deps => spec.plan(input, deps), spec)
+      return transact(input, deps => spec.plan(input, deps), {
+        ...spec,
+        planIfDone: async deps => spec.ifDone?.(input, deps),
+      })
     },
   })
 }

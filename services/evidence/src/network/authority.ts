@@ -8,16 +8,24 @@ import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
+import { railBookAbi } from '@nexus/chain/abi/RailBook'
+import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Hex } from '@nexus/kit/canonical'
 import type { BatchReader } from '@nexus/runtime/batch-reader'
-import { type Abi, toFunctionSelector, zeroHash } from 'viem'
+import { type Abi, parseAbi, toFunctionSelector, zeroHash } from 'viem'
 import type { Contracts } from './adopted.ts'
 
 function findSelector(abi: Abi, name: string): Hex {
   for (const item of abi) if (item.type === 'function' && item.name === name) return toFunctionSelector(item)
   throw new Error(`the ABI has no function ${name}`)
 }
+
+const ADMIN = 0n
+const moduleAbi = parseAbi([
+  'function safe() view returns (address)',
+  'function isModuleEnabled(address) view returns (bool)',
+])
 
 const lower = (address: Hex) => address.toLowerCase() as Hex // still hex
 
@@ -28,7 +36,7 @@ export type Authority = ReturnType<typeof createAuthority>
 
 /** Each method throws a retryable NexusError if the chain cannot be read. */
 export function createAuthority(reader: BatchReader, registry: Hex, accessManager: Hex) {
-  const askManager = <T>(functionName: string, ...args: Hex[]) =>
+  const askManager = <T>(functionName: string, ...args: (Hex | bigint)[]) =>
     reader.read<T>({ address: accessManager, abi: accessManagerAbi, functionName, args })
   const mayCall = async (caller: Hex, name: string, target = registry, abi: Abi = evidenceRegistryAbi) =>
     (await askManager<[boolean]>('canCall', caller, target, findSelector(abi, name)))[0]
@@ -47,6 +55,17 @@ export function createAuthority(reader: BatchReader, registry: Hex, accessManage
     components: async at => (await mayCall(at, 'capFeed')) && answers(at, componentRegistryAbi, 'modelOf'),
     fundingRounds: at => isManaged(at, roundFactoryAbi, 'openRound'),
     poolCompensation: isCompensation,
+    railFactory: at => isManaged(at, railFactoryAbi, 'openRail'),
+    railBook: at => isManaged(at, railBookAbi, 'consent'),
+    nvm: isModuleOfAdmin,
+  }
+
+  async function isModuleOfAdmin(address: Hex): Promise<boolean> {
+    const safe = await reader.ask<Hex>({ address, abi: moduleAbi, functionName: 'safe' })
+    if (!safe.ok || !(await askManager<[boolean]>('hasRole', ADMIN, safe.result))[0]) return false
+    const call = { address: safe.result, abi: moduleAbi, functionName: 'isModuleEnabled', args: [address] }
+    const isEnabled = await reader.ask<boolean>(call)
+    return isEnabled.ok && isEnabled.result
   }
 
   /** Pools hold no role. The network's own are those that an authorised PoolCompensation serves. */

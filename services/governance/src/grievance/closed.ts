@@ -3,6 +3,7 @@ import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { zeroAddress } from 'viem'
 import { owedTo } from './accounts.ts'
+import { readUnheardAppeal } from './appeal.ts'
 import type { CaseStanding } from './case.ts'
 import { grievanceContracts } from './contracts.ts'
 import { paymentsTo, unpaidText } from './payments.ts'
@@ -29,11 +30,20 @@ export async function closedText(chain: SmallChainReader, one: Closed): Promise<
     case 'unheard':
       return `${outcome} ${await whyUnheard(chain, one)} ${await bondText(chain, one)} The same complaint can be made again.`
     case 'settled':
-    case 'upheld':
       return `${outcome} ${await moneyText(chain, one)}`
+    case 'upheld':
+      return `${outcome}${await unheardNote(chain, one)} ${await moneyText(chain, one)}`
     default:
       return outcome
   }
+}
+
+async function unheardNote(chain: SmallChainReader, { caseId, instance }: Closed): Promise<string> {
+  if (instance === 1) return ''
+  const { panels } = grievanceContracts(chain)
+  const { size, revealed } = await chain.client.readContract({ ...panels, functionName: 'panelOf', args: [caseId, 2] })
+  if (2 * revealed > size || (await readUnheardAppeal(chain)) !== 'keeps-unanimous') return ''
+  return " The appeal was not heard, so the unanimous award stands as far as the respondent's bond paid it. The rest has lapsed, and can be claimed in a new complaint."
 }
 
 async function bondText(chain: SmallChainReader, { filer }: Closed): Promise<string> {

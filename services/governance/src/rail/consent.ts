@@ -13,6 +13,7 @@ import type { RailProposalDescription } from './describe.ts'
 import { foundersText, openingText, type RailTerms } from './opening-text.ts'
 import { operationIdOf } from './proposal.ts'
 import { createdProposals, readContent } from './read.ts'
+import { findRecovery } from './recovery.ts'
 
 /** The call by which the NVM consents, or takes that back. @throws NexusError `no-consent-needed`, `not-queued`, `no-consent` */
 export function planConsent(
@@ -72,6 +73,7 @@ async function withProposal(
   operationId: Hex,
 ): Promise<DecodedCall> {
   const found = await findOperation(network, timelock, operationId)
+  if (!found && (await findRecovery(network, timelock, operationId))) return call // sentences/table.ts explains it
   if (!found) return { ...call, warning: 'no rail has made a proposal with this operation' }
   const { rail, created } = found
   const { calls } = await readContent(network, rail, created)

@@ -22,6 +22,7 @@ const SAFEGUARDS: ReadonlySet<string> = new Set<SentenceKey>([
   'weights',
   'proposalThreshold',
   'quorum',
+  'recover',
   'superQuorum',
   'guardian',
   'noGuardian',

@@ -12,6 +12,7 @@ import { nativeUnit, readUnit } from '../money.ts'
 import { COMMONS_SETTINGS } from '../name-arguments.ts'
 import { readRoundTerms } from '../rail/actions/rounds.ts'
 import { listRails } from '../rail/list.ts'
+import { findRecovery } from '../rail/recovery.ts'
 import { addedConditions, removedConditions } from './constitution.ts'
 import { feedValueText, findSigners, periodText } from './evidence.ts'
 import type { CallContext, Draft } from './fill.ts'
@@ -34,6 +35,26 @@ type Entries = Readonly<Record<string, Entry>>
 const either =
   (name: string, set: SentenceKey, unset: SentenceKey): Entry =>
   ({ arg }) => ({ key: BigInt(arg<boolean | Address>(name)) === 0n ? unset : set })
+
+/** A consent to a proposal has its words from rail/consent.ts. */
+const ofRecovery =
+  (key: SentenceKey): Entry =>
+  async ({ network, arg }) => {
+    const found = await findRecovery(network, arg('timelock'), arg('operationId'))
+    if (!found) return null
+    const { presentVotes, silentVotes } = found.recovery
+    return {
+      key,
+      values: { rail: `${found.rail.id}`, percent: `${(100n * presentVotes) / (presentVotes + silentVotes)}` },
+    }
+  }
+
+const inRail =
+  (key: SentenceKey): Entry =>
+  async ({ network, arg }) => {
+    const rail = (await listRails(network)).find(({ governor }) => governor === arg('governor'))
+    return rail ? { key, values: { rail: `${rail.id}` } } : null
+  }
 
 const renamed =
   (key: SentenceKey, placeholder: string, name: string): Entry =>
@@ -250,6 +271,10 @@ const table: Readonly<Record<string, Entries>> = {
   RespondentBonds: { bondFor: inToken('postBond', ofComplaints) },
 
   RailBook: {
+    consent: ofRecovery('recover'),
+    withdrawConsent: ofRecovery('endRecovery'),
+    requestRecovery: inRail('askRecovery'),
+    confirmPresence: inRail('present'),
     setTrack,
     setCharter: 'setCharter',
     setLeastLevel: 'minLevel',

@@ -144,6 +144,11 @@ export const callSentences = {
   proposeThere: 'propose the following to rail {rail}',
   cancelThere: 'cancel the following proposal of rail {rail}',
   objectThere: 'object to the replacement of the guardian of rail {rail}, which then needs the consent of the NVM',
+  recover:
+    'drop from the quorum of rail {rail} all members who stay silent for 90 days, so that the others can decide alone; {percent} % of the votes have answered',
+  endRecovery: 'cancel the recovery of the quorum of rail {rail}, unless it is completed',
+  askRecovery: 'ask the NVM to drop silent members from the quorum of rail {rail}',
+  present: 'stay in the quorum of rail {rail}',
   envoy: 'let {delegatee} propose and vote as our envoy in rail {rail}, without asking us',
   noEnvoy: 'have no envoy in rail {rail}, and vote there by our own proposals',
   resign: 'leave rail {rail}, and give up our vote there',

@@ -3,11 +3,13 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
-import type { Network } from '../contracts.ts'
+import type { Network, Rail } from '../contracts.ts'
 import { isOpenState, type RailProposalDescription, readProposalDescription } from '../rail/describe.ts'
+import { listRails } from '../rail/list.ts'
 import { readOpenProposals } from '../rail/open-proposals.ts'
 import { proposalStates } from '../rail/proposal.ts'
 import { createdProposals, resolveRail } from '../rail/read.ts'
+import { isOpenRecovery, readRecovery, recoveryText } from '../rail/recovery.ts'
 import { changeLines, indented } from './lines.ts'
 
 /** One notice for each state of a proposal that members can still decide or stop. */
@@ -31,7 +33,18 @@ export async function findRailNotices(
     })
     if (notice) notices.push(notice)
   }
-  return notices
+  return [...notices, ...(await findRecoveryNotices(network, rail, readItem))]
+}
+
+/** One notice when a recovery is requested, and one when its 90 days begin. */
+async function findRecoveryNotices(network: Network, rail: Rail, readItem: ReadItem): Promise<Finding[]> {
+  const recovery = await readItem(`the recovery of rail ${rail.id}`, () => readRecovery(network, rail))
+  if (!recovery || !isOpenRecovery(recovery)) return []
+  const { recoveryId, state } = recovery
+  const consent = `A seat prepares the consent: nexus rail recover consent --rail ${rail.id} --reason "…" --out calls.json`
+  const lines = [recoveryText(rail, recovery), ...(state === 'requested' ? [consent] : [])]
+  const message = [`Rail ${rail.id} is recovering its quorum:`, ...lines.map(indented)].join('\n')
+  return [{ kind: 'recovery', subject: `${recoveryId} ${state}`, message }]
 }
 
 /** For the institutions: one notice for each proposal that has passed, and waits for their consent. */
@@ -55,6 +68,8 @@ export async function findConsentNotices(network: Network, readItem: ReadItem): 
       message: [first, ...lines.map(indented)].join('\n'),
     })
   }
+  for (const rail of (await readItem('the rails', () => listRails(network))) ?? [])
+    notices.push(...(await findRecoveryNotices(network, rail, readItem)))
   return notices
 }
 

@@ -46,6 +46,11 @@ export const keeperSchema = payingServiceSchema.extend({
       .optional(),
     /** The RoundFactory of funding rounds. */
     fundingRounds: address.optional(),
+    /** With the RailFactory and the RailBook, the keeper queues and executes what rails have passed. */
+    railFactory: address.optional(),
+    railBook: address.optional(),
+    /** The NexusValidationModule, whose passed decisions are executed. */
+    nvm: address.optional(),
     /** The EvidenceBonds contract, which pays compensation for false evidence. */
     bonds: address.optional(),
     /** The PoolCompensation contract. With it and `bonds`, the keeper reports the losses of covers of pools. */

@@ -63,6 +63,9 @@ export function configurationOf({ rpcUrls, manifest, port, relayers, network }: 
         register: grievance.register,
       },
       fundingRounds: manifest.funding?.factory,
+      railFactory: manifest.rails?.factory,
+      railBook: manifest.rails?.book,
+      nvm: manifest.governance?.nvm,
       // The first release has OperatorBonds, which pays no compensation.
       bonds: hasEvidenceBonds(manifest) ? operatorBonds : undefined,
       facilities: contracts?.['Facilities'],

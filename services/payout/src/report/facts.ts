@@ -29,10 +29,13 @@ export interface CoverFact extends Subject {
   sumInsuredAssets?: bigint | undefined
   /** The most that it can still pay; 0 once it is closed. */
   atRiskAssets: bigint
-  /** Of its pool. This and the next two are absent for earlier contracts. */
+  /** Of its pool. This and the next four are absent for earlier contracts. */
   manager?: Hex
   /** For whom it was bought. A report names them only as the recipients of a payment for results. */
   buyers?: readonly Hex[]
+  holderAccounts?: readonly Hex[]
+  /** Who may subsidise it. */
+  sponsor?: Hex | null
   /** Its evidence, with the block in which each was first counted. */
   counted?: ReadonlyMap<Hex, bigint>
   results?: ResultsFact
@@ -72,6 +75,8 @@ export interface MoneyFact extends Place {
   aepIds?: Hex[]
   /** The account that was paid. Reports give it a number instead. */
   paidTo?: Hex
+  /** The account that paid a deposit. */
+  depositor?: Hex
 }
 
 export interface PoolFact {

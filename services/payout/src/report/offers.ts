@@ -81,7 +81,7 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
         sold.flatMap(({ id, holdings }: PoolAudit['tokens'][number]) => {
           const cover = covers.get(id)
           if (!cover || cover.soldAssets === 0n) return []
-          const holders = holdings.filter(({ units }) => units > 0n).length
+          const holderAccounts = holdings.filter(({ units }) => units > 0n).map(({ account }) => account)
           const reads = [
             coverOf(chain, subjectOf, cover, partsOf),
             readDocument(chain, last.number, manager, cover.offer, partsOf),
@@ -93,7 +93,9 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
             wording: document?.wording,
             pool,
             asset,
-            holders,
+            holders: holderAccounts.length,
+            holderAccounts,
+            sponsor: cover.offer.sponsor,
             manager,
             buyers: [...cover.buyers],
             counted: cover.counted,
@@ -144,8 +146,8 @@ async function follow(logs: readonly PoolLog[], tokens: ReadonlyMap<bigint, Asse
           buyers: new Set(),
         })
     } else if (log.eventName === 'TransferSingle') {
-      const { id, from, value } = log.args
-      if (isCapital(id) && from === zeroAddress) add(id, 'deposit', value)
+      const { id, from, value, operator } = log.args
+      if (isCapital(id) && from === zeroAddress) add(id, 'deposit', value, { depositor: operator })
     } else if (log.eventName === 'Collected') {
       const { id, assets, account } = log.args
       if (isCoverId(id)) add(id, 'payment', assets, { paidTo: account })

@@ -5,8 +5,8 @@ import { htmlPage } from '@nexus/kit/page'
 import { sentences } from '../control/sentences.ts'
 import type { Audience } from './figures.ts'
 import { reasonLines } from './reasons.ts'
-import type { Report } from './report.ts'
-import { type Row, type TableName, tableNames } from './tables.ts'
+import { type Report, type SheetName, sheetNames, sheetOf } from './report.ts'
+import type { Row } from './tables.ts'
 
 const titles: Record<Audience, string> = {
   supervisor: 'Capital, covers and payouts',
@@ -14,7 +14,8 @@ const titles: Record<Audience, string> = {
   climate: 'Climate risks that are insured',
 }
 
-const tableTitles: Record<TableName, string> = {
+const tableTitles: Record<SheetName, string> = {
+  rails: 'Rails. A cover or person that rails share counts once in "all"',
   pools: 'Pools, with what was in them',
   covers: 'Covers, with the most that they can still pay',
   premiums: 'Premiums',
@@ -41,7 +42,7 @@ const day = (time: string) => time.slice(0, 10)
 export function reportPage(report: Report): string {
   const { audience, period, figures, tables, pools, lastBlock, chainId } = report
   const title = titles[audience]
-  const used = tableNames.filter(name => (tables[name] ?? []).length > 0)
+  const used = sheetNames.filter(name => sheetOf(report, name).length > 0)
   return htmlPage(
     { title: `${title}, ${day(period.from)} to ${day(period.to)}`, style: STYLE + OWN_STYLE },
     html`<p class="kind">Report for ${audience === 'climate' ? 'an annual report' : `a ${audience}`}</p>
@@ -58,7 +59,7 @@ ${figures.map(
 )}</tbody>
 </table>
 </section>
-${listSection('Why money was released', reasonLines(tables))}${listSection(sentences['control.title'], report.control?.statements ?? [])}${used.map(name => tableSection(report, name, tables[name] ?? []))}<section>
+${listSection('Why money was released', reasonLines(tables))}${listSection(sentences['control.title'], report.control?.statements ?? [])}${used.map(name => tableSection(report, name, sheetOf(report, name)))}<section>
 <h2>Check this report</h2>
 <p>Every number is computed from the events of chain ${chainId}, until block ${lastBlock.number}. Whoever has this folder computes it again:</p>
 <pre>nexus report verify FOLDER --rpc URL --manifest FILE</pre>
@@ -79,7 +80,7 @@ ${lines.map(
 </section>
 `
 
-function tableSection(report: Report, name: TableName, rows: readonly Row[]): Markup {
+function tableSection(report: Report, name: SheetName, rows: readonly Row[]): Markup {
   const columns = columnsOf(rows)
   return html`<section id="${name}">
 <h2>${tableTitles[name]}</h2>
@@ -104,7 +105,7 @@ const screens: Readonly<Record<string, string>> = {
   complaint: 'complaint',
 }
 
-function cellOf({ pages }: Report, table: TableName, column: string, value: string | number): string | Markup {
+function cellOf({ pages }: Report, table: SheetName, column: string, value: string | number): string | Markup {
   if (column === 'amount' || column === 'before') return grouped(String(value))
   const text = shortened(String(value))
   const screen = column === 'transaction' && table === 'payments' ? 'payout' : screens[column]
@@ -125,8 +126,8 @@ const columnsOf = (rows: readonly Row[]) => [...new Set(rows.flatMap(row => Obje
 
 /** The files of a report, by name. */
 export function reportFiles(report: Report): Map<string, string> {
-  const spreadsheets = tableNames.flatMap((name): [string, string][] => {
-    const rows = report.tables[name] ?? []
+  const spreadsheets = sheetNames.flatMap((name): [string, string][] => {
+    const rows = sheetOf(report, name)
     const columns = columnsOf(rows)
     const cells = rows.map(row => columns.map(column => String(row[column] ?? '')))
     return rows.length === 0 ? [] : [[`${name}.csv`, csvText([columns, ...cells])]]

@@ -9,6 +9,7 @@ import { blocksOf } from './blocks.ts'
 import type { Chain, Facts, ReportVersion } from './facts.ts'
 import { type Audience, audiences, type Figure, figuresOf } from './figures.ts'
 import { factsOfOffers } from './offers.ts'
+import { readRailRows } from './rails.ts'
 import { withResults } from './results.ts'
 import { tableNames, tablesOf } from './tables.ts'
 
@@ -41,10 +42,16 @@ export const reportSchema = z.strictObject({
     }),
   ),
   tables: z.record(z.enum(tableNames), z.array(row)),
+  /** The comparison of rails, if it was asked for. */
+  rails: z.array(row).optional(),
   /** Who ran the network at the last block, with the signed cards that give the names. Earlier reports lack it. */
   control: z.strictObject({ statements: z.array(z.string()), cards: z.array(z.unknown()) }).optional(),
 })
 export type Report = z.infer<typeof reportSchema>
+
+export const sheetNames = ['rails', ...tableNames] as const
+export type SheetName = (typeof sheetNames)[number]
+export const sheetOf = ({ rails, tables }: Report, name: SheetName) => (name === 'rails' ? rails : tables[name]) ?? []
 
 export interface ReportRequest {
   audience: Audience
@@ -56,6 +63,8 @@ export interface ReportRequest {
   lastBlock?: bigint
   /** Of a report that is made again. Default: the newest for its audience. */
   version?: ReportVersion
+  /** Also compares the rails. */
+  withRails?: boolean
   /** The operators' published cards, which may be none. With them, the report says who runs the network. */
   cards?: readonly unknown[] | undefined
 }
@@ -63,7 +72,7 @@ export interface ReportRequest {
 /** Computes a report from the events of the chain: whoever repeats it gets the same. */
 export const makeReport = (
   chain: Chain,
-  { audience, period, pools, pages, lastBlock, version: stated, cards }: ReportRequest,
+  { audience, period, pools, pages, lastBlock, version: stated, cards, withRails }: ReportRequest,
 ): Promise<Report> =>
   reading(async () => {
     const [from, to] = [parseUtcSeconds(period.from), parseUtcSeconds(period.to)]
@@ -87,6 +96,7 @@ export const makeReport = (
       pages,
       figures: figuresOf(audience, tables, version),
       tables,
+      ...(withRails && { rails: await readRailRows(chain, blocks, facts, { from, to }) }),
       ...(cards && { control: reportControl(await readControl(chain, blocks.last, cards)) }),
     }
   })
@@ -139,8 +149,8 @@ export function differences(stated: Report, computed: Report): string[] {
   }
   for (const { title, value, unit } of figures.values())
     found.push(`${title}: the report leaves it out, the chain says ${value} ${unit}`)
-  for (const name of tableNames) {
-    const [rows, right] = [stated.tables[name] ?? [], computed.tables[name] ?? []]
+  for (const name of sheetNames) {
+    const [rows, right] = [sheetOf(stated, name), sheetOf(computed, name)]
     for (let n = 0; n < Math.max(rows.length, right.length); n++) {
       const columns = new Set([...Object.keys(rows[n] ?? {}), ...Object.keys(right[n] ?? {})])
       for (const column of columns) {

@@ -144,7 +144,7 @@ function numbers(accounts: readonly Address[]): (account: Address) => number {
   return account => places.get(account.toLowerCase()) ?? 0
 }
 
-const decimalOf = (assets: bigint, { decimals }: Asset): string => trimDecimal(unscaleDecimal(assets, decimals))
+export const decimalOf = (assets: bigint, { decimals }: Asset): string => trimDecimal(unscaleDecimal(assets, decimals))
 
 /** To a hundredth: a quarter of an hour. */
-const daysOf = (seconds: number): number => Math.round(seconds / 864) / 100
+export const daysOf = (seconds: number): number => Math.round(seconds / 864) / 100

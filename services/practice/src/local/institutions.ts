@@ -60,9 +60,10 @@ export function institutions(deps: Omit<NetworkDeps, 'manifest'>): Seats {
   if (!address) throw new Error('the powers are not handed over')
 
   async function transactionOf(sending: Promise<Sent>): Promise<Hex> {
-    const [first] = (await sending).transactions
-    if (!first) throw new Error('the command sent no transaction')
-    return first.tx
+    const { transactions, doneIn } = await sending
+    const tx = doneIn ?? transactions[0]?.tx
+    if (!tx) throw new Error('the command sent no transaction')
+    return tx
   }
 
   return {

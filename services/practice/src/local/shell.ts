@@ -20,6 +20,8 @@ export type Flags = Readonly<Record<string, string | number | bigint | true | re
 /** What a command that sends transactions prints with `--json`. */
 export interface Sent<Effects = unknown> {
   effects: Effects
+  /** The transaction of a keeper that was faster. */
+  doneIn?: `0x${string}`
   transactions: { tx: `0x${string}`; events: { event: string; args: Record<string, unknown> }[] }[]
 }
 

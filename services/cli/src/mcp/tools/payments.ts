@@ -5,6 +5,7 @@ import { z } from 'zod'
 import { withLedgerOf } from '../../pay/shared.ts'
 import { othersWords } from '../others-words.ts'
 import { own } from '../own-words.ts'
+import { nextPage, skipInput } from '../page.ts'
 import { tool, type World } from '../tool.ts'
 import { ledgerAmountText, refusalText } from '../wording.ts'
 
@@ -26,8 +27,8 @@ export const paymentsToDo = tool({
   title: 'Payments that need a person',
   description:
     'Says which payments to people by phone or bank need a person now: imports that wait for a second person, that are approved and not sent, refused payments, and payments without a clear answer. Names the command for each. Only people can approve and send. For payouts of covers, use people_paid.',
-  input: z.object({}),
-  answer: async (_, world) =>
+  input: z.object({ skip: skipInput('imports') }),
+  answer: async ({ skip }, world) =>
     withLedger(world, store => {
       const open = store
         .all<ImportRow>('SELECT * FROM imports WHERE isReplaced = 0 ORDER BY number DESC')
@@ -35,7 +36,8 @@ export const paymentsToDo = tool({
         .filter(({ tasks }) => tasks.length > 0)
       return {
         importsWithTasks: open.length,
-        imports: open.slice(0, MAX_IMPORTS).map(({ one: { number, purpose }, tasks }) => ({
+        ...nextPage(skip + MAX_IMPORTS, open.length),
+        imports: open.slice(skip, skip + MAX_IMPORTS).map(({ one: { number, purpose }, tasks }) => ({
           ...{ import: number, purpose: othersWords(purpose), tasks },
         })),
       }

@@ -28,17 +28,22 @@ export const peoplePaid = tool({
   input: z.object({
     list: z.string().optional().describe('Address of a list of households or of its holder, as this tool lists them'),
     skip: skipInput('of the newest lists'),
+    skipNotPaid: z.int().min(0).optional().describe('Skip this many payments that are not confirmed'),
   }),
-  answer: ({ list, skip }, world) =>
+  answer: ({ list, skip, skipNotPaid = 0 }, world) =>
     world.onChain(async network => {
       const [lists, recipients] = await Promise.all([readLists(network), readRecipients(network)])
-      if (list !== undefined) return oneList(network, findList(lists, list), recipients)
+      if (list !== undefined) return oneList(network, findList(lists, list), recipients, skipNotPaid)
       const shown = await readPage(
         lists.toReversed().slice(skip, skip + MAX_LISTS),
         ({ address }) => ({ list: address }),
         async one => listAnswer(network, await readListDelivery(network, one)),
       )
-      return { byPhoneOrBank: ordersAnswer(recipients), lists: shown, ...nextPage(skip + shown.length, lists.length) }
+      return {
+        byPhoneOrBank: ordersAnswer(recipients, skipNotPaid),
+        lists: shown,
+        ...nextPage(skip + shown.length, lists.length),
+      }
     }),
 })
 
@@ -49,13 +54,13 @@ function findList(lists: readonly List[], text: string): List {
   throw inputError('no-such-list', `no list ${wanted} has been opened: call people_paid without a list to see all`)
 }
 
-async function oneList(network: Network, list: List, all: readonly Recipient[]) {
+async function oneList(network: Network, list: List, all: readonly Recipient[], skip: number) {
   const delivery = await readListDelivery(network, list)
   const recipients = await recipientsOfList(network, delivery, all)
   const others = delivery.accounts.size - recipients.length
   return {
     ...listAnswer(network, delivery),
-    byPhoneOrBank: ordersAnswer(recipients),
+    byPhoneOrBank: ordersAnswer(recipients, skip),
     ...(others > 0 && { note: own`${others} got tokens, and no payment by phone or bank is ordered for them` }),
   }
 }
@@ -71,11 +76,12 @@ function listAnswer({ manifest }: Network, delivery: ListDelivery) {
   }
 }
 
-function ordersAnswer(recipients: readonly Recipient[]) {
+function ordersAnswer(recipients: readonly Recipient[], skip: number) {
+  const end = skip + MAX_UNPAID
   const unpaid = recipients.filter(({ state }) => state !== 'paid')
   return {
     paid: own`${recipients.length - unpaid.length} of ${recipients.length}`,
-    notPaid: unpaid.slice(0, MAX_UNPAID).map(({ orderId, state, tx }) => ({ order: orderId, state, transaction: tx })),
-    ...(unpaid.length > MAX_UNPAID && { moreNotPaid: unpaid.length - MAX_UNPAID }),
+    notPaid: unpaid.slice(skip, end).map(({ orderId, state, tx }) => ({ order: orderId, state, transaction: tx })),
+    ...(unpaid.length > end && { moreNotPaid: unpaid.length - end, next: own`call again with skipNotPaid ${end}` }),
   }
 }

@@ -1,17 +1,18 @@
 import type { CallEffects } from '@nexus/governance/effects/effect'
 import type { DecisionDescription } from '@nexus/governance/nvm/describe'
-import type { RailProposalDescription } from '@nexus/governance/rail/describe'
+import { type RailProposalDescription, readProposalDescription } from '@nexus/governance/rail/describe'
+import { createdProposals, findRail } from '@nexus/governance/rail/read'
+import { readEach } from '@nexus/governance/read-each'
 import { inputError } from '@nexus/kit/errors'
 import { getDecision } from '@nexus/lib/actions/get-decision'
 import { getDecisions } from '@nexus/lib/actions/get-decisions'
 import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
-import { getRailProposals } from '@nexus/lib/actions/get-rail-proposals'
 import { type Hex, toHex } from 'viem'
 import { z } from 'zod'
 import type { Network } from '../../shared/network.ts'
 import { othersWords } from '../others-words.ts'
 import { type Own, own } from '../own-words.ts'
-import { UNREADABLE } from '../page.ts'
+import { nextPage, pageOfLists, skipInput, UNREADABLE } from '../page.ts'
 import { tool } from '../tool.ts'
 import {
   changeLines,
@@ -27,7 +28,7 @@ import {
 
 const MAX_LISTED = 20
 const MAX_LINES = 60
-const MAX_TEXTS = 20
+const MAX_REPEATED_WARNINGS = 5
 const MIN_LINE = 500
 const SHOWN_CHARACTERS = 8_000
 const MAX_LISTED_LINES = 12
@@ -41,50 +42,52 @@ export const listProposals = tool({
   title: 'List proposals',
   description:
     'Lists proposals, the newest first, with their calls, their state and what each waits for: decisions of the six governing institutions (the NVM), or proposals of a rail, a local DAO.',
-  input: z.object({ rail: railOption }),
-  answer: ({ rail }, world) =>
-    world.onChain(async network => {
-      const { client, manifest } = network
-      if (rail === undefined) {
-        const { decisions: all, unreadable } = await getDecisions(client, { manifest })
-        const newest = all.slice(-MAX_LISTED)
-        const calls = await listedCalls(network, newest)
-        const proposals = newest.map((one, n) => ({
-          id: one.decisionId,
-          state: one.state,
-          class: one.class,
-          waitsFor: decisionWaitsFor(one),
-          ...calls[n],
-        }))
-        return { total: all.length + unreadable.length, proposals: newestFirst(proposals, unreadable) }
-      }
-      const {
-        total,
-        proposals: newest,
-        unreadable,
-      } = await getRailProposals(client, { manifest, rail, limit: MAX_LISTED })
-      const calls = await listedCalls(network, newest)
-      const proposals = newest.map((one, n) => ({
-        id: toHex(one.proposalId),
-        state: one.state,
-        waitsFor: proposalWaitsFor(one),
-        ...calls[n],
-      }))
-      return {
-        total,
-        proposals: newestFirst(
-          proposals,
-          unreadable.map(id => toHex(id)),
-        ),
-      }
-    }),
+  input: z.object({ rail: railOption, skip: skipInput('of the newest') }),
+  answer: ({ rail, skip = 0 }, world) =>
+    world.onChain(async network =>
+      rail === undefined ? listDecisions(network, skip) : listOfRail(network, rail, skip),
+    ),
 })
 
+const unreadableAnswer = (id: Hex) => ({ id, problem: UNREADABLE })
+
 /** Those that cannot be read come first, so that nobody overlooks them. */
-const newestFirst = <Listed>(proposals: readonly Listed[], unreadable: readonly Hex[]) => [
-  ...unreadable.slice(-MAX_LISTED).map(id => ({ id, problem: UNREADABLE })),
-  ...proposals.toReversed(),
-]
+async function listDecisions(network: Network, skip: number) {
+  const { decisions, unreadable } = await getDecisions(network.client, { manifest: network.manifest })
+  const all = [...unreadable, ...decisions.toReversed()]
+  const page = all.slice(skip, skip + MAX_LISTED)
+  const read = page.filter(one => typeof one !== 'string')
+  const calls = await listedCalls(network, read)
+  const proposals = [
+    ...page.filter(one => typeof one === 'string').map(unreadableAnswer),
+    ...read.map((one, n) => ({
+      id: one.decisionId,
+      state: one.state,
+      class: one.class,
+      waitsFor: decisionWaitsFor(one),
+      ...calls[n],
+    })),
+  ]
+  return { total: all.length, proposals, ...nextPage(skip + page.length, all.length) }
+}
+
+async function listOfRail(network: Network, reference: string, skip: number) {
+  const rail = await findRail(network, reference)
+  const all = await createdProposals(network, rail)
+  const page = all.toReversed().slice(skip, skip + MAX_LISTED)
+  const { read, unread } = await readEach(page, one => readProposalDescription(network, rail, one))
+  const calls = await listedCalls(network, read)
+  const proposals = [
+    ...unread.map(({ proposalId }) => unreadableAnswer(toHex(proposalId))),
+    ...read.map((one, n) => ({
+      id: toHex(one.proposalId),
+      state: one.state,
+      waitsFor: proposalWaitsFor(one),
+      ...calls[n],
+    })),
+  ]
+  return { total: all.length, proposals, ...nextPage(skip + page.length, all.length) }
+}
 
 /** `changes` is the first of `calls`. The lines share a budget, so that long calls cannot make the list too long to answer. */
 async function listedCalls(network: Network, proposals: readonly Described[]) {
@@ -98,6 +101,7 @@ async function listedCalls(network: Network, proposals: readonly Described[]) {
     return {
       changes: calls[0],
       calls,
+      ...(lines.length > MAX_LISTED_LINES && { note: own`show_proposal has all lines` }),
       ...(count ? { warning: own`show_proposal has warnings about it: ${count}` } : {}),
     }
   })
@@ -108,8 +112,12 @@ export const showProposal = tool({
   title: 'Show a proposal',
   description:
     'Says what one proposal changes if it passes, from its calls and a simulation of them, and not from what its author says: tell the user all "warnings". Also says who still has to agree, and the evidence that it cites.',
-  input: z.object({ id: z.string().describe('ID of the proposal, from list_proposals'), rail: railOption }),
-  answer: ({ id, rail }, world) =>
+  input: z.object({
+    id: z.string().describe('ID of the proposal, from list_proposals'),
+    rail: railOption,
+    skip: skipInput('lines'),
+  }),
+  answer: ({ id, rail, skip = 0 }, world) =>
     world.onChain(async network => {
       const { client, manifest } = network
       if (!/^0x[0-9a-fA-F]{1,64}$/.test(id))
@@ -118,21 +126,22 @@ export const showProposal = tool({
           `invalid proposal ID "${id}": expected 0x and hex digits, see list_proposals`,
         )
       if (rail !== undefined)
-        return railAnswer(network, await getRailProposal(client, { manifest, rail, proposalId: BigInt(id) }))
+        return railAnswer(network, await getRailProposal(client, { manifest, rail, proposalId: BigInt(id) }), skip)
       return decisionAnswer(
         network,
         await getDecision(client, { manifest, decisionId: toHex(BigInt(id), { size: 32 }) }),
+        skip,
       )
     }),
 })
 
-async function decisionAnswer(network: Network, decision: DecisionDescription) {
+async function decisionAnswer(network: Network, decision: DecisionDescription, skip: number) {
   const { rationale, rationaleUrl, assessment } = decision.untrusted
   return {
     id: decision.decisionId,
     state: decision.state,
     class: decision.class,
-    ...(await effects(network, decision)),
+    ...(await effects(network, decision, skip)),
     requires: ruleText(decision.rule),
     votes: markAll(Object.fromEntries(Object.entries(decision.tally).map(([choice, seats]) => [choice, seats.length]))),
     waitsFor: decisionWaitsFor(decision),
@@ -145,11 +154,11 @@ async function decisionAnswer(network: Network, decision: DecisionDescription) {
   }
 }
 
-const railAnswer = async (network: Network, proposal: RailProposalDescription) => ({
+const railAnswer = async (network: Network, proposal: RailProposalDescription, skip: number) => ({
   id: toHex(proposal.proposalId),
   state: proposal.state,
   decidedBy: proposal.track,
-  ...(await effects(network, proposal)),
+  ...(await effects(network, proposal, skip)),
   votes: proposal.votes,
   waitsFor: proposalWaitsFor(proposal),
   ends: formatUtcSeconds(proposal.votingEndsAt),
@@ -159,11 +168,21 @@ const railAnswer = async (network: Network, proposal: RailProposalDescription) =
 
 type Described = DecisionDescription | RailProposalDescription
 
-const effects = async (network: Network, described: Described) => ({
-  changes: limited(await changeLines(network, described.calls)),
-  ...effectsAnswer(described.effects),
-  texts: described.untrusted.callTexts.slice(0, MAX_TEXTS).map(othersWords),
-})
+/** Every line is on some page. Later pages repeat the first warnings. */
+async function effects(network: Network, described: Described, skip: number) {
+  const { simulation, constitution } = described.effects
+  const { warnings, changes } = effectLines(described.effects)
+  const whole = (lines: readonly Own[]) => lines.map(line => cut(line, SHOWN_CHARACTERS))
+  const lists = {
+    warnings: whole(warnings),
+    changes: whole(await changeLines(network, described.calls)),
+    effects: whole(changes),
+    texts: described.untrusted.callTexts.map(othersWords),
+  }
+  const page = pageOfLists(lists, skip)
+  const repeated = limited(warnings.slice(0, skip), MAX_REPEATED_WARNINGS, MIN_LINE)
+  return { ...page, warnings: [...repeated, ...page.warnings], simulation, constitution }
+}
 
 export function effectsAnswer(found: CallEffects) {
   const { warnings, changes } = effectLines(found)

@@ -1,28 +1,37 @@
-import { describeRound, listRounds, type ProjectDescription, type RoundSummary } from '@nexus/funding/chain/describe'
+import { describeRound, listRounds, type RoundSummary } from '@nexus/funding/chain/describe'
+import { MAX_PROJECT_TEXT } from '@nexus/funding/chain/dossier'
+import { type ProjectFigures, type ReportedProject, type RoundReport, reportRound } from '@nexus/funding/chain/report'
+import { inputError } from '@nexus/kit/errors'
 import { z } from 'zod'
 import type { Network } from '../../shared/network.ts'
 import { parseAddress } from '../../shared/suite.ts'
-import { othersName } from '../others-words.ts'
+import { othersName, othersWords, othersWordsUpTo } from '../others-words.ts'
 import { own } from '../own-words.ts'
-import { nextPage, readPage, skipInput } from '../page.ts'
+import { nextPage, pageOfLists, readPage, skipInput } from '../page.ts'
 import { tool } from '../tool.ts'
 import { amountText, formatUtcSeconds, type OwnAsset, readOwnAsset } from '../wording.ts'
 
 const MAX_ROUNDS = 20
-const MAX_PROJECTS = 25
 const MAX_URI = 300
 
 export const showRounds = tool({
   name: 'show_rounds',
   title: 'Show funding rounds',
   description:
-    'Without an address, lists quadratic funding rounds, the newest first. With one, says what each project of that round got: its donations, its match from the pool, and both together. Until "isMatchFinal", the match is a forecast.',
+    'Without an address, lists quadratic funding rounds, the newest first. With one, gives for each project its donations and match, the "total" less forfeits, and what was really "paid"; then the rejected and waiting applications. "cocm" is a match for comparison only. Until "isMatchFinal", the match is a forecast.',
   input: z.object({
     round: z.string().optional().describe('Address of a round, as this tool lists them'),
-    skip: skipInput('rounds or projects'),
+    project: z
+      .int()
+      .min(0)
+      .optional()
+      .describe('With a round: number of a project, for its description and progress reports'),
+    skip: skipInput('rounds, projects or reports'),
   }),
-  answer: ({ round, skip }, world) =>
-    world.onChain(async network => (round === undefined ? allRounds(network, skip) : oneRound(network, round, skip))),
+  answer: ({ round, project, skip }, world) =>
+    world.onChain(async network =>
+      round === undefined ? allRounds(network, skip) : oneRound(network, round, project, skip),
+    ),
 })
 
 const summaryAnswer = (round: RoundSummary, asset: OwnAsset) => ({
@@ -45,32 +54,65 @@ async function allRounds(network: Network, skip: number) {
   return { total: all.length, rounds, ...nextPage(skip + rounds.length, all.length) }
 }
 
-async function oneRound(network: Network, address: string, skip: number) {
+async function oneRound(network: Network, address: string, projectId: number | undefined, skip: number) {
   const round = await describeRound(network, parseAddress(address))
-  const asset = await readOwnAsset(network, round.asset)
-  const projects = await readPage(
-    round.projects.slice(skip, skip + MAX_PROJECTS),
-    ({ projectId }) => ({ project: projectId }),
-    async project => projectAnswer(project, asset),
-  )
-  return {
+  const [asset, report] = await Promise.all([readOwnAsset(network, round.asset), reportRound(network, round)])
+  const summary = {
     ...summaryAnswer(round, asset),
     isMatchFinal: round.isMatchFinal,
-    ...(round.differences.length > 0 && {
+    ...((round.differences.length > 0 || round.isPostRight === false) && {
       warning: own`the contract's totals differ from its events: nexus round show ${round.address}`,
     }),
-    projects,
-    ...nextPage(skip + projects.length, round.projects.length),
+  }
+  if (projectId !== undefined) return { ...summary, ...oneProject(report, projectId, asset, skip) }
+  const lists = {
+    projects: report.projects.map(project => projectAnswer(project, asset)),
+    applications: report.applications.map(one => ({
+      ...namesAnswer(one),
+      applicant: one.applicant,
+      status: one.status,
+    })),
+  }
+  return {
+    ...summary,
+    rejectedCount: report.applications.filter(({ status }) => status === 'rejected').length,
+    allProjects: figuresAnswer(report.total, asset),
+    ...pageOfLists(lists, skip),
   }
 }
 
-const projectAnswer = (project: ProjectDescription, asset: OwnAsset) => ({
+function oneProject({ projects }: RoundReport, projectId: number, asset: OwnAsset, skip: number) {
+  const project = projects[projectId]
+  if (!project) throw inputError('no-such-project', `the round has no project ${projectId}: leave it out to see all`)
+  const progress = project.progress.toReversed().map(({ reportedAt, transaction, text }) => ({
+    time: formatUtcSeconds(reportedAt),
+    transaction,
+    text: othersWordsUpTo(text, MAX_PROJECT_TEXT),
+  }))
+  const description = project.description === null ? null : othersWordsUpTo(project.description, MAX_PROJECT_TEXT)
+  return { project: { ...projectAnswer(project, asset), description }, ...pageOfLists({ progress }, skip) }
+}
+
+const namesAnswer = ({ name, uri }: Pick<ReportedProject, 'name' | 'uri'>) => ({
+  name: name === null ? null : othersWords(name),
+  about: othersName(uri.slice(0, MAX_URI)),
+})
+
+const figuresAnswer = (figures: ProjectFigures, asset: OwnAsset) => ({
+  donors: figures.donorCount,
+  donated: amountText(figures.donatedAssets, asset),
+  matched: amountText(figures.matchedAssets, asset),
+  cocm: amountText(figures.cocmAssets, asset),
+  forfeited: amountText(figures.forfeitedAssets, asset),
+  total: amountText(figures.totalAssets, asset),
+  paid: amountText(figures.paidAssets, asset),
+})
+
+const projectAnswer = (project: ReportedProject, asset: OwnAsset) => ({
   project: project.projectId,
-  about: othersName(project.untrusted.uri.slice(0, MAX_URI)),
+  ...namesAnswer(project),
   recipient: project.recipient,
   status: project.status,
-  donors: project.donorCount,
-  donated: amountText(project.donatedAssets, asset),
-  matched: amountText(project.matchedAssets, asset),
-  total: amountText(project.donatedAssets + project.matchedAssets, asset),
+  ...figuresAnswer(project, asset),
+  progressReports: project.progress.length,
 })

@@ -37,5 +37,7 @@ export type RailAction =
   | { kind: 'fundRound'; round: Address; assets: bigint }
   | { kind: 'review'; round: Address; accept: readonly Address[]; reject: readonly Address[] }
   | { kind: 'release'; round: Address; projectId: number }
+  /** The next milestone of each. */
+  | { kind: 'releaseMany'; round: Address; projectIds: readonly number[] }
 
 export type ActionOf<Kind extends RailAction['kind']> = RailAction & { kind: Kind }

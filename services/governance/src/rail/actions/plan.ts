@@ -63,6 +63,7 @@ const OF_EVERY_RAIL: readonly RailAction['kind'][] = [
   'disable',
   'review',
   'release',
+  'releaseMany',
 ]
 
 /**
@@ -131,6 +132,7 @@ export async function planAction(network: Network, rail: Rail, action: RailActio
     case 'review':
       return planReview(network, rail, action, reasonHash)
     case 'release':
+    case 'releaseMany':
       return tried(quadraticRoundAbi, await planRelease(network, rail, action, reasonHash))
     default:
       throw inputError('usage', `unknown kind of action: ${JSON.stringify((action as { kind?: unknown }).kind)}`)

@@ -104,16 +104,24 @@ export async function planReview(
   )
 }
 
-/** @throws NexusError `not-reviewer`, `too-late` */
+/** @throws NexusError `usage`, `not-reviewer`, `too-late` */
 export async function planRelease(
   network: Network,
   rail: Rail,
-  action: ActionOf<'release'>,
+  action: ActionOf<'release' | 'releaseMany'>,
   reasonHash: Hex,
 ): Promise<Call[]> {
-  const { round, projectId } = action
+  const { round } = action
+  const projectIds = action.kind === 'release' ? [action.projectId] : action.projectIds
+  if (projectIds.length === 0) throw inputError('usage', 'name at least one project')
+  const twice = projectIds.find((one, n) => projectIds.indexOf(one) < n)
+  if (twice !== undefined)
+    throw inputError('usage', `project ${twice} is named twice, which would release two milestones`)
   const { payoutUntil } = await readReviewedTerms(network, rail, round)
   await requireTime(network, rail, payoutUntil, 'all milestones are released anyway')
-  const data = encodeFunctionData({ abi: quadraticRoundAbi, functionName: 'release', args: [projectId, reasonHash] })
-  return [{ to: round, value: 0n, data }]
+  return projectIds.map(projectId => ({
+    to: round,
+    value: 0n,
+    data: encodeFunctionData({ abi: quadraticRoundAbi, functionName: 'release', args: [projectId, reasonHash] }),
+  }))
 }

@@ -14,8 +14,10 @@ import {
   type Plan,
   type Step,
   sourceOf,
+  startedBy,
   type View,
 } from '../tasks/job.ts'
+import type { Tasks } from '../tasks/tables.ts'
 import type { AwaitDraw } from './draws.ts'
 import { possible } from './possible.ts'
 
@@ -40,7 +42,7 @@ const ORDER_OPEN = 1
 const [FILED_WEIGHT, RULING_WEIGHT] = [100, 1_000]
 
 /** Moves complaints on until they are closed, and carries out what their rulings order. */
-export function createComplaintsJob(at: GrievanceContracts, awaitDraw: AwaitDraw): Job {
+export function createComplaintsJob(at: GrievanceContracts, awaitDraw: AwaitDraw, tasks: Pick<Tasks, 'ids'>): Job {
   const rail = { address: at.rail, abi: grievanceRailAbi } as const
   const orders = { address: at.orders, abi: grievanceOrdersAbi } as const
   const ledger = { address: at.ledger, abi: grievanceLedgerAbi } as const
@@ -127,11 +129,14 @@ export function createComplaintsJob(at: GrievanceContracts, awaitDraw: AwaitDraw
   const ofCase = ({ args }: { args: { caseId: bigint } }) => [{ kind: KIND, id: `${args.caseId}` }]
   return {
     kind: KIND,
-    sources: [
+    sources: startedBy(
       sourceOf('complaints', at.rail, eventsOf(grievanceRailAbi, 'CaseOpened', 'CaseAdvanced', 'CaseClosed'), ofCase),
-      sourceOf('panels', at.panels, eventsOf(grievancePanelsAbi, 'RulingRevealed', 'Recused'), ofCase),
-      sourceOf('rulings', at.orders, eventsOf(grievanceOrdersAbi, 'CompensationAwarded'), ofCase),
-    ],
+      () => tasks.ids(KIND).length > 0,
+      [
+        sourceOf('panels', at.panels, eventsOf(grievancePanelsAbi, 'RulingRevealed', 'Recused'), ofCase),
+        sourceOf('rulings', at.orders, eventsOf(grievanceOrdersAbi, 'CompensationAwarded'), ofCase),
+      ],
+    ),
     async plan(id, view) {
       const grievance = await view.read<Grievance>({ ...rail, functionName: 'grievanceOf', args: [BigInt(id)] })
       // The panels also serve hearings, whose numbers are no complaints.

@@ -38,6 +38,9 @@ const MAX_STEPS = 50
 /** Anyone can become a funder with one base unit, so projects and donors go first. */
 const [PROJECT_WEIGHT, DONOR_WEIGHT, FUNDER_WEIGHT] = [10_000, 100, 1]
 
+const MAX_CREDITS_GAS = 500_000
+
+const creditsAbi = parseAbi(['function returnCredits(address round) returns (uint256)'])
 const resultsAbi = parseAbi(['function finalResult(address round) view returns (bytes32 root, uint256 matched)'])
 /** A round that computes its match on chain ignores the leaf. */
 const noLeaf = { project: 0n, raw: 0n, matched: 0n, before: { raw: 0n, matched: 0n, capped: 0n, cappedRaw: 0n } }
@@ -60,6 +63,23 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
     budget: 'rounds',
     weight,
   })
+
+  /** A round without projects cannot start. Rounds of the first four releases refuse this, and refund after their review. */
+  async function planUnstarted(round: Hex, view: View, { given, funders }: RoundHistory): Promise<Step[]> {
+    if (given.size > 0) return []
+    const [funder = 'FUNDER'] = funders
+    const step = stepOf(round, 'cancelUnstarted', [round], `refund-pool ${round} ${funder}`, DONOR_WEIGHT)
+    return possible(view, [{ ...step, call: { ...step.call, address: factory, abi: roundFactoryAbi } }])
+  }
+
+  /** Returns the credits that residents did not use. A gate can be anybody's contract, so it gets only spare gas. */
+  async function planCredits(round: Hex, view: View, { gate }: Terms): Promise<Step[]> {
+    const call = { address: gate, abi: creditsAbi, functionName: 'returnCredits', args: [round] }
+    const [answer] = await view.simulate<bigint>([call])
+    if (!answer?.ok || !answer.result) return []
+    const command = `nexus residents return-credits ${round}`
+    return [{ ...stepOf(round, 'returnCredits', [answer.result], '', 0), call, command, maxGas: MAX_CREDITS_GAS }]
+  }
 
   /** Donations are frozen by then, so it is computed once. */
   async function resultOf(round: Hex, view: View): Promise<PostedResult | undefined> {
@@ -135,13 +155,19 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
       return first ? [{ code: 'payout-late', message, afterSeconds: HOUR }] : []
     }
     if (status !== MATCHED && status !== CANCELLED) {
+      const unstarted = now < terms.contributeFrom ? [] : await planUnstarted(round, view, history)
+      if (unstarted.length > 0) return { steps: unstarted, overdue: late(unstarted[0]), lookAt: now + DAY }
       if (now < terms.reviewUntil) {
         const removals = await planRemovals(round, view, history, terms.reviewUntil)
         const { steps, lookAt } = await planPlainTransfers(round, view, terms)
         return {
           ...removals,
           steps: [...(removals.steps ?? []), ...steps],
-          lookAt: Math.min(removals.lookAt ?? lookAt, lookAt),
+          lookAt: Math.min(
+            removals.lookAt ?? lookAt,
+            lookAt,
+            now < terms.contributeFrom ? terms.contributeFrom : lookAt,
+          ),
         }
       }
       const matching = await planMatching(round, view, terms)
@@ -172,14 +198,16 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
         stepOf(round, 'collectOwed', [token, to, to], `owed ${round} ${to}`, DONOR_WEIGHT),
       ),
       stepOf(round, 'sendLeftover', [], `leftover ${round}`, DONOR_WEIGHT),
-      ...[...history.funders].map(funder =>
-        stepOf(round, 'refundPool', [funder], `refund-pool ${round} ${funder}`, FUNDER_WEIGHT),
-      ),
+      ...[...history.funders].map(funder => {
+        const refund = stepOf(round, 'refundPool', [funder], `refund-pool ${round} ${funder}`, FUNDER_WEIGHT)
+        return { ...refund, key: `${refund.key}:${history.forfeits}` }
+      }),
     ]
     const from = cursors.get(round) ?? 0
     const steps = (await possible(view, all.slice(from, from + MAX_TRIED))).slice(0, MAX_STEPS)
     const hasMore = from + MAX_TRIED < all.length
     if (steps.length === 0) cursors.set(round, hasMore ? from + MAX_TRIED : 0)
+    if (steps.length === 0 && !hasMore) steps.push(...(await planCredits(round, view, terms)))
     // Time releases the last milestones, and ends holds. The token may accept a refused account again.
     const times = [
       terms.payoutUntil,

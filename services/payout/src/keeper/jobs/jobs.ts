@@ -32,6 +32,7 @@ import { createRunner } from '../tasks/runner.ts'
 import { openTasks } from '../tasks/tables.ts'
 import { createCompensationJob } from './compensation.ts'
 import { createComplaintsJob } from './complaints.ts'
+import { createDecisionsJob } from './decisions.ts'
 import { createDeliveriesJob } from './deliveries.ts'
 import { createDisputeBondsJob } from './dispute-bonds.ts'
 import { createDraws } from './draws.ts'
@@ -48,6 +49,7 @@ import { createLossesJob } from './losses.ts'
 import type { Officers } from './officers.ts'
 import { createOrdersJob, ORDERS } from './orders.ts'
 import { coverToken, HOLDERS, idText, sharesToken } from './pool-tokens.ts'
+import { createRailJobs } from './rails.ts'
 import { ROUND } from './round-events.ts'
 import { createSettlements, SETTLE, wakeCover } from './settlements.ts'
 import { createSubsidiesJob } from './subsidies.ts'
@@ -93,7 +95,7 @@ export const jobErrors = [
 
 export type Jobs = ReturnType<typeof createJobs>
 
-/** The steps after a settlement, and those of complaints and rounds: all that the configuration names contracts for. */
+/** The steps after a settlement, and those of complaints, rounds and votes: all that the configuration names contracts for. */
 export function createJobs(deps: JobsDeps) {
   const { config, chain, store, calls, transport, officers, postedResultOf, isDoubted, log } = deps
   const { chainId, fromBlock, coverPools: pools, distributions: factory, fiatOrders } = config.chain
@@ -146,7 +148,7 @@ export function createJobs(deps: JobsDeps) {
   if (grievance) {
     const awaitDraw = createDraws({ panels: grievance.panels, drandUrls: config.drandUrls, transport })
     jobs.push(
-      createComplaintsJob(grievance, awaitDraw),
+      createComplaintsJob(grievance, awaitDraw, tasks),
       createLedgerJob(grievance.ledger, tokens),
       createArbitersJob(grievance.register),
     )
@@ -162,6 +164,9 @@ export function createJobs(deps: JobsDeps) {
       }),
     )
   }
+  const { railFactory, railBook, nvm } = config.chain
+  if (railFactory && railBook) jobs.push(...createRailJobs(railFactory, railBook, tasks))
+  if (nvm) jobs.push(createDecisionsJob(nvm))
   // Before the division of bonds, which ends the time for rewards and reports.
   if (disputeBond || bonds) jobs.push(createDisputeBondsJob(config.chain.registry, bonds))
   if (bonds && book && pools)

@@ -22,8 +22,9 @@ export interface RoundHistory {
   /** "project token" that was ever given to, and that was paid out. */
   given: Set<string>
   collected: Set<string>
-  /** Those that were not refunded. */
+  /** Those that were not refunded since the last forfeit, which can go to them too. */
   funders: Set<string>
+  forfeits: number
   /** Payments that the token refused. */
   owed: Map<string, { token: string; to: string }>
 }
@@ -40,11 +41,11 @@ const roundEvents = eventsOf(
   'PoolRefunded',
   'PaymentOwed',
   'OwedPaid',
+  'MilestonesForfeited',
   // These only wake the round.
   'RoundMatched',
   'RoundCancelled',
   'MilestoneReleased',
-  'MilestonesForfeited',
   'HoldEnded',
   'RecipientChanged',
   'RecipientRejected',
@@ -74,6 +75,8 @@ function valuesOf({ eventName, args }: EventLog<typeof roundEvents>): string[] {
       return [`funded ${args.funder}`]
     case 'PoolRefunded':
       return [`refunded ${args.funder}`]
+    case 'MilestonesForfeited':
+      return ['forfeited']
     case 'PaymentOwed':
       return [`owed ${args.token} ${args.to}`]
     case 'OwedPaid':
@@ -91,8 +94,10 @@ export function readRoundHistory(values: readonly string[]): RoundHistory {
     given: new Set(),
     collected: new Set(),
     funders: new Set(),
+    forfeits: 0,
     owed: new Map(),
   }
+  const everFunded = new Set<string>()
   for (const value of values) {
     const [what, a = '', b = '', c = ''] = value.split(' ')
     if (what === 'opened') history.isOpened = true
@@ -103,8 +108,13 @@ export function readRoundHistory(values: readonly string[]): RoundHistory {
     else if (what === 'collected') history.collected.add(`${a} ${b}`)
     else if (what === 'removed') history.removed.add(a)
     else if (what === 'registered') history.removed.delete(a)
-    else if (what === 'funded') history.funders.add(a)
-    else if (what === 'refunded') history.funders.delete(a)
+    else if (what === 'funded') {
+      history.funders.add(a)
+      everFunded.add(a)
+    } else if (what === 'forfeited') {
+      history.funders = new Set(everFunded)
+      history.forfeits++
+    } else if (what === 'refunded') history.funders.delete(a)
     else if (what === 'owed') history.owed.set(`${a} ${b}`, { token: a, to: b })
     else if (what === 'repaid') history.owed.delete(`${a} ${b}`)
   }

@@ -59,9 +59,9 @@ export function createSharedFollower(chain: Chain, store: Store, options: Shared
         for (const { source, topics, addresses } of asked) {
           if (!addresses.has(log.address.toLowerCase()) || !topics.has(log.topics[0] ?? '')) continue
           found.push({ source, log })
-          const announced = source.announces?.(log)
-          if (announced && !known.has(announced.address))
-            wanted.find(one => one.source.name === announced.source)?.addresses.add(announced.address)
+          for (const announced of [source.announces?.(log), ...(source.starts ?? [])])
+            if (announced && !known.has(announced.address))
+              wanted.find(one => one.source.name === announced.source)?.addresses.add(announced.address)
         }
     }
     return found

@@ -94,6 +94,8 @@ export interface Source<Events extends readonly AbiEvent[] = readonly AbiEvent[]
   events: Events
   /** The source and address of a contract that this event announces. */
   announces?(log: EventLog<Events>): { source: string; address: Hex } | undefined
+  /** Sources without an address so far, which are followed from this one's first event on. */
+  starts?: readonly { source: string; address: Hex }[]
   /** Safe to repeat. */
   apply(log: EventLog<Events>): readonly Note[]
   /** Removes what `apply` has stored itself, from this block on. */
@@ -110,6 +112,12 @@ export function sourceOf<const Events extends readonly AbiEvent[]>(
   // The follower gives a source only logs of its own events.
   return { name: `${name} ${address}`, addresses: () => [address], events, apply } as unknown as Source
 }
+
+/** Leaves `others` out of each request for logs until `first` has had an event. That keeps an idle keeper's requests short. */
+export const startedBy = (first: Source, hasStarted: () => boolean, others: readonly Source[]): Source[] => [
+  { ...first, starts: others.flatMap(one => one.addresses().map(address => ({ source: one.name, address }))) },
+  ...others.map(one => ({ ...one, addresses: () => (hasStarted() ? one.addresses() : []) })),
+]
 
 /** The events of an ABI that have these names. */
 export const eventsOf = <const A extends Abi, const Name extends Extract<A[number], { type: 'event' }>['name']>(

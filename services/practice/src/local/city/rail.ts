@@ -45,7 +45,7 @@ export async function openCityRail(deps: CityDeps): Promise<Address> {
   return (await showRail(deps)).treasury
 }
 
-/** The clerk proposes. Two of the three members vote for it, which ends the vote. The clerk queues and executes it. */
+/** The clerk proposes. Two of the three members vote for it, which ends the vote. The clerk queues and executes it, unless the keeper is faster. */
 export async function decide({ shell, clock }: CityDeps, proposal: string, flags: Flags): Promise<void> {
   const { proposalId } = (await shell.send<Sent<{ proposalId: string }>>(CLERK, `rail ${proposal}`, flags)).effects
   await clock.moveBy(railFile.voting.delaySeconds + 1)

@@ -47,7 +47,7 @@ export async function fundProjects(
   const applicants = wishes.map(({ project }, index) => ({ project, account: projects[index] as Account })) // one for each wish
   for (const { project, account } of applicants) {
     const dossier = shell.write(`projects/${slug(project)}.md`, `${project}\n`)
-    await shell.send(account, `round apply ${round}`, { dossier, uri: `data:,${encodeURIComponent(project)}` })
+    await shell.send(account, `round apply ${round}`, { dossier })
     await shell.send(reviewer, `round accept ${round} ${account.address}`, { dossier, reason: 'it is what it says' })
   }
   await token.mint(sponsor.address, POOL)

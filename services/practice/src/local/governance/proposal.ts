@@ -19,10 +19,11 @@ export interface Motion {
   /** In the form of `nexus rail propose --calls`. */
   calls: readonly object[]
   cite: readonly Hex[]
+  beforeVotes?(): Promise<unknown>
 }
 
 /** A member of the rail proposes calls. One of the four members votes against them and three for them, which ends the vote. */
-export async function winVote(deps: GovernanceDeps, { governor: rail, description, calls, cite }: Motion) {
+export async function winVote(deps: GovernanceDeps, { governor: rail, description, calls, cite, beforeVotes }: Motion) {
   const shell = openShell(deps)
   const [proposer, second, third, opponent] = accounts.holders
   const name = `proposals/${slug(description)}`
@@ -36,6 +37,7 @@ export async function winVote(deps: GovernanceDeps, { governor: rail, descriptio
   const id = effects.proposalId
   const show = () => shell.run<ShownProposal>('rail show', { rail, proposal: id })
   await deps.clock.moveTo((await show()).snapshot + 1)
+  await beforeVotes?.()
   await shell.send(opponent, `rail vote ${id} against`, { rail })
   for (const member of [proposer, second, third]) await shell.send(member, `rail vote ${id} for`, { rail })
   const { state } = await show()

@@ -54,10 +54,11 @@ export async function payFromTreasury(
   })
   await decide(deps, nvm, { why: 'one of three gauges failed in the flood', calls: [consent], aepIds: cite })
   await clock.moveTo(eta)
-  const [execution] = (await shell.send(proposer, `rail execute ${id}`, { rail })).transactions
-  if (!execution) throw new Error('the proposal was not executed')
+  const { transactions, doneIn } = await shell.send(proposer, `rail execute ${id}`, { rail })
+  const tx = doneIn ?? transactions[0]?.tx
+  if (!tx) throw new Error('the proposal was not executed')
 
-  const { logs } = await rpc.client.getTransactionReceipt({ hash: execution.tx })
+  const { logs } = await rpc.client.getTransactionReceipt({ hash: tx })
   const [payment] = parseEventLogs({ abi: railTreasuryAbi, eventName: 'TreasuryPaid', logs })
   const { state, votes } = await show()
   must(state === 'executed' && payment !== undefined, 'the proposal that won did not pay', { state })
@@ -73,6 +74,6 @@ export async function payFromTreasury(
     membersAgainst,
     paidAssets: `${payment.args.assets}`,
     recipient: payment.args.to,
-    tx: execution.tx,
+    tx,
   }
 }

@@ -22,18 +22,20 @@ export async function voidedEvidence(
   const aepId = await submitReading(deps, scenario.late, stack.relayerUrls)
 
   say('the member makes a proposal that cites it; three of four agree')
+  const { sponsor } = accounts
+  const disputed = { aepId, by: sponsor, disputeBond, reason: 'the source has corrected the reading' }
   const lowerFee = { contract: 'RailBook', function: 'setFee', args: [keccak256(stringToHex('premium')), 100] }
   const { id, proposer, show } = await winVote(deps, {
     governor: rail,
     description: 'Lower the fee, for the ground was quiet',
     calls: [lowerFee],
     cite: [aepId],
+    // After the votes, the keeper would queue it first.
+    beforeVotes() {
+      say('somebody disputes the measurement and pays a bond')
+      return dispute(deps, disputed)
+    },
   })
-
-  say('somebody disputes the measurement and pays a bond')
-  const { sponsor } = accounts
-  const disputed = { aepId, by: sponsor, disputeBond, reason: 'the source has corrected the reading' }
-  await dispute(deps, disputed)
   const refused = await shell.revertReason(proposer, `rail queue ${id}`, { rail })
   must(refused === 'Citation_Disputed', 'a proposal could be queued on disputed evidence', { refused })
 

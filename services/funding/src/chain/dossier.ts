@@ -1,0 +1,47 @@
+/** A project's own words. The first line of its dossier is its name, and the rest its description. */
+import { inputError } from '@nexus/kit/errors'
+import { publishText, textIn } from '@nexus/kit/published-text'
+import type { Hex } from 'viem'
+
+const MAX_NAME = 80
+/** Characters of a dossier or progress report that goes on chain. */
+export const MAX_PROJECT_TEXT = 2_000
+
+export interface Dossier {
+  name: string | null
+  description: string | null
+}
+
+export function parseDossier(text: string | null): Dossier {
+  const [first = '', ...rest] = (text ?? '').replace(/^[#\s]+/, '').split(/\r\n?|\n/)
+  const line = first.trim()
+  const isCut = line.length > MAX_NAME
+  return {
+    name: isCut ? `${line.slice(0, MAX_NAME)}…` : line || null,
+    description: (isCut ? [line, ...rest] : rest).join('\n').trim() || null,
+  }
+}
+
+/** Empty unless the text is on chain, and is the one that was reviewed. It fetches no applicant's URL. */
+export const dossierOf = ({ uri, dossierHash }: { uri: string; dossierHash: Hex }): Dossier =>
+  parseDossier(textIn(uri, dossierHash))
+
+/** @throws NexusError `usage` */
+export function formatDossier(name: string, paragraphs: readonly (string | undefined)[]): string {
+  if (parseDossier(name).name !== name.trim())
+    throw inputError(
+      'usage',
+      `invalid name "${name}": expected one line of 1 to ${MAX_NAME} characters, without a leading #`,
+    )
+  return [name, ...paragraphs].flatMap(text => text?.trim() || []).join('\n\n')
+}
+
+/** @throws NexusError `usage` */
+export function publishProjectText(text: string): { hash: Hex; uri: string } {
+  if (text.trim() === '') throw inputError('usage', 'the text is empty: write something about the project')
+  if (text.length <= MAX_PROJECT_TEXT) return publishText(text)
+  throw inputError(
+    'usage',
+    `the text has ${text.length} characters, and at most ${MAX_PROJECT_TEXT} go on chain: shorten it, and link to the rest`,
+  )
+}

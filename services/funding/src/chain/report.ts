@@ -1,0 +1,158 @@
+/** The public report of a round. The command, the page and the MCP tool only render it. */
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { readEvents } from '@nexus/runtime/events'
+import type { Address, Hex } from 'viem'
+import { clusterRaw } from '../collusion-resistant/cluster.ts'
+import { byAlphaUpToOne, spread } from '../share.ts'
+import { byWeight } from '../variant.ts'
+import type { RoundDescription } from './describe.ts'
+import { type Dossier, dossierOf } from './dossier.ts'
+import { indexedOf } from './forecast.ts'
+import { unitsOf } from './ledger.ts'
+import { roundsOn } from './network.ts'
+import { type ProgressReport, readProgress } from './progress.ts'
+import type { ProjectStatusName, RoundOnChain } from './round.ts'
+import { isPosted } from './terms.ts'
+import { getToken } from './tokens.ts'
+
+/** Base units of the round's asset. Donations in other tokens count at the round's rates. */
+export interface ProjectFigures {
+  donorCount: number
+  donatedAssets: bigint
+  matchedAssets: bigint
+  /** The match that connection-oriented cluster matching would give, with the same pool and cap. It moves no money. */
+  cocmAssets: bigint
+  forfeitedAssets: bigint
+  /** Donations and match, less what was forfeited. 0 if the donations go back. */
+  totalAssets: bigint
+  /** What has arrived. A transfer that the token refused counts once it is collected. */
+  paidAssets: bigint
+}
+
+/** The applicant wrote the name, the description and the URI. */
+export interface ReportedApplication extends Dossier {
+  applicant: Address
+  dossierHash: Hex
+  uri: string
+  status: 'waiting' | 'rejected' | 'not reviewed'
+}
+
+export interface ReportedProject extends Dossier, ProjectFigures {
+  projectId: number
+  recipient: Address
+  uri: string
+  status: ProjectStatusName
+  progress: ProgressReport[]
+}
+
+export interface RoundReport {
+  projects: ReportedProject[]
+  /** Those that did not become projects. */
+  applications: ReportedApplication[]
+  /** A donor counts once. */
+  total: ProjectFigures
+}
+
+const readRoundEvents = (network: Readable, { address, atBlock }: RoundOnChain) =>
+  readEvents(network.client, {
+    address,
+    abi: quadraticRoundAbi,
+    fromBlock: roundsOn(network).fromBlock,
+    toBlock: atBlock,
+    strict: true,
+  })
+type RoundEvents = Awaited<ReturnType<typeof readRoundEvents>>
+
+export async function reportRound(network: Readable, round: RoundDescription): Promise<RoundReport> {
+  const { state } = round
+  const [events, progress] = await reading(() =>
+    Promise.all([readRoundEvents(network, state), readProgress(network, state.address, state.atBlock)]),
+  )
+  const { paid, forfeited } = sumPayments(events, state)
+  const cocm = clusterMatch(round)
+  const projects = state.projects.map((project): ReportedProject => {
+    const { projectId, recipient, uri, status, contributed } = project
+    const matchedAssets = round.projects[projectId]?.matchedAssets ?? 0n
+    const forfeitedAssets = forfeited.get(projectId) ?? 0n
+    const isFunded = status === 'accepted' && state.status !== 'cancelled'
+    return {
+      projectId,
+      ...dossierOf(project),
+      uri,
+      recipient,
+      status,
+      donorCount: project.contributors,
+      donatedAssets: contributed,
+      matchedAssets,
+      cocmAssets: cocm[projectId] ?? 0n,
+      forfeitedAssets,
+      totalAssets: isFunded ? contributed + matchedAssets - forfeitedAssets : 0n,
+      paidAssets: paid.get(projectId) ?? 0n,
+      progress: progress.filter(one => one.projectId === projectId),
+    }
+  })
+  const sum = (field: Exclude<keyof ProjectFigures, 'donorCount'>) =>
+    projects.reduce((all, one) => all + one[field], 0n)
+  return {
+    projects,
+    applications: listApplications(events, state),
+    total: {
+      donorCount: new Set(state.given.map(({ contributor }) => contributor)).size,
+      donatedAssets: sum('donatedAssets'),
+      matchedAssets: sum('matchedAssets'),
+      cocmAssets: sum('cocmAssets'),
+      forfeitedAssets: sum('forfeitedAssets'),
+      totalAssets: sum('totalAssets'),
+      paidAssets: sum('paidAssets'),
+    },
+  }
+}
+
+function sumPayments(events: RoundEvents, { terms }: RoundOnChain) {
+  const [paid, forfeited] = [new Map<number, bigint>(), new Map<number, bigint>()]
+  const refused = new Map<string, { projectId: number; units: bigint }[]>()
+  const pay = (projectId: number, units: bigint) => paid.set(projectId, (paid.get(projectId) ?? 0n) + units)
+  for (const [n, event] of events.entries()) {
+    if (event.eventName === 'MilestonesForfeited') forfeited.set(event.args.projectId, event.args.forfeitedAssets)
+    else if (event.eventName === 'OwedPaid') {
+      const key = `${event.args.token} ${event.args.from}`
+      for (const { projectId, units } of refused.get(key) ?? []) pay(projectId, units)
+      refused.delete(key)
+    } else if (event.eventName === 'MatchPaid' || event.eventName === 'ContributedPaid') {
+      const { projectId, assets, to } = event.args
+      const units = unitsOf(event.eventName === 'MatchPaid' ? 0 : event.args.token, assets, terms.others)
+      const next = events[n + 1]
+      if (next?.eventName === 'PaymentOwed' && next.transactionHash === event.transactionHash) {
+        const key = `${next.args.token} ${to}`
+        refused.set(key, [...(refused.get(key) ?? []), { projectId, units }])
+      } else pay(projectId, units)
+    }
+  }
+  return { paid, forfeited }
+}
+
+/** Scaled as the round scales its own weights, or the two figures could not be compared. */
+function clusterMatch(round: RoundDescription): readonly bigint[] {
+  const { state } = round
+  const { variant, capBps } = state.terms
+  if (state.status === 'cancelled') return []
+  const postedParameter = 10n ** BigInt(getToken(round, 0).decimals)
+  const weights = clusterRaw(indexedOf({ ...state, terms: { ...state.terms, variant: 'cluster', postedParameter } }))
+  const spendsPool = variant !== 'capital-constrained' && !isPosted(variant)
+  return byWeight(weights, { budget: state.poolAssets, capBps, params: {} }, spendsPool ? spread : byAlphaUpToOne)
+}
+
+function listApplications(events: RoundEvents, { applications, phase }: RoundOnChain): ReportedApplication[] {
+  const uris = new Map<Address, string>()
+  const rejected = events.flatMap(event => {
+    if (event.eventName === 'ProjectApplied') uris.set(event.args.applicant, event.args.uri)
+    if (event.eventName !== 'ProjectRejected') return []
+    const { applicant, dossierHash } = event.args
+    return [{ applicant, dossierHash, uri: uris.get(applicant) ?? '', status: 'rejected' } as const]
+  })
+  const open = applications.map(
+    one => ({ ...one, status: phase === 'application' ? 'waiting' : 'not reviewed' }) as const,
+  )
+  return [...rejected, ...open].map(one => ({ ...one, ...dossierOf(one) }))
+}

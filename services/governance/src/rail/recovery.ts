@@ -1,0 +1,112 @@
+/** The recovery of a rail that can no longer reach its quorum. IQuorumRecovery.sol has the rules. */
+import { railBookAbi } from '@nexus/chain/abi/RailBook'
+import { hasFunction } from '@nexus/cover/onchain/has-function'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { type Address, type Hex, zeroHash } from 'viem'
+import { type Network, type Rail, railsOf } from '../contracts.ts'
+import { listRails } from './list.ts'
+
+const STATES = ['none', 'requested', 'running', 'completed', 'cancelled'] as const
+
+export interface RecoveryView {
+  recoveryId: Hex
+  /** `expired`: the NVM did not consent in time. */
+  state: (typeof STATES)[number] | 'expired'
+  /** Unix seconds. Requested: the end of the time to consent. Running: from when it can be completed. */
+  deadline: number
+  presentVotes: bigint
+  silentVotes: bigint
+}
+
+type OfRail = Pick<Rail, 'id' | 'governor'>
+
+const bookOf = ({ manifest }: Network) => ({ address: railsOf(manifest).book, abi: railBookAbi }) as const
+
+/** Rails of the first four releases have none. */
+const hasRecoveries = (network: Network) => hasFunction(network, bookOf(network).address, 'recoveriesOf(address)')
+
+export const isOpenRecovery = ({ state }: RecoveryView): boolean => state === 'requested' || state === 'running'
+
+async function readById(network: Network, recoveryId: Hex): Promise<RecoveryView & { governor: Address }> {
+  const [{ state: index, governor, deadline, presentVotes, silentVotes }, { timestamp }] = await Promise.all([
+    network.client.readContract({ ...bookOf(network), functionName: 'recoveryOf', args: [recoveryId] }),
+    network.client.getBlock(),
+  ])
+  const stored = STATES[index] ?? 'none'
+  const state = stored === 'requested' && timestamp >= deadline ? 'expired' : stored
+  return { recoveryId, governor, state, deadline, presentVotes, silentVotes }
+}
+
+/** The open recovery of a rail, or else the one in force, or else the last. Null if it never had one. */
+export async function readRecovery(network: Network, { governor }: OfRail): Promise<RecoveryView | null> {
+  if (!(await hasRecoveries(network))) return null
+  const call = { ...bookOf(network), functionName: 'recoveriesOf', args: [governor] } as const
+  const [latestId, inForceId] = await network.client.readContract(call)
+  if (latestId === zeroHash) return null
+  const latest = await readById(network, latestId)
+  return isOpenRecovery(latest) || inForceId === zeroHash ? latest : readById(network, inForceId)
+}
+
+/** The recovery that a consent names, or null if the operation is none of this rail's. */
+export async function findRecovery(network: Network, timelock: Address, operationId: Hex) {
+  if (!(await hasRecoveries(network))) return null
+  const recovery = await readById(network, operationId)
+  if (recovery.state === 'none') return null
+  const rail = (await listRails(network)).find(one => one.governor === recovery.governor && one.timelock === timelock)
+  return rail ? { rail, recovery } : null
+}
+
+/** It has no stranger's text. */
+export function recoveryText({ id }: OfRail, { state, deadline, presentVotes, silentVotes }: RecoveryView): string {
+  const time = formatUtcSeconds(deadline)
+  const count = `${silentVotes} votes are silent, and ${presentVotes} have answered`
+  const answer = `vote on any proposal, or run: nexus rail recover present --rail ${id}`
+  const open = `So far ${count}. A proposal that reaches its quorum cancels the recovery. To stay in the quorum, ${answer}`
+  return {
+    none: 'There is no recovery',
+    requested: `A voter asks to drop silent members from the quorum. The NVM can consent until ${time}; then members have 90 days. ${open}`,
+    running: `Members who stay silent until ${time} are dropped from the quorum. ${open}`,
+    completed: `The quorum leaves out silent members: ${count}. To count again, ${answer}`,
+    cancelled: 'The last recovery was cancelled: a proposal reached its quorum, or the NVM withdrew its consent',
+    expired: `The last request expired at ${time}, without the consent of the NVM`,
+  }[state]
+}
+
+export type RecoveryStep =
+  | { kind: 'requestRecovery'; reason: string }
+  | { kind: 'confirmPresence' }
+  | { kind: 'completeRecovery' }
+
+/** @throws NexusError `earlier-rail` */
+export async function planRecoveryStep(network: Network, rail: OfRail, step: RecoveryStep): Promise<PlannedCall> {
+  if (!(await hasRecoveries(network)))
+    throw inputError(
+      'earlier-rail',
+      `rail ${rail.id} has the contracts of an earlier release, which cannot recover a quorum`,
+    )
+  const args = step.kind === 'requestRecovery' ? [rail.governor, step.reason] : [rail.governor]
+  return { ...bookOf(network), label: step.kind, functionName: step.kind, args }
+}
+
+/** @throws NexusError `no-consent`, `no-consent-needed` */
+export async function planRecoveryConsent(
+  network: Network,
+  rail: Rail,
+  { reasonHash, withdraw }: { reasonHash: Hex; withdraw: boolean },
+): Promise<PlannedCall> {
+  const recovery = await readRecovery(network, rail)
+  if (!recovery || recovery.state !== (withdraw ? 'running' : 'requested'))
+    throw inputError(
+      withdraw ? 'no-consent' : 'no-consent-needed',
+      `rail ${rail.id} has no recovery that ${withdraw ? 'is running' : 'waits for consent'}: see nexus rail show ${rail.id}`,
+    )
+  const functionName = withdraw ? 'withdrawConsent' : 'consent'
+  return {
+    ...bookOf(network),
+    label: functionName,
+    functionName,
+    args: [rail.timelock, recovery.recoveryId, reasonHash],
+  }
+}
