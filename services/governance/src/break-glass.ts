@@ -21,6 +21,7 @@ import { z } from 'zod'
 import { type Call, type ClassName, classNames } from './class-table.ts'
 import { governanceOf, type Network } from './contracts.ts'
 import { safeAbi } from './safe.ts'
+import type { TypedData } from './signing/signature.ts'
 
 // its types are CommonJS's under `nodenext`: the default export is inside the default import
 const Safe = SafeImport as unknown as typeof SafeImport.default
@@ -69,44 +70,47 @@ export type BreakGlass = Omit<z.infer<typeof schema>, 'version' | 'safeTxHash'>
 export type OwnerSignature = BreakGlass['signatures'][number]
 
 /** Safe's own EIP-712 of a transaction without refund. */
-export const safeTxHashOf = ({ chainId, safe, to, value, data, operation, nonce }: BreakGlass): Hex =>
-  hashTypedData({
-    domain: { chainId, verifyingContract: safe },
-    types: {
-      SafeTx: [
-        { name: 'to', type: 'address' },
-        { name: 'value', type: 'uint256' },
-        { name: 'data', type: 'bytes' },
-        { name: 'operation', type: 'uint8' },
-        { name: 'safeTxGas', type: 'uint256' },
-        { name: 'baseGas', type: 'uint256' },
-        { name: 'gasPrice', type: 'uint256' },
-        { name: 'gasToken', type: 'address' },
-        { name: 'refundReceiver', type: 'address' },
-        { name: 'nonce', type: 'uint256' },
-      ],
-    },
-    primaryType: 'SafeTx',
-    message: {
-      ...{ to, value, data, operation, safeTxGas: 0n, baseGas: 0n, gasPrice: 0n },
-      ...{ gasToken: zeroAddress, refundReceiver: zeroAddress, nonce: BigInt(nonce) },
-    },
-  })
+export const safeTxTypedData = ({ chainId, safe, to, value, data, operation, nonce }: BreakGlass): TypedData => ({
+  domain: { chainId, verifyingContract: safe },
+  types: {
+    SafeTx: [
+      { name: 'to', type: 'address' },
+      { name: 'value', type: 'uint256' },
+      { name: 'data', type: 'bytes' },
+      { name: 'operation', type: 'uint8' },
+      { name: 'safeTxGas', type: 'uint256' },
+      { name: 'baseGas', type: 'uint256' },
+      { name: 'gasPrice', type: 'uint256' },
+      { name: 'gasToken', type: 'address' },
+      { name: 'refundReceiver', type: 'address' },
+      { name: 'nonce', type: 'uint256' },
+    ],
+  },
+  primaryType: 'SafeTx',
+  message: {
+    ...{ to, value, data, operation, safeTxGas: 0n, baseGas: 0n, gasPrice: 0n },
+    ...{ gasToken: zeroAddress, refundReceiver: zeroAddress, nonce: BigInt(nonce) },
+  },
+})
+
+export const safeTxHashOf = (transaction: BreakGlass): Hex => hashTypedData(safeTxTypedData(transaction))
 
 /** As the guard names it, and what an owner signs to announce it (EIP-712). */
-export function announcementDigest({ chainId, guard, to, value, data, operation }: BreakGlass): Hex {
+export function announcementTypedData({ chainId, guard, to, value, data, operation }: BreakGlass): TypedData {
   const id = keccak256(
     encodeAbiParameters(parseAbiParameters('uint256, address, address, uint256, bytes32, uint8'), [
       ...([BigInt(chainId), guard, to, value, keccak256(data), operation] as const),
     ]),
   )
-  return hashTypedData({
+  return {
     domain: { name: 'Nexus Guard', version: '1', chainId, verifyingContract: guard },
     types: { Announcement: [{ name: 'id', type: 'bytes32' }] },
     primaryType: 'Announcement',
     message: { id },
-  })
+  }
 }
+
+export const announcementDigest = (transaction: BreakGlass): Hex => hashTypedData(announcementTypedData(transaction))
 
 export const breakGlassDocument = (transaction: BreakGlass) => {
   const { signatures, announcement, value, ...fields } = transaction

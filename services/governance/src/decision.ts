@@ -1,5 +1,6 @@
 import { concat, encodeAbiParameters, type Hex, hashTypedData, keccak256, parseAbiParameters, toBytes } from 'viem'
 import type { Call } from './class-table.ts'
+import type { TypedData } from './signing/signature.ts'
 
 /** As in Choice. */
 export const choiceNames = ['yes', 'no', 'abstain', 'veto', 'recuse'] as const
@@ -159,5 +160,7 @@ export const openTypedData = (at: ModuleAt, message: { decisionId: Hex; seatId: 
     message,
   }) as const
 
-export const ballotDigest = (at: ModuleAt, ballot: Ballot): Hex =>
-  ballot.end ? hashTypedData(datedBallotTypedData(at, ballot, ballot.end)) : hashTypedData(ballotTypedData(at, ballot))
+export const typedDataOfBallot = (at: ModuleAt, ballot: Ballot): TypedData =>
+  ballot.end ? datedBallotTypedData(at, ballot, ballot.end) : ballotTypedData(at, ballot)
+
+export const ballotDigest = (at: ModuleAt, ballot: Ballot): Hex => hashTypedData(typedDataOfBallot(at, ballot))

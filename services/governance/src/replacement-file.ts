@@ -5,6 +5,7 @@ import { type Hex, hashTypedData } from 'viem'
 import { z } from 'zod'
 import { type LostSeatsAt, replacementTypedData, type Successor } from './lost-seats.ts'
 import { address, hash, hex, isSignedRight, type Signer, seatEpoch, seatId, signer, time } from './signed-file.ts'
+import type { TypedData } from './signing/signature.ts'
 
 /** The replacement of a lost holder, as it goes from seat to seat until four have signed it. */
 const schema = z.strictObject({
@@ -33,8 +34,10 @@ export interface Replacement extends LostSeatsAt {
   signatures: readonly SeatSignature[]
 }
 
-export const replacementDigest = ({ successor, seatEpoch, number, ...at }: Replacement): Hex =>
-  hashTypedData(replacementTypedData(at, successor, { seatEpoch, number: BigInt(number) }))
+export const typedDataOfReplacement = ({ successor, seatEpoch, number, ...at }: Replacement): TypedData =>
+  replacementTypedData(at, successor, { seatEpoch, number: BigInt(number) })
+
+export const replacementDigest = (replacement: Replacement): Hex => hashTypedData(typedDataOfReplacement(replacement))
 
 export const replacementDocument = (replacement: Replacement) => {
   const { chainId, lostSeats, successor, seatEpoch, number, signatures } = replacement

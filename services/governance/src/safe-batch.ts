@@ -1,5 +1,14 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type AbiFunction, type Address, getAbiItem, getAddress, type Hex, keccak256, stringToHex } from 'viem'
+import {
+  type AbiFunction,
+  type Address,
+  encodeFunctionData,
+  getAbiItem,
+  getAddress,
+  type Hex,
+  keccak256,
+  stringToHex,
+} from 'viem'
 
 type Json = string | number | boolean | null | readonly Json[] | JsonObject
 interface JsonObject {
@@ -17,11 +26,24 @@ interface About {
 
 /**
  * A file for the Transaction Builder in Safe's app: the owners of a Safe import it, see each call with its arguments, sign and send.
- * For functions whose arguments are no lists and no structs.
+ * A call with a list or a struct goes as bytes.
+ * @param more further fields, which the checksum covers
  */
-export function safeBatch({ chainId, safe, name, description, createdAtMs }: About, calls: readonly PlannedCall[]) {
+export function safeBatch(
+  { chainId, safe, name, description, createdAtMs }: About,
+  calls: readonly PlannedCall[],
+  more: JsonObject = {},
+) {
   const transactions = calls.map(({ address, abi, functionName, args }) => {
     const { inputs, stateMutability } = getAbiItem({ abi, name: functionName, args }) as AbiFunction
+    if (inputs.some(({ type }) => /^tuple|\]$/.test(type)))
+      return {
+        to: getAddress(address),
+        value: '0',
+        data: encodeFunctionData({ abi, functionName, args }),
+        contractMethod: null,
+        contractInputsValues: null,
+      }
     return {
       ...{ to: getAddress(address), value: '0', data: null },
       contractMethod: {
@@ -32,7 +54,7 @@ export function safeBatch({ chainId, safe, name, description, createdAtMs }: Abo
     }
   })
   const meta = { name, description, createdFromSafeAddress: getAddress(safe), createdFromOwnerAddress: '' }
-  const batch = { version: '1.0', chainId: `${chainId}`, createdAt: createdAtMs, meta, transactions }
+  const batch = { version: '1.0', chainId: `${chainId}`, createdAt: createdAtMs, meta, transactions, ...more }
   return { ...batch, meta: { ...meta, checksum: batchChecksum(batch) } }
 }
 

@@ -3,9 +3,10 @@ import { MAX_WITHDRAWALS, type ModuleAt } from '@nexus/governance/decision'
 import { moduleAt, parseDecisionId } from '@nexus/governance/nvm/module'
 import { parseChoice, signBallot, withCheckedDeadline, withDeadline } from '@nexus/governance/nvm/vote'
 import { requireSeat } from '@nexus/governance/seats'
+import { parseSignatures } from '@nexus/governance/signing/signature'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { getAddress, type Hex, isAddress, isHex } from 'viem'
+import { getAddress, isAddress } from 'viem'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
 import { manifestOf, type NetworkOptions, openNetwork } from '../shared/network.ts'
 import { type HolderOptions, holderOf } from './holder.ts'
@@ -82,7 +83,7 @@ export async function withEnd(ballot: BallotFile, options: BallotOptions): Promi
 
 /** Signs with the key that the options name. */
 export const signedBy = async (ballot: BallotFile, options: HolderOptions): Promise<BallotFile> =>
-  signBallot(ballot, await holderOf(options))
+  signBallot(ballot, await holderOf(options, ballot.seatId))
 
 /** A ballot that was signed before is not written over. @throws NexusError `file-exists` */
 export async function exportBallot(file: string, ballot: BallotFile): Promise<void> {
@@ -97,9 +98,7 @@ export async function completeBallot(file: string, signature: string): Promise<B
   const ballot = await readBallot(await readJson(file), file)
   if (ballot.signature !== null)
     throw inputError('already-signed', `${file} is already signed: send it with \`nexus nvm relay ${file}\``, { file })
-  if (!isHex(signature) || signature.length < 4 || signature.length % 2 !== 0)
-    throw inputError('bad-signature', 'invalid --signature: expected 0x and an even number of hex digits', { file })
-  const signed: BallotFile = { ...ballot, signature: signature.toLowerCase() as Hex }
+  const signed: BallotFile = { ...ballot, signature: parseSignatures(signature) }
   // read again as a relayer will: a signature by another key must not wait until then
   await readBallot(ballotDocument(signed), file)
   await writeBallot(file, signed)

@@ -27,6 +27,8 @@ import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { type HolderOptions, holderOf } from './holder.ts'
 import { callRows } from './rows.ts'
 
+export { announcementTypedData, safeTxTypedData } from '@nexus/governance/break-glass'
+
 export const breakGlassIn = async (file: string): Promise<BreakGlass> => readBreakGlass(await readJson(file), file)
 
 export const signedText = (file: string, { signatures, announcement }: BreakGlass): string =>

@@ -6,9 +6,10 @@ import { readJson } from '../shared/files.ts'
 import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
-import { transact, writeOptions } from '../shared/transact.ts'
+import { transact } from '../shared/transact.ts'
+import { isExport } from '../shared/unsigned.ts'
+import { exportTypedData, seatOptions } from './as-seat.ts'
 import { execute } from './execute.ts'
-import { holderOptions } from './holder.ts'
 import { key } from './key.ts'
 import { replaceLostCommand, standIn, stillHere } from './lost.ts'
 import { open } from './open.ts'
@@ -28,16 +29,15 @@ const breakGlass = action({
   args: { file: required('file', 'File that holds the transaction and its signatures; pass it from owner to owner') },
   options: {
     calls: optional('file', 'Create the file from these calls, in the format of `nexus nvm open --calls`'),
-    sign: flag('Add the signature of an owner to the file. Needs --rpc only with --pem'),
+    sign: flag('Add the signature of an owner to the file. Needs --rpc only with --pem, a Safe or a device'),
     signAnnouncement: flag(
-      'Add the signed announcement of an owner to the file, so that anyone can send it. Needs --rpc only with --pem',
+      'Add the signed announcement of an owner to the file, so that anyone can send it. Needs --rpc as --sign does',
     ),
     announce: flag(
       'Announce the transaction on chain, 7 days before it can be sent. Needs an owner, or the file with a signed announcement',
     ),
     execute: flag('Send the transaction once five owners have signed it'),
-    ...holderOptions,
-    ...writeOptions,
+    ...seatOptions,
   },
   async run(input) {
     const { file, calls, announce, sign, signAnnouncement } = input
@@ -51,6 +51,12 @@ const breakGlass = action({
     const plan = announce ? glass.planAnnounce : input.execute && glass.planBreak
     if (plan) return transact(input, async deps => plan(deps, await glass.breakGlassIn(file)), bySeat)
     await asVerdict(async () => {
+      if (isExport(input)) {
+        if (!sign && !signAnnouncement) throw inputError('usage', 'name the step to export, such as --sign')
+        const transaction = await glass.breakGlassIn(file)
+        const { text } = await glass.describe(await openNetwork(input), transaction)
+        return exportTypedData(input, (sign ? glass.safeTxTypedData : glass.announcementTypedData)(transaction), text)
+      }
       const signs = sign ? glass.sign : signAnnouncement && glass.signAnnouncement
       const network = input.rpc || !signs ? await openNetwork(input) : null
       const made = signs

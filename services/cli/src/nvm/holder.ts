@@ -1,18 +1,27 @@
 import { readFile } from 'node:fs/promises'
-import type { SeatHolder } from '@nexus/governance/nvm/holder'
+import { type SeatHolder, signerOfSeat } from '@nexus/governance/nvm/holder'
 import { readSeatKey, type SeatKey } from '@nexus/governance/private-key'
-import type { SeatView } from '@nexus/governance/seats'
+import { requireSeat, type SeatView } from '@nexus/governance/seats'
+import { isSignedRight } from '@nexus/governance/signed-file'
+import { parseSignatures, readSafe, requireSignature, safeMessage } from '@nexus/governance/signing/signature'
 import { inputError } from '@nexus/kit/errors'
 import { requirePrivate } from '@nexus/runtime/private-file'
-import type { Address } from 'viem'
+import { type Address, concat, type Hex } from 'viem'
 import { optional } from '../shared/fields.ts'
-import { type SignerOptions, signerOf } from '../shared/signer.ts'
+import { type Network, type NetworkOptions, openNetwork } from '../shared/network.ts'
+import { namesKey, type SignerOptions, signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { requireFrom } from '../shared/unsigned.ts'
+import { hinted } from './settings.ts'
 
-export interface HolderOptions extends SignerOptions {
+export interface HolderOptions extends SignerOptions, NetworkOptions {
   pem?: string
   pemPassphrase?: string
   wallet?: string
+  from?: string
+  signature?: string
+  /** Signs in place of any key. */
+  holder?: SeatHolder
 }
 
 export const holderOptions = {
@@ -21,7 +30,10 @@ export const holderOptions = {
     'P-256, RSA or SLH-DSA key of the seat (PEM, readable by its owner only). It signs; --keystore or --key-env only pays for gas',
   ),
   pemPassphrase: optional('file', 'File with the passphrase of --pem, if it is encrypted'),
-  wallet: optional('address', 'Contract that holds the seat (ERC-1271). The key signs on its behalf'),
+  wallet: optional(
+    'address',
+    'Contract that holds the seat (ERC-1271). The key signs on its behalf; for a Safe as an owner, which needs --rpc',
+  ),
 }
 
 /** @throws NexusError `secret-readable`, `bad-key-file`, `no-such-file` */
@@ -39,11 +51,57 @@ async function readSecret(file: string): Promise<string> {
   return text
 }
 
-/** By a key file; else by an account, for itself or for a contract. */
-export async function holderOf(options: HolderOptions): Promise<SeatHolder> {
-  const { pem, pemPassphrase, wallet } = options
+/** Whose signature is wanted: that of the named account, or else of the seat's key. */
+export async function findSigner(network: Network, options: HolderOptions, seatId?: number): Promise<SeatHolder['by']> {
+  if (options.wallet) return { kind: 'contract', address: parseAddress(options.wallet) }
+  if (seatId !== undefined) {
+    const seat = await hinted(() => requireSeat(network, seatId))
+    if (!options.from || requireFrom(options) === seat.owner) return signerOfSeat(seat)
+  }
+  const address = requireFrom(options)
+  return { kind: (await hinted(() => readSafe(network, address))) ? 'contract' : 'account', address }
+}
+
+/** Whether `--wallet` names a Safe, as far as the chain can be asked. */
+export async function namesSafe(options: HolderOptions): Promise<boolean> {
+  const { wallet, rpc } = options
+  if (!wallet || !rpc) return false
+  const network = await openNetwork(options)
+  return (await hinted(() => readSafe(network, parseAddress(wallet)))) !== null
+}
+
+/** Takes the signatures that were made elsewhere. With `--wallet`, a key that owns that Safe adds its own. */
+async function collectingHolder(options: HolderOptions, seatId: number | undefined): Promise<SeatHolder> {
+  const network = await openNetwork(options)
+  const by = await findSigner(network, options, seatId)
+  const given = options.signature === undefined ? '0x' : parseSignatures(options.signature)
+  async function ownPart(safe: Address, digest: Hex): Promise<Hex> {
+    if (given !== '0x' && !(options.wallet && namesKey(options))) return '0x'
+    const account = await signerOf(options)
+    if ((await readSafe(network, safe))?.owners.includes(account.address))
+      return account.signTypedData(safeMessage(network, safe, digest))
+    if (given !== '0x') return '0x'
+    throw inputError('not-the-seats-key', `${account.address} is no owner of the Safe ${safe}: use an owner's key`)
+  }
+  async function sign(digest: Hex): Promise<Hex> {
+    if ('address' in by)
+      return requireSignature(network, by.address, digest, concat([given, await ownPart(by.address, digest)]))
+    if (await isSignedRight(digest, by, given)) return given
+    throw inputError(
+      'bad-signature',
+      `the key of seat ${seatId} has not signed the digest ${digest}: export and sign it again`,
+    )
+  }
+  return { by, sign: digest => hinted(() => sign(digest)) }
+}
+
+/** By signatures from elsewhere, or a key file; else by an account, for itself or for a contract. */
+export async function holderOf(options: HolderOptions, seatId?: number): Promise<SeatHolder> {
+  const { pem, pemPassphrase, wallet, signature, holder } = options
+  if (holder) return holder
   if (pem && wallet)
     throw inputError('usage', 'use either --pem or --wallet: a seat is held by a key or by a contract, not both')
+  if (signature !== undefined || (await namesSafe(options))) return collectingHolder(options, seatId)
   if (pem) {
     const { kind, publicKey, sign } = await seatKeyIn(pem, pemPassphrase)
     return { by: { kind, publicKey }, sign: async digest => sign(digest) }
@@ -56,9 +114,13 @@ export async function holderOf(options: HolderOptions): Promise<SeatHolder> {
   }
 }
 
+/** Whether something else signs than the account that sends. */
+export const signsApart = ({ pem, signature, holder }: HolderOptions): boolean =>
+  (pem ?? signature ?? holder) !== undefined
+
 /** Opens the key of a seat. Null if its owner sends the transaction, which then needs no signature. */
 export const holderUnlessOwner = async (
   sender: Address,
-  { owner }: SeatView,
+  { owner, seatId }: SeatView,
   options: HolderOptions,
-): Promise<SeatHolder | null> => (owner === sender && !options.pem ? null : holderOf(options))
+): Promise<SeatHolder | null> => (owner === sender && !signsApart(options) ? null : holderOf(options, seatId))

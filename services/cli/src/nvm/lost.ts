@@ -1,6 +1,6 @@
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { planStandIn, planStop } from '@nexus/governance/nvm/replace-seat'
-import { replacementDocument } from '@nexus/governance/replacement-file'
+import { replacementDocument, typedDataOfReplacement } from '@nexus/governance/replacement-file'
 import { requireSeat } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
@@ -11,10 +11,11 @@ import { openNetwork } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
-import { transaction } from '../shared/transaction.ts'
+import { transact, type WriteOptions } from '../shared/transact.ts'
+import { isExport } from '../shared/unsigned.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
-import { type HolderOptions, holderOf, holderOptions, holderUnlessOwner } from './holder.ts'
+import { exportTypedData, seatOptions, seatTransaction } from './as-seat.ts'
+import { type HolderOptions, holderOf, holderUnlessOwner, signsApart } from './holder.ts'
 import { parseSeatId } from './options.ts'
 import {
   planAnnounce,
@@ -26,7 +27,7 @@ import {
   viewDocument,
   viewText,
 } from './replacement.ts'
-import { byAnyone, bySeat, hinted } from './settings.ts'
+import { byAnyone, hinted } from './settings.ts'
 
 export const replaceLostCommand = action({
   description:
@@ -44,11 +45,10 @@ export const replaceLostCommand = action({
       'time',
       'With --seat: end of the new term, such as 2028-03-20. At least 90 days after the announcement',
     ),
-    sign: optional('n', 'Add the signature of this seat to the file. Needs no --rpc'),
+    sign: optional('n', 'Add the signature of this seat to the file. A key needs no --rpc'),
     announce: flag('Announce the replacement on chain, with the signatures in the file. Anyone can do this'),
     complete: flag('Give the seat to its new holder, from 60 to 90 days after the announcement. Anyone can do this'),
-    ...holderOptions,
-    ...writeOptions,
+    ...seatOptions,
   },
   run: input => replaceLost(input.file, input),
 })
@@ -70,6 +70,16 @@ export async function replaceLost(file: string | undefined, options: ReplaceOpti
   if (complete) return transact(options, planComplete, byAnyone)
   if (file === undefined) throw inputError('usage', 'no file given: only --complete works without one')
   if (announce) return transact(options, async deps => planAnnounce(deps, await replacementIn(file)), byAnyone)
+  if (isExport(options)) {
+    if (!signing) throw inputError('usage', 'name the step to export: --sign N, --announce or --complete')
+    const replacement = await replacementIn(file)
+    return exportTypedData(
+      options,
+      typedDataOfReplacement(replacement),
+      replacementText(replacement),
+      parseSeatId(signing),
+    )
+  }
   await asVerdict(async () => {
     const made = signing
       ? await sign(file, parseSeatId(signing), options)
@@ -97,18 +107,17 @@ async function prepared(file: string, seat: string, { owner, signer, termEnds, .
   return prepare({ network, abi: eventsAndErrorsAbi }, successor, file)
 }
 
-export const stillHere = transaction({
+export const stillHere = seatTransaction({
   description:
     'Stop the replacement of a seat, because its holder is still there. Only the holder and its stand-in can do this.',
   example: '--seat 3',
-  options: { seat: required('n', 'Number of the seat that is being replaced', parseSeatId), ...holderOptions },
-  ...bySeat,
-  plan: (input, deps) => planStillHere(deps, input.seat, input),
+  options: { seat: required('n', 'Number of the seat that is being replaced', parseSeatId) },
+  plan: (input, deps, keys) => planStillHere(deps, input.seat, keys),
 })
 
 export async function planStillHere(deps: Deps, seatId: number, keys: HolderOptions): Promise<Plan> {
-  const sender = keys.pem ? null : deps.account.address
-  const { call, replacement } = await hinted(() => planStop(deps.network, seatId, sender, () => holderOf(keys)))
+  const sender = signsApart(keys) ? null : deps.account.address
+  const { call, replacement } = await hinted(() => planStop(deps.network, seatId, sender, () => holderOf(keys, seatId)))
   await simulate(deps, call)
   return {
     calls: [call],
@@ -119,17 +128,15 @@ export async function planStillHere(deps: Deps, seatId: number, keys: HolderOpti
 
 export const parseStandIn = (text: string): Address => (text === 'none' ? zeroAddress : parseAddress(text))
 
-export const standIn = transaction({
+export const standIn = seatTransaction({
   description:
     'Name an account that can stop a replacement of your seat while you are away. It cannot vote. Only the holder of the seat can do this.',
   example: '--seat 3 --name 0x90F79bf6EB2c4f870365E785982E1f101E93b906',
   options: {
     seat: required('n', 'Number of your seat', parseSeatId),
     name: required('address', 'Account of the stand-in, or none', parseStandIn),
-    ...holderOptions,
   },
-  ...bySeat,
-  plan: (input, deps) => planNaming(deps, input.seat, input.name, input),
+  plan: (input, deps, keys) => planNaming(deps, input.seat, input.name, keys),
 })
 
 export async function planNaming(deps: Deps, seatId: number, name: Address, keys: HolderOptions): Promise<Plan> {

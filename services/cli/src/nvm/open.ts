@@ -11,12 +11,13 @@ import { type Input, optional, optionalList, required, withDefault } from '../sh
 import { readBytes, readJson } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
 import { parseAepId } from '../shared/suite.ts'
-import { transaction } from '../shared/transaction.ts'
+import { isExport } from '../shared/unsigned.ts'
 import type { Plan } from '../shared/write.ts'
-import { holderOf, holderOptions } from './holder.ts'
+import { seatTransaction } from './as-seat.ts'
+import { holderOf, namesSafe, signsApart } from './holder.ts'
 import { parseSeatId, parseWhole, rationaleOf, rationaleOptions } from './options.ts'
 import { callRows, changeRows, citedRows, warningRows } from './rows.ts'
-import { bySeat, hinted } from './settings.ts'
+import { hinted } from './settings.ts'
 
 const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
 
@@ -37,20 +38,22 @@ const options = {
   ),
   assessmentUrl: optional('url', 'With --assessment: where everybody has been able to read this file for 14 days'),
   cite: optionalList('aep', 'IDs of the evidence packs that the decision is based on', parseAepId),
-  nonce: optional('n', 'Number that tells this decision from an identical one (default: random)', (text, name) =>
-    parseWhole(text, name),
+  nonce: optional(
+    'n',
+    'Number that tells this decision from an identical one (default: random; 0 for a Safe or a device)',
+    (text, name) => parseWhole(text, name),
   ),
-  ...holderOptions,
 }
 type Options = Input<typeof options>
 
-export const open = transaction({
+export const open = seatTransaction({
   description:
     'Open a decision on behalf of a seat. Its calls determine its class, and so the votes and the delay that it needs. Only the holder of the seat can do this.',
   example: `--seat 2 --calls calls.json --cite ${PACK} --rationale "Pause anchoring until the feed is repaired"`,
   options,
-  ...bySeat,
-  async plan(input, { network: { client, manifest }, account }) {
+  async plan(input, { network: { client, manifest }, account }, keys) {
+    // Each run must come to the same decision, or the signature of an earlier one would not fit.
+    const takesSeveralRuns = isExport(input) || input.signature !== undefined || (await namesSafe(input))
     const parameters = {
       manifest,
       account,
@@ -58,8 +61,8 @@ export const open = transaction({
       calls: parseCalls(await readCalls(input), contractsOf(manifest)),
       seatId: input.seat,
       citedAeps: input.cite,
-      nonce: input.nonce,
-      holder: input.pem || input.wallet ? await holderOf(input) : undefined,
+      nonce: input.nonce ?? (takesSeveralRuns ? 0n : undefined),
+      holder: signsApart(keys) || keys.wallet ? await holderOf(keys, input.seat) : undefined,
     }
     return showOpening(await hinted(() => prepareProposeDecision(client, parameters)))
   },

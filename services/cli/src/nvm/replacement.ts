@@ -27,7 +27,7 @@ export async function prepare(
 
 /** Adds the signature of a seat to the file. */
 export async function sign(file: string, seatId: number, options: HolderOptions): Promise<Replacement> {
-  const signed = await signReplacement(await replacementIn(file), seatId, () => holderOf(options), file)
+  const signed = await signReplacement(await replacementIn(file), seatId, () => holderOf(options, seatId), file)
   await writeJson(file, replacementDocument(signed))
   return signed
 }

@@ -3,8 +3,8 @@ import { governanceOf } from '@nexus/governance/contracts'
 import { type Hints, withHints } from '../shared/hints.ts'
 import type { TransactSettings } from '../shared/transact.ts'
 
-export const bySeat = { requires: governanceOf } satisfies TransactSettings
-export const byAnyone = { requires: governanceOf, sender: 'anyone' } satisfies TransactSettings
+export const bySeat = { requires: governanceOf, exportable: true } satisfies TransactSettings
+export const byAnyone = { ...bySeat, sender: 'anyone' } satisfies TransactSettings
 
 export const hints: Hints = {
   'vacant-seat': () => '`nexus nvm seats` lists the seats that are held',
@@ -14,7 +14,6 @@ export const hints: Hints = {
   },
   'ballot-unsigned': () => 'complete it with `nexus nvm vote --ballot FILE --signature HEX`',
   'ballot-withdrawn': () => 'the seat must vote again with --until',
-  'not-a-safe': () => 'leave out --for-safe, and vote with that key',
   'needs-until': () => 'add --until TIME',
   'older-nvm': ({ deadline, seatId }) => {
     if (deadline === undefined) return undefined

@@ -1,7 +1,5 @@
 import { type BallotFile, ballotDocument } from '@nexus/governance/ballot-file'
-import { ballotDigest, ballotTypedData, datedBallotTypedData, shortId } from '@nexus/governance/decision'
-import { requireContractOwner } from '@nexus/governance/nvm/holder'
-import { safeBatch } from '@nexus/governance/safe-batch'
+import { ballotDigest, typedDataOfBallot } from '@nexus/governance/decision'
 import { requireSeat } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
@@ -9,18 +7,17 @@ import { type PrepareVoteOnDecisionReturnType, prepareVoteOnDecision } from '@ne
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, optional } from '../shared/fields.ts'
-import { requireAbsent, writeJson } from '../shared/files.ts'
-import { openNetwork } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
-import { asVerdict } from '../shared/refusal.ts'
-import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
+import type { WriteOptions } from '../shared/transact.ts'
+import { isExport } from '../shared/unsigned.ts'
 import type { Deps, Plan } from '../shared/write.ts'
+import { actAsSeat, seatOptions } from './as-seat.ts'
 import { type BallotOptions, ballotOf, completeBallot, exportBallot, signedBy, withEnd } from './ballot.ts'
-import { holderOptions, holderUnlessOwner } from './holder.ts'
+import { type HolderOptions, holderUnlessOwner } from './holder.ts'
 import { DECISION, rationaleOptions } from './options.ts'
 import { showRelays } from './relay.ts'
 import { decisionRows } from './rows.ts'
-import { bySeat, hinted } from './settings.ts'
+import { hinted } from './settings.ts'
 
 export const voteCommand = action({
   description:
@@ -34,10 +31,6 @@ export const voteCommand = action({
     export: optional(
       'file',
       'Write a signed ballot to this new file and send nothing. Works offline with --chain-id, --module and --epoch',
-    ),
-    forSafe: optional(
-      'file',
-      "If the seat belongs to a Safe: write the vote to this new file for the Transaction Builder in Safe's app, where the owners sign it. Needs no key",
     ),
     until: optional(
       'time',
@@ -54,9 +47,7 @@ export const voteCommand = action({
       'Print the digest instead of signing it, for a wallet or device that signs elsewhere. Add --export to keep the unsigned ballot',
     ),
     ballot: optional('file', 'Unsigned ballot file to complete with --signature'),
-    signature: optional('hex', 'With --ballot: signature that was made elsewhere'),
-    ...holderOptions,
-    ...writeOptions,
+    ...seatOptions,
   },
   run: vote,
 })
@@ -70,7 +61,7 @@ export interface VoteOptions extends WriteOptions, Partial<BallotOptions> {
 }
 
 export async function vote(options: VoteOptions): Promise<void> {
-  if ((options.ballot === undefined) !== (options.signature === undefined))
+  if (options.ballot !== undefined && options.signature === undefined)
     throw inputError('usage', '--ballot and --signature belong together: give both to complete a ballot')
   if (options.ballot !== undefined && options.signature !== undefined) {
     const completed = await completeBallot(options.ballot, options.signature)
@@ -81,7 +72,8 @@ export async function vote(options: VoteOptions): Promise<void> {
     throw inputError('usage', 'a vote needs --decision ID, --seat N and --choice CHOICE')
   const wanted: BallotOptions = { ...options, decision, seat, choice }
   const unsigned = await ballotOf(wanted)
-  if (options.forSafe !== undefined) return exportForSafe(options.forSafe, unsigned, options)
+  const act = () => actAsSeat(options, unsigned.seatId, (deps, keys) => planVote(deps, unsigned, options, keys))
+  if (isExport(options)) return act()
   if (options.digestOnly) {
     const ballot = await withEnd(unsigned, wanted)
     if (options.export) await exportBallot(options.export, ballot)
@@ -92,7 +84,7 @@ export async function vote(options: VoteOptions): Promise<void> {
     await exportBallot(options.export, ballot)
     return tell(options, ballot, exportedText(options.export, ballot))
   }
-  await transact(options, deps => planVote(deps, unsigned, wanted), bySeat)
+  await act()
 }
 
 const toVote = ({ decisionId, seatId, choice, rationale }: BallotFile) => ({
@@ -102,16 +94,21 @@ const toVote = ({ decisionId, seatId, choice, rationale }: BallotFile) => ({
   rationale: rationale ?? '',
 })
 
-async function planVote({ network, account }: Deps, unsigned: BallotFile, options: BallotOptions): Promise<Plan> {
+async function planVote(
+  { network, account }: Deps,
+  unsigned: BallotFile,
+  options: VoteOptions,
+  keys: HolderOptions,
+): Promise<Plan> {
   const { client, manifest } = network
   const seat = await hinted(() => requireSeat(network, unsigned.seatId))
-  const holder = (await holderUnlessOwner(account.address, seat, options)) ?? undefined
-  if (!holder && options.until !== undefined)
+  const holder = (await holderUnlessOwner(account.address, seat, keys)) ?? undefined
+  if (!holder && options.until !== undefined && !isExport(options))
     throw inputError(
       'usage',
       'your vote counts as soon as you send it, so it takes no end: leave out --until, or add --export FILE',
     )
-  const deadlineAt = options.until === undefined ? undefined : parseUtcSeconds(options.until)
+  const deadlineAt = !holder || options.until === undefined ? undefined : parseUtcSeconds(options.until)
   const prepared = await hinted(() =>
     prepareVoteOnDecision(client, { manifest, account, ...toVote(unsigned), holder, deadlineAt }),
   )
@@ -139,31 +136,6 @@ export function showCast({ calls, decision, seat: { seatId, owner }, ballot: { c
   }
 }
 
-/** Writes the vote of a seat whose owner is a Safe. Its own owners sign and send it in Safe's app. */
-async function exportForSafe(file: string, ballot: BallotFile, options: VoteOptions): Promise<void> {
-  const { seatId, choice, decisionId, rationale } = ballot
-  await requireAbsent(file)
-  const network = await openNetwork(options)
-  const { client, manifest } = network
-  const owner = await hinted(() => requireContractOwner(network, seatId))
-  const { calls, effects, text } = showCast(
-    await asVerdict(() => prepareVoteOnDecision(client, { manifest, account: owner, ...toVote(ballot) })),
-  )
-  const batch = {
-    chainId: manifest.chainId,
-    safe: owner,
-    createdAtMs: Date.now(),
-    name: `Vote ${choice} on ${shortId(decisionId)}`,
-    description: `${rationale}`,
-  }
-  await writeJson(file, safeBatch(batch, calls))
-  emit(options.json === true, { effects, file }, () =>
-    [text, `Wrote ${file}. In Safe's app, open ${owner}, then the Transaction Builder, and drop the file there.`].join(
-      '\n',
-    ),
-  )
-}
-
 function exportedText(file: string, { seatId, choice, end }: BallotFile): string {
   const until = end ? ` until ${formatUtcSeconds(end.deadline)}` : ''
   const again = end?.withdrawals ? ` The ballots that this seat signed before are withdrawn; this one counts.` : ''
@@ -171,7 +143,6 @@ function exportedText(file: string, { seatId, choice, end }: BallotFile): string
 }
 
 function tell({ json }: VoteOptions, ballot: BallotFile, text: string): void {
-  const toSign = ballot.end ? datedBallotTypedData(ballot, ballot, ballot.end) : ballotTypedData(ballot, ballot)
-  const typedData = ballot.signature === null ? { typedData: toSign } : {}
+  const typedData = ballot.signature === null ? { typedData: typedDataOfBallot(ballot, ballot) } : {}
   emit(json === true, { ballot: ballotDocument(ballot), ...typedData }, () => text)
 }

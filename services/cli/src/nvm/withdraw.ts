@@ -4,24 +4,22 @@ import { requireSeat } from '@nexus/governance/seats'
 import type { Hex } from 'viem'
 import { required } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
-import { transaction } from '../shared/transaction.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
-import { type HolderOptions, holderOptions, holderUnlessOwner } from './holder.ts'
+import { seatTransaction } from './as-seat.ts'
+import { type HolderOptions, holderUnlessOwner } from './holder.ts'
 import { DECISION, parseSeatId } from './options.ts'
 import { decisionRows } from './rows.ts'
-import { bySeat, hinted } from './settings.ts'
+import { hinted } from './settings.ts'
 
-export const withdraw = transaction({
+export const withdraw = seatTransaction({
   description:
     'Make void what a seat has signed for a decision and nobody has sent. The seat can vote again. Only the holder of the seat can do this.',
   example: `--decision ${DECISION} --seat 2`,
   options: {
     decision: required('id', 'ID of the decision', parseDecisionId),
     seat: required('n', 'Number of the seat, as listed by `nexus nvm seats`', parseSeatId),
-    ...holderOptions,
   },
-  ...bySeat,
-  plan: (input, deps) => planWithdraw(deps, input.decision, input.seat, input),
+  plan: (input, deps, keys) => planWithdraw(deps, input.decision, input.seat, keys),
 })
 
 export async function planWithdraw(deps: Deps, decisionId: Hex, seatId: number, keys: HolderOptions): Promise<Plan> {

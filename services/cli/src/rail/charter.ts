@@ -46,6 +46,7 @@ const publish = transaction({
     ),
   },
   sender: 'anyone',
+  exportable: true,
   async plan({ terms, out, dryRun }, { network }) {
     const { wording, bytes, hash } = await assembleCharter(await readJson(terms), charterDeps(terms))
     const calls = await planDocument(network, 'the charter', bytes)

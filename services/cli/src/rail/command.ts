@@ -3,6 +3,7 @@ import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { railDocuments } from '@nexus/governance/rail/documents'
 import { readRail } from '@nexus/governance/rail/read'
 import { readRecovery, recoveryText } from '@nexus/governance/rail/recovery'
+import { parseSignatures } from '@nexus/governance/signing/signature'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
@@ -15,6 +16,7 @@ import { look, lookOptions } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
+import { requireFrom, signatureOption } from '../shared/unsigned.ts'
 import { actions } from './actions.ts'
 import { charter } from './charter.ts'
 import { consent } from './consent.ts'
@@ -75,10 +77,14 @@ const vote = transaction({
     proposal: proposalField,
     support: required('support', 'Your vote', oneOf(['against', 'for', 'abstain'])),
   },
-  options: { ...railOptions, reason: optional('text', 'Reason for the vote, published on chain') },
+  options: { ...railOptions, reason: optional('text', 'Reason for the vote, published on chain'), ...signatureOption },
   ...byMember,
-  plan: async ({ rail, proposal, support, reason }, deps) =>
-    planVote(deps, await readProposalReference(deps.network, rail, proposal), support, reason),
+  async plan(input, deps) {
+    const { rail, proposal, support, reason, signature } = input
+    const signed =
+      signature === undefined ? undefined : { voter: requireFrom(input), signature: parseSignatures(signature) }
+    return planVote(deps, await readProposalReference(deps.network, rail, proposal), support, reason, signed)
+  },
 })
 
 const step = (name: Step, description: string) =>

@@ -10,6 +10,7 @@ import { type Network, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
+import { exportOptions } from '../shared/unsigned.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import {
   byMember,
@@ -30,6 +31,7 @@ export const objectCommand = action({
   options: {
     ...railOptions,
     asCalls: flag('Send nothing; print the calls as JSON for `nexus nvm open --calls`. Needs no key'),
+    ...exportOptions,
     ...writeOptions,
   },
   run: input => object(input.proposal, input),

@@ -22,8 +22,8 @@ export interface RailOptions {
 export const railOptions = { rail: optional('number|governor', RAIL) }
 export const proposalField = required('proposal', PROPOSAL)
 
-export const byMember = { requires: railsOf, keyFirst: true } satisfies TransactSettings
-export const byAnyone = { requires: railsOf, keyFirst: true, sender: 'anyone' } satisfies TransactSettings
+export const byMember = { requires: railsOf, keyFirst: true, exportable: true } satisfies TransactSettings
+export const byAnyone = { ...byMember, sender: 'anyone' } satisfies TransactSettings
 
 const hints: Hints = {
   'no-rail': ({ count }) =>

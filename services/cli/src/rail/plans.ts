@@ -1,12 +1,14 @@
 /** Shows the SDK's prepared calls to the user who confirms them. */
 
 import { findRailStep } from '@nexus/governance/done-steps'
+import { planSignedVote, readBallotTypedData } from '@nexus/governance/rail/ballot'
 import type { ProposalPlan, Support } from '@nexus/governance/rail/calls'
 import { prepareCancelRailProposal } from '@nexus/lib/actions/cancel-rail-proposal'
 import { prepareExecuteRailProposal } from '@nexus/lib/actions/execute-rail-proposal'
 import { type GetRailProposalParameters, getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
 import { prepareQueueRailProposal } from '@nexus/lib/actions/queue-rail-proposal'
 import { prepareVoteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
+import type { Address, Hex } from 'viem'
 import { changeRows, warningRows } from '../nvm/rows.ts'
 import { planIfDone } from '../shared/done-by-another.ts'
 import { rows } from '../shared/output.ts'
@@ -33,13 +35,23 @@ export async function planVote(
   reference: GetRailProposalParameters,
   support: Support,
   reason: string | undefined,
+  signed?: { voter: Address; signature: Hex },
 ): Promise<Plan> {
+  const voter = signed?.voter ?? account.address
   const { calls, proposal, votes } = await hinted(() =>
-    prepareVoteOnRailProposal(network.client, { ...reference, account, support, reason }),
+    prepareVoteOnRailProposal(network.client, { ...reference, account: voter, support, reason }),
   )
+  const ballot = {
+    governor: proposal.rail.governor,
+    proposalId: proposal.proposalId,
+    voter,
+    support,
+    reason: reason ?? '',
+  }
   const weight = `${votes} votes ${support}${votes === 0n ? ': this account had no votes when the voting period started' : ''}`
   return {
-    calls,
+    calls: signed ? [await hinted(() => planSignedVote(network, ballot, signed.signature))] : calls,
+    readTypedData: () => hinted(() => readBallotTypedData(network, ballot)),
     effects: {
       proposalId: proposal.proposalId,
       support,

@@ -22,6 +22,7 @@ import { namesKey } from '../shared/signer.ts'
 import { parseAddress, parseAepId } from '../shared/suite.ts'
 import { transact, writeOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
+import { exportOptions, isExport } from '../shared/unsigned.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { byAnyone, byMember, CALLS, hinted, railIn, railOptions, textOf } from './options.ts'
 import { showProposing } from './plans.ts'
@@ -96,6 +97,7 @@ const joinOptions = {
     text => railNumberIn(text) ?? parseAddress(text),
   ),
   out: optional('file', 'Where to save the proposal or, without a key, the calls'),
+  ...exportOptions,
   ...writeOptions,
 }
 type JoinOptions = Input<typeof joinOptions>
@@ -107,7 +109,7 @@ export const join = action({
   options: joinOptions,
   run(input) {
     const { account } = input
-    if (namesKey(input)) return transact(input, deps => planJoin(deps, input), byMember)
+    if (namesKey(input) || isExport(input)) return transact(input, deps => planJoin(deps, input), byMember)
     if (account) return asVerdict(() => printAdmission(account, input))
     throw inputError('no-account', 'no account given: use --account ADDRESS, or a key with --key-env or --keystore')
   },

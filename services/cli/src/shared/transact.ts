@@ -1,8 +1,9 @@
 /** The one way in which a command writes to a chain: plan, show, ask, send, print. */
+
 import type { Manifest } from '@nexus/chain/manifest'
 import { sendPlan } from '@nexus/cover/onchain/send-calls'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
-import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { type Abi, type Account, toHex, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { invocation } from './define.ts'
@@ -13,9 +14,10 @@ import { type CommandOperation, warnIfInterrupted, withOperation } from './opera
 import { emit } from './output.ts'
 import { asVerdict } from './refusal.ts'
 import { namesKey, noKeyError, type SignerOptions, signerOf, signerOptions } from './signer.ts'
+import { type ExportOptions, exportUnsigned, isExport, requireFrom } from './unsigned.ts'
 import { type ConsentOptions, consent, consentOptions, type Deps, type Plan, type SentCall } from './write.ts'
 
-export type WriteOptions = NetworkOptions & SignerOptions & ConsentOptions
+export type WriteOptions = NetworkOptions & SignerOptions & ConsentOptions & ExportOptions
 export type TransactOptions = WriteOptions & RoleOptions
 
 export const writeOptions = { ...networkOptions, ...signerOptions, ...consentOptions }
@@ -28,6 +30,8 @@ export interface TransactSettings {
   sender?: 'anyone' | 'role'
   /** Throws if the manifest lacks the contracts. It runs before any key is opened. */
   requires?: (manifest: Manifest) => unknown
+  /** The command has `exportOptions`. Its plan must be a fixed list of calls. */
+  exportable?: true
   /** Reports a missing key before any fault of the input, as some released commands do. */
   keyFirst?: true
   /** Events and errors to decode. By default, those of all contracts. */
@@ -66,7 +70,22 @@ export function transact(
     const plan = await operation.resume()
     return plan ? confirmAndSend(options, deps, plan, operation) : planAndSend(deps, operation)
   }
+  async function planAndExport(): Promise<void> {
+    const from = requireFrom(options)
+    const deps = await openDeps(options, { ...settings, signer: async () => toAccount(from) })
+    const made = await makePlan(deps)
+    const plan = 'title' in made ? (await resolveNamedPlan(deps, made, {}, false)).plan : made
+    if (!plan || plan.execute) throw new Error('only a fixed list of calls can be exported')
+    await exportUnsigned(deps.network, options, { ...plan, from, typedData: await plan.readTypedData?.() })
+  }
   const run = async () => {
+    if (settings.exportable && isExport(options)) return planAndExport()
+    // Else the key of the environment would act in place of the named account.
+    if (settings.exportable && 'from' in options && !('signature' in options))
+      throw inputError(
+        'usage',
+        '--from needs --unsigned FILE or --signature HEX: without them, your key acts for itself',
+      )
     const opened = await openDeps(options, settings)
     const intent = (settings.signer || namesKey(options)) && !options.asCalls && readIntent(settings)
     if (intent && options.dryRun) await warnIfInterrupted(opened, intent)

@@ -3,6 +3,7 @@ import { sending } from './example.ts'
 import type { Fields, Input } from './fields.ts'
 import { type NamedPlan, roleOptions } from './named-calls.ts'
 import { type TransactOptions, type TransactSettings, transact, writeOptions } from './transact.ts'
+import { exportOptions } from './unsigned.ts'
 import type { Deps, Plan } from './write.ts'
 
 export interface TransactionSpec<A extends Fields, O extends Fields> extends Spec<A, O>, TransactSettings {
@@ -19,7 +20,12 @@ export function transaction<A extends Fields = NoFields, O extends Fields = NoFi
   return action<Fields, Fields>({
     ...spec,
     example: spec.example.includes('--rpc') ? spec.example : `${spec.example} ${sending}`.trim(),
-    options: { ...spec.options, ...writeOptions, ...(spec.sender === 'role' && roleOptions) },
+    options: {
+      ...spec.options,
+      ...(spec.exportable && exportOptions),
+      ...writeOptions,
+      ...(spec.sender === 'role' && roleOptions),
+    },
     run(parsed) {
       const input = parsed as Input<A> & Input<O> & TransactOptions // the fields of `spec` and those added here
       return transact(input, deps => spec.plan(input, deps), {

@@ -2,6 +2,7 @@ import { createInterface } from 'node:readline/promises'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import type { SendingContext, SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Episode } from '@nexus/governance/agents/episodes'
+import type { TypedData } from '@nexus/governance/signing/signature'
 import { inputError } from '@nexus/kit/errors'
 import type { Abi, Account } from 'viem'
 import { flag, jsonOption } from './fields.ts'
@@ -34,6 +35,8 @@ export interface Plan {
   text: string
   /** More fields of the command's document. Those of `execute` replace them. */
   json?: Record<string, unknown>
+  /** For `--unsigned`: what the sender can sign instead of sending the calls. */
+  readTypedData?: () => Promise<TypedData>
   /** The first step after the user has agreed. */
   before?: () => Promise<void>
   /** Work after the calls that is no fixed list, such as a deployment. Its `json` joins the command's document. */

@@ -1,14 +1,14 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Address, Hex } from 'viem'
-import type { Network } from '../contracts.ts'
-import { requireSeat, type SeatView } from '../seats.ts'
+import { type Hex, hashTypedData } from 'viem'
+import type { SeatView } from '../seats.ts'
 import type { Signer } from '../signed-file.ts'
+import type { TypedData } from '../signing/signature.ts'
 
 /** The key that signs for a seat. Another account can then send the transaction. */
 export interface SeatHolder {
   by: Exclude<Signer, { kind: 'other' }>
-  /** Signs an EIP-712 digest as it is. */
-  sign(digest: Hex): Promise<Hex>
+  /** Signs an EIP-712 digest as it is. A device signs `typedData`, whose digest it is. */
+  sign(digest: Hex, typedData?: TypedData): Promise<Hex>
 }
 
 function holds(by: Signer, { key }: SeatView): boolean {
@@ -41,22 +41,33 @@ export function requireHolder(seat: SeatView, by: Signer, where = ''): void {
 }
 
 /** Signs for a seat. Without a holder it returns `0x`: the owner sends the transaction, and needs no signature. */
-export async function signForSeat(seat: SeatView, holder: SeatHolder | null, digest: Hex): Promise<Hex> {
+export async function signForSeat(seat: SeatView, holder: SeatHolder | null, data: TypedData | Hex): Promise<Hex> {
   if (!holder) return '0x'
   requireHolder(seat, holder.by)
-  return holder.sign(digest)
+  return typeof data === 'string' ? holder.sign(data) : signTyped(holder, data)
 }
 
-/** Reads the owner of a seat, which must be a contract such as a Safe. @throws NexusError `not-a-safe` */
-export async function requireContractOwner(network: Network, seatId: number): Promise<Address> {
-  const { owner } = await requireSeat(network, seatId)
-  if (await network.client.getCode({ address: owner })) return owner
-  throw inputError(
-    'not-a-safe',
-    `seat ${seatId} belongs to ${owner}, which is a key and not a Safe: vote with that key`,
-    {
-      seatId,
-      owner,
-    },
-  )
+export const signTyped = (holder: SeatHolder, typedData: TypedData): Promise<Hex> =>
+  holder.sign(hashTypedData(typedData), typedData)
+
+export function signerOfSeat({ key }: SeatView): SeatHolder['by'] {
+  if (key.kind !== 'verifier') return key
+  const kind = key.algorithm === 'P-256' ? 'p256' : key.algorithm?.startsWith('RSA') ? 'rsa' : 'slh-dsa'
+  return { kind, publicKey: key.key }
+}
+
+/** Runs an action up to its signature. So an export has exactly what the action would have signed. */
+export async function findTypedData(
+  by: SeatHolder['by'],
+  act: (holder: SeatHolder) => Promise<unknown>,
+): Promise<TypedData | undefined> {
+  let asked: TypedData | undefined
+  async function sign(_: Hex, typedData?: TypedData): Promise<Hex> {
+    asked = typedData
+    throw inputError('no-key', 'this is signed elsewhere')
+  }
+  await act({ by, sign }).catch(error => {
+    if (!asked) throw error
+  })
+  return asked
 }

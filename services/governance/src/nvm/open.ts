@@ -1,5 +1,5 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { bytesToBigInt, type Hex, hashTypedData } from 'viem'
+import { bytesToBigInt, type Hex } from 'viem'
 import type { ClassName } from '../class-table.ts'
 import type { Network } from '../contracts.ts'
 import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
@@ -52,9 +52,9 @@ export async function planOpening(
     readDraft(network, proposal.calls),
     citedStates(network, proposal.citedAeps),
   ])
-  const digest = hashTypedData(openTypedData(at, { decisionId, seatId: seat.seatId, seatEpoch: seat.epoch }))
+  const typedData = openTypedData(at, { decisionId, seatId: seat.seatId, seatEpoch: seat.epoch })
   return {
-    calls: [openingCall(network, proposal, await signForSeat(seat, holder, digest))],
+    calls: [openingCall(network, proposal, await signForSeat(seat, holder, typedData))],
     decisionId,
     contextHash,
     class: className,

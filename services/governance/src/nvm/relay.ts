@@ -1,14 +1,16 @@
 /** Sends ballots that seats have signed. Anyone can do this. */
+
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import type { BallotFile } from '../ballot-file.ts'
 import type { Network } from '../contracts.ts'
-import { choiceNames } from '../decision.ts'
+import { ballotDigest, choiceNames } from '../decision.ts'
 import { readWithdrawals } from '../decisions.ts'
 import { requireLostSeats } from '../lost-seats.ts'
 import { requireSeat } from '../seats.ts'
+import { normalizeSignature } from '../signing/signature.ts'
 import { type DecisionDescription, readDecisionDescription } from './describe.ts'
 import { requireHolder } from './holder.ts'
 import { moduleAt, moduleCall } from './module.ts'
@@ -55,7 +57,7 @@ export async function planRelays(network: Network, named: readonly NamedBallot[]
   for (const one of named) await requireValid(network, one)
   const plans: RelayPlan[] = []
   for (const [decisionId, group] of Map.groupBy(named, ({ ballot }) => ballot.decisionId)) {
-    const ballots = group.map(({ ballot }) => ballot)
+    const ballots = await Promise.all(group.map(({ ballot }) => withNormalSignature(network, ballot)))
     const twice = ballots.find(({ seatId }, n) => ballots.findIndex(other => other.seatId === seatId) !== n)
     if (twice)
       throw inputError(
@@ -71,6 +73,16 @@ export async function planRelays(network: Network, named: readonly NamedBallot[]
     plans.push({ decision, ballots, calls: sent.map(batch => relayCall(network, decisionId, batch)) })
   }
   return plans
+}
+
+/** A ballot file keeps its signature as the device gave it. Only the chain knows whose it must be. */
+async function withNormalSignature(network: Network, ballot: BallotFile): Promise<BallotFile> {
+  const { key } = await requireSeat(network, ballot.seatId)
+  if (key.kind === 'verifier' || ballot.signature === null) return ballot
+  return {
+    ...ballot,
+    signature: await normalizeSignature(network, key.address, ballotDigest(ballot, ballot), ballot.signature),
+  }
 }
 
 async function requireValid(network: Network, { ballot, where }: NamedBallot): Promise<void> {

@@ -2,7 +2,7 @@
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, hashTypedData } from 'viem'
+import type { Address } from 'viem'
 import type { Network } from '../contracts.ts'
 import {
   type ReplacementView,
@@ -15,7 +15,7 @@ import {
 } from '../lost-seats.ts'
 import { type Replacement, replacementDigest } from '../replacement-file.ts'
 import { requireSeat, type SeatView } from '../seats.ts'
-import { requireHolder, type SeatHolder, signForSeat } from './holder.ts'
+import { requireHolder, type SeatHolder, signForSeat, signTyped } from './holder.ts'
 import { moduleCall } from './module.ts'
 
 const FIVE_SEATS =
@@ -152,7 +152,10 @@ export async function planStop(
   const { by, sign } = await openHolder()
   if (!('address' in by && by.address === standIn)) requireHolder(await requireSeat(network, seatId), by)
   const message = { seatId, number: await countAnnouncements(network, lostSeats) }
-  const signature = await sign(hashTypedData(stopTypedData({ chainId: network.manifest.chainId, lostSeats }, message)))
+  const signature = await signTyped(
+    { by, sign },
+    stopTypedData({ chainId: network.manifest.chainId, lostSeats }, message),
+  )
   return { call: lostSeatsCall(lostSeats, 'stop', 'stopFor', [seatId, signature]), replacement }
 }
 
@@ -172,7 +175,7 @@ export async function planStandIn(
     args: [seatId],
   })
   const at = { chainId: network.manifest.chainId, lostSeats }
-  const digest = hashTypedData(standInTypedData(at, { seatId, seatEpoch, standIn, nonce }))
-  const args = [seatId, standIn, await signForSeat(seat, holder, digest)]
+  const typedData = standInTypedData(at, { seatId, seatEpoch, standIn, nonce })
+  const args = [seatId, standIn, await signForSeat(seat, holder, typedData)]
   return lostSeatsCall(lostSeats, 'name the stand-in', 'nameStandIn', args)
 }

@@ -2,15 +2,15 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Hex, hashTypedData } from 'viem'
+import type { Hex } from 'viem'
 import type { BallotFile } from '../ballot-file.ts'
 import type { Network } from '../contracts.ts'
-import { type Ballot, ballotDigest, type ChoiceName, choiceNames, withdrawalTypedData } from '../decision.ts'
+import { type Ballot, type ChoiceName, choiceNames, typedDataOfBallot, withdrawalTypedData } from '../decision.ts'
 import { readWithdrawals } from '../decisions.ts'
 import { requireLostSeats } from '../lost-seats.ts'
 import type { SeatView } from '../seats.ts'
 import { type DecisionDescription, readDecisionDescription } from './describe.ts'
-import { type SeatHolder, signForSeat } from './holder.ts'
+import { type SeatHolder, signForSeat, signTyped } from './holder.ts'
 import { moduleAt, moduleCall } from './module.ts'
 import { hashRationale } from './rationale.ts'
 
@@ -91,10 +91,10 @@ export async function withCheckedDeadline(
   })
 }
 
-export const signBallot = async (ballot: BallotFile, { by, sign }: SeatHolder): Promise<BallotFile> => ({
+export const signBallot = async (ballot: BallotFile, holder: SeatHolder): Promise<BallotFile> => ({
   ...ballot,
-  signer: by,
-  signature: await sign(ballotDigest(ballot, ballot)),
+  signer: holder.by,
+  signature: await signTyped(holder, typedDataOfBallot(ballot, ballot)),
 })
 
 export interface WithdrawalPlan {
@@ -118,8 +118,8 @@ export async function planWithdrawal(
   )
   const decision = await readDecisionDescription(network, decisionId)
   const withdrawals = await readWithdrawals(network, decisionId, seatId)
-  const digest = hashTypedData(withdrawalTypedData(moduleAt(network), { decisionId, seatId, seatEpoch, withdrawals }))
-  const args = [decisionId, seatId, await signForSeat(seat, holder, digest)]
+  const typedData = withdrawalTypedData(moduleAt(network), { decisionId, seatId, seatEpoch, withdrawals })
+  const args = [decisionId, seatId, await signForSeat(seat, holder, typedData)]
   return {
     call: moduleCall(network, `withdraw ballots of seat ${seatId}`, 'withdrawBallots', args),
     decision,

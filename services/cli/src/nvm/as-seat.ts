@@ -1,0 +1,73 @@
+/** The one way in which a command acts for a seat: it sends, or exports its calls and typed data. */
+
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { findTypedData } from '@nexus/governance/nvm/holder'
+import { requireSeat } from '@nexus/governance/seats'
+import type { TypedData } from '@nexus/governance/signing/signature'
+import { NexusError } from '@nexus/kit/errors'
+import { toAccount } from 'viem/accounts'
+import { action, type Definition, type NoFields, type Spec } from '../shared/define.ts'
+import { sending } from '../shared/example.ts'
+import type { Fields, Input } from '../shared/fields.ts'
+import { openNetwork } from '../shared/network.ts'
+import { asVerdict } from '../shared/refusal.ts'
+import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
+import { exportOptions, exportUnsigned, isExport, requireFrom, signatureOption } from '../shared/unsigned.ts'
+import type { Deps, Plan } from '../shared/write.ts'
+import { findSigner, type HolderOptions, holderOptions } from './holder.ts'
+import { bySeat, hinted } from './settings.ts'
+
+export const seatOptions = { ...holderOptions, ...exportOptions, ...signatureOption, ...writeOptions }
+type SeatOptions = WriteOptions & HolderOptions
+
+/** @param makePlan without a key in `keys`, it plans for the seat's owner as the sender */
+export async function actAsSeat(
+  options: SeatOptions,
+  seatId: number,
+  makePlan: (deps: Deps, keys: HolderOptions) => Promise<Plan>,
+): Promise<void> {
+  if (!isExport(options)) return transact(options, deps => makePlan(deps, options), bySeat)
+  await asVerdict(async () => {
+    const network = await openNetwork(options)
+    const from = options.from ? requireFrom(options) : (await hinted(() => requireSeat(network, seatId))).owner
+    const deps = { network, abi: eventsAndErrorsAbi, account: toAccount(from) }
+    const by = await findSigner(network, options, seatId)
+    const typedData = await findTypedData(by, holder => makePlan(deps, { holder })).catch(error => {
+      // After a withdrawal, only a signed ballot needs an end. The owner's own call does not.
+      if (!(error instanceof NexusError) || error.code !== 'needs-until') throw error
+      process.stderr.write(`The export has no typed data: ${error.message}\n`)
+      return undefined
+    })
+    const signer = 'address' in by ? by.address : undefined
+    await exportUnsigned(network, options, { ...(await makePlan(deps, {})), from, signer, typedData })
+  })
+}
+
+/** For a step that only adds a signature to a file. */
+export async function exportTypedData(
+  options: SeatOptions,
+  typedData: TypedData,
+  text: string,
+  seatId?: number,
+): Promise<void> {
+  const network = await openNetwork(options)
+  const by = await findSigner(network, options, seatId)
+  const from = 'address' in by ? by.address : (await hinted(() => requireSeat(network, seatId ?? -1))).owner
+  await exportUnsigned(network, options, { from, calls: [], typedData, text, effects: {} })
+}
+
+interface SeatSpec<O extends Fields> extends Spec<NoFields, O> {
+  plan(input: Input<O> & SeatOptions, deps: Deps, keys: HolderOptions): Promise<Plan>
+}
+
+/** Defines a command that has the option `seat`. */
+export const seatTransaction = <O extends Fields>(spec: SeatSpec<O>): Definition =>
+  action<Fields, Fields>({
+    ...spec,
+    example: `${spec.example} ${sending}`,
+    options: { ...spec.options, ...seatOptions },
+    run(parsed) {
+      const input = parsed as Input<O> & SeatOptions & { seat: number } // the fields of `spec` and those added here
+      return actAsSeat(input, input.seat, (deps, keys) => spec.plan(input, deps, keys))
+    },
+  })

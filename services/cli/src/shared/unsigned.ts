@@ -1,0 +1,68 @@
+/** Exports what a seat or a member would send, for a Safe or a hardware wallet. */
+import { type Unsigned, unsignedDocument } from '@nexus/governance/signing/unsigned'
+import { inputError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
+import { optional } from './fields.ts'
+import { requireAbsent, writeJson } from './files.ts'
+import { type Network, reading } from './network.ts'
+import { emit } from './output.ts'
+import { parseAddress } from './suite.ts'
+import type { Plan } from './write.ts'
+
+export interface ExportOptions {
+  unsigned?: string
+  forSafe?: string
+  json?: true
+}
+
+export const exportOptions = {
+  unsigned: optional(
+    'file',
+    'Send nothing: write the calls and the typed data to this new file, for a Safe or a hardware wallet. Needs no key',
+  ),
+  forSafe: optional('file', 'The same as --unsigned, but only if the account is a contract, such as a Safe'),
+  from: optional('address', 'With --unsigned or --signature: the account that acts (default for a seat: its holder)'),
+}
+
+export const signatureOption = {
+  signature: optional(
+    'hex',
+    'Signature of the typed data that --unsigned wrote; for a Safe, those of its owners with commas between them',
+  ),
+}
+
+export const isExport = ({ unsigned, forSafe }: ExportOptions): boolean => (unsigned ?? forSafe) !== undefined
+
+/** Other commands have a `--from` of another type, so no shared type of options has it. @throws NexusError `no-account` */
+export function requireFrom(options: object): Address {
+  if ('from' in options && typeof options.from === 'string') return parseAddress(options.from)
+  throw inputError('no-account', 'no account given: name the Safe or the account of the device with --from ADDRESS')
+}
+
+/** @throws NexusError `not-a-safe`, `file-exists` */
+export async function exportUnsigned(
+  network: Network,
+  options: ExportOptions,
+  unsigned: Unsigned & Pick<Plan, 'effects' | 'before'>,
+): Promise<void> {
+  const { from, calls, typedData, text, effects } = unsigned
+  const file = `${options.unsigned ?? options.forSafe}`
+  if (options.forSafe !== undefined && !(await reading(() => network.client.getCode({ address: from }))))
+    throw inputError('not-a-safe', `${from} is a key and not a Safe: sign with that key, or use --unsigned FILE`, {
+      owner: from,
+    })
+  await requireAbsent(file)
+  const document = await reading(() => unsignedDocument(network, unsigned, Date.now()))
+  await unsigned.before?.()
+  await writeJson(file, document)
+  const sign = 'safeMessage' in document ? 'Have the owners sign its "safeMessage"' : 'Sign its "typedData"'
+  const ways = [
+    ...(calls.length > 0
+      ? [`Send its "calls" from ${from}. For a Safe, drop the file into the Transaction Builder of Safe's app.`]
+      : []),
+    ...(typedData ? [`${sign}, and repeat this command with --signature HEX in place of the export.`] : []),
+  ]
+  emit(options.json === true, { effects, file, sent: false }, () =>
+    [text, `Wrote ${file}.`, ways.join('\nOr: ')].join('\n'),
+  )
+}
