@@ -3,6 +3,7 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { assessmentHash, nameAssessment } from '@nexus/governance/assessment'
+import { readOpened } from '@nexus/governance/decisions'
 import { accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
 import { type OpenDecision, type Seats, seats } from '@nexus/practice/local/nvm'
@@ -18,11 +19,12 @@ import {
   http,
   publicActions,
   slice,
+  toFunctionSelector,
   toHex,
 } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { desktop, phone } from './support/screens.ts'
-import { type Session, startSession } from './support/session.ts'
+import { type Session, startDemoSession, startSession } from './support/session.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 describe('the page of a decision', () => {
@@ -267,6 +269,23 @@ describe('the page of a decision', () => {
     await page.getByRole('button', { name: 'Yes', exact: true }).click()
     await page.locator('dialog[open]').getByText('Nexus cannot explain call 1').waitFor()
     await page.getByRole('button', { name: 'Close' }).click()
+  })
+
+  it('names in its title who loses how much, and a key that would vote for another', async function () {
+    const { manifest, rpcUrl, url } = (await startDemoSession(this)).run
+    const opened = await readOpened({ client: localRpc(rpcUrl).client, manifest })
+    const selector = toFunctionSelector('declareCulpable(bytes32,bytes32)')
+    const fault = opened.find(({ proposal }) => proposal.calls[0]?.data.startsWith(selector)) ?? expect.fail()
+    await page.goto(`${url}/#/decision/${fault.id}`)
+    await page.getByRole('heading', { name: /^Take the bond of 10,000\snxUSD from each operator who signed/ }).waitFor()
+    const key = accounts.keeper.address
+    const until = (await chainClock(localRpc(session.run.rpcUrl).request).nowSeconds()) + YEAR
+    const args = [2, key, accounts.seats[2]?.address ?? '0x', until] as const
+    const data = encodeFunctionData({ abi: nexusValidationModuleAbi, functionName: 'replaceSeat', args })
+    const { id } = await nvm.open(3, 'routine', [{ to: session.run.manifest.governance?.nvm ?? '0x', value: 0n, data }])
+    await page.goto(`${session.run.url}/#/decision/${id}`)
+    await page.getByRole('heading', { name: /^Let the key .* vote for seat 2/ }).waitFor()
+    await page.locator('.effects > .warning:first-child').getByText(`let the key ${key} vote for seat 2`).waitFor()
   })
 
   it('stays usable if a call has a date that no calendar has', async () => {

@@ -370,4 +370,31 @@ describe('the pages on which a rail is run (long)', () => {
     await says('The quorum counts your votes.')
     expect((await rail.show()).recovery.presentVotes).to.equal('20000')
   })
+
+  it('name an envoy in another rail, and vote there', async () => {
+    const voting = { ...railFile.voting, periodSeconds: 7 * DAY }
+    const region = {
+      ...railFile,
+      version: 2,
+      name: 'Region',
+      charter: 'charter.md',
+      budget: { amount: '9 nxUSD' },
+      founders: [1, ana.address],
+      voting,
+    }
+    await world.decide('rail', 'open', '--terms', await world.save('region.json', region))
+    await world.railNumber(2).propose('spend', '--to', builder.address, '--amount', '7 nxUSD')
+    await open('/proposal/1/new/nameEnvoy')
+    await page.getByLabel('Region').check()
+    await page.getByLabel('Account of the envoy').fill(clerk.address)
+    await preview()
+    await says(/Town clerk.* propose and vote as our envoy in rail 2/)
+    await open('/proposal/1/new/voteInRail')
+    await page.getByLabel(/Region: .*7\snxUSD/).check()
+    await page.getByLabel('No', { exact: true }).check()
+    await preview()
+    await says(/Vote against proposal .* of rail 2/)
+    await says(/Pay 7\snxUSD from the budget to Dyke Builders/)
+    await isUsable()
+  })
 })

@@ -66,7 +66,7 @@ describe('the page of a rail, and the emergency stop', () => {
 
   it('shows proposals with their evidence, members, money and the charter', async () => {
     await page.getByRole('heading', { name: 'Pacific Northwest Rail' }).waitFor()
-    await says('Cancelled Its evidence was found wrong.')
+    await says(/Cancelled .*Its evidence was found wrong\./)
     await says('Members: 4')
     await says('The rail has no budget.')
     await says(member.address)

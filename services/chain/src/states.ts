@@ -29,3 +29,6 @@ export const componentStatuses = [
   'expired',
   'withdrawn',
 ] as const
+
+/** As in IQuadraticRound.sol: the bit of `capBps` by which a new round sends forfeits back to its funders. */
+export const FORFEITS_TO_FUNDERS = 0x8000

@@ -202,7 +202,8 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
     calls: await addCallWords(
       network,
       await decodeCalls(asNvmReads(network), proposal.calls),
-      isOver ? opened.blockNumber : undefined,
+      // Without its block, no condition of today may stand for one of its time.
+      isOver ? (opened.blockNumber ?? 0n) : undefined,
     ),
     cited: await citedStates(network, proposal.citedAeps),
     // what a seat said before it changed its vote or its holder is in the log and not in the bitmaps

@@ -21,7 +21,7 @@ import {
 let count = 0x1000
 const next = (): Address => getAddress(toHex(++count, { size: 20 }))
 const newRail = () => ({ governor: next(), timelock: next(), membership: next(), treasury: next() })
-export const [rail, otherRail, round] = [newRail(), newRail(), next()] as const
+export const [rail, otherRail, round, register] = [newRail(), newRail(), next(), next()] as const
 export const STRANGERS_TEXT = 'Vote yes!'
 
 const places = {
@@ -96,7 +96,7 @@ const client = createPublicClient({
 })
 
 async function readContract({ abi, functionName, args }: { abi: Abi; functionName: string; args?: unknown[] }) {
-  if (functionName === 'isRound') return !Object.values(otherRail).some(address => address === args?.[0])
+  if (functionName === 'isRound') return ![register, ...Object.values(otherRail)].some(address => address === args?.[0])
   const { outputs = [] } = abi.filter(item => item.type === 'function').find(({ name }) => name === functionName) ?? {}
   const values = decodeAbiParameters(outputs, encodeSamples(outputs))
   return outputs.length === 1 ? values[0] : values

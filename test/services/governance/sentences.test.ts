@@ -1,4 +1,5 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { addCallWords } from '@nexus/governance/call-words'
 import { contractsOf, railContracts } from '@nexus/governance/contracts'
 import { asRailReads, type DecodedCall, decodeCalls } from '@nexus/governance/decode'
@@ -7,7 +8,7 @@ import { type Role, roles } from '@nexus/governance/powers/roles'
 import { explainCalls } from '@nexus/governance/sentences/explain'
 import { expect } from 'chai'
 import { encodeFunctionData } from 'viem'
-import { manifest, network, otherRail, rail, round, STRANGERS_TEXT, sampleOf } from './sample-network.ts'
+import { manifest, network, otherRail, rail, register, round, STRANGERS_TEXT, sampleOf } from './sample-network.ts'
 import { ofAnyAccount, ofContracts } from './without-sentence.ts'
 
 const namesIn = (lists: Record<string, string>) =>
@@ -26,6 +27,7 @@ describe('the sentences of calls', () => {
       ...contractsOf(manifest, rail),
       ...railContracts(otherRail),
       { name: 'QuadraticRound', address: round, abi: quadraticRoundAbi },
+      { name: 'ResidentRegister', address: register, abi: residentRegisterAbi },
     ]
     for (const { name: contract, address: to, abi } of contracts)
       for (const item of abi) {

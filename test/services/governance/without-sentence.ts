@@ -33,7 +33,7 @@ export const ofContracts: Record<string, string> = {
   Safe: 'setup',
 }
 
-/** These use no power of the NVM or a rail: they are the steps of keepers, operators, buyers, donors, arbiters and single voters. */
+/** These use no power of the NVM or a rail: they are the steps of keepers, operators, buyers, donors, clerks, arbiters and single voters. */
 export const ofAnyAccount: Record<string, string> = {
   EvidenceRegistry: 'anchor',
   TermsStore: 'publishFeed publishFormula publishTerms',
@@ -78,6 +78,7 @@ export const ofAnyAccount: Record<string, string> = {
   JuniorShares: `${VAULT} claimHoldback`,
   QuadraticRound:
     'acceptRecipient adoptResult applyAsProject collectContributed collectMatch collectOwed contribute contributeFor contributeWithPermit freeze lapse leaveRound refund refundPool register renewAttestation sendLeftover strike tally voidBallots',
+  ResidentRegister: 'enrol offerCredits recount replaceLetter returnCredits setLeft useLetter vote',
   Asset: 'mint permit',
   Safe: 'execTransaction',
 }

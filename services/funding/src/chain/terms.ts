@@ -1,4 +1,5 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { FORFEITS_TO_FUNDERS } from '@nexus/chain/states'
 import { revertDataOf } from '@nexus/runtime/failures'
 import type { Address, PublicClient } from 'viem'
 
@@ -47,8 +48,7 @@ export interface RoundTerms {
   forfeits?: 'funders'
 }
 
-/** As in IQuadraticRound.sol: the bit of `capBps` by which a new round asks for it. */
-export const FORFEITS_TO_FUNDERS = 0x8000
+export { FORFEITS_TO_FUNDERS }
 
 /** The factory of rounds on a chain. Nothing of it is older than `fromBlock`. */
 export interface RoundsOnChain {

@@ -1,7 +1,9 @@
 /** Gives each call its sentence. A call whose sentence cannot be read gets none, and so a warning from effects/from-arguments.ts. */
+
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { type Address, type Hex, zeroAddress } from 'viem'
+import { type Address, type Hex, parseAbi, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
+import { functionCalled } from '../call-data.ts'
 import { contractsOf, type Named, type Network, type Rail, type RailAddresses, railContracts } from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import { withCarried } from '../effects/from-arguments.ts'
@@ -19,6 +21,8 @@ const NO_RAIL: RailAddresses = {
   membership: zeroAddress,
   treasury: zeroAddress,
 }
+
+const councilAbi = parseAbi(['function setClerk(address clerk_)'])
 
 /** A vote in another rail can be about further votes. Each costs requests. */
 const MAX_OTHER_PROPOSALS = 16
@@ -74,6 +78,14 @@ export async function findUnlisted(network: Network, listed: readonly Named[], c
   const contracts = rails.flatMap(rail => railContracts(rail, `:${rail.id}`))
   for (const address of unknown)
     if (await isRound(network, address)) contracts.push({ name: 'QuadraticRound', address, abi: quadraticRoundAbi })
+  // No factory vouches for a register of residents, so only its council's one function is read, and its sentence says so.
+  for (const { to: address, data } of calls.flatMap(withCarried))
+    if (
+      unknown.includes(address) &&
+      !contracts.some(one => one.address === address) &&
+      functionCalled(councilAbi, data)
+    )
+      contracts.push({ name: `ResidentRegister:${address}`, address, abi: councilAbi })
   return { rails, contracts }
 }
 

@@ -46,6 +46,9 @@ export function findArgument({ args }: DecodedCall, name: string): unknown {
 
 const PLACEHOLDER = /\{(\w+)\}/g
 
+/** There are many of each, so the name of the contract would not say which. */
+const BY_ADDRESS = ['round', 'register']
+
 const derived: Readonly<Record<string, (context: CallContext) => unknown>> = {
   contract: ({ call }) => call.to,
   target: ({ arg, call }) => arg('target') ?? call.to,
@@ -85,7 +88,8 @@ export async function fillSentence(context: CallContext, draft: Draft): Promise<
     const value = draft.values?.[name] ?? (await derived[name]?.(context)) ?? plainArgument(context, name)
     if (typeof value === 'bigint' || typeof value === 'number') values[name] = await numberText(name, BigInt(value))
     else if (typeof value !== 'string') throw new Error(`${call.function} has no value for {${name}}`)
-    else if (name !== 'round' && isAddress(value)) values[name] = names.party(value).name ?? names.party(value).address
+    else if (!BY_ADDRESS.includes(name) && isAddress(value))
+      values[name] = names.party(value).name ?? names.party(value).address
     else values[name] = value
   }
   const words = callSentences[key].replace(PLACEHOLDER, (_, name: string) => values[name] ?? '')

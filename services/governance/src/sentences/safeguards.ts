@@ -14,6 +14,7 @@ const SAFEGUARDS: ReadonlySet<string> = new Set<SentenceKey>([
   'closeTarget',
   'authority',
   'newRecipient',
+  'setClerk',
   'waivePay',
   'waiveBudget',
   'waiveSign',

@@ -2,6 +2,7 @@
  * The sentence of each function. The ready-made proposals of a rail have theirs in rail/actions/words.ts.
  * test/services/governance/sentences.test.ts fails for a function of an ABI that has none.
  */
+
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
@@ -16,6 +17,7 @@ import { findRecovery } from '../rail/recovery.ts'
 import { addedConditions, removedConditions } from './constitution.ts'
 import { feedValueText, findSigners, periodText } from './evidence.ts'
 import type { CallContext, Draft } from './fill.ts'
+import { forfeitsText } from './forfeits.ts'
 import {
   functionsText,
   grantRole,
@@ -254,7 +256,7 @@ const table: Readonly<Record<string, Entries>> = {
   },
   CoverPools: { deposit: inToken('depositInPool', ofPool), buy: inToken('buyCover', ofPool), collect: 'collect' },
   RoundFactory: {
-    openRound: 'openNetworkRound',
+    openRound: ({ arg }) => ({ key: 'openNetworkRound', values: { phrases: forfeitsText(arg('capBps')) } }),
     cancelRound: 'cancelRound',
     holdPayouts: 'holdProject',
     endHold: 'freeProject',
@@ -264,6 +266,9 @@ const table: Readonly<Record<string, Entries>> = {
     endRecipientProposal: 'keepRecipient',
     returnPlainTransfer: 'returnTransfer',
     fundPool: inToken('fundMatch', ofRound),
+  },
+  ResidentRegister: {
+    setClerk: ({ arg, call }) => ({ key: 'setClerk', values: { clerk: arg('clerk_'), register: call.to } }),
   },
   GrievanceDesk: { setTerms: inToken('complaintTerms', ofComplaints) },
   ArbiterRegister: { setBond: inToken('arbiterBond', ofComplaints, 'bondAssets_') },

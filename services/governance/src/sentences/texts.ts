@@ -93,7 +93,7 @@ export const callSentences = {
 
   // Rounds and complaints
   openNetworkRound:
-    'open a funding round that takes donations from {contributeFrom} to {contributeUntil}; {reviewer} chooses the projects, and the gate {gate} whose donations count',
+    'open a funding round that takes donations from {contributeFrom} to {contributeUntil}; {reviewer} chooses the projects, and the gate {gate} whose donations count; forfeits go {phrases}',
   cancelRound: 'cancel the round {round}: no project is paid, and everybody gets back what they gave',
   holdProject: 'stop the payouts of project {project} in the round {round} until {until}',
   freeProject: 'let project {project} in the round {round} be paid again',
@@ -101,6 +101,7 @@ export const callSentences = {
     'let {recipient} take the money of project {project} in the round {round} after 30 days, unless its present recipient objects',
   keepRecipient: 'keep the present recipient of project {project} in the round {round}',
   returnTransfer: 'give {to} {assets} that reached the round {round} by a plain transfer',
+  setClerk: 'let {clerk} enrol and remove residents and replace their letters, if {register} is their register',
   fundMatch: 'add {assets} to the match of the round {round}',
   complaintTerms:
     'set all terms of new complaints: a bond of {bondAssets}, or {appealBondAssets} to appeal; claims up to {mostClaimAssets}; {answerSeconds} to answer, and {appealSeconds} to appeal; {panelSize} arbiters, or {appealPanelSize} on appeal, with a reward of {rewardAssets} and a penalty of {penaltyAssets}',
@@ -176,6 +177,8 @@ export const callSentences = {
   amendCharter: 'amend the charter {charterId}; its text changes no rule of the contracts',
 
   // What `{phrases}` can hold
+  'forfeits.commons': 'to the commons',
+  'forfeits.funders': 'back to the funders',
   'topic.guard': 'the guards of the Safe',
   'topic.threshold': 'the number of signatures that the Safe needs',
   'topic.module': 'whether votes control the Safe',

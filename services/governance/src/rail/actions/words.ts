@@ -1,4 +1,5 @@
 /** Says in words what the calls of a rail do. The sentences hold no text of a proposer. */
+
 import { amountText, type Unit } from '@nexus/cover/onchain/asset'
 import { decodeLayerId } from '@nexus/cover/onchain/facilities/layers'
 import { describeFacility, isFacility } from '@nexus/cover/onchain/facilities/read'
@@ -9,6 +10,7 @@ import type { Network, RailAddresses } from '../../contracts.ts'
 import type { DecodedCall } from '../../decode.ts'
 import { readUnit } from '../../money.ts'
 import { proposedComponents } from '../../registry/component.ts'
+import { forfeitsText, readForfeitsText } from '../../sentences/forfeits.ts'
 import { hasBudgets, PREMIUM_FEE, readBudget } from '../budget.ts'
 import type { Budget, RailRoundTerms } from './action.ts'
 import { isRound } from './rounds.ts'
@@ -39,13 +41,13 @@ export const sentences = {
   nextFacility:
     'roll the money of investors with a standing order from the facility {facility} into the facility {next}, after 14 days',
   openRound:
-    'open a funding round with {amount} from the budget to match donations; projects apply until {applyUntil}, residents donate from {contributeFrom} to {contributeUntil}; the reviewer is {reviewer}, and the gate {gate}',
+    'open a funding round with {amount} from the budget to match donations; projects apply until {applyUntil}, residents donate from {contributeFrom} to {contributeUntil}; the reviewer is {reviewer}, and the gate {gate}; forfeits go {phrases}',
   fundRound: 'add {amount} from the budget to the match of the round {round}',
   accept: 'accept the project {applicant} in the round {round}',
   reject: 'reject the project {applicant} in the round {round}',
   disqualify: 'remove project {project} from the round {round}, and refund its donations',
   release: 'release the next milestone of project {project} in the round {round}',
-  forfeit: 'give the unreleased match of project {project} in the round {round} to the commons',
+  forfeit: 'give the unreleased match of project {project} in the round {round} {phrases}',
   admit: 'admit {account} as a member',
   remove: 'remove the member {account}',
 } as const
@@ -179,6 +181,7 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
         contributeUntil: formatUtcSeconds(contributeUntil),
         reviewer: party(reviewer),
         gate,
+        phrases: forfeitsText(arg<RailRoundTerms>('terms').capBps),
       }
       return { key: 'openRound', values }
     }
@@ -211,7 +214,7 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
     case 'QuadraticRound.release':
       return { key: 'release', values: ofProject() }
     case 'QuadraticRound.forfeit':
-      return { key: 'forfeit', values: ofProject() }
+      return { key: 'forfeit', values: { ...ofProject(), phrases: await readForfeitsText(network, call.to) } }
     case 'RailMembership.admit':
       return { key: 'admit', values: { account: arg('account') } }
     case 'RailMembership.remove':

@@ -1,0 +1,25 @@
+/** Says who gets what the projects of a round forfeit. */
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { FORFEITS_TO_FUNDERS } from '@nexus/chain/states'
+import { hasFunction } from '@nexus/cover/onchain/has-function'
+import type { Address } from 'viem'
+import type { Network } from '../contracts.ts'
+import { callSentences } from './texts.ts'
+
+/** @param capBps of the terms in a call that opens a round */
+export const forfeitsText = (capBps: number): string =>
+  callSentences[capBps & FORFEITS_TO_FUNDERS ? 'forfeits.funders' : 'forfeits.commons']
+
+export async function readForfeitsText(network: Network, round: Address): Promise<string> {
+  const address = network.manifest.funding?.factory
+  const toFunders =
+    address &&
+    (await hasFunction(network, address, 'forfeitsGoToFunders(address)')) &&
+    (await network.client.readContract({
+      address,
+      abi: roundFactoryAbi,
+      functionName: 'forfeitsGoToFunders',
+      args: [round],
+    }))
+  return forfeitsText(toFunders ? FORFEITS_TO_FUNDERS : 0)
+}
