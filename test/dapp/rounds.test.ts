@@ -213,7 +213,7 @@ describe('the page of a funding round', () => {
     await organise('Stop the share of “Wells for three villages”')
     await office.getByRole('dialog').getByRole('textbox').fill('No well was dug')
     await confirm()
-    await says(office, 'This is decided.')
+    await office.getByRole('dialog').waitFor({ state: 'hidden' }) // it goes with its button, often before its result is seen
     const project = { ...town.on(open.round), functionName: 'projectOf', args: [0] } as const
     expect((await town.rpc.client.readContract(project)).forfeited).to.equal(true)
   })

@@ -122,7 +122,7 @@ describe('a rail whose members only vote, and a keeper (long)', () => {
       railBook: rails?.book,
     })) {
       expect(await authorises(setting, at), setting).to.equal(true)
-      expect(await authorises(setting, governance?.guard ?? registry), setting).to.equal(false)
+      expect(await authorises(setting, governance?.nvmGuard ?? registry), setting).to.equal(false)
     }
   })
 

@@ -92,7 +92,7 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
     projectOf: ['round show'],
     projectCount: ['round show'],
     dossierOf: ['round show'],
-    matchedOf: ['round show'],
+    matchedOf: ['round report', 'round show'],
     contributedAssetsOf: ['round show'],
     poolAssets: ['round show'],
     fundedBy: ['round show'],
