@@ -4,7 +4,7 @@ import { type Address, encodePacked, type Hex, keccak256 } from 'viem'
 import { privateKeyToAddress, signTypedData } from 'viem/accounts'
 
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
-const LENGTH = 24
+export const CODE_LENGTH = 24
 const SECRET_BITS = 100
 
 export interface LetterCode {
@@ -19,7 +19,7 @@ export function deriveLetterSecret(clerkSecret: Hex, register: Address, person: 
 }
 
 export function formatCode({ id, secret }: LetterCode): string {
-  const digits = ((BigInt(id) << BigInt(SECRET_BITS)) | secret).toString(32).padStart(LENGTH, '0')
+  const digits = ((BigInt(id) << BigInt(SECRET_BITS)) | secret).toString(32).padStart(CODE_LENGTH, '0')
   return digits.replace(/./g, digit => ALPHABET.charAt(Number.parseInt(digit, 32))).replace(/.{4}(?!$)/g, '$&-')
 }
 
@@ -30,13 +30,13 @@ export function parseCode(text: string): LetterCode | null {
     .toUpperCase()
     .replace(/[\s\p{Pd}\p{Cf}]/gu, '')
   const digits = [...plain.replaceAll('O', '0').replace(/[IL]/g, '1')].map(sign => ALPHABET.indexOf(sign))
-  if (digits.length !== LENGTH || digits.includes(-1)) return null
+  if (digits.length !== CODE_LENGTH || digits.includes(-1)) return null
   const value = digits.reduce((sum, digit) => sum * 32n + BigInt(digit), 0n)
   return { id: Number(value >> BigInt(SECRET_BITS)), secret: BigInt.asUintN(SECRET_BITS, value) }
 }
 
 export const wrongCodeError = () =>
-  inputError('wrong-code', `this code is not valid: compare its ${LENGTH} characters with your newest letter`)
+  inputError('wrong-code', `this code is not valid: compare its ${CODE_LENGTH} characters with your newest letter`)
 
 const privateKeyOf = (register: Address, secret: bigint): Hex =>
   keccak256(encodePacked(['address', 'uint256'], [register, secret]))

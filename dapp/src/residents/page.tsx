@@ -1,0 +1,89 @@
+import { parseCode } from '@nexus/funding/residents/code'
+import { describeRegister, isVotingOver } from '@nexus/funding/residents/credits'
+import { type Register, readResident } from '@nexus/funding/residents/register'
+import type { Address } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { type Kept, keep, useKept } from '../passkeys/kept.ts'
+import { isOwner, useAccount } from '../passkeys/state.ts'
+import { Stop, Trusted } from '../passkeys/trusted.tsx'
+import { Card, Page } from '../ui/layout.tsx'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
+import * as formats from '../words/formats.ts'
+import { RoundBallot } from './ballot.tsx'
+import { UseLetter } from './letter.tsx'
+import { useResidentWords } from './words.ts'
+import '../passkeys/passkeys.css'
+
+/** Where a letter leads: a resident uses its code, spreads her credits, and names people who can recover her account. */
+export function ResidentPage({ address, code }: { address: Address; code: string }) {
+  const { say } = useResidentWords()
+  const suite = useSuite()
+  const kept = useKept(suite)
+  const { data: register, pending } = useLive(`register ${address}`, () => describeRegister(suite, address))
+  const own = useLive(`resident ${address} ${kept?.account}`, async () => kept && readResident(suite, address, kept.account))
+  if (!register) return pending
+  if (own.error) return own.pending
+  const resident = own.data && !own.data.hasLeft ? own.data : null
+  const isOthersLetter = resident && (parseCode(code)?.id ?? resident.id) !== resident.id
+  const open = register.credits.filter(({ phase }) => !isVotingOver(phase))
+  const last = register.rounds.at(-1)
+  return (
+    <Page className="passkeys" title={say('title')} lead={say('lead')}>
+      {own.data?.hasLeft && <p role="alert">{say('not-resident')}</p>}
+      {!resident && <UseLetter key={code} register={register} code={code} changed={own.again} />}
+      {isOthersLetter && <p role="alert">{say('other-resident')}</p>}
+      {kept && resident && !isOthersLetter && (
+        <>
+          {open.length === 0 && (
+            <p>
+              {say('no-round')} {last && <a href={`#/round/${last}`}>{say('results')}</a>}
+            </p>
+          )}
+          {open.map(credits => (
+            <RoundBallot key={`${credits.round} ${resident.id}`} credits={credits} id={resident.id} />
+          ))}
+          <Recovery kept={kept} clerk={register.clerk} />
+        </>
+      )}
+      {resident && (
+        <div className="actions">
+          <button type="button" onClick={() => keep(suite, null)}>
+            {say('switch')}
+          </button>
+        </div>
+      )}
+      <Counts counts={register.counts} />
+    </Page>
+  )
+}
+
+function Recovery({ kept, clerk }: { kept: Kept; clerk: Address }) {
+  const { say } = useResidentWords()
+  const { data: state, again, pending } = useAccount(kept.account)
+  if (!state) return pending
+  const props = { account: kept.account, state, changed: again }
+  return (
+    <>
+      {isOwner(kept, state) && (
+        <>
+          <Stop {...props} />
+          <Trusted {...props} notAlone={{ account: clerk, why: say('clerk-alone') }} />
+        </>
+      )}
+      <p>
+        {say('recovery')} <a href="#/me">{say('account')}</a>
+      </p>
+    </>
+  )
+}
+
+function Counts({ counts }: Pick<Register, 'counts'>) {
+  const { say, locale } = useResidentWords()
+  const names = ['residents', 'left', 'lettersUsed', 'lettersReplaced'] as const
+  return (
+    <Card title={say('counts')}>
+      <Facts isAmounts rows={names.map(name => [say(`counts.${name}`), formats.number(locale, `${counts[name]}`)])} />
+    </Card>
+  )
+}
