@@ -24,6 +24,8 @@ export type Route =
   | { screen: 'offers' | 'claim' | 'credential'; code: string }
   /** A request of an AI agent, and a decision that it prepared. */
   | { screen: 'agent' | 'propose'; code: string }
+  /** A register of residents, and the code of a letter, if the link has one. */
+  | { screen: 'resident'; address: Address; code: string }
   /** The code of a payment; empty for the page that asks for it. */
   | { screen: 'receipt'; code: string }
   /** `task` is empty for the studio's first page. */
@@ -57,6 +59,7 @@ export function routeOf(hash: string): Route {
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
   if (screen === 'studio') return { screen, task: id, id: rest }
   if (screen === 'packs') return { screen, id }
+  if (screen === 'resident' && isAddress(id, { strict: false })) return { screen, address: getAddress(id), code: rest }
   if (screen === 'me') return { screen, task: id, code: rest }
   if (screen === 'r') return { screen: 'receipt', code: id } // short, for text messages
   if ((screen === 'complaint' || screen === 'decision') && id) return { screen, id, query }

@@ -14,6 +14,8 @@ interface Props {
   account: Address
   state: AccountState
   changed(): void
+  /** An account that must not be the only trusted person. Among several, it has no majority. */
+  notAlone?: { account: Address; why: string }
 }
 
 const DAY = 86_400
@@ -48,7 +50,7 @@ export function Trusted(props: Props) {
   )
 }
 
-function Choose({ account, state, changed }: Props) {
+function Choose({ account, state, changed, notAlone }: Props) {
   const { say, locale } = usePasskeyWords()
   const suite = useSuite()
   const [text, setText] = useState(state.trusted.map(({ person }) => person).join('\n'))
@@ -67,6 +69,7 @@ function Choose({ account, state, changed }: Props) {
       throw new Impossible(say('trust.bad-account', { text: one }))
     })
     if (count > MAX_PEOPLE || new Set(people).size < count) throw new Impossible(say('trust.too-many'))
+    if (notAlone && threshold === 1 && people.includes(notAlone.account)) throw new Impossible(notAlone.why)
     people.sort((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1))
     return [{ ...contractOf(suite), functionName: 'trust', args: [people, threshold, delaySeconds] }]
   }

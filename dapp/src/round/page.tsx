@@ -2,11 +2,13 @@ import { MOST_GIFT } from '@nexus/funding/chain/gift'
 import { dataText } from '@nexus/governance/published-text'
 import { estimateMatch } from '@nexus/lib/actions/estimate-match'
 import { lazy, Suspense, useDeferredValue, useMemo, useState } from 'react'
+import { isRegister } from '@nexus/funding/residents/register'
 import type { Address } from 'viem'
 import { assetsIn } from '../ui/amount.tsx'
 import { Select } from '../ui/form.tsx'
 import { Card, Empty, Page, Split } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
+import { keepOnce } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import { Stats } from '../ui/stats.tsx'
 import { Timeline } from '../ui/timeline.tsx'
@@ -26,15 +28,19 @@ import './round.css'
 const Report = lazy(async () => ({ default: (await import('./report.tsx')).Report }))
 
 export function RoundPage({ address }: { address: Address }) {
-  const { data, again, pending } = useLive(`round ${address}`, suite => readRoundState(suite, address))
+  const { data, again, pending } = useLive(`round ${address}`, async suite => {
+ const state = await readRoundState(suite, address)
+ const { gate } = state.round.terms
+ return { state, hasCredits: await keepOnce(`is register ${gate}`, () => isRegister(suite, gate)) }
+})
   if (!data) return pending
-  return <RoundScreen state={data} changed={again} />
+  return <RoundScreen {...data} changed={again} />
 }
 
 /** By number of the project, as it is typed. */
 type Typed = Readonly<Record<number, string>>
 
-function RoundScreen({ state, changed }: { state: RoundState; changed: () => void }) {
+function RoundScreen({ state, hasCredits, changed }: { state: RoundState; hasCredits: boolean; changed: () => void }) {
   const words = useRoundWords()
   const { say, locale } = words
   const { description, round, asset, tokens } = state
@@ -54,7 +60,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
   }, [counted, token, account, description])
   const title = dataText(terms.metadataURI) || say('round.unnamed')
   const givenAssets = projects.reduce((sum, one) => sum + (one.status === 'accepted' ? one.contributed : 0n), 0n)
-  const isOpen = phase === 'contribution'
+  const isOpen = phase === 'contribution' && !hasCredits
   return (
     <Page
       className="round"
@@ -63,6 +69,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
       lead={phaseText(words, round)}
       actions={
         <>
+          {hasCredits && <a className="button main" href={`#/resident/${terms.gate}`}>{say('give.letter')}</a>}
           {terms.metadataURI.startsWith('https://') && (
             <a href={terms.metadataURI} rel="noreferrer">
               {say('round.about')}
@@ -93,7 +100,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
               <p>{say('rounds.lead')}</p>
               <Dates round={round} />
               <Computed state={state} />
-              <Run state={state} changed={changed} />
+              <Run state={state} hasCredits={hasCredits} changed={changed} />
             </Card>
           </>
         }

@@ -31,7 +31,7 @@ interface RunProps {
 }
 
 /** The steps of a city, its reviewer and its attester, and those that anybody can take for a round. */
-export function Run({ state, changed }: RunProps) {
+export function Run({ state, hasCredits, changed }: RunProps & { hasCredits: boolean }) {
   const { say } = useRoundWords()
   const { round } = state
   const { phase, projects, applications } = round
@@ -50,7 +50,7 @@ export function Run({ state, changed }: RunProps) {
       <div className="actions">
         {isRunning && <Fund state={state} changed={changed} />}
         <Found round={round} changed={changed} />
-        {isRunning && phase !== 'review' && <Attest round={round} />}
+        {isRunning && phase !== 'review' && !hasCredits && <Attest round={round} />}
         {phase === 'matching' && !isPosted(round.terms.variant) && (
           <Action
             changed={changed}

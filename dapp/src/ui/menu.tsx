@@ -28,7 +28,7 @@ const SECTIONS: readonly Section[] = [
   {
     title: 'nav.invest',
     icon: 'growth',
-    routes: ['pools', 'pool', 'rounds', 'round'],
+    routes: ['pools', 'pool', 'rounds', 'round', 'resident'],
     links: [
       { href: '#/pools', label: 'nav.pools' },
       { href: '#/rounds', label: 'nav.rounds', isDeployed: ({ manifest }) => manifest.funding },

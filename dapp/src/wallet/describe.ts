@@ -25,6 +25,7 @@ import type { CallSummary, Fact } from './summary.ts'
 
 const MAX_ARGUMENT_LENGTH = 400
 const TOKEN_SELECTORS = ['approve', 'transfer'].map(name => toFunctionSelector(`${name}(address,uint256)`))
+const RESIDENT_SELECTORS = ['useLetter(uint32,bytes)', 'vote(address,uint32[])'].map(toFunctionSelector)
 
 const toId = (id: bigint) => toHex(id, { size: 32 })
 const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => sum + assets, 0n)
@@ -51,6 +52,8 @@ function describeKnownCall(suite: Suite, address: Address, data: Hex): Promise<C
     return import('./describe-facility.ts').then(({ describeFacilityCall }) => describeFacilityCall(suite, data))
   if (grievance && isAddressEqual(address, grievance.respondents))
     return describeBondCall(suite, grievance.ledger, data)
+  if (RESIDENT_SELECTORS.some(selector => data.startsWith(selector)))
+    return import('./describe-resident.ts').then(({ describeResidentCall }) => describeResidentCall(data))
   return describeTokenCall(suite, address, data)
 }
 

@@ -5,7 +5,7 @@ import type { Address } from 'viem'
 export type Fact =
   | { label: 'from' | 'holder' | 'owner' | 'to' | 'spender' | 'contract'; account: Address }
   | { label: 'price' | 'sum' | 'amount' | 'limit'; assets: string; unit: Unit }
-  | { label: 'holders' | 'function' | 'phone' | 'seller'; text: string }
+  | { label: 'holders' | 'credits' | 'function' | 'phone' | 'seller'; text: string }
   | { label: 'until'; at: number }
 
 /** One call, as its bytes say. */
@@ -21,6 +21,8 @@ export interface CallSummary {
     | 'order'
     | 'stop-order'
     | 'subsidy'
+    | 'letter'
+    | 'credits'
     | 'bond'
     | 'commit'
     | 'feed'

@@ -1,55 +1,159 @@
-import { plainPerson, readResidents } from '@nexus/funding/residents'
+import { readFileSync, statSync, writeFileSync } from 'node:fs'
+import { formatCode, parseCode } from '@nexus/funding/residents/code'
+import { readRegisterList } from '@nexus/funding/residents/list'
+import { registerCall } from '@nexus/funding/residents/register'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { hasRegisterCode } from '@nexus/payments/passkeys/registers'
+import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
+import { type Address, toHex, zeroHash } from 'viem'
+import { type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
-const [ana, ben] = ['0x70997970c51812dc3a010c7d01b50e0d17dc79c8', '0x3c44cdddb6a900fa2b585dd299e03d12fa4293bc']
-const read = (text: string, encoding: BufferEncoding = 'utf8') => readResidents(Buffer.from(text, encoding))
-const both = [
-  { person: '1042', account: ana },
-  { person: 'b-7', account: ben },
-]
+const DAY = 86_400
+const { governor: clerk, reviewer, attester, people: [ana], projects: [builder] } = accounts
 
-describe('a table of residents', () => {
-  it('is read as offices save it', () => {
-    for (const text of [
-      `person,account\n1042,${ana}\nb-7,${ben}\n`,
-      `\uFEFFAccount;Person\r\n${ana.toUpperCase().replace('0X', '0x')};1042\r\n;\r\n${ben}; B-7 \r\n;\r\n`,
-      `Register of the city\n\nResident number\tName\tWallet\n"01042"\tAna\t${ana}\n"b-7"\tBen\t${ben}\n`,
-    ]) {
-      expect(read(text)).to.deep.equal(both)
-      expect(read(`\uFEFF${text.replace(/^\uFEFF/, '')}`, 'utf16le')).to.deep.equal(both)
+describe("a letter's code", () => {
+  it('is read however people type it', () => {
+    const code = { id: 33, secret: 2n ** 100n - 32n }
+    expect(formatCode(code)).to.equal('0011-ZZZZ-ZZZZ-ZZZZ-ZZZZ-ZZZ0')
+    expect(parseCode(' oOlI zzzz–ZZZZzzzz-zzzz-zzzo\n')).to.deep.equal(code)
+    for (const text of ['', '0011-ZZZZ', '0011-ZZZZ-ZZZZ-ZZZZ-ZZZZ-ZZZU']) expect(parseCode(text)).to.equal(null)
+  })
+})
+
+describe("a city's list", () => {
+  const read = (text: string) => readRegisterList(Buffer.from(text, 'latin1')).residents
+
+  it('may have a title, and names and addresses in parts', () => {
+    const rows = 'Resident_ID;Surname;First name;Street;House no;Postcode;Town\r\n0042;Müller;Zoë;Dyke Road;3;1234;Delta'
+    for (const title of ['', 'Register 2027\r\n\r\n', 'Resident list\r\n'])
+      expect(read(title + rows)).to.deep.equal([{ person: '42', name: 'Zoë Müller', address: ['Dyke Road 3', '1234 Delta'] }])
+  })
+
+  it('is refused with a person twice, or a total', () => {
+    expect(() => read('person\n7\n007\n')).to.throw('line 3: the person is also on line 2')
+    expect(() => read('person,name\n7,Ana\nTotal,1\n')).to.throw('line 3: a total')
+  })
+})
+
+describe("a clerk's ordinary mistakes", () => {
+  let world: RoundsWorld
+  let register: Address
+  let round: Address
+  let start: number
+  let code: string
+
+  function write(name: string, text: string): string {
+    writeFileSync(world.file(name), text)
+    return world.file(name)
+  }
+  const list = (from: number, to = 20) =>
+    write('list.csv', `person,name\n${Array.from({ length: to + 1 - from }, (_, n) => `${from + n},<b>Ana</b>`).join('\n')}`)
+  const secret = () => ['--secret', world.file('secret')]
+  async function run(...args: string[]) {
+    const ran = await world.nexus(clerk, 'residents', ...args, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json')
+    return ran.status === 0 ? ran.json() : ran.error()
+  }
+  const load = (file: string) => run('load', register, file, ...secret())
+  const spent = async () => BigInt((await world.look('residents', 'show', register)).json().credits[0].spentAssets)
+
+  async function openRound(): Promise<Address> {
+    start = await world.clock.nowSeconds()
+    const names = ['applyUntil', 'contributeFrom', 'contributeUntil', 'reviewUntil', 'payoutUntil']
+    const times = Object.fromEntries(names.map((name, n) => [name, formatUtcSeconds(start + (n + 1) * DAY)]))
+    const terms = { version: 1, asset: 'nxUSD', variant: 'linear', gate: register, reviewer: reviewer.address }
+    const file = write('terms.json', JSON.stringify({ ...terms, ...times, metadataURI: 'data:,' }))
+    return (await world.act(clerk, 'round', 'open', file)).json().effects.round
+  }
+
+  before(async () => {
+    world = await startRounds()
+  })
+  after(() => world.stop())
+
+  it('open, enrol and fund nothing twice', async () => {
+    const open = () => run('open', '--treasury', clerk.address, '--council', reviewer.address, ...secret())
+    register = (await open()).register
+    expect(await open()).to.include({ register, sent: false })
+    expect(statSync(world.file('secret')).mode & 0o777).to.equal(0o600)
+    for (const sent of [true, false]) expect(await load(list(1))).to.include({ sent })
+    round = await openRound()
+    const before = await world.balance(clerk.address)
+    for (const each of ['5', '10', '10']) await run('credits', round, '--each', each, '--worth', '1 nxUSD', '--fund')
+    expect(before - (await world.balance(clerk.address))).to.equal(200n * UNIT)
+  })
+
+  it('need no setting of a gas payer, which knows a register by its code', async () => {
+    const known = [register, round, clerk.address].map(one => hasRegisterCode(world.rpc.client, one))
+    expect(await Promise.all(known)).to.deep.equal([true, false, false])
+  })
+
+  it('remove nobody by a partial list or another secret', async () => {
+    expect(await load(list(21, 22))).to.include({ code: 'too-many-leavers' })
+    expect(await run('load', register, list(1), '--secret', write('other', zeroHash))).to.include({ code: 'wrong-secret' })
+    expect(await run('load', round, list(1), ...secret())).to.include({ code: 'no-such-register' })
+  })
+
+  it('do not void a replacement that is in the post', async () => {
+    for (const sent of [true, false]) expect(await run('replace-letter', register, '001', ...secret())).to.include({ sent })
+    const out = world.file('letters.html')
+    await world.look('residents', 'letters', register, list(1), '--site', 'https://delta.example', '--out', out, ...secret())
+    const page = readFileSync(out, 'utf8')
+    expect(page.match(/<svg/g)).to.have.length(20)
+    expect(page).to.include('&lt;b&gt;Ana').and.not.include('<b>')
+    code = /<code>(.*?)</.exec(page)?.[1] ?? ''
+    const dossier = ['--dossier-hash', `0x${'11'.repeat(32)}`]
+    await world.act(builder, 'round', 'apply', round, ...dossier, '--uri', 'data:,')
+    await world.act(reviewer, 'round', 'accept', round, builder.address, ...dossier, '--reason', 'Needed')
+    await world.clock.moveTo(start + 2 * DAY)
+    for (const choice of ['0=10', '0=7']) await world.act(ana, 'residents', 'vote', round, choice, '--code', code)
+    expect(await spent()).to.equal(7n * UNIT)
+  })
+
+  it('leave no ballot wrong once an interrupted list is loaded again', async () => {
+    for (const hasLeft of [true, false]) {
+      await world.rpc.send(clerk, registerCall(register, 'setLeft', [[parseCode(code)?.id ?? 0], hasLeft]))
+      for (const sent of [true, false]) expect(await load(list(hasLeft ? 2 : 1))).to.include({ sent })
+      expect(await spent()).to.equal(hasLeft ? 0n : 7n * UNIT)
     }
   })
 
-  it('is refused with the line where a person would count twice, or cannot be told', () => {
-    for (const [rows, code, line] of [
-      [`1042,${ana}\n01042,${ben}`, 'duplicate-person', 3],
-      [`1042,${ana}\n1043,${ana}`, 'duplicate-account', 3],
-      [`1.04E+12,${ana}`, 'shortened-person', 2],
-      [`1.000,${ana}`, 'grouped-person', 2],
-      [`"1,001",${ana}`, 'grouped-person', 2],
-      [`1 001,${ana}`, 'grouped-person', 2],
-      [`"12,345,678.00",${ana}`, 'grouped-person', 2],
-      [`,${ana}`, 'no-person', 2],
-      [`#N/A,${ana}`, 'no-person', 2],
-      [`#¡REF!,${ana}`, 'no-person', 2],
-      [`n/a,${ana}`, 'no-person', 2],
-      [`1042,${ana.slice(0, -1)}`, 'bad-account', 2],
-    ] as const)
-      expect(() => read(`person,account\n${rows}\n`), rows)
-        .to.throw()
-        .that.includes({ code, line })
-    expect(() => read(`name,account\nAna,${ana}`)).to.throw('--person-column')
-    expect(() => read('person,account\n')).to.throw('no residents')
+  it('are told when a removal comes too late for a round', async () => {
+    await world.clock.moveTo(start + 3.5 * DAY)
+    expect((await load(list(2))).effects.warnings.join()).to.include('still counts')
   })
 
-  it('names one person by one number, however it is typed', () => {
-    for (const written of ['b-7', ' B-7', 'Ｂ-7', 'b-7\u200b']) expect(plainPerson(written)).to.equal('b-7')
-    for (const written of ['7', '007', '7.0', '7,00']) expect(plainPerson(written)).to.equal('7')
-    expect(plainPerson('0')).to.equal('0')
-    for (const written of ['1001', '1001.0', '1001,00']) expect(plainPerson(written)).to.equal('1001')
+  it('cost nothing if no project was accepted in time', async () => {
+    const before = await world.balance(clerk.address)
+    const empty = await openRound()
+    await world.act(clerk, 'round', 'fund', empty, '500 nxUSD')
+    expect(await run('credits', empty, '--each', '1', '--worth', '1 nxUSD', '--fund')).to.include({ sent: true })
+    await world.clock.moveTo(start + 2 * DAY)
+    await world.act(ana, 'round', 'refund-pool', empty, clerk.address)
+    await world.act(ana, 'residents', 'return-credits', empty)
+    expect(await world.balance(clerk.address)).to.equal(before)
   })
 
-  it('tells persons 1 and 1000 apart, in a table with a separator between thousands too', () => {
-    expect(() => read(`person;account\n1;${ana}\n1.000;${ben}\n`)).to.throw('write the number without them')
+  it('end with a new clerk, if she loses her key', async () => {
+    await world.act(reviewer, 'residents', 'set-clerk', register, attester.address)
+    expect((await load(list(1))).details).to.include({ reason: 'Residents_NotClerk' })
+    await world.act(attester, 'residents', 'load', register, list(1), ...secret())
+  })
+
+  it('are shown for attested wallets too, and revoked on request', async () => {
+    const { gate } = (await world.act(attester, 'round', 'gate', '--attester', attester.address, '--threshold', '1')).json()
+    const wallet = (n: number) => toHex(10n ** 40n + BigInt(n), { size: 20 })
+    async function attest(wallets: Record<number, number>, ...flags: string[]): Promise<string[]> {
+      const rows = Object.entries(wallets).map(([person, n]) => `${person},${wallet(n)}`)
+      const file = write('wallets.csv', ['person,account', ...rows].join('\n'))
+      const { effects } = (await world.act(attester, 'round', 'attest', gate, '--list', file, ...flags)).json()
+      return effects.unlisted.map(({ account }: { account: string }) => account)
+    }
+    const nonce = await world.rpc.client.getTransactionCount(attester)
+    await attest({ 1: 1, 2: 2, 3: 3 })
+    expect(await world.rpc.client.getTransactionCount(attester)).to.equal(nonce + 1)
+    expect(await attest({ 1: 9, 3: 3 })).to.deep.equal([1, 2].map(wallet))
+    await attest({ 1: 9, 3: 3 }, '--revoke-unlisted')
+    expect(await attest({ 1: 9, 3: 3, 4: 4 })).to.deep.equal([])
   })
 })

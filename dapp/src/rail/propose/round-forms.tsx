@@ -1,3 +1,5 @@
+import { isRegister } from '@nexus/funding/residents/register'
+import { canRefundFunders, FORFEITS_TO_FUNDERS } from '@nexus/funding/chain/terms'
 import { defaultGate } from '@nexus/funding/chain/network'
 import { type RoundOnChain, readRound } from '@nexus/funding/chain/round'
 import type { RailView } from '@nexus/governance/rail/read'
@@ -41,6 +43,7 @@ export function OpenRoundForm(props: FormProps) {
 
   async function gateOf(office: Address | null): Promise<Address> {
     if (!office && usualGate) return usualGate
+    if (office && (await isRegister(suite, office))) return office
     const gate = office && (await planGate(suite, office))
     if (!gate) throw new Impossible(round.say('new.no-service'))
     if (gate.calls.length === 0) return gate.address
@@ -55,6 +58,7 @@ export function OpenRoundForm(props: FormProps) {
     if (!rail.budget) throw new Impossible(say('refused.no-budget'))
     const own = {
       asset: rail.budget.asset.address,
+      capBps: terms.capBps + ((await canRefundFunders(roundsOn(suite))) ? FORFEITS_TO_FUNDERS : 0),
       milestoneBps: equalParts(Number(typed('parts'))),
       reviewer: addressIn(typed('reviewer')) ?? rail.timelock,
       gate: await gateOf(addressIn(typed('office'))),

@@ -4,7 +4,7 @@ import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { revertDataOf } from '@nexus/runtime/failures'
-import type { Address, ContractFunctionArgs, ContractFunctionName } from 'viem'
+import { type Address, type ContractFunctionArgs, type ContractFunctionName, ContractFunctionZeroDataError } from 'viem'
 
 export interface Register {
   address: Address
@@ -32,7 +32,8 @@ export const isRegister = ({ client }: Pick<Readable, 'client'>, gate: Address):
   client.readContract({ ...registerAt(gate), functionName: 'secretHash' }).then(
     () => true,
     error => {
-      if (revertDataOf(error) === undefined) throw error
+      const isSilent = error instanceof Error && error.cause instanceof ContractFunctionZeroDataError // an account, or a Safe
+      if (!isSilent && revertDataOf(error) === undefined) throw error
       return false
     },
   )
@@ -41,7 +42,7 @@ export const isRegister = ({ client }: Pick<Readable, 'client'>, gate: Address):
 export const readRegister = (network: Readable, address: Address): Promise<Register> =>
   reading(async () => {
     const { client } = network
-    if (!(await client.getCode({ address })) || !(await isRegister(network, address)))
+    if (!(await isRegister(network, address)))
       throw inputError('no-such-register', `${address} is not a register of residents`, { register: address })
     const register = registerAt(address)
     const [clerk, council, treasury, counts, rounds] = await Promise.all([
