@@ -76,7 +76,7 @@ describe('nexus up --story city', () => {
     const weight = (gifts: number[]) => sum(gifts.map(Math.sqrt)) ** 2 - sum(gifts)
     const gifts = { dyke: [25, 25, 25, 25], pumps: [25, 100] }
     const paid = (own: number[]) => sum(own) + (matching * weight(own)) / sum(Object.values(gifts).map(weight))
-    const treasury = 4_000 + sum(years.map(({ fee, subsidy }) => fee - subsidy)) - matching
+    const treasury = 4_000 + sum(years.map(({ fee, subsidy }) => fee - subsidy)) - matching - sum(Object.values(gifts).flat())
     return { insured, years, treasury, dyke: paid(gifts.dyke), pumps: paid(gifts.pumps) }
   }
 
@@ -107,11 +107,6 @@ describe('nexus up --story city', () => {
     const { assets, governance, rails } = readManifest(path.join(folder, 'run', 'manifest.json'))
     const token = assets['nxUSD']
     if (!token || !governance || !rails) return expect.fail('the manifest is incomplete')
-    const kept = new Map([
-      [cast.ANA.address, 100],
-      [cast.BEN.address, 100],
-      [cast.CEM.address, 75],
-    ]) // of the 125 that each donor had
     const expected: [Address, number][] = [
       [JSON.parse(read('files', 'pool-2027.json')).shares[0].account, treasury],
       [cast.DYKE.address, dyke],
@@ -119,7 +114,7 @@ describe('nexus up --story city', () => {
       [cast.VILLA.address, 0],
       ...rowsOf('households.csv').map(([account = '', dollars]): [Address, number] => [
         getAddress(account),
-        Number(dollars) * (years[1]?.payout ?? Number.NaN) + (kept.get(getAddress(account)) ?? 0),
+        Number(dollars) * (years[1]?.payout ?? Number.NaN),
       ]),
     ]
     await withLastChain(

@@ -85,7 +85,7 @@ export function describeResidentsRound(size: { residents: number; projects: numb
         expect(await order([...letter, ballot])).to.equal(202)
         voters.push(account)
       }
-      for (const account of voters) await eventually(async () => (await town.stateOf(account)).nonce > 0n, 'a ballot')
+      for (const account of voters) await eventually('a ballot', async () => (await town.stateOf(account)).nonce || undefined)
     }
 
     /** The standard's linear match, from the ballots above. */
@@ -205,7 +205,7 @@ export function describeResidentsRound(size: { residents: number; projects: numb
       await ana.page.close()
       await world.clock.moveTo(openedAt + 10 * DAY)
       expect(await order([])).to.equal(202)
-      await eventually(async () => (await town.stateOf(lost)).keyHash === keyHash, 'the recovery')
+      await eventually('the recovery', async () => (await town.stateOf(lost)).keyHash === keyHash || undefined)
 
       // Without a friend, a new letter gives her the vote back.
       ana = await town.newPhone(`${town.site}/#/round/${round}`)

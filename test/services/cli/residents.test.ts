@@ -10,7 +10,7 @@ import { type Address, toHex, zeroHash } from 'viem'
 import { type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
 const DAY = 86_400
-const { governor: clerk, reviewer, attester, people: [ana], projects: [builder] } = accounts
+const { governor: clerk, reviewer, attester, people: [ana = expect.fail()], projects: [builder = expect.fail()] } = accounts
 
 describe("a letter's code", () => {
   it('is read however people type it', () => {

@@ -116,7 +116,8 @@ const totalsOf = (seasons: readonly SeasonOutcome[]) => ({
 function findSurprises(outcome: Omit<CityOutcome, 'ok' | 'unexpected'>): string[] {
   const { decisions, seasons, matchingAssets, treasuryAssets } = outcome
   const { fees, subsidies } = totalsOf(seasons)
-  const due = GRANT_ASSETS + fees - subsidies - matchingAssets
+  const credits = sum(outcome.projects.map(({ donatedAssets }) => donatedAssets))
+  const due = GRANT_ASSETS + fees - subsidies - matchingAssets - credits
   const flooded = seasons.at(-1)?.households
   const surprises: string[] = []
   if (decisions !== 1) surprises.push(`the NVM has ${decisions} decisions, not one`)

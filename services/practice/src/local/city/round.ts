@@ -1,13 +1,14 @@
 /** The rail's own round, in which residents choose flood defences. */
+import { readFileSync } from 'node:fs'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import type { Address, Hex } from 'viem'
+import type { Address } from 'viem'
 import { endow } from '../commons/endow.ts'
 import { testToken } from '../faucet.ts'
 import { until } from '../poll.ts'
-import { USD } from '../scenario.ts'
+import type { Sent } from '../shell.ts'
 import type { CityDeps } from './network.ts'
-import { decide, mint, showRail } from './rail.ts'
-import { cast, donors, money, projects, residentsTable, roundFile } from './scenario.ts'
+import { decide, showRail } from './rail.ts'
+import { cast, creditOffer, donors, money, projects, residentsTable, roundFile } from './scenario.ts'
 import { WITHIN_MS } from './season.ts'
 
 const { CLERK, DYKE, PUMPS, VILLA } = cast
@@ -21,24 +22,39 @@ export interface ShownRound {
 
 export interface OpenRound {
   round: Address
-  /** One for each donor. */
-  attestations: readonly Hex[]
+  /** The code in each resident's letter. */
+  codes: readonly string[]
 }
 
-/** The clerk attests the residents, and the members open the round. */
+async function enrolResidents(deps: CityDeps): Promise<{ gate: Address; codes: string[] }> {
+  const { shell, layout } = deps
+  const secret = shell.relative(layout.files('residents.secret'))
+  const letters = layout.files('letters.html')
+  const list = shell.write('residents.csv', residentsTable)
+  const { register } = await shell.send<{ register: Address }>(CLERK, 'residents open', {
+    treasury: (await showRail(deps)).treasury,
+    council: cast.MAYOR.address,
+    secret,
+  })
+  await shell.send(CLERK, `residents load ${register} ${list}`, { secret })
+  await shell.run(`residents letters ${register} ${list}`, { site: 'https://delta.example', out: shell.relative(letters), secret })
+  const codes = [...readFileSync(letters, 'utf8').matchAll(/<code>(.*?)</g)].map(([, code = '']) => code)
+  return { gate: register, codes }
+}
+
+/** The clerk writes to the residents. The members open the round, and fund its credits. */
 export async function openRound(deps: CityDeps, matchingAssets: bigint): Promise<OpenRound> {
   const { shell } = deps
-  const { gate } = await shell.send<{ gate: Address }>(CLERK, 'round gate', { attester: CLERK.address, threshold: 1 })
-  const { attested } = await shell.send<{ attested: { attestation: Hex }[] }>(CLERK, `round attest ${gate}`, {
-    list: shell.write('residents.csv', residentsTable),
-  })
+  const { gate, codes } = await enrolResidents(deps)
   await decide(deps, `open-round ${shell.write('round.json', { ...roundFile, gate })}`, {
     amount: money(matchingAssets),
     description: 'The fee of 2027, for flood defences',
   })
   const [round] = (await showRail(deps)).rounds
   if (!round) throw new Error('the rail has opened no round')
-  return { round, attestations: attested.map(({ attestation }) => attestation) }
+  const { effects } = await shell.send<Sent<{ credits: Address; missingAssets: string }>>(CLERK, `residents credits ${round}`, creditOffer)
+  await decide(deps, 'spend', { to: effects.credits, amount: money(BigInt(effects.missingAssets)), description: 'Credits for all residents' })
+  return { round, codes }
 }
 
 export async function reviewProjects(deps: CityDeps, { round }: OpenRound): Promise<void> {
@@ -56,17 +72,12 @@ export async function reviewProjects(deps: CityDeps, { round }: OpenRound): Prom
   })
 }
 
-export async function donate(deps: CityDeps, { round, attestations }: OpenRound): Promise<void> {
+export async function donate(deps: CityDeps, { round, codes }: OpenRound): Promise<void> {
   const residents = donors.map(({ account }) => account)
   await endow(deps.rpc, residents)
-  await mint(
-    deps,
-    residents.map(({ address }) => address),
-    125n * USD,
-  )
   await deps.clock.moveTo(parseUtcSeconds(roundFile.contributeFrom))
-  for (const [n, { account, gifts }] of donors.entries())
-    await deps.shell.send(account, ['round', 'give', round, ...gifts], { attestation: attestations[n] ?? '' })
+  for (const [n, { account, choices }] of donors.entries())
+    await deps.shell.send(account, ['residents', 'vote', round, ...choices], { code: codes[n] ?? '' })
 }
 
 /** The keeper computes the match, and pays the first milestones. The members release the second. */

@@ -103,13 +103,15 @@ export function riverHistory(): string {
   return `date,level (m)\n${years.map(seasonRows).join('')}`
 }
 
-/** The residents who donate in the round, and what they give to the dyke (project 0) and the pumps (1). */
+/** The residents, and the credits that they give to the dyke (project 0) and the pumps (1). */
 export const donors = [
-  { account: cast.ANA, gifts: [`0=25 ${ASSET}`] },
-  { account: cast.BEN, gifts: [`0=25 ${ASSET}`] },
-  { account: cast.CEM, gifts: [`0=25 ${ASSET}`, `1=25 ${ASSET}`] },
-  { account: cast.DIA, gifts: [`0=25 ${ASSET}`, `1=100 ${ASSET}`] },
+  { name: 'Ana', account: cast.ANA, choices: ['0=1'] },
+  { name: 'Ben', account: cast.BEN, choices: ['0=1'] },
+  { name: 'Cem', account: cast.CEM, choices: ['0=1', '1=1'] },
+  { name: 'Dia', account: cast.DIA, choices: ['0=1', '1=4'] },
 ]
+
+export const creditOffer = { each: 5, worth: `25 ${ASSET}` }
 
 /** The first four are the donors. The others sign nothing. */
 const households: readonly Address[] = Array.from(
@@ -123,8 +125,8 @@ export const householdsTable = csvText([
 ])
 
 export const residentsTable = csvText([
-  ['person', 'account'],
-  ...donors.map(({ account }, n) => [`${1_001 + n}`, account.address]),
+  ['person', 'name', 'address'],
+  ...donors.map(({ name }, n) => [`${1_001 + n}`, name, `${n + 1} Dyke Road`]),
 ])
 
 export const projects = [
@@ -137,6 +139,7 @@ export const roundFile = {
   version: 1,
   asset: ASSET,
   variant: 'linear',
+  forfeits: 'funders',
   applyUntil: '2027-11-01T00:00:00Z',
   contributeFrom: '2027-11-08T00:00:00Z',
   contributeUntil: '2027-11-22T00:00:00Z',

@@ -76,7 +76,7 @@ async function holdRound(deps: CityDeps, matchingAssets: bigint): Promise<ShownR
   const { progress } = deps
   const round = await progress.step('the members open a round with the fee', () => openRound(deps, matchingAssets))
   await progress.step('three projects apply, and the members accept two', () => reviewProjects(deps, round))
-  await progress.step('residents donate', () => donate(deps, round))
+  await progress.step("residents spread the city's credits", () => donate(deps, round))
   return progress.step('the keeper pays the projects, and the members release their second milestones', () =>
     payProjects(deps, round),
   )
