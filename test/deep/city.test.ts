@@ -76,7 +76,8 @@ describe('nexus up --story city', () => {
     const weight = (gifts: number[]) => sum(gifts.map(Math.sqrt)) ** 2 - sum(gifts)
     const gifts = { dyke: [25, 25, 25, 25], pumps: [25, 100] }
     const paid = (own: number[]) => sum(own) + (matching * weight(own)) / sum(Object.values(gifts).map(weight))
-    const treasury = 4_000 + sum(years.map(({ fee, subsidy }) => fee - subsidy)) - matching - sum(Object.values(gifts).flat())
+    const treasury =
+      4_000 + sum(years.map(({ fee, subsidy }) => fee - subsidy)) - matching - sum(Object.values(gifts).flat())
     return { insured, years, treasury, dyke: paid(gifts.dyke), pumps: paid(gifts.pumps) }
   }
 

@@ -61,15 +61,31 @@ function Ballot({ credits, id }: Props) {
   const counted = cast.isCounted ? sumOf(cast.choices.filter(isIn)) : 0
   return (
     <>
-      <p>{say('offer', { count: creditsEach, worth: formats.amount(locale, credits.creditAssets, credits.asset), until })}</p>
+      <p>
+        {say('offer', {
+          count: creditsEach,
+          worth: formats.amount(locale, credits.creditAssets, credits.asset),
+          until,
+        })}
+      </p>
       {counted > 0 && <p key={counted}>{say('counted', { count: counted })}</p>}
-      <Sending only="passkey" name={`ballot.${round}.${id}`} label={say('send')} plan={plan} isSameRequest={() => false} changed={again} result={say('done', { until })}>
+      <Sending
+        only="passkey"
+        name={`ballot.${round}.${id}`}
+        label={say('send')}
+        plan={plan}
+        isSameRequest={() => false}
+        changed={again}
+        result={say('done', { until })}
+      >
         <ul className="credit-choices">
           {projects.filter(isIn).map(project => {
             const { projectId } = project
             const others = choices.filter(one => one.projectId !== projectId)
             const set = (count: number) => setDraft([...others, { projectId, credits: count }])
-            return <Choice key={projectId} project={project} count={sumOf(choices) - sumOf(others)} left={left} set={set} />
+            return (
+              <Choice key={projectId} project={project} count={sumOf(choices) - sumOf(others)} left={left} set={set} />
+            )
           })}
         </ul>
         <p className="credits-left" role="status">
@@ -81,20 +97,44 @@ function Ballot({ credits, id }: Props) {
   )
 }
 
-function Choice({ project, count, left, set }: { project: ProjectOnChain; count: number; left: number; set(count: number): void }) {
+function Choice({
+  project,
+  count,
+  left,
+  set,
+}: {
+  project: ProjectOnChain
+  count: number
+  left: number
+  set(count: number): void
+}) {
   const { say } = useResidentWords()
   const title = useTitle(project)
   const { description } = dossierOf(project)
   return (
     <li className="card">
       <h3 translate="yes">{title}</h3>
-      {description && <p dir="auto" translate="yes">{description}</p>}
+      {description && (
+        <p dir="auto" translate="yes">
+          {description}
+        </p>
+      )}
       <div className="credit-stepper">
-        <button type="button" aria-label={say('less', { project: title })} disabled={count === 0} onClick={() => set(count - 1)}>
+        <button
+          type="button"
+          aria-label={say('less', { project: title })}
+          disabled={count === 0}
+          onClick={() => set(count - 1)}
+        >
           −
         </button>
         <output>{count}</output>
-        <button type="button" aria-label={say('more', { project: title })} disabled={left <= 0} onClick={() => set(count + 1)}>
+        <button
+          type="button"
+          aria-label={say('more', { project: title })}
+          disabled={left <= 0}
+          onClick={() => set(count + 1)}
+        >
           +
         </button>
       </div>

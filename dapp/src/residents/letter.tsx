@@ -25,8 +25,21 @@ export function UseLetter({ register, code, changed }: { register: Register; cod
     })
   const isMalformed = text.replace(/\W/g, '').length >= CODE_LENGTH && !parseCode(text)
   return (
-    <Sending only="passkey" name={`letter.${register.address}`} plan={plan} isSameRequest={() => false} changed={changed}>
-      <Field label={say('code')} required isCode value={text} changed={setText} problem={isMalformed ? say('wrong-code') : ''} />
+    <Sending
+      only="passkey"
+      name={`letter.${register.address}`}
+      plan={plan}
+      isSameRequest={() => false}
+      changed={changed}
+    >
+      <Field
+        label={say('code')}
+        required
+        isCode
+        value={text}
+        changed={setText}
+        problem={isMalformed ? say('wrong-code') : ''}
+      />
     </Sending>
   )
 }

@@ -21,7 +21,10 @@ export function ResidentPage({ address, code }: { address: Address; code: string
   const suite = useSuite()
   const kept = useKept(suite)
   const { data: register, pending } = useLive(`register ${address}`, () => describeRegister(suite, address))
-  const own = useLive(`resident ${address} ${kept?.account}`, async () => kept && readResident(suite, address, kept.account))
+  const own = useLive(
+    `resident ${address} ${kept?.account}`,
+    async () => kept && readResident(suite, address, kept.account),
+  )
   if (!register) return pending
   if (own.error) return own.pending
   const resident = own.data && !own.data.hasLeft ? own.data : null

@@ -1,8 +1,8 @@
 import { MOST_GIFT } from '@nexus/funding/chain/gift'
+import { isRegister } from '@nexus/funding/residents/register'
 import { dataText } from '@nexus/governance/published-text'
 import { estimateMatch } from '@nexus/lib/actions/estimate-match'
 import { lazy, Suspense, useDeferredValue, useMemo, useState } from 'react'
-import { isRegister } from '@nexus/funding/residents/register'
 import type { Address } from 'viem'
 import { assetsIn } from '../ui/amount.tsx'
 import { Select } from '../ui/form.tsx'
@@ -29,10 +29,10 @@ const Report = lazy(async () => ({ default: (await import('./report.tsx')).Repor
 
 export function RoundPage({ address }: { address: Address }) {
   const { data, again, pending } = useLive(`round ${address}`, async suite => {
- const state = await readRoundState(suite, address)
- const { gate } = state.round.terms
- return { state, hasCredits: await keepOnce(`is register ${gate}`, () => isRegister(suite, gate)) }
-})
+    const state = await readRoundState(suite, address)
+    const { gate } = state.round.terms
+    return { state, hasCredits: await keepOnce(`is register ${gate}`, () => isRegister(suite, gate)) }
+  })
   if (!data) return pending
   return <RoundScreen {...data} changed={again} />
 }
@@ -69,7 +69,11 @@ function RoundScreen({ state, hasCredits, changed }: { state: RoundState; hasCre
       lead={phaseText(words, round)}
       actions={
         <>
-          {hasCredits && <a className="button main" href={`#/resident/${terms.gate}`}>{say('give.letter')}</a>}
+          {hasCredits && (
+            <a className="button main" href={`#/resident/${terms.gate}`}>
+              {say('give.letter')}
+            </a>
+          )}
           {terms.metadataURI.startsWith('https://') && (
             <a href={terms.metadataURI} rel="noreferrer">
               {say('round.about')}

@@ -39,7 +39,8 @@ export async function serveResidents(world: RoundsWorld, browser: Browser, regis
   })
   const stops = [web.stop, gasPayer.stop]
   const passkeys = { address: contract, abi: passkeyAccountsAbi } as const
-  const stateOf = (account: Address) => rpc.client.readContract({ ...passkeys, functionName: 'accountOf', args: [account] })
+  const stateOf = (account: Address) =>
+    rpc.client.readContract({ ...passkeys, functionName: 'accountOf', args: [account] })
 
   /** @param lost the account that it recovers */
   function newKey(lost?: Address) {
@@ -49,7 +50,11 @@ export async function serveResidents(world: RoundsWorld, browser: Browser, regis
       const calls = planned.map(call => ({ to: call.address, value: 0n, data: encodeFunctionData(call) }))
       const deadline = BigInt((await world.clock.nowSeconds()) + 3_600)
       const unsigned = { account, calls, nonce: (await stateOf(account)).nonce, deadline }
-      const body = encodeOrder({ order: unsigned, key, signature: sign(digestOf(manifest.chainId, contract, unsigned)) })
+      const body = encodeOrder({
+        order: unsigned,
+        key,
+        signature: sign(digestOf(manifest.chainId, contract, unsigned)),
+      })
       const response = await fetch(`${gasPayer.url}/orders`, { method: 'POST', body })
       await response.text()
       return response.status

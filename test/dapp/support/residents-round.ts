@@ -55,13 +55,20 @@ export function describeResidentsRound(size: { residents: number; projects: numb
     }
     function load(residents: readonly number[]) {
       const rows = residents.map(n => [personOf(n).toUpperCase(), `Wanjiru ${n}`, `${n} Dyke Road`])
-      writeFileSync(world.file('list.xlsx'), workbook({ Register: [['Delta City'], ['Resident ID', 'Name', 'Address'], ...rows] }))
+      writeFileSync(
+        world.file('list.xlsx'),
+        workbook({ Register: [['Delta City'], ['Resident ID', 'Name', 'Address'], ...rows] }),
+      )
       return step('load', register, world.file('list.xlsx'))
     }
     async function print(...flags: string[]): Promise<number> {
       const out = world.file(`letters-${steps.length}.csv`)
       await step('letters', register, world.file('list.xlsx'), '--site', town.site, '--out', out, ...flags)
-      const rows = readFileSync(out, 'utf8').trim().split('\r\n').slice(1).map(row => row.split(','))
+      const rows = readFileSync(out, 'utf8')
+        .trim()
+        .split('\r\n')
+        .slice(1)
+        .map(row => row.split(','))
       for (const [person = '', , , code = '', link = ''] of rows) letters.set(person, { code, link })
       return rows.length
     }
@@ -76,16 +83,24 @@ export function describeResidentsRound(size: { residents: number; projects: numb
       const voters: Address[] = []
       for (const n of residents) {
         const credits = range(size.projects).fill(0)
-        for (const [pick, count] of [[n * n, 5], [n * 7 + 1, 3], [n % 3, n % 3]] as const)
+        for (const [pick, count] of [
+          [n * n, 5],
+          [n * 7 + 1, 3],
+          [n % 3, n % 3],
+        ] as const)
           credits[pick % size.projects] = (credits[pick % size.projects] ?? 0) + count
         ballots.set(n, credits)
         const { account, order } = town.newKey()
         const letter = await planLetterUse(network(), known.register, account, letterOf(n).code)
-        const ballot = planBallot(known.credits, credits.map((count, projectId) => ({ projectId, credits: count })))
+        const ballot = planBallot(
+          known.credits,
+          credits.map((count, projectId) => ({ projectId, credits: count })),
+        )
         expect(await order([...letter, ballot])).to.equal(202)
         voters.push(account)
       }
-      for (const account of voters) await eventually('a ballot', async () => (await town.stateOf(account)).nonce || undefined)
+      for (const account of voters)
+        await eventually('a ballot', async () => (await town.stateOf(account)).nonce || undefined)
     }
 
     /** The standard's linear match, from the ballots above. */
@@ -101,7 +116,12 @@ export function describeResidentsRound(size: { residents: number; projects: numb
     }
     async function expectTallies(): Promise<void> {
       for (const [n, { given, donors }] of calculate().entries()) {
-        const tally = await world.rpc.client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'tallyOf', args: [n] })
+        const tally = await world.rpc.client.readContract({
+          address: round,
+          abi: quadraticRoundAbi,
+          functionName: 'tallyOf',
+          args: [n],
+        })
         expect(tally.slice(1), `project ${n}`).to.deep.equal([given, donors])
       }
     }
@@ -131,7 +151,14 @@ export function describeResidentsRound(size: { residents: number; projects: numb
       openedAt = await world.clock.nowSeconds()
       const days = { applyUntil: 1, contributeFrom: 2, contributeUntil: 20, reviewUntil: 22, payoutUntil: 90 }
       const terms = {
-        version: 1, asset: 'nxUSD', variant: 'linear', gate: register, reviewer: reviewer.address, forfeits: 'funders', milestoneBps: [6_000, 4_000], metadataURI: 'data:,Flood%20defences',
+        version: 1,
+        asset: 'nxUSD',
+        variant: 'linear',
+        gate: register,
+        reviewer: reviewer.address,
+        forfeits: 'funders',
+        milestoneBps: [6_000, 4_000],
+        metadataURI: 'data:,Flood%20defences',
         ...Object.fromEntries(Object.entries(days).map(([name, n]) => [name, formatUtcSeconds(openedAt + n * DAY)])),
       }
       writeFileSync(world.file('terms.json'), JSON.stringify(terms))
@@ -196,7 +223,14 @@ export function describeResidentsRound(size: { residents: number; projects: numb
     })
 
     it('count once after a lost phone, whose account only the friend can recover', async () => {
-      const listed = await world.look('residents', 'accounts', register, world.file('list.xlsx'), '--secret', world.file('secret'))
+      const listed = await world.look(
+        'residents',
+        'accounts',
+        register,
+        world.file('list.xlsx'),
+        '--secret',
+        world.file('secret'),
+      )
       const lost: Address = listed.json().accounts[0].account
       const { keyHash, order } = town.newKey(lost)
       const support = { ...town.passkeys, functionName: 'support', args: [lost, keyHash] }
@@ -228,7 +262,13 @@ export function describeResidentsRound(size: { residents: number; projects: numb
       ballots.set(0, [1, 1, 1])
       await expectTallies()
       const { counts, credits } = await show()
-      expect(counts).to.deep.equal({ residents: size.residents, enrolled: size.residents + 1, left: 1, lettersUsed: size.voters + 1, lettersReplaced: 1 })
+      expect(counts).to.deep.equal({
+        residents: size.residents,
+        enrolled: size.residents + 1,
+        left: 1,
+        lettersUsed: size.voters + 1,
+        lettersReplaced: 1,
+      })
       expect(credits[0]).to.include({ ballots: size.voters - 1, missingAssets: '0' })
     })
 
@@ -256,19 +296,25 @@ export function describeResidentsRound(size: { residents: number; projects: numb
       const gas = { clerk: [] as bigint[], residents: [] as bigint[] }
       let calldata = ''
       for (let blockNumber = (await client.getBlock()).number; blockNumber > firstBlock; blockNumber--)
-        for (const { from, to, hash, input } of (await client.getBlock({ blockNumber, includeTransactions: true })).transactions) {
+        for (const { from, to, hash, input } of (await client.getBlock({ blockNumber, includeTransactions: true }))
+          .transactions) {
           calldata += input
-          const isOrder = to && isAddressEqual(to, town.passkeys.address) && isAddressEqual(from, accounts.gasPayer.address)
+          const isOrder =
+            to && isAddressEqual(to, town.passkeys.address) && isAddressEqual(from, accounts.gasPayer.address)
           if (isOrder || isAddressEqual(from, clerk.address))
             gas[isOrder ? 'residents' : 'clerk'].unshift((await client.getTransactionReceipt({ hash })).gasUsed)
         }
       const hex = (text: string) => stringToHex(text).slice(2)
       const codes = [...ballots.keys()].map(n => letterOf(n).code)
       const secrets = codes.flatMap(code => [hex(code), parseCode(code)?.secret.toString(16) ?? ''])
-      expect([...secrets, ...['Wanjiru', 'dc-70', 'DC-70'].map(hex)].filter(one => calldata.includes(one))).to.deep.equal([])
+      expect(
+        [...secrets, ...['Wanjiru', 'dc-70', 'DC-70'].map(hex)].filter(one => calldata.includes(one)),
+      ).to.deep.equal([])
       expect(gas.residents.length).to.be.above(size.voters)
       console.log(`      the clerk's ${steps.length} steps: ${steps.join(', ')}`)
-      console.log(`      the clerk's ${gas.clerk.length} transactions: ${gas.clerk.join(' + ')} = ${sum(gas.clerk)} gas`)
+      console.log(
+        `      the clerk's ${gas.clerk.length} transactions: ${gas.clerk.join(' + ')} = ${sum(gas.clerk)} gas`,
+      )
       console.log(`      the residents' ${gas.residents.length} orders: ${sum(gas.residents)} gas`)
     })
   })

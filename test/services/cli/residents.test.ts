@@ -10,7 +10,13 @@ import { type Address, toHex, zeroHash } from 'viem'
 import { type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
 const DAY = 86_400
-const { governor: clerk, reviewer, attester, people: [ana = expect.fail()], projects: [builder = expect.fail()] } = accounts
+const {
+  governor: clerk,
+  reviewer,
+  attester,
+  people: [ana = expect.fail()],
+  projects: [builder = expect.fail()],
+} = accounts
 
 describe("a letter's code", () => {
   it('is read however people type it', () => {
@@ -25,9 +31,12 @@ describe("a city's list", () => {
   const read = (text: string) => readRegisterList(Buffer.from(text, 'latin1')).residents
 
   it('may have a title, and names and addresses in parts', () => {
-    const rows = 'Resident_ID;Surname;First name;Street;House no;Postcode;Town\r\n0042;Müller;Zoë;Dyke Road;3;1234;Delta'
+    const rows =
+      'Resident_ID;Surname;First name;Street;House no;Postcode;Town\r\n0042;Müller;Zoë;Dyke Road;3;1234;Delta'
     for (const title of ['', 'Register 2027\r\n\r\n', 'Resident list\r\n'])
-      expect(read(title + rows)).to.deep.equal([{ person: '42', name: 'Zoë Müller', address: ['Dyke Road 3', '1234 Delta'] }])
+      expect(read(title + rows)).to.deep.equal([
+        { person: '42', name: 'Zoë Müller', address: ['Dyke Road 3', '1234 Delta'] },
+      ])
   })
 
   it('is refused with a person twice, or a total', () => {
@@ -48,7 +57,10 @@ describe("a clerk's ordinary mistakes", () => {
     return world.file(name)
   }
   const list = (from: number, to = 20) =>
-    write('list.csv', `person,name\n${Array.from({ length: to + 1 - from }, (_, n) => `${from + n},<b>Ana</b>`).join('\n')}`)
+    write(
+      'list.csv',
+      `person,name\n${Array.from({ length: to + 1 - from }, (_, n) => `${from + n},<b>Ana</b>`).join('\n')}`,
+    )
   const secret = () => ['--secret', world.file('secret')]
   async function run(...args: string[]) {
     const ran = await world.nexus(clerk, 'residents', ...args, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json')
@@ -90,14 +102,27 @@ describe("a clerk's ordinary mistakes", () => {
 
   it('remove nobody by a partial list or another secret', async () => {
     expect(await load(list(21, 22))).to.include({ code: 'too-many-leavers' })
-    expect(await run('load', register, list(1), '--secret', write('other', zeroHash))).to.include({ code: 'wrong-secret' })
+    expect(await run('load', register, list(1), '--secret', write('other', zeroHash))).to.include({
+      code: 'wrong-secret',
+    })
     expect(await run('load', round, list(1), ...secret())).to.include({ code: 'no-such-register' })
   })
 
   it('do not void a replacement that is in the post', async () => {
-    for (const sent of [true, false]) expect(await run('replace-letter', register, '001', ...secret())).to.include({ sent })
+    for (const sent of [true, false])
+      expect(await run('replace-letter', register, '001', ...secret())).to.include({ sent })
     const out = world.file('letters.html')
-    await world.look('residents', 'letters', register, list(1), '--site', 'https://delta.example', '--out', out, ...secret())
+    await world.look(
+      'residents',
+      'letters',
+      register,
+      list(1),
+      '--site',
+      'https://delta.example',
+      '--out',
+      out,
+      ...secret(),
+    )
     const page = readFileSync(out, 'utf8')
     expect(page.match(/<svg/g)).to.have.length(20)
     expect(page).to.include('&lt;b&gt;Ana').and.not.include('<b>')
@@ -141,7 +166,9 @@ describe("a clerk's ordinary mistakes", () => {
   })
 
   it('are shown for attested wallets too, and revoked on request', async () => {
-    const { gate } = (await world.act(attester, 'round', 'gate', '--attester', attester.address, '--threshold', '1')).json()
+    const { gate } = (
+      await world.act(attester, 'round', 'gate', '--attester', attester.address, '--threshold', '1')
+    ).json()
     const wallet = (n: number) => toHex(10n ** 40n + BigInt(n), { size: 20 })
     async function attest(wallets: Record<number, number>, ...flags: string[]): Promise<string[]> {
       const rows = Object.entries(wallets).map(([person, n]) => `${person},${wallet(n)}`)

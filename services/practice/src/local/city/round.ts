@@ -37,7 +37,11 @@ async function enrolResidents(deps: CityDeps): Promise<{ gate: Address; codes: s
     secret,
   })
   await shell.send(CLERK, `residents load ${register} ${list}`, { secret })
-  await shell.run(`residents letters ${register} ${list}`, { site: 'https://delta.example', out: shell.relative(letters), secret })
+  await shell.run(`residents letters ${register} ${list}`, {
+    site: 'https://delta.example',
+    out: shell.relative(letters),
+    secret,
+  })
   const codes = [...readFileSync(letters, 'utf8').matchAll(/<code>(.*?)</g)].map(([, code = '']) => code)
   return { gate: register, codes }
 }
@@ -52,8 +56,16 @@ export async function openRound(deps: CityDeps, matchingAssets: bigint): Promise
   })
   const [round] = (await showRail(deps)).rounds
   if (!round) throw new Error('the rail has opened no round')
-  const { effects } = await shell.send<Sent<{ credits: Address; missingAssets: string }>>(CLERK, `residents credits ${round}`, creditOffer)
-  await decide(deps, 'spend', { to: effects.credits, amount: money(BigInt(effects.missingAssets)), description: 'Credits for all residents' })
+  const { effects } = await shell.send<Sent<{ credits: Address; missingAssets: string }>>(
+    CLERK,
+    `residents credits ${round}`,
+    creditOffer,
+  )
+  await decide(deps, 'spend', {
+    to: effects.credits,
+    amount: money(BigInt(effects.missingAssets)),
+    description: 'Credits for all residents',
+  })
   return { round, codes }
 }
 
