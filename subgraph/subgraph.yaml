@@ -136,7 +136,7 @@ dataSources:
       apiVersion: 0.0.9
       language: wasm/assemblyscript
       file: ./src/cover-products.ts
-      entities: [BasketPart, CoverBasket, CoverProduct, Feed, Protocol]
+      entities: [BasketPart, CoverBasket, CoverProduct, Document, DocumentTitle, Feed, Protocol]
       abis:
         - name: CoverProducts
           file: ./generated/abis/CoverProducts.json
@@ -145,6 +145,8 @@ dataSources:
           handler: handleProductPublished
         - event: BasketPublished(indexed bytes32,bytes)
           handler: handleBasketPublished
+        - event: DocumentPublished(indexed bytes32,bytes)
+          handler: handleDocumentPublished
   - kind: ethereum/contract
     name: CoverPools
     network: nexus
@@ -161,6 +163,8 @@ dataSources:
       abis:
         - name: CoverPools
           file: ./generated/abis/CoverPools.json
+        - name: ERC20Metadata
+          file: ./generated/abis/ERC20Metadata.json
       eventHandlers:
         - event: PoolOpened(indexed uint256,indexed address,indexed address,bytes)
           handler: handlePoolOpened
@@ -666,6 +670,8 @@ dataSources:
       abis:
         - name: RoundFactory
           file: ./generated/abis/RoundFactory.json
+        - name: ERC20Metadata
+          file: ./generated/abis/ERC20Metadata.json
       eventHandlers:
         - event: RoundOpened(indexed address,indexed address,indexed address,uint8,address,address,string)
           handler: handleRoundOpened

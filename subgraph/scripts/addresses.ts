@@ -5,6 +5,8 @@ import { isMap, isSeq, parseDocument } from 'yaml'
 export interface Deployment {
   registry: string
   termsStore: string
+  /** Only these tokens are asked for their symbols and decimals. */
+  assets?: Record<string, string> | undefined
   policyBook?: string | undefined
   covers?: { store: string; book: string } | undefined
   distributions?: string | undefined
@@ -38,6 +40,8 @@ interface Followed {
   address: (deployment: Deployment) => string | undefined
   /** Without it there is nothing to index. */
   needed?: true
+  /** Its mapping gets the deployment's tokens. */
+  readsTokens?: true
 }
 
 /** Which address of the manifest each data source follows. Pools are found by their listing; rounds, distributions and a rail's contracts by their opening. */
@@ -46,7 +50,7 @@ const followed: Record<string, Followed> = {
   TermsStore: { key: 'termsStore', address: of => of.termsStore, needed: true },
   PolicyBook: { key: 'policyBook', address: of => of.policyBook },
   CoverProducts: { key: 'contracts.CoverProducts', address: of => of.contracts?.['CoverProducts'] },
-  CoverPools: { key: 'contracts.CoverPools', address: of => of.contracts?.['CoverPools'] },
+  CoverPools: { key: 'contracts.CoverPools', address: of => of.contracts?.['CoverPools'], readsTokens: true },
   Facilities: { key: 'contracts.Facilities', address: of => of.contracts?.['Facilities'] },
   CoverStore: { key: 'covers.store', address: of => of.covers?.store },
   CoverBook: { key: 'covers.book', address: of => of.covers?.book },
@@ -54,7 +58,7 @@ const followed: Record<string, Followed> = {
   DisputeBond: { key: 'disputeBond', address: of => of.disputeBond },
   OperatorBonds: { key: 'operatorBonds', address: of => of.operatorBonds },
   CommonsFund: { key: 'commons', address: of => of.commons },
-  RoundFactory: { key: 'funding.factory', address: of => of.funding?.factory },
+  RoundFactory: { key: 'funding.factory', address: of => of.funding?.factory, readsTokens: true },
   MatchPosts: { key: 'funding.posts', address: of => of.funding?.posts },
   NexusValidationModule: { key: 'governance.nvm', address: of => of.governance?.nvm },
   NexusGuard: { key: 'governance.nvmGuard', address: of => of.governance?.nvmGuard },
@@ -104,6 +108,9 @@ export function withAddresses(manifestYaml: string, deployment: Deployment, netw
       })
     source.setIn(['source', 'address'], String(address).toLowerCase())
     source.setIn(['source', 'startBlock'], deployment.deployedAtBlock)
+    const assets = Object.values(deployment.assets ?? {}).map(asset => asset.toLowerCase())
+    if (contract.readsTokens && assets.length > 0)
+      source.set('context', { assets: { type: 'String', data: JSON.stringify(assets.sort()) } })
     return true
   })
   return document.toString({ lineWidth: 0 })

@@ -34,7 +34,8 @@ import {
   PoolPayment,
   PremiumShare,
 } from '../generated/schema'
-import { ZERO, asset, logId } from './protocol'
+import { ZERO, logId, positionOf } from './protocol'
+import { namedAsset } from './tokens'
 import { isZero, unsigned, word } from './words'
 
 // asset, manager, isManagerSeller, startsAt, seniorPerJunior, juniorPremiumPercent, offers
@@ -104,7 +105,9 @@ function readOffer(coverId: BigInt, contract: Address): PoolOffer {
 export function handlePoolOpened(event: PoolOpened): void {
   const fields = tupleAt(TERMS, event.params.terms, 0)
   const pool = new CoverPool(word(event.params.poolId))
-  pool.asset = asset(event.params.asset).id
+  pool.terms = event.params.terms
+  pool.position = positionOf(event)
+  pool.asset = namedAsset(event.params.asset).id
   pool.manager = event.params.manager
   pool.paysDuringDispute = false
   pool.onlyManagerSells = fields[2].toBoolean()
@@ -265,6 +268,7 @@ export function handleReadingCounted(event: ReadingCounted): void {
   reading.payoutWad = event.params.payoutWad
   reading.countedAt = event.block.timestamp
   reading.tx = event.transaction.hash
+  reading.position = positionOf(event)
   reading.save()
 }
 
@@ -353,5 +357,6 @@ export function handleCollected(event: Collected): void {
   payment.assets = event.params.assets
   payment.paidAt = event.block.timestamp
   payment.tx = event.transaction.hash
+  payment.position = positionOf(event)
   payment.save()
 }

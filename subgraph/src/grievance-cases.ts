@@ -241,6 +241,12 @@ export function handleCaseClosed(event: CaseClosed): void {
     closed.unset('upheld')
     closed.unset('quarters')
     closed.unset('granted')
+  } else if (outcome == 'UPHELD') {
+    // after an unheard appeal, it can be less than the panel ruled
+    const held = new Held(event.params.ruling)
+    closed.upheld = held.upheld
+    closed.quarters = held.quarters
+    closed.granted = held.granted
   }
   closed.paidAssets = event.params.paidAssets
   closed.dueAssets = event.params.dueAssets

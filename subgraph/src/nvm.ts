@@ -19,7 +19,7 @@ import {
   Seat,
 } from '../generated/schema'
 import { CLASSES } from './classes'
-import { ZERO, logId, protocol } from './protocol'
+import { ZERO, logId, positionOf, protocol } from './protocol'
 import { ballotId, count, openDecisions, setTimes, uncount } from './tally'
 import { selectorOf } from './words'
 
@@ -70,6 +70,7 @@ export function handleDecisionOpened(event: DecisionOpened): void {
   decision.recused = 0
   decision.dissentSeconds = ZERO
   decision.openedAt = event.block.timestamp
+  decision.position = positionOf(event)
   decision.openedTx = event.transaction.hash
   setTimes(decision)
   decision.save()

@@ -1,23 +1,17 @@
 import { Address, DataSourceContext, ethereum } from '@graphprotocol/graph-ts'
-import { ERC20Metadata } from '../generated/PolicyBook/ERC20Metadata'
 import { RiskPool as RiskPoolContract } from '../generated/PolicyBook/RiskPool'
 import { SeasonPool as SeasonPoolContract } from '../generated/PolicyBook/SeasonPool'
 import { Pool } from '../generated/schema'
 import { JuniorShares, RiskPool, SeasonPool } from '../generated/templates'
-import { ZERO, asset, protocol } from './protocol'
+import { ZERO, protocol } from './protocol'
 import { readBalances } from './seasons'
+import { trustedAsset } from './tokens'
 
 /** The pool may have had a life before: its balances start from what it says at the end of this block. */
 export function listPool(address: Address, event: ethereum.Event): void {
   if (Pool.load(address) != null) return
   const contract = RiskPoolContract.bind(address)
-  const held = asset(contract.asset())
-  const token = ERC20Metadata.bind(contract.asset())
-  const symbol = token.try_symbol()
-  if (!symbol.reverted) held.symbol = symbol.value
-  const decimals = token.try_decimals()
-  if (!decimals.reverted) held.decimals = decimals.value
-  held.save()
+  const held = trustedAsset(contract.asset())
 
   const pool = new Pool(address)
   pool.asset = held.id

@@ -60,7 +60,7 @@ export function operator(account: Address): Operator {
   return fresh
 }
 
-/** Terms may name anything as their asset: nothing is called here. Symbol and decimals come with a pool's listing. */
+/** Terms may name anything as their asset: nothing is called here. tokens.ts adds symbols and decimals. */
 export function asset(token: Address): Asset {
   const known = Asset.load(token)
   if (known != null) return known
@@ -74,6 +74,11 @@ export function asset(token: Address): Asset {
 /** Names the log: no two share it. */
 export function logId(event: ethereum.Event): Bytes {
   return event.transaction.hash.concatI32(event.logIndex.toI32())
+}
+
+/** Sorts logs as the chain does. Several blocks can have one time. */
+export function positionOf(event: ethereum.Event): BigInt {
+  return event.block.number.leftShift(32).plus(event.logIndex)
 }
 
 /** `cause`: null for a pause, what an extension names. */

@@ -53,6 +53,9 @@ export function handleConfigurationAnnounced(event: ConfigurationAnnounced): voi
   configuration.closed = false
   configuration.save()
   updateTimes(configuration)
+  const totals = protocol()
+  totals.registry = event.address
+  totals.save()
 }
 
 export function handleConfigurationClosed(event: ConfigurationClosed): void {

@@ -2,8 +2,9 @@ import { Address, BigInt } from '@graphprotocol/graph-ts'
 import { Round, RoundToken } from '../generated/schema'
 import { QuadraticRound } from '../generated/templates'
 import { RailRoundOpened, RoundOpened, RoundTermsSet, RoundTokenSet } from '../generated/RoundFactory/RoundFactory'
-import { ZERO, asset } from './protocol'
+import { ZERO, positionOf } from './protocol'
 import { numbered } from './round-ids'
+import { namedAsset } from './tokens'
 
 // In the order of the contract's enum
 const VARIANTS = ['LINEAR', 'CAPITAL_CONSTRAINED', 'CLR_FUND', 'PROPORTIONAL', 'PAIRWISE', 'CLUSTER']
@@ -23,7 +24,8 @@ export function handleRoundOpened(event: RoundOpened): void {
   const results = event.params.results
   const round = new Round(event.params.round)
   round.reviewer = event.params.reviewer
-  round.asset = asset(event.params.asset).id
+  round.position = positionOf(event)
+  round.asset = namedAsset(event.params.asset).id
   round.variant = VARIANTS[event.params.variant]
   round.gate = event.params.gate
   round.metadataURI = event.params.metadataURI

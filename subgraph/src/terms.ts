@@ -1,4 +1,4 @@
-import { Address, BigInt, Bytes, JSONValue, JSONValueKind, TypedMap, ethereum, json } from '@graphprotocol/graph-ts'
+import { Address, BigInt, Bytes, JSONValueKind, ethereum, json } from '@graphprotocol/graph-ts'
 import {
   FeedPublished,
   FormulaPublished,
@@ -7,16 +7,12 @@ import {
   TermsWithdrawn,
 } from '../generated/TermsStore/TermsStore'
 import { Formula, Knot, Template, Terms, TermsWithdrawal } from '../generated/schema'
+import { text } from './json'
 import { asset, feed } from './protocol'
 import { int64, isZero, unsigned, word } from './words'
 
 // version, feedId, formulaId, asset, coverAssets, from, to, minEql, evidence, readings, waitingSeconds, reportingDeadline
 const TERMS = '(uint8,bytes32,bytes32,address,uint256,uint40,uint40,uint8,uint8,uint8,uint32,uint40)'
-
-function text(object: TypedMap<string, JSONValue>, name: string): string | null {
-  const value = object.get(name)
-  return value != null && value.kind == JSONValueKind.STRING ? value.toString() : null
-}
 
 /** Publishing is open to anyone: whatever the bytes are, they must not stop the index. */
 export function handleFeedPublished(event: FeedPublished): void {

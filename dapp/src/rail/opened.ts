@@ -12,7 +12,9 @@ export async function readRails(suite: Suite) {
     suite,
     'rails(first: 1000, orderBy: openedAt) { governor name }',
   )
-  if (indexed) return indexed.rails.map(({ governor, name }) => ({ governor: getAddress(governor), name }))
+  // A full answer may lack rails.
+  if (indexed && indexed.rails.length < 1000)
+    return indexed.rails.map(({ governor, name }) => ({ governor: getAddress(governor), name }))
   const opened = await readEvents(client, {
     ...{ address: manifest.rails.factory, abi: railFactoryAbi, eventName: 'RailOpened' },
     ...{ fromBlock: chain.firstBlock, strict: true },

@@ -181,6 +181,11 @@ export const commands: Record<string, Entry> = {
     summary: 'Build, verify and read evidence packs: the data and code behind a payout',
     load: () => import('./aep/command.ts'),
   },
+  list: {
+    job: 'check',
+    summary: 'Search offers, pools, holdings, payouts, decisions and rounds',
+    load: () => import('./list/command.ts'),
+  },
   report: {
     job: 'check',
     summary: 'Make reports for supervisors and donors, and check them against the chain',

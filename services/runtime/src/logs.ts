@@ -82,7 +82,12 @@ export async function readLogs<L>(blocks: Blocks, options: LogReaderOptions<L>):
   const take = (): Blocks | undefined => {
     if (failure !== undefined) return undefined
     const again = refused.pop()
-    if (again) return again
+    if (again) {
+      // It is cut only now, to the size that the endpoint has accepted since.
+      const to = min(again.from + pace.blocks - 1n, again.to)
+      if (to < again.to) refused.push({ from: to + 1n, to: again.to })
+      return { from: again.from, to }
+    }
     if (next > blocks.to) return undefined
     const piece = { from: next, to: min(next + pace.blocks - 1n, blocks.to) }
     next = piece.to + 1n
@@ -114,7 +119,7 @@ export async function readLogs<L>(blocks: Blocks, options: LogReaderOptions<L>):
       try {
         const logs = await answerTo(piece)
         if (!logs) {
-          refused.push(...cut(piece, pace.blocks))
+          refused.push(piece)
           continue
         }
         found.push({ from: piece.from, logs })
@@ -132,13 +137,6 @@ export async function readLogs<L>(blocks: Blocks, options: LogReaderOptions<L>):
   for (let n = 0; n < workers.length; n++) await workers[n]
   if (failure !== undefined) throw failure
   return found.sort((a, b) => (a.from < b.from ? -1 : 1)).flatMap(({ logs }) => logs)
-}
-
-/** Last piece first: they are taken from the end. */
-function cut({ from, to }: Blocks, most: bigint): Blocks[] {
-  const pieces: Blocks[] = []
-  for (let start = from; start <= to; start += most) pieces.unshift({ from: start, to: min(start + most - 1n, to) })
-  return pieces
 }
 
 function shrink(pace: Pace, piece: Blocks, words: string): undefined {

@@ -164,6 +164,8 @@ dataSources:
         - BasketPart
         - CoverBasket
         - CoverProduct
+        - Document
+        - DocumentTitle
         - Feed
         - Protocol
       abis:
@@ -174,6 +176,8 @@ dataSources:
           handler: handleProductPublished
         - event: BasketPublished(indexed bytes32,bytes)
           handler: handleBasketPublished
+        - event: DocumentPublished(indexed bytes32,bytes)
+          handler: handleDocumentPublished
   - kind: ethereum/contract
     name: CoverPools
     network: nexus
@@ -202,6 +206,8 @@ dataSources:
       abis:
         - name: CoverPools
           file: CoverPools/CoverPools.json
+        - name: ERC20Metadata
+          file: CoverPools/ERC20Metadata.json
       eventHandlers:
         - event: PoolOpened(indexed uint256,indexed address,indexed address,bytes)
           handler: handlePoolOpened
@@ -794,6 +800,8 @@ dataSources:
       abis:
         - name: RoundFactory
           file: RoundFactory/RoundFactory.json
+        - name: ERC20Metadata
+          file: RoundFactory/ERC20Metadata.json
       eventHandlers:
         - event: RoundOpened(indexed address,indexed address,indexed
             address,uint8,address,address,string)

@@ -188,6 +188,14 @@ describe('questions to nexus mcp (long)', () => {
     expect(money[1]).to.include({ pool: outcome.poolId, free: '479650 nxUSD', capacity: '0 nxUSD' })
   })
 
+  it('Which pool paid most, and in which transactions?', async () => {
+    const { rows } = await ask('search', { list: 'pools', orderBy: 'payouts' })
+    expect(rows[0]).to.include({ pool: outcome.poolId, premiums: '37650 nxUSD', payouts: '558000 nxUSD' })
+    const payouts = (await ask('search', { list: 'payouts', words: outcome.poolId })).rows
+    expect(payouts.reduce((sum: number, row: Json) => sum + Number.parseFloat(row.forAllHolders), 0)).to.equal(558_000)
+    expect(await ask('search', { list: 'offers', words: 'atlantis' })).to.deep.include({ total: 0, rows: [] })
+  })
+
   it('Did the 41 people get their money?', async () => {
     const { byPhoneOrBank, lists } = await ask('people_paid')
     expect(byPhoneOrBank).to.deep.equal({ paid: '41 of 41', notPaid: [] })

@@ -7,6 +7,7 @@ import {
   buyForMembers,
   deposit,
   getCover,
+  getDirectory,
   getPool,
   openPool,
   type PoolDefinition,
@@ -19,6 +20,7 @@ import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { type Hex, keccak256 } from 'viem'
+import { assertSameMarket, describeMarket } from '../../directory/compare.ts'
 import { withFirstPools } from '../../support/first-pools.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms, failure, poolHelpers } from './pool-fixtures.ts'
@@ -118,5 +120,10 @@ describe('the SDK on pools of the first version', () => {
     expect(await settleCover(client, cover(1))).to.include({ status: 'refunded', refundAssets: 5n * USD })
     await world.clock.moveTo((await getCover(client, cover(0))).next?.at ?? 0)
     expect(await settleCover(client, cover(0))).to.deep.include({ status: 'paid', aepIds: [] })
+  })
+
+  it('has the same pools and sellers in the directory', async () => {
+    const { client } = world.rpc
+    await assertSameMarket(await getDirectory(client, { manifest }), await describeMarket({ client, manifest }))
   })
 })

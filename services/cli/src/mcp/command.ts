@@ -4,7 +4,7 @@ import type { Command } from 'commander'
 import { action, build } from '../shared/define.ts'
 import { optional } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
-import { networkOptions } from '../shared/network-options.ts'
+import { networkOptions, subgraphField } from '../shared/network-options.ts'
 import { signerOptions } from '../shared/signer.ts'
 import { createServer } from './server.ts'
 import type { Tool } from './tool.ts'
@@ -22,9 +22,11 @@ import { peoplePaid } from './tools/people.ts'
 import { showPools } from './tools/pools.ts'
 import { listProposals, showProposal } from './tools/proposals.ts'
 import { showRounds } from './tools/rounds.ts'
+import { searchDirectory } from './tools/search.ts'
 import { openWorld, type WorldOptions } from './world.ts'
 
 const tools: readonly Tool[] = [
+  searchDirectory,
   listCovers,
   showCover,
   explainPayout,
@@ -56,6 +58,7 @@ const mcp = action({
   options: {
     ...networkOptions,
     ...signerOptions,
+    subgraph: subgraphField,
     dir: lookOptions.dir,
     store: optional('dir|url', 'Folder with evidence packs, or URL of an operator (default: from the last run)'),
     files: optional('folder', 'Folder with tables of measurements, to backtest covers'),

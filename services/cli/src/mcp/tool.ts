@@ -1,4 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
+import type { Directory } from '@nexus/lib/directory/types'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
 import type { z } from 'zod'
 import type { LedgerOptions } from '../pay/shared.ts'
@@ -9,6 +10,8 @@ import type { Unmarked } from './own-words.ts'
 /** The sources that tools read. Each part is opened when a tool first needs it. */
 export interface World {
   onChain<T>(use: (network: Network) => Promise<T>): Promise<T>
+  /** It stays open, so each later list reads only what has changed. */
+  directory(): Promise<Directory>
   packs(): Promise<PackSource>
   /** Where the evidence pack with this ID can be had. */
   packLink(aepId: string): Promise<string>

@@ -115,7 +115,8 @@ export async function readOwnAsset(network: Network, address: Address): Promise<
   const { symbol, decimals } = await readUnit(network, address)
   return { address, symbol: vouch(symbol), decimals }
 }
-export const assetOfPool = ({ asset, isAssetListed }: PoolDescription): OwnAsset => withSymbol(asset, isAssetListed)
+export const assetOfPool = ({ asset, isAssetListed }: Pick<PoolDescription, 'asset' | 'isAssetListed'>): OwnAsset =>
+  withSymbol(asset, isAssetListed)
 export const amountText = (amount: bigint, asset: OwnAsset): Own => vouch(assets.amountText(amount, asset))
 
 const ofOffer = (render: (offer: OfferDescription) => string) => (offer: OfferDescription) =>

@@ -2,6 +2,7 @@ import { realpath } from 'node:fs/promises'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { inputError } from '@nexus/kit/errors'
+import { getDirectory } from '@nexus/lib/actions/get-directory'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { lastStores, runAt, withLastChain } from '../shared/last-run.ts'
 import type { LookOptions } from '../shared/look.ts'
@@ -11,6 +12,7 @@ import type { SignerOptions } from '../shared/signer.ts'
 import type { World } from './tool.ts'
 
 export interface WorldOptions extends LookOptions, SignerOptions {
+  subgraph?: string
   store?: string
   files?: string
   gauges?: string
@@ -42,6 +44,10 @@ export function openWorld(options: WorldOptions): World & { close(): void } {
   const packs = once(async () => firstOf((await stores()).map(packSource)))
   return {
     onChain: use => asVerdict(async () => reading(async () => use(await network()))),
+    directory: once(async () => {
+      const { client, manifest } = await network()
+      return getDirectory(client, { manifest, subgraph: options.subgraph })
+    }),
     packs,
     async packLink(aepId) {
       const [place = ''] = await stores()

@@ -53,7 +53,7 @@ async function showPools({ client, manifest }: Network): Promise<Shown> {
     ...pools.map(poolLine),
     ...(total === 0 ? ['No pool was opened yet: nexus pool create opens one.'] : []),
     ...(total > pools.length
-      ? [`These are the newest ${pools.length} of ${total} pools: nexus pool audit lists all.`]
+      ? [`These are the newest ${pools.length} of ${total} pools: nexus list pools searches all.`]
       : []),
     ...facilities.map(facilityLine),
     ...(earlierPools.length > 0 ? [`Pools of earlier contracts: ${earlierPools.join(', ')}`] : []),

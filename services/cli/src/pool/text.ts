@@ -42,7 +42,8 @@ function quoted(text: string): string {
 export const windowText = (offer: Pick<OfferDescription, 'windowStartsAt' | 'windowEndsAt'>): string =>
   `${at(offer.windowStartsAt)} to ${at(offer.windowEndsAt)}`
 
-export const priceText = ({ premiumPpm }: OfferDescription): string => `${premiumPpm / 10_000} % of the sum insured`
+export const priceText = ({ premiumPpm }: Pick<OfferDescription, 'premiumPpm'>): string =>
+  `${premiumPpm / 10_000} % of the sum insured`
 
 function productText({ untrusted, feedId }: Pick<ProductDescription, 'untrusted' | 'feedId'>): string {
   if (!untrusted) return `feed ${feedId}`

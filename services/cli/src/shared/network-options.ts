@@ -15,3 +15,8 @@ export const networkOptions = {
     env: 'NEXUS_MANIFEST',
   },
 }
+
+export const subgraphField = {
+  ...optional('url', "GraphQL URL of the network's subgraph, for quicker lists"),
+  env: 'NEXUS_SUBGRAPH',
+}

@@ -106,8 +106,9 @@ export function connectSubgraph(chain: DirectoryChain, url: string): ReadCollect
       const at = block ? `, block: {hash: "${block.hash}"}` : ''
       const queries = open.map(({ name, row, where = [''], rows }) => {
         const after = `id_gt: "${rows.at(-1)?.id ?? '0x'}"`
-        const filters = where.map(filter => `{${after} ${filter}}`)
-        return `${name}(first: ${PAGE_SIZE}, orderBy: id, where: {or: [${filters}]}${at})${fieldsOf(row)}`
+        const filters = where.map(one => `{${after} ${one}}`)
+        const filter = filters.length > 1 ? `{or: [${filters}]}` : filters[0]
+        return `${name}(first: ${PAGE_SIZE}, orderBy: id, where: ${filter}${at})${fieldsOf(row)}`
       })
       const data = await post(`{${block ? '' : fieldsOf(statusSchema).slice(1, -1)} ${queries.join(' ')}}`)
       block ??= await checkStatus(head, data)

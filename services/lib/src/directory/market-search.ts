@@ -66,7 +66,11 @@ export async function searchItems<Item extends MarketItem>(
   const found = await mapInGroups(items, async ({ id, pool, offers }) => {
     const seller = await view.sellerOf(pool)
     const ids = [id, pool.poolId, seller]
-    for (const offer of offers) if (matches(await wordsOf(offer, seller), [...ids, offer.id])) return true
+    for (const offer of offers) {
+      // A stranger's feed that cannot be put into words must not stop the search.
+      const words = await wordsOf(offer, seller).catch(() => titleOf(view, offer) ?? '')
+      if (matches(words, [...ids, offer.id])) return true
+    }
     return matches('', ids)
   })
   return items.filter((_, n) => found[n])

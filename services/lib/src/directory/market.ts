@@ -14,6 +14,7 @@ import { type PoolsVersion, readPoolsVersion } from '@nexus/cover/onchain/pools/
 import { reading } from '@nexus/cover/onchain/reading'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { checkOfferDocument, type OfferDocument } from '@nexus/cover/terms/offer-document'
+import { inputError } from '@nexus/kit/errors'
 import { type Address, getAddress, type Hex } from 'viem'
 import { type DirectoryChain, type Head, memoized } from './chain.ts'
 import { coverPartsIn, emptyLibrary, hasProduct, productIn } from './library.ts'
@@ -21,6 +22,8 @@ import { type CoverRecord, type PoolRecord, type Source, UNFUNDED, UNSOLD } from
 import type { OfferSummary, PoolSummary } from './types.ts'
 
 const CALLS_PER_REQUEST = 80
+/** viem decodes a uint8 from the whole word. */
+const MAX_DECIMALS = 255
 
 export interface OfferRecord extends CoverRecord {
   id: Hex
@@ -68,7 +71,9 @@ export async function viewMarket({ chain, head, source, memory }: ListContext) {
   const assetOf = (address: Address) =>
     memory.assets(address, async () => {
       const unit = market.units.get(getAddress(address))
-      return unit ? nameAsset(manifest, address, unit) : assetAt(chain, address)
+      const asset = unit ? nameAsset(manifest, address, unit) : await assetAt(chain, address)
+      if (asset.decimals <= MAX_DECIMALS) return asset
+      throw inputError('no-such-asset', `${address} is no token: it claims ${asset.decimals} decimals`)
     })
 
   async function sellerOf({ poolId, terms: { manager }, opening, isAccepted }: PoolRecord) {

@@ -103,8 +103,11 @@ export async function readPage<Item extends { id: Hex }, Row>(
   }
 }
 
-/** An endpoint that is down is no fault of a row: the whole list fails, and can be tried again. */
+/** The message of a raw error can hold the URL of an endpoint, with its key. */
 function describeFailure(error: unknown): { code: string; message: string } {
-  if (!(error instanceof NexusError) || error.code === 'chain-unavailable') throw error
-  return { code: error.code, message: error.message }
+  if (error instanceof NexusError) return { code: error.code, message: error.message }
+  return {
+    code: 'read-failed',
+    message: `unexpected ${error instanceof Error ? error.name : 'error'}: read it alone for the cause`,
+  }
 }

@@ -30,7 +30,7 @@ export const listCovers = tool({
   name: 'list_covers',
   title: 'List covers',
   description:
-    'Lists covers and policies that were sold, the newest first: what each insures against, where (with coordinates and radius), when, its limit, and what it paid in which transaction. Use it to find the ID of a cover or a payout. What is on sale now is in show_pools.',
+    'Lists covers and policies that were sold, the newest first: what each insures against, where (with coordinates and radius), when, its limit, and what it paid in which transaction. Use it to find the ID of a cover or a payout. Use search for what is on sale now.',
   input: z.object({
     paid: z.boolean().optional().describe('true: only those that paid; false: only those that did not'),
     skip: skipInput('of the newest'),

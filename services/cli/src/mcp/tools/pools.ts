@@ -1,14 +1,15 @@
 import { viewPool } from '@nexus/cover/legacy/pool/read'
 import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool, type PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
-import { isPoolId, openedPools } from '@nexus/cover/onchain/pools/read'
+import { isPoolId } from '@nexus/cover/onchain/pools/read'
+import type { Directory, PoolRow } from '@nexus/lib/directory/types'
 import type { Hex } from 'viem'
 import { z } from 'zod'
 import { BOND_LIMIT_ZERO, PAYS_DURING_DISPUTE } from '../../pool/terms-text.ts'
 import type { Network } from '../../shared/network.ts'
 import { poolOf } from '../../shared/suite.ts'
 import { own } from '../own-words.ts'
-import { nextPage, readPage, skipInput } from '../page.ts'
+import { nextPage, readPage, skipInput, UNREADABLE } from '../page.ts'
 import { tool } from '../tool.ts'
 import {
   amountText,
@@ -39,7 +40,7 @@ export const showPools = tool({
   }),
   answer: ({ pool, firstOffer, skip }, world) =>
     world.onChain(async network => {
-      if (pool === undefined) return listPools(network, skip)
+      if (pool === undefined) return listPools(network, await world.directory(), skip)
       return isPoolId(pool) ? offersOf(network, pool, firstOffer) : onePool(network, pool)
     }),
 })
@@ -57,9 +58,9 @@ async function onePool({ client, manifest }: Network, name: string) {
   }
 }
 
-async function listPools(network: Network, skip: number) {
-  const opened = await openedPools(network)
-  const shown = opened.slice(skip, skip + MAX_POOLS)
+async function listPools(network: Network, directory: Directory, skip: number) {
+  const query = { assets: 'any', orderBy: 'newest', offset: skip, limit: MAX_POOLS } as const
+  const { rows, unreadable, total } = await directory.pools(query)
   const names = Object.keys(network.manifest.pools)
   const ofNamed = await readPage(
     names,
@@ -69,24 +70,21 @@ async function listPools(network: Network, skip: number) {
       return { pool: localName(name), capital, capacity }
     },
   )
-  const ofOpened = await readPage(
-    shown,
-    poolId => ({ pool: poolId }),
-    async poolId => {
-      const pool = await describePool(network, poolId)
-      return { pool: poolId, state: pool.state, ...moneyAnswer(pool) }
-    },
-  )
+  const ofOpened = [
+    ...rows.map(pool => ({ pool: pool.poolId, state: pool.state, ...moneyAnswer(pool) })),
+    ...unreadable.map(({ id }) => ({ pool: id, problem: UNREADABLE })),
+  ]
+  const shown = ofOpened.map(({ pool }) => pool)
   return {
     pools: names.map(localName),
     poolsWithFixedOffers: shown,
     money: [...ofNamed, ...ofOpened],
-    ...(opened.length > shown.length && { note: own`${shown.length} of ${opened.length} with fixed offers` }),
-    ...nextPage(skip + ofOpened.length, opened.length),
+    ...(total > shown.length && { note: own`${shown.length} of ${total} with fixed offers` }),
+    ...nextPage(skip + ofOpened.length, total),
   }
 }
 
-function moneyAnswer(pool: PoolDescription) {
+function moneyAnswer(pool: PoolDescription | PoolRow) {
   const asset = assetOfPool(pool)
   return {
     capital: amountText(pool.capitalAssets, asset),
