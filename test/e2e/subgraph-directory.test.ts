@@ -298,7 +298,6 @@ describe('the directory', () => {
         const { rows } = await directoryOf(await openPage(url)).offers({ isOnSale: true })
         assert.equal(rows.length, 12)
       })
-      console.log('CALLS', calls.length)
       assert.ok(calls.length <= maxCalls, `${calls.length} calls: ${calls}`)
     }
 

@@ -1,7 +1,6 @@
 import { unlessUnreadable } from '@nexus/cover/onchain/feed'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool, type PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
-import { openedPools } from '@nexus/cover/onchain/pools/read'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -36,27 +35,4 @@ export const readOffer = (suite: Suite, coverId: Hex, pool?: PoolDescription): P
 export async function readPoolWithOffers(suite: Suite, poolId: Hex, max?: number) {
   const pool = await describePool(keepingTerms(suite), poolId)
   return { pool, offers: await Promise.all(pool.coverIds.slice(0, max).map(id => readOffer(suite, id, pool))) }
-}
-
-/** Anyone can open pools. The page reads this many of the newest, and lists those with the most capital. */
-const MAX_READ = 60
-const MAX_LISTED = 12
-
-/** Pools with capital, in the tokens of this site. */
-export async function listPools(suite: Suite): Promise<PoolDescription[]> {
-  const opened = await openedPools(suite, Object.values(suite.manifest.assets))
-  const pools = await Promise.all(opened.slice(0, MAX_READ).map(poolId => describePool(keepingTerms(suite), poolId)))
-  const hasEnded = ({ state }: PoolDescription) => Number(state === 'ended')
-  return pools
-    .filter(({ capitalAssets, state }) => capitalAssets > 0n || state === 'funding')
-    .sort((a, b) => hasEnded(a) - hasEnded(b) || Number(b.capitalAssets - a.capitalAssets))
-    .slice(0, MAX_LISTED)
-}
-
-/** Covers that can be bought now or soon. */
-export async function coversOnSale(suite: Suite): Promise<OfferDescription[]> {
-  const pools = (await listPools(suite)).filter(({ state }) => state !== 'ended')
-  const ids = pools.flatMap(pool => pool.coverIds.map(id => ({ id, pool }))).slice(0, MAX_READ)
-  const offers = await Promise.all(ids.map(({ id, pool }) => readOffer(suite, id, pool)))
-  return offers.filter(({ sale }) => sale !== 'closed' && sale !== 'suspended')
 }

@@ -1,9 +1,10 @@
 /** Names of what a rail deals with. Strangers write most of them, so the start of the ID stands beside each. */
-import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readTerms } from '@nexus/funding/chain/terms'
 import { dataText } from '@nexus/governance/published-text'
 import { printable } from '@nexus/kit/printable'
+import type { OfferSummary } from '@nexus/lib/directory/types'
 import type { Address, Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { readOffer } from '../pools/read.ts'
@@ -30,14 +31,14 @@ export const roundName = (metadataURI: string | undefined, round: Address): stri
 type PoolsWords = ReturnType<typeof usePoolsWords>
 
 /** A pool has no name of its own: it goes by its first offer. */
-export const poolName = (words: PoolsWords, first: OfferDescription): string =>
+export const poolName = (words: PoolsWords, first: OfferSummary): string =>
   nameWithId(coverName(words, first), first.pool.poolId)
 
 /** The IDs of a pool's covers begin alike, so the offer's number tells them apart. */
-export const offerName = (words: PoolsWords, offer: OfferDescription): string =>
+export const offerName = (words: PoolsWords, offer: OfferSummary): string =>
   `${nameWithId(coverName(words, offer), offer.coverId)}${offer.pool.coverIds.length > 1 ? ` #${offer.offer}` : ''}`
 
-function useOffer(coverId: Hex): OfferDescription | undefined {
+function useOffer(coverId: Hex): OfferSummary | undefined {
   const suite = useSuite()
   return useRead(`name of ${coverId}`, () => readOffer(suite, coverId)).data
 }

@@ -1,33 +1,31 @@
-import { openedPools } from '@nexus/cover/onchain/pools/read'
-import type { Suite } from '../chain/open.ts'
-import { listPools, readPoolWithOffers } from '../pools/read.ts'
+import type { Directory, PoolQuery } from '@nexus/lib/directory/types'
+import { Listing, SearchField } from '../lists/listing.tsx'
+import { useListing, useSearch } from '../lists/use-listing.ts'
 import { Badge } from '../ui/badge.tsx'
-import { Card, Empty, Grid, Page } from '../ui/layout.tsx'
-import { useLive } from '../ui/live.tsx'
+import { Card, Grid, Page } from '../ui/layout.tsx'
 import { Name } from '../ui/name.tsx'
 import { Table } from '../ui/table.tsx'
 import * as formats from '../words/formats.ts'
 import { offerName } from './offers.ts'
-import { isOwnPool } from './saved.ts'
+import { listOwnPools } from './saved.ts'
 import { useStudioWords } from './words.ts'
 
 const TASKS = ['cover', 'members', 'plan'] as const
 
 /** Those that this browser has published come first. */
-async function readPools(suite: Suite) {
-  if (!suite.manifest.contracts?.['CoverPools']) return []
-  const [opened, listed] = await Promise.all([
-    openedPools(suite, Object.values(suite.manifest.assets)),
-    listPools(suite),
+async function readPools(directory: Directory, query: PoolQuery) {
+  const [page, own] = await Promise.all([
+    directory.pools({ ...query, hidesEmpty: true }),
+    query.offset ? null : directory.pools({ ...query, poolId: listOwnPools(), limit: Number.POSITIVE_INFINITY }),
   ])
-  const ids = new Set([...opened.filter(isOwnPool), ...listed.map(({ poolId }) => poolId)])
-  const pools = await Promise.all([...ids].map(id => readPoolWithOffers(suite, id, 1)))
-  return pools.flatMap(({ offers }) => offers)
+  const rows = [...new Map([...(own?.rows ?? []), ...page.rows].map(pool => [pool.poolId, pool])).values()]
+  return { ...page, rows, total: page.total || rows.length }
 }
 
 export function StudioHome() {
   const { say, locale } = useStudioWords()
-  const { data: offers, pending } = useLive('studio pools', readPools)
+  const [search, setSearch] = useSearch()
+  const list = useListing('studio pools', { search, orderBy: 'capital' }, readPools)
   return (
     <Page className="studio" title={say('studio.title')} lead={say('studio.lead')}>
       <Grid>
@@ -43,32 +41,36 @@ export function StudioHome() {
         ))}
       </Grid>
       <Card title={say('season.follow')}>
-        {!offers && pending}
-        {offers?.length === 0 && <Empty>{say('season.no-pools')}</Empty>}
-        {offers && offers.length > 0 && (
-          <Table
-            label={say('season.follow')}
-            rows={offers}
-            rowKey={({ coverId }) => coverId}
-            columns={[
-              {
-                title: say('sale.name'),
-                cell: offer => (
-                  <a href={`#/studio/pool/${offer.pool.poolId}`} dir="auto">
-                    {offerName(offer)}
-                  </a>
-                ),
-              },
-              { title: say('poster.seller'), cell: ({ pool }) => (pool.seller ? <Name address={pool.seller} /> : '–') },
-              { title: say('season.state'), cell: ({ pool }) => <Badge>{say(`season.${pool.state}`)}</Badge> },
-              {
-                title: say('season.capital'),
-                cell: ({ pool }) => formats.amount(locale, pool.capitalAssets, pool.asset),
-                isNumeric: true,
-              },
-            ]}
-          />
-        )}
+        <SearchField search={search} changed={setSearch} />
+        <Listing list={list} route="studio/pool" none={say('season.no-pools')}>
+          {pools => (
+            <Table
+              label={say('season.follow')}
+              rows={pools.flatMap(({ firstOffer }) => firstOffer ?? [])}
+              rowKey={({ coverId }) => coverId}
+              columns={[
+                {
+                  title: say('sale.name'),
+                  cell: offer => (
+                    <a href={`#/studio/pool/${offer.pool.poolId}`} dir="auto">
+                      {offerName(offer)}
+                    </a>
+                  ),
+                },
+                {
+                  title: say('poster.seller'),
+                  cell: ({ pool }) => (pool.seller ? <Name address={pool.seller} /> : '–'),
+                },
+                { title: say('season.state'), cell: ({ pool }) => <Badge>{say(`season.${pool.state}`)}</Badge> },
+                {
+                  title: say('season.capital'),
+                  cell: ({ pool }) => formats.amount(locale, pool.capitalAssets, pool.asset),
+                  isNumeric: true,
+                },
+              ]}
+            />
+          )}
+        </Listing>
       </Card>
     </Page>
   )

@@ -2,15 +2,18 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { ONLY_PHONES } from '@nexus/cover/onchain/pools/phone-members'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
+import type { OfferSummary } from '@nexus/lib/directory/types'
 import { Suspense, useState } from 'react'
 import { type Hex, parseEventLogs } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { Listing, SearchField } from '../lists/listing.tsx'
+import { useListing, useSearch } from '../lists/use-listing.ts'
 import { Findings, useFindings } from '../pools/findings.tsx'
-import { coversOnSale, readOffer } from '../pools/read.ts'
+import { readOffer } from '../pools/read.ts'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { Account } from '../ui/account.tsx'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
-import { Card, Empty, Grid, Page, Split } from '../ui/layout.tsx'
+import { Card, Grid, Page, Split } from '../ui/layout.tsx'
 import { ListWarnings } from '../ui/list-warnings.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
@@ -36,8 +39,10 @@ const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => su
 
 export function ChooseCover() {
   const { say } = useStudioWords()
-  const { data: offers, pending } = useLive('studio covers', coversOnSale)
-  if (!offers) return pending
+  const [search, setSearch] = useSearch()
+  const list = useListing('studio covers', { search, orderBy: 'capital' }, (directory, query) =>
+    directory.offers({ ...query, isOnSale: true }),
+  )
   return (
     <Page
       className="studio"
@@ -45,27 +50,27 @@ export function ChooseCover() {
       title={say('task.members')}
       lead={say('members.choose')}
     >
-      {offers.length === 0 && <Empty>{say('members.no-covers')}</Empty>}
-      <Grid>
-        {offers.map(offer => (
-          <Card key={offer.coverId} title={<bdi>{offerName(offer)}</bdi>} href={`#/studio/members/${offer.coverId}`}>
-            <OfferFacts {...offer} />
-          </Card>
-        ))}
-      </Grid>
+      <SearchField search={search} changed={setSearch} />
+      <Listing list={list} route="cover" none={say('members.no-covers')}>
+        {offers => (
+          <Grid>
+            {offers.map(offer => (
+              <Card
+                key={offer.coverId}
+                title={<bdi>{offerName(offer)}</bdi>}
+                href={`#/studio/members/${offer.coverId}`}
+              >
+                <OfferFacts {...offer} />
+              </Card>
+            ))}
+          </Grid>
+        )}
+      </Listing>
     </Page>
   )
 }
 
-function OfferFacts({
-  pool,
-  offer,
-  subsidy,
-  windowStartsAt,
-  windowEndsAt,
-  saleEndsAt,
-  capacityAssets,
-}: OfferDescription) {
+function OfferFacts({ pool, offer, subsidy, windowStartsAt, windowEndsAt, saleEndsAt, capacityAssets }: OfferSummary) {
   const { say, locale } = useStudioWords()
   const budget = savedBudgets(pool.poolId)[offer]
   return (

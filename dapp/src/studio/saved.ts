@@ -1,4 +1,5 @@
 /** Drafts and their files stay in this browser. A Safe's owners can take days to sign. */
+import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { openDB } from 'idb'
 import { useEffect, useState } from 'react'
 import type { Hex } from 'viem'
@@ -41,4 +42,14 @@ const poolKey = (poolId: Hex) => `nexus.studio.${poolId}`
 /** @param budgets of the phases of a plan. The chain knows only their shares */
 export const rememberPool = (poolId: Hex, budgets: readonly bigint[]) => storage.set(poolKey(poolId), budgets.join())
 export const isOwnPool = (poolId: Hex): boolean => storage.get(poolKey(poolId)) !== null
+export function listOwnPools(): Hex[] {
+  try {
+    return Object.keys(localStorage)
+      .map(key => key.slice(key.lastIndexOf('.') + 1))
+      .filter(isPoolId)
+      .filter(isOwnPool)
+  } catch {
+    return [] // this browser keeps nothing
+  }
+}
 export const savedBudgets = (poolId: Hex): bigint[] => storage.get(poolKey(poolId))?.match(/\d+/g)?.map(BigInt) ?? []

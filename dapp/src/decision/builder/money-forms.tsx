@@ -1,8 +1,6 @@
-import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { settings } from '@nexus/governance/commons/fund'
 import { getAddress } from 'viem'
-import { listPools } from '../../pools/read.ts'
-import { idIn, Pick, readOffers } from '../../rail/propose/pool-forms.tsx'
+import { idIn, Pick, readFirstOffers } from '../../rail/propose/pool-forms.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'
 import { useRailWords } from '../../rail/words.ts'
 import { AddressField } from '../../ui/address.tsx'
@@ -53,12 +51,7 @@ export function LimitForm() {
 }
 
 export function ListPoolForm() {
-  const { data: offers, pending } = useLive('pools to list', async suite =>
-    readOffers(
-      suite,
-      (await listPools(suite)).map(({ poolId }) => coverIdOf(poolId, 0)),
-    ),
-  )
+  const { data: offers, pending } = useLive('pools to list', suite => readFirstOffers(suite, { hidesEmpty: true }))
   return (
     <DecisionForm
       kind="listPool"

@@ -1,11 +1,10 @@
-import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
-import { coverIdOf, isCoverId, isPoolId } from '@nexus/cover/onchain/pools/read'
-import { readFunded } from '@nexus/governance/rail/funded'
+import { isCoverId, isPoolId } from '@nexus/cover/onchain/pools/read'
 import type { RailView } from '@nexus/governance/rail/read'
+import type { OfferSummary, PoolQuery } from '@nexus/lib/directory/types'
 import { useState } from 'react'
-import { type Hex, isAddressEqual } from 'viem'
+import type { Hex } from 'viem'
+import { directoryOf } from '../../chain/directory.ts'
 import type { Suite } from '../../chain/open.ts'
-import { listPools, readOffer } from '../../pools/read.ts'
 import { usePoolsWords } from '../../pools/words.ts'
 import { AddressField, addressIn } from '../../ui/address.tsx'
 import { Choices, Field, type Typed } from '../../ui/form.tsx'
@@ -16,30 +15,28 @@ import { ActionForm, type FormProps } from './action-form.tsx'
 import { useBudgetAmount } from './budget-amount.tsx'
 import { useProposeWords } from './words.ts'
 
-const MAX_OFFERS = 60
+const ALL = { limit: Number.POSITIVE_INFINITY }
 const OTHER = 'other'
 
-/** An offer that cannot be read is left out: its ID can still be pasted. */
-export async function readOffers(suite: Suite, coverIds: readonly Hex[]): Promise<OfferDescription[]> {
-  const read = await Promise.allSettled([...new Set(coverIds)].slice(0, MAX_OFFERS).map(id => readOffer(suite, id)))
-  return read.flatMap(one => (one.status === 'fulfilled' ? [one.value] : []))
+/** The first offer of each pool. One that cannot be read is left out: its ID can still be pasted. */
+export async function readFirstOffers(suite: Suite, query: PoolQuery): Promise<OfferSummary[]> {
+  const { rows } = await directoryOf(suite).pools({ ...query, ...ALL })
+  return rows.flatMap(({ firstOffer }) => firstOffer ?? [])
 }
 
-/** The first offer of each pool that the rail endorses, and of those on the list of pools. */
-async function readPools(suite: Suite, { endorsements }: RailView): Promise<OfferDescription[]> {
-  const pools = [...endorsements, ...(await listPools(suite))]
-  return readOffers(
-    suite,
-    pools.map(({ poolId }) => coverIdOf(poolId, 0)),
+/** The pools that the rail endorses, then all others that have not ended. */
+async function readPools(suite: Suite, { endorsements }: RailView): Promise<OfferSummary[]> {
+  const found = await Promise.all([
+    readFirstOffers(suite, { poolId: endorsements.map(({ poolId }) => poolId).filter(isPoolId), assets: 'any' }),
+    readFirstOffers(suite, { hidesEmpty: true, states: ['funding', 'selling'] }),
+  ])
+  return found.flat()
+}
+
+const readSponsored = async (suite: Suite, { treasury }: RailView): Promise<OfferSummary[]> =>
+  (await directoryOf(suite).offers({ sponsor: treasury, assets: 'any', ...ALL })).rows.filter(
+    ({ pool, subsidy }) => pool.isAssetListed || subsidy?.seller,
   )
-}
-
-/** The offers whose sponsor is the rail's treasury. */
-async function readSponsored(suite: Suite, rail: RailView): Promise<OfferDescription[]> {
-  const [pools, { coverIds }] = await Promise.all([readPools(suite, rail), readFunded(suite, rail)])
-  const offers = await readOffers(suite, [...coverIds.toReversed(), ...pools.flatMap(({ pool }) => pool.coverIds)])
-  return offers.filter(({ subsidy }) => subsidy && isAddressEqual(subsidy.sponsor, rail.treasury))
-}
 
 /** The ID in a text, which can be the link of its page. */
 const findId = (text: string) => /(?:^|\/)(0x[0-9a-f]{64})(?:\?.*)?$/i.exec(text.trim())?.[1] as Hex | undefined
@@ -48,7 +45,7 @@ export const idIn = (typed: Typed): Hex => findId(typed('id')) ?? findId(typed('
 
 interface PickProps {
   of: 'pool' | 'cover'
-  offers: readonly OfferDescription[]
+  offers: readonly OfferSummary[]
 }
 
 /** Chooses a pool or a cover by its name. One that is not listed is pasted. */
@@ -96,7 +93,7 @@ export function Pick({ of, offers }: PickProps) {
 const usePools = (rail: RailView) => useLive(`pools for ${rail.governor}`, suite => readPools(suite, rail))
 const useSponsored = (rail: RailView) => useLive(`sponsored by ${rail.governor}`, suite => readSponsored(suite, rail))
 
-const isEndorsed = ({ endorsements }: RailView, { pool }: OfferDescription) =>
+const isEndorsed = ({ endorsements }: RailView, { pool }: OfferSummary) =>
   endorsements.some(({ poolId }) => poolId === pool.poolId)
 
 export function EndorseForm(props: FormProps) {
