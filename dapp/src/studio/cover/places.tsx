@@ -1,3 +1,4 @@
+import { MIN_PLACES } from '@nexus/cover/pricing/statistics'
 import { csvText } from '@nexus/kit/csv'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { useState } from 'react'
@@ -61,7 +62,7 @@ export function PlacesCard(props: PlacesProps) {
             />
           )}
           {unmapped > 0 && <p>{say('places.unmapped', { count: unmapped })}</p>}
-          {together && (
+          {together && together.simulatedYears > 0 && (
             <Facts
               isAmounts
               rows={[
@@ -73,6 +74,16 @@ export function PlacesCard(props: PlacesProps) {
         </div>
         <div>
           <PlacesTable {...props} chosen={chosen} unused={unused} places={places} />
+          {chosen.length >= MIN_PLACES && (
+            <label className="tick borrow">
+              <input
+                type="checkbox"
+                checked={!state.isPricedAlone}
+                onChange={() => change({ isPricedAlone: !state.isPricedAlone })}
+              />
+              {say('places.borrow')}
+            </label>
+          )}
           <details>
             <summary>{say('places.spreadsheet')}</summary>
             <FileField
@@ -160,6 +171,7 @@ function PlacesTable({ chosen, unused, places, state, change, price: { priced } 
               </td>
             )}
             <td className="numeric">{say('studio.of', { part: price.paid, all: price.counted })}</td>
+            <td className="numeric wide">{rateText(locale, price.burningCostPercent)}</td>
             <td className="numeric wide">{rateText(locale, price.expectedLossPercent)}</td>
             <td className="numeric">
               <strong>{rateText(locale, price.premiumPercent)}</strong>
@@ -167,7 +179,7 @@ function PlacesTable({ chosen, unused, places, state, change, price: { priced } 
             </td>
           </>
         ) : (
-          <td colSpan={state.sheet ? 3 : 4} lang="en">
+          <td colSpan={state.sheet ? 4 : 5} lang="en">
             {problem}
           </td>
         )}
@@ -191,6 +203,9 @@ function PlacesTable({ chosen, unused, places, state, change, price: { priced } 
             )}
             <th scope="col" className="numeric">
               {say('price.paid')}
+            </th>
+            <th scope="col" className="numeric wide">
+              {say('places.burn')}
             </th>
             <th scope="col" className="numeric wide">
               {say('price.loss')}

@@ -57,6 +57,7 @@ const typed = {
     .array(z.object({ name: text, station: text, coordinates: coordinatesSchema.nullable() }))
     .nullable()
     .exactOptional(),
+  isPricedAlone: z.boolean().exactOptional(),
   hasOwnFiles: z.boolean().exactOptional(),
   asset: text,
   limit: decimal,

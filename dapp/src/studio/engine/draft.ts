@@ -75,6 +75,8 @@ export interface CoverDraft {
   places?: readonly PlaceDraft[] | null
   /** Operators read a file for each station, and not one with all. */
   hasOwnFiles?: boolean
+  /** No place borrows from the years of the others. */
+  isPricedAlone?: boolean
   /** The symbol of the token. */
   asset: string
   limit: string
@@ -213,6 +215,7 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
           ...(!isZero(maxMissingDays) && { maxMissingDays: Number(maxMissingDays) }),
         }),
     ...NEW_DESIGN,
+    ...(draft.isPricedAlone && { pricing: { ...NEW_DESIGN.pricing, neighbours: false } }),
     loadings: {
       ...(!isZero(margin) && { margin: `${margin} % of limit` }),
       ...(!isZero(commission) && { commission: `${commission} % of premium` }),

@@ -1,5 +1,5 @@
 import { offerWording } from '@nexus/cover/backtest/documents/wording'
-import { premiumPercent } from '@nexus/cover/backtest/price'
+import { burningCostAssets, premiumPercent } from '@nexus/cover/backtest/price'
 import type { Place, Report } from '@nexus/cover/backtest/report'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { MAX_OFFERS } from '@nexus/cover/design/offers'
@@ -30,7 +30,13 @@ import { openStudies, withCode } from './studies.ts'
 export interface PricedPlace extends PlaceDraft {
   rules: Rule[]
   /** Null if its history gives none. */
-  price: { premiumPercent: number; expectedLossPercent: number; paid: number; counted: number } | null
+  price: {
+    premiumPercent: number
+    burningCostPercent: number
+    expectedLossPercent: number
+    paid: number
+    counted: number
+  } | null
   problem: string
 }
 
@@ -135,7 +141,11 @@ function summarise(place: Place | undefined): Pick<PricedPlace, 'price' | 'probl
   if (!place?.report?.premium) return { price: null, problem: place?.problem || 'no season has a result' }
   const { premium, design, expectedLoss, paid, counted } = place.report
   const rate = premiumPercent(premium.assets, design.limit.assets)
-  return { price: { premiumPercent: rate, expectedLossPercent: 100 * expectedLoss.share, paid, counted }, problem: '' }
+  const burningCostPercent = (100 * Number(burningCostAssets(place.report))) / Number(design.limit.assets)
+  return {
+    price: { premiumPercent: rate, burningCostPercent, expectedLossPercent: 100 * expectedLoss.share, paid, counted },
+    problem: '',
+  }
 }
 
 /** Otherwise a drought cover would pay for much rain. */
