@@ -181,6 +181,21 @@ describe('the studio, on a network of nexus deploy', function () {
     await later.page.context().close()
   })
 
+  it('an insurer writes an expression, and reads its wording in Swahili', async () => {
+    const { page, replace, chooseFile, priced } = await visit('insurer', '#/studio/cover', 'sw')
+    await page.getByText('Fomula yako mwenyewe').click()
+    await chooseFile('data.file', 'kisumu.csv', rain.csv)
+    await replace('phase.index', 'max(runs(rain < 2.5))')
+    await replace('phase.pays', '12: 0 %, 17: 100 %')
+    await page
+      .locator('.wording')
+      .getByText(/siku 17/i)
+      .waitFor()
+    await priced()
+    await inspect(page, 'expression')
+    await page.context().close()
+  })
+
   it("an insurer drags the trigger over a rain file, and sees the command's figures", async () => {
     insurer = await visit('insurer', '#/')
     const { page, press, write, replace, reads, chooseFile, priced } = insurer

@@ -1,12 +1,12 @@
 import type { Directory, PoolQuery } from '@nexus/lib/directory/types'
 import { Listing, SearchField } from '../lists/listing.tsx'
 import { useListing, useSearch } from '../lists/use-listing.ts'
+import { nameOffer } from '../pools/titles.ts'
 import { Badge } from '../ui/badge.tsx'
 import { Card, Grid, Page } from '../ui/layout.tsx'
 import { Name } from '../ui/name.tsx'
 import { Table } from '../ui/table.tsx'
 import * as formats from '../words/formats.ts'
-import { offerName } from './offers.ts'
 import { listOwnPools } from './saved.ts'
 import { useStudioWords } from './words.ts'
 
@@ -23,7 +23,8 @@ async function readPools(directory: Directory, query: PoolQuery) {
 }
 
 export function StudioHome() {
-  const { say, locale } = useStudioWords()
+  const words = useStudioWords()
+  const { say, locale } = words
   const [search, setSearch] = useSearch()
   const list = useListing('studio pools', { search, orderBy: 'capital' }, readPools)
   return (
@@ -53,7 +54,7 @@ export function StudioHome() {
                   title: say('sale.name'),
                   cell: offer => (
                     <a href={`#/studio/pool/${offer.pool.poolId}`} dir="auto">
-                      {offerName(offer)}
+                      {nameOffer(words, offer).name}
                     </a>
                   ),
                 },

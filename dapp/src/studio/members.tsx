@@ -10,6 +10,7 @@ import { Listing, SearchField } from '../lists/listing.tsx'
 import { useListing, useSearch } from '../lists/use-listing.ts'
 import { Findings, useFindings } from '../pools/findings.tsx'
 import { readOffer } from '../pools/read.ts'
+import { coverTitle } from '../pools/titles.ts'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { Account } from '../ui/account.tsx'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
@@ -25,7 +26,7 @@ import { Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { compute } from './compute.ts'
 import type { MembersTable, Order } from './engine/members.ts'
-import { isPlan, offerName } from './offers.ts'
+import { isPlan } from './offers.ts'
 import { explained } from './parts/explained.ts'
 import { FileField, type OpenedFile } from './parts/fields.tsx'
 import { useTask } from './parts/task.tsx'
@@ -38,7 +39,8 @@ const EXAMPLE = 'name,account,sum insured\nAchieng,0x90F7…b906,200\nOtieno,0x1
 const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => sum + assets, 0n)
 
 export function ChooseCover() {
-  const { say } = useStudioWords()
+  const words = useStudioWords()
+  const { say } = words
   const [search, setSearch] = useSearch()
   const list = useListing('studio covers', { search, orderBy: 'capital' }, (directory, query) =>
     directory.offers({ ...query, isOnSale: true }),
@@ -57,7 +59,7 @@ export function ChooseCover() {
             {offers.map(offer => (
               <Card
                 key={offer.coverId}
-                title={<bdi>{offerName(offer)}</bdi>}
+                title={<bdi>{coverTitle(words, offer)}</bdi>}
                 href={`#/studio/members/${offer.coverId}`}
               >
                 <OfferFacts {...offer} />
@@ -96,7 +98,8 @@ interface Input {
 }
 
 export function MembersPage({ coverId }: { coverId: Hex }) {
-  const { say } = useStudioWords()
+  const words = useStudioWords()
+  const { say } = words
   const { config } = useSuite()
   const { data: offer, pending, again } = useLive(`members ${coverId}`, suite => readOffer(suite, coverId))
   const [input, setInput] = useState<Input>({ file: null, sum: '', buysAgain: false })
@@ -134,7 +137,7 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
           <Card
             title={
               <a href={`#/cover/${coverId}`} dir="auto">
-                {offerName(offer)}
+                {coverTitle(words, offer)}
               </a>
             }
           >

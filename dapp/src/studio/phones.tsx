@@ -14,7 +14,12 @@ export function PhonesCard({ offer: { coverId, pool, subsidy } }: { offer: Offer
     <Card title={say('phones.title')} className="phones">
       <ol>
         <li>
-          {say('phones.send')} {seller && <Name address={seller} />}
+          {say('phones.send')}{' '}
+          {seller && (
+            <>
+              (<Name address={seller} />)
+            </>
+          )}
         </li>
         <li>{say('phones.run')}</li>
         <li>{say('phones.result')}</li>

@@ -11,6 +11,7 @@ import type { Hex } from 'viem'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
 import { readOffer } from '../pools/read.ts'
+import { nameOffer } from '../pools/titles.ts'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { useLocalMoney } from '../shop/local-money.ts'
 import { Facts } from '../ui/lists.tsx'
@@ -19,7 +20,7 @@ import { Name } from '../ui/name.tsx'
 import { Stats } from '../ui/stats.tsx'
 import { isFramed } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
-import { coverUrl, offerName } from './offers.ts'
+import { coverUrl } from './offers.ts'
 import { NumberField } from './parts/fields.tsx'
 import { useStudioWords } from './words.ts'
 
@@ -33,7 +34,8 @@ const printPoster = () => (isFramed() ? window.open(location.href, '_blank', 'no
 
 /** One sheet, from the terms on chain. */
 function Poster({ offer }: { offer: OfferDescription }) {
-  const { say, locale } = useStudioWords()
+  const words = useStudioWords()
+  const { say, locale } = words
   const { pool, coverId, subsidy, basket, untrustedDocument: document } = offer
   const [example, setExample] = useState('100')
   const local = useLocalMoney(pool.asset, coverId)
@@ -64,7 +66,7 @@ function Poster({ offer }: { offer: OfferDescription }) {
       </div>
       <article className="poster" key={example}>
         <div className="banner">
-          <h1 dir="auto">{offerName(offer)}</h1>
+          <h1 dir="auto">{nameOffer(words, offer).name}</h1>
           {document && <p dir="auto">{printable(document.place.name)}</p>}
           <p>{say('poster.lead')}</p>
         </div>

@@ -191,7 +191,7 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
   const limit = moneyIn(asset, draft.limit)
   parseMoney(limit, 'the sum insured')
   return {
-    name: draft.name.trim() || template.id,
+    name: draft.name.trim() || draft.dataset.trim() || template.id,
     ...(place.trim() !== '' && { place }),
     ...(coordinates && { coordinates }),
     ...(publisher && { source: publisher.title, feed: publisher.feed }),

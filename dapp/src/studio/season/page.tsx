@@ -1,7 +1,7 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
-import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
+import { coverTitle } from '../../pools/titles.ts'
 import { UnknownToken } from '../../pools/unknown-token.tsx'
 import { Badge } from '../../ui/badge.tsx'
 import { Bar } from '../../ui/bar.tsx'
@@ -12,7 +12,7 @@ import { useLive } from '../../ui/live.tsx'
 import { Stats } from '../../ui/stats.tsx'
 import { Timeline, type TimelineStep } from '../../ui/timeline.tsx'
 import * as formats from '../../words/formats.ts'
-import { coverUrl, isPlan, offerName } from '../offers.ts'
+import { coverUrl, isPlan } from '../offers.ts'
 import { PastCheck } from '../past-check.tsx'
 import { useStudioWords } from '../words.ts'
 import { AddCapital, FundSubsidy } from './funding.tsx'
@@ -116,21 +116,21 @@ export function SeasonPage({ poolId }: { poolId: Hex }) {
 }
 
 function CoverCard({ cover, asksNode, changed }: { cover: CoverDescription; asksNode: boolean; changed(): void }) {
-  const { say, locale } = useStudioWords()
+  const words = useStudioWords()
+  const { say, locale } = words
   const { coverId, pool, subsidy, payoutAssets, refundAssets } = cover
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   const isOpen = cover.sale !== 'closed'
   const isForSale = isOpen && !isPlan(cover)
-  const shopEntry = { cover: coverId, name: offerName(cover).slice(0, 40), rate: '…' }
+  const shopEntry = { cover: coverId, name: coverTitle(words, cover).slice(0, 40), rate: '…' }
   return (
     <Card
       title={
         <a href={`#/cover/${coverId}`} dir="auto">
-          {offerName(cover)}
+          {coverTitle(words, cover)}
         </a>
       }
     >
-      {cover.untrustedDocument && <p dir="auto">{printable(cover.untrustedDocument.place.name)}</p>}
       {cover.parts.map((part, n) => (
         <PartProgress
           key={`${part.productId} ${part.windowStartsAt}`}
