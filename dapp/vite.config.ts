@@ -172,11 +172,11 @@ const groups: Rolldown.CodeSplittingGroup[] = [
     name: 'covers',
     test: /src\/(cover\/read|report|terms\/formula|index\/phrases)\.ts$|onchain\/pools\/(read|parts|shares)\.ts$/,
   },
-  { name: 'parts', test: /src\/(ui\/(account|form|layout|lists|live)|pictures\/key)\.tsx$/ },
+  { name: 'parts', test: /src\/(ui\/(account|form|layout|lists|live)|pictures\/key|pools\/seller)\.tsx$/ },
   { name: 'shared', test: /src\/(ui\/(badge|headline|name|share|stats)\.tsx|words\/page-words\.ts)$/ },
   { name: 'payout', test: /src\/payout\/(transaction\.ts|measurement\.tsx)$/ },
   { name: 'offer', test: /onchain\/pools\/(document|seller)\.ts$/ },
-  { name: 'pack', test: /src\/aep\/open-pack\.ts$/ },
+
   { name: 'tables', test: /oracles\/sources\/csv\/v2\/parse\.ts$/ },
   { name: 'newest-tables', test: /oracles\/sources\/csv\/v5\/parse\.ts$/ },
   { name: 'days', test: /oracles\/models\/daily\/((v2\/)?sums|fallback)\.ts$/ },

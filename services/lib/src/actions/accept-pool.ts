@@ -1,5 +1,5 @@
+import { planAcceptance } from '@nexus/cover/onchain/pools/accept'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
-import { planAcceptance } from '@nexus/cover/onchain/pools/seller'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { planConsentBond } from '@nexus/governance/grievance/seller-bond'
 import type { Address, Client, Hex } from 'viem'

@@ -1,11 +1,7 @@
 /** Anyone can name any account as the manager of a pool. It is the pool's seller only once it has consented. */
-import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hash, type Hex, isAddressEqual, type PublicClient, zeroAddress } from 'viem'
-import type { PlannedCall } from '../planned-call.ts'
 import { type Readable, reading } from '../reading.ts'
-import { type Sender, simulateCall } from '../send-calls.ts'
-import { acceptCall } from './calls.ts'
-import { coverPoolsOf, findOpening, readOpening } from './read.ts'
+import { coverPoolsOf, findOpening } from './read.ts'
 import { type PoolsVersion, readPoolsVersion } from './version.ts'
 
 interface SellerReader {
@@ -57,29 +53,4 @@ async function readTransaction(
 export async function readSeller(network: SellerReader, poolId: Hex): Promise<Address | null> {
   const [found, version] = await Promise.all([findOpening(network, poolId), readPoolsVersion(network)])
   return found && findSeller(network, { poolId, manager: found.terms.manager, opening: found.opening }, version)
-}
-
-/**
- * Plans the manager's consent. There is no call if it has consented already.
- * @throws NexusError `no-such-pool`, `not-manager`, `not-supported`
- */
-export async function planAcceptance(sender: Sender, poolId: Hex): Promise<{ calls: PlannedCall[]; seller: Address }> {
-  const { network, account } = sender
-  const [{ terms, opening }, version] = await Promise.all([readOpening(network, poolId), readPoolsVersion(network)])
-  const { manager } = terms
-  if (!isAddressEqual(manager, account.address))
-    throw inputError('not-manager', `only its manager, ${manager}, can accept pool ${poolId}: use that account`, {
-      poolId,
-      manager,
-    })
-  if (await findSeller(network, { poolId, manager, opening }, version)) return { calls: [], seller: manager }
-  if (version === 1)
-    throw inputError(
-      'not-supported',
-      "this chain has pools of the first version, which cannot record consent: open a new pool from the manager's account",
-      { poolId },
-    )
-  const call = acceptCall(network.manifest, poolId)
-  await simulateCall(sender, call)
-  return { calls: [call], seller: manager }
 }
