@@ -53,7 +53,7 @@ export function titlesOf(words: ReturnType<typeof useRailWords>, calls: readonly
     // The amount of one call must not stand for several.
     const isOnly = main.flatMap(withCarried).filter(one => one.function === call.function).length === 1
     if (title && !changesSafeguard(call)) return [title, isOnly && subjectOf(words, call)].filter(Boolean).join(': ')
-    const [sentence] = sentenceText(words, call.sentence)?.split(/ ?[;؛] /) ?? []
+    const [sentence] = sentenceText(words, call.sentence)?.split(/ ?[;؛:] /) ?? []
     return sentence && capitalize(words.locale, sentence)
   }).map(title => title.replace(/0x[0-9a-fA-F]{40,}/g, short))
 }
