@@ -30,12 +30,25 @@ const readingAbis = {
   },
 }
 
-/** Contracts that viem can run in a call without deploying them, as bytecode of 6 kB. The pages call only what is on the chain. */
-const noUndeployedContracts = {
-  name: 'no-undeployed-contracts',
+/**
+ * Contracts that viem can run in a call without deploying them, as bytecode of 6 kB. Only the directory's multicall needs two of them,
+ * so they load with it.
+ */
+const lateUndeployedContracts = {
+  name: 'late-undeployed-contracts',
   transform: {
-    filter: { id: /viem\/_esm\/constants\/contracts\.js/ },
-    handler: (code: string) => code.replace(/'0x[0-9a-f]+'/g, "'0x'"),
+    filter: { id: /viem\/_esm\/constants\/contracts\.js|lib\/src\/directory\/chain\.ts/ },
+    async handler(code: string, id: string) {
+      const names = ['deploylessCallViaBytecodeBytecode', 'multicall3Bytecode']
+      if (id.includes('/viem/')) {
+        const emptied = code.replace(/'0x[0-9a-f]+'/g, "'0x'").replaceAll('export const', 'export let')
+        return `${emptied}\nexport function setBytecodes(codes) { [${names}] = codes }`
+      }
+      const url = new URL('constants/contracts.js', import.meta.resolve('viem'))
+      const bytecodes: Record<string, string> = await import(url.href)
+      const [file, codes] = [fileURLToPath(url), names.map(name => bytecodes[name])].map(one => JSON.stringify(one))
+      return `${code}\nimport { setBytecodes } from ${file}\nsetBytecodes(${codes})`
+    },
   },
 }
 
@@ -190,7 +203,7 @@ export default defineConfig({
     browserFiles,
     browsersOfTheList,
     readingAbis,
-    noUndeployedContracts,
+    lateUndeployedContracts,
     noSignatureChecksOnChain,
     noOffchainLookups,
     noJsonSchemas,
