@@ -41,8 +41,9 @@ export function objections(recorded: Facts, now: Facts): string[] {
 }
 
 function* changes(was: Fact, is: Fact): Generator<string> {
-  // An option may become repeatable: those who give it once see no change.
-  if (is.is !== was.is && is.is !== `${was.is}, repeatable`) yield `is ${is.is} now: it was ${was.is}`
+  // An option or an argument may become repeatable: those who give it once see no change.
+  const repeatable = was.is === 'argument' ? 'arguments' : `${was.is}, repeatable`
+  if (is.is !== was.is && is.is !== repeatable) yield `is ${is.is} now: it was ${was.is}`
   if (is.needed && !was.needed) yield 'must be given now: it was optional'
   if ((is.least ?? -Infinity) > (was.least ?? -Infinity)) yield `needs at least ${is.least} now: it was ${was.least}`
   if ((is.most ?? Infinity) < (was.most ?? Infinity)) yield `takes at most ${is.most} now: it was ${was.most}`
