@@ -200,6 +200,16 @@ describe('a keeper after the settlement', () => {
       expect([await worthless.balanceOf(accountOf(1)), await s.token.balanceOf(accountOf(2))]).to.deep.equal([0n, 0n])
     })
 
+    it('pays a small payout of a real cover', async () => {
+      await s.buy(accountOf(1), UNIT)
+      await s.buy(accountOf(2), UNIT / 2n)
+      await keeper.start(s.chain)
+      await rain(5n)
+      await receives(s.token, accountOf(1), UNIT / 200n)
+      const { command } = await keeper.shows('the dust', ({ skipped }) => skipped[0])
+      expect(command).to.include(accountOf(2))
+    })
+
     it('spends no more than its budget, also after a restart, and lets a real payout overtake a flood', async () => {
       const flood = s.cover + 1n
       await s.buy(accountOf(0), 1_000n * UNIT)

@@ -161,7 +161,10 @@ export function createHoldersJob(deps: HoldersDeps, poolToken: PoolToken): Job {
     const token = await tokens.get(view, asset)
     const memory = memoryOf(id, view)
     const { due, unread } = await findDue(id, view, received, perUnit, memory)
-    const isWorthGas = ({ assets }: Holder) => assets >= token.minAssets
+    // A farmer without a wallet cannot fetch a small payout or refund of a real cover herself.
+    const isWorthGas = ({ account, assets }: Holder) =>
+      assets >= token.minAssets ||
+      ((received.get(account) ?? 0n) >= 10n * token.minAssets && assets * 100n >= token.minAssets)
     const owed = due.filter(isWorthGas)
     const steps = stepsOf(id, await findPayable(id, view, owed, memory), token, memory)
     const result: Required<Plan> = { steps, skipped: [], overdue: [], lookAt: idleAt }
