@@ -1,4 +1,6 @@
 import { createObservatory } from '@nexus/evidence/observatory/create'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { namedSources } from '@nexus/evidence/packs/named-sources'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { NODE_FILE } from '@nexus/runtime/config'
 import { isLoopback } from '../addresses.ts'
@@ -31,6 +33,7 @@ export const planNode: Step = async world => {
         `operators without a "store" publish to the chart's shared volume: serve their folders there below ${file.site.url}/stores/`,
       ),
     )
+  items.push(...listUnknownServers(file).map(warning))
   if (!file.alerts) items.push(warning('nobody is told of alarms: add "alerts"'))
   if (partners.some(({ card }) => !isLoopback(card.url)))
     for (const { name, url } of own.filter(one => isLoopback(one.url)))
@@ -75,4 +78,14 @@ function requireFreePorts({ file, fileName }: World, services: readonly Service[
         fileName,
         `${all.map(({ name }) => name).join(' and ')} would share port ${port}: choose another. An operator that leaves keeps its port until its committee has ended`,
       )
+}
+
+/** A mirror under a misspelt name is never asked. */
+function listUnknownServers({ sources }: World['file']): string[] {
+  const known = namedSources(loadCatalogue()).map(({ id }) => id)
+  return Object.entries(sources)
+    .filter(([name, { kind }]) => ['http', 'grid'].includes(kind) && !known.includes(name.replace(/-at-.*/, '')))
+    .map(
+      ([name]) => `sources.${name} counts as your own dataset. If it is a mirror, name it one of: ${known.join(', ')}`,
+    )
 }

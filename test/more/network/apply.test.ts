@@ -186,6 +186,15 @@ describe('plan and apply', () => {
     await expectRefusal({}, 'nothing was sent: send at least')
   })
 
+  it('warns of a mirror under a misspelt name', async () => {
+    const mirror = { kind: 'http', baseUrl: chain.url, licence: 'CC-BY-4.0' }
+    edit({ sources: { openmeteo: mirror, 'nasa-power': mirror } })
+    expect((await plan()).warnings.join())
+      .to.include('sources.openmeteo counts as')
+      .and.not.include('sources.nasa')
+    edit({ sources: {} })
+  })
+
   it('needs only the funding that it names, and pays nobody twice when it is cut off', async () => {
     const { shortfall, cost, permanent } = await plan()
     expect(cost.assets).to.equal((4n * 10_000n + 4n * 500n) * USD)
