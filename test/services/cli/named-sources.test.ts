@@ -38,9 +38,9 @@ describe('nexus with a named source', () => {
     JSON.parse((await nexus([...args, '--json'], { cwd })).stderr).message
   const from = (name: string) => ['--source', name, '--mirror', publishers.at(name), '--from', `${YEAR - 3}-01`]
 
-  async function sell(file: string) {
+  async function sell(file: string, ...more: string[]) {
     const sale = ['--year', `${YEAR + 2}`, '--asset', 'nxUSD', '--starts-at', `${YEAR + 1}-06-01T00:00:00Z`]
-    await run('cover', 'pool', file, ...sale, '--manager', `0x${'1'.repeat(40)}`, '--out', `pool-${file}`)
+    await run('cover', 'pool', file, ...sale, ...more, '--manager', `0x${'1'.repeat(40)}`, '--out', `pool-${file}`)
     return JSON.parse(readFileSync(join(cwd, `pool-${file}`), 'utf8'))
   }
 
@@ -127,6 +127,19 @@ describe('nexus with a named source', () => {
     const backtest = await run('cover', 'backtest', 'two.json')
     expect(measured[0]?.index).to.equal('496.00')
     expect(backtest.places[0].years[1].payout.amount).to.equal('75.20')
+  })
+
+  it("takes an underwriter's own term sheet to two places, with a sponsor for each", async () => {
+    const places = ['--place', 'Niamey 13.5, 2.1', '--place', 'Tahoua 14, 5.25', ...from('nasa-power')]
+    const phases = [{ season: '03-01..03-31', index: 'sum(rain)', pays: 'under 500 mm: 40 KES' }]
+    writeFileSync(join(cwd, 'sheet.json'), JSON.stringify({ limit: '100 KES', phases, station: 'rain.csv' }))
+    expect(await refusal('cover', 'new', 'mine.json', '--template', 'sheet.json', ...places)).to.include('station')
+    writeFileSync(join(cwd, 'sheet.json'), `\ufeff${JSON.stringify({ limit: '100 KES', phases })}`)
+    const { design } = await run('cover', 'new', 'mine.json', '--template', 'sheet.json', ...places)
+    expect(design.phases).to.deep.equal(phases)
+    const sponsor = { account: `0x${'2'.repeat(40)}`, percent: 37.5 }
+    const { offers } = await sell('mine.json', '--sponsor', `${sponsor.account}=37.5`)
+    expect(offers.map((one: { sponsor: object }) => one.sponsor)).to.deep.equal([sponsor, sponsor])
   })
 
   const COVERS = [

@@ -311,6 +311,15 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     const before = await help.balance(donor)
     await world.act(donor, 'pool', 'sponsor', season, '--withdraw')
     expect((await help.balance(donor)) - before).to.equal(66n * USD)
+    for (const [budget, left] of [
+      [10, 56n],
+      [25, 41n],
+    ] as const) {
+      await world.act(donor, 'pool', 'sponsor', poolId, '--amount', `${budget} nxUSD`)
+      expect((await help.balance(donor)) - before, 'a pool states each budget').to.equal(left * USD)
+    }
+    await world.act(donor, 'pool', 'sponsor', poolId, '--withdraw')
+    expect((await help.balance(donor)) - before).to.equal(66n * USD)
     await buyCover(help.clientFor(cooperative), {
       manifest,
       coverId: daily,

@@ -101,7 +101,11 @@ export const poolCommands = {
     description:
       'As the sponsor of an offer, add to the budget that pays a part of its premiums, name the seller, or take the budget back',
     example: '0x0f…0002 --amount "2000 nxUSD" --seller 0x70997970c51812dc3a010c7d01b50e0d17dc79c8',
-    args: { cover },
+    args: {
+      cover: required('cover', 'ID of the cover; or of the pool, to fill each of your budgets up to --amount', text =>
+        isPoolId(text) ? parsePoolId(text) : parseCoverId(text),
+      ),
+    },
     options: {
       amount: {
         ...optional('amount', 'amount to add, with its token, such as "2000 nxUSD", or base units'),

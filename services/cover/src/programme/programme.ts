@@ -2,6 +2,7 @@
 import { dirname, relative, resolve, sep } from 'node:path'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { DAY, parseUtcSeconds } from '@nexus/kit/time'
+import type { Address } from 'viem'
 import type { Money } from '../backtest/money.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
 import type { Design } from '../design/design.ts'
@@ -19,6 +20,8 @@ export interface ProgrammeInput extends Pick<PoolFields, 'asset' | 'manager' | '
   /** Where the pool file will be. */
   file: string
   sale: SaleOptions
+  /** Of every offer. */
+  sponsor?: { account: Address; percent: number } | undefined
 }
 
 export interface ProgrammeOffer extends OfferBasis {
@@ -43,7 +46,7 @@ export async function createProgramme(
   input: ProgrammeInput,
   onPlace?: OnPlace,
 ): Promise<Programme> {
-  const { asset, manager, startsAt, complaintBond, sale } = input
+  const { asset, manager, startsAt, complaintBond, sponsor, sale } = input
   const fromPoolFile = (path: string) => relative(dirname(input.file), path).replaceAll(sep, '/')
   // A pool has one share for operators, so every price must bear it.
   const operatorsPercent = Math.max(...studies.map(({ design }) => design.written.operatorsPercent ?? 0)) || undefined
@@ -61,7 +64,7 @@ export async function createProgramme(
     const histories = listPricedHistories(design, offered).map(one => ({ ...one, data: locate(one.data) }))
     parts.push({ design, offered, sources, histories })
   }
-  const offers = parts.flatMap(({ offered }) => offered.offers)
+  const offers = parts.flatMap(({ offered }) => offered.offers.map(one => ({ ...one, ...(sponsor && { sponsor }) })))
   if (studies.length > 1) requireDistinctNames(offers)
   const sources = joinSources(parts.flatMap(part => part.sources))
   const histories = [...new Map(parts.flatMap(part => part.histories).map(one => [JSON.stringify(one), one])).values()]

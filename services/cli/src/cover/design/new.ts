@@ -31,6 +31,7 @@ import { fitToHistory } from '@nexus/cover/sheet/fit-history'
 import { applyTemplate, listSheetVariables } from '@nexus/cover/sheet/from-template'
 import { isSheet } from '@nexus/cover/sheet/schema'
 import { isSimpleModel } from '@nexus/cover/sheet/simple-models'
+import { readTemplateFile } from '@nexus/cover/sheet/template-file'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
@@ -106,9 +107,12 @@ export async function newDesign(file: string, settings: readonly string[], given
   }
 }
 
-/** The term sheet of `--index`, with a phase for each season. */
+/** The term sheet in a file, or that of `--index`, with a phase for each season. */
 function ownTemplate({ index, season, pays, limit, template, table, pack }: NewOptions) {
-  if (index === undefined) return null
+  if (index === undefined)
+    return pack === undefined && template?.toLowerCase().endsWith('.json')
+      ? { name: template, template: readTemplateFile(template) }
+      : null
   if ((template ?? table ?? pack) !== undefined)
     throw inputError('usage', '--index has no effect with --template, --table or --pack: leave out one of them')
   if (season === undefined || pays === undefined || limit === undefined)

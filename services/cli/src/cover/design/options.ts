@@ -7,7 +7,7 @@ export const newOptions = {
   ...networkOptions,
   template: optional(
     'name',
-    `What the cover is against: ${Object.keys({ ...templates, ...modelTemplates }).join(', ')}`,
+    `What the cover is against: ${Object.keys({ ...templates, ...modelTemplates }).join(', ')}; or your term sheet as a .json file`,
   ),
   index: optional('expression', 'Instead of --template: your own index, such as "max(runs(tmax > 43.7))"'),
   pack: optional('pack', 'Take the template from a marketplace pack: NAME@VERSION, its ID, or a folder to try'),
@@ -82,6 +82,7 @@ export const poolOptions = {
     'amount',
     'Bond of the manager for complaints, such as "500 nxUSD"; needed if the manager has none yet',
   ),
+  sponsor: optional('address=percent', 'Account that pays this part of every premium, such as 0x…=50'),
   out: optional('file', 'The file to write (default: beside the design, with the year in its name)'),
   ...jsonOption,
 }

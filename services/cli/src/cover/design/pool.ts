@@ -1,10 +1,12 @@
 import { basename, dirname, extname, join } from 'node:path'
 import { moneyText } from '@nexus/cover/backtest/money'
 import { percent } from '@nexus/cover/backtest/report'
+import { bpsSchema } from '@nexus/cover/onchain/pools/offer-file'
 import { togetherText } from '@nexus/cover/pricing/text'
 import type { PriceChange } from '@nexus/cover/programme/next-season'
 import { createProgramme, type Programme } from '@nexus/cover/programme/programme'
 import { planRenewal, renewProgramme } from '@nexus/cover/programme/renewal'
+import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { readPoolFile } from '../../pool/pool-file.ts'
@@ -17,10 +19,25 @@ import type { PoolInput, RenewInput } from './options.ts'
 
 const stem = (file: string) => basename(file, extname(file))
 
+function parseSponsor(text: string | undefined) {
+  if (text === undefined) return undefined
+  const [, account = '', share] = /^(.+)=\s*([\d.]+)\s*%?$/.exec(text) ?? []
+  if (bpsSchema.safeParse(Number(share)).success) return { account: parseAddress(account), percent: Number(share) }
+  throw inputError('usage', `invalid --sponsor "${text}": expected an address and 0.01 to 100 per cent, such as 0x…=50`)
+}
+
 export async function writePoolFile(input: PoolInput): Promise<void> {
-  const { design, more = [], asset, complaintBond, manager, startsAt, out, json, ...sale } = input
+  const { design, more = [], asset, complaintBond, manager, startsAt, sponsor, out, json, ...sale } = input
   const file = out ?? join(dirname(design), `${stem(design)}-${sale.year}-pool.json`)
-  const pool = { file, asset, manager: parseAddress(manager), startsAt: parseUtcSeconds(startsAt), complaintBond, sale }
+  const pool = {
+    file,
+    asset,
+    manager: parseAddress(manager),
+    startsAt: parseUtcSeconds(startsAt),
+    complaintBond,
+    sponsor: parseSponsor(sponsor),
+    sale,
+  }
   await requireAbsent(file) // people add to a pool file by hand
   const studies = await Promise.all([design, ...more].map(path => readDesignStudy(path)))
   const progress = lineProgress(process.stderr)

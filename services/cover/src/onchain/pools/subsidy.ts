@@ -1,6 +1,6 @@
 /** What the sponsor of an offer can do: fill its budget, name the seller, and take back what is not spent. */
 
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import { type Address, type Hex, isAddressEqual } from 'viem'
@@ -12,7 +12,7 @@ import { type Sender, simulateCall } from '../send-calls.ts'
 import { fundSubsidyCall, withdrawSubsidyCall } from './calls.ts'
 import { readCoverLedger, type Subsidy } from './ledger.ts'
 import { planPayment, requireAmount } from './payment.ts'
-import { coverAt, coverPoolsOf, poolIdOf, viewOfferPool } from './read.ts'
+import { coverAt, coverIdsOf, coverPoolsOf, poolIdOf, viewOfferPool } from './read.ts'
 import { readPoolsVersion } from './version.ts'
 
 /** Null if the offer has no sponsor. */
@@ -96,6 +96,65 @@ export async function planFunding(
     subsidyBps: subsidy.bps,
     budgetAssets: subsidy.budgetAssets + assets,
   }
+}
+
+/** The offers of a pool that an account sponsors. @throws NexusError `no-sponsor` */
+async function listSponsored({ network, account }: Sender, poolId: Hex) {
+  const pool = await viewOfferPool(network, poolId)
+  const offers = []
+  for (const coverId of coverIdsOf(pool)) {
+    const subsidy = await readSubsidy(network, coverId)
+    if (subsidy && isAddressEqual(subsidy.sponsor, account.address)) offers.push({ coverId, subsidy })
+  }
+  if (offers.length > 0) return { pool, offers }
+  throw inputError(
+    'no-sponsor',
+    `${account.address} sponsors no offer of pool ${poolId}: sign as the sponsor that its file names`,
+    { poolId },
+  )
+}
+
+/**
+ * Fills the budget of each offer of the sender in a pool up to `budgetAssets`, so a repeat sends only what is missing. It leaves out offers
+ * whose sale has ended.
+ * @throws NexusError as `planFunding`
+ */
+export async function planPoolFunding(
+  sender: Sender,
+  { poolId, budgetAssets, seller }: { poolId: Hex; budgetAssets: bigint; seller: Address | undefined },
+) {
+  const { pool, offers } = await listSponsored(sender, poolId)
+  const funded = []
+  const warnings = new Set<string>()
+  for (const { coverId, subsidy } of offers) {
+    const assets = budgetAssets > subsidy.budgetAssets ? budgetAssets - subsidy.budgetAssets : 0n
+    if (assets === 0n && (!seller || (subsidy.seller && isAddressEqual(seller, subsidy.seller)))) continue
+    try {
+      const funding = await planFunding(sender, { coverId, assets, seller })
+      funded.push({ coverId, assets, seller: funding.seller })
+      for (const warning of funding.warnings) warnings.add(warning)
+    } catch (error) {
+      if (!(error instanceof NexusError) || error.code !== 'sale-closed') throw error
+      warnings.add(`Left out: ${error.message}`)
+    }
+  }
+  const assets = funded.reduce((sum, one) => sum + one.assets, 0n)
+  const [first, ...others] = funded.map(one =>
+    fundSubsidyCall(sender.network.manifest, one.coverId, one.seller, one.assets),
+  )
+  // One approval serves all budgets.
+  const calls: PlannedCall[] = first ? await planPayment(sender, first, pool.asset, assets) : []
+  calls.push(...others.map(call => ({ ...call, afterOthers: true as const })))
+  return { calls, assets, funded, offerCount: offers.length, warnings: [...warnings] }
+}
+
+/** Sends the sender's unspent budgets in a pool back to it. @throws NexusError `no-sponsor` */
+export async function planPoolSubsidyWithdrawal(sender: Sender, poolId: Hex): Promise<PlannedSubsidyWithdrawal> {
+  const { pool, offers } = await listSponsored(sender, poolId)
+  const sponsor = sender.account.address
+  const left = offers.filter(({ subsidy }) => subsidy.budgetAssets > 0n)
+  const calls = left.map(({ coverId }) => withdrawSubsidyCall(sender.network.manifest, coverId, sponsor))
+  return { calls, asset: pool.asset, sponsor, assets: left.reduce((sum, one) => sum + one.subsidy.budgetAssets, 0n) }
 }
 
 export interface PlannedSubsidyWithdrawal {
