@@ -65,13 +65,17 @@ export async function openWorkplace(startsAt: string) {
   }
 
   /** @param who the folder of the keystore that signs */
-  const attempt = (line: string, who?: string) =>
+  const attempt = (line: string, who?: string, more: NodeJS.ProcessEnv = {}) =>
     installed.run(words(line), {
       cwd: folder,
-      env: { ...env, ...(who && { NEXUS_KEYSTORE: `${who}/keystore.json`, NEXUS_PASSPHRASE: `${who}/passphrase` }) },
+      env: {
+        ...env,
+        ...more,
+        ...(who && { NEXUS_KEYSTORE: `${who}/keystore.json`, NEXUS_PASSPHRASE: `${who}/passphrase` }),
+      },
     })
-  async function nexus(line: string, who?: string): Promise<string> {
-    const { status, stdout, stderr } = await attempt(line, who)
+  async function nexus(line: string, who?: string, more?: NodeJS.ProcessEnv): Promise<string> {
+    const { status, stdout, stderr } = await attempt(line, who, more)
     expect(status, `nexus ${line}: ${stderr}${stdout}`).to.equal(0)
     return stdout
   }
@@ -160,6 +164,7 @@ export async function openWorkplace(startsAt: string) {
       if (!isUp) throw new Error(`${name} ended: ${readFileSync(file(`${name}.log`), 'utf8').slice(-2_000)}`)
     },
     stopProcess,
+    findPid: (name: string) => running.get(name)?.pid,
     moveTo: (time: string) => chain.moveTo(secondsAt(time)),
     passHours: async (hours: number) => chain.moveTo(Number((await chain.client.getBlock()).timestamp) + hours * 3_600),
     balanceOf: (account: Address): Promise<bigint> =>

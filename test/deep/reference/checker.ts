@@ -1,0 +1,104 @@
+/** What everybody must have, from the term sheet, the members and the schedule. It imports nothing of the product. Amounts are base units. */
+import type { Member } from '../../../examples/maize/invent.ts'
+import {
+  addDays,
+  COUPON_PERCENT,
+  findPhone,
+  listPhaseDays,
+  pick,
+  RATE,
+  readPublished,
+  type Schedule,
+  YEARS,
+} from './schedule.ts'
+
+export const UNITS_PER_CENT = 10_000 / RATE
+const UNITS_PER_SHILLING = 100 * UNITS_PER_CENT
+const LIMIT = 10_000
+export const WAIT_DAYS = 21
+const MAX_RAIN = 20_000
+
+export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+
+function payDrySpell(rain: readonly number[]): number {
+  const dry = rain.map(tenths => (tenths < 25 ? 'd' : ' ')).join('')
+  if (dry.includes('d'.repeat(20))) return 4_000
+  return dry.includes('d'.repeat(14)) ? 2_000 : 0
+}
+
+/** The term sheet, read by hand: shillings for a phase's rain in tenths of a millimetre. */
+const PHASES: readonly { limit: number; pays: (rain: readonly number[]) => number }[] = [
+  { limit: 4_000, pays: payDrySpell },
+  { limit: 8_000, pays: rain => 8 * Math.min(1_000, Math.max(0, 1_500 - sum(rain))) },
+  { limit: 4_000, pays: rain => (rain.some((_, n) => sum(rain.slice(n, n + 3)) >= 900) ? 4_000 : 0) },
+]
+
+/** Each index rises or falls with every day's rain, so the driest and the wettest filling bound all others. */
+export function judgePhase(schedule: Schedule, district: string, year: number, phase: number, today: string) {
+  const days = listPhaseDays(year, phase)
+  const rain = days.map(day => readPublished(schedule, district, day, today))
+  const bounds = [0, MAX_RAIN].map(gap =>
+    pick(PHASES, phase).pays(rain.map(tenths => (tenths === null || tenths > MAX_RAIN ? gap : tenths))),
+  )
+  const lowest = Math.min(...bounds)
+  const hasWaited = today > addDays(`${days.at(-1)}`, WAIT_DAYS)
+  return { lowest, hasIndex: lowest === Math.max(...bounds) || (hasWaited && lowest > 0) }
+}
+
+export const sumInsured = (members: readonly Member[]): number =>
+  UNITS_PER_SHILLING * sum(members.map(one => one.sumInsured))
+
+/** @param shillings what each phase pays on the term sheet's limit */
+export const computePayout = (members: readonly Member[], shillings: readonly number[]): number =>
+  (sumInsured(members) / LIMIT) * Math.min(LIMIT, sum(shillings))
+
+function settle(schedule: Schedule, member: Member, year: number, premiumPpm: number) {
+  const phases = PHASES.map(({ limit }, n) => ({
+    limit,
+    ...judgePhase(schedule, member.district, year, n, `${year}-12-31`),
+  }))
+  const payout = computePayout(
+    [member],
+    phases.map(one => one.lowest),
+  )
+  const premium = (sumInsured([member]) / 1e6) * premiumPpm
+  const unmeasured = sum(phases.filter(one => !one.hasIndex).map(one => one.limit)) / sum(PHASES.map(one => one.limit))
+  return { member, payout, premium, refund: payout === sumInsured([member]) ? 0 : premium * unmeasured }
+}
+
+/** The junior layer can bear two total losses. */
+export const computeCapital = ({ members }: Schedule) => ({
+  junior: 2 * sumInsured(members),
+  senior: sumInsured(members),
+})
+
+/** @param prices for each season so far, the published premium of each district, in parts per million */
+export function computeBooks(schedule: Schedule, prices: readonly ReadonlyMap<string, number>[]) {
+  const books = { ...computeCapital(schedule), donorPaid: 0, operators: 0, farmersGot: 0 }
+  const phones: Record<string, { paidCents: number; gotCents: number }> = {}
+  const phone = (number: string) => (phones[number] ??= { paidCents: 0, gotCents: 0 })
+  /** Less than a cent waits for her next payment. */
+  const carried = new Map<Member, number>()
+  for (const [season, premiums] of prices.entries()) {
+    const year = pick(YEARS, season)
+    const covers = schedule.members.map(one => settle(schedule, one, year, premiums.get(one.district) ?? Number.NaN))
+    for (const { member, payout, premium, refund } of covers) {
+      const due = (carried.get(member) ?? 0) + payout + refund / 2
+      carried.set(member, due % UNITS_PER_CENT)
+      phone(findPhone(schedule, member, year, 'sale')).paidCents += 100 * Math.ceil(premium / 2 / UNITS_PER_SHILLING)
+      if (due >= UNITS_PER_CENT)
+        phone(findPhone(schedule, member, year, 'payment')).gotCents += Math.floor(due / UNITS_PER_CENT)
+      books.donorPaid += (premium - refund) / 2
+      books.farmersGot += payout + refund / 2
+    }
+    const earned = [...Map.groupBy(covers, one => one.member.district).values()].map(sold =>
+      sum(sold.map(one => one.premium - one.refund)),
+    )
+    const fees = sum(earned.map(premium => Math.floor(premium / 50)))
+    const returned = books.junior + books.senior + sum(earned) - fees - sum(covers.map(one => one.payout))
+    books.operators += fees
+    books.senior = Math.min(returned, Math.floor((books.senior * (100 + COUPON_PERCENT)) / 100))
+    books.junior = returned - books.senior
+  }
+  return { ...books, phones }
+}

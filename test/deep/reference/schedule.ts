@@ -1,0 +1,148 @@
+/** What a seed decides: the people, the weather of two bad years, and the troubles. */
+import {
+  type District,
+  draw,
+  inventDistricts,
+  inventMembers,
+  inventRain,
+  listDays,
+  type Member,
+} from '../../../examples/maize/invent.ts'
+import sheet from '../../../examples/maize/term-sheet.json' with { type: 'json' }
+
+export const YEARS = [2027, 2028] as const
+/** Shillings for one token. */
+export const RATE = 125
+export const COUPON_PERCENT = 3
+/** The source has a day's rain so many days later. */
+export const DELAY_DAYS = 6
+
+/** These strike while services work. */
+export const FAULTS = [
+  'kill-relayer',
+  'kill-observatory',
+  'kill-keeper',
+  'kill-bridge',
+  'lost-transactions',
+  'rate-limit',
+  'endpoint-down',
+  'lagging-replica',
+  'no-blocks',
+  'source-down',
+] as const
+const KINDS = [
+  ...FAULTS,
+  'late-days',
+  'lost-days',
+  'spike',
+  'operator-replaced',
+  'commands-repeated',
+  'list-corrected',
+  'number-changed',
+  'provider-answers',
+] as const
+export const MOMENTS = ['sale', 'evidence', 'settlement', 'payment'] as const
+
+export interface Trouble {
+  kind: (typeof KINDS)[number]
+  year: number
+  moment: (typeof MOMENTS)[number]
+  /** Of the term sheet, for troubles of data. */
+  phase: number
+  /** Picks the district, the farmer, and the instant within the moment. */
+  target: number
+}
+
+export interface Schedule {
+  seed: number
+  districts: District[]
+  members: Member[]
+  troubles: Trouble[]
+}
+
+export const addDays = (day: string, days: number): string =>
+  new Date(Date.parse(day) + days * 86_400_000).toISOString().slice(0, 10)
+
+export function listPhaseDays(year: number, phase: number): string[] {
+  const [first, last] = `${sheet.phases[phase]?.season}`.split('..')
+  return listDays(`${year}-${first}`, `${year}-${last}`)
+}
+
+export function pick<T>(items: readonly T[], index: number): T {
+  const item = items[index % items.length]
+  if (item === undefined) throw new RangeError('nothing to pick from')
+  return item
+}
+
+/** The sandbox of pawaPay is slow, loses replies or fails once for numbers that end so. */
+const FAULTY_ENDINGS = ['03', '04', '05', '06', '08', '21', '23', '24', '25']
+
+/** @param only the troubles to keep, by their numbers */
+export function createSchedule(
+  seed: number,
+  size: { districts: number; farmers: number },
+  only?: readonly number[],
+): Schedule {
+  const troubles = KINDS.filter(kind => draw(seed, kind) < 0.45)
+    .map(kind => {
+      const whole = (name: string) => Math.floor(10_000 * draw(seed, kind, name))
+      return {
+        kind,
+        year: pick(YEARS, whole('year')),
+        moment: pick(MOMENTS, whole('moment')),
+        phase: whole('phase') % 3,
+        target: whole('target'),
+      }
+    })
+    .filter((_, n) => only?.includes(n) ?? true)
+  const districts = inventDistricts(size.districts)
+  const endings = troubles.some(({ kind }) => kind === 'provider-answers') ? FAULTY_ENDINGS : []
+  const members = inventMembers(seed, districts, size.farmers).map((one, n) => ({
+    ...one,
+    phone: one.phone.slice(0, -2) + (endings[n % 50] ?? one.phone.slice(-2)),
+  }))
+  return { seed, districts, members, troubles }
+}
+
+/** The number that a member has from then on. The change comes after the sale of its year. */
+export function findPhone(
+  { members, troubles }: Schedule,
+  member: Member,
+  year: number,
+  moment: 'sale' | 'payment',
+): string {
+  const change = troubles.find(({ kind, target }) => kind === 'number-changed' && pick(members, target) === member)
+  const isChanged = change && (year > change.year || (year === change.year && moment === 'payment'))
+  return isChanged ? member.phone.replace('25471', '25472') : member.phone
+}
+
+/** In a bad year, most districts have one of the three perils or more. */
+function findRain(seed: number, district: string, day: string): number {
+  const year = Number(day.slice(0, 4))
+  const usual = inventRain(seed, district, day)
+  if (year < YEARS[0]) return usual
+  const chance = (peril: string) => draw(seed, district, year, peril)
+  const spellEnd = addDays(`${year}-03-20`, Math.floor(24 * chance('spell')))
+  if (day >= `${year}-03-20` && day < spellEnd) return 0
+  if (day >= `${year}-04-21` && day <= `${year}-05-31`) return Math.round(usual * (0.1 + chance('drought')))
+  return day === `${year}-07-06` && chance('storm') < 0.4 ? 950 : usual
+}
+
+/** What the source says of a day when it is asked `today`, in tenths of a millimetre. */
+export function readPublished(
+  { seed, districts, troubles }: Schedule,
+  district: string,
+  day: string,
+  today: string,
+): number | null {
+  if (day > addDays(today, -DELAY_DAYS)) return null
+  for (const { kind, year, phase, target } of troubles) {
+    if (!day.startsWith(`${year}`) || pick(districts, target).name !== district) continue
+    const days = listPhaseDays(year, phase)
+    const hit = days.slice(target % 25, (target % 25) + 3)
+    if (kind === 'spike' && day === hit[0]) return 99_999
+    if (kind === 'lost-days' && hit.includes(day)) return null
+    if (kind === 'late-days' && hit.includes(day) && today < addDays(`${days.at(-1)}`, 15)) return null
+  }
+  return findRain(seed, district, day)
+}

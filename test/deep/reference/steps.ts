@@ -1,0 +1,38 @@
+import { auditAlarms, auditCapital, auditPhones, auditPremiums, reconstructPayouts } from './audit.ts'
+import { findTrouble } from './faults.ts'
+import { closeSeason, measurePhase } from './payouts.ts'
+import { openSale, openSeason, priceSeason, raiseCapital, sellCovers } from './sale.ts'
+import { pick, YEARS } from './schedule.ts'
+import { designCover, replaceOperator, setUpPayments, startNetwork } from './set-up.ts'
+import type { World } from './world.ts'
+
+type Step = readonly [name: string, run: (world: World) => unknown]
+
+function listSeasonSteps(year: number, n: number): Step[] {
+  const season = (world: World) => pick(world.seasons, n)
+  const steps: Step[] = [
+    ['price', world => priceSeason(world, year)],
+    ['open the pool', world => openSeason(world, year)],
+    ['raise capital', world => raiseCapital(world, season(world))],
+    ['open the sale', world => openSale(world, season(world))],
+    ['sell', world => sellCovers(world, season(world))],
+    ['change operators', world => findTrouble(world, 'operator-replaced', year) && replaceOperator(world)],
+    ...['sowing', 'flowering', 'harvest'].map(
+      (name, phase): Step => [name, world => measurePhase(world, season(world), phase)],
+    ),
+    ['close', world => closeSeason(world, season(world))],
+    ["compare the farmers' money", auditPhones],
+    ['compare the money of donor and operators', auditPremiums],
+  ]
+  return steps.map(([name, run]) => [`${year}: ${name}`, run])
+}
+
+export const steps: readonly Step[] = [
+  ['start the network', startNetwork],
+  ['design the cover', designCover],
+  ['set up payments', setUpPayments],
+  ...YEARS.flatMap(listSeasonSteps),
+  ["compare the investors' money", auditCapital],
+  ['reconstruct every payout', reconstructPayouts],
+  ['check the alarms', auditAlarms],
+]
