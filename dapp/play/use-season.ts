@@ -4,6 +4,8 @@ import { ask } from './client.ts'
 
 const BUSY_POLL_MS = 1_000
 const IDLE_POLL_MS = 3_000
+/** A single read can fail while the services change the chain. */
+const MAX_FAILED_POLLS = 3
 
 /** Follows the season, and runs one action of the player at a time. */
 export function useSeason() {
@@ -15,10 +17,12 @@ export function useSeason() {
     if (isActing) return undefined
     let timer: number | undefined
     let isCurrent = true
+    let failedPolls = 0
     async function poll(): Promise<void> {
       const next = await ask<PlayView>('season').catch(() => undefined)
       if (!isCurrent) return
-      setOffline(!next)
+      failedPolls = next ? 0 : failedPolls + 1
+      setOffline(failedPolls >= MAX_FAILED_POLLS)
       if (next) setView(next)
       timer = window.setTimeout(poll, next?.activity ? BUSY_POLL_MS : IDLE_POLL_MS)
     }

@@ -97,7 +97,7 @@ describe('the demo, played without a wallet', function () {
     up = await resume()
     await visit()
     await page.locator('main h1').waitFor()
-    console.log(`      the first page took ${((performance.now() - began) / 1_000).toFixed(1)} s`)
+    console.log(`      services, indexer and first page took ${((performance.now() - began) / 1_000).toFixed(1)} s`)
     deps = playDeps(layout, up.document.chain)
   })
   afterEach(async function () {

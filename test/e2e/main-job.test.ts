@@ -543,7 +543,7 @@ describe('the main job', () => {
       (await fetch(`${web}/play/move`, { method: 'POST', headers, body: JSON.stringify({ move }) })).status
     const idleView = async () => {
       const view = (await (await fetch(`${web}/play/season`)).json()) as PlayView // as the route sends it
-      return view.activity ? undefined : view
+      return view.activity === null ? view : undefined
     }
     const ended = () => until(idleView, { what: 'the move', withinMs: WITHIN_MS, everyMs: 500 })
     const held = async () => Number(await balanceOf(chain, extras.COOPERATIVE.address)) / 1e6

@@ -6,6 +6,7 @@ import { errorFields } from '@nexus/runtime/log'
 import { testToken } from '../faucet.ts'
 import { BOND } from '../governance/hand-over.ts'
 import type { RunLayout } from '../layout.ts'
+import { until } from '../poll.ts'
 import { USD } from '../scenario.ts'
 import type { Stack } from '../stack.ts'
 import { players } from './cast.ts'
@@ -81,7 +82,8 @@ export function openGame(layout: RunLayout, stack: Stack): Game {
   async function view(): Promise<PlayView> {
     const before = activity // a move that ends meanwhile must not offer the moves of the stage before it
     const season = readSeason(layout)
-    const cover = await describeCover(deps, season.coverId)
+    // A read fails with `history-incomplete` if evidence is anchored in its midst.
+    const cover = await until(() => describeCover(deps, season.coverId), { what: 'the cover', withinMs: 10_000 })
     const stage = await stageOf(deps, season, cover)
     const { reading } = cover
     const busy = activity ?? before
