@@ -20,12 +20,15 @@ export async function askNode<Name extends RouteName>(
   let failure = inputError('no-node', 'this site names no node: add "studioNodes" to its nexus.json')
   for (const url of nodeUrls) {
     try {
-      const response = await fetch(`${url.replace(/\/+$/, '')}/studio/${name}`, {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify(request),
-        signal: AbortSignal.timeout(name === 'sources' ? LIST_TIMEOUT_MS : TIMEOUT_MS),
-      })
+      const post = () =>
+        fetch(`${url.replace(/\/+$/, '')}/studio/${name}`, {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify(request),
+          signal: AbortSignal.timeout(name === 'sources' ? LIST_TIMEOUT_MS : TIMEOUT_MS),
+        })
+      // A node can close an idle connection just as it is used again. No request changes anything.
+      const response = await post().catch(error => (error instanceof TypeError ? post() : Promise.reject(error)))
       const body: unknown = await response.json()
       if (response.ok) return routes[name].answer.parse(body) as StudioAnswer<Name> // the schema of this name
       const { code, message } = refusal.parse(body)
