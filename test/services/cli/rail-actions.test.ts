@@ -193,7 +193,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     await act(anyone, 'round', 'collect', address, '0')
     // The cap gives a project half of the pool of 100. It gets the donations, and 60 % of that.
     expect((await world.balance(builder.address)) - before).to.equal(230n * UNIT)
-    await rail.pass('release', address, '0')
+    expect((await rail.pass('release', address, '0'))[0]).to.include('its milestones are 30 nxUSD + 20 nxUSD')
     await act(anyone, 'round', 'collect', address, '0')
     await act(anyone, 'round', 'refund-pool', address, treasury)
     expect((await world.balance(builder.address)) - before).to.equal(250n * UNIT)

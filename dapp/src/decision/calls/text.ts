@@ -22,10 +22,16 @@ export function valueText({ say, locale }: Words, { values }: Sentence, name: st
   if (name === 'percent') return formats.number(locale, value)
   if (name === 'proposalId') return formats.short(value)
   if (name === 'reading' || name === 'threshold') return `\u2066${value}\u2069`
-  if (isAmount(name)) {
-    const [decimal = '', ...symbol] = value.split(' ')
+  const money = (amount: string) => {
+    const [decimal = '', ...symbol] = amount.split(' ')
     return formats.money(locale, decimal, printable(symbol.join(' ')))
   }
+  if (isAmount(name)) return money(value)
+  if (name === 'milestones')
+    return value
+      .split(/ \+ (?=[\d.]+ )/)
+      .map(money)
+      .join(' + ')
   if (name !== 'phrases') return value
   const phrases = value.split('; ')
   const keys = Object.keys(callSentences).filter(isCallSentence)

@@ -11,6 +11,7 @@ import type { DecodedCall } from '../../decode.ts'
 import { readUnit } from '../../money.ts'
 import { proposedComponents } from '../../registry/component.ts'
 import { forfeitsText, readForfeitsText } from '../../sentences/forfeits.ts'
+import { readMilestonesText } from '../../sentences/milestones.ts'
 import { hasBudgets, PREMIUM_FEE, readBudget } from '../budget.ts'
 import type { Budget, RailRoundTerms } from './action.ts'
 import { isRound } from './rounds.ts'
@@ -47,7 +48,11 @@ export const sentences = {
   reject: 'reject the project {applicant} in the round {round}',
   disqualify: 'remove project {project} from the round {round}, and refund its donations',
   release: 'release the next milestone of project {project} in the round {round}',
+  releaseMatched:
+    'release the next milestone of project {project} in the round {round}; its milestones are {milestones}, of which the first needs no vote',
   forfeit: 'give the unreleased match of project {project} in the round {round} {phrases}',
+  forfeitMatched:
+    'give the unreleased match of project {project} in the round {round} {phrases}; its milestones are {milestones}, of which the first needs no vote',
   admit: 'admit {account} as a member',
   remove: 'remove the member {account}',
 } as const
@@ -136,6 +141,10 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
       (await client.readContract({ ...coverPoolsOf(manifest), functionName: 'poolOf', args: [BigInt(pool)] })).manager,
     )
   const ofProject = () => ({ project: `${arg('projectId')}`, round: call.to })
+  async function withMilestones(key: 'release' | 'forfeit', values: Sentence['values']): Promise<Sentence> {
+    const milestones = await readMilestonesText(network, call.to, arg<number>('projectId'))
+    return milestones ? { key: `${key}Matched`, values: { ...values, milestones } } : { key, values }
+  }
 
   switch (`${call.contract}.${call.function?.split('(')[0]}`) {
     case 'RailTreasury.spend':
@@ -212,9 +221,9 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
     case 'QuadraticRound.disqualify':
       return { key: 'disqualify', values: ofProject() }
     case 'QuadraticRound.release':
-      return { key: 'release', values: ofProject() }
+      return withMilestones('release', ofProject())
     case 'QuadraticRound.forfeit':
-      return { key: 'forfeit', values: { ...ofProject(), phrases: await readForfeitsText(network, call.to) } }
+      return withMilestones('forfeit', { ...ofProject(), phrases: await readForfeitsText(network, call.to) })
     case 'RailMembership.admit':
       return { key: 'admit', values: { account: arg('account') } }
     case 'RailMembership.remove':
