@@ -7,6 +7,7 @@ import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
+import { isClerkOf } from './clerk.ts'
 import { type AccountState, contractOf, isRecovering, linkTo } from './state.ts'
 import { usePasskeyWords } from './words.ts'
 
@@ -14,8 +15,6 @@ interface Props {
   account: Address
   state: AccountState
   changed(): void
-  /** An account that must not be the only trusted person. Among several, it has no majority. */
-  notAlone?: { account: Address; why: string }
 }
 
 const DAY = 86_400
@@ -50,7 +49,7 @@ export function Trusted(props: Props) {
   )
 }
 
-function Choose({ account, state, changed, notAlone }: Props) {
+function Choose({ account, state, changed }: Props) {
   const { say, locale } = usePasskeyWords()
   const suite = useSuite()
   const [text, setText] = useState(state.trusted.map(({ person }) => person).join('\n'))
@@ -69,7 +68,9 @@ function Choose({ account, state, changed, notAlone }: Props) {
       throw new Impossible(say('trust.bad-account', { text: one }))
     })
     if (count > MAX_PEOPLE || new Set(people).size < count) throw new Impossible(say('trust.too-many'))
-    if (notAlone && threshold === 1 && people.includes(notAlone.account)) throw new Impossible(notAlone.why)
+    // Among several people, the clerk has no majority.
+    const [first, second] = people
+    if (first && !second && (await isClerkOf(suite, account, first))) throw new Impossible(say('trust.clerk-alone'))
     people.sort((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1))
     return [{ ...contractOf(suite), functionName: 'trust', args: [people, threshold, delaySeconds] }]
   }

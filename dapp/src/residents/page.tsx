@@ -1,8 +1,10 @@
 import { parseCode } from '@nexus/funding/residents/code'
 import { describeRegister, isVotingOver } from '@nexus/funding/residents/credits'
 import { type Register, readResident } from '@nexus/funding/residents/register'
+import { useEffect } from 'react'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { rememberRegister } from '../passkeys/clerk.ts'
 import { type Kept, keep, useKept } from '../passkeys/kept.ts'
 import { isOwner, useAccount } from '../passkeys/state.ts'
 import { Stop, Trusted } from '../passkeys/trusted.tsx'
@@ -46,7 +48,7 @@ export function ResidentPage({ address, code }: { address: Address; code: string
           {open.map(credits => (
             <RoundBallot key={`${credits.round} ${resident.id}`} credits={credits} id={resident.id} />
           ))}
-          <Recovery kept={kept} clerk={register.clerk} />
+          <Recovery kept={kept} register={address} />
         </>
       )}
       {resident && (
@@ -61,9 +63,10 @@ export function ResidentPage({ address, code }: { address: Address; code: string
   )
 }
 
-function Recovery({ kept, clerk }: { kept: Kept; clerk: Address }) {
+function Recovery({ kept, register }: { kept: Kept; register: Address }) {
   const { say } = useResidentWords()
   const { data: state, again, pending } = useAccount(kept.account)
+  useEffect(() => rememberRegister(kept.account, register), [kept.account, register])
   if (!state) return pending
   const props = { account: kept.account, state, changed: again }
   return (
@@ -71,7 +74,7 @@ function Recovery({ kept, clerk }: { kept: Kept; clerk: Address }) {
       {isOwner(kept, state) && (
         <>
           <Stop {...props} />
-          <Trusted {...props} notAlone={{ account: clerk, why: say('clerk-alone') }} />
+          <Trusted {...props} />
         </>
       )}
       <p>

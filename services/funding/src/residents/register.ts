@@ -1,8 +1,10 @@
 /** Reads what a register of residents shows to everybody. */
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, type ContractFunctionArgs, type ContractFunctionName, ContractFunctionZeroDataError } from 'viem'
 
@@ -70,3 +72,25 @@ export const readResident = ({ client }: Readable, register: Address, account: A
     const { hasLeft } = await client.readContract({ ...registerAt(register), functionName: 'residentOf', args: [id] })
     return { id, hasLeft }
   })
+
+/** The clerks of an account's registers, among the gates of all rounds and the `known` registers. */
+export const listClerks = (network: Readable, account: Address, known: readonly Address[]): Promise<Address[]> =>
+  reading(async () => {
+    const clerks: Address[] = []
+    for (const gate of new Set([...known, ...(await listGates(network))]))
+      if ((await isRegister(network, gate)) && (await readResident(network, gate, account)))
+        clerks.push(await network.client.readContract({ ...registerAt(gate), functionName: 'clerk' }))
+    return clerks
+  })
+
+async function listGates({ client, manifest }: Readable): Promise<Address[]> {
+  if (!manifest.funding) return []
+  const opened = await readEvents(client, {
+    address: manifest.funding.factory,
+    abi: roundFactoryAbi,
+    eventName: 'RoundOpened',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  } as const)
+  return opened.map(({ args }) => args.gate)
+}
