@@ -58,6 +58,7 @@ export async function prepareGroupPurchase(client: Client, parameters: GroupPurc
   const members = parameters.members.map((member: Member, index) => ({
     holder: parseRecipient(member?.holder, `holder of member ${index}`),
     sumInsuredAssets: member.sumInsuredAssets,
+    earlierAccounts: member.earlierAccounts?.map(one => parseRecipient(one, `earlier account of member ${index}`)),
   }))
   const coverId = await resolveCoverId(sender.network, parameters)
   return {

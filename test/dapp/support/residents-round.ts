@@ -1,6 +1,7 @@
 /** A round with the city's credits, from the spreadsheet to the last unit. The CI runs it small, and `test:deep` at full size. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { noLeaf } from '@nexus/funding/legacy/posted/post'
 import { planBallot, planLetterUse } from '@nexus/funding/residents/ballot'
 import { parseCode } from '@nexus/funding/residents/code'
@@ -77,6 +78,14 @@ export function describeResidentsRound(size: { residents: number; projects: numb
     const onRound = (by: Account, functionName: string, ...args: unknown[]) =>
       world.rpc.send(by, { address: round, abi: quadraticRoundAbi, functionName, args })
     const show = async () => (await world.look('residents', 'show', register)).json()
+
+    /** As `nexus pool buy --members` reads it. */
+    async function readAnasRow() {
+      writeFileSync(world.file('ana.csv'), `person\n${personOf(0)}`)
+      const args = [register, world.file('ana.csv'), '--secret', world.file('secret'), ...world.on]
+      const { stdout } = await world.nexus(clerk, 'residents', 'accounts', ...args)
+      return readMembers(Buffer.from(stdout), { symbol: 'nxUSD', decimals: 6 }, UNIT)[0] ?? expect.fail()
+    }
 
     async function vote(residents: readonly number[]): Promise<void> {
       const known = await readRoundRegister(network(), round)
@@ -198,6 +207,14 @@ export function describeResidentsRound(size: { residents: number; projects: numb
       await ana.page.getByLabel('Their account numbers').fill(clerk.address)
       await ana.press(CONTINUE)
       await ana.says('The clerk must not be able to take your account alone.')
+      // On another phone, her account's page knows the register only from the chain.
+      await ana.page.goto(`${town.site}/#/me`)
+      await ana.page.evaluate(`localStorage.removeItem('nexus.register.${(await readAnasRow()).holder}')`)
+      await ana.page.reload()
+      await ana.press('Choose people I trust')
+      await ana.page.getByLabel('Their account numbers').fill(clerk.address)
+      await ana.press(CONTINUE)
+      await ana.says('The clerk must not be able to take your account alone.')
       await ana.page.getByLabel('Their account numbers').fill(friend.address)
       await ana.press(CONTINUE)
       await ana.press('Continue')
@@ -223,15 +240,7 @@ export function describeResidentsRound(size: { residents: number; projects: numb
     })
 
     it('count once after a lost phone, whose account only the friend can recover', async () => {
-      const listed = await world.look(
-        'residents',
-        'accounts',
-        register,
-        world.file('list.xlsx'),
-        '--secret',
-        world.file('secret'),
-      )
-      const lost: Address = listed.json().accounts[0].account
+      const lost = (await readAnasRow()).holder
       const { keyHash, order } = town.newKey(lost)
       const support = { ...town.passkeys, functionName: 'support', args: [lost, keyHash] }
       expect(await world.rpc.send(clerk, support).then(() => 'accepted', String)).to.include('Passkeys_NotTrusted')
@@ -261,6 +270,7 @@ export function describeResidentsRound(size: { residents: number; projects: numb
       await ana.page.close()
       ballots.set(0, [1, 1, 1])
       await expectTallies()
+      expect((await readAnasRow()).earlierAccounts).to.deep.equal([lost])
       const { counts, credits } = await show()
       expect(counts).to.deep.equal({
         residents: size.residents,

@@ -41,6 +41,7 @@ describe("a city's list", () => {
 
   it('is refused with a person twice, or a total', () => {
     expect(() => read('person\n7\n007\n')).to.throw('line 3: the person is also on line 2')
+    expect(() => read('person\n13\n00 00 13\n')).to.throw('line 3: the person is also on line 2')
     expect(() => read('person,name\n7,Ana\nTotal,1\n')).to.throw('line 3: a total')
   })
 })
@@ -146,6 +147,18 @@ describe("a clerk's ordinary mistakes", () => {
   it('are told when a removal comes too late for a round', async () => {
     await world.clock.moveTo(start + 3.5 * DAY)
     expect((await load(list(2))).effects.warnings.join()).to.include('still counts')
+  })
+
+  it('are told of letters without a name', async () => {
+    const flags = ['--site', 'https://delta.example', '--out', world.file('nameless.csv'), ...secret()]
+    const written = await world.look(
+      'residents',
+      'letters',
+      register,
+      write('names.csv', 'person,name\n2,\n3,Ben'),
+      ...flags,
+    )
+    expect(written.json()).to.include({ letters: 2, withoutName: 1 })
   })
 
   it('cost nothing if no project was accepted in time', async () => {

@@ -154,6 +154,20 @@ export function testMembersTable(count: number): void {
     for (const holder of [insurer.address, member(-9)]) expect((await insure(holder)).transactions).to.deep.equal([])
   })
 
+  it("counts the cover in a member's earlier accounts, unless another member has that account now", async () => {
+    const before = await spent()
+    const table: typeof rows = [
+      [`${member(-20)},${member(-21)} ${member(10)}`, 100],
+      [`${member(-22)},${member(11)}`, 140],
+      [`${member(-23)},${member(12)}`, 100],
+      [`${member(12)},`, 100],
+    ]
+    const args = command('moved.csv', table, 'account,earlier accounts,sum insured')
+    expect(await run(args)).to.include(`member again: ${member(10)}, ${member(11)}\n`)
+    expect(await run(args)).to.include('nothing to buy')
+    expect((await spent()) - before).to.equal(2 + 5)
+  })
+
   it('waits for a transaction of the payer that is not mined yet', async () => {
     // This chain mines at once, so its endpoint only reports one.
     const { account, chain, request } = world.rpc.walletOf(clerk)

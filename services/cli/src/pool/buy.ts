@@ -1,6 +1,6 @@
 /** What `nexus pool buy` shows before it sends. As released, it only warns of a cover that will not be measured. */
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
-import type { MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
+import type { Member, MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { ONLY_PHONES, sellByPhoneCommand } from '@nexus/cover/onchain/pools/phone-members'
 import { assetOfPool, coverIdOf } from '@nexus/cover/onchain/pools/read'
@@ -86,16 +86,16 @@ async function forMembers(
   return {
     insured: count === 1 ? '1 member' : `${count} members together`,
     prepared,
-    warnings: describeStanding(prepared.standing, members.length, onlyMissing),
+    warnings: describeStanding(prepared.standing, members, onlyMissing),
     json: { members: { ...counts, overInsured, unlisted } },
   }
 }
 
 const MAX_NAMED = 10
 
-function describeStanding(standing: MembersStanding, listed: number, onlyMissing = false): string[] {
+function describeStanding(standing: MembersStanding, members: readonly Member[], onlyMissing = false): string[] {
   const holders = [...standing.insured, ...standing.partlyInsured]
-  const held = `who already hold this cover: ${holders.length} of ${listed}`
+  const held = `who already hold this cover: ${holders.length} of ${members.length}`
   if (!onlyMissing)
     return holders
       .slice(0, 1)
@@ -107,10 +107,18 @@ function describeStanding(standing: MembersStanding, listed: number, onlyMissing
     const more = accounts.length > MAX_NAMED ? ` and ${accounts.length - MAX_NAMED} more (--json lists all)` : ''
     return accounts.length > 0 ? [`Warning: ${what}: ${accounts.slice(0, MAX_NAMED).join(', ')}${more}`] : []
   }
+  const earlier = new Set(members.flatMap(one => one.earlierAccounts ?? []))
   return [
     ...(holders.length > 0 ? [`Members ${held}. They get only what they lack`] : []),
     ...warn('these members hold more than the table says, and only they can cancel it', standing.overInsured),
-    ...warn('you have insured these accounts, which the table lacks. They keep their cover', standing.unlisted),
+    ...warn(
+      'you have insured these accounts, which the table lacks. They keep their cover',
+      standing.unlisted.filter(one => !earlier.has(one)),
+    ),
+    ...warn(
+      'these earlier accounts keep their cover and get its payout. If one is lost for good, delete it from the table to insure its member again',
+      standing.unlisted.filter(one => earlier.has(one)),
+    ),
   ]
 }
 

@@ -1,5 +1,5 @@
 import { lettersPage, lettersTable, listLetters, parseSite } from '@nexus/funding/residents/letters'
-import { planReplacement, readRoll, requireEntry } from '@nexus/funding/residents/roll'
+import { planReplacement, readLetterUsers, readRoll, requireEntry } from '@nexus/funding/residents/roll'
 import { csvLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { flag, optional, optionalList, required } from '../shared/fields.ts'
@@ -53,11 +53,19 @@ export const letters = query({
     const text = input.text === undefined ? undefined : await readDocument(input.text)
     await writePrivate(out, /csv$/i.test(out) ? [lettersTable(written)] : lettersPage(written, site, text))
     const withoutAddress = written.filter(({ address }) => address.length === 0).length
-    return { file: out, letters: written.length, withoutAddress, lastLetter: roll.register.counts.enrolled }
+    const withoutName = written.filter(({ name }) => name === '').length
+    return {
+      file: out,
+      letters: written.length,
+      withoutName,
+      withoutAddress,
+      lastLetter: roll.register.counts.enrolled,
+    }
   },
-  text: ({ file, letters: count, withoutAddress, lastLetter }, { person }) =>
+  text: ({ file, letters: count, withoutName, withoutAddress, lastLetter }, { person }) =>
     [
       `Letters in ${file}: ${count}. Whoever reads a code can vote with it, so delete the file after printing.`,
+      ...(withoutName > 0 ? [`Letters without a name: ${withoutName}. See --name-column.`] : []),
       ...(withoutAddress > 0 ? [`Letters without an address: ${withoutAddress}. See --address-column.`] : []),
       ...(person ? [] : [`For later newcomers, add --after ${lastLetter}.`]),
     ].join('\n'),
@@ -97,15 +105,17 @@ export const accounts = query({
   async read(input, network) {
     const { residents } = await readList(input)
     const roll = await readRoll(network, input.register, await readSecret(input.secret))
+    const users = await readLetterUsers(network, input.register)
     const linked = residents.flatMap(({ person }) => {
-      const { account, replacements } = requireEntry(roll, person)
-      return account ? { person, account, replacements } : []
+      const { id, account, replacements } = requireEntry(roll, person)
+      const earlierAccounts = [...(users.get(id) ?? [])].filter(one => one !== account)
+      return account ? { person, account, replacements, earlierAccounts } : []
     })
     return { accounts: linked, withoutAccount: residents.length - linked.length }
   },
   text: result =>
     csvLines([
-      ['person', 'account', 'letters replaced'],
-      ...result.accounts.map(({ person, account, replacements }) => [person, account, `${replacements}`]),
+      ['person', 'account', 'letters replaced', 'earlier accounts'],
+      ...result.accounts.map(one => [one.person, one.account, `${one.replacements}`, one.earlierAccounts.join(' ')]),
     ]).trimEnd(),
 })

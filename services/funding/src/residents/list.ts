@@ -40,14 +40,15 @@ export function readRegisterList(bytes: Uint8Array, options: RegisterListOptions
     const person = plainPerson(cell('person'), line)
     if (/^(grand |sub)?total\b/.test(person))
       throw new Refusal('no-person', `line ${line}: a total is not a resident: remove the row`, { line })
-    const before = lines.get(person)
+    const unspaced = person.replaceAll(' ', '').replace(/^0+(?=\d+$)/, '')
+    const before = lines.get(unspaced)
     if (before !== undefined)
       throw new Refusal(
         'duplicate-person',
         `line ${line}: the person is also on line ${before}: remove one of the rows`,
         { line },
       )
-    lines.set(person, line)
+    lines.set(unspaced, line)
     const words = (...names: (keyof typeof columns)[]) => names.map(cell).join(' ').trim()
     const address = [...words('address', 'house').split(/\r?\n/), words('postcode', 'town')].filter(Boolean)
     const name =

@@ -1,6 +1,7 @@
 /** The register as the clerk sees it: her secret tells which person each entry is. */
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isHash, keccak256, zeroAddress } from 'viem'
 import { deriveLetterSecret, formatCode, letterKeyOf } from './code.ts'
 import { type Register, readRegister, registerAt, registerCall } from './register.ts'
@@ -69,4 +70,13 @@ export function planReplacement(roll: Roll, person: string, again = false) {
   const isWaiting = replacements > 0 && !isLetterUsed && !again
   const args = [id, replacements + 1, keyOf(roll, person, replacements + 1)] as const
   return { id, account, calls: isWaiting ? [] : [registerCall(roll.register.address, 'replaceLetter', args)] }
+}
+
+/** The accounts that have used a resident's letters, by her ID. Each may hold her cover. */
+export async function readLetterUsers({ client, manifest }: Readable, register: Address) {
+  const filter = { ...registerAt(register), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  const users = new Map<number, Set<Address>>()
+  for (const { args } of await reading(() => readEvents(client, { ...filter, eventName: 'LetterUsed' })))
+    users.set(args.id, (users.get(args.id) ?? new Set<Address>()).add(args.account))
+  return users
 }

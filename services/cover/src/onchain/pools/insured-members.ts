@@ -12,6 +12,8 @@ export interface Member {
   holder: Address
   /** In base units of the pool's token. */
   sumInsuredAssets: bigint
+  /** Accounts that she had before. Their cover counts as hers, unless they are listed themselves. */
+  earlierAccounts?: readonly Address[] | undefined
 }
 
 export interface MembersStanding {
@@ -34,12 +36,16 @@ export async function compareWithHoldings(
   const { bought, byPayer } = await readPurchases(network, coverId, payer)
   const listed = new Set(members.map(({ holder }) => getAddress(holder)))
   const others = [...byPayer].filter(holder => !listed.has(holder))
-  const balances = await readBalances(network, coverId, [...listed, ...others])
+  const earlierOf = ({ earlierAccounts = [] }: Member) =>
+    [...new Set(earlierAccounts.map(one => getAddress(one)))].filter(one => !listed.has(one))
+  const balances = await readBalances(network, coverId, [...listed, ...others, ...members.flatMap(earlierOf)])
   const unlisted = others.filter(holder => balances.get(holder) !== 0n)
   const standing: MembersStanding = { missing: [], insured: [], partlyInsured: [], overInsured: [], unlisted }
   for (const member of members) {
     const holder = getAddress(member.holder)
-    const held = maxOf(bought.get(holder) ?? 0n, balances.get(holder) ?? 0n)
+    const total = (assets: ReadonlyMap<Address, bigint | undefined>) =>
+      [holder, ...earlierOf(member)].reduce((sum, one) => sum + (assets.get(one) ?? 0n), 0n)
+    const held = maxOf(total(bought), total(balances))
     const lacking = member.sumInsuredAssets - held
     if (lacking > 0n) standing.missing.push({ holder, sumInsuredAssets: lacking })
     else standing.insured.push(holder)

@@ -17,6 +17,7 @@ const COLUMNS = {
     spellings: [columnName],
     ifMissing: 'no column of accounts: call it "account" in the header',
   },
+  earlier: { names: ['earlier accounts', 'earlier account'], spellings: [columnName] },
 }
 
 const LIMIT = { noun: 'members', maxRows: MAX_LISTED_MEMBERS }
@@ -62,7 +63,11 @@ export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, 
         { line },
       )
     lines.set(holder, line)
-    members.push({ holder, sumInsuredAssets: readSum({ value: tidy(fields[place]), line }) })
+    const earlierAccounts = cell('earlier')
+      .match(/[^\s,;]+/g)
+      ?.map(one => getAddress(accountOf(one, line)))
+    const sumInsuredAssets = readSum({ value: tidy(fields[place]), line })
+    members.push({ holder, sumInsuredAssets, ...(earlierAccounts && { earlierAccounts }) })
   })
   return members
 }
