@@ -110,6 +110,11 @@ describe('a relayer among hostile callers', () => {
     expect(status).to.equal(413)
   })
 
+  it("tells a web page that it lacks another operator's statement", async () => {
+    const { status, headers } = await fetch(`${node.url}/scopes/0x${'ab'.repeat(20)}.json`)
+    expect([status, headers.get('access-control-allow-origin')]).to.deep.equal([404, '*'])
+  })
+
   it('refuses names of packs that lead elsewhere', async () => {
     for (const name of ['..%2f..%2frelayer.db', '0x12.zip', `0x${'AB'.repeat(32)}.zip`, '%00'])
       expect((await fetch(`${node.url}/packs/${name}`)).status, name).to.be.oneOf([400, 404, 422])

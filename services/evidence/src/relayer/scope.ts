@@ -158,4 +158,6 @@ export function addScopeRoutes(
       .header('access-control-allow-origin', '*')
       .send(Buffer.from(await scope.statement())),
   )
+  // Web pages ask each store for the statements of all operators.
+  server.get('/scopes/:file', (_, reply) => reply.header('access-control-allow-origin', '*').callNotFound())
 }
