@@ -8,13 +8,13 @@ import { usePlayWords } from './words.ts'
 
 export function Controls({ role }: { role: Role | undefined }) {
   const { say, locale } = usePlayWords()
-  const { view, setView, isOffline, isActing, failure, act } = useSeason()
+  const { view, stage, setView, isOffline, isActing, failure, act } = useSeason()
   const choose = (next: Role) =>
     act(async () => signInAs(next, (await ask<PlayView>('role', { role: next })).pages[next]))
   const make = (move: Move) => act(async () => setView(await ask<PlayView>('move', { move })))
   const problems = isOffline ? [say('offline')] : [...(failure ? [failure] : []), ...(view?.problems ?? [])]
   return (
-    <aside className="play no-print" aria-label={say('title')} data-stage={view?.activity ? 'busy' : view?.stage}>
+    <aside className="play no-print" aria-label={say('title')} data-stage={stage}>
       {!role && (
         <p className="play-welcome">
           <strong>{say('title')}</strong> {say('intro')}

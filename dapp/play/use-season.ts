@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { PlayView } from '../../services/practice/src/local/play/protocol.ts'
 import { ask } from './client.ts'
 
@@ -32,6 +32,13 @@ export function useSeason() {
       clearTimeout(timer)
     }
   }, [isActing])
+  // A slow page waits up to a minute between reads, but reads at once when its tab is shown. Here a move takes seconds.
+  const stage = view?.activity ? 'busy' : view?.stage
+  const lastStage = useRef(stage)
+  useEffect(() => {
+    if (lastStage.current && stage !== 'busy') window.dispatchEvent(new Event('visibilitychange'))
+    lastStage.current = stage
+  }, [stage])
   function act(work: () => Promise<void>): void {
     setActing(true)
     setFailure(undefined)
@@ -39,5 +46,5 @@ export function useSeason() {
       .catch((error: Error) => setFailure(error.message))
       .finally(() => setActing(false))
   }
-  return { view, setView, isOffline, isActing, failure, act }
+  return { view, stage, setView, isOffline, isActing, failure, act }
 }

@@ -1,9 +1,13 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverIdOf, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { buyCover, createOffers, deposit, getCover, openPool, settleCover } from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { buildPlayControls } from '@nexus/practice/local/web-application'
 import { expect } from 'chai'
 import type { Browser, Page } from 'playwright-core'
 import { encodeFunctionData, type Hex, keccak256, parseAbi } from 'viem'
@@ -153,6 +157,31 @@ describe('the pages follow people through a season', () => {
     await press('Show it with Test Wallet')
     await page.locator(`.list a[href="${decision}"]`).waitFor()
     await inspect(page, 'mine-seat')
+  })
+
+  it("list an insurer's pools, but none that only names her", async () => {
+    await open('mine', underwriter)
+    await press('Show it with Test Wallet')
+    await says(/Long rains, Meru.*Capital: 10,000/, `a[href="#/studio/pool/${poolId}"]`)
+    expect(await page.getByText('Short rains').count()).to.equal(0)
+    await inspect(page, 'mine-insurer')
+  })
+
+  it("read the chain again when the demo's season moves on", async () => {
+    const folder = await buildPlayControls(mkdtempSync(path.join(tmpdir(), 'nexus-controls-')))
+    const season = { stage: 'measured', activity: 'paying' as string | null, problems: [] }
+    await open(`pool/${imitation}`)
+    await page.addInitScript('window.setInterval = () => 0') // the page no longer reads by itself
+    await page.reload()
+    await page.route('**/play/play.js', route => route.fulfill({ path: path.join(folder, 'play.js') }))
+    await page.route('**/play/season', route => route.fulfill({ json: season }))
+    await page.addScriptTag({ url: 'play/play.js', type: 'module' })
+    rmSync(folder, { recursive: true })
+    await page.locator('.play[data-stage=busy]').waitFor()
+    await says(/500\snxUSD/, '.stats')
+    await deposit(rpc.walletOf(stranger), { manifest: run.manifest, poolId: imitation, assets: 77n * USD })
+    season.activity = null
+    await says(/577\snxUSD/, '.stats')
   })
 
   it("put a stranger's standing above his words", async () => {

@@ -72,6 +72,7 @@ describe('the demo, played without a wallet', function () {
   /** @returns her balance after the premium */
   async function insureMaize(): Promise<number> {
     await playAs('Farmer', phone)
+    await press(/^Buy$/)
     await type('Sum insured', '300')
     await inspect('farmer')
     await send()
@@ -126,7 +127,7 @@ describe('the demo, played without a wallet', function () {
   it('a seat holder casts the deciding vote', async () => {
     await playAs('Seat holder')
     await inspect('seat')
-    await press(/^(Vote yes|Yes|Approve)/)
+    await press(/^Yes$/)
     await page.getByRole('dialog').getByRole('textbox').fill('Our members need it')
     await press(/^Sign.* Demo Wallet/)
     await press(/^Send.* Demo Wallet/)
@@ -151,7 +152,9 @@ describe('the demo, played without a wallet', function () {
     await type('Place', 'Demo Valley')
     await press('Rehearse and review')
     await press(/with Demo Wallet/)
-    await press('Fund and follow it')
+    await page.getByText('Your pool is published').waitFor()
+    await press(/^Mine$/)
+    await press(/^Sorghum drought cover/)
     await press(/^Add capital$/)
     await type('Capital', '5000')
     await send()
@@ -168,6 +171,8 @@ describe('the demo, played without a wallet', function () {
       .getByText(new RegExp(`${Math.floor(payoutOf(2019))}[.\\d]*\\snxUSD`))
       .first()
       .waitFor()
+    await press('See how the payout came about')
+    await page.getByText('Every step matches').waitFor()
     await inspect('paid')
     expect((await balanceOf(players.farmer)) - before).to.be.closeTo(payoutOf(2019), 0.000_01)
     console.log(`      ${clicks} clicks`)

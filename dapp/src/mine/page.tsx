@@ -8,6 +8,7 @@ import { useMoneyWords } from '../words/money/texts.ts'
 import { Complaints } from './complaints.tsx'
 import { Holdings } from './holdings.tsx'
 import { EarlierHoldings, Facilities } from './other-holdings.tsx'
+import { SoldPools } from './sold-pools.tsx'
 import { Votes } from './votes.tsx'
 
 /** All that the reader holds, can collect, or has to answer. */
@@ -57,6 +58,7 @@ function Sections({ account }: { account: Address }) {
     <>
       <Votes account={account} />
       <Holdings account={account} />
+      <SoldPools account={account} />
       <Facilities account={account} />
       {(manifest.policyBook || manifest.covers) && <EarlierHoldings account={account} />}
       {manifest.grievance && <Complaints account={account} />}
