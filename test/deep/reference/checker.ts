@@ -14,6 +14,8 @@ import {
 
 export const UNITS_PER_CENT = 10_000 / RATE
 const UNITS_PER_SHILLING = 100 * UNITS_PER_CENT
+/** The provider adds so many units to reach a cent. */
+const ALLOWANCE = 2
 const LIMIT = 10_000
 export const WAIT_DAYS = 21
 const MAX_RAIN = 20_000
@@ -84,10 +86,10 @@ export function computeBooks(schedule: Schedule, prices: readonly ReadonlyMap<st
     const covers = schedule.members.map(one => settle(schedule, one, year, premiums.get(one.district) ?? Number.NaN))
     for (const { member, payout, premium, refund } of covers) {
       const due = (carried.get(member) ?? 0) + payout + refund / 2
-      carried.set(member, due % UNITS_PER_CENT)
+      const cents = Math.floor((due + ALLOWANCE) / UNITS_PER_CENT)
+      carried.set(member, Math.max(0, due - cents * UNITS_PER_CENT))
       phone(findPhone(schedule, member, year, 'sale')).paidCents += 100 * Math.ceil(premium / 2 / UNITS_PER_SHILLING)
-      if (due >= UNITS_PER_CENT)
-        phone(findPhone(schedule, member, year, 'payment')).gotCents += Math.floor(due / UNITS_PER_CENT)
+      if (cents > 0) phone(findPhone(schedule, member, year, 'payment')).gotCents += cents
       books.donorPaid += (premium - refund) / 2
       books.farmersGot += payout + refund / 2
     }
