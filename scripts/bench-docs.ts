@@ -1,4 +1,4 @@
-/** Renders docs/benchmarks.md and docs/gas.md from the figures in docs/gas.json and docs/rates.json: `node scripts/bench-docs.ts`. */
+/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/gas.json and docs/rates.json: `node scripts/bench-docs.ts`. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { GasLedger } from '../test/contracts/gas/ledger.ts'
 
@@ -92,7 +92,7 @@ export function renderBenchmarks(): Record<string, string> {
   )
   const peers = entries.flatMap(([what, { gasUsed, most }]) => (most === null ? [[what, figure(gasUsed)]] : []))
   return {
-    'benchmarks.md': `# Benchmarks
+    'reference/benchmarks.md': `# Benchmarks
 
 ${table(['What a user does', 'Gas', "Peer's gas", 'Ratio', 'Peer'], headlines)}
 
@@ -107,7 +107,7 @@ Times are medians on ${rates.machine}, unless a row names another processor.
 
 ${table(['What', 'Time'], rates.rows)}
 `,
-    'gas.md': `# Gas reference
+    'reference/gas.md': `# Gas reference
 
 \`npm run bench\` writes this page from receipts; [the benchmarks](benchmarks.md) have the ten main figures. A test fails when a figure
 exceeds its limit, or moves by more than half a per cent without this page.
@@ -121,9 +121,9 @@ ${table(['Operation', 'Gas', 'Limit'], ours)}
 
 ## Peers
 
-Their sources are in [test/mocks/peers](../test/mocks/peers). Chainlink's \`OCR2Base\` has \`uniqueReports\`, so it needs the same quorum, and
+Their sources are in [test/mocks/peers](../../test/mocks/peers). Chainlink's \`OCR2Base\` has \`uniqueReports\`, so it needs the same quorum, and
 it writes the same two slots as an anchor without history. The Governor is the one that OpenZeppelin's wizard writes, with the same members
-and the same call; its second vote reaches the quorum. The Safe has no module and no guard. [bench-slashing.ts](../scripts/bench-slashing.ts)
+and the same call; its second vote reaches the quorum. The Safe has no module and no guard. [bench-slashing.ts](../../scripts/bench-slashing.ts)
 runs Symbiotic.
 
 ${table(['Operation', 'Gas'], peers)}

@@ -1,4 +1,4 @@
-/** Prints the table of docs/pricing.md. Its optional argument is a CSV file with region, year and the rain of twelve months. */
+/** Prints the table of docs/explanation/pricing.md. Its optional argument is a CSV file with region, year and the rain of twelve months. */
 import { readFileSync } from 'node:fs'
 import { type Mode, tryRegions, trySeeded } from '../test/support/pricing-trial.ts'
 

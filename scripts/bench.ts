@@ -1,5 +1,5 @@
 /**
- * Measures gas and rates by running the real thing, and writes docs/benchmarks.md, docs/gas.md and their data: `npm run bench`.
+ * Measures gas and rates by running the real thing, and writes docs/reference/benchmarks.md, docs/reference/gas.md and their data: `npm run bench`.
  * Gas comes from receipts; a rate is the median of several runs in this process; peers run in the same go.
  */
 import { spawnSync } from 'node:child_process'
@@ -160,4 +160,4 @@ rates.push(
 const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}`
 writeFileSync('docs/rates.json', `${JSON.stringify({ machine, rows: rates } satisfies Rates, null, 2)}\n`)
 writeBenchmarks()
-say('docs/benchmarks.md and docs/gas.md are written')
+say('docs/reference/benchmarks.md and docs/reference/gas.md are written')

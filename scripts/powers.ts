@@ -1,4 +1,4 @@
-/** Writes docs/powers.md from a chain that it starts for it: `npm run powers`. */
+/** Writes docs/reference/powers.md from a chain that it starts for it: `npm run powers`. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -6,8 +6,8 @@ import { powersOfFreshChain } from '@nexus/practice/local/powers'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'nexus-powers-'))
 try {
-  writeFileSync(new URL('../docs/powers.md', import.meta.url), await powersOfFreshChain(folder))
-  console.error('powers: docs/powers.md written')
+  writeFileSync(new URL('../docs/reference/powers.md', import.meta.url), await powersOfFreshChain(folder))
+  console.error('powers: docs/reference/powers.md written')
 } finally {
   rmSync(folder, { recursive: true, force: true })
 }

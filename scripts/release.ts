@@ -1,5 +1,5 @@
 /**
- * Makes the files of a release: `npm run release -- --key FILE [--out FOLDER]`, with a key of `nexus log key`. See docs/release.md.
+ * Makes the files of a release: `npm run release -- --key FILE [--out FOLDER]`, with a key of `nexus log key`. See docs/how-to/release.md.
  *
  * The package is built here, and again from a fresh clone with freshly installed dependencies. Both must be the same, byte for byte.
  */

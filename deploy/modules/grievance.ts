@@ -93,7 +93,7 @@ export const grievanceModule = buildModule('Grievance', m => {
   return { ...suite, ...deployGrievances(m, { ...suite, asset, commons }) }
 })
 
-/** The same where panels are drawn by time. The beacon's parameters are those of a drand network: see docs/chains.md. */
+/** The same where panels are drawn by time. The beacon's parameters are those of a drand network: see docs/reference/chains.md. */
 export const timedGrievanceModule = buildModule('TimedGrievance', m => {
   const suite = m.useModule(railsModule)
   const [asset, commons] = [m.getParameter<string>('asset'), m.getParameter<string>('commons')]

@@ -1,4 +1,4 @@
-/** docs/cash.md at full size. The test keeps its own account of the cash that crosses each counter. */
+/** docs/how-to/cash.md at full size. The test keeps its own account of the cash that crosses each counter. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -119,7 +119,7 @@ describe('500 households at three cells, in Chromium without a network', functio
     await stopServer()
     for (const cell of CELLS) await office(`cash cell ${cell} ${cell}.txt --by officer`)
     writeFileSync(at('devices.json'), JSON.stringify({ devices: [gauge.device] }))
-    writeFileSync(at('island.json'), /```json([^`]*)/.exec(readFileSync('docs/cash.md', 'utf8'))?.[1] ?? '')
+    writeFileSync(at('island.json'), /```json([^`]*)/.exec(readFileSync('docs/how-to/cash.md', 'utf8'))?.[1] ?? '')
     await office(`cash issue 1 --expires 2099-06-30 --local Island=island.json --url ${origin} --by officer`)
     await office('cash vouchers 1 --payer Relief --ask 0800 --out .')
     for (const cell of CELLS) {

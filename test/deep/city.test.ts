@@ -11,7 +11,7 @@ import { silentProgress } from '@nexus/practice/local/progress'
 import { expect } from 'chai'
 import { type Address, createPublicClient, erc20Abi, getAddress, http } from 'viem'
 
-const page = readFileSync('docs/city.md', 'utf8')
+const page = readFileSync('docs/how-to/city.md', 'utf8')
 const blocks = [...page.matchAll(/(.*)\n\n```(\w*)\n([\s\S]*?)^```$/gm)].map(
   ([, before = '', language, text = '']) => ({
     file: [...before.matchAll(/`([\w-]+\.(?:csv|json))`/g)].at(-1)?.[1] ?? '',
@@ -136,7 +136,7 @@ describe('nexus up --story city', () => {
     )
   })
 
-  describe('docs/city.md', () => {
+  describe('docs/how-to/city.md', () => {
     const shown = blocks.flatMap(({ language, text }) => (language === 'sh' ? text.trim().split('\n') : []))
     /** What was typed once the network was ready. */
     function readTyped() {

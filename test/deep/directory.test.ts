@@ -1,4 +1,4 @@
-/** The list of offers in Chromium, on 200 pools, 2,000 offers and a million blocks. It prints the figures of docs/program.md. */
+/** The list of offers in Chromium, on 200 pools, 2,000 offers and a million blocks. It prints the figures of docs/reference/sdk.md. */
 import assert from 'node:assert/strict'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { getDirectory } from '@nexus/lib/index'

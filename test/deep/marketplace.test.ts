@@ -22,7 +22,7 @@ const COEFFICIENTS = {
   checks: [{ features: [5], prediction: 2 }],
 }
 
-describe('docs/marketplace.md, with the installed package', function () {
+describe('docs/how-to/marketplace.md, with the installed package', function () {
   this.timeout(0) // each wait has its own limit
   this.bail(true)
   let network: Network
@@ -36,7 +36,8 @@ describe('docs/marketplace.md, with the installed package', function () {
 
   /** Types the commands of a section. @returns what the last one printed */
   async function follow(heading: string, who: string, from = 0, to?: number): Promise<string> {
-    const blocks = readSection('docs/marketplace.md', heading).match(/(?<=```sh\n)[^`]*/g) ?? expect.fail(heading)
+    const blocks =
+      readSection('docs/how-to/marketplace.md', heading).match(/(?<=```sh\n)[^`]*/g) ?? expect.fail(heading)
     let printed = ''
     for (const line of blocks.slice(from, to).join('').trim().split('\n')) {
       const filled = line.replace(/\$(\w+)/g, (_, name) => names[name] ?? expect.fail(name))

@@ -1,4 +1,4 @@
-/** Needs Python's asyncua on the PATH (conda-forge), the npm registry once for `node-opcua-client`, and the ports of docs/deploy-steps.md. */
+/** Needs Python's asyncua on the PATH (conda-forge), the npm registry once for `node-opcua-client`, and the ports of docs/how-to/deploy-steps.md. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -20,7 +20,7 @@ const PAYMENT = 150_000_000n
 const STORE = 'http://127.0.0.1:7421'
 const { keeper: checker, underwriter: witness } = accounts
 const [payee] = accounts.holders
-const page = readFileSync('docs/results.md', 'utf8')
+const page = readFileSync('docs/how-to/results.md', 'utf8')
 
 interface Period {
   paidAssets: string
@@ -93,7 +93,7 @@ describe('twenty pumps over a year, by OPC UA, Modbus and carried files', () => 
     else inspected.delete(pump)
   }
 
-  /** Sections 1 to 5 of the manual, on a network of docs/deploy-steps.md. Pump 1 gets no inspection yet. @returns the funder */
+  /** Sections 1 to 5 of the manual, on a network of docs/how-to/deploy-steps.md. Pump 1 gets no inspection yet. @returns the funder */
   async function setUp(): Promise<Hex> {
     const funder = await deployContracts(node, reader)
     await appointOperators(node, reader)

@@ -11,14 +11,14 @@ import { nexus } from '../support/nexus.ts'
 import { readSection } from '../support/page-section.ts'
 import { WITHIN_MS } from '../support/process.ts'
 
-const page = readSection('docs/cover.md', 'Walkthrough')
+const page = readSection('docs/how-to/cover.md', 'Walkthrough')
 const blocks = (language: string) =>
   [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 /** These send transactions, and ask first. */
 const SENDS = /^nexus pool (create|deposit|buy)/
 
-describe('the walkthrough of docs/cover.md', () => {
+describe('the walkthrough of docs/how-to/cover.md', () => {
   let folder: string
   let run: Awaited<ReturnType<typeof startBuildersRun>>
 

@@ -560,7 +560,7 @@ describe('the main job', () => {
     expect((await held()) - before).to.be.closeTo(16_000 * (lacking / 150 + lacking / 250), 0.001)
   }
 
-  it('pays the household that complained once the time for an appeal is over, as docs/complaint.md says; then plays a dry season', async () => {
+  it('pays the household that complained once the time for an appeal is over, as docs/how-to/complaint.md says; then plays a dry season', async () => {
     const { caseId, complainant } = outcome.commons.grievance.practice
     const serving = await serve<Endpoints>('up', '--resume', '--json', '--dir', layout.root)
     try {
@@ -578,7 +578,7 @@ describe('the main job', () => {
         expect(status, `${line}: ${stderr}`).to.equal(0)
         return JSON.parse(stdout)
       }
-      const [list, clock, show] = [...readFileSync('docs/complaint.md', 'utf8').matchAll(/^\.\/nexus (.*)$/gm)]
+      const [list, clock, show] = [...readFileSync('docs/how-to/complaint.md', 'utf8').matchAll(/^\.\/nexus (.*)$/gm)]
       const { cases } = await type(list?.[1])
       expect(cases).to.have.length(1)
       expect(cases[0]).to.include({ caseId, complainant, state: 'appealable' })

@@ -1,4 +1,4 @@
-/** The commands and files of docs/hardhat.md. */
+/** The commands and files of docs/how-to/hardhat.md. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -19,7 +19,7 @@ import { type Explorer, startExplorer } from './support/explorer.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const HARDHAT = path.join(root, 'node_modules/hardhat/dist/src/cli.js')
-const page = readFileSync(path.join(root, 'docs/hardhat.md'), 'utf8')
+const page = readFileSync(path.join(root, 'docs/how-to/hardhat.md'), 'utf8')
 
 /** Runs a command that the page shows. @returns its output */
 async function hardhat(cwd: string, command: string, more: readonly string[] = [], env: NodeJS.ProcessEnv = {}) {

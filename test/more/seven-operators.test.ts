@@ -54,7 +54,7 @@ function asReleased({ folder }: OperatorNode): string {
   return file
 }
 
-/** As docs/operate.md says, each with a folder of its own. They begin with the first release. */
+/** As docs/how-to/operate.md says, each with a folder of its own. They begin with the first release. */
 describe('seven operators that a decision of the NVM names', () => {
   let world: GovernanceWorld
   let operators: ReturnType<typeof operatorsOn>

@@ -6,7 +6,8 @@ import { createOutsideProject, type OutsideProject } from '../support/outside-pr
 import { readSection } from '../support/page-section.ts'
 
 function readCode(page: string, heading: string, language: string): string {
-  const [, code] = new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection(`docs/${page}.md`, heading)) ?? []
+  const [, code] =
+    new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection(`docs/how-to/${page}.md`, heading)) ?? []
   return code ?? expect.fail(`"${heading}" has no ${language} block`)
 }
 

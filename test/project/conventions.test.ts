@@ -141,7 +141,7 @@ describe('the packages', () => {
 
 describe("the manual describes today's covers", () => {
   it('in the threat model', () => {
-    expect(read('docs/threat-model.md')).to.include('contracts/cover/README.md')
+    expect(read('docs/explanation/threat-model.md')).to.include('contracts/cover/README.md')
   })
 
   it("on the policyholder's first page", () => {
@@ -159,6 +159,6 @@ describe("the manual describes today's covers", () => {
 
   it('in the glossary', () => {
     for (const term of ['pool', 'offer', 'product', 'basis risk', 'attachment', 'sum insured'])
-      expect(read('docs/glossary.md')).to.include(`**${term}**`)
+      expect(read('docs/reference/glossary.md')).to.include(`**${term}**`)
   })
 })

@@ -71,7 +71,9 @@ describe('the documentation', () => {
   })
 
   it('numbers each invariant once', () => {
-    const text = ['docs/invariants.md', 'docs/released/invariants.md'].map(page => readFileSync(page, 'utf8')).join('')
+    const text = ['docs/reference/invariants.md', 'docs/released/invariants.md']
+      .map(page => readFileSync(page, 'utf8'))
+      .join('')
     const numbers = [...text.matchAll(/^\| (INV-[A-Z]+-\d+) /gm)].map(([, n]) => n)
     expect(numbers).to.have.length.above(30)
     expect(new Set(numbers).size).to.equal(numbers.length)
@@ -91,7 +93,7 @@ describe('the checkout', () => {
     expect(readFileSync('deploy/operate/chart/Chart.yaml', 'utf8')).to.include(
       `\nversion: ${version}\nappVersion: ${version}\n`,
     )
-    expect(readFileSync('docs/kubernetes.md', 'utf8')).to.include(`nexus:${version} `)
+    expect(readFileSync('docs/how-to/kubernetes.md', 'utf8')).to.include(`nexus:${version} `)
     expect(/^## (.*)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1]).to.equal(version)
   })
 

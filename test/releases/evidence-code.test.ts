@@ -14,7 +14,7 @@ describe('evidence code of releases', () => {
     const changed = Object.entries(files)
       .filter(([file, was]) => sha256(path.resolve('oracles', file)) !== was.sha256)
       .map(([file, { release }]) => `oracles/${file} is not as in the ${release} release`)
-    const advice = 'Restore it, and write new code in a new file for a new version: see docs/adding.md.'
+    const advice = 'Restore it, and write new code in a new file for a new version: see docs/how-to/adding.md.'
     expect(changed, `\n${changed.join('\n')}\n${advice}\n`).to.deep.equal([])
   })
 

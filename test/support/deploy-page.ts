@@ -10,7 +10,7 @@ import { nexus } from './nexus.ts'
 import type { PlainNode } from './plain-node.ts'
 import { eventually } from './process.ts'
 
-const page = readFileSync('docs/deploy-steps.md', 'utf8')
+const page = readFileSync('docs/how-to/deploy-steps.md', 'utf8')
 /** These send nothing, so that there is nothing to agree to. */
 const looks =
   /^nexus (doctor|deploy (key|verify)|nvm (key|seats)|operator (init|peers)|(observatory|keeper) init|pool audit|policy quote)\b|--dry-run/
@@ -18,7 +18,7 @@ const looks =
 /** Words as a shell splits them; quotes keep spaces. */
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 
-/** Follows docs/deploy-steps.md in a folder, section by section, as somebody who types its commands and writes its files. */
+/** Follows docs/how-to/deploy-steps.md in a folder, section by section, as somebody who types its commands and writes its files. */
 export function readerOf(node: PlainNode, folder: string) {
   const names: Record<string, string> = { RPC_URL: node.url }
   const env: Record<string, string | undefined> = { PATH: process.env['PATH'], HOME: folder }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 
 /** The page for people who design covers: its files and commands, so that tests can run them. */
-const page = readFileSync('docs/insurers.md', 'utf8')
+const page = readFileSync('docs/how-to/insurers.md', 'utf8')
 
 export const blocks = (language: string): string[] =>
   [...page.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))

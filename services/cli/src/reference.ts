@@ -44,11 +44,11 @@ async function sections(isWanted: (job: string, leaf: Command) => boolean): Prom
 const INTRODUCTION =
   '`nexus help COMMAND` gives the options of a command and an example. `npm run commands` writes this page from the same texts.'
 
-/** `docs/commands.md`: every command for today's contracts, by job. */
+/** `docs/reference/commands.md`: every command for today's contracts, by job. */
 export async function reference(): Promise<string> {
   const parts = [
     '# Commands',
-    `${INTRODUCTION} [Commands for earlier contracts](released/commands.md) are listed apart.`,
+    `${INTRODUCTION} [Commands for earlier contracts](../released/commands.md) are listed apart.`,
   ]
   for (const [wanted, heading] of Object.entries(jobs))
     parts.push(`## ${heading}`, ...(await sections((job, leaf) => job === wanted && !isLegacy(leaf))))

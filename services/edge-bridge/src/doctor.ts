@@ -80,7 +80,7 @@ function checkAccess(config: BridgeConfig): Finding[] {
   const signs = devices.some(({ key }) => !key)
   if (!signs || !isForAnybody(loggers) || ['127.0.0.1', '::1', 'localhost'].includes(listenHost(listen.host)))
     return unbound ? [warning('loggers', unbound.found, unbound.remedy)] : []
-  const remedy = 'Set "loggers" in bridge.json: see docs/stations.md.'
+  const remedy = 'Set "loggers" in bridge.json: see docs/how-to/stations.md.'
   return [bad('loggers', 'anybody who reaches this address can send readings that it signs', remedy)]
 }
 

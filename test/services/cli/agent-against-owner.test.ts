@@ -1,4 +1,4 @@
-// An agent with all keys of its mandate and its own log, and an owner who does only what docs/agents.md says.
+// An agent with all keys of its mandate and its own log, and an owner who does only what docs/how-to/agents.md says.
 
 import { appendFileSync, copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'

@@ -5,7 +5,7 @@ import { accounts, allArbiters } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { type ComplaintWorld, startComplaints, UNIT } from './complaint-world.ts'
 
-const page = readFileSync(new URL('../../../docs/complaint.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../../docs/how-to/complaint.md', import.meta.url), 'utf8')
 /** Commands, and what the page says the last of them prints. */
 const blocks = [...page.matchAll(/```sh\n([\s\S]*?)```(?:\n+It prints:\n+```text\n([\s\S]*?)```)?/g)].map(
   ([, commands = '', printed]) => ({ lines: commands.split('\n').filter(Boolean), printed }),

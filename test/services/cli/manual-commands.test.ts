@@ -5,7 +5,7 @@ import { commands } from '../../../services/cli/src/commands.ts'
 import { LEGACY_HEADING } from '../../../services/cli/src/shared/define.ts'
 
 /** These pages cover all generations. */
-const exclude = ['docs/commands.md', 'docs/invariants.md']
+const exclude = ['docs/reference/commands.md', 'docs/reference/invariants.md']
 const pages = [...globSync('docs/**/*.md', { exclude }), 'README.md', 'dapp/README.md', 'services/cli/README.md']
 /** Commands that pass their remaining options to another command. */
 const FORWARDING = ['node add']

@@ -10,7 +10,7 @@ import { nexus } from '../../support/nexus.ts'
 import { readSection } from '../../support/page-section.ts'
 import { account, iban } from '../payments/iso20022/bank-world.ts'
 
-const page = readSection('docs/pay.md', 'Pay from a spreadsheet')
+const page = readSection('docs/how-to/pay.md', 'Pay from a spreadsheet')
 const modeOf = async (file: string) => (await stat(file)).mode & 0o777
 
 describe('nexus pay', () => {
@@ -32,13 +32,13 @@ describe('nexus pay', () => {
   })
 
   it('checks rules as their page says (long)', async () => {
-    expect(await followPage(await readFile('docs/pay-rules.md', 'utf8'), folder)).to.equal(4)
+    expect(await followPage(await readFile('docs/how-to/pay-rules.md', 'utf8'), folder)).to.equal(4)
     expect((await run('pay', 'show', '1')).stdout).to.match(/by manager: HH-002 gets too much/)
   })
 
   it('reads any reply and reports to a donor as their page says (long)', async () => {
     const today = new Date().toISOString().slice(0, 10).split('-').reverse().join('.')
-    const text = (await readFile('docs/pay-replies.md', 'utf8'))
+    const text = (await readFile('docs/how-to/pay-replies.md', 'utf8'))
       .replaceAll('30.06.2026', today)
       .replace('31.05.2026', '31.05.2020')
     expect(await followPage(text, folder)).to.equal(6)

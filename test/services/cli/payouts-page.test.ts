@@ -29,7 +29,7 @@ import { eventually, getJson } from '../../support/process.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const DAY = 86_400
-const page = readSection('docs/pay.md', 'Pay out on-chain payouts')
+const page = readSection('docs/how-to/pay.md', 'Pay out on-chain payouts')
 const [officer, manager] = accounts.holders
 const provider = accounts.sponsor
 const members = accounts.operators.slice(0, 4)
@@ -172,7 +172,8 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     })
 
   it('reach an account that was corrected and one whose answer is lost, each once', async () => {
-    const [, bankAccount = ''] = /`our-bank.json`:\n\n```json\n([^`]*)/.exec(readFileSync('docs/pay.md', 'utf8')) ?? []
+    const [, bankAccount = ''] =
+      /`our-bank.json`:\n\n```json\n([^`]*)/.exec(readFileSync('docs/how-to/pay.md', 'utf8')) ?? []
     writeFileSync(w.file('our-bank.json'), bankAccount)
     const blocks = [...page.matchAll(/(.*)\n\n?```(\w*)\n([\s\S]*?)^```$/gm)]
     const deposit = blocks.find(([, , , text]) => text?.startsWith('nexus fiat deposit'))?.[3] ?? expect.fail()

@@ -36,7 +36,9 @@ describe('the help of each command', () => {
   })
 
   it('agrees with the commands of the pages on selling covers', async () => {
-    const pages = ['docs/cover.md', 'docs/released/season-pools.md'].map(page => readFileSync(page, 'utf8')).join('')
+    const pages = ['docs/how-to/cover.md', 'docs/released/season-pools.md']
+      .map(page => readFileSync(page, 'utf8'))
+      .join('')
     const blocks = [...pages.matchAll(/```sh\n([\s\S]*?)```/g)].map(([, text = '']) => text)
     const lines = blocks.flatMap(text => text.split('\n')).filter(line => line.startsWith('nexus '))
     expect(lines).to.have.length.above(25)
@@ -54,8 +56,8 @@ describe('the help of each command', () => {
     }
   })
 
-  it('is what docs/commands.md says', async () => {
-    expect(readFileSync('docs/commands.md', 'utf8'), 'run `npm run commands`').to.equal(await reference())
+  it('is what docs/reference/commands.md says', async () => {
+    expect(readFileSync('docs/reference/commands.md', 'utf8'), 'run `npm run commands`').to.equal(await reference())
     expect(readFileSync('docs/released/commands.md', 'utf8')).to.equal(await legacyReference())
   })
 })

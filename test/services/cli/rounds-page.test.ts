@@ -12,7 +12,7 @@ import { nexus } from '../../support/nexus.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const UNIT = 10n ** 6n
-const page = readFileSync(new URL('../../../docs/rounds.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../../docs/how-to/rounds.md', import.meta.url), 'utf8')
 const blocks = (language: string) =>
   [...page.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, 'g'))].map(([, text = '']) => text)
 const { city, projects, people, pretenders } = accounts

@@ -10,7 +10,7 @@ import { nexus } from '../../support/nexus.ts'
 import { readSection } from '../../support/page-section.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../../support/process.ts'
 
-const page = readSection('docs/stations.md', 'Run a gateway')
+const page = readSection('docs/how-to/stations.md', 'Run a gateway')
 const commands = [...page.matchAll(/^ *```sh\n([\s\S]*?)^ *```$/gm)].flatMap(([, text = '']) =>
   text.trim().split(/\n */),
 )

@@ -7,7 +7,7 @@ import { nexus } from '../../support/nexus.ts'
 import { readSection } from '../../support/page-section.ts'
 import { rowsFrom, toa5 } from '../stations/logger-text.ts'
 
-const page = readSection('docs/stations.md', 'Find gauges that need a visit')
+const page = readSection('docs/how-to/stations.md', 'Find gauges that need a visit')
 const blocks = (language: string) =>
   [...page.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))
 /** Words as a shell splits them; quotes keep spaces. */

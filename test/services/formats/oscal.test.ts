@@ -25,7 +25,7 @@ describe('the OSCAL component definition', () => {
   })
 
   it('cites a test for each claim, and only tests and invariants that exist', () => {
-    const invariants = readFileSync('docs/invariants.md', 'utf8')
+    const invariants = readFileSync('docs/reference/invariants.md', 'utf8')
     expect(requirements).not.to.have.length(0)
     for (const { links, props, 'control-id': id } of requirements) {
       expect(links, id).not.to.have.length(0)

@@ -64,7 +64,7 @@ describe('an outage cover in the formats of others (long)', () => {
   const refusal = async (line: string) => JSON.parse((await w.attempt(`${line} --json`)).stderr).code
   const agree = (changes: object = {}) =>
     w.write('agreement.json', {
-      ...examples('lenders')[0],
+      ...examples('how-to/lenders')[0],
       borrower: NAME,
       chainId: 31_337,
       coverId,
@@ -99,7 +99,7 @@ describe('an outage cover in the formats of others (long)', () => {
     expect(await w.rpc.client.waitForTransactionReceipt({ hash })).to.include({ status: 'success' })
   }
   async function openRail(): Promise<Hex> {
-    const terms = { ...examples('rails')[0], founders: [deployer.address], packs: [] }
+    const terms = { ...examples('how-to/rails')[0], founders: [deployer.address], packs: [] }
     const { to, data } = await planRailOpening(chain(), terms, {
       readText: async () => 'A charter',
       findClauses: () => [],
@@ -194,7 +194,7 @@ describe('an outage cover in the formats of others (long)', () => {
       retryMs: 50,
       logLevel: process.env['NEXUS_TEST_LOG'] ?? 'silent',
       subscriptions: {
-        ...examples('subscriptions')[0].subscriptions,
+        ...examples('how-to/subscriptions')[0].subscriptions,
         allow: { webhook: [receiver.url], mail: ['@relief.test'], sms: ['+2547'] },
         mail: { host: '127.0.0.1', port: await listen(smtp), from: 'keeper@relief.test' },
       },
@@ -348,7 +348,7 @@ describe('an outage cover in the formats of others (long)', () => {
   })
 
   it("is an activity that passes IATI's schema", async () => {
-    const activity = { ...examples('formats')[0], title: `${NAME}\u0000` }
+    const activity = { ...examples('reference/formats')[0], title: `${NAME}\u0000` }
     w.write('activity.json', activity)
     await w.run('report donor --from 2025-01-01 --to 2026-01-01 --iati activity.json --out report')
     const xml = w.read('report/iati.xml')
@@ -367,7 +367,7 @@ describe('an outage cover in the formats of others (long)', () => {
 
   it('is tables that DuckDB joins, exact to the last unit', async () => {
     await w.run('report parquet --out tables')
-    const [, query = ''] = /```sql([^`]*)```/.exec(readFileSync('docs/formats.md', 'utf8')) ?? []
+    const [, query = ''] = /```sql([^`]*)```/.exec(readFileSync('docs/reference/formats.md', 'utf8')) ?? []
     const ask = (sql: string) => duckdb(`SET file_search_path = '${w.file('')}'; ${sql}`)
     expect(await ask(query)).to.deep.equal([[NAME, '12.000000000', 'hours', `${PAYOUT}`, '6', 'nxUSD']])
     expect(await ask(`SELECT typeof(due_at) FROM 'tables/payouts.parquet'`)).to.deep.equal([

@@ -8,7 +8,7 @@ import { type AbiFunction, encodeFunctionData, type Hex, zeroHash } from 'viem'
 import { toFunctionSelector, toFunctionSignature } from 'viem/utils'
 import { manifest } from './manifest.ts'
 
-const page = readFileSync(new URL('../../../docs/governance-tables.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../../docs/reference/governance-tables.md', import.meta.url), 'utf8')
 const powers = roles.flatMap(({ name, functions }) =>
   Object.entries(functions).flatMap(([contract, signatures]) =>
     (signatures as readonly string[]).map(signature => ({ role: name as string, contract, signature })),

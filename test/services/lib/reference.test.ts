@@ -5,7 +5,7 @@ import { expect } from 'chai'
 import { readExamples } from '../../support/sdk-exports.ts'
 
 describe("the SDK's reference", () => {
-  const page = readFileSync('docs/program.md', 'utf8')
+  const page = readFileSync('docs/reference/sdk.md', 'utf8')
   const names = Object.keys(inNode)
   const rows = page.split('\n').filter(line => line.startsWith('| `'))
   const listed = rows.flatMap(row =>
@@ -15,7 +15,7 @@ describe("the SDK's reference", () => {
   it('lists each export in a table', () => {
     expect(
       names.filter(name => !listed.includes(name)),
-      'add a row to docs/program.md',
+      'add a row to docs/reference/sdk.md',
     ).to.deep.equal([])
   })
 

@@ -8,11 +8,13 @@ import { powersOfFreshChain } from '@nexus/practice/local/powers'
 import { expect } from 'chai'
 
 describe('the powers', () => {
-  it('are, on a chain that was deployed and handed over, where docs/powers.md says (long)', async () => {
+  it('are, on a chain that was deployed and handed over, where docs/reference/powers.md says (long)', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-powers-'))
     try {
       const page = await powersOfFreshChain(folder)
-      expect(page, 'run `npm run powers` and look at the difference').to.equal(readFileSync('docs/powers.md', 'utf8'))
+      expect(page, 'run `npm run powers` and look at the difference').to.equal(
+        readFileSync('docs/reference/powers.md', 'utf8'),
+      )
       expect(page).to.not.contain('the deployer')
     } finally {
       rmSync(folder, { recursive: true, force: true })

@@ -29,7 +29,7 @@ const pay = (mm: number) => within((80 - mm) / 30)
 const drawRain = (normal: () => number, median = 100) =>
   years.map(() => Math.round(10 * median * Math.exp(0.3 * normal())) / 10)
 
-/** The payouts of all 1,600 pairs of years, by the steps of docs/pricing.md. */
+/** The payouts of all 1,600 pairs of years, by the steps of docs/explanation/pricing.md. */
 function simulate(rain: number[]): number[] {
   const skew = (values: number[]) => Math.abs(moment(values, 3)) / moment(values, 2) ** 1.5
   const power = skew(rain.map(Math.cbrt)) < skew(rain) ? 3 : 1

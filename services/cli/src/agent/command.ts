@@ -18,7 +18,7 @@ import { watch } from './watch.ts'
 const COVER = '0x0f6d2c81a4e95b37c0d8f21e6a7b94c35d0e8f1a2b3c4d5e6f708192a3b40002'
 const HOLDER = '0x70997970c51812dc3a010c7d01b50e0d17dc79c8'
 
-const unsigned = required('mandate', 'Mandate (JSON), described in docs/agents.md')
+const unsigned = required('mandate', 'Mandate (JSON), described in docs/how-to/agents.md')
 const mandate = required('mandate', 'Signed mandate')
 const draft = required('draft', 'ID of the draft, from `nexus agent episodes`')
 const ledger = optional('folder', 'Ledger of payments by phone or bank (default: as for `nexus pay`)')
@@ -99,7 +99,7 @@ const commands = {
     example: 'mandate.json --config watch.json --rpc $RPC_URL --manifest nexus.json --key-env GAS_KEY',
     args: { mandate },
     options: {
-      config: required('file', 'Who is told, and how (JSON, described in docs/agents.md)'),
+      config: required('file', 'Who is told, and how (JSON, described in docs/how-to/agents.md)'),
       ledger,
       once: flag('Look once, send what is new and exit, for example every minute by cron'),
       ...networkOptions,

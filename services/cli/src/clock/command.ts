@@ -54,5 +54,5 @@ async function moveClock(wanted: number | undefined, options: Input<typeof clock
 const endedTermsWarning = (seatIds: readonly number[]): string =>
   [
     `warning: this passed the end of the term of seat ${seatIds.join(', ')}. Such a seat cannot propose or vote. Covers and payouts go on.`,
-    'To govern again, renew the terms with `nexus nvm break-glass` (docs/governance.md#break-glass-transactions), or start a new network.',
+    'To govern again, renew the terms with `nexus nvm break-glass` (docs/explanation/governance.md#break-glass-transactions), or start a new network.',
   ].join('\n')

@@ -1,4 +1,4 @@
-/** Commands that make awards. The help lists grants and compensation; docs/commands.md has all. */
+/** Commands that make awards. The help lists grants and compensation; docs/reference/commands.md has all. */
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { group } from '../shared/define.ts'

@@ -71,9 +71,9 @@ function startText(file: string): string {
   const start = {
     node: `nexus node run --dir ${node}`,
     compose: 'docker compose up --detach',
-    helm: 'install the chart with values.json within a day (docs/kubernetes.md)',
+    helm: 'install the chart with values.json within a day (docs/how-to/kubernetes.md)',
   }
-  return `Back up ${node} (docs/backup.md). Unless it runs, start it: ${start[readNetworkFile(file).run]}`
+  return `Back up ${node} (docs/how-to/backup.md). Unless it runs, start it: ${start[readNetworkFile(file).run]}`
 }
 
 export const apply = action({

@@ -38,7 +38,7 @@ const contracts = action({
   example: `--parameters parameters.json ${SIGNING}`,
   options: {
     ...targetOptions,
-    parameters: optional('file', 'Token, times and amounts (JSON, described in docs/deploy-steps.md)'),
+    parameters: optional('file', 'Token, times and amounts (JSON, described in docs/how-to/deploy-steps.md)'),
     preset: optional(
       'name',
       'Instead of a file: a test token and short times. It also deploys the frozen contracts of earlier releases',
@@ -100,7 +100,7 @@ const handOverCommand = action({
   description:
     'Give every power to the six governing institutions, and check on chain that nobody else has one. This cannot be undone. If it is interrupted, run it again.',
   example: `seats.json ${SIGNING}`,
-  args: { file: required('file', 'the seats of the institutions (JSON, described in docs/deploy-steps.md)') },
+  args: { file: required('file', 'the seats of the institutions (JSON, described in docs/how-to/deploy-steps.md)') },
   options: targetOptions,
   run: ({ file, ...options }) => handOver(file, options),
 })
@@ -164,6 +164,6 @@ export function command(): Command {
     mint,
   }
   const description =
-    'Deploy Nexus to a public chain or a test network. Start with `nexus deploy init`, then `plan` and `apply` (docs/deploy.md). The other commands are single steps.'
+    'Deploy Nexus to a public chain or a test network. Start with `nexus deploy init`, then `plan` and `apply` (docs/how-to/deploy.md). The other commands are single steps.'
   return build('deploy', group(description, commands, 'contracts'))
 }

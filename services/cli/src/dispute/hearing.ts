@@ -165,7 +165,7 @@ function publishRound({ beacon, round }: NonNullable<HearingView['awaited']>, si
   if (!digits)
     throw inputError(
       'no-signature',
-      `the draw needs the signature of round ${round} of drand: give its 96 hex digits with --signature (see docs/chains.md)`,
+      `the draw needs the signature of round ${round} of drand: give its 96 hex digits with --signature (see docs/reference/chains.md)`,
       { round: `${round}` },
     )
   return { contract: 'RandomBeacon', address: beacon, function: 'publish', args: [round, `0x${digits}`] }

@@ -15,7 +15,10 @@ const keeper = action({
   example: '--config keeper.json',
   options: {
     config: optional('file', 'Configuration (JSON), described in services/payout/keeper/README.md'),
-    replica: optional('index/count', 'Its share of the work, such as 0/2; also NEXUS_REPLICA. See docs/replicas.md'),
+    replica: optional(
+      'index/count',
+      'Its share of the work, such as 0/2; also NEXUS_REPLICA. See docs/how-to/replicas.md',
+    ),
     addList: optional('file', 'Do not run: check this list of households, and store it durably for the keeper'),
     json: flag('Once it is ready, print its address and URL as one JSON document'),
   },

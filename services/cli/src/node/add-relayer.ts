@@ -20,7 +20,7 @@ export const relayerOptions = {
   feeds: optionalList('id', 'Feeds to sign (default: all on your datasets, up to 100 packs a day)', parseFeed),
   device: optional(
     'file',
-    'Use a key that is in a device, such as an HSM, instead of a new one: docs/operate.md describes the file. Needs --pin',
+    'Use a key that is in a device, such as an HSM, instead of a new one: docs/how-to/operate.md describes the file. Needs --pin',
   ),
   pin: optional('file', 'File with the PIN of the device; only you may have read access'),
   keysOf: optional('folder', 'Be the same operator as in this folder, on another chain: use its keys'),
@@ -70,7 +70,7 @@ export async function setUpRelayer(options: Options, dir: string) {
       rows('New operator. The committee registers:', registered),
       '',
       'Next:',
-      `  1. Back up ${path.resolve(kept)} (docs/backup.md), and keep the passphrase elsewhere: nobody can make its keys again.`,
+      `  1. Back up ${path.resolve(kept)} (docs/how-to/backup.md), and keep the passphrase elsewhere: nobody can make its keys again.`,
       `  2. Send ${registrationFile} to the committee. Nothing in it is secret.`,
       `  3. Send some ${currencyName(manifest.chainId)} to ${operator}, which pays for transactions.`,
       `  4. Add the other operators: nexus operator peers FILE… --config ${config}`,

@@ -65,7 +65,7 @@ export const join = action({
     const { operator, storeListen } = joined
     const steps = [
       `Send ${joined.cardFile} to the network's admin, and compare these addresses by phone. The card has no secret.`,
-      `Back up ${dir} (docs/backup.md): nobody can make its keys again.`,
+      `Back up ${dir} (docs/how-to/backup.md): nobody can make its keys again.`,
       `Unless the admin sponsors you, send your operator some ${currencyName(joined.chainId)}, and post the bond that the admin's plan names, with --manifest ${joined.manifestFile}.`,
       ...(storeListen && publicUrl.startsWith('https:')
         ? [`Have your proxy pass ${publicUrl} on to ${storeListen.host}:${storeListen.port}.`]

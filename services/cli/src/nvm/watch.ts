@@ -11,7 +11,7 @@ export const watch = action({
     'Send e-mails about decisions: what they do, reminders to vote or veto, what your own vote counts for, and complaints that the commons pay. Also tells arbiters of their cases, and members of their rail’s proposals. Runs until it is stopped.',
   example: '--config watch.json --rpc $RPC_URL --manifest nexus.json',
   options: {
-    config: required('file', 'Who is told, and how (JSON, described in docs/seats.md)'),
+    config: required('file', 'Who is told, and how (JSON, described in docs/how-to/seats.md)'),
     once: flag('Look once, send what is new and exit, for example every hour by cron'),
     ...networkOptions,
   },

@@ -19,7 +19,7 @@ export const command = (): Command =>
   build(
     'operator',
     group(
-      'Become an operator, an institution that checks and signs evidence, and look after its relayer. docs/operate.md has the steps.',
+      'Become an operator, an institution that checks and signs evidence, and look after its relayer. docs/how-to/operate.md has the steps.',
       {
         init,
         bond,

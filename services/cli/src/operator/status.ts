@@ -36,7 +36,9 @@ function statusText(status: OperatorStatus, chainId: number): string {
     ['committee', committee ? `${member} committee ${committee.version}` : 'there is none yet'],
     ['disk', `${disk.packs} packs, ${megabytes(disk.packBytes)}; database ${megabytes(disk.databaseBytes)}`],
     ...(bucket ? [['bucket', `${bucket.packs} packs, ${megabytes(bucket.packBytes)} at ${bucket.url}`] as const] : []),
-    ...(isRecovering ? [['recovery', 'signs after its peers until the chain is final: docs/operate.md'] as const] : []),
+    ...(isRecovering
+      ? [['recovery', 'signs after its peers until the chain is final: docs/how-to/operate.md'] as const]
+      : []),
     ...table,
     ...listed('waiting', [
       ...waiting.slice(0, MAX_WAITING).map(pack => `${pack.aepId}, sequence ${pack.sequence}, for ${pack.for}`),

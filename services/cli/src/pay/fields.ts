@@ -75,7 +75,7 @@ export const serveOptions = {
   url: optional('url', 'Address of the page, as people reach it, for the link of the first administrator'),
   config: optional(
     'file',
-    'Providers, their connections, the sanctions check and the SMS gateway (JSON), described in docs/desk.md',
+    'Providers, their connections, the sanctions check and the SMS gateway (JSON), described in docs/how-to/desk.md',
   ),
   ...ledgerOptions,
 }

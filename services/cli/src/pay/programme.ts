@@ -42,7 +42,7 @@ export const programmeCommands = {
     description:
       "Adopt a file of the programme's rules, which every approval then checks. Without a file, show the rules and who changed them.",
     example: 'programme.cel --by director',
-    args: { file: optional('file', 'Rules in CEL, each below its sentence: see docs/pay-rules.md') },
+    args: { file: optional('file', 'Rules in CEL, each below its sentence: see docs/how-to/pay-rules.md') },
     options: { by: byField, ...trialOptions },
     run: ({ file, ...options }) => (file === undefined ? showRules(options) : adopt(file, options)),
   }),

@@ -10,7 +10,7 @@ import { fund } from './results/fund.ts'
 import { report } from './results/report.ts'
 import { signDecision, signOptions } from './sign.ts'
 
-const planFile = required('file', 'the plan (JSON, described in docs/early-action.md)')
+const planFile = required('file', 'the plan (JSON, described in docs/how-to/early-action.md)')
 
 const create = action({
   description:
@@ -25,7 +25,9 @@ const check = action({
   description:
     'Read a plan back in plain words, ask its sources, and say whether its thresholds still hold in the next season (exit 3 if not, 75 if a source is unavailable). For results, it says whether each site can earn',
   example: 'karnali.json',
-  args: { file: required('file', 'the plan (JSON, described in docs/early-action.md and docs/results.md)') },
+  args: {
+    file: required('file', 'the plan (JSON, described in docs/how-to/early-action.md and docs/how-to/results.md)'),
+  },
   options: checkOptions,
   run: input => checkPlan(input.file, input),
 })

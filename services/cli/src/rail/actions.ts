@@ -221,7 +221,7 @@ const openRound = proposal({
   args: {
     terms: required(
       'terms',
-      'Terms of the round (JSON), described in docs/rounds.md. Without "reviewer", the members review',
+      'Terms of the round (JSON), described in docs/how-to/rounds.md. Without "reviewer", the members review',
     ),
   },
   options: { amount: optional('amount', AMOUNT) },

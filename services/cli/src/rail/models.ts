@@ -29,7 +29,7 @@ export async function findModels(network: Network, name: string): Promise<Hex[]>
   const ids = [...new Set(pack.models.map(({ id }) => id))].join(', ')
   throw inputError(
     'no-certified-model',
-    `no model of the pack ${name} is certified on this network. Propose one of ${ids} with \`nexus registry propose --pack ${name} --model ID --sbom FILE --uri URL\`, and ask the NVM to certify it: see docs/rails.md`,
+    `no model of the pack ${name} is certified on this network. Propose one of ${ids} with \`nexus registry propose --pack ${name} --model ID --sbom FILE --uri URL\`, and ask the NVM to certify it: see docs/how-to/rails.md`,
     { pack: name },
   )
 }

@@ -19,7 +19,7 @@ import { findModels } from './models.ts'
 import { rawCalls } from './text.ts'
 
 const NO_BUDGET =
-  'a file of version 1 gives the rail no budget, and of its fees only "premium" has an effect. See version 2 in docs/rails.md'
+  'a file of version 1 gives the rail no budget, and of its fees only "premium" has an effect. See version 2 in docs/how-to/rails.md'
 
 export const open = action({
   description:
@@ -28,7 +28,7 @@ export const open = action({
   options: {
     terms: required(
       'file',
-      'Name, founders, voting rules, budget, fee and packs of the rail (JSON, described in docs/rails.md)',
+      'Name, founders, voting rules, budget, fee and packs of the rail (JSON, described in docs/how-to/rails.md)',
     ),
     asCalls: flag('Print only the calls'),
     out: optional('file', 'Write the calls to this file'),

@@ -33,7 +33,10 @@ const makeOptions = {
 
 const donorOptions = {
   ...makeOptions,
-  iati: optional('file', 'Also write iati.xml (IATI 2.03) for the activity in this file: see docs/formats.md'),
+  iati: optional(
+    'file',
+    'Also write iati.xml (IATI 2.03) for the activity in this file: see docs/reference/formats.md',
+  ),
 }
 
 // These are no `query`: they check their files before they open a chain.

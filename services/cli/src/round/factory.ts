@@ -16,7 +16,10 @@ export const open = transaction({
   description: 'Open a round. Needs the role FUNDING_ROUNDS, which the governance Safe holds.',
   example: 'terms.json --rpc $RPC_URL --as-calls',
   args: {
-    terms: required('terms', 'Terms of the round (JSON), described in docs/rounds.md; they cannot be changed later'),
+    terms: required(
+      'terms',
+      'Terms of the round (JSON), described in docs/how-to/rounds.md; they cannot be changed later',
+    ),
   },
   sender: 'role',
   async plan(input, { network }) {

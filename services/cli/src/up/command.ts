@@ -133,6 +133,6 @@ function nextCommands(
     `${program} aep verify ${relative(folder, 'operators', '0', 'packs', `${pack?.aepId}.zip`)}`,
     `open in a browser: ${relative(pages[0] ?? folder)}`,
     `read what the people of the story typed: ${relative(runLayout(folder).log('commands'))}`,
-    `${program} grievance list --account ${commons.grievance.practice.complainant}${dir}   # a household's complaint: docs/complaint.md`,
+    `${program} grievance list --account ${commons.grievance.practice.complainant}${dir}   # a household's complaint: docs/how-to/complaint.md`,
   ]
 }

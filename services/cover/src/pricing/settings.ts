@@ -1,4 +1,4 @@
-/** The field `pricing` of a design. A design that has it gets the technical price of docs/pricing.md. */
+/** The field `pricing` of a design. A design that has it gets the technical price of docs/explanation/pricing.md. */
 import { z } from 'zod'
 
 const byYear = (value: z.ZodNumber) => z.record(z.string().regex(/^\d{4}$/, 'a year'), value)

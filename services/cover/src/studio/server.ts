@@ -1,4 +1,4 @@
-/** The public port of an observatory for the studio. docs/studio.md has its rules and threats. */
+/** The public port of an observatory for the studio. docs/how-to/studio.md has its rules and threats. */
 
 import type { StudioHost } from '@nexus/evidence/observatory/observatory'
 import { stationReader } from '@nexus/evidence/stations/records/reader'

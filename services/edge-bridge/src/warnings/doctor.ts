@@ -14,7 +14,7 @@ export async function checkWarnings(files: readonly string[], stateOf: StateOf):
         const config = readWarning(file)
         return [...checkPeople(config), ...(await Promise.all(config.sirens.map(siren => checkSiren(siren, stateOf))))]
       } catch (error) {
-        return [bad('warning', (error as Error).message, 'See docs/warnings.md.')]
+        return [bad('warning', (error as Error).message, 'See docs/how-to/warnings.md.')]
       }
     }),
   )

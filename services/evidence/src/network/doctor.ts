@@ -13,7 +13,7 @@ import { readPublished } from './published.ts'
 import { applyAdopted, planUpdate } from './update.ts'
 
 const CHECK = 'network'
-const FOLLOW = 'add "network" to the configuration, so that the service follows such changes (docs/operate.md).'
+const FOLLOW = 'add "network" to the configuration, so that the service follows such changes (docs/how-to/operate.md).'
 const MAX_RANGES = 100
 const EVENTS = [
   getAbiItem({ abi: accessManagerAbi, name: 'RoleGranted' }),

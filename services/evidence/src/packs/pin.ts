@@ -49,7 +49,7 @@ function* changedVersions(kind: 'models' | 'sources', pinned: readonly Pinned[])
 function refuse(reasons: readonly string[]): void {
   if (reasons.length === 0) return
   process.stderr.write(
-    `${reasons.join('\n')}\nCovers name the hash of released code: see docs/adding.md, "Changing a source or a model".\n`,
+    `${reasons.join('\n')}\nCovers name the hash of released code: see docs/how-to/adding.md, "Changing a source or a model".\n`,
   )
   process.exit(1)
 }

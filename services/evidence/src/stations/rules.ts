@@ -1,6 +1,6 @@
 import type { Records } from './series.ts'
 
-/** The meaning of each finding, with its numbers. docs/stations.md has the same table. */
+/** The meaning of each finding, with its numbers. docs/how-to/stations.md has the same table. */
 export const RULES = {
   blocked: 'no rain on 3 or more days, while the middle one of 2 to 5 gauges within 30 km had 20 mm or more',
   frozen: 'the same amount of rain, not 0, in 12 or more records in a row and for 6 hours or more',

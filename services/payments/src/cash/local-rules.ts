@@ -22,7 +22,7 @@ const fileSchema = localSchema.extend({
 })
 const devicesSchema = z.object({ devices: z.array(z.object({ id: prefixedHex(32), key: prefixedHex(64) })) })
 
-/** Reads when a cell may release by itself: docs/cash.md. @throws NexusError `bad-config` */
+/** Reads when a cell may release by itself: docs/how-to/cash.md. @throws NexusError `bad-config` */
 export function readLocalPlan(file: string) {
   const plan = parseConfig(readJson(file), fileSchema, file)
   const devices = plan.gauges

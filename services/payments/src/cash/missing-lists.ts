@@ -26,7 +26,7 @@ export function requireNoMissingList(store: Store): void {
   if (!missing) return
   throw inputError(
     'missing-list',
-    `${missing.name} reported list ${shortId(missing.list)}, which this ledger lacks, so these households may be paid already. Issue that list again as before the restore, or close the cell: see docs/cash.md`,
+    `${missing.name} reported list ${shortId(missing.list)}, which this ledger lacks, so these households may be paid already. Issue that list again as before the restore, or close the cell: see docs/how-to/cash.md`,
   )
 }
 
@@ -41,7 +41,7 @@ export function requireMissingListFirst(store: Store, id: string, { cell, phone 
   if (missing.length === 0 || missing.includes(id)) return
   throw inputError(
     'missing-list',
-    `${cell} reported list ${missing.map(shortId).join(' and ')}, which this ledger lacks, but this would be list ${shortId(id)}. Read a report of each list on the phone, and issue those first with their original options, or close the cell: see docs/cash.md`,
+    `${cell} reported list ${missing.map(shortId).join(' and ')}, which this ledger lacks, but this would be list ${shortId(id)}. Read a report of each list on the phone, and issue those first with their original options, or close the cell: see docs/how-to/cash.md`,
   )
 }
 

@@ -14,7 +14,7 @@ import { readTemplate, type Template } from '../template.ts'
 
 const vault = z.strictObject({ folder: z.string(), keyFile: z.string() })
 
-/** docs/desk.md explains each field. */
+/** docs/how-to/desk.md explains each field. */
 export const payoutsSchema = z
   .strictObject({
     bridge: z.string(),
@@ -56,7 +56,7 @@ export function readPayoutSettings(
   const at = resolveFrom(file)
   const refuse = (problem: string) => inputError('bad-config', `${file}: ${problem}`, { file })
   const need = <T>(field: string, value: T | undefined): T => {
-    if (value === undefined) throw refuse(`payouts.${field} is missing: see docs/desk.md`)
+    if (value === undefined) throw refuse(`payouts.${field} is missing: see docs/how-to/desk.md`)
     return value
   }
   const bridge = given.bridge === undefined ? undefined : readBridgeConfig(at(given.bridge))

@@ -32,6 +32,6 @@ async function requireUsed(
   const place = databaseUrl ? placeText(databaseUrl) : databaseFile
   throw inputError(
     'empty-database',
-    `the ${service} was restored from a backup, and its database in ${place} is empty, so it could pay or sign twice: use the database that was in use last. If it is lost, see docs/backup.md`,
+    `the ${service} was restored from a backup, and its database in ${place} is empty, so it could pay or sign twice: use the database that was in use last. If it is lost, see docs/how-to/backup.md`,
   )
 }

@@ -20,7 +20,7 @@ const offer = z
   })
   .refine(({ cover, pool, name }) => (pool ? !cover : cover && name), 'either "pool", or "cover" and "name"')
 
-/** What a bridge sells for mobile money. docs/premiums.md explains each field. */
+/** What a bridge sells for mobile money. docs/how-to/premiums.md explains each field. */
 export const premiumsSchema = z
   .strictObject({
     manifest: z.string(),

@@ -3,7 +3,7 @@
 export interface Control {
   id: string
   claim: string
-  /** Of docs/invariants.md. */
+  /** Of docs/reference/invariants.md. */
   invariants: readonly string[]
   tests: readonly { file: string; title: string }[]
   /** What the operator must do. */

@@ -30,7 +30,7 @@ export const createComponentDefinition = () => ({
       'oscal-version': '1.1.3',
       roles: [{ id: 'operator', title: 'The organisation that runs Nexus' }],
       remarks:
-        "The mapping is model-written, and no assessor has reviewed it. Links are paths in Nexus's source, and docs/invariants.md defines the invariants.",
+        "The mapping is model-written, and no assessor has reviewed it. Links are paths in Nexus's source, and docs/reference/invariants.md defines the invariants.",
     },
     components: [
       {

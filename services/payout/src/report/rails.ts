@@ -1,4 +1,4 @@
-/** Compares rails and adds them up, from events alone. docs/reports.md defines each column. */
+/** Compares rails and adds them up, from events alone. docs/how-to/reports.md defines each column. */
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'

@@ -24,7 +24,7 @@ export async function share(
   const funded = await progress.step('six people donate to three projects; fake identities are refused', say =>
     fundProjects(deps, opened, say),
   )
-  await progress.step('the institutions let a city open rounds of its own, which docs/rounds.md tries out', () =>
+  await progress.step('the institutions let a city open rounds of its own, which docs/how-to/rounds.md tries out', () =>
     welcomeCity(deps, voters),
   )
   const grievance = await progress.step(

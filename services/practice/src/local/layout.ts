@@ -44,7 +44,7 @@ export function runLayout(root: string) {
       passphrase: at('keeper', 'passphrase'),
       database: at('keeper', 'keeper.db'),
     },
-    /** The key of a household whose complaint waits to be followed with docs/complaint.md. */
+    /** The key of a household whose complaint waits to be followed with docs/how-to/complaint.md. */
     household: { keystore: at('household', 'keystore.json'), passphrase: at('household', 'passphrase') },
     /** Of payments by bank and phone. Names of people are only in `bank`, `phones` and, encrypted, in `vaults`. */
     payments: (...parts: string[]) => at('payments', ...parts),

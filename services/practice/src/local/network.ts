@@ -25,7 +25,7 @@ export interface NetworkDeps {
 /** Time for the bonds and the announcement of the first committee. */
 const FIRST_COMMITTEE_SECONDS = 3_600
 
-/** The deployer runs `nexus deploy`. @param parameters fields of the parameters file, see docs/deploy-steps.md */
+/** The deployer runs `nexus deploy`. @param parameters fields of the parameters file, see docs/how-to/deploy-steps.md */
 export async function deployNetwork(deps: Omit<NetworkDeps, 'manifest'>, parameters: object): Promise<Manifest> {
   const shell = openShell(deps)
   const file = shell.write('parameters.json', { version: 1, asset: 'test token', ...parameters })

@@ -109,7 +109,7 @@ export interface CommonsOutcome {
     /** From the underwriter's bond, and the rest from the commons. */
     paidAssets: string
     openSeconds: number
-    /** A case that was won and is not final yet: for whoever follows docs/complaint.md. */
+    /** A case that was won and is not final yet: for whoever follows docs/how-to/complaint.md. */
     practice: { caseId: string; policyId: string; complainant: Hex }
   }
 }

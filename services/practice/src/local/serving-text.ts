@@ -50,7 +50,7 @@ export function servingText(endpoints: Endpoints, layout: RunLayout, noSubgraph:
     'In a second terminal, in this folder:',
     ...commands.map(([command, what]) => `  ${command.padEnd(34)} # ${what}`),
     '',
-    'Your own cover, up to its payout: docs/cover.md. Stop with Ctrl-C.',
+    'Your own cover, up to its payout: docs/how-to/cover.md. Stop with Ctrl-C.',
     ...(web && isPlayable(layout) ? ['', `Play a season in your browser: ${web}`] : []),
   ].join('\n')
 }

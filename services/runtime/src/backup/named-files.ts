@@ -5,7 +5,7 @@ import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
 
-/** docs/backup.md has these kinds as a table. */
+/** docs/how-to/backup.md has these kinds as a table. */
 export type FileKind =
   /** A key, a certificate or another file that does not change. It is copied. */
   | 'fixed'

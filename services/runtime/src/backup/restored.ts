@@ -77,7 +77,7 @@ function refuseReferenceCopies({ files = {} }: Pick<Role, 'files'>, configFile: 
       if (databaseHeader(file)?.readUInt32BE(APPLICATION_ID_AT) === REFERENCE_ID)
         throw inputError(
           'old-database',
-          `${file} comes from a backup, and could pay or sign twice: use the database that was in use last. If it is lost, see docs/backup.md`,
+          `${file} comes from a backup, and could pay or sign twice: use the database that was in use last. If it is lost, see docs/how-to/backup.md`,
           { file },
         )
 }

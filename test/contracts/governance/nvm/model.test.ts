@@ -225,7 +225,7 @@ describe('The contracts', () => {
   })
 
   it('take the times that the page says: `NEXUS_GOVERNANCE=write` writes it anew', () => {
-    const file = fileURLToPath(new URL('../../../../docs/governance-tables.md', import.meta.url))
+    const file = fileURLToPath(new URL('../../../../docs/reference/governance-tables.md', import.meta.url))
     const text = readFileSync(file, 'utf8')
     const [begin, end] = ['<!-- computed -->\n', '\n<!-- /computed -->']
     const written = `${text.slice(0, text.indexOf(begin) + begin.length)}${page()}\n\n${attackPage()}${text.slice(text.indexOf(end))}`

@@ -277,7 +277,7 @@ describe('A warning before a flood', () => {
 
   it('is set up as the page about warnings shows', async () => {
     river = await openRiver()
-    const [, example = ''] = /```json\n([\s\S]*?)```/.exec(readFileSync('docs/warnings.md', 'utf8')) ?? []
+    const [, example = ''] = /```json\n([\s\S]*?)```/.exec(readFileSync('docs/how-to/warnings.md', 'utf8')) ?? []
     const file = path.join(river.receiver, 'warning.json')
     writeFileSync(file, example)
     expect(readWarning(file)).to.include({ name: 'nyando', needed: 2, freshSeconds: 1_800, validSeconds: 43_200 })

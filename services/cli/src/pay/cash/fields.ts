@@ -19,7 +19,7 @@ export const issueOptions = {
   limit: repeated('cell=amount', 'Cash that a cell gets, if less than the sum of its vouchers', cellSetting),
   local: repeated(
     'cell=file',
-    'Rules by which a cell may release by itself (JSON), described in docs/cash.md',
+    'Rules by which a cell may release by itself (JSON), described in docs/how-to/cash.md',
     cellSetting,
   ),
   url: optional('url', 'Address of `nexus pay serve`, to which phones send reports when they have a connection'),

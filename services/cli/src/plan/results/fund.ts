@@ -18,7 +18,7 @@ export const fund = transaction({
   description:
     'Fund a plan for results. Run it twice: first it opens the pool and deposits the budget; in the week before the first period, it commits the budget to the payee',
   example: 'pumps.json',
-  args: { file: required('file', 'the plan (JSON, described in docs/results.md)') },
+  args: { file: required('file', 'the plan (JSON, described in docs/how-to/results.md)') },
   async plan({ file }, deps) {
     const written = await readDocument(file)
     if (!isForResults(written))

@@ -1,4 +1,4 @@
-/** The pool file of docs/cover.md. */
+/** The pool file of docs/how-to/cover.md. */
 
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'

@@ -12,7 +12,7 @@ import { endow } from './endow.ts'
 const { city, people } = accounts
 const [ana, ben, cem, dia] = people
 
-/** Lets a city open rounds, gives everybody in docs/rounds.md money, and writes down who they are, for a shell. */
+/** Lets a city open rounds, gives everybody in docs/how-to/rounds.md money, and writes down who they are, for a shell. */
 export async function welcomeCity(
   { rpc, manifest, layout, clock }: Pick<GovernanceDeps, 'rpc' | 'manifest' | 'layout' | 'clock'>,
   nvm: Seats,

@@ -32,7 +32,7 @@ export interface Complaints {
 /**
  * The household of Tokyo, whose cover paid nothing, complains of the underwriter: the station was too far away. It has no money for a bond,
  * and needs none. The underwriter stays silent, and arbiters rule without knowing of each other. The keeper takes every other step.
- * A household of Seattle complains too and wins some days later. Its time for appeals outlasts the story: docs/complaint.md goes on from there.
+ * A household of Seattle complains too and wins some days later. Its time for appeals outlasts the story: docs/how-to/complaint.md goes on from there.
  */
 export async function hearCase(
   deps: GovernanceDeps & Complaints,

@@ -18,7 +18,7 @@ export interface Phase {
 }
 
 /**
- * The donor opens the pool of a season, pays the budgets into it and buys a cover for each phase, as docs/early-action.md says.
+ * The donor opens the pool of a season, pays the budgets into it and buys a cover for each phase, as docs/how-to/early-action.md says.
  * @param planFile as commands name it
  * @returns the IDs of the covers
  */

@@ -21,7 +21,7 @@ export interface Group {
   assets: bigint
 }
 
-/** What the officer and the manager of a relief programme type: see docs/pay.md. */
+/** What the officer and the manager of a relief programme type: see docs/how-to/pay.md. */
 export function programme(deps: NetworkDeps) {
   const { layout } = deps
   const { officer, manager } = accounts
