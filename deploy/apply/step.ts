@@ -94,9 +94,7 @@ export function planDecision({ folder, manifest, now }: World, topic: string, de
   const isKept = written?.subject === subject && (written.until === undefined || now < written.until)
   const { until } = isKept ? written : decision
   const deadline = until === undefined ? '' : `, and execute it by ${formatUtcSeconds(until)}`
-  const waiting = wait(
-    `the seats decide to ${text}${deadline}: nexus nvm open --seat N --calls ${name} --rationale TEXT`,
-  )
+  const waiting = wait(`the seats decide to ${text}${deadline}: nexus nvm open --seat N --calls ${name} --reason TEXT`)
   async function run(admin: Admin) {
     const calls = await createCalls(admin)
     await folder.write(name, toJson(calls.map(call => ({ to: call.address, data: encodeFunctionData(call) }))))

@@ -8,7 +8,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 
-/** A file of `nexus distribution list`: a whole list, or one line for each household. */
+/** A file of `nexus distribution create`: a whole list, or one line for each household. */
 export type ClaimFile = { kind: 'list'; list: DistributionList } | { kind: 'claims'; claims: readonly Claim[] }
 
 /** @throws NexusError `bad-list` */

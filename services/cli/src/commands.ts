@@ -23,7 +23,7 @@ export const commands: Record<string, Entry> = {
     job: 'sell',
     summary: 'Design, back-test and price a cover on historical data',
     load: ([name] = []) =>
-      ['backtest', 'price', 'new', 'check', 'pool', 'renew'].includes(`${name}`)
+      ['backtest', 'price', 'new', 'verify', 'check', 'pool', 'renew'].includes(`${name}`)
         ? import('./cover/backtest/command.ts')
         : import('./cover/command.ts'),
   },

@@ -60,3 +60,19 @@ export async function legacyReference(): Promise<string> {
   const found = await sections((job, leaf) => job === 'legacy' || isLegacy(leaf))
   return `${['# Commands for earlier contracts', INTRODUCTION, ...found].join('\n\n')}\n`
 }
+
+/** `guide-commands.ts`: the commands that the code blocks of the guide's pages run, in the order of their first use. */
+export async function guideCommandsModule(pages: readonly string[]): Promise<string> {
+  const blocks = pages.flatMap(page => page.match(/^ *```sh\n[\s\S]*?```/gm) ?? []).join('\n')
+  const used = new Set<string>()
+  for (const [, name = '', rest = ''] of blocks.matchAll(/\bnexus ([a-z-]+)((?: [a-z][a-z-]*)*)/g)) {
+    const group = (await commands[name]?.load())?.command()
+    const leaf = group && leavesOf(group).findLast(one => `${name}${rest} `.startsWith(`${one.name} `))
+    if (group) used.add(leaf?.name ?? name)
+  }
+  const lines = [...used].map(name => `\n  '${name}',`).join('')
+  return [
+    '/** The help shows these commands first. `npm run commands` writes this file from the pages of the guide. */',
+    `export const guideCommands: readonly string[] = [${lines && `${lines}\n`}]\n`,
+  ].join('\n')
+}

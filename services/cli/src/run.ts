@@ -3,6 +3,7 @@ import { ExitCode, inputError } from '@nexus/kit/errors'
 import { version } from '@nexus/runtime/version'
 import { Command, CommanderError } from 'commander'
 import { commands, jobs } from './commands.ts'
+import { helpLayout } from './help.ts'
 import { nameSuccessor } from './legacy/successors.ts'
 import { reportError } from './shared/output.ts'
 
@@ -23,9 +24,6 @@ function requireNode(version: string): void {
     throw inputError('old-node', `Node ${version} is too old: install Node 24.8 or newer`)
 }
 
-/** Lists of commands are short; the help of each command has its whole description. */
-const firstSentence = (text: string): string => text.split('. ')[0] ?? text
-
 /** Subcommands built elsewhere take over the way help and errors are printed here. */
 function inherit(parent: Command): void {
   for (const command of parent.commands) inherit(command.copyInheritedSettings(parent))
@@ -39,10 +37,7 @@ export async function run(words: readonly string[]): Promise<void> {
   const args = words[0] === 'help' && Object.hasOwn(commands, `${words[1]}`) ? [...words.slice(1), '--help'] : words
   const program = new Command('nexus')
     .description('Parametric insurance, funding rounds and governance on chain, backed by verifiable evidence.')
-    .configureHelp({
-      subcommandTerm: command => command.name(),
-      subcommandDescription: command => firstSentence(command.description()),
-    })
+    .configureHelp(helpLayout)
     .helpOption('-h, --help', 'Show the help')
     .commandsGroup('Help:')
     .helpCommand('help [command]', 'Show the help of a command')

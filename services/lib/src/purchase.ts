@@ -13,7 +13,7 @@ export type PurchaseParameters = WriteParameters &
     sumInsuredAssets: bigint
     /** The account that payouts go to. Default: the account that pays. */
     holder?: Address | undefined
-    /** In place of `holder`: the parsed JSON of a list from `nexus distribution list`. Its households share the payouts. */
+    /** In place of `holder`: the parsed JSON of a list from `nexus distribution create`. Its households share the payouts. */
     households?: unknown
     /** Buys a cover of an early-action plan even if all plans together could then pay more than operators would lose. */
     beyondBonds?: boolean | undefined

@@ -127,7 +127,7 @@ describe('nexus deploy', () => {
     for (const [today, ...args] of [
       ['pool show', 'policy', 'show', '--policy', '1'],
       ['pool show', 'cover', 'show', '--policy', '1'],
-      ['pool withdraw', 'pool', 'leave', `0x${'0f'.repeat(30)}0000`],
+      ['pool collect', 'pool', 'leave', `0x${'0f'.repeat(30)}0000`],
       ['pool create', 'pool', 'open', 'pool.json'],
     ]) {
       const { stderr } = await nexus([...args, '--json'], { cwd: folder, env })

@@ -72,7 +72,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
     poolId = pool.poolId
     await pool.deposit('junior', depositors[1], 10n * OFFERED)
     const id = toHex(poolId, { size: 32 })
-    expect(await w.refused(governor, 'pool', 'list', id)).to.equal('Pools_NotStarted')
+    expect(await w.refused(governor, 'pool', 'guarantee', id)).to.equal('Pools_NotStarted')
     await w.clock.moveTo(startsAt)
     coverId = await pool.buy(offered, household.address, OFFERED)
     await w.act(governor, 'pool', 'list', id)

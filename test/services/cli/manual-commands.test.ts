@@ -23,7 +23,7 @@ async function findProblem(page: string, [name = '', ...words]: string[]): Promi
   if (!command) return `no command ${name}`
   const path = [name]
   for (const word of words) {
-    const next: Command | undefined = command.commands.find(one => one.name() === word)
+    const next: Command | undefined = command.commands.find(one => [one.name(), ...one.aliases()].includes(word))
     if (!next) {
       const isGroup = command.commands.length > 0 && command.registeredArguments.length === 0
       if (isGroup && /^[a-z]/.test(word)) return `no subcommand ${word}`

@@ -116,7 +116,7 @@ describe('money in pools', () => {
 
     await moveTo('2018-09-01')
     await world.act(keeper, 'cover', 'settle', '--policy', policyId)
-    expect(await show(junior)).to.match(/ready +9000(\.\d+)? nxUSD, junior: nexus pool withdraw/)
+    expect(await show(junior)).to.match(/ready +9000(\.\d+)? nxUSD, junior: nexus pool collect/)
     const before = await balanceOf(junior)
     const { effects } = (await world.act(junior, 'pool', 'withdraw', 'season')).json()
     expect((await balanceOf(junior)) - before).to.equal(BigInt(effects.assets))

@@ -63,6 +63,12 @@ describe('pools with fixed offers', () => {
     const again = await world.nexus(keeper, 'pool', 'offer', world.file('pool.json'), ...key)
     expect(again.json().effects).to.include({ poolId, calls: 0 })
     expect(again.json().sent).to.equal(false)
+    expect(await world.read('pool', 'list')).to.include(poolId)
+    const create = (verb: string) => world.nexus(keeper, 'pool', verb, world.file('pool.json'), ...key)
+    const [byCreate, byOpen] = [await create('create'), await create('open')]
+    expect(byOpen.stdout + byOpen.stderr)
+      .to.include(poolId)
+      .and.equal(byCreate.stdout + byCreate.stderr)
 
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD')
     await world.clock.moveTo(seconds('2018-01-01') + 60)
@@ -80,7 +86,7 @@ describe('pools with fixed offers', () => {
     expect(await preview()).to.match(/seller's bond +300 nxUSD for complaints, committed until 2021-01-01/)
     await world.act(sponsor, ...purchase)
     await world.clock.moveTo(seconds('2018-01-10') + 60)
-    await world.act(alice, 'pool', 'withdraw', poolId)
+    await world.act(alice, 'pool', 'collect', poolId)
 
     expect(await world.read('pool', 'audit', poolId.slice(0, 12)))
       .to.include(`Pool ${poolId}`)

@@ -46,7 +46,8 @@ describe('the help of each command', () => {
       const [, group = '', ...args] = words(line.replace(/ > .*$/, ''))
       const top = (await commands[group]?.load())?.command()
       const name = top?.commands.length ? args.shift() : undefined
-      const command = name === undefined ? top : top?.commands.find(one => one.name() === name)
+      const command =
+        name === undefined ? top : top?.commands.find(one => [one.name(), ...one.aliases()].includes(name))
       if (!command) throw new Error(`there is no such command: ${line}`)
       command
         .exitOverride()

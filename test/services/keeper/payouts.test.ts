@@ -192,8 +192,8 @@ describe('a keeper after the settlement', () => {
       await receives(s.token, accountOf(3), UNIT / 10n)
       const { skipped, problems } = await keeper.shows('both', found => (found.skippedCount === 2 ? found : undefined))
       expect(skipped.map(({ command }) => command)).to.have.members([
-        `nexus pool withdraw ${toHex(s.poolId, { size: 32 })} --account ${accountOf(2)}`,
-        `nexus pool withdraw ${toHex(other, { size: 32 })} --account HOLDER`,
+        `nexus pool collect ${toHex(s.poolId, { size: 32 })} --account ${accountOf(2)}`,
+        `nexus pool collect ${toHex(other, { size: 32 })} --account HOLDER`,
       ])
       expect(problems.join()).to.include('is not in chain.assets').and.include('gas.minTokens')
       expect((await w.pools.coverOf(other + 2n)).status).to.equal(Status.paid)

@@ -41,7 +41,8 @@ const MAX_TABLE_BYTES = 128 * 1024 * 1024
 /** Up to 100,000 households, a claim reports every transfer. */
 const MAX_REPORTED_CALLS = 2_002
 
-const list = action({
+const create = action({
+  formerName: 'list',
   description:
     'Make a list from a table of accounts and weights. With --rpc, also print the policy holder that a quote must name.',
   example: '--input households.csv --claims-end 2028-01-01T00:00:00Z --out list.json',
@@ -136,7 +137,7 @@ const writeLines = (file: string, lines: Iterable<string>): Promise<void> =>
 const show = query({
   description: 'Show what was paid to a list, and how much of it was claimed',
   example: '--list list.json',
-  options: { list: required('file', 'file written by `nexus distribution list`') },
+  options: { list: required('file', 'file written by `nexus distribution create`') },
   async read(input, network) {
     const { terms, entries } = await openList(input.list)
     const at = await findDistribution(network, terms)
@@ -165,7 +166,7 @@ const show = query({
 })
 
 const claimOptions = {
-  list: optional('file', 'file written by `nexus distribution list`'),
+  list: optional('file', 'file written by `nexus distribution create`'),
   account: optional('address', 'pay only this household'),
   proof: optional('file', 'pay one household by its own claim: its line of the file that --proofs wrote'),
 }
@@ -226,7 +227,7 @@ const claim = transaction({
 const rest = transaction({
   description: 'Send what nobody claimed in time to the commons. Anyone can do this.',
   example: '--list list.json',
-  options: { list: required('file', 'file written by `nexus distribution list`') },
+  options: { list: required('file', 'file written by `nexus distribution create`') },
   sender: 'anyone',
   requires: factoryOf,
   async plan(input, { network }) {
@@ -244,5 +245,5 @@ const rest = transaction({
 })
 
 export function command(): Command {
-  return build('distribution', group('Share one payout among many households', { list, show, claim, rest }))
+  return build('distribution', group('Share one payout among many households', { create, show, claim, rest }))
 }

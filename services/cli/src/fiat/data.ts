@@ -64,7 +64,7 @@ async function readListed(files: readonly string[]): Promise<Set<string>> {
     if (!accounts)
       throw inputError(
         'bad-option',
-        `${file} has no accounts: give the file of \`nexus distribution list\`, or its CSV table`,
+        `${file} has no accounts: give the file of \`nexus distribution create\`, or its CSV table`,
         { file },
       )
     for (const account of accounts) listed.add(account.toLowerCase())

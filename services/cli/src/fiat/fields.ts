@@ -28,7 +28,7 @@ export const importOptions = {
   ),
   initiator: optional('address', 'Account that will sign the orders of these people'),
   approver: optional('address', 'Account of another person, who will approve them'),
-  accounts: optional('file', 'New table of their accounts on chain, for `nexus distribution list`'),
+  accounts: optional('file', 'New table of their accounts on chain, for `nexus distribution create`'),
   ledger: ledgerOptions.ledger,
   dryRun: flag('Show what would happen, but write nothing'),
   ...networkOptions,

@@ -5,6 +5,7 @@ import { chainProfile, currencyName } from '@nexus/runtime/chain-profiles'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
 import type { Command } from 'commander'
 import { isAddress } from 'viem'
+import { listenField } from '../shared/address.ts'
 import { action, build, group } from '../shared/define.ts'
 import { flag, jsonOption, optional, required, withDefault } from '../shared/fields.ts'
 import { manifestOf, requireRpc } from '../shared/network.ts'
@@ -16,7 +17,7 @@ const init = action({
   example: '--rpc $RPC_URL --manifest manifest.json',
   options: {
     dir: withDefault(optional('folder', 'New folder for the key, the configuration and the data'), 'gas-payer'),
-    port: withDefault(optional('number', 'Where it takes orders on this machine'), '7460'),
+    port: listenField('Where it takes orders on this machine', '7460'),
     maxGwei: withDefault(
       optional('number', 'Orders wait while gas costs more. Celo, Polygon and Gnosis have higher defaults'),
       '2',
@@ -27,8 +28,6 @@ const init = action({
   },
   async run(options, command) {
     const { dir, port, maxGwei, accounts } = options
-    if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535)
-      throw inputError('bad-port', `invalid --port "${port}": expected a number up to 65535`)
     if (!/^\d+(\.\d{1,6})?$/.test(maxGwei) || Number(maxGwei) === 0)
       throw inputError('usage', `invalid --max-gwei "${maxGwei}": expected a number above 0, such as 0.5`)
     if (accounts !== undefined && !isAddress(accounts))
@@ -43,7 +42,7 @@ const init = action({
       folder: path.resolve(dir),
       rpcUrls,
       manifest,
-      port: Number(port),
+      port,
       maxGweiPerGas: chainsOwn ?? Number(maxGwei),
       accounts,
     })

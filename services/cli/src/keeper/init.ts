@@ -1,9 +1,9 @@
 import path from 'node:path'
-import { inputError } from '@nexus/kit/errors'
 import { createKeeper } from '@nexus/payout/keeper/create'
 import { currencyName } from '@nexus/runtime/chain-profiles'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
 import type { Command } from 'commander'
+import { listenField } from '../shared/address.ts'
 import { action } from '../shared/define.ts'
 import { jsonOption, optional, optionalList, withDefault } from '../shared/fields.ts'
 import { manifestOf, requireRpc } from '../shared/network.ts'
@@ -16,7 +16,7 @@ const definition = action({
   options: {
     ...networkOptions,
     dir: withDefault(optional('folder', 'New folder for the key, the configuration and the data'), 'keeper'),
-    port: withDefault(optional('number', 'Where the keeper answers /ready and /metrics on this machine'), '7440'),
+    port: listenField('Where the keeper answers /ready and /metrics on this machine', '7440'),
     relayers: optionalList('url', 'Relayers that give evidence packs. With them, the keeper accuses false reports too'),
     ...jsonOption,
   },
@@ -24,13 +24,11 @@ const definition = action({
     const { dir, port, relayers = [] } = options
     const { json } = command.optsWithGlobals() // `nexus keeper` takes this option first
     const rpc = requireRpc(options)
-    if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535)
-      throw inputError('bad-port', `invalid --port "${port}": expected a number up to 65535`)
     const manifest = manifestOf(options)
     const made = await createKeeper({
       folder: path.resolve(dir),
       rpcUrls: splitRpcUrls(rpc),
-      port: Number(port),
+      port,
       relayers,
       manifest,
     })

@@ -20,8 +20,8 @@ const SUCCESSORS: ReadonlyMap<string, string> = new Map([
   ['policy show', 'pool show'],
   ['policy list', 'pool show'],
   ['pool holders', 'pool audit'],
-  ['pool leave', 'pool withdraw'],
-  ['pool pay-out', 'pool withdraw'],
+  ['pool leave', 'pool collect'],
+  ['pool pay-out', 'pool collect'],
   ['pool open', 'pool create'],
   ['pool more', 'pool create'],
 ])

@@ -61,7 +61,8 @@ const commands = {
     },
     run: ({ folder, signature }) => accept(folder, signature),
   }),
-  check: action({
+  verify: action({
+    formerName: 'check',
     description: 'Check signatures and entries of a log, and that nothing was changed since you last looked (exit 3)',
     example: EXAMPLE,
     args: { log },

@@ -7,7 +7,7 @@ import type { Rationale } from '@nexus/governance/nvm/rationale'
 import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { inputError } from '@nexus/kit/errors'
 import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
-import { type Input, optional, optionalList, required, withDefault } from '../shared/fields.ts'
+import { type Input, optional, optionalList, renamed, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readJson } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
 import { parseAepId } from '../shared/suite.ts'
@@ -31,10 +31,10 @@ const options = {
   function: optional('name', 'With --contract: name or signature of the function'),
   args: withDefault(optional('json', 'With --contract: arguments of the function, as a JSON list'), '[]'),
   ...rationaleOptions,
-  rationaleUri: withDefault(optional('uri', 'Where the rationale is published'), ''),
+  rationaleUri: renamed('reasonUri', withDefault(optional('uri', 'Where the reason is published'), '')),
   assessment: optional(
     'file',
-    'Human-rights assessment that voters see first (docs/how-to/human-rights.md). Its hash and the words of the rationale go on chain',
+    'Human-rights assessment that voters see first (docs/how-to/human-rights.md). Its hash and the words of the reason go on chain',
   ),
   assessmentUrl: optional('url', 'With --assessment: where everybody has been able to read this file for 14 days'),
   cite: optionalList('aep', 'IDs of the evidence packs that the decision is based on', parseAepId),
@@ -49,7 +49,7 @@ type Options = Input<typeof options>
 export const open = seatTransaction({
   description:
     'Open a decision on behalf of a seat. Its calls determine its class, and so the votes and the delay that it needs. Only the holder of the seat can do this.',
-  example: `--seat 2 --calls calls.json --cite ${PACK} --rationale "Pause anchoring until the feed is repaired"`,
+  example: `--seat 2 --calls calls.json --cite ${PACK} --reason "Pause anchoring until the feed is repaired"`,
   options,
   async plan(input, { network: { client, manifest }, account }, keys) {
     // Each run must come to the same decision, or the signature of an earlier one would not fit.
@@ -103,7 +103,7 @@ async function readRationale(input: Options): Promise<Rationale> {
   if (file === undefined || url === undefined || !/^https:\/\/\S+$/.test(url) || rationaleUri !== '')
     throw inputError(
       'usage',
-      'an assessment needs --assessment FILE and --assessment-url with an https:// URL, and no --rationale-uri, because the words go on chain',
+      'an assessment needs --assessment FILE and --assessment-url with an https:// URL, and no --reason-uri, because the words go on chain',
     )
   const form = await readBytes(file)
   requireFilledIn(form, file)

@@ -2,7 +2,7 @@ import { rationaleHashOf } from '@nexus/governance/decision'
 import { MOST_SEATS } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
-import { optional } from '../shared/fields.ts'
+import { optional, renamed } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
 
 export const DECISION = '0x5d1f0c6be2a94c7f83a1d0e94b7c26f18e35ab90d7c4f2613be08a97d5e4c312'
@@ -23,8 +23,8 @@ export interface RationaleOptions {
 }
 
 export const rationaleOptions = {
-  rationale: optional('text', 'Reason for the decision or vote; its keccak256 hash goes on chain'),
-  rationaleFile: optional('file', 'Read the rationale from this UTF-8 file'),
+  rationale: renamed('reason', optional('text', 'Reason for the decision or vote; its keccak256 hash goes on chain')),
+  rationaleFile: renamed('reasonFile', optional('file', 'Read the reason from this UTF-8 file')),
 }
 
 /** Nobody decides without saying why. @throws NexusError `no-rationale` */
@@ -33,10 +33,10 @@ export async function rationaleOf({
   rationaleFile,
 }: RationaleOptions): Promise<{ text: string; hash: Hex }> {
   if ((rationale === undefined) === (rationaleFile === undefined))
-    throw inputError('no-rationale', 'a rationale is required: give either --rationale TEXT or --rationale-file FILE')
+    throw inputError('no-rationale', 'a reason is required: give either --reason TEXT or --reason-file FILE')
   const text = rationale ?? (await readText(`${rationaleFile}`))
   if (text.trim() === '')
-    throw inputError('no-rationale', 'the rationale is empty: write at least one word', { file: rationaleFile ?? null })
+    throw inputError('no-rationale', 'the reason is empty: write at least one word', { file: rationaleFile ?? null })
   return { text, hash: rationaleHashOf(text) }
 }
 

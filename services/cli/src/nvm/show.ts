@@ -14,7 +14,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { getDecision } from '@nexus/lib/actions/get-decision'
 import { getDecisions } from '@nexus/lib/actions/get-decisions'
 import type { Hex } from 'viem'
-import { optional, optionalList } from '../shared/fields.ts'
+import { optional, optionalList, renamed } from '../shared/fields.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
@@ -30,9 +30,9 @@ export const show = query({
   options: {
     decision: optional('id', 'ID of the decision', parseDecisionId),
     aep: optional('id', 'List only decisions that cite this evidence pack', parseAepId),
-    rationales: optionalList(
-      'files',
-      'Text or ballot files. Where the hash of a text is on chain, the text is shown next to it',
+    rationales: renamed(
+      'reasons',
+      optionalList('files', 'Text or ballot files. Where the hash of a text is on chain, the text is shown next to it'),
     ),
   },
   async read({ decision: decisionId, aep, rationales = [] }, network): Promise<{ document: object; text: string }> {

@@ -22,7 +22,7 @@ import { hinted } from './settings.ts'
 export const voteCommand = action({
   description:
     'Vote on a decision on behalf of a seat, on chain or into a signed ballot file that anyone can send later. Only the holder of the seat can do this.',
-  example: `--decision ${DECISION} --seat 2 --choice yes --rationale "The evidence is final" ${sending}`,
+  example: `--decision ${DECISION} --seat 2 --choice yes --reason "The evidence is final" ${sending}`,
   options: {
     decision: optional('id', 'ID of the decision'),
     seat: optional('n', 'Number of the seat that votes, as listed by `nexus nvm seats`'),

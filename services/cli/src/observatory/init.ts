@@ -2,8 +2,8 @@ import path from 'node:path'
 import { createObservatory } from '@nexus/evidence/observatory/create'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { readRegistrations } from '@nexus/evidence/relayer/operator/registration'
-import { inputError } from '@nexus/kit/errors'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
+import { listenField, parseLocalPort } from '../shared/address.ts'
 import { action } from '../shared/define.ts'
 import { jsonOption, optional, optionalList, withDefault } from '../shared/fields.ts'
 import { manifestOf, requireRpc } from '../shared/network.ts'
@@ -20,14 +20,11 @@ export const init = action({
   options: {
     operator: optional('folder', 'Folder of your operator. The observatory uses its sources, peers and certificate'),
     dir: withDefault(optional('folder', 'New folder for the configuration and the data'), 'observatory'),
-    port: withDefault(
-      optional('number', 'Where the observatory shows its jobs, /ready and /metrics on this machine', text =>
-        parsePort(text, '--port'),
-      ),
-      '7430',
-    ),
-    studioPort: optional('number', 'Also rehearse and fetch for the studio of the web app, on this port', text =>
-      parsePort(text, '--studio-port'),
+    port: listenField('Where the observatory shows its jobs, /ready and /metrics on this machine', '7430'),
+    studioPort: optional(
+      'number',
+      'Also rehearse and fetch for the studio of the web app, on this port',
+      parseLocalPort,
     ),
     ...networkOptions,
     ...sourceOptions,
@@ -56,8 +53,3 @@ export const init = action({
     )
   },
 })
-
-function parsePort(text: string, flag: string): number {
-  if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text)
-  throw inputError('bad-port', `invalid ${flag} "${text}": expected a number up to 65535`)
-}

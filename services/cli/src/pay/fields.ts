@@ -1,4 +1,5 @@
-import { flag, jsonOption, oneOf, optional, repeated, required, withDefault } from '../shared/fields.ts'
+import { localPortText } from '../shared/address.ts'
+import { flag, jsonOption, oneOf, optional, renamed, repeated, required, withDefault } from '../shared/fields.ts'
 import { listOptions } from './list-options.ts'
 
 export const ledgerOptions = {
@@ -93,7 +94,10 @@ export const inviteOptions = {
 
 export const sandboxOptions = {
   days: optional('count', 'Let so many days pass, write what the bank answers until then, and stop'),
-  port: optional('number', 'Run until it is stopped, and take files over HTTP too, on this computer only'),
+  port: renamed(
+    'listen',
+    optional('port', 'Run until it is stopped, and take files over HTTP too, on this computer only', localPortText),
+  ),
   provider: optional(
     'name',
     'In place of a bank, be mobile-money, a template of your own (.json), pawapay, token, or an SMS gateway (sms)',

@@ -19,8 +19,8 @@ export async function runSandbox(folder: string, options: SandboxOptions): Promi
   const institution = await institutionOf(options.provider)
   if (options.port !== undefined) {
     if (options.days !== undefined)
-      throw inputError('bad-option', 'use --days or --port: over HTTP, POST /days?count=8 lets days pass')
-    const port = numberIn('--port', options.port, 65_535)
+      throw inputError('bad-option', 'use --days or --listen: over HTTP, POST /days?count=8 lets days pass')
+    const port = numberIn('--listen', options.port, 65_535)
     const { serveBank } = await import('@nexus/practice/sandbox/bank/serve')
     const stopped = terminationSignal()
     const token = options.tokenFile === undefined ? {} : { token: readLimited(options.tokenFile).toString().trim() }
@@ -45,7 +45,7 @@ export async function runSandbox(folder: string, options: SandboxOptions): Promi
 /** It has an interface of its own, and keeps nothing. */
 async function runPawaPay({ port, tokenFile, balance, publicKey, json }: SandboxOptions): Promise<void> {
   if (port === undefined || tokenFile === undefined)
-    throw inputError('bad-option', 'pawaPay is asked over HTTP: add --port and --token-file')
+    throw inputError('bad-option', 'pawaPay is asked over HTTP: add --listen and --token-file')
   if (balance !== undefined && !/^\d{1,12}(\.\d\d?)?$/.test(balance))
     throw inputError('bad-option', '--balance must be an amount such as 9000', { balance })
   const publicKeys =
@@ -54,7 +54,7 @@ async function runPawaPay({ port, tokenFile, balance, publicKey, json }: Sandbox
   const stopped = terminationSignal()
   const server = await servePawaPay(
     readLimited(tokenFile).toString().trim(),
-    numberIn('--port', port, 65_535),
+    numberIn('--listen', port, 65_535),
     undefined,
     { balance, publicKeys },
   )
@@ -66,7 +66,7 @@ async function runPawaPay({ port, tokenFile, balance, publicKey, json }: Sandbox
 async function runSmsGateway(folder: string, { port, json }: SandboxOptions): Promise<void> {
   const { serveSmsGateway } = await import('@nexus/practice/sandbox/sms-gateway')
   const stopped = terminationSignal()
-  const { url, close } = await serveSmsGateway(folder, numberIn('--port', port ?? '0', 65_535))
+  const { url, close } = await serveSmsGateway(folder, numberIn('--listen', port ?? '0', 65_535))
   const messages = path.join(folder, 'phones.jsonl')
   emit(json === true, { url, messages }, () => `An SMS gateway to practise with runs at ${url}, and writes ${messages}`)
   await stopped
@@ -77,7 +77,7 @@ async function runSmsGateway(folder: string, { port, json }: SandboxOptions): Pr
 async function runSecondChain(folder: string, { port, json }: SandboxOptions): Promise<void> {
   const { startSecondChain } = await import('@nexus/practice/sandbox/second-chain')
   const stopped = terminationSignal()
-  const chain = await startSecondChain(folder, numberIn('--port', port ?? '0', 65_535))
+  const chain = await startSecondChain(folder, numberIn('--listen', port ?? '0', 65_535))
   const connection = path.join(folder, 'connection.json')
   emit(json === true, { url: chain.url, asset: chain.asset, connection }, () =>
     lines(`A chain to practise with runs at ${chain.url}`, `Pay there with --connection ${connection}`),

@@ -13,6 +13,7 @@ import { transaction } from '../shared/transaction.ts'
 import { audit } from './audit.ts'
 import { planBuy } from './buy.ts'
 import { facility, findFacility, planFacilityCollection, planFacilityDeposit, roll } from './facility.ts'
+import { list } from './list.ts'
 import { planCreatePool, planOfferPool } from './open.ts'
 import { planAccept, planCancel, planCollect, planDeposit, planListing, planSettle } from './plans.ts'
 import { show } from './show.ts'
@@ -48,6 +49,7 @@ export const poolCommands = {
     json: ({ document }) => document,
     text: ({ text }) => text,
   }),
+  list,
   create: transaction({
     description:
       'Rehearse each feed on the latest period of its source, and open a pool with fixed offers, which nobody can change. Exits with 3 if the rehearsal fails. Anyone can do this.',
@@ -161,7 +163,8 @@ export const poolCommands = {
     sender: 'anyone',
     plan: ({ cover }, deps) => planSettle(deps, cover),
   }),
-  withdraw: transaction({
+  collect: transaction({
+    formerName: 'withdraw',
     description:
       'Collect all that is due in a pool or facility: payouts and refunds of covers, premium shares, unspent subsidies, and capital with its premiums once the pool has ended',
     example: '0x0f…0000',
@@ -189,9 +192,9 @@ export const poolCommands = {
     options: lookOptions,
     run: input => audit(input.pool, input),
   }),
-  list: transaction({
+  guarantee: transaction({
     description:
-      "Let operators' bonds compensate the covers of a pool with fixed offers. Do it once the pool has started, and before the windows of its covers end, if you know who backs it or who buys its covers.",
+      "Have the institutions list a pool, so that operators' bonds compensate its covers after false evidence. Do it once the pool has started, and before the windows of its covers end, if you know who backs it or who buys its covers.",
     example: '0x0f4b5e6a7c8d9e0f1a2b3c4d5e6f708192a3b4c5d6e7f8091a2b3c4d5e6f0000 --rpc $RPC_URL --as-calls',
     args: { pool },
     options: { beyondBonds },

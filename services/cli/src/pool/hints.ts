@@ -15,7 +15,7 @@ const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => strin
         ? '\nThe price holds only for the data that were priced. Correct the source or its unit, or price the cover again on its data. "histories" in the pool file names the priced files'
         : '\nCorrect the terms or the source. --source NAME=FILE or NAME=URL says where operators read a dataset, and NAME=none that it has no past yet',
   'no-seller': () => ' with --seller',
-  'cover-closed': () => ' with `nexus pool withdraw`',
+  'cover-closed': () => ' with `nexus pool collect`',
 }
 
 /** Runs an action, and names the flags and the file in its errors. @param file that the action's input came from */

@@ -115,7 +115,7 @@ const paysText = (part: PartDescription): string =>
 export function nextText(next: CoverStep | null): string {
   if (!next) return 'nothing: the cover is closed'
   if (next.kind === 'settle') return 'anyone can settle it: nexus pool settle'
-  if (next.kind === 'collect') return 'holders can collect: nexus pool withdraw'
+  if (next.kind === 'collect') return 'holders can collect: nexus pool collect'
   return {
     'sale-starts': `the sale starts on ${at(next.at)}`,
     'window-starts': `the window starts on ${at(next.at)}`,

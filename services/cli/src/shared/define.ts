@@ -22,6 +22,8 @@ export interface Spec<A extends Fields, O extends Fields> {
   legacy?: true
   /** The help of its group leaves the command out. */
   hidden?: boolean
+  /** The name under which the command was released. It still works, and no help shows it. */
+  formerName?: string
   /** Text at the end of the help, before the example. */
   moreHelp?: string
   commands?: Record<string, Definition>
@@ -44,13 +46,17 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
     addOptions(command, options)
     if (spec.legacy) command.helpGroup(LEGACY_HEADING)
     if (spec.hidden) hiddenCommands.add(command)
+    if (spec.formerName) command.alias(spec.formerName)
     if (spec.moreHelp) command.addHelpText('after', `\n${spec.moreHelp}`)
     withExample(command, [...path, spec.example].join(' ').trim())
     return command.action(async () => {
       const given = { ...command.opts(), ...typedForParent(command) }
       const entries = [
         ...Object.entries(args).map(([key, field], n) => [key, parse(field, command.processedArgs[n], key)]),
-        ...Object.entries(options).map(([key, field]) => [key, parse(field, given[key], flagName(key))]),
+        ...Object.entries(options).map(([key, field]) => {
+          const typed = command.getOptionValueSource(key) === 'cli' ? key : (field.usualKey ?? key)
+          return [key, parse(field, given[typed], flagName(typed))]
+        }),
       ]
       const input = Object.fromEntries(entries.filter(([, value]) => value !== undefined))
       await invocation.run({ path, input }, () => spec.run(input, command))
@@ -81,8 +87,9 @@ export const build = (name: string, definition: Definition): Command => definiti
 
 export function addOptions(command: Command, options: Fields): Command {
   for (const [key, field] of Object.entries(options)) {
-    command.addOption(toOption(key, field))
-    const { before } = field
+    const { before, usualKey } = field
+    command.addOption(toOption(usualKey ?? key, field))
+    if (usualKey) command.addOption(toOption(key, field).hideHelp().conflicts(usualKey))
     if (before) command.hook('preAction', (_, running) => before(running))
   }
   return command

@@ -19,6 +19,8 @@ export interface Field<T = unknown> {
   /** The key of an option that excludes this one. */
   conflicts?: string
   hidden?: true
+  /** See `renamed`. */
+  usualKey?: string
   /** A `repeated` option that was not given is absent, not an empty list. */
   absentByDefault?: true
   /** Runs before any field is parsed, and may change the values of the command. */
@@ -85,6 +87,15 @@ export const negated = (help: string): Field<boolean> => field('negated', '', he
 export function withDefault<T>({ parsed: _, ...optionalField }: Field<T | undefined>, text: string): Field<T> {
   return { ...optionalField, default: text }
 }
+
+/** Gives an optional flag the name that the help shows. The released flag still works, and its key still holds the value. */
+export const renamed = <T>(usualKey: string, released: Field<T>): Field<T> => ({ ...released, usualKey })
+
+/** Options that work, but that the help leaves out. */
+export const hidden = <F extends Fields>(fields: F): F => ({
+  ...fields,
+  ...Object.fromEntries(Object.entries(fields).map(([key, one]) => [key, { ...one, hidden: true }])),
+})
 
 /** Accepts these words only. The help lists them. */
 export const oneOf = <const T extends string>(choices: readonly T[]): Parser<T> =>

@@ -30,6 +30,6 @@ export const command = (): Command =>
     calibrate,
     site,
     'sign-check': signCheck,
-    check,
+    'record-check': check,
     rain,
   })

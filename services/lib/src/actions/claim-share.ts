@@ -7,7 +7,7 @@ import { requireNetwork } from '../usage.ts'
 import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 
 export interface ClaimShareParameters extends WriteParameters {
-  /** The parsed JSON of a household's claim: its line of the file that `nexus distribution list --proofs` wrote. */
+  /** The parsed JSON of a household's claim: its line of the file that `nexus distribution create --proofs` wrote. */
   claim: unknown
 }
 export interface PrepareClaimShareReturnType extends Prepared {

@@ -61,7 +61,7 @@ export async function readCoverFeeCall(
   const { client, manifest } = network
   const [fees, book] = [await findPremiumFees(network), manifest.contracts?.['PoolCompensation']]
   if (!fees || !book)
-    throw inputError('no-fees', 'the pools of this chain pay operators directly: use `nexus pool withdraw`')
+    throw inputError('no-fees', 'the pools of this chain pay operators directly: use `nexus pool collect`')
   await coverAt(network, coverId)
   const deps: CoverFeesDeps = {
     client,

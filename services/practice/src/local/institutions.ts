@@ -74,17 +74,17 @@ export function institutions(deps: Omit<NetworkDeps, 'manifest'>): Seats {
       const { effects } = await shell.send<Sent<{ decisionId: Hex; contextHash: Hex }>>(holderOf(seat), 'nvm open', {
         seat,
         calls: shell.write(`decisions/${slug(why)}.json`, written),
-        rationale: why,
-        'rationale-uri': `data:,${encodeURIComponent(why)}`,
+        reason: why,
+        'reason-uri': `data:,${encodeURIComponent(why)}`,
         ...(cite.length > 0 && { cite }),
       })
       return { id: effects.decisionId, contextHash: effects.contextHash, calls }
     },
     async relay({ id: decision }, votes) {
       let last: Hex = '0x'
-      for (const [seat, [choice, rationale]] of Object.entries(votes))
+      for (const [seat, [choice, reason]] of Object.entries(votes))
         last = await transactionOf(
-          shell.send(holderOf(Number(seat)), 'nvm vote', { decision, seat, choice, rationale }),
+          shell.send(holderOf(Number(seat)), 'nvm vote', { decision, seat, choice, reason }),
         )
       return last
     },

@@ -22,7 +22,7 @@ export async function makeList(deps: NetworkDeps, { name, table, claimsEndAt }: 
   const { layout } = deps
   const shell = openShell(deps)
   const file = layout.files(`${name}.json`)
-  const { holder, distribution } = await shell.run<MadeList>('distribution list', {
+  const { holder, distribution } = await shell.run<MadeList>('distribution create', {
     input: table,
     'claims-end': formatUtcSeconds(claimsEndAt),
     out: shell.relative(file),

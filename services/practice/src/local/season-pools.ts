@@ -27,7 +27,7 @@ export function seasonPools(
   }
   async function withdraw(): Promise<void> {
     for (const investor of accounts.depositors)
-      await openShell(deps).send(investor, `pool withdraw ${toHex(current().poolId, { size: 32 })}`)
+      await openShell(deps).send(investor, `pool collect ${toHex(current().poolId, { size: 32 })}`)
   }
   /** Always the newest. */
   const pool: Pool = {

@@ -28,7 +28,8 @@ const price = action({
   run: input => withFlagNames(priceOptions, async () => (await import('./run.ts')).price(input)),
 })
 
-const check = action({
+const verify = action({
+  formerName: 'check',
   description:
     'Repeat a backtest from its certificate and the measurements beside it. If anything differs, say what, with exit status 3.',
   example: 'long-rains-certificate.json',
@@ -88,7 +89,7 @@ export const COVER_DESCRIPTION =
   'Design a cover, back-test it on past years, price it, and write its pool file. `nexus pool` then sells it.'
 
 /** The subcommands of `nexus cover` that need no chain. They load in a third of the time of the others. */
-export const designCommands = { backtest, price, check, new: create, pool, renew }
+export const designCommands = { backtest, price, verify, new: create, pool, renew }
 
 export function command(): Command {
   return build('cover', group(COVER_DESCRIPTION, designCommands))

@@ -1,13 +1,15 @@
 /** The subcommands of `nexus pool` that serve only pools of earlier contracts. */
 import { readHoldersBefore } from '@nexus/cover/legacy/pool/holders'
 import { layers } from '@nexus/cover/legacy/pool/read'
+import { planCreatePool } from '../../pool/open.ts'
 import { action } from '../../shared/define.ts'
 import { sending } from '../../shared/example.ts'
 import { oneOf, optional, required, withDefault } from '../../shared/fields.ts'
+import { readJson } from '../../shared/files.ts'
 import { query } from '../../shared/query.ts'
 import { parseHash } from '../../shared/release.ts'
 import { poolOf } from '../../shared/suite.ts'
-import { writeOptions } from '../../shared/transact.ts'
+import { transact, writeOptions } from '../../shared/transact.ts'
 import { transaction } from '../../shared/transaction.ts'
 import { planLeave, planPayOut } from './money.ts'
 import { books, more, open } from './open.ts'
@@ -24,10 +26,16 @@ export const layerField = optional(
   oneOf(layers),
 )
 
+/** Whether a file is readable, and is today's kind of pool file. */
+async function hasOffers(file: string): Promise<boolean> {
+  const content = await readJson(file).catch(() => null)
+  return typeof content === 'object' && content !== null && 'offers' in content
+}
+
 export const earlierPoolCommands = {
   holders: query({
     description:
-      'List who had shares of a pool before a transaction, with their weights. `nexus distribution list` takes the table, so that money for a false payout reaches those who lost it, and nobody who deposits later.',
+      'List who had shares of a pool before a transaction, with their weights. `nexus distribution create` takes the table, so that money for a false payout reaches those who lost it, and nobody who deposits later.',
     example: 'parametric --before 0x5c504ed432cb51138bcf09aa5e8a410dd4a1e204ef84bfed1be16dfba1b22060',
     legacy: true,
     args: { pool: required('pool', 'name of a pool without seasons in the manifest, or its address') },
@@ -38,7 +46,7 @@ export const earlierPoolCommands = {
   }),
   leave: transaction({
     description:
-      'Take money out of a pool. Between seasons it is paid at once; otherwise this asks for it, and `nexus pool withdraw` fetches it later.',
+      'Take money out of a pool. Between seasons it is paid at once; otherwise this asks for it, and `nexus pool collect` fetches it later.',
     example: 'season --amount "1000 nxUSD"',
     legacy: true,
     args: { pool },
@@ -59,12 +67,12 @@ export const earlierPoolCommands = {
   }),
   open: action({
     description:
-      "Deploy a pool with seasons. Anyone can do this; the pool backs no policy until it is listed. Today's pools open with `nexus pool create`.",
+      "Deploy a pool with seasons. Anyone can do this; the pool backs no policy until it is listed. Given today's pool file and no --calls, it does what `nexus pool create` does.",
     example: `harvest-2027.json --calls calls.json ${sending}`,
     legacy: true,
     args: { file: required('file', 'settings of the pool (JSON, described in docs/released/season-pools.md)') },
     options: {
-      calls,
+      calls: optional('file', calls.help),
       for: withDefault(
         optional(
           'what',
@@ -75,7 +83,12 @@ export const earlierPoolCommands = {
       ),
       ...writeOptions,
     },
-    run: input => open(input.file, input),
+    async run(input, command) {
+      const { file, calls } = input
+      if (calls !== undefined) return open(file, { ...input, calls })
+      if (await hasOffers(file)) return transact(input, deps => planCreatePool(deps, file, { source: [], login: [] }))
+      command.error("required option '--calls <file>' not specified", { code: 'commander.missingMandatoryOptionValue' })
+    },
   }),
   more: action({
     description:

@@ -101,7 +101,7 @@ export async function planLeave(
   const tryAgainAt = isAtOnce ? null : formatUtcSeconds(from)
   const text = rows(`Leave ${layerText(pool, holding)}`, [
     ['amount', `${money(wanted)}${isAtOnce ? '' : ' at present; gains and losses until the payout count'}`],
-    ['paid', isAtOnce ? 'at once' : `with \`nexus pool withdraw\`, from ${tryAgainAt} or later`],
+    ['paid', isAtOnce ? 'at once' : `with \`nexus pool collect\`, from ${tryAgainAt} or later`],
     ...(isAtOnce ? [] : ([['note', 'this cannot be taken back']] as const)),
   ])
   const effects = { pool: address, layer: holding.layer, assets: wanted, shares, withdrawFrom: tryAgainAt }

@@ -54,7 +54,7 @@ export function holdingRows(pool: PoolView, holdings: readonly Holding[]): Row[]
         'leaving',
         leaving.map(one => `${money(one.assets)}${layer ? `, ${layer}` : ''}, to withdraw from ${at(one.from)}`),
       ),
-      ...(ready > 0n ? ([['ready', `${money(ready)}${layer ? `, ${layer}` : ''}: nexus pool withdraw`]] as const) : []),
+      ...(ready > 0n ? ([['ready', `${money(ready)}${layer ? `, ${layer}` : ''}: nexus pool collect`]] as const) : []),
     ]
   })
   return all.length === 0 ? [['has', 'nothing in this pool']] : all

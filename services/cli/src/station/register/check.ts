@@ -79,7 +79,7 @@ export const signCheck = action({
     }
     const signature = await account.signTypedData(checkTypedData(network.manifest.chainId, address, toCheck(check)))
     await writeFile(file, `${JSON.stringify({ check, witness: account.address, signature }, null, 2)}\n`)
-    emit(false, null, () => `Signed. ${checker} can record it: nexus station check ${file}`)
+    emit(false, null, () => `Signed. ${checker} can record it: nexus station record-check ${file}`)
   },
 })
 
@@ -95,6 +95,7 @@ function parseDecimal(text: string, name: string): Decimal {
 }
 
 export const check = transaction({
+  formerName: 'check',
   description:
     'As the checker, record a test that the witness has signed. If the sensor failed, its readings since the last passed test are in doubt.',
   example: 'check.json',

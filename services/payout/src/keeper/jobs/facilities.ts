@@ -82,7 +82,7 @@ export function createFacilitiesJob(address: Hex, tokens: Tokens): Job {
     if (closesAt === 0) return {}
     if (now < closesAt) return { lookAt: closesAt }
     const skipAll = (why: string): Skipped[] => [
-      { what: `pay the investors of facility ${id}`, why, command: `nexus pool withdraw ${id}` },
+      { what: `pay the investors of facility ${id}`, why, command: `nexus pool collect ${id}` },
     ]
     if (!tokens.isAllowed(asset)) return { skipped: skipAll(`its token ${asset} is not in chain.assets`) }
 

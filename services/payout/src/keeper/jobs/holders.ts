@@ -76,7 +76,7 @@ export function createHoldersJob(deps: HoldersDeps, poolToken: PoolToken): Job {
   const collectCall = (id: string, account: Hex) =>
     ({ ...contract, functionName: 'collect', args: [BigInt(id), account, account] }) as const
   const commandOf = (id: string, account: string) =>
-    `nexus pool withdraw ${idText(poolIdOf(BigInt(id)))} --account ${account}`
+    `nexus pool collect ${idText(poolIdOf(BigInt(id)))} --account ${account}`
 
   /** Who can collect how much, largest first. Beyond MAX_READS, amounts are upper bounds, and `unread` has them. */
   async function findDue(id: string, view: View, received: Map<Hex, bigint>, perUnit: bigint, { read }: Memory) {

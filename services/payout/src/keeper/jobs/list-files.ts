@@ -30,7 +30,7 @@ interface Loaded {
 }
 
 /**
- * The lists in a folder: files named *.json, as `nexus distribution list` writes them, and those accepted earlier. The folder need not exist.
+ * The lists in a folder: files named *.json, as `nexus distribution create` writes them, and those accepted earlier. The folder need not exist.
  * @param accepts whether to keep a durable copy of each valid list
  */
 export function openListFiles(folder: string, { accepts = false } = {}): ListFiles {
@@ -91,7 +91,7 @@ export function openListFiles(folder: string, { accepts = false } = {}): ListFil
           subject: file,
           message: copyProblem
             ? `the keeper cannot keep a copy of ${file}: ${copyProblem}. Let the keeper's user write to ${folder}`
-            : `the keeper cannot read ${file} as a list: ${problem}. Copy the file that nexus distribution list wrote, and let the keeper's user read it`,
+            : `the keeper cannot read ${file} as a list: ${problem}. Copy the file that nexus distribution create wrote, and let the keeper's user read it`,
         })),
   }
 }
@@ -105,7 +105,7 @@ export function addList(folder: string, file: string): ListFile {
   const stamp = readStamp(file)
   const parsed = parse(file)
   if ('problem' in parsed) {
-    const message = `${file} is not a list: ${parsed.problem}. Give the file that nexus distribution list wrote`
+    const message = `${file} is not a list: ${parsed.problem}. Give the file that nexus distribution create wrote`
     throw inputError('bad-list', message, { file })
   }
   const copy = acceptedFile(folder, parsed.list)

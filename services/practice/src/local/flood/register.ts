@@ -44,5 +44,5 @@ export async function checkGauge(
     report: 'mud in the pipe',
     file,
   })
-  await shell.send(checker, `station check ${file}`)
+  await shell.send(checker, `station record-check ${file}`)
 }
