@@ -88,7 +88,7 @@ describe('twenty pumps over a year, by OPC UA, Modbus and carried files', () => 
     const at = await now()
     Object.assign(reader.names, { SITE: sites.get(pump), TESTED_AT: formatUtcSeconds(at) })
     await follow('station sign-check', passes ? [] : ['--measured', '0'], { as: witness })
-    await follow('station check', SEND, { as: checker })
+    await follow('station record-check', SEND, { as: checker })
     if (passes) inspected.set(pump, at)
     else inspected.delete(pump)
   }
@@ -201,7 +201,7 @@ describe('twenty pumps over a year, by OPC UA, Modbus and carried files', () => 
     })
     expect(partial.status, `${partial.stdout}${partial.stderr}`).to.equal(0)
 
-    await follow('pool withdraw', SEND)
+    await follow('pool collect', SEND)
     const returned = (await balanceOf(funder)) - funderKept
     expect(
       Number(80n * PAYMENT - total - returned),

@@ -16,7 +16,10 @@ export const commands = blocks('sh')
   .flatMap(text => text.trim().split('\n'))
   .map(line => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '').slice(1))
 
-/** Whole payout rules in its table. */
-export const rules = [...page.matchAll(/^\| .* \| (`".*) \|$/gm)].flatMap(([, cell = '']) =>
+const reference = readFileSync('docs/reference/cover-files.md', 'utf8')
+const [ruleTable = ''] = /^### The payout rule\n[^#]*/m.exec(reference) ?? []
+
+/** Whole payout rules in the reference's table. */
+export const rules = [...ruleTable.matchAll(/^\| .* \| (`".*) \|$/gm)].flatMap(([, cell = '']) =>
   [...cell.matchAll(/`"([^"]+)"`/g)].map(([, rule = '']) => rule),
 )

@@ -25,7 +25,10 @@ const anyPool = required(
   'ID of the pool, or address of a facility; for a pool of earlier contracts, its name in the manifest or its address',
 )
 const cover = required('cover', 'ID of the cover, as `nexus pool show` lists it', parseCoverId)
-const poolFile = required('file', 'the pool and its offers (JSON, described in docs/how-to/cover.md#the-pool-file)')
+const poolFile = required(
+  'file',
+  'the pool and its offers (JSON, described in docs/reference/cover-files.md#the-pool-file)',
+)
 const beyondBonds = flag('for plans: also if all of them together could pay more than the operators would lose')
 
 function parseOffer(text: string, name: string): number {

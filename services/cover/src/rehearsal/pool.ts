@@ -1,4 +1,4 @@
-/** Rehearses every feed of a pool before it opens. docs/how-to/cover.md has the rules. Node only. */
+/** Rehearses every feed of a pool before it opens. docs/reference/cover-files.md has the rules. Node only. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'

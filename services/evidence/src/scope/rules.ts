@@ -95,7 +95,7 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
       objections.push({
         reason: `the dataset ${quoted(name)} is not listed`,
         remedy: grid
-          ? `Operators list ${grid} under "sources" with "kind": "grid" (docs/how-to/grids.md). Or: ${remedy}`
+          ? `Operators list ${grid} under "sources" with "kind": "grid" (docs/reference/sources.md). Or: ${remedy}`
           : remedy,
       })
     else if (host && dataset.host && host !== dataset.host && host !== dataset.replaces)

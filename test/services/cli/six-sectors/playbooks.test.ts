@@ -1,12 +1,13 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
 import { nexus } from '../../../support/nexus.ts'
+import { readSection } from '../../../support/page-section.ts'
 import { isReal, outageTable, publicData } from './public-data.ts'
 
-const folder = path.join(import.meta.dirname, '../../../../packs/series')
-const SECTORS = ['climate', 'cyber', 'energy', 'finance', 'health', 'supply-chains']
+const playbook = path.join(import.meta.dirname, '../../../../packs/series/PLAYBOOK.md')
+const SECTORS = ['Climate', 'Cyber', 'Energy', 'Finance', 'Health', 'Supply chains']
 const blocksOf = (page: string, language: string): string[] =>
   [...page.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)]
     .filter(([, name]) => name === language)
@@ -27,14 +28,12 @@ const files: Record<string, () => string> = {
 }
 
 describe('the playbooks of six sectors', () => {
-  it('are one page each, with two templates, and say where the law calls it insurance and where a derivative', () => {
-    const pages = readdirSync(folder).filter(name => name.endsWith('.md') && name !== 'PLAYBOOK.md')
-    expect(pages.sort()).to.deep.equal(SECTORS.map(name => `${name}.md`))
-    for (const name of pages) {
-      const page = readFileSync(path.join(folder, name), 'utf8')
+  it('are one section each, with two templates, and say where the law calls it insurance and where a derivative', () => {
+    for (const name of SECTORS) {
+      const page = readSection(playbook, name)
       expect(page.split('\n').length, name).to.be.lessThan(50)
       expect(new Set(page.match(/--template [\w-]+/g)), name).to.have.length(2)
-      expect(page.slice(page.indexOf('**Law.**')), name)
+      expect(page.slice(page.indexOf('**Law.**')).toLowerCase(), name)
         .to.include('insurance')
         .and.include('derivative')
     }
@@ -49,9 +48,10 @@ describe('the playbooks of six sectors', () => {
     try {
       for (const [name, read] of Object.entries(files)) writeFileSync(path.join(cwd, name), read())
       for (const sector of SECTORS) {
-        const page = readFileSync(path.join(folder, `${sector}.md`), 'utf8')
+        const page = readSection(playbook, sector)
         const answers: string[] = []
-        for (const line of blocksOf(page, 'sh')) {
+        const lines = blocksOf(page, 'sh').flatMap(line => [line, `nexus cover backtest ${wordsOf(line)[2]}`])
+        for (const line of lines) {
           const { status, stdout, stderr } = await nexus(wordsOf(line), { cwd })
           expect(status, `${line}: ${stderr}`).to.equal(0)
           answers.push(...stdout.split('\n'))

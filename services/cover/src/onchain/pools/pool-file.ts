@@ -1,4 +1,4 @@
-/** The pool file of docs/how-to/cover.md. */
+/** The pool file of docs/reference/cover-files.md. */
 
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
