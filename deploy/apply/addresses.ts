@@ -6,7 +6,7 @@ export interface Listen {
 }
 
 /** Ports of a node's services, counted from that of its status page. */
-export const portOffsets = { relayers: 21, site: 10, keeper: 11, observatories: 60 } as const
+export const portOffsets = { relayers: 21, site: 10, keeper: 11, payments: 12, observatories: 60, members: 80 } as const
 
 export const isLoopback = (url: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(url).hostname)
 
@@ -17,8 +17,8 @@ export function listenFor(url: string): Listen {
 }
 
 /** The node serves plain HTTP. For an https URL it listens on this machine, behind a proxy with the certificate. */
-export const listenForSite = (url: string, nodePort: number): Listen =>
-  url.startsWith('http:') ? listenFor(url) : { host: '127.0.0.1', port: nodePort + portOffsets.site }
+export const listenForSite = (url: string, nodePort: number, offset: number = portOffsets.site): Listen =>
+  url.startsWith('http:') ? listenFor(url) : { host: '127.0.0.1', port: nodePort + offset }
 
 /**
  * The consent that services need for URLs of others which their operator has chosen. A public name with https gets none: its owner

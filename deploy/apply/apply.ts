@@ -21,6 +21,7 @@ import { planDeployment } from './steps/contracts.ts'
 import { planFunds } from './steps/funds.ts'
 import { planKeys } from './steps/keys.ts'
 import { planNode, RESTART } from './steps/node.ts'
+import { planPayments } from './steps/payments.ts'
 import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
 import { planSeats } from './steps/seats.ts'
@@ -34,6 +35,7 @@ const steps: readonly Step[] = [
   planDeployment,
   planKeys,
   planFunds,
+  planPayments,
   planSite,
   planCommittee,
   planNode,
@@ -47,6 +49,8 @@ const steps: readonly Step[] = [
 export interface NetworkPlan {
   chainId: number
   admin: Address
+  /** The bridge's account, once it has one. */
+  provider: Address | undefined
   changes: string[]
   permanent: string[]
   waits: string[]
@@ -127,6 +131,7 @@ async function createPlan(world: World): Promise<NetworkPlan> {
   return {
     chainId: world.file.chain.id,
     admin: world.file.admin,
+    provider: world.provider,
     changes: texts('change'),
     permanent: texts('permanent'),
     waits: texts('wait'),

@@ -14,6 +14,9 @@ export const names = {
   /** Below the site: what services follow. The site's own manifest.json describes the pages to Safe. */
   published: 'network',
   keeper: 'keeper',
+  payments: 'payments',
+  /** Among what is published: whose payments the operators confirm. */
+  provider: 'payments.json',
 } as const
 
 /** What the chain does not tell. It has no secret. */

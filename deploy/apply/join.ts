@@ -6,16 +6,20 @@ import { issueCard } from '@nexus/evidence/relayer/operator/card'
 import { createOperator, type NewOperator } from '@nexus/evidence/relayer/operator/create'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { readConnection } from '@nexus/payments/connection'
+import { readTemplate } from '@nexus/payments/template'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { isChainOf } from '@nexus/runtime/chain-identity'
 import { NODE_FILE, parseConfig } from '@nexus/runtime/config'
-import { httpTransport } from '@nexus/runtime/transport'
+import { httpTransport, jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
 import type { Network } from '../network/network.ts'
 import { listConsent, listenFor, listenForSite, portOffsets, siteRole } from './addresses.ts'
 import { names, openFolder, toJson } from './folder.ts'
 import { mergeSettings, readPath, type Settings } from './overlay.ts'
+import { describeChain, describeMember, listSignedElsewhere, type Provider, providerSchema } from './payments/member.ts'
 import { networkSchema, operatorUrl } from './schema.ts'
+import { configName, getCommand } from './service.ts'
 
 export interface JoinOptions extends Pick<NewOperator, 'url' | 'rpcUrls' | 'sources' | 'publish' | 'packsS3'> {
   siteUrl: string
@@ -27,10 +31,13 @@ export interface JoinOptions extends Pick<NewOperator, 'url' | 'rpcUrls' | 'sour
   port: number
   /** Private hosts of other operators that its services may reach. */
   consent: readonly string[]
+  /** Also confirms the network's payments, with its own access to the provider. Files have absolute paths. */
+  member?: { url: string; connection: string; template?: string | undefined } | undefined
 }
 
 const MAX_MANIFEST_BYTES = 1_000_000
 const RELAYER = `relayer/${operatorFiles.config}`
+const MEMBER = { name: 'member', role: 'payment-member' } as const
 const PUBLIC_FOLDER = 'public'
 const claimSchema = z.object({ organisation: networkSchema.shape.organisation, url: operatorUrl })
 
@@ -49,6 +56,9 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
       'wrong-chain',
       `the endpoint does not have the network of ${siteUrl}, which is on chain ${manifest.chainId}: check --rpc`,
     )
+
+  const provider = await fetchProvider(`${source}/${names.provider}`)
+  const member = planMember(options, manifest, provider)
 
   const folder = openFolder(options.dir)
   const read = (name: string): Settings => (folder.has(name) ? readSettings(folder.at(name)) : {})
@@ -95,6 +105,12 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
       packsS3,
       network,
     })
+  const signedElsewhere = provider && listSignedElsewhere(manifest, provider.address, read(RELAYER))
+  if (signedElsewhere) await folder.write(RELAYER, toJson({ ...read(RELAYER), signedElsewhere }), 0o640)
+  if (member) {
+    const settings = mergeSettings({ databaseFile: 'payments.db' }, read(configName(MEMBER)), member)
+    await folder.write(configName(MEMBER), toJson(settings), 0o640)
+  }
   const card = await issueCard(folder.at(RELAYER), { organisation, url, publicUrl })
   if (!folder.has('observatory'))
     await createObservatory({
@@ -111,8 +127,17 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
     site: storeListen && siteRole(PUBLIC_FOLDER, storeListen),
     relayer: ['relayer', '--config', RELAYER],
     observatory: ['observatory', '--config', 'observatory/observatory.json'],
+    member: member && getCommand(MEMBER),
   }
-  const node = mergeSettings(read(NODE_FILE), { listen: { port }, endpoints: { [manifest.chainId]: rpcUrls }, roles })
+  // A running relayer must know the feed before its member signs.
+  const revision = `${Date.now()}`
+  const revisions = { relayer: revision, observatory: revision, member: member && revision }
+  const node = mergeSettings(read(NODE_FILE), {
+    listen: { port },
+    endpoints: { [manifest.chainId]: rpcUrls },
+    roles,
+    revisions,
+  })
   await folder.write(NODE_FILE, toJson(node), 0o600)
   return {
     operator: card.operator,
@@ -122,17 +147,45 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
     cardFile: folder.at('relayer', operatorFiles.card),
     manifestFile: folder.at(names.manifest),
     storeListen,
+    memberListen: member?.listen,
   }
 }
 
-async function fetchManifest(url: string): Promise<Manifest> {
+function planMember({ member, siteUrl, rpcUrls, port }: JoinOptions, manifest: Manifest, provider?: Provider) {
+  if (!member) return undefined
+  if (!provider) throw inputError('usage', `${siteUrl} publishes no payments to confirm: leave out --payments`)
+  const { url, connection, template = provider.template } = member
+  if (!template)
+    throw inputError(
+      'usage',
+      'the network has its own template: get its file from the admin, and add --payments-template',
+    )
+  readTemplate(template)
+  readConnection(connection)
+  const listen = listenForSite(url, port, portOffsets.members)
+  const chain = describeChain(manifest, rpcUrls)
+  return describeMember({ operator: 'relayer', chain, listen, provider: provider.address, template, connection })
+}
+
+/** Undefined for a network without payments. Web servers answer a missing file in many ways. */
+async function fetchProvider(url: string): Promise<Provider | undefined> {
+  const answer = await download(url)
+  if (answer.status >= 429) throw tryAgainError('no-site', `${url} answered ${answer.status}: try again`)
+  return providerSchema.safeParse(jsonOf(answer)).data
+}
+
+function download(url: string) {
   const transport = httpTransport()
-  const { status, bytes } = await transport
+  return transport
     .request({ method: 'GET', url, timeoutMs: 30_000, mostBytes: MAX_MANIFEST_BYTES })
     .catch((cause: Error) => {
       throw tryAgainError('no-site', `${url} does not answer: ${cause.message}`, {}, cause)
     })
     .finally(() => transport.close())
+}
+
+async function fetchManifest(url: string): Promise<Manifest> {
+  const { status, bytes } = await download(url)
   try {
     return manifestSchema.parse(JSON.parse(new TextDecoder().decode(bytes)))
   } catch (cause) {

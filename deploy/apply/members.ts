@@ -3,12 +3,15 @@ import { readCard } from '@nexus/evidence/relayer/operator/card'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { type Registration, readRegistrations } from '@nexus/evidence/relayer/operator/registration'
 import { inputError } from '@nexus/kit/errors'
+import { readSettings } from '@nexus/runtime/backup/named-files'
+import { NODE_FILE } from '@nexus/runtime/config'
 import { addressIn } from '@nexus/runtime/keystore'
 import type { Card } from '@nexus/runtime/network/card'
 import type { Hex } from 'viem'
 import type { Deployment, Given } from './deployment.ts'
 import { type Folder, names } from './folder.ts'
 import { badNetwork, findRepeats } from './network-file.ts'
+import { readPath } from './overlay.ts'
 import { listOwnOperators, type OwnOperator } from './schema.ts'
 
 export interface Own extends OwnOperator {
@@ -18,11 +21,13 @@ export interface Own extends OwnOperator {
 
 export interface Members {
   own: Own[]
-  partners: { card: Card; sponsored: boolean }[]
+  partners: { card: Card; sponsored: boolean; member?: string | undefined }[]
   /** Your operators that the file no longer lists, and whose keys are still here. */
   former: { name: string; registration: Registration }[]
   /** Undefined until its key is made. */
   keeper: Hex | undefined
+  /** The bridge's account. Undefined until its key is made. */
+  provider: Hex | undefined
 }
 
 const { keystore, passphrase, pqKey, certificateKey, config, registration } = operatorFiles
@@ -33,6 +38,10 @@ export const findKeystore = (folder: Folder, name: string) => ({
   keystoreFile: folder.at(names.node, name, keystore),
   passphraseFile: folder.at(names.node, name, passphrase),
 })
+
+const hasRole = (folder: Folder, name: string): boolean =>
+  folder.has(names.node, NODE_FILE) &&
+  readPath(readSettings(folder.at(names.node, NODE_FILE)), ['roles', name]) !== undefined
 
 /** @throws NexusError `key-missing`, `bad-card`, `bad-network` */
 export async function readMembers(
@@ -66,7 +75,7 @@ export async function readMembers(
   const partners: Members['partners'] = []
   for (const one of file.operators.filter(entry => 'card' in entry)) {
     if (!folder.has(one.card)) throw badNetwork(fileName, `operators: there is no card ${one.card}`)
-    partners.push({ card: await readCard(folder.at(one.card), manifest), sponsored: one.sponsored })
+    partners.push({ ...one, card: await readCard(folder.at(one.card), manifest) })
   }
   const former = Object.keys(keys)
     .filter(
@@ -80,6 +89,14 @@ export async function readMembers(
     KEEPER_FILES,
     `give it up: remove its folder, and "keeper" from "keys" in ${names.lock}`,
   )
+  if (file.payments && !keys[names.payments] && !isLockLost && hasRole(folder, names.payments))
+    throw badNetwork(
+      fileName,
+      'the node has a service "payments" that apply did not make: go on without the section "payments"',
+    )
+  const provider = file.payments
+    ? await readKey(names.payments, [keystore, passphrase], 'remove "payments" until you have it')
+    : keys[names.payments]
 
   const cards = partners.map(({ card }) => card)
   const operators = [...own.flatMap(one => one.registration ?? []), ...cards].map(({ operator }) => operator)
@@ -88,8 +105,9 @@ export async function readMembers(
     ...(file.seats ?? []).flatMap(({ owner }) => owner ?? []),
     ...(file.arbiters?.accounts ?? []),
     ...Object.keys(file.officers),
+    ...(file.payments?.premiums ? [file.payments.premiums.initiator, file.payments.premiums.approver] : []),
   ]
-  const services = new Set<string | undefined>([...operators, keeper])
+  const services = new Set<string | undefined>([...operators, keeper, provider])
   const problems = [
     ...findRepeats([...operators, ...[...own, ...cards].map(({ url }) => url)]).map(one => `two operators have ${one}`),
     ...people
@@ -97,5 +115,5 @@ export async function readMembers(
       .map(one => `${one} is a key on a node: give the admin, seats, arbiters and officers keys of their own`),
   ]
   if (problems.length > 0) throw badNetwork(fileName, ...problems)
-  return { own, partners, former, keeper }
+  return { own, partners, former, keeper, provider }
 }

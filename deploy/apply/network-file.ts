@@ -5,6 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { DAY } from '@nexus/kit/time'
+import { bridgeSchema, memberSchema } from '@nexus/payments/fiat-bridge/config'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { z } from 'zod'
 import { isObject, listLeaves, readPath } from './overlay.ts'
@@ -42,6 +43,9 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
     ...checkDay('arbiters.until', file.arbiters?.until),
     ...(file.seats ?? []).flatMap(({ until }, n) => checkDay(`seats.${n}.until`, until)),
     ...findRepeats(own.map(({ name }) => name)).map(name => `two operators are named ${name}`),
+    ...own
+      .filter(({ name }) => /^payments$|-member$/.test(name))
+      .map(({ name }) => `an operator cannot be named ${name}: that name is for payments`),
     ...findRepeats(file.arbiters?.accounts ?? []).map(account => `arbiters.accounts has ${account} twice`),
     ...Object.entries(file.settings).flatMap(([name, settings]) => checkSettings(file, name, settings)),
     ...['manifest', 'rpcUrls']
@@ -90,7 +94,7 @@ function findSecrets(value: unknown, place: readonly string[]): string[] {
 }
 
 const MANAGED =
-  /^(operator|account|sources|publish|tls|relayerConfig|network\.(source|accessManager)|chain\.(chainId|registry|rpcUrls))(\.|$)/
+  /^(operator|account|sources|publish|tls|relayerConfig|providers|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|rpcUrls))(\.|$)/
 
 /** Checks a part of a configuration with the service's own schema. */
 function checkSettings(file: NetworkFile, name: string, settings: Record<string, unknown>): string[] {
@@ -98,9 +102,14 @@ function checkSettings(file: NetworkFile, name: string, settings: Record<string,
     ['keeper', keeperSchema],
     ['relayer', relayerSchema],
     ['observatory', observatorySchema],
+    ['payments', bridgeSchema],
+    ['payment-member', memberSchema],
   ])
   for (const own of listOwnOperators(file))
-    schemas.set(own.name, relayerSchema).set(`${own.name}-observatory`, observatorySchema)
+    schemas
+      .set(own.name, relayerSchema)
+      .set(`${own.name}-observatory`, observatorySchema)
+      .set(`${own.name}-member`, memberSchema)
   const schema = schemas.get(name)
   if (!schema) return [`settings.${name} names no service; use one of: ${[...schemas.keys()].join(', ')}`]
   const issues =

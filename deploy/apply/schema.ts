@@ -8,6 +8,7 @@ import { zeroAddress } from 'viem'
 import { z } from 'zod'
 import { address, parametersSchema } from '../network/parameters.ts'
 import { seatSchema } from '../network/seats.ts'
+import { gasSchema, paymentsSchema } from './payments/schema.ts'
 
 const account = address.refine(text => text !== zeroAddress, 'an address other than zero')
 const fileName = z.string().min(1)
@@ -37,6 +38,7 @@ export const partnerSchema = z.strictObject({
     .boolean()
     .default(false)
     .describe('The admin posts its bond, and gives it its first gas and dispute bonds'),
+  member: url.optional().describe('Where your bridge asks it to confirm payments: its --member-url'),
 })
 
 const channels = z
@@ -77,10 +79,7 @@ export const networkSchema = z.strictObject({
     .min(4)
     .max(31),
   funding: z.strictObject({
-    gas: z
-      .string()
-      .regex(/^(?=.*[1-9])\d{1,9}(\.\d{1,18})?$/, 'an amount of the currency for gas, such as "0.05"')
-      .describe('For each service. Apply refills an account that has less than half'),
+    gas: gasSchema.describe('For each service. Apply refills an account that has less than half'),
     disputes: z.int().min(0).max(100).default(1).describe('How many dispute bonds each operator holds'),
   }),
   site: z.strictObject({
@@ -95,6 +94,7 @@ export const networkSchema = z.strictObject({
     .record(z.string().regex(/^0x[0-9a-fA-F]{40}$/, 'an address'), channels)
     .default({})
     .describe('By address: how to tell an officer that payments wait'),
+  payments: paymentsSchema.optional().describe('Makes you the provider that pays phones or bank accounts'),
   alerts: channels.optional().describe('Who is told of alarms'),
   run: z.enum(runners).default('node'),
   port: z
@@ -106,7 +106,7 @@ export const networkSchema = z.strictObject({
   settings: z
     .record(z.string(), settings)
     .default({})
-    .describe('More settings for each "relayer" or "observatory", or for one service by its name'),
+    .describe('More settings for each "relayer", "observatory" or "payment-member", or for one service by its name'),
 })
 
 export type NetworkFile = z.infer<typeof networkSchema>

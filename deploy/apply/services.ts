@@ -4,29 +4,22 @@ import { resolveSources } from '@nexus/evidence/packs/sources-config'
 import { resolveBucket } from '@nexus/evidence/relayer/publish/config'
 import { readLimited } from '@nexus/kit/read-file'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
-import { readSettings } from '@nexus/runtime/backup/named-files'
+import { isInside } from '@nexus/runtime/backup/named-files'
 import { parseConfig } from '@nexus/runtime/config'
 import { requirePrivate } from '@nexus/runtime/private-file'
-import type { Hex } from 'viem'
+import { type Hex, zeroAddress } from 'viem'
 import { listConsent, listenFor, portOffsets, siteRole } from './addresses.ts'
 import { names } from './folder.ts'
 import { badNetwork } from './network-file.ts'
-import { mergeSettings, type Settings } from './overlay.ts'
+import type { Settings } from './overlay.ts'
+import { listSignedElsewhere } from './payments/member.ts'
+import { describePayments } from './payments/services.ts'
 import type { Channels, NetworkFile, OwnOperator } from './schema.ts'
+import { computeRevision, createService, getCommand, listStartFiles, readPresent, type Service } from './service.ts'
 import type { World } from './world.ts'
-
-export interface Service {
-  name: string
-  role: 'relayer' | 'observatory' | 'keeper'
-  /** The relayer that an observatory belongs to. */
-  operator?: string
-  settings: Settings
-}
 
 /** With two, one can fail. */
 const OBSERVATORIES = 2
-
-export const configName = ({ name, role }: Pick<Service, 'name' | 'role'>): string => `${name}/${role}.json`
 
 export const storeUrl = ({ site }: NetworkFile, { name, store }: OwnOperator): string =>
   store?.publicUrl ?? `${site.url}/stores/${name}`
@@ -50,7 +43,7 @@ export function describeFollowing({ file, manifest, own, former, partners }: Wor
 
 /** @returns also the files outside the node's folder that its services read */
 export function describeNode(world: World) {
-  const { file, fileName, folder, own, former, serving, inForce, deps } = world
+  const { file, fileName, folder, own, former, serving, inForce, deps, manifest, provider } = world
   const outside = new Set<string>()
   function requireFile(name: string): string {
     if (!folder.has(name)) throw badNetwork(fileName, `it names the file ${name}, which does not exist`)
@@ -73,11 +66,17 @@ export function describeNode(world: World) {
   }
   const network = describeFollowing(world)
   const sources = resolveSources(file.sources, from('../..'))
-  const service = (name: string, role: Service['role'], settings: Settings): Service => ({
-    name,
-    role,
-    settings: mergeSettings(settings, file.settings[role], file.settings[name]),
-  })
+  function service(name: string, role: Service['role'], settings: Settings): Service {
+    const created = createService(file, { name, role }, settings)
+    if (role !== 'relayer' || !(provider ?? file.payments)) return created
+    const signedElsewhere = listSignedElsewhere(
+      manifest,
+      provider ?? zeroAddress,
+      readPresent(folder, created),
+      created.settings,
+    )
+    return { ...created, settings: { ...created.settings, signedElsewhere } }
+  }
 
   // A leaver signs until its successor's committee is in force.
   const leavers = former.filter(({ registration }) => serving.has(registration.operator))
@@ -90,13 +89,13 @@ export function describeNode(world: World) {
       return service(one.name, 'relayer', { listen: listenFor(one.url), publish, sources, network })
     }),
     ...leavers.map(({ name }) => {
-      const { listen, publish } = readSettings(folder.at(names.node, configName({ name, role: 'relayer' })))
+      const { listen, publish } = readPresent(folder, { name, role: 'relayer' })
       return service(name, 'relayer', { listen, publish, sources, network })
     }),
   ]
 
   const byAge = [...new Set([...Object.keys(folder.lock.keys), ...own.map(({ name }) => name)])].filter(
-    name => name !== names.keeper,
+    name => name !== names.keeper && name !== names.payments,
   )
   // An observatory has saved answers that a source may not give again, so the file's order must not move it.
   const oldest = own.toSorted((a, b) => byAge.indexOf(a.name) - byAge.indexOf(b.name))
@@ -117,12 +116,18 @@ export function describeNode(world: World) {
     network,
   })
 
-  const services: Service[] = [...relayers, ...observatories, keeper]
-  const roles = Object.fromEntries(services.map(one => [one.name, [one.role, '--config', configName(one)]]))
+  const operators = relayers.map(({ name }) => ({ name, number: byAge.indexOf(name) }))
+  const payments = describePayments(world, operators, from('../..'))
+  for (const name of payments.flatMap(one => listStartFiles(folder, one)))
+    if (!isInside(folder.at(names.node), name)) outside.add(name)
+
+  const services: Service[] = [...relayers, ...observatories, keeper, ...payments]
+  const roles = Object.fromEntries(services.map(one => [one.name, getCommand(one)]))
   const node = {
     listen: { port: file.port },
     endpoints: { [file.chain.id]: deps.rpcUrls },
     roles: { site: file.site.listen && siteRole(`../${names.site}`, file.site.listen), ...roles },
+    revisions: Object.fromEntries(services.map(one => [one.name, computeRevision(folder, one, services)])),
     alerts: file.alerts && toChannels(file.alerts, '..'),
   }
   return { services, node, outside: [...outside] }

@@ -17,6 +17,8 @@ export interface ApplyDeps {
   rpcUrls: readonly string[]
   /** In gwei. Left out: twice the present fee, within the chain's own limit. */
   maxFee?: number | undefined
+  /** Where `nexus fiat` keeps names and numbers by default. A new bridge shares it. */
+  vault: { folder: string; keyFile: string }
   /** Checks that the chain is that of the manifest. */
   openNetwork(manifestFile: string): Promise<Network>
   /** @returns the folder with the web app, which a checkout first builds into `scratch` */

@@ -3,8 +3,13 @@ import { freePorts, isFree, reserve } from '@nexus/runtime/ports'
 
 /** Reserves the ports of a node with up to five operators. @returns that of its status page */
 export async function reserveNodePorts(): Promise<number> {
-  const { site, keeper, relayers, observatories } = portOffsets
-  const offsets = [site, keeper, ...[0, 1, 2, 3, 4].flatMap(n => [relayers + n, observatories + n])]
+  const { site, keeper, relayers, observatories, payments, members } = portOffsets
+  const offsets = [
+    site,
+    keeper,
+    payments,
+    ...[0, 1, 2, 3, 4].flatMap(n => [relayers + n, observatories + n, members + n]),
+  ]
   const take = (port: number) =>
     reserve(port).then(
       () => isFree(port),

@@ -10,10 +10,10 @@ const GAS = 100_000n
 
 export const planFunds: Step = async world => {
   const { file, folder, client, asset, own, partners, serving, slashed, inForce } = world
-  const gasWei = parseEther(file.funding.gas)
   const disputeAssets = world.disputeAssets * BigInt(file.funding.disputes)
   const items: Item[] = []
-  async function fund(name: string, to: Hex | undefined, wantedAssets: bigint): Promise<void> {
+  async function fund(name: string, to: Hex | undefined, wantedAssets: bigint, gas = file.funding.gas): Promise<void> {
+    const gasWei = parseEther(gas)
     // The key may be stolen, and has no work left.
     if (to && slashed.has(to) && inForce?.isClosed) return
     const heldWei = to ? await client.getBalance({ address: to }) : 0n
@@ -50,6 +50,7 @@ export const planFunds: Step = async world => {
   }
   for (const { name, registration } of own) await fund(name, registration?.operator, disputeAssets)
   await fund(names.keeper, world.keeper, 0n)
+  if (file.payments) await fund(names.payments, world.provider, 0n, file.payments.funding.gas)
   for (const { card, sponsored } of partners) {
     const address = card.operator
     const name = `${address} ("${card.organisation}")`

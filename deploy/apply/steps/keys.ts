@@ -1,13 +1,17 @@
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
 import { issueCard } from '@nexus/evidence/relayer/operator/card'
 import { createOperator } from '@nexus/evidence/relayer/operator/create'
 import { createKeeper } from '@nexus/payout/keeper/create'
 import { addressIn } from '@nexus/runtime/keystore'
+import { createAccountFiles } from '@nexus/runtime/new-account'
+import { newFolder } from '@nexus/runtime/new-folder'
 import { listenFor, portOffsets } from '../addresses.ts'
 import { readOwnCard } from '../cards.ts'
 import { names } from '../folder.ts'
 import { findKeystore } from '../members.ts'
-import { configName, describeFollowing, storeUrl } from '../services.ts'
+import { configName } from '../service.ts'
+import { describeFollowing, storeUrl } from '../services.ts'
 import { type Item, type Step, warning } from '../step.ts'
 
 /** A folder appears whole, and is recorded before its account gets money. */
@@ -49,5 +53,11 @@ export const planKeys: Step = async world => {
   planKey(names.keeper, place =>
     createKeeper({ ...shared, folder: place, port: file.port + portOffsets.keeper, relayers: [] }),
   )
+  if (file.payments) planKey(names.payments, place => newFolder(place, writeAccount))
   return changes
+}
+
+async function writeAccount(folder: string): Promise<void> {
+  for (const [name, text] of Object.entries((await createAccountFiles()).files))
+    writeFileSync(path.join(folder, name), text, { mode: 0o600 })
 }

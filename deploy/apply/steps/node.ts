@@ -7,7 +7,8 @@ import { isLoopback } from '../addresses.ts'
 import { names } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { applyOverlay, listDifferences, readPath, type Settings } from '../overlay.ts'
-import { configName, describeNode, type Service } from '../services.ts'
+import { configName, type Service } from '../service.ts'
+import { describeNode } from '../services.ts'
 import { type Change, type Item, planSettings, type Step, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
@@ -21,12 +22,7 @@ export const planNode: Step = async world => {
     ...services.flatMap(service => planService(world, service)),
     ...planSettings(folder, `${names.node}/${NODE_FILE}`, node, 0o600),
   ]
-  const needsRestart = services.some(({ name, role, settings }) => {
-    const config = `${names.node}/${configName({ name, role })}`
-    // Services follow their "network" setting, and the node its roles, while they run.
-    return isChanged(world, config, settings, 'network')
-  })
-  if (needsRestart || isChanged(world, `${names.node}/${NODE_FILE}`, node, 'roles')) items.push(warning(RESTART))
+  if (needsRestart(world, node)) items.push(warning(RESTART))
   if (file.run === 'helm' && own.some(({ store }) => !store))
     items.push(
       warning(
@@ -41,12 +37,14 @@ export const planNode: Step = async world => {
   return items
 }
 
-/** Whether a configuration that an earlier apply wrote changes, apart from one setting. */
-function isChanged({ folder }: World, name: string, overlay: Settings, except: string): boolean {
+/** A running node follows its roles, and restarts the services whose revisions change. It reads the rest of its file once. */
+function needsRestart({ folder, file }: World, overlay: Settings): boolean {
+  const name = `${names.node}/${NODE_FILE}`
+  const followed = file.run === 'node' ? /^(roles|revisions)\./ : /^roles\./ // a container may need new mounts and ports
   const owned = folder.lock.owned[name]
   if (!owned || !folder.has(name)) return false
   const present = readSettings(folder.at(name))
-  return listDifferences(present, applyOverlay(present, owned, overlay)).some(path => !path.startsWith(`${except}.`))
+  return listDifferences(present, applyOverlay(present, owned, overlay)).some(path => !followed.test(path))
 }
 
 function planService({ folder, manifest, deps }: World, service: Service): Change[] {

@@ -1,8 +1,11 @@
 /** The files with which Compose or Helm runs the node. They have no secret. */
 import { globSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { isInside } from '@nexus/runtime/backup/named-files'
 import { listenSchema, NODE_FILE } from '@nexus/runtime/config'
 import { names, toJson } from '../folder.ts'
+import { badNetwork } from '../network-file.ts'
+import { findVault } from '../payments/services.ts'
 import { describeNode } from '../services.ts'
 import { type Change, planFile, type Step } from '../step.ts'
 import type { World } from '../world.ts'
@@ -36,6 +39,20 @@ async function planValues(world: World): Promise<Change[]> {
   return [{ kind: 'change', text: `write ${VALUES}`, run: () => folder.write(VALUES, create()) }]
 }
 
+/** The bridge writes its journal and its record of SMS beside the vault's key. */
+function listVaultFolders(world: World): string[] {
+  const { file, fileName, folder } = world
+  if (!file.payments) return []
+  const vault = findVault(world)
+  const at = (name: string) => folder.at(names.node, names.payments, name)
+  const home = path.dirname(at(vault.keyFile))
+  if (isInside(home, folder.at()))
+    throw badNetwork(fileName, `the container would get all of ${home}: give the vault's key a folder of its own`)
+  const journal = file.settings[names.payments]?.['journal']
+  const others = [vault.folder, ...(typeof journal === 'string' ? [journal] : [])].map(at)
+  return [home, ...others.filter(one => !isInside(home, one))].filter(one => !isInside(folder.at(names.node), one))
+}
+
 /** The container gets the node, the site and the files that they name, and never the whole folder with the admin's key. */
 function planCompose(world: World): Change[] {
   const { file, folder } = world
@@ -49,11 +66,12 @@ function planCompose(world: World): Change[] {
   const volumes = [
     ...[names.node, names.site].map(name => mount(folder.at(name), false)),
     ...outside.map(name => mount(name, true)),
+    ...listVaultFolders(world).map(name => mount(name, false)),
   ]
-  const relayers = services.filter(({ role }) => role === 'relayer').map(({ settings }) => settings['listen'])
-  const listens = [{ port: file.port }, ...relayers, file.site.listen]
-    .filter(Boolean)
-    .map(one => listenSchema.parse(one))
+  const served = services
+    .filter(({ role }) => role === 'relayer' || role === 'payments')
+    .map(({ settings }) => settings['listen'])
+  const listens = [{ port: file.port }, ...served, file.site.listen].filter(Boolean).map(one => listenSchema.parse(one))
   const probe = `fetch('http://127.0.0.1:${file.port}/ready').then(({ ok }) => process.exit(ok ? 0 : 1))`
   const { uid, gid } = statSync(folder.has(names.node) ? folder.at(names.node) : folder.at())
   // JSON is YAML. Compose would take a single dollar sign for a variable.

@@ -5,6 +5,7 @@ import { copyPages } from '../../site/pages.ts'
 import { listCards } from '../cards.ts'
 import { names, toJson } from '../folder.ts'
 import { mergeSettings } from '../overlay.ts'
+import { isTemplateFile } from '../payments/member.ts'
 import { storeUrl } from '../services.ts'
 import { type Item, planFile, planSettings, type Step, warning } from '../step.ts'
 
@@ -27,6 +28,11 @@ export const planSite: Step = async world => {
     ...['', `${names.site}/`, `${published}/`].flatMap(place => planFile(folder, `${place}${CARDS_FILE}`, cards)),
     ...planSettings(folder, `${names.site}/nexus.json`, mergeSettings(config, file.site.settings)),
   ]
+  if (file.payments) {
+    const { template } = file.payments
+    const provider = { address: world.provider, template: isTemplateFile(template) ? undefined : template }
+    changes.push(...planFile(folder, `${published}/${names.provider}`, toJson(provider)))
+  }
   if (folder.lock.pages && !folder.has(names.site) && file.run !== 'helm' && own.some(({ store }) => !store))
     changes.push(
       warning(

@@ -131,6 +131,7 @@ describe('plan and apply', () => {
     deps = {
       client: await openChain({ rpc: chain.url }),
       rpcUrls: [`${chain.url}/?key=${RPC_KEY}`],
+      vault: { folder: at('.nexus/payees'), keyFile: at('.nexus/payees.key') },
       openNetwork: manifest => openNetwork({ rpc: chain.url, manifest }),
       // The main job with the installed package has the real pages.
       async buildPages(scratch) {
@@ -269,7 +270,14 @@ describe('plan and apply', () => {
   it('takes back only its own settings', async () => {
     await run(`operator allow --source own=${chain.url} --config node/operator-1/relayer.json`)
     edit({ sources: { 'open-meteo': { kind: 'http', baseUrl: chain.url, licence: 'CC-BY-4.0' } } })
-    expect((await apply()).left.warnings.join()).to.include('restart the node')
+    const { revisions } = read('node/node.json')
+    expect((await apply()).left.warnings.join()).not.to.include('restart the node')
+    expect(
+      Object.keys(revisions).filter(name => revisions[name] === read('node/node.json').revisions[name]),
+    ).to.deep.equal(['keeper'])
+    edit({ port: 7_401 })
+    expect((await plan()).warnings.join()).to.include('restart the node')
+    edit({ port: 7_400 })
     expect(read('node/operator-1/relayer.json').sources).to.have.keys('own', 'open-meteo')
     edit({ sources: {} })
     await apply()

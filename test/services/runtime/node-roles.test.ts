@@ -8,14 +8,14 @@ import { expect } from 'chai'
 import { eventually, getJson } from '../../support/process.ts'
 
 describe('a running node', () => {
-  it('starts a new service, stops a removed one, and outlasts a mistake in its file (long)', async () => {
+  it('starts a new service, stops a removed one, restarts a revised one, and outlasts a mistake in its file (long)', async () => {
     const cwd = mkdtempSync(path.join(tmpdir(), 'nexus-roles-'))
     writeFileSync(path.join(cwd, 'idle.mjs'), 'setInterval(() => {}, 1000)')
     const specs = (...names: string[]) => names.map(name => ({ name, cwd, args: [path.join(cwd, 'idle.mjs')] }))
     let isMended = false
     const config = nodeSchema.parse({ roles: {}, listen: { port: 0 }, logLevel: 'silent' })
-    const node = await startNode(cwd, config, specs('stays', 'leaves'), () => {
-      if (isMended) return specs('stays', 'joins')
+    const node = await startNode(cwd, config, specs('stays', 'leaves', 'revised'), () => {
+      if (isMended) return [...specs('stays', 'joins'), ...specs('revised').map(one => ({ ...one, revision: '2' }))]
       throw new Error('a comma is missing')
     })
     const readPids = (wanted: string) =>
@@ -29,7 +29,8 @@ describe('a running node', () => {
       expect(listAlarms().map(({ message }) => message)).to.include('a comma is missing')
       isMended = true
       const after = await readPids('joins')
-      expect([...after.keys()]).to.deep.equal(['stays', 'joins'])
+      expect([...after.keys()]).to.deep.equal(['stays', 'joins', 'revised'])
+      expect(after.get('revised')).to.be.a('number').and.not.equal(before.get('revised'))
       expect(after.get('stays')).to.equal(before.get('stays'))
       expect(() => process.kill(Number(before.get('leaves')), 0)).to.throw('ESRCH')
       expect(listAlarms().map(({ code }) => code)).not.to.include('bad-config')

@@ -4,6 +4,7 @@ import { readNetworkFile } from '@nexus/deploy/apply/network-file'
 import { printable } from '@nexus/kit/printable'
 import { buildWebApplication } from '@nexus/practice/local/web-application'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
+import { vaultFiles } from '../fiat/shared.ts'
 import { createValues } from '../node/values/values.ts'
 import { action } from '../shared/define.ts'
 import { jsonOption, optional, withDefault } from '../shared/fields.ts'
@@ -30,6 +31,7 @@ async function openDeps(options: { rpc?: string; maxFee?: number }): Promise<App
     client: await openChain(options),
     maxFee: options.maxFee,
     rpcUrls: splitRpcUrls(urls),
+    vault: vaultFiles({}),
     openNetwork: manifest => openNetwork({ rpc: urls, manifest }),
     buildPages: buildWebApplication,
     createHelmValues: dir => createValues({ dir, secrets: false }, () => {}),
@@ -39,7 +41,11 @@ async function openDeps(options: { rpc?: string; maxFee?: number }): Promise<App
 const section = (title: string, lines: readonly string[]) =>
   lines.length > 0 ? [title, ...lines.map(line => `  ${printable(line)}`)] : []
 
-const notes = ({ waits, warnings }: NetworkPlan) => [...section('Waits', waits), ...section('Warnings', warnings)]
+const notes = ({ waits, warnings, provider }: NetworkPlan) => [
+  ...(provider ? [`Your bridge's account, for --seller and --provider: ${provider}`] : []),
+  ...section('Waits', waits),
+  ...section('Warnings', warnings),
+]
 
 function planText(planned: NetworkPlan): string {
   const { chainId, changes, permanent, cost, shortfall } = planned

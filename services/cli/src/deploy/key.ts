@@ -1,17 +1,13 @@
-import { randomBytes } from 'node:crypto'
 import path from 'node:path'
-import { encryptKey } from '@nexus/runtime/keystore'
-import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
+import { createAccountFiles } from '@nexus/runtime/new-account'
 import { emit } from '../shared/output.ts'
 import { writeSecrets } from '../shared/secrets.ts'
 
 /** Makes a new account: a keystore, and the file with its passphrase. */
 export async function createKey(folder: string): Promise<`0x${string}`> {
-  const privateKey = generatePrivateKey()
-  const secret = randomBytes(32).toString('hex')
-  const keystore = await encryptKey(privateKey, secret)
-  await writeSecrets(folder, { passphrase: `${secret}\n`, 'keystore.json': keystore })
-  return privateKeyToAddress(privateKey)
+  const { address, files } = await createAccountFiles()
+  await writeSecrets(folder, files)
+  return address
 }
 
 export async function makeKey(folder: string, { json }: { json?: true }): Promise<void> {

@@ -38,8 +38,15 @@ async function run({ dir, json }: Input<typeof nodeOptions>): Promise<void> {
   const config = readNodeConfig(dir)
   await requireRestored({}, path.join(dir, NODE_FILE))
   const [main, cwd] = [fileURLToPath(import.meta.resolve('../main.ts')), path.resolve(dir)]
-  const readSpecs = () =>
-    servicesOf(dir, readNodeConfig(dir)).map(service => ({ ...service, cwd, args: [main, ...service.words] }))
+  function readSpecs() {
+    const now = readNodeConfig(dir)
+    return servicesOf(dir, now).map(service => ({
+      ...service,
+      cwd,
+      args: [main, ...service.words],
+      revision: now.revisions?.[service.name],
+    }))
+  }
   await runUntilStopped(
     () => startNode(dir, config, readSpecs(), readSpecs),
     serving => emit(json === true, serving, () => `the node is listening at ${serving.url}`),

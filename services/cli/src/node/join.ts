@@ -34,6 +34,11 @@ export const join = action({
       text => parsePublicUrl('--public-url', text),
     ),
     consent: repeated('host', 'Private host of another operator that your services may reach; can be repeated'),
+    payments: optional('file', "Also confirm the network's payouts, with this connection of your own to its provider"),
+    memberUrl: optional('url', "With --payments: where the network's bridge reaches you", text =>
+      parsePublicUrl('--member-url', text),
+    ),
+    paymentsTemplate: optional('file', "With --payments: the provider's template, if the network has its own"),
     dir: withDefault(optional('folder', 'Folder of the node'), 'node'),
     port: nodePortField,
     rpc: rpcField(),
@@ -43,6 +48,11 @@ export const join = action({
   async run(input) {
     const { joinNetwork } = await import('@nexus/deploy/apply/join')
     const { site, organisation, url, publicUrl, consent, dir, port } = input
+    const { payments, memberUrl, paymentsTemplate } = input
+    const template = paymentsTemplate && path.resolve(paymentsTemplate)
+    const member = payments && memberUrl ? { url: memberUrl, connection: path.resolve(payments), template } : undefined
+    if (!member && (payments ?? memberUrl ?? template))
+      throw inputError('usage', 'to confirm payouts, give both --payments and --member-url')
     const { publish, packsS3 } = parsePublishing(input, path.resolve(dir, 'relayer'))
     const sources = await readSources(input)
     const rpcUrls = splitRpcUrls(requireRpc(input))
@@ -60,15 +70,21 @@ export const join = action({
         packsS3,
         sources,
         rpcUrls,
+        member,
       }),
     )
-    const { operator, storeListen } = joined
+    const { operator, storeListen, memberListen } = joined
     const steps = [
       `Send ${joined.cardFile} to the network's admin, and compare these addresses by phone. The card has no secret.`,
       `Back up ${dir} (docs/how-to/backup.md): nobody can make its keys again.`,
       `Unless the admin sponsors you, send your operator some ${currencyName(joined.chainId)}, and post the bond that the admin's plan names, with --manifest ${joined.manifestFile}.`,
       ...(storeListen && publicUrl.startsWith('https:')
         ? [`Have your proxy pass ${publicUrl} on to ${storeListen.host}:${storeListen.port}.`]
+        : []),
+      ...(memberListen
+        ? [
+            `Have the admin add "member": "${memberUrl}" to your entry. Let only its bridge reach ${memberListen.host}:${memberListen.port} there.`,
+          ]
         : []),
       `Start the node: nexus node run --dir ${dir}`,
     ]

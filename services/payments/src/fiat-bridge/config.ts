@@ -21,7 +21,7 @@ type Payments = z.infer<typeof payments>
 /** URL of a PostgreSQL database, in place of `databaseFile`. */
 const databaseUrl = z.string().refine(isPostgresUrl, 'a URL such as postgresql://host/database').optional()
 
-const bridgeSchema = payingServiceSchema.extend({
+export const bridgeSchema = payingServiceSchema.extend({
   chain,
   databaseUrl,
   /** A folder or the settings of a bucket, which a restore of the database leaves alone. Default: beside the vault's key. */
@@ -49,7 +49,7 @@ const bridgeSchema = payingServiceSchema.extend({
 })
 export type BridgeConfig = z.infer<typeof bridgeSchema>
 
-const memberSchema = payingServiceSchema.extend({
+export const memberSchema = payingServiceSchema.extend({
   chain,
   databaseUrl,
   /** Whose payments this member can check. `folder`: its own copy of the answers, in `out/`. */

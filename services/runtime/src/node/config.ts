@@ -14,6 +14,8 @@ export const nodeSchema = z.strictObject({
     z.string().regex(/^[\w-]{1,40}$/, 'letters, digits and hyphens, at most 40'),
     z.array(z.string()).min(1),
   ),
+  /** By the name of a service: any text. The running node restarts a service whose text changes. */
+  revisions: z.record(z.string(), z.string()).optional(),
   /** Who is told of alarms of the node and its services, and how. */
   alerts: channelsSchema.optional(),
   /** A service that gives no sign of life for this long is killed and started again. Left out, two minutes. */

@@ -127,7 +127,8 @@ export async function startNode(
   })
 }
 
-const isSameService = (a: ServiceSpec, b: ServiceSpec) => a.name === b.name && isDeepStrictEqual(a.args, b.args)
+const isSameService = (a: ServiceSpec, b: ServiceSpec) =>
+  a.name === b.name && a.revision === b.revision && isDeepStrictEqual(a.args, b.args)
 
 const DOWN = 'service-down'
 

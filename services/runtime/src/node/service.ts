@@ -15,6 +15,8 @@ export interface ServiceSpec {
   cwd: string
   /** Says where the service answers `/ready`. Some services have none. */
   configFile?: string | undefined
+  /** With another one, it is started again. */
+  revision?: string | undefined
 }
 
 export interface ServiceState {

@@ -1,0 +1,56 @@
+/** An operator's member of the payment committee, in your node or in a partner's. */
+import type { Manifest } from '@nexus/chain/manifest'
+import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
+import { feedOf } from '@nexus/payments/fiat-bridge/order'
+import { address } from '@nexus/runtime/config'
+import type { Hex } from 'viem'
+import { z } from 'zod'
+import type { Listen } from '../addresses.ts'
+import type { Settings } from '../overlay.ts'
+
+/** What the site tells partners. A template goes only by name, so that the site cannot choose a file of theirs. */
+export const providerSchema = z.object({
+  address,
+  template: z
+    .string()
+    .regex(/^[a-z-]+$/)
+    .optional(),
+})
+export type Provider = z.infer<typeof providerSchema>
+
+export const isTemplateFile = (template: string): boolean => /\.json$/i.test(template)
+
+export const describeChain = (manifest: Manifest, rpcUrls: readonly string[]) => ({
+  chainId: manifest.chainId,
+  rpcUrls,
+  fiatOrders: ordersAt(manifest).address,
+  registry: manifest.registry,
+  fromBlock: manifest.deployedAtBlock,
+})
+
+interface MemberOptions {
+  /** The folder with the key, beside the member's own. */
+  operator: string
+  chain: ReturnType<typeof describeChain>
+  listen: Partial<Listen>
+  provider: Hex
+  template: string
+  connection: string
+}
+
+export const describeMember = ({ operator, chain, listen, provider, template, connection }: MemberOptions) => ({
+  account: {
+    keystoreFile: `../${operator}/${operatorFiles.keystore}`,
+    passphraseFile: `../${operator}/${operatorFiles.passphrase}`,
+  },
+  chain,
+  listen,
+  providers: [{ address: provider, payments: { template, connection, folder: 'files' } }],
+})
+
+/** A relayer's `signedElsewhere` with a provider's feed. No feed ever leaves it, because its signatures stay on chain. */
+export function listSignedElsewhere(manifest: Manifest, provider: Hex, ...relayers: Settings[]): unknown[] {
+  const feed = feedOf(manifest.chainId, ordersAt(manifest).address, provider)
+  return [...new Set([feed, ...relayers.flatMap(one => one['signedElsewhere'] ?? [])])]
+}

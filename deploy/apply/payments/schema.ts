@@ -1,0 +1,39 @@
+/** The section `payments` of the network file. Its fields keep the names and rules that they have in the bridge. */
+import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
+import { premiumsSchema } from '@nexus/payments/premiums/config'
+import { z } from 'zod'
+
+const { offers, initiator, approver, sms, ussd, shop, maxSubsidised } = premiumsSchema.shape
+const { pool, name, rate } = offers.element.shape
+
+export const gasSchema = z
+  .string()
+  .regex(/^(?=.*[1-9])\d{1,9}(\.\d{1,18})?$/, 'an amount of the currency for gas, such as "0.05"')
+
+export const paymentsSchema = z.strictObject({
+  template: z.string().min(1).default('pawapay').describe("A provider's name, or a template of your own (.json)"),
+  connection: z.string().min(1).describe('The file that says how to reach the provider'),
+  purpose: bridgeSchema.shape.purpose.describe('What people read on their statements'),
+  rate: rate.describe('Units of the currency for one token'),
+  funding: z
+    .strictObject({
+      premiums: z.string().optional().describe('Tokens with which the bridge buys covers'),
+      bonds: z.string().optional().describe('Tokens that back its payouts'),
+      gas: gasSchema.optional().describe('In place of funding.gas'),
+    })
+    .default({})
+    .describe('Tokens are totals, such as "5000 USDC": raise one, and apply sends the difference'),
+  premiums: z
+    .strictObject({
+      offers: z.array(z.strictObject({ pool: pool.unwrap(), name, rate: rate.optional() })).default([]),
+      initiator,
+      approver,
+      sms: sms.partial({ seller: true }),
+      ussd: ussd.unwrap().omit({ secretFile: true }).optional(),
+      shop,
+      maxSubsidised,
+    })
+    .optional()
+    .describe('Sells covers for mobile money'),
+})
+export type Payments = z.infer<typeof paymentsSchema>

@@ -1,0 +1,84 @@
+/** The bridge and the members that the section `payments` adds to your node. */
+import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
+import { listenSchema, parseConfig } from '@nexus/runtime/config'
+import { zeroAddress } from 'viem'
+import { portOffsets } from '../addresses.ts'
+import { names } from '../folder.ts'
+import { mergeSettings } from '../overlay.ts'
+import { createService, readPresent, type Service } from '../service.ts'
+import type { World } from '../world.ts'
+import { describeChain, describeMember, isTemplateFile } from './member.ts'
+import type { Payments } from './schema.ts'
+
+export const BRIDGE = { name: names.payments, role: 'payments' } as const
+export const secretFiles = { sales: 'sales.token', ussd: 'ussd.secret' } as const
+
+/** The vault stays where it is, whoever applies: every buyer's account follows from its key. */
+export function findVault({ folder, file, fileName, deps }: World) {
+  const { vault } = mergeSettings({ vault: deps.vault }, readPresent(folder, BRIDGE), file.settings[BRIDGE.name])
+  return parseConfig(vault, bridgeSchema.shape.vault, `${fileName}: settings.payments.vault`)
+}
+
+/** A buyer is paid at the rate of her purchase, so the bridge accepts the highest. */
+export const getMaxRate = ({ rate, premiums }: Payments): string =>
+  (premiums?.offers ?? []).reduce((max, one) => (one.rate && Number(one.rate) > Number(max) ? one.rate : max), rate)
+
+/**
+ * @param operators all whose relayers run here, each with a number that never changes
+ * @param locate gives the path at which a service finds a file that the network file names
+ */
+export function describePayments(
+  world: World,
+  operators: readonly { name: string; number: number }[],
+  locate: (name: string) => string,
+): Service[] {
+  const { file, fileName, folder, manifest, asset, deps, provider = zeroAddress } = world
+  const { payments } = file
+  if (!payments) return []
+  const chain = describeChain(manifest, deps.rpcUrls)
+  const template = isTemplateFile(payments.template) ? locate(payments.template) : payments.template
+  const connection = locate(payments.connection)
+  // An empty database could pay or sign twice, so one that a restore has left elsewhere stays there.
+  const findDatabase = (service: Pick<Service, 'name' | 'role'>) =>
+    readPresent(folder, service)['databaseFile'] ?? 'payments.db'
+
+  const members = operators.map(({ name: operator, number }) => {
+    const member = { name: `${operator}-member`, role: 'payment-member' } as const
+    const listen = { port: file.port + portOffsets.members + number }
+    const settings = describeMember({ operator, chain, listen, provider, template, connection })
+    return createService(file, member, { ...settings, databaseFile: findDatabase(member) })
+  })
+  const ownUrls = members.map(({ settings }) => `http://127.0.0.1:${listenSchema.parse(settings['listen']).port}`)
+
+  const { premiums, purpose, rate } = payments
+  const bridge = createService(file, BRIDGE, {
+    account: { keystoreFile: operatorFiles.keystore, passphraseFile: operatorFiles.passphrase },
+    chain,
+    listen: { port: file.port + portOffsets.payments },
+    databaseFile: findDatabase(BRIDGE),
+    payments: { template, connection, folder: 'files' },
+    vault: findVault(world),
+    purpose,
+    accepts: [{ asset: asset.address, decimals: asset.decimals, rate: getMaxRate(payments) }],
+    members: [...new Set([...ownUrls, ...listPartnerUrls(world)])].sort(),
+    premiums: premiums && {
+      ...premiums,
+      manifest: `../../${names.site}/${names.published}/${names.manifest}`,
+      tokenFile: secretFiles.sales,
+      offers: premiums.offers.map(offer => ({ rate, ...offer })),
+      sms: { seller: file.organisation, ...premiums.sms, gateway: locate(premiums.sms.gateway) },
+      ussd: premiums.ussd && { ...premiums.ussd, secretFile: secretFiles.ussd },
+    },
+  })
+  parseConfig(bridge.settings, bridgeSchema, `${fileName}: payments`)
+  return [...members, bridge]
+}
+
+/** A partner that the file no longer lists confirms payments until its committee has ended. */
+function listPartnerUrls({ folder, partners, own, former, serving }: World): string[] {
+  const known = [...partners.map(one => one.card), ...[...own, ...former].flatMap(one => one.registration ?? [])]
+  const hasLeaver = [...serving].some(address => !known.some(({ operator }) => operator === address))
+  const earlier = bridgeSchema.shape.members.safeParse(readPresent(folder, BRIDGE)['members']).data ?? []
+  return [...partners.flatMap(({ member }) => member ?? []), ...(hasLeaver ? earlier : [])]
+}

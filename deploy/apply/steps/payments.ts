@@ -1,0 +1,140 @@
+/** The bridge's secrets and tokens, and what would keep it from selling or paying. */
+import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { findOpening } from '@nexus/cover/onchain/pools/read'
+import { NexusError } from '@nexus/kit/errors'
+import { leastQuorum } from '@nexus/kit/report'
+import { readConnection } from '@nexus/payments/connection'
+import { depositCalls, ordersAt } from '@nexus/payments/fiat-bridge/contract'
+import { createKeyFile } from '@nexus/payments/key-file'
+import { isBank, paysPhones, readTemplate } from '@nexus/payments/template'
+import { readEvents } from '@nexus/runtime/events'
+import { readGateway } from '@nexus/runtime/notify/sms'
+import { erc20Abi } from 'viem'
+import { names } from '../folder.ts'
+import { badNetwork } from '../network-file.ts'
+import { readPath } from '../overlay.ts'
+import { isTemplateFile } from '../payments/member.ts'
+import type { Payments } from '../payments/schema.ts'
+import { BRIDGE, findVault, getMaxRate, secretFiles } from '../payments/services.ts'
+import { readPresent } from '../service.ts'
+import { type Change, type Item, type Step, send, warning } from '../step.ts'
+import type { World } from '../world.ts'
+
+const FUNDING_GAS = 200_000n
+
+export const planPayments: Step = async world => {
+  const { payments } = world.file
+  if (!payments)
+    return world.provider ? [warning('without "payments" no bridge runs, so its open sales and orders wait')] : []
+  await requireUsable(world, payments)
+  return [...planSecrets(world, payments), ...(await planTokens(world, payments)), ...listWarnings(world, payments)]
+}
+
+async function requireUsable(world: World, { template: name, connection: file, premiums }: Payments): Promise<void> {
+  const { folder, fileName, contracts } = world
+  const template = readTemplate(isTemplateFile(name) ? folder.at(name) : name)
+  const connection = readConnection(folder.at(file))
+  if (!premiums) return
+  if (!connection.pawapay || isBank(template) || !paysPhones(template))
+    throw badNetwork(fileName, `payments.premiums needs pawaPay: use its template, and add "pawapay": {} to ${file}`)
+  readGateway(folder.at(premiums.sms.gateway))
+  for (const { pool } of premiums.offers)
+    if (contracts || !(await findOpening(world, pool)))
+      throw badNetwork(
+        fileName,
+        `payments.premiums.offers: no pool has the ID ${pool}. \`nexus pool create\` prints it`,
+      )
+}
+
+function planSecrets(world: World, { premiums }: Payments): Change[] {
+  const { folder, fileName } = world
+  const at = (name: string) => folder.at(names.node, BRIDGE.name, name)
+  const vault = findVault(world)
+  const wasUsed = folder.has(at(vault.folder)) || 'vault' in readPresent(folder, BRIDGE)
+  if (wasUsed && !folder.has(at(vault.keyFile)))
+    throw badNetwork(
+      fileName,
+      `the vault's key ${at(vault.keyFile)} is missing. Apply never makes a key again: restore it, or name its place in settings.payments.vault`,
+    )
+  const plan = (what: string, name: string): Change[] =>
+    folder.has(at(name))
+      ? []
+      : [{ kind: 'change', text: `make ${what}: ${at(name)}`, run: async () => createKeyFile(at(name)) }]
+  return [
+    ...plan("the vault's key, which you must back up yourself", vault.keyFile),
+    ...(premiums ? plan('the token for `nexus fiat sell`', secretFiles.sales) : []),
+    ...(premiums?.ussd ? plan('the secret that ends the address of the USSD callback', secretFiles.ussd) : []),
+  ]
+}
+
+/** The bridge spends its tokens. So the file states totals, and neither a repeated apply nor a stolen key gets more. */
+async function planTokens(world: World, { funding }: Payments): Promise<Change[]> {
+  const { fileName, manifest, asset, provider } = world
+  const changes: Change[] = []
+  for (const purpose of ['premiums', 'bonds'] as const) {
+    const total = funding[purpose]
+    if (total === undefined) continue
+    const assets = parseTotal(total, purpose) - (await readGiven(world, purpose))
+    if (assets <= 0n) continue
+    const label = `give ${BRIDGE.name} ${amountText(assets, asset)} for ${purpose}`
+    const transfer = {
+      label,
+      address: asset.address,
+      abi: erc20Abi,
+      functionName: 'transfer',
+      args: [provider, assets],
+    }
+    changes.push({
+      kind: 'change',
+      text: label,
+      gas: FUNDING_GAS,
+      assets,
+      run(admin) {
+        if (!provider) throw new Error(`${BRIDGE.name} has no key yet`)
+        return send(admin, purpose === 'bonds' ? depositCalls(manifest, provider, asset.address, assets) : [transfer])
+      },
+    })
+  }
+  return changes
+
+  function parseTotal(text: string, purpose: string): bigint {
+    try {
+      return parseAmount(text, asset)
+    } catch (error) {
+      throw error instanceof NexusError ? badNetwork(fileName, `payments.funding.${purpose}: ${error.message}`) : error
+    }
+  }
+}
+
+async function readGiven(world: World, purpose: 'premiums' | 'bonds'): Promise<bigint> {
+  const { client, manifest, asset, provider, file, folder } = world
+  if (!provider) return 0n
+  const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  if (purpose === 'bonds') {
+    const args = { asset: asset.address, provider }
+    const deposits = await readEvents(client, { ...ordersAt(manifest), ...range, eventName: 'Deposited', args })
+    return deposits.reduce((sum, one) => sum + one.args.assets, 0n)
+  }
+  const token = { address: asset.address, abi: erc20Abi } as const
+  const transfers = await readEvents(client, { ...token, ...range, eventName: 'Transfer', args: { to: provider } })
+  const admins = [file.admin, folder.lock.fixed?.['admin']]
+  return transfers.filter(({ args }) => admins.includes(args.from)).reduce((sum, { args }) => sum + args.value, 0n)
+}
+
+function listWarnings({ file, folder, partners }: World, payments: Payments): Item[] {
+  const warnings: string[] = []
+  const absent = partners.filter(({ member }) => !member).map(({ card }) => `"${card.organisation}"`)
+  const spare = file.operators.length - absent.length - leastQuorum(file.operators.length)
+  if (spare < 1)
+    warnings.push(
+      `${spare < 0 ? 'no payout can be confirmed' : 'payouts are not confirmed while one more operator is down'}: have ${absent.join(' and ')} run \`nexus node join\` with --payments, and add "member" to its entry`,
+    )
+  const earlierRate = readPath(readPresent(folder, BRIDGE), ['accepts', 0, 'rate'])
+  if (payments.premiums?.offers.length && Number(earlierRate) > Number(getMaxRate(payments)))
+    warnings.push(`the bridge will refuse payouts at ${earlierRate}: give the offers that were sold at it that "rate"`)
+  if (file.run === 'helm')
+    warnings.push(
+      'in Kubernetes, payments need PostgreSQL and settings.payments.journal, and only Prometheus reports their alarms',
+    )
+  return warnings.map(warning)
+}

@@ -1,0 +1,223 @@
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import { createValues } from '@nexus/cli/node/values/values'
+import { openChain, openNetwork } from '@nexus/cli/shared/network'
+import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
+import { mergeSettings, type Settings } from '@nexus/deploy/apply/overlay'
+import { serveSite } from '@nexus/deploy/site/serve'
+import { type Running, startBridge } from '@nexus/payments/fiat-bridge/bridge'
+import { readBridgeConfig, readMemberConfig } from '@nexus/payments/fiat-bridge/config'
+import { startMember } from '@nexus/payments/fiat-bridge/member'
+import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
+import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
+import { silentLog } from '@nexus/runtime/log'
+import { expect } from 'chai'
+import { erc20Abi, toHex } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
+import { nexus } from '../../support/nexus.ts'
+import { reserveNodePorts } from '../../support/node-ports.ts'
+import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
+import { eventually, getJson } from '../../support/process.ts'
+
+const keyAt = (n: number) => toHex(n + 1_000, { size: 32 })
+const admin = privateKeyToAccount(keyAt(0))
+const officer = privateKeyToAccount(keyAt(1)).address
+const manager = privateKeyToAccount(keyAt(2)).address
+
+describe('payments in the network file', () => {
+  let chain: PlainNode
+  let root: string
+  let port: number
+  let deps: ApplyDeps
+  let pawapay: Awaited<ReturnType<typeof servePawaPay>>
+  let gateway: Awaited<ReturnType<typeof serveSmsGateway>>
+  const running: Pick<Running, 'stop'>[] = []
+
+  const at = (name: string) => path.join(root, name)
+  const read = (name: string) => JSON.parse(readFileSync(at(name), 'utf8'))
+  const write = (name: string, json: object) => writeFileSync(at(name), JSON.stringify(json))
+  const edit = (changes: Settings) => write('network.json', mergeSettings(read('network.json'), changes))
+  const apply = (say = (_: string) => {}) =>
+    applyNetwork(deps, { fileName: at('network.json'), account: admin, say, confirm: async () => true })
+  const provider = () => read('network.lock.json').keys.payments
+  const orders = () => ({ address: read('manifest.json').fiatOrders, abi: fiatOrdersAbi }) as const
+  const passHours = async (hours: number) =>
+    chain.moveTo(Number((await chain.client.getBlock()).timestamp) + hours * 3_600)
+
+  async function run(line: string, signer = 0): Promise<string> {
+    const env = {
+      HOME: root,
+      NEXUS_EVENT_CACHE: 'off',
+      NEXUS_RPC: chain.url,
+      NEXUS_MANIFEST: 'manifest.json',
+      NEXUS_KEY_ENV: 'KEY',
+      KEY: keyAt(signer),
+    }
+    const { status, stdout, stderr } = await nexus(line.split(' '), { cwd: root, env })
+    expect(status, `${line}: ${stderr}`).to.equal(0)
+    return stdout
+  }
+  /** The warnings or the refusal that an edit would get. */
+  async function tryEdit(changes: Settings): Promise<string> {
+    write('trial.json', mergeSettings(read('network.json'), changes))
+    return planNetwork(deps, at('trial.json')).then(
+      ({ warnings }) => warnings.join(),
+      (error: Error) => error.message,
+    )
+  }
+  function readFunds() {
+    const token = read('manifest.json').assets.nxUSD
+    return Promise.all([
+      chain.client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [provider()] }),
+      chain.client.readContract({ ...orders(), functionName: 'balanceOf', args: [token, provider()] }),
+    ])
+  }
+
+  before(async () => {
+    root = mkdtempSync(path.join(tmpdir(), 'nexus-apply-payments-'))
+    port = await reserveNodePorts()
+    chain = await startPlainNode({
+      rich: [admin.address, manager],
+      blockTime: 3_600,
+      startsAt: Date.parse('2027-02-01') / 1_000,
+    })
+    await chain.request('evm_setAutomine', true)
+    pawapay = await servePawaPay('secret')
+    gateway = await serveSmsGateway(at('phones'), 0)
+    deps = {
+      client: await openChain({ rpc: chain.url }),
+      rpcUrls: [chain.url],
+      vault: { folder: at('.nexus/payees'), keyFile: at('.nexus/payees.key') },
+      openNetwork: manifest => openNetwork({ rpc: chain.url, manifest }),
+      async buildPages(scratch) {
+        mkdirSync(scratch)
+        writeFileSync(path.join(scratch, 'index.html'), '<!doctype html>')
+        return scratch
+      },
+      createHelmValues: dir => createValues({ dir, secrets: false }, () => {}),
+    }
+    await run(
+      `deploy init --organisation Mutual --token test --site http://127.0.0.1:${port + 10} --port ${port} --admin ${admin.address}`,
+    )
+    writeFileSync(at('pawapay.token'), 'secret', { mode: 0o600 })
+    write('pawapay.json', { url: pawapay.url, tokenFile: 'pawapay.token', pawapay: {} })
+    write('gateway.json', { title: 'Sandbox', url: gateway.url, json: { to: '{phone}', text: '{text}', id: '{id}' } })
+    edit({
+      rules: { challengeWindow: '1 hour' },
+      payments: {
+        connection: 'pawapay.json',
+        purpose: 'Maize cover',
+        rate: '129',
+        funding: { premiums: '50 nxUSD', bonds: '200 nxUSD' },
+        premiums: {
+          initiator: officer,
+          approver: manager,
+          sms: { gateway: 'gateway.json', ask: '0800 720 600' },
+          ussd: { languages: ['en'] },
+        },
+      },
+      settings: { payments: { chain: { pollMs: 100 }, retryMs: 200 } },
+    })
+  })
+  after(async () => {
+    await Promise.all(running.map(one => one.stop()))
+    await Promise.all([chain?.stop(), pawapay?.close(), gateway?.close()])
+    rmSync(root, { recursive: true, force: true })
+  })
+
+  it('funds the bridge once, even if apply is cut off, and sends the difference of a raised total', async () => {
+    for (const label of ['give payments', 'deposit']) {
+      const stop = (line: string) => line.startsWith(label) && expect.fail('cut off')
+      expect(await apply(stop).catch((error: Error) => error.message), label).to.include('cut off')
+    }
+    expect((await apply()).left.changes).to.deep.equal([])
+    expect(await readFunds()).to.deep.equal([50_000_000n, 200_000_000n])
+    edit({ payments: { funding: { premiums: '80 nxUSD', bonds: '100 nxUSD' } } })
+    expect((await apply()).done).to.deep.equal(['give payments 30 nxUSD for premiums'])
+  })
+
+  it('refuses in the plan what would stop the bridge', async () => {
+    const refusals: [Settings, string][] = [
+      [{ premiums: { offers: [{ pool: toHex(1 << 16, { size: 32 }) }] } }, 'no pool has the ID'],
+      [{ premiums: { approver: officer } }, 'another account than the initiator'],
+      [{ premiums: { approver: provider() } }, 'is a key on a node'],
+      [{ funding: { bonds: '5 DAI' } }, 'payments.funding.bonds: wrong token'],
+      [{ connection: 'misspelt.json' }, 'misspelt.json'],
+    ]
+    for (const [payments, message] of refusals) expect(await tryEdit({ payments })).to.include(message)
+    expect(await tryEdit({ settings: { payments: { retryMs: 'soon' } } })).to.include('settings.payments.retryMs')
+    for (const key of ['.nexus/payees.key', 'node/payments/keystore.json']) {
+      renameSync(at(key), at('away'))
+      const refusal = await tryEdit({})
+      renameSync(at('away'), at(key))
+      expect(refusal).to.include('never makes a key again')
+    }
+  })
+
+  it('has the node restart only the bridge, for a new rate or a new token', async () => {
+    for (const change of [() => edit({ payments: { rate: '130' } }), () => rmSync(at('node/payments/sales.token'))]) {
+      const before = read('node/node.json').revisions
+      change()
+      await apply()
+      const after = read('node/node.json').revisions
+      expect(Object.keys(after).filter(name => after[name] !== before[name])).to.deep.equal(['payments'])
+    }
+  })
+
+  it('gives a container the vault and the token of the provider, and a backup no secret', async () => {
+    edit({ run: 'compose' })
+    await apply()
+    const mounts = [...readFileSync(at('operate/node.yaml'), 'utf8').matchAll(/"source":"([^"]+)"/g)]
+    expect(mounts.map(([, source]) => source)).to.have.members(
+      ['node', 'site', '.nexus', '.nexus/payees.key', 'pawapay.json', 'pawapay.token', 'gateway.json'].map(at),
+    )
+    edit({ run: 'node' })
+    expect(await run('node backup --out copy'))
+      .to.include('sales.token')
+      .and.include('payees.key')
+  })
+
+  it('confirms a payout after a partner has replaced one operator, while another is down', async () => {
+    const site = await serveSite(at('site'), { host: '127.0.0.1', port: port + 10 })
+    running.push(site)
+    const member = `http://127.0.0.1:${port + 84}`
+    const urls = `--url https://127.0.0.1:${port + 25} --public-url ${site.url}/partner --member-url ${member}`
+    await run(`node join ${site.url} --organisation University ${urls} --payments pawapay.json --dir partner`)
+    const partner = { card: 'partner/relayer/card.json', sponsored: true }
+    const { operators } = read('network.json')
+    expect(await tryEdit({ operators: operators.with(0, partner) })).to.include('while one more operator is down')
+    edit({ operators: operators.with(0, { ...partner, member }) })
+    await apply()
+    expect(read('node/node.json').roles).to.have.property('operator-1-member')
+    await passHours(3)
+    await apply()
+    expect(read('node/node.json').roles).not.to.have.property('operator-1-member')
+    const feed = await chain.client.readContract({ ...orders(), functionName: 'feedOf', args: [provider()] })
+    for (const name of ['partner/relayer', 'node/operator-2'])
+      expect(read(`${name}/relayer.json`).signedElsewhere).to.deep.equal([feed])
+
+    for (const name of ['partner/member', 'node/operator-3-member', 'node/operator-4-member'])
+      running.push(await startMember(readMemberConfig(at(`${name}/member.json`)), { log: silentLog }))
+    const bridge = await startBridge(readBridgeConfig(at('node/payments/bridge.json')), { log: silentLog })
+    running.push(bridge)
+    expect(await run(`fiat sales --bridge ${bridge.url} --token-file node/payments/sales.token`)).to.include('no sales')
+
+    writeFileSync(at('people.csv'), 'ID,Name,Phone\n1,Amina Test,0712345678\n')
+    const shared = `--template pawapay --approver ${manager}`
+    await run(
+      `fiat import people.csv ${shared} --initiator ${officer} --consent forms --by officer --amount 1 --accounts accounts.csv`,
+    )
+    const [inbox] = /\b0x[0-9a-fA-F]{40}\b/.exec(readFileSync(at('accounts.csv'), 'utf8')) ?? []
+    await run(`deploy mint ${inbox} --amount 10nxUSD --yes`)
+    await run(`fiat order ${shared} --provider ${provider()} --rate 130 --out orders.json`, 1)
+    await run('fiat approve orders.json --yes', 2)
+    await eventually('the order to be paid', async () => {
+      await passHours(0.25)
+      return (await getJson<{ orders: { paid?: number } }>(`${bridge.url}/ready`))?.orders.paid
+    })
+    expect(pawapay.wallet.entries.map(({ cents }) => cents)).to.deep.equal([-130_000])
+    expect((await apply()).done, 'a bond in use is not refilled').to.deep.equal([])
+  })
+})
