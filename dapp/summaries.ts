@@ -1,4 +1,4 @@
-/** Writes a signed summary of each payout beside the pages, and its public key into index.html: `node dapp/summaries.ts FOLDER KEY`. See README.md. */
+/** Writes a signed summary of each payout beside the pages, and its public key into index.html: `node dapp/summaries.ts FOLDER KEY`. See docs/how-to/web-app.md. */
 
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'

@@ -269,9 +269,10 @@ describe('the subgraph beside a local chain', () => {
     await assertEqualToChain({ of: [expectedEntities, ...funding] })
   })
 
-  it('answers the queries in its README, and those on earlier contracts', async () => {
+  it('answers its example queries, and those on earlier contracts', async () => {
     const pages = ['subgraph/README.md', 'docs/released/subgraph.md'].map(page => readFileSync(page, 'utf8'))
     const queries = [...pages.join('').matchAll(/```graphql\n(.*?)```/gs)].map(([, text]) => text ?? '')
+    queries.push(...(readFileSync('subgraph/examples.graphql', 'utf8').match(/^query .*?^}/gms) ?? []))
     assert.equal(queries.length, 11)
     const mayBeEmpty = ['disputes', 'operatorOffences']
     const answers: Record<string, unknown> = {}

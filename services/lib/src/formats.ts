@@ -1,4 +1,4 @@
-/** Exports in the formats of other trades: docs/reference/formats.md. They need Node. */
+/** Exports in the formats of other trades: docs/how-to/reports.md. They need Node. */
 export type { IatiActivity } from '@nexus/payout/exports/iati-activity'
 export type { LoanAgreement } from '@nexus/payout/notice/agreement'
 export * from './actions/check-trigger-notice.ts'

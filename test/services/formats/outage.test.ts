@@ -64,7 +64,7 @@ describe('an outage cover in the formats of others (long)', () => {
   const refusal = async (line: string) => JSON.parse((await w.attempt(`${line} --json`)).stderr).code
   const agree = (changes: object = {}) =>
     w.write('agreement.json', {
-      ...examples('how-to/lenders')[0],
+      ...examples('how-to/reports')[1],
       borrower: NAME,
       chainId: 31_337,
       coverId,
@@ -348,7 +348,7 @@ describe('an outage cover in the formats of others (long)', () => {
   })
 
   it("is an activity that passes IATI's schema", async () => {
-    const activity = { ...examples('reference/formats')[0], title: `${NAME}\u0000` }
+    const activity = { ...examples('how-to/reports')[0], title: `${NAME}\u0000` }
     w.write('activity.json', activity)
     await w.run('report donor --from 2025-01-01 --to 2026-01-01 --iati activity.json --out report')
     const xml = w.read('report/iati.xml')
@@ -367,7 +367,7 @@ describe('an outage cover in the formats of others (long)', () => {
 
   it('is tables that DuckDB joins, exact to the last unit', async () => {
     await w.run('report parquet --out tables')
-    const [, query = ''] = /```sql([^`]*)```/.exec(readFileSync('docs/reference/formats.md', 'utf8')) ?? []
+    const [, query = ''] = /```sql([^`]*)```/.exec(readFileSync('docs/how-to/reports.md', 'utf8')) ?? []
     const ask = (sql: string) => duckdb(`SET file_search_path = '${w.file('')}'; ${sql}`)
     expect(await ask(query)).to.deep.equal([[NAME, '12.000000000', 'hours', `${PAYOUT}`, '6', 'nxUSD']])
     expect(await ask(`SELECT typeof(due_at) FROM 'tables/payouts.parquet'`)).to.deep.equal([

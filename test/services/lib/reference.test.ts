@@ -2,21 +2,28 @@ import { readFileSync } from 'node:fs'
 import * as inBrowsers from '@nexus/lib/actions'
 import * as inNode from '@nexus/lib/index'
 import { expect } from 'chai'
+import { renderSdkPage, SDK_PAGE } from '../../../scripts/sdk-docs.ts'
 import { readExamples } from '../../support/sdk-exports.ts'
 
 describe("the SDK's reference", () => {
-  const page = readFileSync('docs/reference/sdk.md', 'utf8')
+  const page = readFileSync(SDK_PAGE, 'utf8')
   const names = Object.keys(inNode)
   const rows = page.split('\n').filter(line => line.startsWith('| `'))
   const listed = rows.flatMap(row =>
     [...(row.split('|')[1] ?? '').matchAll(/`([a-z]\w*[A-Z]\w*|\w+)[`(]/g)].map(([, name]) => name),
   )
 
-  it('lists each export in a table', () => {
-    expect(
-      names.filter(name => !listed.includes(name)),
-      'add a row to docs/reference/sdk.md',
-    ).to.deep.equal([])
+  it('is generated from the present code (long)', () => {
+    expect(page, 'run `npm run sdk-docs`').to.equal(renderSdkPage())
+  })
+
+  it('lists each function in a table', () => {
+    const lacking = names.filter(name => /^[a-z]/.test(name) && !listed.includes(name))
+    expect(lacking, 'run `npm run sdk-docs`').to.deep.equal([])
+  })
+
+  it('names the required parameters before the optional ones', () => {
+    expect(page).to.include('`deposit(client, { assets, manifest, poolId, layer?, … })`<br>`prepareDeposit`')
   })
 
   it('says which exports browsers lack', () => {

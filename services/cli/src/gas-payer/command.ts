@@ -64,7 +64,7 @@ const run = action({
   description: 'Take orders and send them until it is stopped',
   example: '--config gas-payer/gas-payer.json',
   options: {
-    config: required('file', 'Configuration (JSON), described in docs/how-to/passkeys.md'),
+    config: required('file', 'Configuration (JSON), described in docs/how-to/web-app.md'),
     json: flag('Once it is ready, print its address and URL as one JSON document'),
   },
   run: ({ config, json }) =>

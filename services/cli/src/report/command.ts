@@ -35,7 +35,7 @@ const donorOptions = {
   ...makeOptions,
   iati: optional(
     'file',
-    'Also write iati.xml (IATI 2.03) for the activity in this file: see docs/reference/formats.md',
+    'Also write iati.xml (IATI 2.03) for the activity in this file: see docs/how-to/reports.md',
   ),
 }
 

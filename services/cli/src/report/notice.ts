@@ -19,7 +19,7 @@ const PROOF_FILE = 'proof.json'
 
 const agreementField = required(
   'file',
-  'The trigger that lender and borrower agreed on (JSON, described in docs/how-to/lenders.md)',
+  'The trigger that lender and borrower agreed on (JSON, described in docs/how-to/reports.md)',
 )
 const readAgreement = async (file: string) => parseAgreement(await readJson(file), file)
 

@@ -44,7 +44,7 @@ export type CutGridErrorCode =
   | 'which-values'
 
 /**
- * Cuts the history of some places out of gridded data, such as CHIRPS or ERA5. Node only.
+ * Cuts the history of some places out of gridded data, such as CHIRPS or ERA5.
  * @throws NexusError with a {@link CutGridErrorCode}
  * @example
  * const { history } = await cutGrid({ files: ['chirps-v3.0.2024.days_p05.nc'], places: ['Niamey 13.5, 2.1'] })

@@ -11,7 +11,7 @@ import type { Log } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { createServer, type FastifyInstance, listen } from '@nexus/runtime/server'
 
-/** `nexus.json`: see dapp/README.md. */
+/** `nexus.json`: see docs/how-to/web-app.md. */
 export interface WebConfig {
   rpcUrls: readonly string[]
   manifest: Manifest
