@@ -7,7 +7,7 @@ const folder = path.join(import.meta.dirname, '../../../../standards')
 /** The standards of this release, as the first version of each specification. */
 export const readInstalledStandards = (): Draft[] =>
   readdirSync(folder)
-    .filter(name => /\.(md|json)$/.test(name))
+    .filter(name => /\.(md|json)$/.test(name) && name !== 'README.md')
     .sort()
     .map(name => ({
       specName: `standards/${name.replace(/\.md$/, '').toLowerCase()}`,
