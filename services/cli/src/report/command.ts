@@ -33,10 +33,7 @@ const makeOptions = {
 
 const donorOptions = {
   ...makeOptions,
-  iati: optional(
-    'file',
-    'Also write iati.xml (IATI 2.03) for the activity in this file: see docs/how-to/reports.md',
-  ),
+  iati: optional('file', 'Also write iati.xml (IATI 2.03) for the activity in this file: see docs/how-to/reports.md'),
 }
 
 // These are no `query`: they check their files before they open a chain.
