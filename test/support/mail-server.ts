@@ -12,7 +12,7 @@ export function mailServer(mails: string[], isOpen: () => boolean): Server {
         if (inData) {
           const last = text.indexOf('\r\n.\r\n')
           if (last < 0) return
-          mails.push(text.slice(0, last))
+          mails.push(text.slice(0, last).replaceAll('=\r\n', '')) // without the soft line breaks of quoted-printable
           text = text.slice(last + 5)
           inData = false
           socket.write('250 taken\r\n')

@@ -132,8 +132,8 @@ export async function subscribe(
       if (stopping.signal.aborted) return
       if (performance.now() - startedMs > RETRY_MS.max) pauseMs = RETRY_MS.first
       reportLink?.(problem)
-      const message = `no readings come from the MQTT broker ${subject}: ${problem}. Check the broker, the login and its rights; the gateway keeps trying`
-      if (raiseAlarm({ code: 'mqtt', subject, message })) log.warn({ subject }, message)
+      const message = `no readings come from the MQTT broker ${subject}: ${problem}`
+      raiseAlarm({ code: 'mqtt', subject, message })
       await systemClock.sleep(pauseMs, stopping.signal)
     }
   }

@@ -114,7 +114,7 @@ const reportHeld = (name: string) =>
   raiseAlarm({
     code: 'held',
     subject: name,
-    message: `readings of "${name}" wait here, because their time is still to come: check the clocks of the gateway and the logger`,
+    message: `readings of "${name}" wait here, because their time is still to come`,
   })
 
 /**
@@ -122,7 +122,7 @@ const reportHeld = (name: string) =>
  * @throws NexusError `disk-full` and others that are not about the message
  */
 function settle(deps: MqttDeps, name: string, payload: Uint8Array, topic: string): Answer | undefined {
-  const { takeMessage, held, clock, log } = deps
+  const { takeMessage, held, clock } = deps
   let json: unknown
   try {
     json = recordingRefusal(deps.refuse, name, () => parse(payload))
@@ -141,7 +141,7 @@ function settle(deps: MqttDeps, name: string, payload: Uint8Array, topic: string
       if (json !== undefined) held.setAside(name, payload, error.message)
     }
     const message = `a message of "${name}" is no reading and was left out: ${(error as Error).message}`
-    if (raiseAlarm({ code: 'bad-message', subject: name, message })) log.error({ name }, message)
+    raiseAlarm({ code: 'bad-message', subject: name, message })
     return undefined
   }
 }

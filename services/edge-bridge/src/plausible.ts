@@ -63,7 +63,7 @@ export function valueInRange(site: Site, { metric, value }: Pick<Reading, 'metri
     return signed
   }
   const why = metric === 'running' ? 'is neither 0 nor 1' : `${METRICS[metric].unit} is outside ${min} to ${max}`
-  const message = `${site.name}: ${metric} ${value} ${why}, and counts as missing: check the unit, the scale and the sensor`
+  const message = `${site.name}: ${metric} ${value} ${why}, and counts as missing`
   raiseAlarm({ code: 'impossible', subject, message })
   return null
 }

@@ -45,7 +45,7 @@ const MAX_ANSWER_BYTES = 10_000
  */
 export async function sendWaiting(deps: SendDeps, signal?: AbortSignal): Promise<number | undefined> {
   const { aheadSeconds, problems } = await trySending(deps, { isOver: () => signal?.aborted === true })
-  for (const [device, { message }] of problems) reportNotTaken(deps.log, { device, subject: device, why: message })
+  for (const [device, { message }] of problems) reportNotTaken({ device, subject: device, why: message })
   return aheadSeconds
 }
 
@@ -177,8 +177,8 @@ async function post(
   }
 }
 
-export function reportNotTaken(log: Log, about: { device: Hex; subject: string; why: string; name?: string }): void {
+export function reportNotTaken(about: { device: Hex; subject: string; why: string; name?: string }): void {
   const { device, subject, why, name } = about
   const message = `readings of ${device} are kept here, because ${name ? `"${name}"` : 'the receiver'} did not take them: ${why}`
-  if (raiseAlarm({ code: 'not-taken', subject, message })) log.error({ device }, message)
+  raiseAlarm({ code: 'not-taken', subject, message })
 }

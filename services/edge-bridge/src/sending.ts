@@ -30,6 +30,6 @@ export function reportDrift(behind: number, name?: string): void {
   const subject = name ? `bridge ${name}` : 'bridge'
   if (Math.abs(behind) <= MAX_DRIFT_SECONDS) return void clearAlarm('clock', subject)
   const theirs = name ? `that of "${name}"` : "the receiver's"
-  const message = `the clock is ${Math.abs(behind)} s ${behind > 0 ? 'behind' : 'ahead of'} ${theirs}: set it`
+  const message = `the clock is ${Math.abs(behind)} s ${behind > 0 ? 'behind' : 'ahead of'} ${theirs}`
   raiseAlarm({ code: 'clock', subject, message })
 }

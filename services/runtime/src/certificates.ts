@@ -27,7 +27,7 @@ export function lookAtCertificates(certificates: readonly X509Certificate[], now
       continue
     }
     const when = days < 0 ? 'has expired' : `expires in ${days} days`
-    const message = `the certificate of ${subject.replaceAll('\n', ', ')} ${when}: its owner makes a new one and sends it to the others`
+    const message = `the certificate of ${subject.replaceAll('\n', ', ')} ${when}`
     raiseAlarm({ code: CODE, subject: fingerprint256, message, details: { expiresAt: validToDate.toISOString() } })
   }
 }

@@ -72,7 +72,7 @@ function watchStall(chain: Reader, head: Head, highest: { number: bigint; at: nu
   const seconds = head.timestamp - highest.at
   if (isFinalAtOnce(chainId) || seconds < MAX_STALL_SECONDS[chainProfile(chainId) ? 'profiled' : 'other'])
     return void clearAlarm(STALLED, subjectOf(chain))
-  const message = `no block after ${highest.number} has become final for ${Math.floor(seconds / 3_600)} hours, so all that needs a final block waits. Compare with a block explorer; if that is further, name another endpoint in chain.rpcUrls`
+  const message = `no block after ${highest.number} has become final for ${Math.floor(seconds / 3_600)} hours, so all that needs a final block waits`
   raiseAlarm({ code: STALLED, subject: subjectOf(chain), message })
 }
 
@@ -118,7 +118,7 @@ export async function permanentBlock(chain: Reader, head: Head): Promise<bigint>
   if (seen.disputed && seen.disputed.number <= number) seen.disputed = undefined
   if (dissent !== undefined) seen.disputed ??= { number: claimed, at: head.timestamp }
   if (seen.disputed && head.timestamp - seen.disputed.at >= MAX_LAG_SECONDS) {
-    const message = `the endpoints disagree on which blocks are final, so all that needs a final block waits: ${dissent}. Compare with a block explorer, and take the wrong one out of chain.rpcUrls`
+    const message = `the endpoints disagree on which blocks are final, so all that needs a final block waits: ${dissent}`
     raiseAlarm({ code: DISPUTED, subject: subjectOf(chain), message })
   } else clearAlarm(DISPUTED, subjectOf(chain))
   return number < seen.agreed ? -1n : number

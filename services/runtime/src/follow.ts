@@ -179,9 +179,8 @@ export function createFollower<L>(
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.tryAgain) throw error
       unchecked = { sinceMs: unchecked?.sinceMs ?? clock.nowMs(), reason: error.message }
       if (clock.nowMs() - unchecked.sinceMs < MAX_UNCHECKED_MS) return missing
-      const message = `nobody knows whether events of "${name}" were missed, since the contracts cannot be read: ${error.message}. Name another endpoint in chain.rpcUrls`
-      if (raiseAlarm({ code: UNCHECKED, subject: name, message, isBlocking: true }))
-        log.error({ events: name }, message)
+      const message = `nobody knows whether events of "${name}" were missed, since the contracts cannot be read: ${error.message}`
+      raiseAlarm({ code: UNCHECKED, subject: name, message, isBlocking: true })
       return missing
     }
   }

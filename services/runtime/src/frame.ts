@@ -1,3 +1,4 @@
+import { logAlarms } from './alarms.ts'
 import { startAlarmTeller } from './alerts/alarms.ts'
 import type { ChannelsConfig } from './alerts/config.ts'
 import { type Clock, type Random, systemClock } from './clock.ts'
@@ -39,6 +40,7 @@ export async function startService<T extends object>(
     life.add(name, async () => void (await part.close()))
     return part
   }
+  keep('log of alarms', { close: logAlarms(log) })
   try {
     const started = await start({
       life,

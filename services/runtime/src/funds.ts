@@ -55,9 +55,9 @@ export function createFunds({ client, config: { chainId } }: Chain, account: Hex
       if (lacking) {
         const { balance, needed } = lacking
         const need = needed > balance ? formatEther(needed) : 'more, as the node says,'
-        const message = `${account} has ${formatNative(balance, chainId)} and needs ${need} for its next transaction: send it some`
+        const message = `${account} has ${formatNative(balance, chainId)} and needs ${need} for its next transaction`
         const details = { account, balanceWei: `${balance}`, neededWei: `${needed}` }
-        if (raiseAlarm({ code: CODE, subject: account, message, details }) || !isRaised) log.error(details, message)
+        raiseAlarm({ code: CODE, subject: account, message, details })
       } else if (clearAlarm(CODE, account) || isRaised) log.info({ account }, 'the account can pay again')
       isRaised = lacking !== undefined
       lacking = undefined

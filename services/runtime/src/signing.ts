@@ -39,7 +39,6 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
     calls.drop(key, reason)
     const message = `call ${key} can never succeed and was set aside: ${reason}`
     raiseAlarm({ code: SET_ASIDE, subject: key, message, details: { reason } })
-    log.error({ call: key, reason }, 'call set aside: it can never succeed')
   }
 
   /** Gas of a call as things stand, or undefined when it cannot be sent now: dropped, set aside, or refused by the node for this time. */

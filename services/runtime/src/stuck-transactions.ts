@@ -8,7 +8,7 @@ const CODE = 'transaction-stuck'
 const PATIENCE = 5
 
 /** Raises an alarm while new blocks leave a transaction out, although it was sent again and its fees were raised. */
-export function watchStuckTransactions({ account, calls, clock, config, log }: SenderDeps) {
+export function watchStuckTransactions({ account, calls, clock, config }: SenderDeps) {
   /** When each call was first found stuck. */
   const sinceMs = new Map<string, number>()
   return {
@@ -22,9 +22,9 @@ export function watchStuckTransactions({ account, calls, clock, config, log }: S
       const latest = isLong ? calls.attemptsOf(key).at(-1) : undefined
       if (!latest) return void clearAlarm(CODE, account.address)
       const { hash, nonce, feePerGas, tipPerGas } = latest
-      const message = `transaction ${hash} is not mined, although it offers up to ${formatGwei(feePerGas)} gwei with a tip of ${formatGwei(tipPerGas)}: add an endpoint of another provider to chain.rpcUrls; if the offer is too low, raise transactions.tipGweiPerGas or transactions.mostGweiPerGas`
+      const message = `transaction ${hash} is not mined, although it offers up to ${formatGwei(feePerGas)} gwei with a tip of ${formatGwei(tipPerGas)}`
       const details = { call: key, txHash: hash, nonce }
-      if (raiseAlarm({ code: CODE, subject: account.address, message, details })) log.error(details, message)
+      raiseAlarm({ code: CODE, subject: account.address, message, details })
     },
   }
 }

@@ -14,7 +14,7 @@ import { openSpool } from '@nexus/edge-bridge/spool'
 import { signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
 import type { Reading } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
-import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { clearAlarm, listAlarms, remedyOf } from '@nexus/runtime/alarms'
 import { signatureOf } from '@nexus/runtime/alerts/channels'
 import { systemClock } from '@nexus/runtime/clock'
 import { parseConfig } from '@nexus/runtime/config'
@@ -90,6 +90,7 @@ describe('Alerts of a bridge', () => {
       alerts: ['ahero', 'kibos'].map(subject => ({
         ...{ kind: 'silent', subject, message: `${subject}: no readings for 3 h` },
         ...{ state: 'began', at: '2025-12-20T13:00:00Z' },
+        remedy: remedyOf({ code: 'silent' }),
       })),
     })
     const refused = await eventually('an alarm', async () => listAlarms().find(({ code }) => code === 'not-told'))
@@ -102,6 +103,7 @@ describe('Alerts of a bridge', () => {
     expect(mail)
       .to.match(/^Subject: Field stations: 2 new\r$/m)
       .and.to.contain('- kibos: no readings for 3 h')
+      .and.to.contain('What to do: Check its power')
     expect(mail).to.match(/^Message-ID: <[0-9a-f]{10}-\d+-\d+@nexus>\r$/im)
 
     await sendAgain('ahero', 'battery', 11.2, 'V')

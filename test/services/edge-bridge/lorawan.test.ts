@@ -198,7 +198,7 @@ describe('A bridge with LoRaWAN devices', () => {
       const { post, url } = await restart()
       const findings = await examine({ ...config, listen: { host: '127.0.0.1', port: Number(new URL(url).port) } })
       expect(findings.filter(({ state }) => state === 'bad').map(({ found }) => found)).to.include(
-        'uplinks of "kibos" lack "rain"; the decoder gives rainfall. Correct the decoder, or "field" in bridge.json',
+        'uplinks of "kibos" lack "rain"; the decoder gives rainfall',
       )
       await post(uplink(600, 8))
       expect(alarms()).to.deep.equal([])

@@ -84,7 +84,8 @@ describe('packs that the disk has lost', () => {
     expect(listAlarms()).to.deep.include({
       code: 'pack-lost',
       subject: aepId,
-      message: `pack ${aepId} is missing or damaged on the disk, and no peer has it: put its file back from a copy`,
+      message: `pack ${aepId} is missing or damaged on the disk, and no peer has it`,
+      remedy: 'Copy `AEP_ID.zip` from a public store or an observatory into `storeDir`.',
     })
     await repair(zipPack(files))
     expect(store.isWhole(aepId)).to.equal(true)

@@ -55,7 +55,9 @@ describe('what a service tells of what it lacks', () => {
     try {
       const ready = await get('/ready')
       expect(ready.statusCode).to.equal(200)
-      expect(ready.json().alarms).to.deep.equal([alarm])
+      const [{ remedy, ...shown }, ...others] = ready.json().alarms
+      expect([shown, others]).to.deep.equal([alarm, []])
+      expect(remedy).to.include("Send the chain's currency")
       expect((await get('/metrics')).body).to.contain('test_alarms{code="no-ether"} 1')
     } finally {
       clearAlarm('no-ether', '0x01')
@@ -163,7 +165,7 @@ describe('what a service tells of what it lacks', () => {
   })
 
   it('tells people when an alarm begins, once, and when it is over', async () => {
-    const messages: { alerts: { kind: string; state: string; message: string }[] }[] = []
+    const messages: { alerts: { kind: string; state: string; message: string; remedy?: string }[] }[] = []
     let arrived = () => {}
     const receiver = createHttpServer(async (request, response) => {
       messages.push((await json(request)) as (typeof messages)[number])
@@ -203,6 +205,8 @@ describe('what a service tells of what it lacks', () => {
       store.close()
       receiver.close()
     }
+    expect(messages[0]?.alerts[0]?.remedy).to.include("Send the chain's currency")
+    expect(messages[1]?.alerts[0]).not.to.have.property('remedy')
     const told = messages.flatMap(({ alerts }) => alerts.map(({ kind, state, message }) => [kind, state, message]))
     expect(told).to.deep.equal([
       ['no-ether', 'began', '0x01 has 0 ether'],

@@ -5,7 +5,6 @@ import type { Scope } from '@nexus/evidence/scope/scope'
 import type { Hex } from '@nexus/kit/canonical'
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
 import { listAlarms } from '@nexus/runtime/alarms'
-import { silentLog } from '@nexus/runtime/log'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { expect } from 'chai'
 import { toHex } from 'viem'
@@ -201,7 +200,7 @@ describe('the level that a cover demands', () => {
 })
 
 describe('the alarms of an observatory', () => {
-  const raise = watchJobs(catalogue, silentLog)
+  const raise = watchJobs(catalogue)
   afterEach(() => raise([]))
 
   function alarmsAt(now: number, sold: readonly SoldWindow[], kind: 'no-index' | 'anchored' = 'no-index'): string[] {

@@ -11,6 +11,7 @@ import type { ListedSale } from '@nexus/payments/premiums/routes'
 import type { Buyer } from '@nexus/payments/premiums/start'
 import { isScoped, scopedId } from '@nexus/payments/register/identity'
 import { readTemplate } from '@nexus/payments/template'
+import { remedyOf } from '@nexus/runtime/alarms'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import { httpTransport } from '@nexus/runtime/transport'
 import { columnsLine, listChoices } from '../pay/list-options.ts'
@@ -188,7 +189,10 @@ export async function showSales(options: Input<typeof salesOptions>): Promise<vo
     const { sales, alarms } = await client.summary()
     const counts = Object.entries(sales).flatMap(([state, n]) => (n > 0 ? [`${n.toLocaleString('en')} ${state}`] : []))
     emit(options.json === true, { sales, alarms }, () =>
-      lines(counts.join(', ') || 'no sales', ...alarms.map(({ code, message }) => `${code}: ${message}`)),
+      lines(
+        counts.join(', ') || 'no sales',
+        ...alarms.flatMap(alarm => [`${alarm.code}: ${alarm.message}`, `  → ${remedyOf(alarm)}`]),
+      ),
     )
   })
 }

@@ -1,4 +1,5 @@
 import { listAlarms } from '@nexus/runtime/alarms'
+import { withRemedies } from '@nexus/runtime/alerts/alarms'
 import { channelsOf } from '@nexus/runtime/alerts/channels'
 import type { AlertsConfig } from '@nexus/runtime/alerts/config'
 import { openJournal } from '@nexus/runtime/alerts/journal'
@@ -53,7 +54,7 @@ export function createWatch(deps: WatchDeps, config: AlertsConfig): (now: number
     deps.store,
     channels.map(({ name }) => name),
   )
-  const tell = createTeller(journal, channels, { sender: deps.sender, pauseSeconds: config.pauseSeconds })
+  const tell = createTeller(withRemedies(journal), channels, { sender: deps.sender, pauseSeconds: config.pauseSeconds })
   const { readSources = createSources(deps, config) } = deps
   const inReadings = (now: number) =>
     readSources(now).devices.flatMap(({ problems }) => problems.map(({ isAlarm: _, ...finding }) => finding))
@@ -71,7 +72,7 @@ function inBridge(): Finding[] {
       .filter(({ code }) => TOLD_ALARMS.includes(code))
       .map(({ code, subject, message }) => ({ kind: code, subject, message })),
     ...(disk && isFull(disk)
-      ? [{ kind: 'disk', subject: 'bridge', message: 'the disk is full: nothing new is accepted. Free some space' }]
+      ? [{ kind: 'disk', subject: 'bridge', message: 'the disk is full: nothing new is accepted' }]
       : []),
   ]
 }

@@ -46,7 +46,7 @@ export async function importFolder(deps: ImportDeps, config: FolderConfig, signa
   if (signal?.aborted) return 0
   deps.reportLink?.(unreadable)
   const more = problems.length > MAX_NAMED_FILES ? [`${problems.length - MAX_NAMED_FILES} more files`] : []
-  const message = `${folder}: ${[...problems.slice(0, MAX_NAMED_FILES), ...more].join('; ')}. Mend or remove the file, or run nexus station import again`
+  const message = `${folder}: ${[...problems.slice(0, MAX_NAMED_FILES), ...more].join('; ')}`
   if (problems.length === 0) clearAlarm('files', folder)
   else raiseAlarm({ code: 'files', subject: folder, message })
   if (count > 0) deps.onStored()

@@ -52,6 +52,6 @@ export function reportFields(store: Store, device: string, fields: Fields): void
   const [first] = overdue
   if (!first) return void clearAlarm('missing-field', device)
   const lacking = overdue.map(({ field }) => `"${field}"`).join(', ')
-  const message = `uplinks of "${device}" lack ${lacking}; the decoder gives ${first.offered || 'nothing'}. Correct the decoder, or "field" in bridge.json`
+  const message = `uplinks of "${device}" lack ${lacking}; the decoder gives ${first.offered || 'nothing'}`
   raiseAlarm({ code: 'missing-field', subject: device, message })
 }

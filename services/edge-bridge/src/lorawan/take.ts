@@ -74,7 +74,7 @@ function takeFrame(
   const head = spool.headOf(id)
   if (frames.count(id) < MANY_FRAMES) clearAlarm('missing-frame', name)
   else {
-    const message = `reading ${head.sequence + 1} of "${name}" or its signature did not arrive, and later ones wait for it: let the device send it again`
+    const message = `reading ${head.sequence + 1} of "${name}" or its signature did not arrive, and later ones wait for it`
     raiseAlarm({ code: 'missing-frame', subject: name, message })
   }
   const isRepeated = isOfSignature(frame) && frame.readUInt32BE(1) <= head.sequence // it has not heard us
@@ -171,7 +171,7 @@ function markLoss(
 /** Raises the alarm. @returns the error for the network */
 function wrongTime(name: string, at: number): NexusError {
   const dated = at === UNDATED ? 'has no time' : `is dated ${formatUtcSeconds(at)}`
-  const message = `an uplink of "${name}" ${dated}, and was not signed: check the clocks of the radio gateway and the network server`
+  const message = `an uplink of "${name}" ${dated}, and was not signed`
   raiseAlarm({ code: 'uplink-time', subject: name, message })
   return inputError('bad-uplink', message, { name, at })
 }

@@ -1,4 +1,5 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { remedyOf } from '@nexus/runtime/alarms'
 import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
 import type { DeviceState, SourcesState } from './sources.ts'
@@ -23,7 +24,7 @@ function checkDevice({ name, lastGoodAt, problems }: DeviceState, told: readonly
   if (problems.length > 0)
     return problems
       .filter(({ message }) => !told.includes(message))
-      .map(({ message, isAlarm }) => (isAlarm ? bad : warning)('device', message, 'Check the device and its settings.'))
+      .map(({ kind, message, isAlarm }) => (isAlarm ? bad : warning)('device', message, remedyOf({ code: kind })))
   if (lastGoodAt === null) return [unknown('device', `${name}: no good reading yet`)]
   return [good('device', `${name}: last good reading at ${formatUtcSeconds(lastGoodAt)}`)]
 }

@@ -21,7 +21,8 @@ export function serveSources(
   let raised: Problem[] = []
 
   function setAlarms(next: Problem[]): void {
-    for (const { kind, subject } of raised) clearAlarm(kind, subject)
+    for (const { kind, subject } of raised)
+      if (!next.some(one => one.kind === kind && one.subject === subject)) clearAlarm(kind, subject)
     for (const { kind, subject, message } of next) raiseAlarm({ code: kind, subject, message })
     raised = next
   }

@@ -98,7 +98,7 @@ export function createUplink(deps: UplinkDeps, receiver: ReceiverConfig): Uplink
   const countWaiting = () => spool.waiting().reduce((sum, { readings }) => sum + readings, 0)
   const subjectOf = (device: Hex) => (receivers.length > 1 ? `${device} ${receiver.name}` : device)
   const report = (device: Hex, why: string) =>
-    reportNotTaken(log, {
+    reportNotTaken({
       device,
       subject: subjectOf(device),
       why,

@@ -64,7 +64,7 @@ function createTracker<Config extends ServiceConfig>(
     for (const { subject } of raised) if (!now.some(one => one.subject === subject)) clearAlarm(ALARM, subject)
     for (const { subject, found, remedy } of now) {
       const message = `${found}. ${remedy}`
-      if (raiseAlarm({ code: ALARM, subject, message })) log.error({ code: ALARM }, message)
+      raiseAlarm({ code: ALARM, subject, message })
     }
     raised = now
     return applyAdopted<Config>(follower, first, adopted)

@@ -365,7 +365,7 @@ export async function startObservatory(
     const catalogue = withPackSources(loadCatalogue(config.packsDir), config.addedPacks)
     const chains = assemble(config, { ...deps, onStep }, { log, keep, catalogue, metrics })
     const passes = new Map<ChainParts, PassState>()
-    const raiseAlarms = watchJobs(catalogue, log)
+    const raiseAlarms = watchJobs(catalogue)
     life.add('alarms', async () => raiseAlarms([]))
     const last = new Map<ChainParts, JobReport[]>()
     const reports = () => chains.flatMap(chain => last.get(chain) ?? [])

@@ -46,7 +46,7 @@ const MAX_SENDING_MS = 600_000
 /** INV-REL-19: compares each anchor of others with this operator's own data, disputes what they contradict, and takes the bonds back. */
 export function watchAnchors(deps: WatchDeps) {
   const { clock, chain, contracts } = deps
-  const [checker, bonds, setAlarms] = [createChecker(deps), watchBonds(deps), createDisputeAlarms(deps.log)]
+  const [checker, bonds, setAlarms] = [createChecker(deps), watchBonds(deps), createDisputeAlarms()]
   let settings: Omit<Rules, 'now'> | undefined
   let wereBlocked = new Set<Hex>()
   let dueSinceMs = new Map<Hex, number>()

@@ -14,6 +14,6 @@ export function tellMembership(log: Log, operator: Hex, configuration: Configura
   const committee = configuration
     ? `version ${configuration.version} of the committee`
     : 'the registry, which has no committee,'
-  const message = `${committee} does not name ${operator}: it signs nothing. Check its key and the registry's address, or have it added`
-  if (raiseAlarm({ code: CODE, subject: operator, message })) log.warn({ operator }, message)
+  const message = `${committee} does not name ${operator}: it signs nothing`
+  raiseAlarm({ code: CODE, subject: operator, message })
 }

@@ -155,7 +155,7 @@ export function openRecovery(
           code: CODE,
           subject: operator,
           message:
-            'the database is older than what this operator has signed, or another process uses its key: until the chain is final up to now, it signs only packs that its peers have signed. Make sure that no other relayer runs with this key',
+            'the database is older than what this operator has signed, or another process uses its key: until the chain is final up to now, it signs only packs that its peers have signed',
         })
       else clearAlarm(CODE, operator)
     },

@@ -50,8 +50,8 @@ export async function repairPacks(deps: RepairDeps, after: number): Promise<numb
 async function repair({ log, state, store, peers, place = 'on the disk' }: RepairDeps, aepId: Hex): Promise<void> {
   const files = await fromPeers(peers, log, aepId)
   if (!files) {
-    const message = `pack ${aepId} is missing or damaged ${place}, and no peer has it: put its file back from a copy`
-    if (raiseAlarm({ code: LOST, subject: aepId, message })) log.error({ aepId }, message)
+    const message = `pack ${aepId} is missing or damaged ${place}, and no peer has it`
+    raiseAlarm({ code: LOST, subject: aepId, message })
     return
   }
   await store.receive(aepId, files)

@@ -74,7 +74,7 @@ export interface Collector {
 export function createCollector(deps: CollectorDeps): Collector {
   const { catalogue, sources, collection, clock, log, retryMs } = deps
   const collectFinal = collectFinalAnswers(deps)
-  const setAlarms = createAlarmGroup('source-not-collected', log)
+  const setAlarms = createAlarmGroup('source-not-collected')
   const failures = new Map<Hex, { sinceMs: number; nextAtMs: number; message: string | null }>()
   const now = { nowSeconds: () => Math.floor(clock.nowMs() / 1_000) }
   let sweptAt = 0

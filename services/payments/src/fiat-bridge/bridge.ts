@@ -210,14 +210,13 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       late.set(lateCount)
       if (lateCount === 0) clearAlarm('late-payments', account.address)
       else {
-        const message = `the provider has not answered on ${lateCount} payments for more than ${LATE_DAYS} days: ask it`
-        if (raiseAlarm({ code: 'late-payments', subject: account.address, message }))
-          log.error({ late: lateCount }, message)
+        const message = `the provider has not answered on ${lateCount} payments for more than ${LATE_DAYS} days`
+        raiseAlarm({ code: 'late-payments', subject: account.address, message })
       }
       if (questions === 0) clearAlarm('sanctions-hit', account.address)
       else {
-        const message = `${questions} orders wait, because the sanctions check found a name: decide with \`nexus fiat screen\``
-        if (raiseAlarm({ code: 'sanctions-hit', subject: account.address, message })) log.warn({ questions }, message)
+        const message = `${questions} orders wait, because the sanctions check found a name`
+        raiseAlarm({ code: 'sanctions-hit', subject: account.address, message })
       }
       states.reset()
       for (const { state, count } of countsOf(store)) states.set({ state }, count)

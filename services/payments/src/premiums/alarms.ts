@@ -15,9 +15,9 @@ const MAX_NAMED = 5
 const PAYOUT_WATCH_MS = 2 * 366 * 86_400_000
 
 /** Raises an alarm, or clears it if there is no message. */
-export function setAlarm({ account, log }: Pick<SellerDeps, 'account' | 'log'>, code: string, message: string | null) {
+export function setAlarm({ account }: Pick<SellerDeps, 'account'>, code: string, message: string | null) {
   if (message === null) clearAlarm(code, account)
-  else if (raiseAlarm({ code, subject: account, message })) log.error({ alarm: code }, message)
+  else raiseAlarm({ code, subject: account, message })
 }
 
 const nameSales = (sales: readonly Sale[]): string =>
@@ -37,14 +37,9 @@ export function watchSales(deps: Pick<SellerDeps, 'store' | 'clock' | 'config' |
   )
   setAlarm(deps, 'premiums-late', late.length > 0 ? `sales wait too long: ${nameSales(late)}` : null)
   const [unfunded] = findSales(store, "state IN ('new', 'paid') AND reason LIKE ? LIMIT 1", `${LACKS}%`)
-  setAlarm(deps, 'premiums-unfunded', unfunded ? `sales wait, because ${unfunded.reason}. Send it more` : null)
+  setAlarm(deps, 'premiums-unfunded', unfunded ? `sales wait, because ${unfunded.reason}` : null)
   const unclear = findSales(store, "state = 'unclear' ORDER BY sinceMs")
-  const remedy = 'Settle each with the provider, then run: nexus fiat sales --close SALE'
-  setAlarm(
-    deps,
-    'premiums-unclear',
-    unclear.length > 0 ? `sales need a person: ${nameSales(unclear)}. ${remedy}` : null,
-  )
+  setAlarm(deps, 'premiums-unclear', unclear.length > 0 ? `sales need a person: ${nameSales(unclear)}` : null)
 }
 
 /** Tells the officers of payouts and refunds of covers that have no order yet. A keeper does that only for lists. */

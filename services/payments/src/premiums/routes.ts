@@ -56,7 +56,7 @@ export interface SalesSummary {
   covers?: string[]
   /** It also sells whole pools, by the buyers' places. */
   hasPools?: boolean
-  alarms: Pick<Alarm, 'code' | 'message'>[]
+  alarms: Pick<Alarm, 'code' | 'message' | 'remedy'>[]
 }
 
 /** Amounts are in the currency's smallest unit. `person` is empty for one who was erased. */
@@ -118,7 +118,7 @@ export function serveSales(
 
     routes.get('/sales/summary', async (): Promise<SalesSummary> => {
       watchSales(deps)
-      const alarms = listAlarms().map(({ code, message }) => ({ code, message }))
+      const alarms = listAlarms().map(({ code, message, remedy }) => ({ code, message, remedy }))
       return {
         country,
         currency,

@@ -63,11 +63,7 @@ export function serveShop(
     offers: (await listShopOffers(deps)).map(({ cover, rate }) => ({ cover, rate })),
   })
   function turnAway() {
-    setAlarm(
-      deps,
-      'premiums-shop-busy',
-      'the shop turns buyers away: limit callers at your proxy, or raise premiums.shop.maxOrdersPerHour',
-    )
+    setAlarm(deps, 'premiums-shop-busy', 'the shop turns buyers away')
     return refusal('busy')
   }
 

@@ -51,7 +51,7 @@ export function startSubscriptions(deps: SubscriptionsDeps, config: Subscription
     maxMessagesPerDay: config.maxMessagesPerDay,
   })
   const follower = createFollower(chain, store, { ...watchLogs(chain, store, manifest), isDoubted }, { log, clock })
-  const setAlarms = createAlarmSet(log)
+  const setAlarms = createAlarmSet()
   /** Each destination has at most one request under way, and waits for no other. */
   const sending = new Map<string, Promise<void>>()
   let subscriptions: Subscription[] = []

@@ -1,8 +1,8 @@
-import { listAlarms } from '../alarms.ts'
+import { listAlarms, remedyOf } from '../alarms.ts'
 import { type LoopDeps, startLoop } from '../loop.ts'
 import type { Store } from '../sqlite.ts'
 import type { ChannelsConfig } from './config.ts'
-import { openJournal } from './journal.ts'
+import { type Journal, openJournal } from './journal.ts'
 import { createTeller } from './teller.ts'
 
 export interface AlarmTellerOptions extends LoopDeps {
@@ -16,6 +16,19 @@ export interface AlarmTellerOptions extends LoopDeps {
 
 const LOOK_MS = 60_000
 
+/** For a journal of alarms. Remedies are not stored, so a notice that waited through an upgrade gets today's. */
+export const withRemedies = (journal: Journal): Journal => ({
+  ...journal,
+  waiting(channel) {
+    const alarms = listAlarms()
+    return journal.waiting(channel).map(notice => {
+      if (notice.state === 'ended') return notice
+      const alarm = alarms.find(({ code, subject }) => code === notice.kind && subject === notice.subject)
+      return { ...notice, remedy: remedyOf(alarm ?? { code: notice.kind }) }
+    })
+  },
+})
+
 /** Tells people of a service's alarms by e-mail or a webhook: once when one begins, and once when it is over. @returns what ends it */
 export async function startAlarmTeller(options: AlarmTellerOptions): Promise<() => Promise<void>> {
   const { store, clock, config, about, sender } = options
@@ -25,7 +38,7 @@ export async function startAlarmTeller(options: AlarmTellerOptions): Promise<() 
     store,
     channels.map(({ name }) => name),
   )
-  const tell = createTeller(journal, channels, { sender, pauseSeconds: config.pauseSeconds })
+  const tell = createTeller(withRemedies(journal), channels, { sender, pauseSeconds: config.pauseSeconds })
   const step = async () => {
     const now = Math.floor(clock.nowMs() / 1_000)
     const alarms = listAlarms().filter(({ code }) => code !== 'not-told')

@@ -58,10 +58,13 @@ function subjectOf(notices: readonly Notice[]): string {
   return parts.join(', ')
 }
 
+const itemOf = ({ message, at, remedy }: Notice): string =>
+  `- ${message} (${formatUtcSeconds(at)})${remedy ? `\n  What to do: ${remedy}` : ''}`
+
 function textOf(notices: readonly Notice[]): string {
   const lines = (state: Notice['state'], title: string) => {
     const found = notices.filter(one => one.state === state)
-    return found.length === 0 ? [] : [title, ...found.map(one => `- ${one.message} (${formatUtcSeconds(one.at)})`), '']
+    return found.length === 0 ? [] : [title, ...found.map(itemOf), '']
   }
   return [...lines('began', 'New'), ...lines('ended', 'Over')].join('\n')
 }

@@ -25,6 +25,8 @@ export interface Notice extends Finding {
   state: 'began' | 'ended'
   /** Unix seconds. */
   at: number
+  /** Of an alarm that began. */
+  remedy?: string
 }
 
 /** A problem that comes and goes within this time is one alert. */

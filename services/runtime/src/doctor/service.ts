@@ -1,4 +1,4 @@
-import type { Alarm } from '../alarms.ts'
+import { type Alarm, remedyOf } from '../alarms.ts'
 import { bad, type Finding, good, unknown, warning } from '../finding.ts'
 import { type Listens, localUrl } from '../listen-address.ts'
 import { httpTransport, jsonOf } from '../transport.ts'
@@ -38,10 +38,9 @@ export async function checkService(
     return { findings: [bad(name, `another program answers at ${url}`, 'Stop that one, or change listen.port.')] }
   const { ready, alarms = [], problems = [] } = answer
   const isFatal = isStrict || !ready
-  // These texts have their remedy in them.
-  const wrong = [...alarms.map(({ message }) => message), ...(isFatal ? problems : [])]
-  const findings = wrong.map((found): Finding => ({ check: name, state: 'bad', found }))
-  if (wrong.length === 0)
+  const findings = alarms.map(alarm => bad(name, alarm.message, remedyOf(alarm)))
+  if (isFatal) findings.push(...problems.map((found): Finding => ({ check: name, state: 'bad', found })))
+  if (findings.length === 0)
     findings.push(ready ? good(name, 'it runs') : bad(name, `it runs and is not ready: see ${url}`, 'Look at its log.'))
   if (!isFatal) findings.push(...problems.map(found => warning(name, found, 'If this lasts, look at its log.')))
   return { findings, report: { ...answer, ready } }

@@ -1,5 +1,6 @@
 import { escapeHtml, Markup } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
+import { remedyOf } from '../alarms.ts'
 import type { ServiceState } from './service.ts'
 
 const STYLE = `
@@ -24,7 +25,7 @@ export function pageOf(states: readonly ServiceState[]): string {
       const title = url?.startsWith('http:')
         ? `<a href="${escapeHtml(url)}/ready">${escapeHtml(name)}</a>`
         : escapeHtml(name)
-      const faults = [...alarms.map(({ message }) => message), ...problems]
+      const faults = [...alarms.map(alarm => `${alarm.message} → ${remedyOf(alarm)}`), ...problems]
       const items = faults.map(text => `<li>${escapeHtml(text)}</li>`).join('')
       const note = unpaid && !faults.some(text => text.startsWith(unpaid)) ? `<br>${escapeHtml(unpaid)}` : ''
       const state = isIll ? `<strong>${word}</strong>` : word

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { clearAlarm, listAlarms, raiseAlarm } from '../alarms.ts'
+import { clearAlarm, listAlarms, raiseAlarm, recordAlarm } from '../alarms.ts'
 import { alertsMigration } from '../alerts/journal.ts'
 import { NODE_FILE } from '../config.ts'
 import { startService } from '../frame.ts'
@@ -146,7 +146,7 @@ function passOn(states: readonly ServiceState[]): void {
           {
             code: DOWN,
             subject: name,
-            message: `${name} has ended ${restarts === 1 ? 'once' : `${restarts} times in a row`} by itself: its last lines in the log say why, and so does "nexus node doctor"`,
+            message: `${name} has ended ${restarts === 1 ? 'once' : `${restarts} times in a row`} by itself`,
           },
         ]
       : []),
@@ -154,5 +154,8 @@ function passOn(states: readonly ServiceState[]): void {
   for (const { code, subject } of listAlarms())
     if (states.some(({ name }) => subject === name || subject.startsWith(`${name} `)))
       if (!now.some(one => one.code === code && one.subject === subject)) clearAlarm(code, subject)
-  for (const alarm of now) raiseAlarm(alarm)
+  for (const alarm of now) {
+    if (alarm.code === DOWN || alarm.code === 'service-silent') raiseAlarm(alarm)
+    else recordAlarm(alarm)
+  }
 }

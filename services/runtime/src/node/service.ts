@@ -110,7 +110,7 @@ export function keepService(
         return { ...state, isReady: ready, alarms, problems, unpaid }
       } catch {
         if (nowMs() - answeredMs < MAX_SILENT_MS) return { ...state, isReady: false, problems: ['it does not answer'] }
-        const message = 'it runs, and has not answered for five minutes: look at its log'
+        const message = 'it runs, and has not answered for five minutes'
         return { ...state, isReady: false, alarms: [{ code: 'service-silent', subject: name, message }] }
       }
     },

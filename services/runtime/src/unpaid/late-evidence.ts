@@ -1,7 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { durationText } from '@nexus/kit/time'
 import { createAlarmGroup } from '../alarm-group.ts'
-import type { Log } from '../log.ts'
 import type { SoldWindow } from './cover.ts'
 
 /** Field stations report within three days. The shortest reporting deadline is 30. */
@@ -51,14 +50,14 @@ export const lateText = ({ coverId, waitedSeconds }: LateEvidence): string =>
   `cover ${coverId} has waited for evidence for ${durationText(waitedSeconds)}`
 
 /** Keeps one alarm for each late cover. */
-export function watchLateEvidence(log: Log): { raise(late: readonly LateEvidence[]): void } {
-  const setAlarms = createAlarmGroup('evidence-late', log)
+export function watchLateEvidence(): { raise(late: readonly LateEvidence[]): void } {
+  const setAlarms = createAlarmGroup('evidence-late')
   return {
     raise: late =>
       setAlarms(
         late.map(one => ({
           subject: one.coverId,
-          message: `${lateText(one)}. Without it, the holders get no payout: make sure that an observatory runs, and see why with "nexus observatory doctor"`,
+          message: `${lateText(one)}. Without it, the holders get no payout`,
         })),
       ),
   }

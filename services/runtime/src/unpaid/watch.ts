@@ -83,7 +83,7 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
   let sureAtMs = clock.nowMs()
   let search = { atMs: 0, waitMs: idleMs }
 
-  const late = watchLateEvidence(log)
+  const late = watchLateEvidence()
   const waits = new Map<Hex, number>()
   const lateNow = () => (last ? lateEvidence(last.found.sold, last.head.timestamp, contracts.assets, waits) : [])
 
@@ -167,16 +167,16 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
     const { oldestUnpaidSeconds: seconds, unpaid } = status()
     const hours = Math.floor((seconds ?? 0) / HOUR)
     if (hours > 0) {
-      const message = `${unpaid}: make sure that a keeper runs, and look at its alarms`
+      const message = `${unpaid}`
       const { contract = '0x', id = 0n } = last?.found.oldest ?? {}
       const details = { coverId: coverIdText(contracts, contract, id), policyId: `${id}`, hours }
-      if (raiseAlarm({ code: UNPAID, subject, message, details })) log.error(details, message)
+      raiseAlarm({ code: UNPAID, subject, message, details })
     } else if (seconds !== null) clearAlarm(UNPAID, subject)
     late.raise(lateNow())
     if (why === undefined) sureAtMs = clock.nowMs()
-    const message = `unpaid covers could not be checked for an hour: ${why}. Name another endpoint in chain.rpcUrls`
+    const message = `unpaid covers could not be checked for an hour: ${why}`
     if (clock.nowMs() - sureAtMs < HOUR * 1_000) clearAlarm(UNCHECKED, subject)
-    else if (raiseAlarm({ code: UNCHECKED, subject, message })) log.error({}, message)
+    else raiseAlarm({ code: UNCHECKED, subject, message })
   }
 
   async function look(head: Head): Promise<void> {

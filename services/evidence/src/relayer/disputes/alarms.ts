@@ -1,7 +1,6 @@
 import { isFinal } from '@nexus/chain/states'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { createAlarmGroup } from '@nexus/runtime/alarm-group'
-import type { Log } from '@nexus/runtime/log'
 import type { Blocked } from './act.ts'
 import type { Lie } from './policy.ts'
 import type { WatchedAnchor } from './standing.ts'
@@ -25,10 +24,10 @@ const askForRuling = ({ state, finalAt }: Lie): string =>
     : `Check your source, and ask the institutions for a ruling: without one, it is final at ${formatUtcSeconds(finalAt)}`
 
 /** @returns a function that replaces the alarms about anchored evidence */
-export function createDisputeAlarms(log: Log): (findings: Findings) => void {
-  const setLies = createAlarmGroup('false-evidence', log)
-  const setBlocked = createAlarmGroup('cannot-dispute', log)
-  const setUnchecked = createAlarmGroup('evidence-not-checked', log)
+export function createDisputeAlarms(): (findings: Findings) => void {
+  const setLies = createAlarmGroup('false-evidence')
+  const setBlocked = createAlarmGroup('cannot-dispute')
+  const setUnchecked = createAlarmGroup('evidence-not-checked')
   return ({ lies, blocked, unchecked }) => {
     setLies(
       lies.map(lie => ({

@@ -130,9 +130,9 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
     const [oldest] = failures
     if (!oldest || clock.nowMs() - oldest[1].sinceMs < LATE_MS) return void clearAlarm(LATE, publicUrl)
     const [name, { error }] = oldest
-    const message = `strangers cannot read ${name}: ${error}. Check "publish" in the configuration, and the web host or bucket`
+    const message = `strangers cannot read ${name}: ${error}`
     const details = { failedFiles: failures.size }
-    if (raiseAlarm({ code: LATE, subject: publicUrl, message, details })) log.error(details, message)
+    raiseAlarm({ code: LATE, subject: publicUrl, message, details })
   }
 
   return async (signal: AbortSignal): Promise<number | undefined> => {

@@ -1,6 +1,5 @@
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
-import type { Log } from '@nexus/runtime/log'
 import { isStoreFailure } from './client.ts'
 import { RETRY_MS, reasonOf } from './health.ts'
 
@@ -15,7 +14,7 @@ interface Failure {
 }
 
 /** Requests that failed and have not succeeded since, such as those for one bad object. A key says in words what was asked. */
-export function createFailures(clock: Pick<Clock, 'nowMs'>, log: Log, subject: string) {
+export function createFailures(clock: Pick<Clock, 'nowMs'>, subject: string) {
   const failures = new Map<string, Failure>()
   const isDue = (key: string) => (failures.get(key)?.retryAtMs ?? 0) <= clock.nowMs()
   return {
@@ -48,9 +47,9 @@ export function createFailures(clock: Pick<Clock, 'nowMs'>, log: Log, subject: s
     updateAlarm(): void {
       const [first] = failures
       if (!first) return void clearAlarm(FAILING, subject)
-      const message = `${first[0]} fails and is retried: ${first[1].reason}. Check the store and the rights of its key`
+      const message = `${first[0]} fails and is retried: ${first[1].reason}`
       const details = { failedRequests: failures.size }
-      if (raiseAlarm({ code: FAILING, subject, message, details })) log.error(details, message)
+      raiseAlarm({ code: FAILING, subject, message, details })
     },
   }
 }

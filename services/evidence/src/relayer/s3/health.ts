@@ -69,8 +69,8 @@ export function createHealth({ clock, log, bucket, url, owner, closed, onFailure
       if (!isStoreFailure(error)) throw error
       outage = { error, canRead }
       if (closed.aborted) return
-      const message = `no new pack is signed, because ${reasonOf(error)}. Check the store, and "packs.s3" in the configuration`
-      if (raiseAlarm({ code: STORE_UNAVAILABLE, subject: url, message, isBlocking: true })) log.error({ url }, message)
+      const message = `no new pack is signed, because ${reasonOf(error)}`
+      raiseAlarm({ code: STORE_UNAVAILABLE, subject: url, message, isBlocking: true })
     }
     probedAtMs = clock.nowMs()
   }

@@ -64,7 +64,7 @@ export function openS3PackStore(deps: S3StoreDeps, { storeDir, packs }: S3StoreC
   const connect = (config: BucketConfig) =>
     counted(openBucket(config, { timeoutMs: packs.s3TimeoutMs, signal: closing.signal }), deps)
   const folder = openPackStore(storeDir)
-  const failures = createFailures(clock, log, (packs.s3 ?? packs.previousS3)?.url ?? storeDir)
+  const failures = createFailures(clock, (packs.s3 ?? packs.previousS3)?.url ?? storeDir)
   const home = packs.s3 && openHome(deps, connect(packs.s3), packs.s3.url, closing.signal)
   const previous = packs.previousS3 && connect(packs.previousS3)
   const inTurn = queuePerKey()

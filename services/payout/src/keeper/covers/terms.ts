@@ -19,7 +19,7 @@ const UNREAD = 'terms-not-read'
 
 /** @param unread how many covers of a contract have terms that a node does not give */
 export function tellUnread(contract: Hex, unread: number): void {
-  const message = `the terms of ${unread} covers of ${contract} cannot be read, so these covers are not paid: name another endpoint in chain.rpcUrls`
+  const message = `the terms of ${unread} covers of ${contract} cannot be read, so these covers are not paid`
   if (unread > 0) raiseAlarm({ code: UNREAD, subject: contract, message, isBlocking: true })
   else clearAlarm(UNREAD, contract)
 }

@@ -182,7 +182,7 @@ export function createJobs(deps: JobsDeps) {
   if (gateways.length > 0)
     jobs.push(createDeliveriesJob({ gateways, store, tasks, queue, listed: Object.keys(gas.recipients ?? {}) }))
   const runner = createRunner({ chain, store, tasks, queue, follower, log }, jobs)
-  const setFileAlarms = createAlarmSet(log)
+  const setFileAlarms = createAlarmSet()
 
   return {
     follower,

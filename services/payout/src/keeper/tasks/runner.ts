@@ -33,7 +33,7 @@ export type Runner = ReturnType<typeof createRunner>
 /** Plans the tasks that are due, sends their steps, and raises alarms for what is late. */
 export function createRunner({ chain, store, tasks, queue, follower, log }: RunnerDeps, jobs: readonly Job[]) {
   for (const source of jobs.flatMap(job => job.sources ?? [])) follower.add(source)
-  const setAlarms = createAlarmSet(log)
+  const setAlarms = createAlarmSet()
   /** By job, then by task: how often in a row it could not be planned, and why. */
   const failures = new Map(jobs.map(job => [job, new Map<string, { count: number; error: string }>()]))
   let skipped: { count: number; first: Skipped[] } = { count: 0, first: [] }
@@ -72,7 +72,7 @@ export function createRunner({ chain, store, tasks, queue, follower, log }: Runn
     })
     const failure = [...(failures.get(job) ?? [])].find(([, { count }]) => count >= QUICK_RETRIES)
     if (!failure) return late
-    const message = `the keeper cannot tell what is due for ${job.kind} ${failure[0]}: ${failure[1].error}. Run nexus keeper doctor`
+    const message = `the keeper cannot tell what is due for ${job.kind} ${failure[0]}: ${failure[1].error}`
     return [...late, { code: 'work-not-checked', subject: job.kind, message }]
   }
 

@@ -1,0 +1,425 @@
+/** The meaning and remedy of every alarm. `npm run alarms` writes docs/reference/alarms.md from it. */
+export interface AlarmKind {
+  when: string
+  /** What a person does, in whole sentences. An alarm's message adds only what belongs to its case, such as a command with its IDs. */
+  remedy: string
+  /** Of its line in the log. Left out, `error`. */
+  level?: 'warn'
+}
+
+/** By those who raise them, then by code. */
+export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
+  'Any service': {
+    'no-ether': {
+      when: 'The account cannot pay for its next transaction.',
+      remedy: "Send the chain's currency to the account. `nexus deploy apply` refills the services of a network file.",
+    },
+    'transaction-stuck': {
+      when: 'Blocks have left a transaction out for five minutes, despite higher fees.',
+      remedy:
+        'Add an endpoint of another provider to `chain.rpcUrls`. If the offer is too low, raise `transactions.tipGweiPerGas` or `transactions.mostGweiPerGas`.',
+    },
+    'calls-not-sent': {
+      when: 'Transactions have waited for an hour.',
+      remedy:
+        'Run `nexus node doctor` to check balance and endpoints. If gas costs more than `transactions.mostGweiPerGas`, raise that or wait.',
+    },
+    'call-set-aside': {
+      when: 'A call is impossible at any gas price, or permanently rejected. Ends when the call is requested again.',
+      remedy:
+        'Check the contracts and endpoints with `nexus node doctor`. If they are right, report the message as a bug. Other calls go on.',
+    },
+    'certificate-expires': {
+      when: 'Its own or a trusted certificate expires within 30 days.',
+      remedy:
+        'Its owner replaces it, and sends the new one to all who trust it. An operator gets one by changing its key: see docs/how-to/operate.md.',
+    },
+    'events-not-checked': {
+      when: "For a minute, events could not be compared with the contracts' state. The service is not ready.",
+      remedy: 'Add another endpoint to `chain.rpcUrls`.',
+    },
+    'finality-unknown': {
+      when: 'No endpoint names a valid final block, or the tag `finalized` has been behind its earlier value for 15 minutes.',
+      remedy:
+        'Add an endpoint that knows the tag to `chain.rpcUrls`. Only for a chain without the tag, set `chain.finalityDepth`.',
+    },
+    'finality-stalled': {
+      when: 'The chain makes blocks, but none has become final for 2 hours; 48 on a chain without a profile.',
+      remedy:
+        'Compare with a block explorer. If that is further, add another endpoint to `chain.rpcUrls`; otherwise wait for the chain.',
+    },
+    'finality-disputed': {
+      when: 'Endpoints have disagreed on the final blocks for 15 minutes.',
+      remedy: 'Compare with a block explorer, and take the wrong endpoint out of `chain.rpcUrls`.',
+    },
+    'not-ready': {
+      when: 'The service has not been ready for five minutes.',
+      remedy:
+        'Run `nexus node doctor`. If the disk is full, free some space. If the chain cannot be read, add another endpoint.',
+    },
+    'not-told': {
+      when: 'A mail server or webhook does not take alerts.',
+      remedy:
+        'Check that server, and its address and login in the configuration. The messages wait, and are sent again.',
+    },
+  },
+  Node: {
+    'bad-config': {
+      when: '`node.json` has become invalid. Its services keep running.',
+      remedy: 'Correct `node.json`. The node reads it again by itself.',
+    },
+    'service-down': {
+      when: 'A service has exited, and is not ready again yet.',
+      remedy: 'Read its last lines in the log, or run `nexus node doctor`, and remove the cause. The node restarts it.',
+    },
+    'service-silent': {
+      when: 'A service runs, but has not answered for five minutes.',
+      remedy: 'Read its log, and check its `listen` and certificates with `nexus node doctor`. Then restart the node.',
+    },
+  },
+  'Relayer, observatory and keeper': {
+    'covers-not-paid': {
+      when: 'A cover, or a part of a basket, could have been settled an hour ago.',
+      remedy: 'Start a keeper, or follow its alarms. Anyone can also run `nexus pool settle COVER`.',
+    },
+    'covers-not-checked': {
+      when: 'The check for unpaid covers has failed for an hour.',
+      remedy: 'Add another endpoint to `chain.rpcUrls`.',
+    },
+    'evidence-late': {
+      when: "A sold cover has no acceptable evidence a day after its source's delay and waits, and at least four days after its window.",
+      remedy: 'Start an observatory, or run `nexus node doctor` on its machine to see what it waits for.',
+    },
+    'network-not-followed': {
+      when: 'A published change cannot be adopted, or 60 checks of the network have failed in a row.',
+      remedy:
+        "Run `nexus node doctor`, and check `network.source`. Add an address or host to `network.consent` only after you have confirmed it with the network's admin.",
+    },
+    'source-not-collected': {
+      when: 'A source that forgets or revises has failed for an hour while a cover needs it.',
+      remedy:
+        'Check its address and login under `sources` with `nexus node doctor`, before the source drops the values.',
+    },
+  },
+  Relayer: {
+    'not-in-committee': {
+      when: 'The committee does not name this operator, so it signs nothing.',
+      remedy:
+        "If you are joining, send your card to the network's admin, and wait for the new committee. Otherwise check the key and `chain.registry`.",
+      level: 'warn',
+    },
+    'store-behind': {
+      when: 'The database may lack signatures of this key, so the relayer signs only after its peers.',
+      remedy:
+        'Make sure that no other relayer runs with this key. After a restore, wait until the chain has finalized the restart.',
+    },
+    'false-evidence': {
+      when: 'Your data contradict evidence that nobody has ruled on. Lasts until a week after that is final.',
+      remedy:
+        'Check your source, and correct it at once if it is wrong. Otherwise ask the institutions for a ruling: `nexus dispute rule`.',
+    },
+    'cannot-dispute': {
+      when: 'The relayer lacks tokens or a dispute contract, or its transaction fails.',
+      remedy:
+        'Before the time in the message, give the relayer what it lacks, or run `nexus dispute open` from another account.',
+    },
+    'evidence-not-checked': {
+      when: 'The relayer doubts anchored evidence, or has no result after 1/24 of the challenge window.',
+      remedy:
+        'Compare `nexus dispute show AEP_ID` with the source yourself. If the evidence is false, run `nexus dispute open` in time.',
+    },
+    'publishing-late': {
+      when: 'A file of the public store has been unreadable for five minutes.',
+      remedy: 'Check `publish` in the configuration, and the web host or bucket.',
+    },
+    'pack-lost': {
+      when: 'A pack is missing or damaged, and no peer has it.',
+      remedy: 'Copy `AEP_ID.zip` from a public store or an observatory into `storeDir`.',
+    },
+    'pack-store-unavailable': {
+      when: 'The bucket of packs is down, slow or refuses the key. The relayer signs nothing, and is not ready.',
+      remedy: 'Check the store, and `packs.s3` in the configuration. The relayer goes on by itself.',
+    },
+    'pack-store-failing': {
+      when: 'One object, the listing or a deletion keeps failing.',
+      remedy: 'Check the store, and let the key get, put, delete and list.',
+    },
+  },
+  Observatory: {
+    'cover-not-measured': {
+      when: 'A cover in a token of `chain.assets` is skipped. For the daily limit, it is raised when the window ends.',
+      remedy:
+        'Have a quorum of operators, yours included, allow its source, pool or windows with `nexus operator allow`.',
+    },
+    'window-late': {
+      when: "A job has no anchor a day after its source's delay and wait for gaps; for a plan, three hours after its reading.",
+      remedy:
+        'Run `nexus node doctor`. If the source has moved, give its new address to `nexus operator allow`. If operators are down, call them. If the data are late, ask the publisher.',
+    },
+    'source-corrected': {
+      when: 'The source now contradicts evidence that is not final.',
+      remedy:
+        'Check the source. If the correction should count, run `nexus dispute open` before the evidence is final.',
+    },
+  },
+  Keeper: {
+    'payout-late': {
+      when: "Money has been owed, or an accusation due, for an hour; or a list's people have had no order for two days, or no confirmed payment for seven.",
+      remedy:
+        'Take the step in the message. If the keeper has not sent it, check its balance and `gas.maxPerDay` with `nexus node doctor`.',
+    },
+    'orders-due': {
+      when: "A list's people wait for their officers.",
+      remedy: 'The first officer runs `nexus fiat order`, and the second `nexus fiat approve`.',
+    },
+    'provider-in-debt': {
+      when: 'After a false "paid", a provider has owed money for an hour.',
+      remedy: 'Have the provider run `nexus fiat deposit`. The keeper then collects the debt.',
+    },
+    'list-missing': {
+      when: 'An open distribution has had money for an hour, and the keeper has no file for it.',
+      remedy:
+        'Run `nexus keeper --config FILE --add-list list.json` before claims end. If the list is not yours, add it to `ignoredLists`.',
+    },
+    'list-unreadable': {
+      when: 'A file in `lists/` is invalid or cannot be copied, or `chain.distributions` is not set.',
+      remedy: "Replace the file, let the keeper's user read and write the folder, or set `chain.distributions`.",
+    },
+    'terms-not-read': {
+      when: 'The terms of some covers cannot be read, so they are not paid. The keeper is not ready.',
+      remedy: 'Add an endpoint that keeps all events to `chain.rpcUrls`.',
+    },
+    'work-not-checked': {
+      when: 'Five times in a row, the keeper could not read what is due for a task.',
+      remedy: 'Check the endpoints and the addresses under `chain` with `nexus node doctor`.',
+    },
+    'removal-late': {
+      when: 'A removed donor has been refundable for ten minutes, or less near the end of the review.',
+      remedy: 'Run the command in the message from any account, before the review ends.',
+    },
+    'complaint-late': {
+      when: 'The next step of a complaint has been due for an hour.',
+      remedy: 'Run `nexus grievance advance CASE` from any account.',
+    },
+    'draw-late': {
+      when: 'A panel has waited an hour for its round of drand.',
+      remedy: 'Correct `drandUrls`, or fetch the round yourself and run the command in the message.',
+    },
+    'execution-late': {
+      when: 'A passed vote has been executable for an hour.',
+      remedy: 'Run the command in the message from any account.',
+    },
+    'delivery-late': {
+      when: 'Final evidence has waited an hour for a contract in `gas.recipients`.',
+      remedy:
+        'Raise its budget in `gas.recipients`, or run `nexus feed deliver AEP_ID --to CONTRACT` from any account.',
+    },
+    'subscription-refused': {
+      when: 'A subscription is invalid, or one of its destinations is not allowed. It gets nothing.',
+      remedy: 'Correct or remove the file, or allow its destination under `subscriptions`.',
+    },
+    'subscription-late': {
+      when: 'A message has waited for an hour, or a text was given up in the last day.',
+      remedy:
+        'Check the destination with its subscriber. Waiting messages are sent again; pass on a lost text yourself.',
+    },
+    'event-unreadable': {
+      when: 'The facts of an event for subscribers cannot be read.',
+      remedy: 'Add an endpoint that keeps all events to `chain.rpcUrls`. The keeper retries.',
+    },
+  },
+  Payments: {
+    'late-payments': {
+      when: 'The provider has not answered on a payment for a week.',
+      remedy:
+        'List the payments with `nexus fiat reconcile URL`, and ask the bank or provider for its report. Do not pay them again.',
+    },
+    'sanctions-hit': {
+      when: 'Orders wait, because the sanctions check found a name.',
+      remedy: 'Decide on each hit with `nexus fiat screen`.',
+      level: 'warn',
+    },
+    'premiums-unfunded': {
+      when: "The seller's account lacks tokens or gas, so nobody is asked to pay.",
+      remedy: 'Send the account what it lacks. Sales go on by themselves.',
+    },
+    'premiums-late': {
+      when: 'A sale or refund has waited longer than `premiums.lateMs`.',
+      remedy:
+        'See what each waits for with `nexus fiat sales`, and ask the provider. For `PAWAPAY_WALLET_OUT_OF_FUNDS`, fill the wallet: refunds go on by themselves.',
+    },
+    'premiums-unclear': {
+      when: "The provider denies a payment whose cover is bought, or will not refund; or the database lacks a deposit or a buyer's cover.",
+      remedy:
+        "Find the deposit in the provider's dashboard, look up the cover, and settle with the buyer. Then run `nexus fiat sales --close SALE`.",
+    },
+    'premiums-shop-busy': {
+      when: 'The shop has reached its limit. Ends with the next order that it takes.',
+      remedy: 'Limit callers at your proxy, or raise `premiums.shop.maxOrdersPerHour`.',
+    },
+    'premium-texts': {
+      when: 'The SMS gateway takes no messages for buyers.',
+      remedy: "Check the gateway's credit and key. The messages are sent when it works again.",
+    },
+    'premium-payouts-due': {
+      when: 'Buyers are owed a payout or refund that has no order yet.',
+      remedy:
+        'Make sure that a keeper runs. Then the first officer runs `nexus fiat order`, and the second `nexus fiat approve`.',
+    },
+    'complaints-open': {
+      when: "Buyers' complaints have no answer.",
+      remedy: 'List them with `nexus fiat sales --complaints`, and answer each.',
+    },
+    'gas-budget-low': {
+      when: 'A daily budget of the gas payer is nearly used up.',
+      remedy: 'Wait for the next day, or raise that budget under `limits`.',
+    },
+  },
+  'Gateway: devices': {
+    silent: {
+      when: 'A device has sent no reading for two hours.',
+      remedy:
+        "Check its power, link and login, and its rights at the broker: Mosquitto's `acl_file` withholds messages without an error. If it reports seldom, raise its `silentSeconds`.",
+    },
+    'no-values': {
+      when: 'A sensor has given no value for `silentSeconds`.',
+      remedy: 'Check the sensor and its cable, and the settings `missing` and `quality`.',
+    },
+    blocked: {
+      when: "A gauge is dry among wet neighbours. Devices without a `place` are each other's neighbours.",
+      remedy: 'Clean the funnel, and check that the bucket tips.',
+    },
+    frozen: {
+      when: 'The same temperature, or non-zero rain, power or flow, for six hours and 12 readings; a register for three days; a level for seven.',
+      remedy: 'Compare with a reading on site. If it differs, restart the logger or replace the sensor.',
+    },
+    impossible: {
+      when: 'A value cannot be true, and counts as missing.',
+      remedy: "Check the sensor, and the device's `unit`, `scale`, `isTotal` and `ranges`.",
+    },
+    'register-jumped': {
+      when: "A meter's register fell or rose too fast, and was signed as shown. Lasts a day.",
+      remedy:
+        "Compare with the meter's display, and check `unit` and `scale`. Register a new meter with `nexus station announce`.",
+    },
+    jump: {
+      when: 'More than 40 mm, 10 °C or 1 m in ten minutes.',
+      remedy: 'Compare with the neighbours. If the value is false, inspect the sensor.',
+    },
+    scale: {
+      when: 'Values go on as if in another unit. They are still signed.',
+      remedy: "Check the logger's unit at once, and correct `unit` or `scale`.",
+    },
+    'low-battery': {
+      when: 'The battery has less than 11.8 V, or `alerts.lowBattery`.',
+      remedy: 'Charge or replace the battery, and clean the solar panel.',
+    },
+    refused: {
+      when: 'A value or message did not count in the last day.',
+      remedy: 'Correct the logger or its mapping, by the reason in the message. A signed reading cannot be changed.',
+    },
+    clock: {
+      when: 'A clock is more than a minute off.',
+      remedy: 'Set the clock, by NTP or GPS if you can.',
+    },
+    'clock-jump': {
+      when: "A sender's clock was reset.",
+      remedy: "Check the clock's battery and its source of time.",
+    },
+    held: {
+      when: 'Readings are dated in the future, and wait.',
+      remedy: 'Check the clocks of the gateway and the logger.',
+    },
+    'left-out': {
+      when: 'An index was computed without your station.',
+      remedy: 'See the days with `nexus station site SITE --store URL`. Repair the station, and have it checked.',
+    },
+  },
+  'Gateway: links and outputs': {
+    mqtt: {
+      when: 'The broker is down, or denies the login or subscription.',
+      remedy: 'Check the broker, the login and its rights. The gateway keeps trying.',
+      level: 'warn',
+    },
+    'bad-message': {
+      when: 'An MQTT message is not a reading, and was left out.',
+      remedy: "Correct the logger's topic and JSON, or the device's `message` mapping.",
+    },
+    modbus: {
+      when: 'A Modbus device gives no values.',
+      remedy: 'Check its power and cable, and `host`, `port`, `unit` and `register`.',
+    },
+    opcua: {
+      when: 'No connection, another certificate, a refused login, a wrong clock, or the client could not be fetched.',
+      remedy:
+        'Run `nexus station doctor`, which tests the connection. Confirm a new certificate on the server before you change `serverSha256`.',
+    },
+    'opcua-node': {
+      when: 'A status other than `Good`, a stale value, no number, an unknown namespace, or another unit.',
+      remedy: 'Check the value on the server, and `node`, `unit` and `maxAgeSeconds`.',
+    },
+    'opcua-history': {
+      when: 'An outage could not be filled completely. Lasts a day.',
+      remedy: "The gap stays. Against the next one, turn on the server's history, and set both clocks.",
+    },
+    files: {
+      when: "A logger's file or row is set aside. For a row, it ends once the file has grown by a week.",
+      remedy:
+        'Mend or remove the file. If the format has changed, move the older files away, and run `nexus station import` again.',
+    },
+    'missing-field': {
+      when: 'A LoRaWAN field has stayed away longer than it ever has.',
+      remedy: 'Correct the decoder, or `field` in `bridge.json`.',
+    },
+    'missing-frame': {
+      when: 'A signed LoRaWAN frame is lost, and later readings wait for it.',
+      remedy: 'Have the device send it again, and use confirmed uplinks.',
+    },
+    'uplink-time': {
+      when: 'A LoRaWAN uplink has no time, or an impossible one.',
+      remedy: 'Check the clocks of the radio gateway and the network server.',
+    },
+    'lost-rain': {
+      when: 'A LoRaWAN device has lost an amount of rain. Lasts for a day of readings.',
+      remedy: 'The day stays missing. Check the radio link, and have the device send a running total (`isTotal`).',
+    },
+    'not-stored': {
+      when: 'Messages cannot be written to disk.',
+      remedy: 'Free some space, and check that the disk is writable.',
+    },
+    disk: {
+      when: 'The disk is full. The gateway accepts nothing and deletes nothing.',
+      remedy: 'Free some space, and remove receivers that are gone from `bridge.json`.',
+    },
+    'not-sent': {
+      when: 'Nothing has reached a receiver for three hours; 45 days where sticks are the only path.',
+      remedy: 'Test each path with `nexus station doctor`, or carry the readings on a stick. They stay on the gateway.',
+    },
+    'not-taken': {
+      when: 'A receiver refuses a device, whose readings stay on the gateway.',
+      remedy:
+        'Run `nexus station accept` at the receiver, and check its key, clock and version. A device with two histories must be added as a new one.',
+    },
+    stick: {
+      when: 'A USB stick is full, read-only or has a bad acknowledgement, or readings wait for a trusted clock.',
+      remedy:
+        'Run `nexus station deliver` with the stick, or replace it. Set `trustClock` only with GPS or a good battery clock.',
+    },
+    'no-evidence': {
+      when: 'The operator that shows which stations were left out cannot be read.',
+      remedy: 'Correct `alerts.evidence`, or name another operator there.',
+    },
+    output: {
+      when: 'A siren or relay cannot be switched.',
+      remedy: 'Check its power, cable and Modbus settings. Until it works, warn people in another way.',
+    },
+    warning: {
+      when: 'A flood warning has begun, or its gauges, list of people, SMS or siren fail.',
+      remedy:
+        'Run `nexus station warnings`, and reach by phone or on foot whoever was missed. `nexus station doctor` finds the part that fails.',
+    },
+  },
+}
+
+export const findAlarmKind = (code: string): AlarmKind | undefined =>
+  Object.values(ALARM_CATALOGUE).find(kinds => Object.hasOwn(kinds, code))?.[code]
