@@ -6,10 +6,11 @@ import { expect } from 'chai'
 import { type ComplaintWorld, startComplaints, UNIT } from './complaint-world.ts'
 
 const page = readFileSync(new URL('../../../docs/how-to/complaint.md', import.meta.url), 'utf8')
-/** Commands, and what the page says the last of them prints. */
-const blocks = [...page.matchAll(/```sh\n([\s\S]*?)```(?:\n+It prints:\n+```text\n([\s\S]*?)```)?/g)].map(
-  ([, commands = '', printed]) => ({ lines: commands.split('\n').filter(Boolean), printed }),
-)
+const blocks = [...page.matchAll(/```sh\n([\s\S]*?)```/g)].map(([, text = '']) => text.trim().split('\n'))
+/** What the last command of each block prints. */
+const expected = readFileSync(new URL('complaint-page.txt', import.meta.url), 'utf8')
+  .trim()
+  .split('\n\n')
 
 /** As a shell would take it apart. */
 const words = (line: string) => [...line.matchAll(/(?:[^\s"]|"[^"]*")+/g)].map(([word]) => word.replaceAll('"', ''))
@@ -68,14 +69,16 @@ describe('the page for somebody who did not get a payout (long)', () => {
     return `${stderr}${stdout}`
   }
 
-  it('takes her from the complaint to her money; each command prints what the page says', async () => {
-    for (const { lines, printed } of blocks) {
+  it('takes her from the complaint to her money; each step says what comes next', async () => {
+    const printed: string[] = []
+    for (const lines of blocks) {
       let last = ''
       for (const line of lines)
         if (line.startsWith('# ')) await (events[line.slice(2)] ?? expect.fail(`nothing happens at "${line}"`))()
         else last = await run(line)
-      if (printed !== undefined) expect(lasting(last)).to.equal(lasting(printed))
+      printed.push(lasting(last))
     }
+    expect(printed).to.deep.equal(expected)
     // three quarters of 800; the bond of 10 is back
     expect(await world.balance(world.household)).to.equal(atFirst + 600n * UNIT)
     expect(await run('nexus grievance list --account $YOU')).to.include('nothing is left to collect')

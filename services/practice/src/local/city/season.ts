@@ -87,7 +87,11 @@ export async function buyCovers(deps: CityDeps, { year, poolId }: Season): Promi
   const { shell, clock } = deps
   await mint(deps, [CLERK.address, PORT.address], PORT_SUM_ASSETS / 10n) // enough for either premium
   await clock.moveTo(seconds(`${year}-04-01`))
-  await shell.send(CLERK, `pool buy ${poolId}`, { offer: 0, members: shell.write('households.csv', householdsTable) })
+  await shell.send(CLERK, `pool buy ${poolId}`, {
+    offer: 0,
+    members: shell.write('households.csv', householdsTable),
+    'only-missing': true,
+  })
   await shell.send(PORT, `pool buy ${poolId}`, { offer: 1, amount: money(PORT_SUM_ASSETS) })
 }
 
