@@ -8,11 +8,11 @@ const BLANK = /^(?:Published on|Signed by) (?:…|\.\.\.)/
 /** Whatever is no heading, no question, and has a word. */
 const isAnswer = (line: string): boolean => /\p{L}{2}/u.test(line) && !/^#|[?؟？]$/.test(line)
 
-/** Refuses a form of docs/how-to/human-rights.md that is not filled in, in any language. @throws NexusError `empty-assessment` */
+/** Refuses a form of docs/how-to/seats.md that is not filled in, in any language. @throws NexusError `empty-assessment` */
 export function requireFilledIn(bytes: Uint8Array, file: string): void {
   if (DOCUMENT.test(String.fromCharCode(...bytes.subarray(0, 4)))) return
   const refuse = (what: string) =>
-    inputError('empty-assessment', `${file}: ${what}. Fill in the form of docs/how-to/human-rights.md`, { file })
+    inputError('empty-assessment', `${file}: ${what}. Fill in the form of docs/how-to/seats.md`, { file })
   const linesOf = (text: string) => text.split(/\r\n?|\n/).map(line => line.trim())
   const text = bytes.length === 0 ? '' : tableText(bytes)
   const blank = linesOf(text).findIndex(line => BLANK.test(line))

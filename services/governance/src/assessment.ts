@@ -1,7 +1,7 @@
 import { type Hex, keccak256 } from 'viem'
 import type { DecodedCall } from './decode.ts'
 
-/** A published form on who could be harmed: docs/how-to/human-rights.md. */
+/** A published form on who could be harmed: docs/how-to/seats.md. */
 export interface Assessment {
   url: string
   /** keccak256 of the file. */

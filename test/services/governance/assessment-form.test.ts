@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { requireFilledIn } from '@nexus/governance/assessment-form'
 import { expect } from 'chai'
 
-const [, form = ''] = /```markdown\n(.*?)```/s.exec(readFileSync('docs/how-to/human-rights.md', 'utf8')) ?? []
+const [, form = ''] = /```markdown\n(.*?)```/s.exec(readFileSync('docs/how-to/seats.md', 'utf8')) ?? []
 const signed = form.replaceAll('…', 'Ana Ruiz')
 const filled = signed.replace(/^## .*$/gm, '$&\nWe asked the tenants of the lower valley.')
 const check =

@@ -34,7 +34,7 @@ const options = {
   rationaleUri: renamed('reasonUri', withDefault(optional('uri', 'Where the reason is published'), '')),
   assessment: optional(
     'file',
-    'Human-rights assessment that voters see first (docs/how-to/human-rights.md). Its hash and the words of the reason go on chain',
+    'Human-rights assessment that voters see first (docs/how-to/seats.md). Its hash and the words of the reason go on chain',
   ),
   assessmentUrl: optional('url', 'With --assessment: where everybody has been able to read this file for 14 days'),
   cite: optionalList('aep', 'IDs of the evidence packs that the decision is based on', parseAepId),

@@ -1,4 +1,4 @@
-/** Improvement proposals as components of the registry: see docs/how-to/nips.md. */
+/** Improvement proposals as components of the registry: see docs/how-to/seats.md. */
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { findDocumentLog } from '@nexus/cover/onchain/documents'
 import { inputError } from '@nexus/kit/errors'

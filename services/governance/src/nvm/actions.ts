@@ -10,7 +10,7 @@ import { hearingsOf } from '../grievance/hearing.ts'
 import { assembleCharter, planRailOpening, type RailFileDeps } from '../rail/rail-file.ts'
 import { hashRationale } from './rationale.ts'
 
-/** The steps of a case against a component: services/governance/src/registry/README.md. */
+/** The steps of a case against a component: contracts/registry/README.md. */
 export const caseSteps = ['suspendUrgently', 'openCase', 'confirm', 'suspend', 'dismiss', 'delist'] as const
 
 /** Times are unix seconds. */

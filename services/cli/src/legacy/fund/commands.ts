@@ -9,7 +9,7 @@ const watch = action({
     'Run a watcher until it is stopped: it defends your posted results and those of posters who named you, challenges wrong ones, and applies final ones to their rounds',
   example: '--config watcher.json',
   options: {
-    config: required('file', 'Configuration (JSON), described in services/funding/src/legacy/watch/README.md'),
+    config: required('file', 'Configuration (JSON), described in docs/released/posted-results.md'),
     json: flag('Once it is ready, print its address and URL as one JSON document'),
   },
   legacy: true,

@@ -34,11 +34,11 @@ export async function openCityRail(deps: CityDeps): Promise<Address> {
   const opened = await shell.send<Sent<{ decisionId: Hex }>>(opener, 'nvm open', {
     seat: CITY_SEAT,
     calls,
-    rationale: 'Delta City asks for a rail',
+    reason: 'Delta City asks for a rail',
   })
   const decision = opened.effects.decisionId
   for (const [seat, holder] of accounts.seats.slice(0, VOTING_SEATS).entries())
-    await shell.send(holder, 'nvm vote', { decision, seat, choice: 'yes', rationale: 'The budget is modest' })
+    await shell.send(holder, 'nvm vote', { decision, seat, choice: 'yes', reason: 'The budget is modest' })
   const { readyAt } = await shell.run<{ readyAt: string }>('nvm show', { decision })
   await clock.moveTo(parseUtcSeconds(readyAt))
   await shell.send(CLERK, 'nvm execute', { decision })
