@@ -172,7 +172,13 @@ describe('the ready-made proposals of a rail (long)', () => {
     const [address] = (await rail.show()).rounds
 
     const dossier = ['--dossier-hash', `0x${'11'.repeat(32)}`, '--uri', 'data:,']
-    for (const one of [builder, insurer]) await act(one, 'round', 'apply', address, ...dossier)
+    await act(builder, 'round', 'apply', address, '--name', 'A "dyke"')
+    await act(insurer, 'round', 'apply', address, ...dossier)
+    const review = await rail.propose('review', address, '--accept', insurer.address, '--reject', builder.address)
+    expect(await world.read('rail', 'show', '1', '--proposal', review))
+      .to.include(`project ${builder.address} in the round ${address}: "A \\"dyke\\""`)
+      .and.include(`project ${insurer.address} in the round ${address}: no name found on chain`)
+    await act(ana, 'rail', 'cancel', review, ...rail.of)
     expect((await rail.refused('review', address, '--accept', ana.address)).code).to.equal('not-applied')
     expect(await rail.pass('review', address, '--accept', builder.address, '--reject', insurer.address)).to.deep.equal([
       `accept the project ${builder.address} in the round ${address}`,
@@ -193,7 +199,14 @@ describe('the ready-made proposals of a rail (long)', () => {
     await act(anyone, 'round', 'collect', address, '0')
     // The cap gives a project half of the pool of 100. It gets the donations, and 60 % of that.
     expect((await world.balance(builder.address)) - before).to.equal(230n * UNIT)
-    expect((await rail.pass('release', address, '0'))[0]).to.include('its milestones are 30 nxUSD + 20 nxUSD')
+    const release = await rail.propose('release', address, '0')
+    await world.clock.moveBy(3_601)
+    const vote = ['rail', 'vote', release, 'for', ...rail.of, ...world.on, '--key-env', 'THE_KEY', '--dry-run']
+    expect((await world.nexus(ana, ...vote)).stderr)
+      .to.include('its milestones are 30 nxUSD + 20 nxUSD')
+      .and.include(`project 0 in the round ${address}: "A \\"dyke\\""`)
+    await rail.queue(release)
+    await rail.execute(release)
     await act(anyone, 'round', 'collect', address, '0')
     await act(anyone, 'round', 'refund-pool', address, treasury)
     expect((await world.balance(builder.address)) - before).to.equal(250n * UNIT)

@@ -17,6 +17,7 @@ import type { Hex } from 'viem'
 import { optional, optionalList, renamed } from '../shared/fields.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
+import { withProjectNames } from '../shared/project-names.ts'
 import { query } from '../shared/query.ts'
 import { parseAepId } from '../shared/suite.ts'
 import { DECISION, rationalesIn } from './options.ts'
@@ -39,7 +40,10 @@ export const show = query({
     const words = await rationalesIn(rationales)
     if (!decisionId) return overviewOf(network, words, aep)
     const decision = await getDecision(network.client, { manifest: network.manifest, decisionId })
-    return { document: decisionDocument(decision, words), text: decisionText(decision, words) }
+    return {
+      document: decisionDocument(decision, words),
+      text: await withProjectNames(network, decision.calls, decisionText(decision, words)),
+    }
   },
   json: ({ document }) => document,
   text: ({ text }) => text,

@@ -8,6 +8,7 @@ import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { emit, rows } from '../shared/output.ts'
+import { withProjectNames } from '../shared/project-names.ts'
 import type { WriteOptions } from '../shared/transact.ts'
 import { isExport } from '../shared/unsigned.ts'
 import type { Deps, Plan } from '../shared/write.ts'
@@ -113,7 +114,8 @@ async function planVote(
     prepareVoteOnDecision(client, { manifest, account, ...toVote(unsigned), holder, deadlineAt }),
   )
   const { calls, decision, ballot } = prepared
-  return holder ? showRelays([{ calls, decision, ballots: [ballot] }]) : showCast(prepared)
+  const plan = holder ? showRelays([{ calls, decision, ballots: [ballot] }]) : showCast(prepared)
+  return { ...plan, text: await withProjectNames(network, decision.calls, plan.text) }
 }
 
 type Cast = Omit<PrepareVoteOnDecisionReturnType, 'ballot'> & { ballot: Pick<BallotFile, 'choice' | 'rationaleHash'> }

@@ -14,6 +14,7 @@ import { action, build, group } from '../shared/define.ts'
 import { oneOf, optional, required } from '../shared/fields.ts'
 import { look, lookOptions } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
+import { withProjectNames } from '../shared/project-names.ts'
 import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
 import { requireFrom, signatureOption } from '../shared/unsigned.ts'
@@ -51,7 +52,10 @@ const show = query({
     if (input.proposal !== undefined) {
       const reference = await readProposalReference(network, input.rail ?? input.named, input.proposal)
       const proposal = await hinted(() => getRailProposal(client, reference))
-      return { document: describedDocument(proposal), text: proposalText(proposal) }
+      return {
+        document: describedDocument(proposal),
+        text: await withProjectNames(network, proposal.calls, proposalText(proposal)),
+      }
     }
     const rail = await railIn(network, input.named ?? input.rail)
     const view = await readRail(network, rail)

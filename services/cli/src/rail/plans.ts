@@ -12,6 +12,7 @@ import type { Address, Hex } from 'viem'
 import { changeRows, warningRows } from '../nvm/rows.ts'
 import { planIfDone } from '../shared/done-by-another.ts'
 import { rows } from '../shared/output.ts'
+import { withProjectNames } from '../shared/project-names.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { hinted } from './options.ts'
 import { contentRows, describedDocument, proposalText } from './text.ts'
@@ -59,7 +60,7 @@ export async function planVote(
       reason: reason ?? null,
       proposal: describedDocument(proposal),
     },
-    text: `${proposalText(proposal)}\n${rows('Vote', [['weight', weight]])}`,
+    text: `${await withProjectNames(network, proposal.calls, proposalText(proposal))}\n${rows('Vote', [['weight', weight]])}`,
   }
 }
 
