@@ -53,16 +53,28 @@ describe('the documentation', () => {
     expect(pages.filter(page => /@@|\bTODO\b|\bTBD\b/.test(readFileSync(page, 'utf8')))).to.deep.equal([])
   })
 
-  it('answers ten questions in docs/where.md, each with one or two links to files that exist', () => {
-    const questions = readFileSync('docs/where.md', 'utf8')
-      .split(/^(?=\d+\. \*\*.*\?\*\* )/m)
-      .slice(1)
-    expect(questions).to.have.length(10)
-    for (const question of questions) {
-      const files = [...question.matchAll(/\]\(([^)#\s]+)[^)]*\)/g)].map(([, file = '']) => path.join('docs', file))
-      expect(files, question).to.have.length.within(1, 2)
-      for (const file of files) expect(existsSync(file), file).to.equal(true)
-    }
+  it('has every page and heading that code, help and messages cite', () => {
+    // Tests invent paths, and their records of releases cite the pages of that time.
+    const sources = tracked.filter(
+      file =>
+        /\.([mc]?[jt]sx?|sol|json|ya?ml|graphql|html|sh|service|tpl|txt)$|Dockerfile$/.test(file) &&
+        !file.startsWith('test/') &&
+        existsSync(file),
+    )
+    const citation = /(?<![\w/.-])((?:docs|standards|services|contracts)\/[\w/.-]+\.md)\b(?:#([\w-]+))?/g
+    const cited = sources.flatMap(source =>
+      [...readFileSync(source, 'utf8').matchAll(citation)].map(([text, page = '', anchor]) => ({
+        source,
+        text,
+        page,
+        anchor,
+      })),
+    )
+    expect(cited).to.have.length.above(50)
+    const broken = cited.filter(
+      ({ page, anchor }) => !existsSync(page) || (anchor && !readAnchors(page).includes(anchor)),
+    )
+    expect(broken.map(({ source, text }) => `${source} → ${text}`)).to.deep.equal([])
   })
 
   it('publishes the gas figures that were measured', () => {
