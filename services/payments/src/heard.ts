@@ -139,8 +139,8 @@ function findPaidAttempt(store: Store, id: string, before: PaymentState): string
 export const contradictionsIn = (store: Store): string[] =>
   store
     .all<{ payment: string }>(
-      `SELECT DISTINCT payment FROM payment_answers WHERE said IN ('misdirected', 'file refused') OR said IN ('refused', 'found unpaid')
-       AND payment IN (SELECT payment FROM payment_answers WHERE said IN ('settled', 'booked', 'found paid')) ORDER BY payment`,
+      `SELECT DISTINCT payment FROM payment_answers AS one WHERE said IN ('misdirected', 'file refused') OR said IN ('refused', 'found unpaid')
+       AND EXISTS (SELECT 1 FROM payment_answers WHERE payment = one.payment AND said IN ('settled', 'booked', 'found paid')) ORDER BY payment`,
     )
     .map(({ payment }) => payment)
     .filter(payment => verdictOf(heardOf(store, payment)) === 'contradiction')

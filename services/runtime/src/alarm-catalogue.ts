@@ -234,6 +234,22 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'List the payments with `nexus fiat reconcile URL`, and ask the bank or provider for its report. Do not pay them again.',
     },
+    'payments-unconfirmed': {
+      when: 'The committee could not confirm a payment for 30 minutes. Left alone, its order returns, and the person may be paid twice.',
+      remedy:
+        "Start the members that are down, and give each the provider's answers. If those contradict each other, ask the provider. Two people then add the result to `decisions.csv` (columns: payment, result, reason, by, approved by) in `payments.folder` of the bridge and of each member: after an apply, `node/payments/files` and `node/*-member/files`.",
+    },
+    'payments-refused': {
+      when: 'The provider has refused payouts. Ends when they are ordered again, or after 90 days.',
+      remedy:
+        'Fill the wallet, or correct the numbers with `nexus fiat import`. Once `nexus fiat show` calls the orders returned, run `nexus fiat order --retry` and `nexus fiat approve`.',
+      level: 'warn',
+    },
+    'payments-unfunded': {
+      when: "The provider's deposit cannot back all orders. A bond is free only 90 days after its payment.",
+      remedy:
+        'Raise `payments.funding.bonds` in the network file and apply, or run `nexus fiat deposit`. Orders go on by themselves.',
+    },
     'sanctions-hit': {
       when: 'Orders wait, because the sanctions check found a name.',
       remedy: 'Decide on each hit with `nexus fiat screen`.',

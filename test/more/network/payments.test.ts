@@ -214,7 +214,8 @@ describe('payments in the network file', () => {
     await run(`fiat order ${shared} --provider ${provider()} --rate 130 --out orders.json`, 1)
     await run('fiat approve orders.json --yes', 2)
     await eventually('the order to be paid', async () => {
-      await passHours(0.25)
+      await passHours(0.5)
+      await chain.request('anvil_mine', toHex(70)) // until it is final
       return (await getJson<{ orders: { paid?: number } }>(`${bridge.url}/ready`))?.orders.paid
     })
     expect(pawapay.wallet.entries.map(({ cents }) => cents)).to.deep.equal([-130_000])

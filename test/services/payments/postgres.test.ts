@@ -1,7 +1,10 @@
 import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { watchPayments } from '@nexus/payments/fiat-bridge/alarms'
+import { awaitsProvider } from '@nexus/payments/fiat-bridge/book'
 import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
+import { holdOrders } from '@nexus/payments/fiat-bridge/holds'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
 import { restartJournal } from '@nexus/payments/journal/payments'
 import { migrations, openLedger, paymentsOf } from '@nexus/payments/ledger'
@@ -11,12 +14,13 @@ import { readReply } from '@nexus/payments/replies'
 import { describeLedger } from '@nexus/payments/report/describe'
 import { syncPayments } from '@nexus/payments/sync'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
+import { clearAlarm } from '@nexus/runtime/alarms'
 import { openPostgres } from '@nexus/runtime/postgres'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
 import { startPostgres, type TestDatabase } from '../../support/postgres.ts'
 import { eventually } from '../../support/process.ts'
-import { bankFolder, openWorld, orderOf } from '../fiat-bridge/world.ts'
+import { bankFolder, openWorld, orderOf, word } from '../fiat-bridge/world.ts'
 import { iban, settings } from './iso20022/bank-world.ts'
 import { openPawaPay } from './pawapay-world.ts'
 import { addList, HOUSEHOLD_DATA, households } from './privacy/world.ts'
@@ -173,6 +177,12 @@ describe('payments in PostgreSQL', () => {
       openBank(bankFolder(folder), expect.fail).pass(days)
     }
     await world.work()
+    const nowMs = Date.now()
+    for (const reason of ['silent', 'denied'] as const) holdOrders(store, [word(0)], reason, nowMs)
+    watchPayments({ store, account: folder, isCash: false }, nowMs + 3_600_000)
+    for (const code of ['payments-unconfirmed', 'payments-refused'])
+      expect(clearAlarm(code, folder), code).to.equal(true)
+    expect(awaitsProvider(store)).to.equal(false)
     world.close()
     expect(world.calls).to.deep.equal([
       ...['markSent 0', 'markSent 1', 'markSent 2', 'reportPaid 0', 'reportPaid 2', 'giveBack 1', 'giveBack 2'],

@@ -3,7 +3,7 @@ import { FIAT_COLUMNS } from '@nexus/cover/terms/distribution/fiat-table'
 import { csvLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { printWarning } from '@nexus/kit/tables/list'
-import { readInbox } from '@nexus/payments/fiat-bridge/contract'
+import { readInboxes } from '@nexus/payments/fiat-bridge/contract'
 import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
@@ -66,11 +66,12 @@ export async function importPayees(file: string, options: ImportOptions): Promis
     }
     if (!isDry && pair && options.accounts) {
       const network = await openNetwork(options)
-      const readAccount = async ({ person, amount }: Person) => {
-        const recipientId = recipientIdOf({ ...pair, id: vault.recipientKey(person) })
-        return [await readInbox(network, recipientId), `${amount}`, recipientId, pair.initiator, pair.approver]
+      const readAccounts = async (some: readonly Person[]) => {
+        const ids = some.map(({ person }) => recipientIdOf({ ...pair, id: vault.recipientKey(person) }))
+        const inboxes = await readInboxes(network, ids)
+        return some.map(({ amount }, n) => [`${inboxes[n]}`, `${amount}`, `${ids[n]}`, pair.initiator, pair.approver])
       }
-      await writePrivate(options.accounts, accountLines(read.people, readAccount))
+      await writePrivate(options.accounts, accountLines(read.people, readAccounts))
     }
   }
   const [problemsFile = null] = isDry || read.problems.length === 0 ? [] : await writeProblems(file, read.problems)
@@ -101,11 +102,11 @@ export async function importPayees(file: string, options: ImportOptions): Promis
 /** The chain is asked for so many accounts at once. */
 const ACCOUNTS_AT_ONCE = 500
 
-async function* accountLines(all: readonly Person[], readAccount: (person: Person) => Promise<string[]>) {
+async function* accountLines(all: readonly Person[], readAccounts: (some: readonly Person[]) => Promise<string[][]>) {
   const [account, ...forKeepers] = FIAT_COLUMNS
   yield csvLines([[account, 'weight', ...forKeepers]])
   for (let first = 0; first < all.length; first += ACCOUNTS_AT_ONCE)
-    yield csvLines(await Promise.all(all.slice(first, first + ACCOUNTS_AT_ONCE).map(readAccount)))
+    yield csvLines(await readAccounts(all.slice(first, first + ACCOUNTS_AT_ONCE)))
 }
 
 function staffOf({ initiator, approver, accounts }: ImportOptions) {

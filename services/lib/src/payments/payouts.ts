@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { findAsset } from '@nexus/cover/onchain/asset'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
-import { readInbox } from '@nexus/payments/fiat-bridge/contract'
+import { readInboxes } from '@nexus/payments/fiat-bridge/contract'
 import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
@@ -64,12 +64,9 @@ export async function registerPeople(
     const done = await (ledger === undefined
       ? enrol(vault, request)
       : withLedger({ ...parameters, ledger }, store => enrol(vault, request, store), true))
-    const people: { person: string; account: Address }[] = []
-    for (const { person } of done.people)
-      people.push({
-        person,
-        account: await readInbox(network, recipientIdOf({ initiator, approver, id: vault.recipientKey(person) })),
-      })
+    const ids = done.people.map(({ person }) => recipientIdOf({ initiator, approver, id: vault.recipientKey(person) }))
+    const inboxes = await readInboxes(network, ids)
+    const people = done.people.map(({ person }, n) => ({ person, account: inboxes[n] as Address })) // each has one
     return { people, problems: [...read.problems, ...done.held] }
   } catch (error) {
     throw refusalAsInputError(error, { file: 'the list' })

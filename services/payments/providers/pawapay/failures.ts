@@ -29,5 +29,9 @@ const FAILURES: Readonly<Record<string, string>> = {
 export const failureText = (code: string): string =>
   `${Object.hasOwn(FAILURES, code) ? FAILURES[code] : 'ask pawaPay what this code means'} (${code})`
 
+/** `the wallet is empty (PAWAPAY_WALLET_OUT_OF_FUNDS)`, without the advice for lists. */
+export const failureCause = (code: string): string =>
+  Object.hasOwn(FAILURES, code) ? `${FAILURES[code]?.split(':')[0]} (${code})` : code || 'no reason'
+
 /** The code in a text of `failureText`, or a bare code. */
 export const failureCodeIn = (text: string): string | undefined => /(?:^|\()([A-Z]+(?:_[A-Z]+)+)\)?$/.exec(text)?.[1]

@@ -1,6 +1,6 @@
 import { int64, uint64 } from '@nexus/evidence/aep/bytes'
 import { INDEX_CLAIM, type Leaf, publicPackSecret, sealLeaves } from '@nexus/evidence/aep/leaves'
-import { inclusionProof, merkleRoot } from '@nexus/evidence/aep/merkle'
+import { merkleRoot } from '@nexus/evidence/aep/merkle'
 import { fromHex, type Hex, toHex } from '@nexus/kit/canonical'
 import type { Report } from '@nexus/kit/report'
 import { z } from 'zod'
@@ -54,14 +54,25 @@ export const reportOf = (answers: Answers, configVersion: number): Report => ({
   configVersion,
 })
 
+/** The tree of RFC 9162 from its leaves up, so that all proofs share its nodes. A last node without a sibling moves up unchanged. */
+function buildLevels(nodes: Uint8Array[]): Uint8Array[][] {
+  if (nodes.length < 2) return [nodes]
+  const parents = Array.from({ length: Math.ceil(nodes.length / 2) }, (_, n) =>
+    merkleRoot(nodes.slice(2 * n, 2 * n + 2)),
+  )
+  return [nodes, ...buildLevels(parents)]
+}
+
 /** Proves single answers of a pack. @returns an answer as `FiatOrders.answer` takes it */
 export function proverOf(answers: Answers) {
   const leaves = leavesOf(answers)
-  const hashes = leaves.map(({ hash }) => hash)
-  const aepId = toHex(merkleRoot(hashes))
+  const levels = buildLevels(leaves.map(({ hash }) => hash))
+  const aepId = toHex(merkleRoot(levels.at(-1) ?? []))
+  const places = new Map(answers.answers.map(({ orderId }, place) => [orderId, place] as const).reverse())
+  const indexes = new Map(leaves.map(({ name }, index) => [name, index]))
   return (orderId: Hex) => {
-    const place = answers.answers.findIndex(one => one.orderId === orderId)
-    const index = leaves.findIndex(({ name }) => name === nameOf(place))
+    const place = places.get(orderId) ?? -1
+    const index = indexes.get(nameOf(place)) ?? -1
     const [leaf, answer] = [leaves[index], answers.answers[place]]
     if (!leaf || !answer) throw new Error(`no answer on ${orderId}`)
     return {
@@ -70,7 +81,7 @@ export function proverOf(answers: Answers) {
       salt: toHex(leaf.salt),
       index: BigInt(index),
       size: BigInt(leaves.length),
-      proof: inclusionProof(hashes, index).map(toHex),
+      proof: levels.flatMap((level, height) => level[(index >> height) ^ 1] ?? []).map(toHex),
     }
   }
 }

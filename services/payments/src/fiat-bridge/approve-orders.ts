@@ -1,8 +1,8 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData } from 'viem'
-import { ordersAt, toMulticalls } from './contract.ts'
+import { ordersAt, readEach, toMulticalls } from './contract.ts'
 import type { OrderFile } from './order-file.ts'
 import type { Vault } from './vault.ts'
 
@@ -19,10 +19,10 @@ export async function planApproval(
   const at = ordersAt(manifest)
   if (file.chainId !== manifest.chainId || file.contract !== at.address)
     throw inputError('wrong-chain', `${name} is for another chain or deployment`, { file: name })
-  const states = await reading(() =>
-    Promise.all(
-      file.orders.map(({ orderId }) => client.readContract({ ...at, functionName: 'progressOf', args: [orderId] })),
-    ),
+  const states = await readEach(
+    { client, manifest },
+    'progressOf',
+    file.orders.map(({ orderId }) => orderId),
   )
   const orders = file.orders.filter((_, n) => states[n]?.[0] === 0)
   const other = orders.find(({ recipient }) => recipient.approver !== approver)

@@ -19,6 +19,7 @@ export interface Batches {
   add(key: string, dataOf: () => Hex): void
   /** Whether the call is under way or made. */
   has(key: string): boolean
+  isUnmined(key: string): boolean
   /** Queues what was added since. */
   send(): void
 }
@@ -41,13 +42,20 @@ const isRefused = ({ state, success }: CallRecord) => state === 'dropped' || (st
  */
 export function createBatches({ store, sender, submitAlone, to }: BatchesDeps): Batches {
   const added = new Map<string, { data: Hex; max: number }>()
+  /** A record has all the calldata of its batch, and each of its calls asks for it. It is kept until the pass ends. */
+  const standing = new Map<string, CallRecord>()
+  function getBatch(key: string): CallRecord | undefined {
+    const record = standing.get(key) ?? sender.get(key)
+    if (record && !isRefused(record)) standing.set(key, record)
+    return record
+  }
 
   /** With how many others a call may go, itself included; 0 while it is under way, and once it is made. */
   function maxSizeOf(key: string): number {
     const alone = sender.get(key)
     if (alone) return isMade(alone) ? 0 : 1
     const last = store.get<{ batch: string; size: number }>('SELECT batch, size FROM batched_calls WHERE key = ?', key)
-    const record = last && sender.get(last.batch)
+    const record = last && getBatch(last.batch)
     if (!last || !record) return MAX_CALLS
     if (!isRefused(record)) return 0
     clearAlarm(SET_ASIDE, last.batch)
@@ -72,10 +80,15 @@ export function createBatches({ store, sender, submitAlone, to }: BatchesDeps): 
     })
   }
 
+  function findRecord(key: string): CallRecord | undefined {
+    const last = store.get<{ batch: string }>('SELECT batch FROM batched_calls WHERE key = ?', key)
+    return sender.get(key) ?? (last && getBatch(last.batch))
+  }
+
   return {
+    isUnmined: key => ['queued', 'sent'].includes(findRecord(key)?.state ?? ''),
     has(key) {
-      const last = store.get<{ batch: string }>('SELECT batch FROM batched_calls WHERE key = ?', key)
-      const record = sender.get(key) ?? (last && sender.get(last.batch))
+      const record = findRecord(key)
       return record !== undefined && !isRefused(record)
     },
     add(key, dataOf) {
@@ -91,6 +104,7 @@ export function createBatches({ store, sender, submitAlone, to }: BatchesDeps): 
           else sendTogether(calls)
         }
       added.clear()
+      standing.clear()
     },
   }
 }

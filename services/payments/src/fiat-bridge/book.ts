@@ -8,6 +8,7 @@ import { cursorOf, type Followed, follow, LATE_BLOCKS } from '@nexus/runtime/fol
 import type { Blocks } from '@nexus/runtime/logs'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { ContractEventName, GetContractEventsReturnType } from 'viem'
+import { inTurns } from '../name-check.ts'
 import { type Order, paymentIdOf } from './order.ts'
 
 export type OrderState = 'open' | 'sent' | 'paid' | 'returned'
@@ -52,7 +53,10 @@ interface Row {
   is_handed: number
   aep_id: Hex | null
 }
-const AMOUNTS = ['assets', 'amount']
+function parseTerms(text: string): Order {
+  const terms = JSON.parse(text) as Order // by `termsText`, with amounts as texts
+  return { ...terms, assets: BigInt(terms.assets), amount: BigInt(terms.amount) }
+}
 const termsText = (order: Order): string =>
   JSON.stringify(order, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
 const toOrder = (row: Row): KnownOrder => ({
@@ -61,7 +65,7 @@ const toOrder = (row: Row): KnownOrder => ({
   state: row.state,
   since: row.since,
   aepId: row.aep_id,
-  order: JSON.parse(row.terms, (key, value) => (AMOUNTS.includes(key) ? BigInt(value) : value)) as Order, // by `termsText`
+  order: parseTerms(row.terms),
   isReported: row.is_reported === 1,
   hasBond: row.has_bond === 1,
   sentAt: row.sent_at,
@@ -76,10 +80,26 @@ export const orderOfPayment = (store: Store, payment: string): KnownOrder | unde
   const row = store.get<Row>('SELECT * FROM fiat_orders WHERE payment_id = ?', payment)
   return row && toOrder(row)
 }
+/** Oldest first. @param where SQL */
+export const findOrders = (store: Store, where: string, ...values: (string | number)[]): KnownOrder[] =>
+  store.all<Row>(`SELECT * FROM fiat_orders WHERE ${where} ORDER BY rowid`, ...values).map(toOrder)
 export const ordersIn = (store: Store, ...states: OrderState[]): KnownOrder[] =>
-  states.flatMap(state =>
-    store.all<Row>('SELECT * FROM fiat_orders WHERE state = ? ORDER BY rowid', state).map(toOrder),
+  states.flatMap(state => findOrders(store, 'state = ?', state))
+
+const hasPayment = (condition: string) => `EXISTS (SELECT 1 FROM payments WHERE id = payment_id AND (${condition}))`
+
+/** Handed orders of which the provider may have said something that the chain lacks. */
+export const findAnsweredOrders = (store: Store): KnownOrder[] =>
+  findOrders(
+    store,
+    `state = 'sent' AND is_handed = 1 AND NOT ${hasPayment("payments.state = 'sent' OR payments.state = 'paid' AND is_reported = 1")}`,
   )
+
+/** Whether the provider still has to get a payment, or to answer on one. */
+export const awaitsProvider = (store: Store): boolean =>
+  store.get(
+    `SELECT order_id FROM fiat_orders WHERE state = 'sent' AND NOT ${hasPayment("payments.state = 'paid'")} LIMIT 1`,
+  ) !== undefined
 
 /** Newest first. */
 export const findRecipientOrders = (store: Store, recipientId: Hex): KnownOrder[] =>
@@ -87,14 +107,17 @@ export const findRecipientOrders = (store: Store, recipientId: Hex): KnownOrder[
     .all<Row>('SELECT * FROM fiat_orders WHERE terms LIKE ? ORDER BY rowid DESC', `%"recipientId":"${recipientId}"%`)
     .map(toOrder)
 
-/** Paid orders that may still need something: their bond is not released, or the money came back. */
-export const watchedOrders = (store: Store): KnownOrder[] =>
-  store
-    .all<Row>(
-      `SELECT * FROM fiat_orders WHERE state = 'paid'
-       AND (has_bond = 1 OR payment_id IN (SELECT id FROM payments WHERE state = 'refused'))`,
-    )
-    .map(toOrder)
+/**
+ * Paid orders that may still need something: their bond is not released, or the money came back.
+ * @param paidBy the bond of an order that was paid later is not due yet
+ */
+export const watchedOrders = (store: Store, paidBy = Number.MAX_SAFE_INTEGER): KnownOrder[] =>
+  findOrders(
+    store,
+    `state = 'paid' AND (has_bond = 1 AND (since <= ? OR NOT ${hasPayment("payments.state = 'paid'")})
+     OR payment_id IN (SELECT id FROM payments WHERE state = 'refused'))`,
+    paidBy,
+  )
 export const countsOf = (store: Store): { state: OrderState; count: number }[] =>
   store.all('SELECT state, count(*) AS count FROM fiat_orders GROUP BY state')
 
@@ -142,9 +165,14 @@ export interface OrdersAt {
   providers: readonly Hex[]
 }
 
+/** Each pass reads the last blocks again. While they are full of orders, the book rests between two passes. */
+const MANY_EVENTS = 500
+const MAX_REST_MS = 20_000
+
 /** Brings in what is permanent on chain. Nothing is paid for an order that a reorganisation could take back, though `fresh` tells of it. */
 export function createBook(chain: Chain, store: Store, { address, fromBlock, providers }: OrdersAt) {
   const timeOf = blockTimes(chain)
+  let restUntilMs = 0
   const followed: Followed<FiatLog> = {
     name: 'fiat-orders',
     fromBlock,
@@ -152,7 +180,13 @@ export function createBook(chain: Chain, store: Store, { address, fromBlock, pro
       const logs = await readChain(() =>
         readEvents(chain.client, { address, abi: fiatOrdersAbi, fromBlock: from, toBlock: to, strict: true }),
       )
-      return Promise.all(logs.map(async log => ({ ...log, at: await readChain(() => timeOf(log.blockNumber)) })))
+      const times = new Map<bigint, number>()
+      await inTurns(
+        [...new Set(logs.map(log => log.blockNumber))],
+        async block => void times.set(block, await readChain(() => timeOf(block))),
+      )
+      restUntilMs = logs.length > MANY_EVENTS ? performance.now() + Math.min(2 * logs.length, MAX_REST_MS) : 0
+      return logs.map(log => ({ ...log, at: times.get(log.blockNumber) as number })) // each was read
     },
     forget() {}, // all that is read is permanent
     apply({ eventName, args, transactionHash, logIndex, at }) {
@@ -170,6 +204,7 @@ export function createBook(chain: Chain, store: Store, { address, fromBlock, pro
   return {
     /** @param onFinal told of the blocks that have become final, before the book has them; of some again after a restart */
     async sync(head: Head, onFinal?: (blocks: Blocks) => Promise<void>): Promise<void> {
+      if (performance.now() < restUntilMs) return
       const final = await permanentBlock(chain, head)
       if (final < 0n) return
       const last = permanent < 0n ? BigInt(cursorOf(store, followed)) : permanent

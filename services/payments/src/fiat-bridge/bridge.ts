@@ -2,9 +2,8 @@ import { existsSync } from 'node:fs'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import { type Call, callsMigration, openCalls } from '@nexus/runtime/calls'
-import { connectChain, headOf, requireChainId, standsStill } from '@nexus/runtime/chain'
+import { connectChain, headOf, readChain, requireChainId, standsStill } from '@nexus/runtime/chain'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { followMigration } from '@nexus/runtime/follow'
 import { startService } from '@nexus/runtime/frame'
@@ -34,20 +33,24 @@ import { openSubsidyMigration } from '../premiums/subsidy.ts'
 import { openScreening } from '../screening.ts'
 import { outboxMigrations } from '../sms/outbox.ts'
 import { paysVouchers, readTemplate } from '../template.ts'
+import { reportPass, watchPayments } from './alarms.ts'
 import type { Answers } from './answers.ts'
 import { batchesMigration, createBatches } from './batches.ts'
-import { bookMigration, countsOf, createBook, orderOfPayment } from './book.ts'
+import { createBondCheck } from './bonds.ts'
+import { awaitsProvider, bookMigration, countsOf, createBook, type OpenedOrder, orderOfPayment } from './book.ts'
 import { answerOrders, askMembers, packOf, packsMigration } from './committee.ts'
 import type { BridgeConfig } from './config.ts'
 import { readBondSeconds } from './contract.ts'
 import { openDatabase } from './database.ts'
 import { openDelivery } from './delivery.ts'
 import { answerFilesMigration, answerFolderMigration, answerVersionsMigration, fileRail } from './files.ts'
+import { holdsMigration } from './holds.ts'
 import { reopenLostCalls } from './lost-calls.ts'
 import { createNotices, noticesMigration } from './notices.ts'
 import { feedOf } from './order.ts'
-import { payOrders } from './pay.ts'
-import { countLate, LATE_DAYS, reconcileOrders } from './reconcile.ts'
+import { payOrders, type Step } from './pay.ts'
+import { paymentIndexesMigration } from './provider-answers.ts'
+import { countLate, reconcileOrders } from './reconcile.ts'
 import { createScreen, screeningsMigration } from './screen.ts'
 import { createVaultKey, openVault } from './vault.ts'
 
@@ -66,7 +69,12 @@ export const bridgeMigrations = [
   prepaidMigration,
   complaintsMigration,
   openSubsidyMigration,
+  paymentIndexesMigration,
+  holdsMigration,
 ]
+
+/** While no payment waits, the provider is asked only at every so many passes. */
+const IDLE_PASSES = 10
 
 export interface Running {
   url: string
@@ -169,6 +177,25 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     const feedId = feedOf(chainId, fiatOrders, account.address)
     let isChecked = false
     let bondSeconds: number | undefined
+    function call(functionName: Step, { orderId, order }: OpenedOrder): void {
+      batches.add(`${functionName}:${orderId}`, () =>
+        encodeFunctionData({ abi: fiatOrdersAbi, functionName, args: [order] }),
+      )
+    }
+    const checkBonds = createBondCheck({
+      readDeposit: asset =>
+        readChain(() =>
+          chain.client.readContract({
+            address: fiatOrders,
+            abi: fiatOrdersAbi,
+            functionName: 'balanceOf',
+            args: [asset, provider],
+          }),
+        ),
+      isUnmined: ({ orderId }) => batches.isUnmined(`markSent:${orderId}`),
+    })
+    let passes = 0
+    let refusedFiles = 0
     repeat('pay', config.chain.pollMs, async () => {
       if (!isChecked) {
         await requireChainId(chain)
@@ -180,8 +207,9 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       await book.sync(head, final =>
         reopenLostCalls({ chain, store, calls, log }, [fiatOrders, registryAddress], final),
       )
-      const refusedFiles = await delivery.exchange()
+      if (passes++ % IDLE_PASSES === 0 || awaitsProvider(store)) refusedFiles = await delivery.exchange()
       const fresh = await book.fresh(head)
+      const wanted = new Map<string, OpenedOrder>()
       let questions = 0
       const unread = await payOrders({
         fresh,
@@ -198,26 +226,16 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
         log,
         nowSeconds: () => head.timestamp,
         bondSeconds,
-        call(functionName, { orderId, order }) {
-          const dataOf = () => encodeFunctionData({ abi: fiatOrdersAbi, functionName, args: [order] })
-          batches.add(`${functionName}:${orderId}`, dataOf)
-        },
+        call: (step, known) => (step === 'markSent' ? void wanted.set(known.orderId, known) : call(step, known)),
         isCalled: (functionName, { orderId }) => batches.has(`${functionName}:${orderId}`),
       })
       unclear = unread + refusedFiles
+      const { backed, shortfalls } = await checkBonds([...wanted.values()])
+      for (const known of backed) call('markSent', known)
       batches.send()
       const lateCount = countLate(store, clock.nowMs())
       late.set(lateCount)
-      if (lateCount === 0) clearAlarm('late-payments', account.address)
-      else {
-        const message = `the provider has not answered on ${lateCount} payments for more than ${LATE_DAYS} days`
-        raiseAlarm({ code: 'late-payments', subject: account.address, message })
-      }
-      if (questions === 0) clearAlarm('sanctions-hit', account.address)
-      else {
-        const message = `${questions} orders wait, because the sanctions check found a name`
-        raiseAlarm({ code: 'sanctions-hit', subject: account.address, message })
-      }
+      reportPass({ account: account.address }, { lateCount, questions, shortfalls, accepts: config.accepts })
       states.reset()
       for (const { state, count } of countsOf(store)) states.set({ state }, count)
       passedAtMs = clock.nowMs()
@@ -226,10 +244,12 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     /** Beside the payments: members of the committee can take their time. */
     repeat('answer', config.chain.pollMs, async () => {
       if (passedAtMs === 0) return undefined // nothing is known yet
-      await answerOrders({ store, registry, at, feedId, rail, ask, submit, isUnderWay, call: batches.add, log })
+      await answerOrders({ store, registry, at, feedId, rail, ask, submit, isUnderWay, call: batches.add, log, clock })
       batches.send()
       return undefined
     })
+    const watched = { store, account: account.address, isCash: paysVouchers(template) }
+    repeat('alarms', 5 * config.chain.pollMs, async () => void watchPayments(watched, clock.nowMs()))
     repeat('send', config.chain.pollMs, () => sender.step())
     if (config.notices) {
       const tell = createNotices(store, `${provider.slice(2, 12)}-payments`, config.notices, delivery.balance)

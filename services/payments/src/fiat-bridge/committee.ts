@@ -5,23 +5,28 @@ import { isReportSignature } from '@nexus/evidence/relayer/signatures'
 import type { Hex } from '@nexus/kit/canonical'
 import { packAttestation, packHeader } from '@nexus/kit/report'
 import type { Call } from '@nexus/runtime/calls'
+import { type Clock, systemClock } from '@nexus/runtime/clock'
+import { hash } from '@nexus/runtime/config'
 import type { Log } from '@nexus/runtime/log'
 import type { Configuration, Registry } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
-import { encodeFunctionData } from 'viem'
+import { encodeFunctionData, isHex } from 'viem'
+import { z } from 'zod'
 import { type Answers, aepIdOf, proverOf, reportOf } from './answers.ts'
-import { orderOf, ordersIn } from './book.ts'
+import { findOrders, orderOf } from './book.ts'
+import { holdOrders, readHolds, releaseOrders } from './holds.ts'
 import type { Rail } from './rail.ts'
 
 /** A member's answer to a pack: its signature, or the orders whose answers it cannot confirm. */
 export type Reply = { signature: Hex } | { unconfirmed: Hex[] }
+const replySchema = z.union([z.object({ signature: z.custom<Hex>(isHex) }), z.object({ unconfirmed: z.array(hash) })])
 
 export const packsMigration = `
   CREATE TABLE answer_packs (aep_id TEXT PRIMARY KEY, sequence INTEGER NOT NULL, answers TEXT NOT NULL, state TEXT NOT NULL) STRICT`
 
-/** `asking` → `done`, once all its orders are answered; → `dropped` if members do not confirm it, or a ruling voids it. */
-type PackState = 'asking' | 'done' | 'dropped'
+/** `asking` → `done`, once all its orders are answered; → `denied` if members do not confirm it; → `dropped` if it lost its number, or a ruling voids it. */
+type PackState = 'asking' | 'done' | 'denied' | 'dropped'
 
 export interface CommitteeDeps {
   store: Store
@@ -38,6 +43,7 @@ export interface CommitteeDeps {
   /** Has the contract of the orders called once for a key. */
   call(key: string, dataOf: () => Hex): void
   log: Log
+  clock?: Pick<Clock, 'nowMs'>
 }
 
 export const packOf = (store: Store, aepId: Hex): Answers | undefined => {
@@ -50,21 +56,33 @@ export async function answerOrders(deps: CommitteeDeps): Promise<void> {
   const { store } = deps
   const open = store.all<{ aep_id: Hex }>("SELECT aep_id FROM answer_packs WHERE state = 'asking' ORDER BY sequence")
   let isAsking = false
-  for (const { aep_id: aepId } of open) {
+  let isPending = false
+  for (const [n, { aep_id: aepId }] of open.entries()) {
+    // Packs become final in their order, and only the last can lack its anchor.
+    if (isPending && n < open.length - 1) continue
     const answers = packOf(store, aepId)
-    if (answers && (await bringOn(deps, aepId, answers)) === 'none') isAsking = true
+    const state = answers && (await bringOn(deps, aepId, answers))
+    isAsking ||= state === 'none'
+    isPending ||= state === 'anchored'
   }
   if (!isAsking) await propose(deps)
 }
 
-/** Proving all answers takes the square of their number. */
+/** A member asks its provider about each. */
 const MAX_ANSWERS = 500
 
-async function propose({ store, registry, feedId, rail }: CommitteeDeps): Promise<void> {
+async function propose({ store, registry, feedId, rail, clock = systemClock }: CommitteeDeps): Promise<void> {
   const head = registry.head()
-  const paid = ordersIn(store, 'sent')
-    .filter(({ isReported, aepId, paymentId }) => isReported && aepId === null && rail.ask(paymentId).kind === 'paid')
-    .slice(0, MAX_ANSWERS)
+  const holds = readHolds(store, clock.nowMs())
+  const unasked = findOrders(store, "state = 'sent' AND is_reported = 1 AND aep_id IS NULL")
+  const choose = (hold: 'due' | undefined) =>
+    unasked
+      .values()
+      .filter(({ orderId, paymentId }) => holds.get(orderId) === hold && rail.ask(paymentId).kind === 'paid')
+      .take(MAX_ANSWERS)
+      .toArray()
+  const fresh = choose(undefined)
+  const paid = fresh.length > 0 ? fresh : choose('due')
   if (paid.length === 0 || !head) return
   const last = store.get<{ last: number | null }>('SELECT max(sequence) AS last FROM answer_packs')?.last ?? 0
   const answers: Answers = {
@@ -89,39 +107,68 @@ async function bringOn(deps: CommitteeDeps, aepId: Hex, answers: Answers) {
   const { store, registry, call, log } = deps
   const end = (state: PackState) =>
     store.atomically(() => {
+      // Only the number of the last one matters.
+      if (state === 'denied')
+        store.run("DELETE FROM answer_packs WHERE state = 'denied' AND sequence < ?", answers.sequence)
       store.run('UPDATE answer_packs SET state = ? WHERE aep_id = ?', state, aepId)
-      if (state === 'dropped') store.run('UPDATE fiat_orders SET aep_id = NULL WHERE aep_id = ?', aepId)
+      if (state !== 'done') store.run('UPDATE fiat_orders SET aep_id = NULL WHERE aep_id = ?', aepId)
     })
   const state = await registry.stateOf(aepId)
-  if (state === 'none' && !(await anchor(deps, aepId, answers))) end('dropped')
+  const next = state === 'none' ? await anchor(deps, aepId, answers) : 'asking'
+  if (next !== 'asking') end(next)
   if (state === 'void') {
     log.error({ aepId }, 'a ruling voided answers on our orders: look what was wrong')
     end('dropped')
   }
   if (!isFinal(state)) return state
-  const waiting = answers.answers.filter(({ orderId }) => orderOf(store, orderId)?.state === 'sent')
-  const prove = proverOf(answers)
-  for (const { orderId } of waiting) {
-    const order = orderOf(store, orderId)?.order
-    if (!order) continue
-    call(`answer:${orderId}:${aepId}`, () =>
-      encodeFunctionData({ abi: fiatOrdersAbi, functionName: 'answer', args: [order, prove(orderId)] }),
-    )
-  }
+  const waiting = answers.answers
+    .flatMap(({ orderId }) => orderOf(store, orderId) ?? [])
+    .filter(one => one.state === 'sent')
+  let prove: ReturnType<typeof proverOf> | undefined
+  for (const { orderId, order } of waiting)
+    call(`answer:${orderId}:${aepId}`, () => {
+      prove ??= proverOf(answers)
+      return encodeFunctionData({ abi: fiatOrdersAbi, functionName: 'answer', args: [order, prove(orderId)] })
+    })
   if (waiting.length === 0) end('done')
   return state
 }
 
-/** @returns false if members see other answers than we do */
-async function anchor(deps: CommitteeDeps, aepId: Hex, answers: Answers): Promise<boolean> {
-  const { registry, at, ask, submit, isUnderWay, log } = deps
+async function anchor(deps: CommitteeDeps, aepId: Hex, answers: Answers): Promise<PackState> {
+  const { store, registry, at, ask, submit, isUnderWay, log, clock = systemClock } = deps
   const key = `anchor:${aepId}`
   const committee = registry.configuration()
-  if (!committee || isUnderWay(key)) return true
-  const { data, signatures, unconfirmed } = await anchorData(at, committee, answers, await ask(answers))
-  if (data) submit({ key, to: at.registry, data })
-  else log.info({ aepId, signatures, unconfirmed, quorum: committee.quorum }, 'too few members confirm the answers')
-  return data !== null || unconfirmed === 0
+  if (!committee || isUnderWay(key)) return 'asking'
+  const orderIds = answers.answers.map(({ orderId }) => orderId)
+  const holds = readHolds(store, clock.nowMs())
+  if (orderIds.every(orderId => holds.get(orderId) === 'paused')) return 'asking'
+  // Another pack can have taken its number, such as one of `nexus fiat unpaid`.
+  if ((await registry.latestSequence(answers.feedId)) >= answers.sequence)
+    return (await registry.stateOf(aepId)) === 'none' ? 'dropped' : 'asking'
+  const replies = await ask(answers)
+  const { data, signatures, unconfirmed } = await anchorData(at, committee, answers, replies)
+  if (data) {
+    releaseOrders(store, orderIds)
+    submit({ key, to: at.registry, data })
+    return 'asking'
+  }
+  log.info({ aepId, signatures, unconfirmed, quorum: committee.quorum }, 'too few members confirm the answers')
+  const denied = findDenied(orderIds, replies, committee.quorum - signatures)
+  holdOrders(store, denied ?? orderIds, denied ? 'denied' : 'silent', clock.nowMs())
+  return denied ? 'denied' : 'asking'
+}
+
+/**
+ * The orders without which so many more members would sign. Those who deny least count, so one that denies everything holds up nothing.
+ * @returns undefined if too few have replied
+ */
+function findDenied(orderIds: readonly Hex[], replies: readonly Reply[], needed: number): Set<Hex> | undefined {
+  const asked = new Set(orderIds)
+  const denials = replies
+    .map(reply => ('unconfirmed' in reply ? reply.unconfirmed.filter(orderId => asked.has(orderId)) : []))
+    .filter(({ length }) => length > 0)
+    .sort((a, b) => a.length - b.length)
+  return denials.length < needed ? undefined : new Set(denials.slice(0, needed).flat())
 }
 
 /** Sends answers to all members at once. Who does not reply is left out. */
@@ -138,7 +185,9 @@ export async function askMembers(
     ),
   )
   return replies.flatMap(reply =>
-    reply.status === 'fulfilled' && reply.value.status === 200 ? [jsonOf(reply.value) as Reply] : [],
+    reply.status === 'fulfilled' && reply.value.status === 200
+      ? (replySchema.safeParse(jsonOf(reply.value)).data ?? [])
+      : [],
   )
 }
 

@@ -5,7 +5,16 @@ import { hasFunction } from '@nexus/cover/onchain/has-function'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, erc20Abi, type Hex } from 'viem'
+import {
+  type Abi,
+  type Address,
+  type ContractFunctionReturnType,
+  decodeFunctionResult,
+  encodeFunctionData,
+  erc20Abi,
+  type Hex,
+  parseAbi,
+} from 'viem'
 
 /** @throws NexusError `no-fiat-orders` */
 export function ordersAt({ fiatOrders }: Manifest) {
@@ -19,6 +28,35 @@ export function ordersAt({ fiatOrders }: Manifest) {
 /** The account on chain at which a person's money arrives. */
 export const readInbox = ({ client, manifest }: Readable, recipientId: Hex): Promise<Address> =>
   reading(() => client.readContract({ ...ordersAt(manifest), functionName: 'accountOf', args: [recipientId] }))
+
+/** About 2 million gas. */
+const READS_AT_ONCE = 250
+const viewMulticall = parseAbi(['function multicall(bytes[]) view returns (bytes[])'])
+
+/** Reads one view for many orders or recipients, through the contract's own multicall. */
+export async function readEach<Name extends 'accountOf' | 'progressOf' | 'unpaidOf'>(
+  { client, manifest }: Readable,
+  name: Name,
+  ids: readonly Hex[],
+) {
+  const at = ordersAt(manifest)
+  const abi: Abi = at.abi.filter(item => 'name' in item && item.name === name)
+  const functionName: string = name
+  const results: unknown[] = []
+  for (let first = 0; first < ids.length; first += READS_AT_ONCE) {
+    const calls = ids
+      .slice(first, first + READS_AT_ONCE)
+      .map(id => encodeFunctionData({ abi, functionName, args: [id] }))
+    const result = await reading(() =>
+      client.readContract({ address: at.address, abi: viewMulticall, functionName: 'multicall', args: [calls] }),
+    )
+    results.push(...result.map(data => decodeFunctionResult({ abi, functionName, data })))
+  }
+  return results as ContractFunctionReturnType<typeof fiatOrdersAbi, 'view', Name>[] // decoded by that ABI
+}
+
+export const readInboxes = (network: Readable, recipientIds: readonly Hex[]): Promise<Address[]> =>
+  readEach(network, 'accountOf', recipientIds)
 
 /** The base units that a person is owed: what the contract keeps, and what waits in the inbox. */
 export async function readOwed(network: Readable, recipientId: Hex, asset: Address): Promise<bigint> {

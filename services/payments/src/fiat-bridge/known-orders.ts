@@ -2,7 +2,8 @@ import type { Sender } from '@nexus/cover/onchain/send-calls'
 import { revertDataOf } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'
 import { zeroAddress } from 'viem'
-import { ordersAt, readBondSeconds } from './contract.ts'
+import { inTurns } from '../name-check.ts'
+import { ordersAt, readBondSeconds, readEach } from './contract.ts'
 import type { Order } from './order.ts'
 import { receiptCodeOf } from './receipt-code.ts'
 
@@ -50,20 +51,41 @@ export async function knownOrders({ client, manifest }: Network, recipientId?: `
     fromBlock: BigInt(manifest.deployedAtBlock),
     ...(recipientId ? { args: { recipientId } } : {}),
   } as const)
-  return Promise.all(
-    events.map(async ({ args: { orderId, order }, blockNumber }) => {
-      const code = receiptCodeOf(blockNumber, orderId)
-      const progress = await client.readContract({ ...at, functionName: 'progressOf', args: [orderId] })
-      const [index, hasBond, isReported] = progress
-      const state = STATES[index] ?? 'none'
-      const isLate = state === 'sent' && timestamp >= BigInt(order.answerBy)
-      const isLeft = (isLate || (state === 'open' && timestamp >= BigInt(order.sendBy))) && (await isReturnable(order))
-      const isSilent = isLate && hasBond && !isReported && !isLeft
-      const unpaidAssets =
-        hasDebts && state === 'returned'
-          ? await client.readContract({ ...at, functionName: 'unpaidOf', args: [orderId] })
-          : 0n
-      return { orderId, code, order, state, isLeft, isLate, isSilent, unpaidAssets }
-    }),
+  const network = { client, manifest }
+  const progress = await readEach(
+    network,
+    'progressOf',
+    events.map(({ args }) => args.orderId),
   )
+  const orders = events.map(({ args: { orderId, order }, blockNumber }, n): KnownOrder => {
+    const [index = 0, hasBond = false, isReported] = progress[n] ?? []
+    const state = STATES[index] ?? 'none'
+    const isLate = state === 'sent' && timestamp >= BigInt(order.answerBy)
+    const isSilent = isLate && hasBond && !isReported
+    return {
+      orderId,
+      code: receiptCodeOf(blockNumber, orderId),
+      order,
+      state,
+      isLeft: false,
+      isLate,
+      isSilent,
+      unpaidAssets: 0n,
+    }
+  })
+  const overdue = orders.filter(
+    ({ isLate, state, order }) => isLate || (state === 'open' && timestamp >= BigInt(order.sendBy)),
+  )
+  await inTurns(overdue, async one => {
+    one.isLeft = await isReturnable(one.order)
+    one.isSilent &&= !one.isLeft
+  })
+  const returned = orders.filter(({ state }) => hasDebts && state === 'returned')
+  const debts = await readEach(
+    network,
+    'unpaidOf',
+    returned.map(({ orderId }) => orderId),
+  )
+  for (const [n, one] of returned.entries()) one.unpaidAssets = debts[n] ?? 0n
+  return orders
 }

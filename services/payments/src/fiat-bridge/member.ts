@@ -36,6 +36,7 @@ import {
   providerAnswers,
 } from './files.ts'
 import { currencyCode, feedOf } from './order.ts'
+import { paymentIndexesMigration } from './provider-answers.ts'
 
 const signedMigration = `
   CREATE TABLE signed_answers (feed_id TEXT NOT NULL, sequence INTEGER NOT NULL, aep_id TEXT NOT NULL, PRIMARY KEY (feed_id, sequence)) STRICT`
@@ -48,6 +49,7 @@ export const memberMigrations = [
   ...[heardMigration, answerVersionsMigration, heardDetailsMigration],
   wholeFileMigration,
   paymentFeesMigration,
+  paymentIndexesMigration,
 ]
 
 /**
@@ -61,7 +63,9 @@ export function unconfirmedOf(
   unpaid: ReadonlySet<string> = new Set(),
 ): Hex[] {
   const known = answers.map(({ orderId, isPaid }) => ({ orderId, isPaid, found: orderOf(store, orderId) }))
-  for (const { found } of known) if (found) seen.expect({ id: found.paymentId, amount: found.order.amount })
+  store.atomically(() => {
+    for (const { found } of known) if (found) seen.expect({ id: found.paymentId, amount: found.order.amount })
+  })
   seen.refresh()
   return known.flatMap(({ orderId, isPaid, found }) => {
     if (!found) return [orderId]

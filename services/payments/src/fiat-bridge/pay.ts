@@ -5,7 +5,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../currency.ts'
 import { recordOrders } from '../journal/bridge.ts'
 import type { Screened } from '../screening.ts'
-import { type KnownOrder, type OpenedOrder, ordersIn, watchedOrders } from './book.ts'
+import { findAnsweredOrders, findOrders, type KnownOrder, type OpenedOrder, ordersIn, watchedOrders } from './book.ts'
 import { currencyCode, type Order, railName, roundingAllowance } from './order.ts'
 import type { Rail, Transfer } from './rail.ts'
 import type { Payee, Vault, VaultEntry } from './vault.ts'
@@ -58,8 +58,9 @@ export async function payOrders(deps: PayDeps): Promise<number> {
   for (const order of ordersIn(store, 'open')) await take(deps, order)
   for (const order of deps.fresh ?? []) await take(deps, order, true)
   await handOver(deps)
-  for (const order of ordersIn(store, 'sent')) read(deps, order)
-  for (const order of watchedOrders(store)) watch(deps, order)
+  for (const order of findAnsweredOrders(store)) read(deps, order)
+  for (const order of watchedOrders(store, deps.nowSeconds() - (deps.bondSeconds ?? RELEASED_BOND_SECONDS)))
+    watch(deps, order)
   return problems
 }
 
@@ -113,7 +114,7 @@ export function isWorth(
 async function handOver({ store, vault, rail, call, isCalled, log }: PayDeps): Promise<void> {
   const now = new Date().toISOString()
   const transfers: (Transfer & { orderId: Hex })[] = []
-  const due = ordersIn(store, 'sent').filter(({ isHanded }) => !isHanded)
+  const due = findOrders(store, "state = 'sent' AND is_handed = 0")
   const payable = due.filter(({ order }) => vault.get(order.payee))
   const held = recordOrders(store, payable, known => isCalled?.('markSent', known) ?? true)
   if (held.size > 0)
@@ -148,7 +149,6 @@ async function handOver({ store, vault, rail, call, isCalled, log }: PayDeps): P
 
 function read({ rail, call, log }: PayDeps, known: KnownOrder): void {
   const { orderId, paymentId: payment } = known
-  if (!known.isHanded) return
   const answer = rail.ask(payment)
   if (answer.kind === 'paid' && !known.isReported) call('reportPaid', known)
   if (answer.kind !== 'refused') return

@@ -21,6 +21,9 @@ import type { RailAnswer } from './rail.ts'
 export const answerFilesMigration = 'CREATE TABLE answer_files (name TEXT PRIMARY KEY) STRICT'
 /** Some providers write a report anew under the same name. Empty for files that were read before there were versions. */
 export const answerVersionsMigration = "ALTER TABLE answer_files ADD COLUMN version TEXT NOT NULL DEFAULT ''"
+export const paymentIndexesMigration = `
+  CREATE INDEX payments_part ON payments (part);
+  CREATE INDEX payments_state ON payments (state)`
 
 /** Where files are exchanged with a provider, and what they look like. */
 export interface Exchange {
@@ -108,10 +111,11 @@ export function providerAnswers(
   }
   return {
     expect({ id, amount, country = template.currency === 'EUR' ? 'DE' : '', part = lastPart(store) + 1 }) {
+      const number = importNumber()
       store.run(
         `INSERT OR IGNORE INTO payments (id, import, row, person, name, destination, bank, amount, part, state)
-         SELECT ?, ?, count(*) + 1, '', '', ?, '', ?, ?, 'sent' FROM payments`,
-        ...[id, importNumber(), country && `${country}00`, `${amount}`, part],
+         SELECT ?, ?, coalesce(max(row), 0) + 1, '', '', ?, '', ?, ?, 'sent' FROM payments WHERE import = ?`,
+        ...[id, number, country && `${country}00`, `${amount}`, part, number],
       )
     },
     refresh() {

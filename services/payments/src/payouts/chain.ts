@@ -17,7 +17,9 @@ export interface ChainOrder {
 /** All orders, oldest first. `open` includes those that a provider has taken. */
 export async function readOrders({ client, manifest }: Network): Promise<Map<Hex, ChainOrder>> {
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const events = await reading(() => readEvents(client, { ...ordersAt(manifest), fromBlock, strict: true }))
+  const { address, abi: whole } = ordersAt(manifest)
+  const abi = whole.filter(item => item.type === 'event' && /^Order(Opened|Paid|Returned)$/.test(item.name))
+  const events = await reading(() => readEvents(client, { address, abi, fromBlock, strict: true }))
   const orders = new Map<Hex, ChainOrder>()
   for (const event of events) {
     if (event.eventName === 'OrderOpened') {

@@ -7,7 +7,7 @@ import { readEvents } from '@nexus/runtime/events'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Hex } from 'viem'
 import { moneyText } from '../currency.ts'
-import { readInbox } from '../fiat-bridge/contract.ts'
+import { readInboxes } from '../fiat-bridge/contract.ts'
 import { type KnownOrder, knownOrders, type Network } from '../fiat-bridge/known-orders.ts'
 import { currencyCode } from '../fiat-bridge/order.ts'
 import type { OpenVault, Vault } from '../fiat-bridge/vault.ts'
@@ -21,7 +21,10 @@ import { readOrders } from './chain.ts'
 import type { PayoutDeps } from './follow.ts'
 
 /** @returns a function that finds the covers behind an order: those that paid into her account since her last order that did not come back */
-async function coverFinder(network: Network): Promise<(orderId: Hex) => Promise<CoverDescription[]>> {
+async function coverFinder(
+  network: Network,
+  news: readonly OrderNews[],
+): Promise<(orderId: Hex) => Promise<CoverDescription[]>> {
   const { client, manifest } = network
   if (!manifest.contracts?.['CoverPools']) return async () => []
   const orders = await readOrders(network)
@@ -34,6 +37,9 @@ async function coverFinder(network: Network): Promise<(orderId: Hex) => Promise<
     events.filter(({ args }) => isCoverId(args.id)),
     ({ args }) => args.to,
   )
+  const recipientIds = [...new Set(news.map(({ order }) => order.recipientId))]
+  const inboxes = await readInboxes(network, recipientIds)
+  const received = new Map(inboxes.map((inbox, n) => [recipientIds[n], byInbox.get(inbox)]))
   const described = new Map<bigint, Promise<CoverDescription>>()
   const describe = (id: bigint) => {
     const cover = described.get(id) ?? describeCover(network, tokenIdText(id))
@@ -47,7 +53,7 @@ async function coverFinder(network: Network): Promise<(orderId: Hex) => Promise<
     const before = byRecipient
       .get(recipientId)
       ?.findLast(one => one.blockNumber < own.blockNumber && one.state !== 'returned' && one.order.asset === asset)
-    const payouts = (byInbox.get(await readInbox(network, recipientId)) ?? []).filter(
+    const payouts = (received.get(recipientId) ?? []).filter(
       ({ blockNumber }) => blockNumber > (before?.blockNumber ?? -1n) && blockNumber <= own.blockNumber,
     )
     // Anyone can send her a crumb of another cover. Only one that gave a tenth of this order, in its token, is named.
@@ -94,7 +100,7 @@ export async function writeOrderTexts(
   { language, sender, pages }: OrderWording,
 ) {
   const contacts = new Map(vault.all().map(one => [one.person, one]))
-  const findCovers = pages || news.length === 0 ? null : await coverFinder(network)
+  const findCovers = pages || news.length === 0 ? null : await coverFinder(network, news)
   const messages: Sms[] = []
   const errors: unknown[] = []
   let withoutPhone = 0
@@ -149,8 +155,8 @@ export async function textPayouts(
   const once = deliverOnce(vault.keyFile, request.deliver, request.knowsCopies, error => errors.push(error))
   const deliver: Deliver = async ({ id }) => {
     const known = texts.get(id)
-    return known ? once(known) : 'deferred'
+    return known ? once.deliver(known) : 'deferred'
   }
-  await textPaid(store, number, { ...request, deliver })
+  await textPaid(store, number, { ...request, deliver }).finally(once.close)
   if (errors.length > 0) throw errors[0]
 }

@@ -13,6 +13,7 @@ import { changeSale, findSales, type Sale, total } from './sales.ts'
 
 const PURCHASE = 'buy-covers:'
 const MAX_BATCH = 50
+const MAX_GATHER_MS = 60_000
 const MAX_FAILED_PURCHASES = 3
 const MAX_BALANCES = 500
 const INSURED = 'she has paid and holds the cover already, and this database does not know the purchase: refund nothing'
@@ -20,8 +21,9 @@ const INSURED = 'she has paid and holds the cover already, and this database doe
 /** Buys a cover for those who have paid for it, or gives their money back. A sale in state `paid` has no transaction that could succeed. */
 export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
   const { store, network, account, clock, config } = deps
-  const unmined = findUnminedSales(deps)
   const paid = findSales(store, "state = 'paid' AND cover = ? ORDER BY sinceMs, id", cover)
+  if (isGathering(deps, cover, paid)) return
+  const unmined = findUnminedSales(deps)
   const insured = await findInsured(deps, cover, paid)
   const offer = await deps.offers.read(cover)
   const asset = offer.pool.asset.address
@@ -63,6 +65,13 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
     }
     for (let n = 0; n < chosen.length; n += MAX_BATCH) submit(deps, cover, chosen.slice(n, n + MAX_BATCH), nowMs)
   })
+}
+
+/** People enter their PINs one by one. While others are being asked, a purchase waits for them: by default for a minute. */
+function isGathering({ store, clock, config }: SellerDeps, cover: Hex, paid: readonly Sale[]): boolean {
+  const waitedMs = Math.abs(clock.nowMs() - (paid[0]?.sinceMs ?? 0))
+  if (paid.length >= MAX_BATCH || waitedMs >= Math.min(6 * config.confirmMs, MAX_GATHER_MS)) return false
+  return findSales(store, "state = 'asked' AND cover = ? LIMIT 1", cover).length > 0
 }
 
 /** The sales whose buyers hold their covers. A database that was restored from a backup does not know its last purchases. */

@@ -9,7 +9,11 @@ const UNLIMITED = 2n ** 95n
 
 /** The sales whose transaction has not taken its tokens and its part of the offer yet. */
 export const findUnminedSales = ({ store, calls }: Pick<SellerDeps, 'store' | 'calls'>): Sale[] =>
-  findSales(store, "state = 'buying'").filter(({ purchase }) => calls.get(purchase)?.success !== true)
+  store
+    .all<{ purchase: string }>("SELECT DISTINCT purchase FROM sales WHERE state = 'buying'")
+    .filter(({ purchase }) => calls.get(purchase)?.success !== true)
+    .flatMap(({ purchase }) => findSales(store, 'purchase = ?', purchase))
+    .filter(({ state }) => state === 'buying')
 
 /** Whether the pools can take the account's tokens. If not, it has that approved. They take only from whoever calls them. */
 export async function ensureAllowance({ network, account, sender }: SellerDeps, asset: Address): Promise<boolean> {

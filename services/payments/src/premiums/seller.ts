@@ -13,17 +13,19 @@ import { pawaPayAsker } from '../../providers/pawapay/client.ts'
 import { pawaPayDeposits } from '../../providers/pawapay/deposits.ts'
 import { openComplaints } from '../complaints/complaints.ts'
 import { readConnection } from '../connection.ts'
+import { setAlarm } from '../fiat-bridge/alarms.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import { deliverOnce } from '../sms/order-outbox.ts'
 import { type Sent, sendAll } from '../sms/outbox.ts'
 import { isBank, paysPhones, type Template } from '../template.ts'
 import { serveUssd } from '../ussd/routes.ts'
 import { admitSales } from './admit.ts'
-import { setAlarm, watchPayouts, watchSales } from './alarms.ts'
+import { watchSales } from './alarms.ts'
 import { buyCovers } from './buy.ts'
 import { openBuyers } from './buyers.ts'
 import type { PremiumsConfig } from './config.ts'
 import type { SellerDeps } from './deps.ts'
+import { createPayoutWatch } from './due-payouts.ts'
 import { followMoney } from './money.ts'
 import { createOffers } from './offer.ts'
 import { createPurchaseFollower } from './purchases.ts'
@@ -142,12 +144,14 @@ export function startSeller(
     setAlarm(deps, 'complaints-open', open > 0 ? `${open} without an answer: nexus fiat sales --complaints` : null)
     return sendTexts(complaints.messages())
   })
-  const deliverPaid = deliverOnce(bridge.vault.keyFile, deliver, gateway.knowsCopies, error => {
+  const noteProblem = (error: unknown) => {
     smsProblem = `${error}`
-  })
+  }
   repeatTexts('paid', config.confirmMs, async () => {
     deps.buyers.refresh()
-    return sendAll(store, paidMessages(deps, otherOrders), deliverPaid, gateway.knowsCopies)
+    const messages = paidMessages(deps, otherOrders)
+    const once = deliverOnce(bridge.vault.keyFile, deliver, gateway.knowsCopies, noteProblem)
+    return sendAll(store, messages, once.deliver, gateway.knowsCopies).finally(once.close)
   })
   repeatTexts('results', Math.ceil(config.lateMs / 4), async () => {
     deps.buyers.refresh()
@@ -160,5 +164,6 @@ export function startSeller(
     for (const [state, count] of Object.entries(countSales(store))) states.set({ state }, count)
     return undefined
   })
-  repeat('payouts', Math.ceil(config.lateMs / 4), async () => void (await watchPayouts(deps)))
+  const watchPayouts = createPayoutWatch(deps)
+  repeat('payouts', Math.ceil(config.lateMs / 4), async () => void (await watchPayouts()))
 }

@@ -6,7 +6,7 @@ import type { Address, Hex } from 'viem'
 import type { Limits, Wallet } from '../../providers/pawapay/deposits.ts'
 import { moneyText } from '../currency.ts'
 import { readPhone } from '../destination.ts'
-import { readInbox } from '../fiat-bridge/contract.ts'
+import { readInboxes } from '../fiat-bridge/contract.ts'
 import { inTurns } from '../name-check.ts'
 import { hasCollision, isOtherName, isStranger, knownName, OWN_IDS, STRANGER } from '../register/identity.ts'
 import { chooseOffer, listSoldWith, placeKey, readPlace, type SoldOffer } from './catalogue.ts'
@@ -105,8 +105,16 @@ async function sellOffer(deps: SellerDeps, request: SalesRequest, sold: SoldOffe
     const corrected = await correctNumber(deps, request, buyer, sold.cover)
     if (corrected) drafts[n] = corrected
   }
+  let inboxes: Promise<Address[]> | undefined
+  async function readHolder(n: number): Promise<Address> {
+    inboxes ??= readInboxes(
+      deps.network,
+      people.map(({ person }) => deriveRecipientId(deps, person)),
+    )
+    return (await inboxes)[n] as Address // each has one
+  }
   await inTurns([...people.entries()], async ([n, buyer]) => {
-    drafts[n] ??= await draftSale(deps, request, buyer, sold, readOffer).catch(error => {
+    drafts[n] ??= await draftSale(deps, request, buyer, sold, readOffer, () => readHolder(n)).catch(error => {
       if (!(error instanceof NexusError)) throw error
       return { kind: 'unknown', problem: error.message } as const
     })
@@ -125,7 +133,10 @@ async function sellOffer(deps: SellerDeps, request: SalesRequest, sold: SoldOffe
 
 /** The chain does not know the sales that are under way, so their sums are added. */
 async function requireSellable(deps: SellerDeps, cover: Hex, sumAssets: bigint): Promise<void> {
-  const underWay = [...findSales(deps.store, "state IN ('new', 'asked', 'paid')"), ...findUnminedSales(deps)]
+  const underWay = [
+    ...findSales(deps.store, "state IN ('new', 'asked', 'paid') AND cover = ?", cover),
+    ...findUnminedSales(deps),
+  ]
   const promised = underWay.filter(sale => sale.cover === cover)
   const findings = await deps.offers.check(cover, sumAssets + total(promised, 'sumAssets'))
   requireNoRefusal(findings)
@@ -290,6 +301,7 @@ async function draftSale(
   buyer: Buyer,
   { cover, name, rate }: SoldOffer,
   readOffer: () => Promise<Offer>,
+  readHolder: () => Promise<Address>,
 ): Promise<Draft | Started> {
   const { provider, network, currency, clock } = deps
   const number = readPhone(buyer.phone, deps.country)
@@ -311,7 +323,7 @@ async function draftSale(
   if (problem) return refused(problem)
   if (price.sumAssets > offer.capacityAssets) return refused('the offer has less left than this sum insured')
 
-  const holder = await readInbox(network, identity.recipientId)
+  const holder = await readHolder()
   const origin = `${network.manifest.chainId} ${cover} ${holder.toLowerCase()} ${identity.attempt}`
   const id = `S${createHash('sha256').update(origin).digest('hex').slice(0, 19).toUpperCase()}`
   // The ID follows from the sale, so the provider still knows it after our database was lost or replaced by an older copy.

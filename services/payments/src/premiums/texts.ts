@@ -1,13 +1,11 @@
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
-import type { Hex } from 'viem'
 import { moneyText } from '../currency.ts'
 import { dayText, describeTriggers } from '../sms/cover.ts'
 import { isNew, type Sent, sendAll } from '../sms/outbox.ts'
 import { createVoice } from '../sms/phrases.ts'
 import { languageOf, localMoney, type SmsLanguage } from '../sms/text.ts'
 import type { SellerDeps } from './deps.ts'
-import type { Offer } from './offer.ts'
 import { findSales, type Sale } from './sales.ts'
 
 /** A confirmation states the triggers, so it takes more than one SMS. All but Arabic and Amharic use only letters of GSM. */
@@ -64,7 +62,6 @@ export async function textBuyers(deps: SellerDeps, deliver: Deliver, knowsCopies
     store,
     `state IN ('covered', 'refunded') AND told <> state ORDER BY random() LIMIT ${MAX_PER_PASS}`,
   )
-  const offers = new Map<Hex, Offer>()
   const messages: Sms[] = []
   for (const sale of sales) {
     const buyer = buyers.get(sale.payee)
@@ -74,8 +71,7 @@ export async function textBuyers(deps: SellerDeps, deliver: Deliver, knowsCopies
     const money = (units: bigint) => localMoney(spoken, moneyText(units, currency))
     const values: Record<string, string> = { seller, ask, name, price: money(sale.paidAmount) }
     if (sale.state === 'covered') {
-      const offer = offers.get(cover) ?? (await deps.offers.read(cover))
-      offers.set(cover, offer)
+      const offer = await deps.offers.recent(cover)
       const voice = createVoice(spoken)
       Object.assign(values, {
         paid: sale.payer

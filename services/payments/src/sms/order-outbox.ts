@@ -27,24 +27,24 @@ export function deliverOnce(
   deliver: Deliver,
   knowsCopies: boolean,
   onProblem: (error: unknown) => void,
-): Deliver {
+): { deliver: Deliver; close(): void } {
   // No command can text from a key that is mounted read-only.
-  if (!isWritable(path.dirname(keyFile))) return deliver
-  return async sms => {
-    let outbox: Store
-    try {
-      outbox = openOrderOutbox(keyFile)
-    } catch (error) {
-      onProblem(error)
-      return 'unsent'
-    }
-    try {
+  if (!isWritable(path.dirname(keyFile))) return { deliver, close() {} }
+  // Opening checks the whole database, so it stays open for all texts of a pass.
+  let outbox: Store | undefined
+  return {
+    close: () => outbox?.close(),
+    async deliver(sms) {
+      try {
+        outbox ??= openOrderOutbox(keyFile)
+      } catch (error) {
+        onProblem(error)
+        return 'unsent'
+      }
       let delivery: Delivery | undefined
       await sendAll(outbox, [sms], async one => (delivery = await deliver(one)), knowsCopies)
       const state = outbox.get<{ state: SmsState }>('SELECT state FROM sms WHERE id = ?', sms.id)?.state
       return delivery ?? (state === 'sent' || state === 'refused' ? state : 'unknown')
-    } finally {
-      outbox.close()
-    }
+    },
   }
 }

@@ -1,0 +1,116 @@
+/** The payments of a bridge that need a person. */
+import type { Hex } from '@nexus/kit/canonical'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import type { Store } from '@nexus/runtime/sqlite'
+import { zeroHash } from 'viem'
+import { failureCause } from '../../providers/pawapay/failures.ts'
+import { contradictionsIn } from '../heard.ts'
+import { findOrders, orderOfPayment } from './book.ts'
+import { type HoldReason, holdOrders, holdReasons, releaseOrders } from './holds.ts'
+import type { Accepted } from './pay.ts'
+import { LATE_DAYS } from './reconcile.ts'
+
+const MAX_NAMED = 20
+const UNCONFIRMED_MS = 30 * 60_000
+/** A bridge does not see an order with another provider, so the alarm of a refusal must end by itself. */
+const REFUSED_MS = 90 * 86_400_000
+
+/** Raises an alarm, or clears it if there is no message. */
+export function setAlarm({ account }: { account: string }, code: string, message: string | null): void {
+  if (message === null) clearAlarm(code, account)
+  else raiseAlarm({ code, subject: account, message })
+}
+
+function describeGroups<Reason>(
+  rows: readonly { payment_id: string; reason: Reason }[],
+  explain: (reason: Reason) => string,
+) {
+  const groups = [...Map.groupBy(rows, ({ reason }) => reason)].map(([reason, group]) => {
+    const named = group.slice(0, MAX_NAMED).map(({ payment_id }) => payment_id)
+    return `${explain(reason)}: ${named.join(', ')}${group.length > MAX_NAMED ? ` and ${group.length - MAX_NAMED} more` : ''}`
+  })
+  return groups.join('; ')
+}
+
+const countPayments = ({ length }: readonly unknown[]) => `${length} payment${length === 1 ? '' : 's'}`
+
+/** Notes since when the answers on a payment contradict each other. */
+function holdContradictions(store: Store, nowMs: number): void {
+  const found = new Set(contradictionsIn(store).flatMap(payment => orderOfPayment(store, payment)?.orderId ?? []))
+  const rows = store.all<{ order_id: Hex }>("SELECT order_id FROM held_orders WHERE reason = 'contradictory'")
+  const held = new Set(rows.map(({ order_id }) => order_id))
+  releaseOrders(
+    store,
+    [...held].filter(orderId => !found.has(orderId)),
+  )
+  holdOrders(
+    store,
+    [...found].filter(orderId => !held.has(orderId)),
+    'contradictory',
+    nowMs,
+  )
+}
+
+/** An order that is never confirmed returns to its recipient, who is then paid twice. */
+function describeUnconfirmed(store: Store, nowMs: number): string | null {
+  const rows = store.all<{ payment_id: string; reason: HoldReason }>(
+    `SELECT payment_id, reason FROM held_orders JOIN fiat_orders USING (order_id)
+     WHERE since_ms <= ? AND (state = 'sent' OR reason = 'contradictory') ORDER BY since_ms, payment_id`,
+    nowMs - UNCONFIRMED_MS,
+  )
+  if (rows.length === 0) return null
+  return `${countPayments(rows)} cannot be confirmed, because ${describeGroups(rows, reason => holdReasons[reason])}`
+}
+
+/** Refused payments whose orders no other has replaced. */
+function describeRefused(store: Store, nowMs: number): string | null {
+  const refused = store.all<{ order_id: Hex; payment_id: string; reason: string }>(
+    `SELECT order_id, payment_id, reason FROM payments JOIN fiat_orders ON payment_id = id
+     WHERE payments.state = 'refused' AND sent_at > ? ORDER BY payment_id`,
+    new Date(nowMs - REFUSED_MS).toISOString(),
+  )
+  if (refused.length === 0) return null
+  const retries = findOrders(store, 'terms NOT LIKE ?', `%"replaces":"${zeroHash}"%`)
+  const replaced = new Set(retries.map(({ order }) => order.replaces))
+  const rows = refused.filter(({ order_id }) => !replaced.has(order_id))
+  return rows.length > 0
+    ? `the provider has refused ${countPayments(rows)}: ${describeGroups(rows, failureCause)}`
+    : null
+}
+
+/** @param deps.isCash an unpaid voucher is no fault of the provider */
+export function watchPayments(deps: { store: Store; account: string; isCash: boolean }, nowMs: number): void {
+  holdContradictions(deps.store, nowMs)
+  setAlarm(deps, 'payments-unconfirmed', describeUnconfirmed(deps.store, nowMs))
+  setAlarm(deps, 'payments-refused', deps.isCash ? null : describeRefused(deps.store, nowMs))
+}
+
+interface Pass {
+  lateCount: number
+  /** Open hits of the sanctions check. */
+  questions: number
+  shortfalls: readonly { asset: Hex; assets: bigint }[]
+  accepts: readonly Accepted[]
+}
+
+/** The alarms that follow from one pass over the orders. */
+export function reportPass(deps: { account: string }, { lateCount, questions, shortfalls, accepts }: Pass): void {
+  const late = `the provider has not answered on ${lateCount} payments for more than ${LATE_DAYS} days`
+  setAlarm(deps, 'late-payments', lateCount > 0 ? late : null)
+  setAlarm(
+    deps,
+    'sanctions-hit',
+    questions > 0 ? `${questions} orders wait, because the sanctions check found a name` : null,
+  )
+  const lacks = accepts.flatMap(({ asset, decimals }) =>
+    shortfalls
+      .filter(one => one.asset.toLowerCase() === asset.toLowerCase())
+      .map(({ assets }) => `${unscaleDecimal(assets, decimals)} of the token ${asset}`),
+  )
+  setAlarm(
+    deps,
+    'payments-unfunded',
+    lacks.length > 0 ? `orders wait, because their bonds lack ${lacks.join(' and ')}` : null,
+  )
+}

@@ -1,0 +1,52 @@
+/** Orders that cannot be confirmed yet. They wait apart, so that they hold up no others. */
+import type { Hex } from '@nexus/kit/canonical'
+import type { Store } from '@nexus/runtime/sqlite'
+
+export const holdsMigration = `
+  CREATE TABLE held_orders (
+    order_id TEXT PRIMARY KEY, reason TEXT NOT NULL, since_ms INTEGER NOT NULL, due_ms INTEGER NOT NULL, tries INTEGER NOT NULL
+  ) STRICT`
+
+export const holdReasons = {
+  silent: 'too few members of the committee answer',
+  denied: 'members of the committee do not see them paid',
+  contradictory: "the provider's answers contradict each other",
+} as const
+export type HoldReason = keyof typeof holdReasons
+
+const FIRST_PAUSE_MS = 250
+/** A member asks its provider once a minute. */
+const MAX_PAUSE_MS = 60_000
+
+export function holdOrders(store: Store, orderIds: Iterable<Hex>, reason: HoldReason, nowMs: number): void {
+  store.atomically(() => {
+    for (const orderId of orderIds) {
+      const tries =
+        store.get<{ tries: number }>('SELECT tries FROM held_orders WHERE order_id = ?', orderId)?.tries ?? 0
+      const dueMs = nowMs + Math.ceil(Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 1.25 ** tries))
+      store.run(
+        `INSERT INTO held_orders (order_id, reason, since_ms, due_ms, tries) VALUES (?, ?, ?, ?, ?)
+         ON CONFLICT (order_id) DO UPDATE SET reason = excluded.reason, due_ms = excluded.due_ms, tries = excluded.tries`,
+        orderId,
+        reason,
+        nowMs,
+        dueMs,
+        tries + 1,
+      )
+    }
+  })
+}
+
+export function releaseOrders(store: Store, orderIds: readonly Hex[]): void {
+  store.atomically(() => {
+    for (const orderId of orderIds) store.run('DELETE FROM held_orders WHERE order_id = ?', orderId)
+  })
+}
+
+/** A pause that ends too far ahead was set by a wrong clock, and is over. */
+export const readHolds = (store: Store, nowMs: number): Map<Hex, 'due' | 'paused'> =>
+  new Map(
+    store
+      .all<{ order_id: Hex; due_ms: number }>('SELECT order_id, due_ms FROM held_orders')
+      .map(({ order_id, due_ms }) => [order_id, due_ms > nowMs && due_ms <= nowMs + MAX_PAUSE_MS ? 'paused' : 'due']),
+  )
