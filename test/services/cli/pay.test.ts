@@ -38,7 +38,7 @@ describe('nexus pay', () => {
 
   it('reads any reply and reports to a donor as their page says (long)', async () => {
     const today = new Date().toISOString().slice(0, 10).split('-').reverse().join('.')
-    const text = (await readFile('docs/how-to/pay-replies.md', 'utf8'))
+    const text = readSection('docs/how-to/pay.md', 'Read any reply, and report to a donor')
       .replaceAll('30.06.2026', today)
       .replace('31.05.2026', '31.05.2020')
     expect(await followPage(text, folder)).to.equal(6)

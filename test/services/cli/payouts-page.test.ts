@@ -185,7 +185,7 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
         const shown = blocks[n + 1]?.[2] === '' ? (blocks[n + 1]?.[3] ?? '') : ''
         if (text.startsWith('nexus fiat show')) await until('nexus fiat show', shown)
         answer = await run(text)
-        if (text.startsWith('nexus distribution list')) {
+        if (text.startsWith('nexus distribution')) {
           await keep()
           await mint(/holder +(0x\w+)/.exec(answer)?.[1] as Hex, 1_500) // as a cover pays
           await eventually('both officers to be told', async () => told.length === 2 || undefined)

@@ -68,7 +68,7 @@ export const smsOptions = {
     'Your web pages, such as https://pay.example.org: messages link to the receipt. With --payer and --ask, they need no link',
   ),
   out: optional('file', 'New table (CSV) of numbers and messages, to upload to a gateway'),
-  gateway: optional('file', 'Gateway that sends them (JSON), described in services/payments/src/sms/README.md'),
+  gateway: optional('file', 'Gateway that sends them (JSON), described in docs/reference/providers.md'),
   payer: optional('name', 'Who pays, as people know it. Without it, messages look like those of strangers'),
   ask: optional('phone', 'Phone number or place where people can ask'),
   language: withDefault(

@@ -13,7 +13,7 @@ export const trialOptions = { ...ledgerOptions, dryRun: flag('Show what would ha
 
 export const connectionField = required(
   'file',
-  'Address and credentials of the bank (JSON), described in services/payments/README.md',
+  'Address and credentials of the bank (JSON), described in docs/reference/providers.md',
 )
 export const byField = optional('name', 'Your name (default: your user name on this computer)')
 

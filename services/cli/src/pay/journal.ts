@@ -15,6 +15,6 @@ export function replaceLostJournal(options: LedgerOptions): void {
   emit(options.json === true, { unknown }, () =>
     unknown === null
       ? 'No journal is lost. Nothing was changed'
-      : `Began a new journal, and holds ${count(unknown, 'open amount')} as unknown. If this ledger is a backup, it lacks the later lists: look them up at the provider. See "After a restore" in docs/how-to/pay-sync.md`,
+      : `Began a new journal, and holds ${count(unknown, 'open amount')} as unknown. If this ledger is a backup, it lacks the later lists: look them up at the provider. See "After a restore" in docs/reference/ledger.md`,
   )
 }

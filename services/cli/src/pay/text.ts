@@ -9,7 +9,7 @@ import { trialOptions } from './fields.ts'
 import { count, lines, numberOf, openLedgerOf, people } from './shared.ts'
 
 export const textOptions = {
-  gateway: required('file', 'Gateway that sends them (JSON), described in services/payments/src/sms/README.md'),
+  gateway: required('file', 'Gateway that sends them (JSON), described in docs/reference/providers.md'),
   payer: required('name', 'Who pays, as people know it'),
   ask: required('phone', 'Phone number or place where people can ask'),
   language: optional(

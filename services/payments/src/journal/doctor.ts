@@ -36,7 +36,7 @@ export function examineLedgerJournal(folder: string): Finding {
     if (!(error instanceof NexusError)) throw error
     const { message } = error
     return isJournalError(error)
-      ? bad(CHECK, message, 'See "After a restore" in docs/how-to/pay-sync.md.')
+      ? bad(CHECK, message, 'See "After a restore" in docs/reference/ledger.md.')
       : unknown(CHECK, message)
   } finally {
     store?.close()

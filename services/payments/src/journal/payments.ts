@@ -115,7 +115,7 @@ export function describeDoubted(store: Store, number: number): string | null {
   for (const payment of findPayments(store, "state IN ('imported', 'approved')", number))
     if (openDoubts(store, journal, payment).length > 0) count++
   if (count === 0) return null
-  return `A deleted ledger or another copy of this one may have paid ${count} of these people for this purpose, so they are not paid again. See "After a restore" in docs/how-to/pay-sync.md`
+  return `A deleted ledger or another copy of this one may have paid ${count} of these people for this purpose, so they are not paid again. See "After a restore" in docs/reference/ledger.md`
 }
 
 export function holdPayment(store: Store, id: string, doubts: readonly Doubt[]): void {
@@ -218,7 +218,7 @@ const HELD = `FROM payments WHERE import = ? AND id IN
 export function describeHeld(store: Store, number: number): string | null {
   const count = store.get<{ count: number }>(`SELECT count(*) AS count ${HELD} AND state = 'unknown'`, number)?.count
   if (!count) return null
-  return `import ${number}: ${count} held as unknown, because another copy of this ledger may have paid them. See "After a restore" in docs/how-to/pay-sync.md`
+  return `import ${number}: ${count} held as unknown, because another copy of this ledger may have paid them. See "After a restore" in docs/reference/ledger.md`
 }
 
 export const NO_JOURNAL =

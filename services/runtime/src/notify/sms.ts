@@ -37,7 +37,7 @@ const schema = z
     knowsCopies: z.boolean().default(false),
   })
   .refine(({ form, json }) => (form === undefined) !== (json === undefined), 'give either "form" or "json"')
-/** How a gateway takes a message. Each field is explained in services/payments/src/sms/README.md. */
+/** How a gateway takes a message. Each field is explained in docs/reference/providers.md. */
 export type Gateway = z.infer<typeof schema>
 
 /** @throws NexusError `bad-config` */
