@@ -151,7 +151,7 @@ describe("the manual describes today's covers", () => {
   })
 
   it("in the keeper's sample configuration", () => {
-    const section = read('services/payout/keeper/README.md').split('## Configuration')[1]
+    const section = read('docs/reference/services.md').split('## Keeper')[1]
     const [, sample = ''] = /```json([\s\S]*?)```/.exec(`${section}`) ?? []
     expect(JSON.parse(sample).chain).to.have.property('coverPools')
   })

@@ -1,4 +1,4 @@
-/** Divides work among replicas that share no state. docs/how-to/replicas.md has the rules. */
+/** Divides work among replicas that share no state. docs/explanation/scaling.md has the rules. */
 import { hash } from 'node:crypto'
 import type { Clock } from './clock.ts'
 import type { Log } from './log.ts'

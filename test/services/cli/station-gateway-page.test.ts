@@ -73,8 +73,9 @@ describe('the page about gateways of stations (long)', () => {
 
   it('has examples of settings that the gateway takes', async () => {
     const config = readBridgeConfig(path.join(folder, 'gateway', 'bridge.json'))
-    // operators have other settings, of which the page shows single lines
-    const examples = [...page.matchAll(/```json\n(\{[\s\S]*?)```/g)].map(
+    const siren = readSection('docs/how-to/warnings.md', 'Switch a siren on site')
+    const pages = page + siren + readFileSync('docs/reference/devices.md', 'utf8')
+    const examples = [...pages.matchAll(/```json\n(\{[\s\S]*?)```/g)].map(
       ([, text = '']) => JSON.parse(text) as { devices?: object[]; probes?: { device: string }[] },
     )
     expect(examples).not.to.have.length(0)

@@ -32,7 +32,7 @@ const STEP_SECONDS = 3
 const HOURS = 1
 
 /**
- * The limits of free plans in 30 days, and the cost of a request in their units; docs/how-to/operate.md has the result.
+ * The limits of free plans in 30 days, and the cost of a request in their units; docs/explanation/scaling.md has the result.
  * `maxBlocks`: they give the events of so many at once.
  */
 const plans = {
@@ -46,7 +46,7 @@ const plans = {
   chainstack: { free: 3_000_000, maxBlocks: 100, each: 1, others: {} },
 } as const
 type Plan = keyof typeof plans
-/** The tightest one; deep tests take all, and print the figures of docs/how-to/operate.md. */
+/** The tightest one; deep tests take all, and print the figures of docs/explanation/scaling.md. */
 const isDeep = process.env['NEXUS_DEEP'] !== undefined
 const tested: readonly Plan[] = isDeep ? ['infura', 'alchemy', 'chainstack'] : ['alchemy']
 

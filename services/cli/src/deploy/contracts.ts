@@ -57,7 +57,7 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
     rows('deploy Nexus', [
       ['contracts', `${plan.contracts.length}, of which ${there.size} are on chain already`],
       ...(isOfRelease
-        ? [['release', 'an earlier one deployed this network: see docs/released/deploy.md'] as const]
+        ? [['release', 'an earlier one deployed this network: see docs/released/operating.md'] as const]
         : []),
       ['governed by', `${account.address}, until \`nexus deploy hand-over\``],
       [

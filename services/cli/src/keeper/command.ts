@@ -14,10 +14,10 @@ const keeper = action({
     'Run a keeper until it is stopped: it settles covers, pays holders and lists, and moves complaints and rounds on. Anyone can run one.',
   example: '--config keeper.json',
   options: {
-    config: optional('file', 'Configuration (JSON), described in services/payout/keeper/README.md'),
+    config: optional('file', 'Configuration (JSON), described in docs/reference/services.md'),
     replica: optional(
       'index/count',
-      'Its share of the work, such as 0/2; also NEXUS_REPLICA. See docs/how-to/replicas.md',
+      'Its share of the work, such as 0/2; also NEXUS_REPLICA. See docs/explanation/scaling.md',
     ),
     addList: optional('file', 'Do not run: check this list of households, and store it durably for the keeper'),
     json: flag('Once it is ready, print its address and URL as one JSON document'),

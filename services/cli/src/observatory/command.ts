@@ -19,10 +19,10 @@ const observatory = action({
   example: '--config observatory.json --once',
   options: {
     // Not `required`: the subcommands run without it.
-    config: optional('file', 'Configuration (JSON), described in services/evidence/src/observatory/README.md'),
+    config: optional('file', 'Configuration (JSON), described in docs/reference/services.md'),
     replica: optional(
       'index/count',
-      'Its share of the feeds, such as 0/2; also NEXUS_REPLICA. See docs/how-to/replicas.md',
+      'Its share of the feeds, such as 0/2; also NEXUS_REPLICA. See docs/explanation/scaling.md',
     ),
     once: flag('Run each job once and stop; exit status 75 if a job that was due could not be done'),
     json: flag('Print one JSON document: the jobs with --once, otherwise the URL once it is ready'),

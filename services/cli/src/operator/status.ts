@@ -37,7 +37,7 @@ function statusText(status: OperatorStatus, chainId: number): string {
     ['disk', `${disk.packs} packs, ${megabytes(disk.packBytes)}; database ${megabytes(disk.databaseBytes)}`],
     ...(bucket ? [['bucket', `${bucket.packs} packs, ${megabytes(bucket.packBytes)} at ${bucket.url}`] as const] : []),
     ...(isRecovering
-      ? [['recovery', 'signs after its peers until the chain is final: docs/how-to/operate.md'] as const]
+      ? [['recovery', 'signs after its peers until the chain is final: docs/how-to/backup.md'] as const]
       : []),
     ...table,
     ...listed('waiting', [

@@ -9,7 +9,7 @@ const relayer = action({
     'Run the relayer of one operator until it is stopped: it checks evidence packs, signs them, and submits them to the chain',
   example: '--config relayer.json',
   options: {
-    config: required('file', 'Configuration (JSON), described in services/evidence/relayer/README.md'),
+    config: required('file', 'Configuration (JSON), described in docs/reference/services.md'),
     json: flag('Once it is ready, print its address and URL as one JSON document'),
   },
   run: ({ config, json }) =>
