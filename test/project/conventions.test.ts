@@ -89,12 +89,7 @@ describe('the packages', () => {
     const others = folders.flatMap(folder =>
       readdirSync(folder).flatMap(name => (common.includes(name) ? [] : `${folder}/${name}`)),
     )
-    expect(others.sort()).to.deep.equal([
-      'services/evidence/packs',
-      'services/evidence/relayer',
-      'services/payout/keeper',
-      'services/runtime/localchain',
-    ])
+    expect(others.sort()).to.deep.equal(['services/evidence/packs', 'services/runtime/localchain'])
   })
 
   it('export by list', () => {
