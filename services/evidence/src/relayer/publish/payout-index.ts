@@ -39,6 +39,7 @@ export function openPayoutIndex(chain: Chain, database: Store, { registry, cover
   /** `bonds` is null for pools of the first version, and 0 until the products have learned theirs. */
   let contracts: { products: Hex; store: Hex; bonds: Hex | null } | undefined
   let syncedHash: Hex | undefined
+  let revision = 0
 
   async function findContracts() {
     const products = await client.readContract({ address: coverPools, abi: coverPoolsAbi, functionName: 'products' })
@@ -56,6 +57,7 @@ export function openPayoutIndex(chain: Chain, database: Store, { registry, cover
         key.startsWith('reading ') &&
         database.get('SELECT 1 FROM payout_index WHERE key = ? AND value LIKE ?', key, `${value.split(' ')[0]} %`)
       if (isRepeat) continue
+      revision++
       database.run(
         'INSERT OR REPLACE INTO payout_index VALUES (?, ?, ?, ?)',
         key,
@@ -89,7 +91,9 @@ export function openPayoutIndex(chain: Chain, database: Store, { registry, cover
             const range = { fromBlock: from, toBlock: to }
             return readChain(() => readEvents(client, { address, abi: payoutEvents, strict: true, ...range }))
           },
-          forget: block => void database.run('DELETE FROM payout_index WHERE block_number >= ?', block),
+          forget(block) {
+            revision += database.run('DELETE FROM payout_index WHERE block_number >= ?', block).changes
+          },
           apply,
         },
       )
@@ -113,6 +117,8 @@ export function openPayoutIndex(chain: Chain, database: Store, { registry, cover
           limit,
         )
         .map(({ tx }) => tx),
+    /** Grows with each change of the index. */
+    revision: () => revision,
     hasPayout: (tx: Hex): boolean => !!database.get('SELECT 1 FROM payout_index WHERE key = ?', `payout ${tx}`),
     blocksOf: (tx: Hex) => blocksOf(database, tx),
   }
@@ -142,6 +148,12 @@ function blocksOf(database: Store, tx: Hex): number[] | undefined {
     for (const [configVersion] of visit(`pack ${aepId}`)) visit(`committee ${configVersion}`)
     if (visit(`false ${aepId}`).length > 0) visit('bonds')
   }
+  const listKeys = (prefix: string) =>
+    new Set(
+      database
+        .all<{ key: string }>('SELECT DISTINCT key FROM payout_index WHERE key > ? AND key < ?', prefix, `${prefix}~`)
+        .map(({ key }) => key),
+    )
   const hasPack = (key: string, aepIds: readonly string[]) =>
     database.get(
       'SELECT 1 FROM payout_index WHERE key = ? AND value IN (SELECT value FROM json_each(?))',
@@ -156,8 +168,11 @@ function blocksOf(database: Store, tx: Hex): number[] | undefined {
     visit(`feed ${feedId}`)
     visit(`formula ${formulaId}`)
     const [lengthSeconds = to - from, stepSeconds = to - from] = second ? windows.map(Number) : []
+    // Cumulative readings have a window for each day, and few of them a pack.
+    const measured = lengthSeconds === 0 ? listKeys(`window ${feedId} ${from} `) : undefined
     for (const window of listWindows({ from, to, windows: { lengthSeconds, stepSeconds } })) {
       const key = `window ${feedId} ${window.from} ${window.to}`
+      if (measured && !measured.has(key)) continue
       if (windows.length > 0 && chosen && !hasPack(key, chosen)) continue
       for (const [aepId] of visit(key)) visitPack(aepId)
     }

@@ -22,6 +22,7 @@ export interface ProofSource {
 
 /** Of each kind, so the work of a pass does not grow with the number of payouts, which anyone can raise. */
 const MAX_PER_PASS = 50
+const MAX_KEPT = 2_000
 
 /**
  * Lists proof files for the public store: those of the newest payouts. It also goes round all payouts, a few in each pass, because a later
@@ -39,9 +40,18 @@ export function openProofSource({ chain, database, registry }: ProofDeps, contra
     return blocks && encodeProof({ chainId, payoutTx, blocks, toBlock: Math.max(...blocks), packs: new Map() })
   }
 
+  /** An idle relayer asks for the same files in each pass. */
+  let made = { revision: 0, jobs: new Map<Hex, Job[]>() }
+
   function jobsOf(payoutTx: Hex): Job[] {
+    if (made.revision !== index.revision() || made.jobs.size >= MAX_KEPT)
+      made = { revision: index.revision(), jobs: new Map() }
+    const known = made.jobs.get(payoutTx)
+    if (known) return known
     const bytes = file(payoutTx)
-    return bytes ? [jsonJob(proofName(payoutTx), bytes)] : []
+    const jobs = bytes ? [jsonJob(proofName(payoutTx), bytes)] : []
+    made.jobs.set(payoutTx, jobs)
+    return jobs
   }
 
   return {
