@@ -7,7 +7,7 @@ import { componentRegistry, findNip, listSubmissions, listVersions, REVIEW_SECON
 import { inputError } from '@nexus/kit/errors'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
-import type { Hex } from 'viem'
+import { type Hex, sha256 } from 'viem'
 import { hasNipRegistry, nipArgument } from '../legacy/nip/options.ts'
 import * as legacy from '../legacy/nip/steps.ts'
 import { build, group } from '../shared/define.ts'
@@ -100,7 +100,11 @@ const submitStandards = transaction({
   async plan(_, { network, account }) {
     const calls: PlannedCall[] = []
     const proposals: { specName: string; componentId: Hex; specHash: Hex }[] = []
+    const submitted = (await reading(() => listSubmissions(network))).filter(one => one.publisher === account.address)
     for (const draft of readInstalledStandards()) {
+      // The text of an earlier release has this version already.
+      const earlier = submitted.find(one => one.specName === draft.specName)
+      if (earlier && earlier.release.contentHash !== sha256(draft.text)) continue
       if ((await reading(() => listVersions(network, draft.specName))).length > 0) continue
       const { calls: own, ...planned } = await reading(() => planSubmission(network, account.address, draft))
       calls.push(...own)
