@@ -115,6 +115,8 @@ export interface Calls {
   attemptsOf(key: string): Attempt[]
   /** The signed transaction and its call's new state, together, before it leaves this process. */
   recordAttempt(attempt: Attempt): void
+  /** After the clock was set back: dates the transactions of the future to the present, in their order. */
+  correctTimes?(nowMs: number): void
   markSent(hash: Hex, atMs: number): void
   markMined(
     key: string,
@@ -175,6 +177,15 @@ export function openCalls(store: Store): Calls {
           attempt.storedAtMs,
         )
         store.run(`UPDATE calls SET state = 'sent', nonce = ?, reason = NULL WHERE key = ?`, attempt.nonce, attempt.key)
+      }),
+    correctTimes: nowMs =>
+      store.atomically(() => {
+        const later = store.all<AttemptRow>(
+          'SELECT * FROM attempts WHERE stored_at_ms > ? ORDER BY stored_at_ms DESC',
+          nowMs,
+        )
+        for (const [n, { hash }] of later.entries())
+          store.run('UPDATE attempts SET stored_at_ms = ? WHERE hash = ?', nowMs - 1 - n, hash)
       }),
     markSent: (hash, atMs) => void store.run('UPDATE attempts SET sent_at_ms = ? WHERE hash = ?', atMs, hash),
     markMined: (key, { txHash, blockNumber, blockHash, success, nonce }) =>

@@ -10,6 +10,17 @@ export interface Log {
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent'
 
+const MAX_UNWRITTEN_BYTES = 4_000_000
+
+/** A full disk must not end the service that is to report it. Lines wait in memory, up to a limit, until there is room. */
+function openDestination(file: string | undefined) {
+  const destination = pino.destination({ dest: file ?? 2, sync: true, maxLength: MAX_UNWRITTEN_BYTES })
+  destination.on('error', () => {})
+  // Only a write that fits tries the disk again.
+  destination.on('drop', (line: string) => line && destination.write(''))
+  return destination
+}
+
 /**
  * JSON lines on stderr, written before the call returns, so that what a killed process said is not lost with it.
  * @param file to append to instead
@@ -30,7 +41,7 @@ export const createLog = (service: string, level: LogLevel = 'info', file?: stri
       },
       redact: { paths: ['passphrase', 'privateKey', 'secretKey', 'authorization'], censor: '…' },
     },
-    pino.destination({ dest: file ?? 2, sync: true }),
+    openDestination(file),
   )
 
 export const silentLog: Log = { debug() {}, info() {}, warn() {}, error() {} }

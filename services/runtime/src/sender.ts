@@ -54,6 +54,7 @@ export function createSender(deps: SenderDeps): Sender {
   const refused = new Map<Hex, string>()
   /** Stuck transactions that could not be replaced. That is tried again with each rebroadcast, not in each pass. */
   const atLimit = new Set<Hex>()
+  calls.correctTimes?.(clock.nowMs())
   const stuck = watchStuckTransactions(deps)
 
   const { settle, transactionCount } = createSettling(deps)

@@ -3,7 +3,7 @@ import { durationText } from '@nexus/kit/time'
 import { createAlarmGroup } from '@nexus/runtime/alarm-group'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { PLAN } from '../packs/feed-sources.ts'
-import { expectedWaitSeconds } from '../packs/source-delay.ts'
+import { expectedWaitSeconds, sourceDelaySeconds } from '../packs/source-delay.ts'
 import type { Job } from './config.ts'
 import type { Correction } from './corrections.ts'
 import type { Skipped } from './derive.ts'
@@ -31,11 +31,13 @@ export function watchJobs(catalogue: Catalogue): (chains: readonly PassState[]) 
   const setLate = createAlarmGroup('window-late')
   const setCorrected = createAlarmGroup('source-corrected')
 
-  function lateAfterSeconds({ feed }: Job): number {
+  function lateAfterSeconds({ feed }: Job, { outcome }: JobReport): number {
     const { source, params } = feed
     // a plan that is evaluated through the next day has its 0 only then
     if (source.adapter === PLAN) return PLAN_LATE_SECONDS + (params['everyMinutes'] === undefined ? 0 : 86_400)
-    return LATE_SECONDS + expectedWaitSeconds(catalogue, feed)
+    // A source that has moved needs a person now, and not after the wait for gaps.
+    const isFailing = outcome.kind === 'source-failed' || outcome.kind === 'postponed'
+    return LATE_SECONDS + (isFailing ? sourceDelaySeconds : expectedWaitSeconds)(catalogue, feed)
   }
 
   const skippedIn = ({ skipped, assets }: PassState) =>
@@ -46,7 +48,9 @@ export function watchJobs(catalogue: Catalogue): (chains: readonly PassState[]) 
   const lateIn = ({ now, jobs }: PassState) =>
     jobs
       .filter(({ job }) => job.season === undefined)
-      .filter(({ job, report }) => report.outcome.kind !== 'anchored' && now - job.window.to >= lateAfterSeconds(job))
+      .filter(
+        ({ job, report }) => report.outcome.kind !== 'anchored' && now - job.window.to >= lateAfterSeconds(job, report),
+      )
       .sort((a, b) => b.job.window.to - a.job.window.to)
       .map(({ report: { name, to, outcome, waitingFor = [STATES[outcome.kind]] } }) => ({
         subject: name,

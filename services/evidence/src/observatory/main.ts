@@ -1,4 +1,4 @@
-import { runUntilStopped } from '@nexus/runtime/lifecycle'
+import { runService } from '@nexus/runtime/clock-reset'
 import { withReplica } from '@nexus/runtime/replica'
 import { followOnce, startFollowing } from '../network/run.ts'
 import { readObservatoryConfig } from './config.ts'
@@ -15,7 +15,7 @@ export const runObservatory = (
   deps: ObservatoryDeps = {},
   replica?: string,
 ): Promise<void> =>
-  runUntilStopped(
+  runService(
     () =>
       startFollowing(
         observatoryFollower,

@@ -41,7 +41,7 @@ import { createPause } from './pause.ts'
 import { type Compute, type Obtain, produceAep } from './produce.ts'
 import { publishedFeeds } from './published-feeds.ts'
 import { zipFile } from './seal.ts'
-import { migrations, openState } from './state.ts'
+import { correctJobTimes, migrations, openState } from './state.ts'
 import { createTurns } from './turns.ts'
 import { type JobOutcome, type ObservatoryStep, type WorkDeps, work } from './work.ts'
 
@@ -165,6 +165,7 @@ function assemble(
     const database = keep('database', openStore(file, migrations))
     const chain = isFirst ? firstChain : connectChain(settings)
     const registry = createRegistry(chain, database, { address: settings.registry, fromBlock: settings.fromBlock })
+    correctJobTimes(database, clock.nowMs())
     const state = openState(database)
     const uptime = createUptime(() => clock.nowMs())
     const others =

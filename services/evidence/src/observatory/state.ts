@@ -184,3 +184,13 @@ export function openState(store: Store): State {
       ),
   }
 }
+
+/** No retry is planned further ahead, unless the clock was wrong or a source asked for it. */
+const MAX_WAIT_MS = 86_400_000
+
+/** After the clock was set back. */
+export function correctJobTimes(store: Store, nowMs: number): void {
+  store.run('UPDATE jobs SET sealed_at_ms = ?, next_attempt_at_ms = 0 WHERE sealed_at_ms > ?', nowMs, nowMs)
+  store.run('UPDATE jobs SET next_attempt_at_ms = ? WHERE next_attempt_at_ms > ?', nowMs, nowMs + MAX_WAIT_MS)
+  store.run('UPDATE admitted SET at_ms = ? WHERE at_ms > ?', nowMs, nowMs)
+}

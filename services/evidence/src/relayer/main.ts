@@ -1,4 +1,4 @@
-import { runUntilStopped } from '@nexus/runtime/lifecycle'
+import { runService } from '@nexus/runtime/clock-reset'
 import { startFollowing } from '../network/run.ts'
 import { readRelayerConfig } from './config.ts'
 import { relayerFollower } from './follower.ts'
@@ -10,7 +10,7 @@ export const runRelayer = (
   onServing: (relayer: { url: string; operator: string }) => void,
   deps: RelayerDeps = {},
 ): Promise<void> =>
-  runUntilStopped(
+  runService(
     () =>
       startFollowing(
         relayerFollower,

@@ -42,7 +42,7 @@ import { makeReceipt } from './receipts.ts'
 import { openRecovery, requireFirst } from './recovery.ts'
 import { openS3Store } from './s3/wiring.ts'
 import { openScope } from './scope.ts'
-import { migrations, openState, type PackRecord, type StoredReceipt } from './state.ts'
+import { correctPackTimes, migrations, openState, type PackRecord, type StoredReceipt } from './state.ts'
 import { type AnyPackStore, openPackStore } from './store.ts'
 import { createVerdicts } from './verdicts.ts'
 
@@ -109,6 +109,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   const transport = deps.transport ?? httpTransport(config.tls, { acceptsMoved: true })
   life.add('transport', () => transport.close())
   const chain = deps.chain ?? connectChain(config.chain, undefined, { log })
+  correctPackTimes(database, clock.nowMs())
   const state = openState(database)
   /** Set if a pack may be lost that the repair loop has passed already. */
   const repairs = { isDue: false }

@@ -373,3 +373,9 @@ export function openState(store: Store): State {
       ),
   }
 }
+
+/** After the clock was set back: turns and the daily limit count from these times. */
+export function correctPackTimes(store: Store, nowMs: number): void {
+  store.run('UPDATE packs SET decided_at_ms = ? WHERE decided_at_ms > ?', nowMs, nowMs)
+  store.run('UPDATE unlisted_packs SET at_ms = ? WHERE at_ms > ?', nowMs, nowMs)
+}

@@ -1,4 +1,4 @@
-import { runUntilStopped } from '@nexus/runtime/lifecycle'
+import { runService } from '@nexus/runtime/clock-reset'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import { type Running, startBridge } from './bridge.ts'
 import { readBridgeConfig, readMemberConfig } from './config.ts'
@@ -14,8 +14,8 @@ const withDatabase = <T extends { databaseUrl?: string | undefined }>(config: T)
 
 /** Runs a bridge until it is told to stop. `onServing` learns where it listens. */
 export const runBridge = (configFile: string, onServing: OnServing): Promise<void> =>
-  runUntilStopped(() => startBridge(withDatabase(readBridgeConfig(configFile))), onServing)
+  runService(() => startBridge(withDatabase(readBridgeConfig(configFile))), onServing)
 
 /** Runs a member of the payment committee until it is told to stop. */
 export const runMember = (configFile: string, onServing: OnServing): Promise<void> =>
-  runUntilStopped(() => startMember(withDatabase(readMemberConfig(configFile))), onServing)
+  runService(() => startMember(withDatabase(readMemberConfig(configFile))), onServing)

@@ -6,11 +6,11 @@ import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { type Chain, connectChain, readChain, requireChainId } from '@nexus/runtime/chain'
 import { currencyName } from '@nexus/runtime/chain-profiles'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
+import { runService } from '@nexus/runtime/clock-reset'
 import { isDeployed } from '@nexus/runtime/create2'
 import { startService } from '@nexus/runtime/frame'
 import type { Account } from '@nexus/runtime/keystore'
 import { openKey } from '@nexus/runtime/keystore'
-import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { createLog } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { createSender } from '@nexus/runtime/sender'
@@ -103,7 +103,7 @@ export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Pro
 
 /** Runs a gas payer until it is told to stop. `onServing` learns where it listens. */
 export const runGasPayer = (configFile: string, onServing: (payer: Omit<RunningGasPayer, 'stop'>) => void) =>
-  runUntilStopped(async () => {
+  runService(async () => {
     const settings = readGasPayerConfig(configFile)
     return startGasPayer(settings, await openKey(settings.account))
   }, onServing)

@@ -163,3 +163,15 @@ async function followRefund(deps: MoneyDeps, sale: Sale): Promise<Change> {
   if (report.status !== 'failed') return { ...keep(deps, sale), reason }
   return confirmed({ failedRefunds: sale.failedRefunds + 1, reason, dueMs: nextCheck(deps, sale) })
 }
+
+/** After the clock was set back, no sale waits for the wrong time. */
+export function correctSaleTimes({ store, clock, config }: MoneyDeps): void {
+  const nowMs = clock.nowMs()
+  const latestMs = nowMs + Math.max(MAX_PAUSE_MS, config.buyMs, config.confirmMs)
+  store.atomically(() => {
+    for (const sale of findSales(store, 'dueMs IS NOT NULL AND (sinceMs > ? OR dueMs > ?)', nowMs, latestMs)) {
+      const dueMs = nowMs + (sale.state === 'buying' ? config.buyMs : config.confirmMs)
+      changeSale(store, sale, { sinceMs: Math.min(sale.sinceMs, nowMs), dueMs }, nowMs)
+    }
+  })
+}

@@ -26,7 +26,7 @@ import { openBuyers } from './buyers.ts'
 import type { PremiumsConfig } from './config.ts'
 import type { SellerDeps } from './deps.ts'
 import { createPayoutWatch } from './due-payouts.ts'
-import { followMoney } from './money.ts'
+import { correctSaleTimes, followMoney } from './money.ts'
 import { createOffers } from './offer.ts'
 import { createPurchaseFollower } from './purchases.ts'
 import { paidMessages, resultMessages } from './result-texts.ts'
@@ -99,6 +99,7 @@ export function startSeller(
     offers,
     transactions: bridge.transactions,
   }
+  correctSaleTimes(deps)
 
   // The provider and the chain have a loop each, so that refunds go on while the chain is down, and purchases while the provider is.
   const { pollMs } = bridge.chain

@@ -1,5 +1,5 @@
 import { startFollowing } from '@nexus/evidence/network/run'
-import { runUntilStopped } from '@nexus/runtime/lifecycle'
+import { runService } from '@nexus/runtime/clock-reset'
 import { withReplica } from '@nexus/runtime/replica'
 import { readKeeperConfig } from './config.ts'
 import { keeperFollower } from './follower.ts'
@@ -12,7 +12,7 @@ export const runKeeper = (
   deps: KeeperDeps = {},
   replica = process.env['NEXUS_REPLICA'],
 ): Promise<void> =>
-  runUntilStopped(
+  runService(
     () =>
       startFollowing(
         keeperFollower,

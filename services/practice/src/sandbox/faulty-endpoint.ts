@@ -8,6 +8,8 @@ export type Fault =
   | { kind: 'none' }
   | { kind: 'down' }
   | { kind: 'hangs' }
+  /** Passes transactions on, and breaks the connection before it answers. */
+  | { kind: 'loses-answers' }
   /** Its head stays where it was when the fault began. */
   | { kind: 'stands-still' }
   /** Serves another chain. */
@@ -84,7 +86,7 @@ export async function startFaultyEndpoint(answer: Answer, fault: Fault = { kind:
     const { fault } = endpoint
     if (fault.kind === 'few-blocks' && !(blocks <= fault.most))
       throw refusal(-32600, `You can make eth_getLogs requests with up to a ${fault.most} block range.`)
-    const head = Number(await answer('eth_blockNumber', []))
+    const head = fault.kind === 'events-late' ? Number(await answer('eth_blockNumber', [])) : 0
     const found = (await answer('eth_getLogs', params)) as { blockNumber: string }[]
     if (fault.kind === 'few-results' && found.length > fault.most)
       throw refusal(-32005, `query returned more than ${fault.most} results`)
@@ -118,6 +120,8 @@ export async function startFaultyEndpoint(answer: Answer, fault: Fault = { kind:
         .end(JSON.stringify({ jsonrpc: '2.0', id, ...body }))
     if (kind === 'down') response.destroy()
     else if (kind === 'hangs') return
+    else if (kind === 'loses-answers' && method === 'eth_sendRawTransaction')
+      await Promise.allSettled([result(method, params)]).then(() => response.destroy())
     else if (endpoint.fault.kind === 'too-fast' && isTooFast(endpoint.fault.mostPerSecond))
       send(429, { error: { code: 429, message: 'Too Many Requests' } })
     else

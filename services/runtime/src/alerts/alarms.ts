@@ -1,8 +1,8 @@
 import { listAlarms, remedyOf } from '../alarms.ts'
 import { type LoopDeps, startLoop } from '../loop.ts'
-import type { Store } from '../sqlite.ts'
+import { openStore, type Store } from '../sqlite.ts'
 import type { ChannelsConfig } from './config.ts'
-import { type Journal, openJournal } from './journal.ts'
+import { alertsMigration, type Finding, type Journal, openJournal } from './journal.ts'
 import { createTeller } from './teller.ts'
 
 export interface AlarmTellerOptions extends LoopDeps {
@@ -34,21 +34,35 @@ export async function startAlarmTeller(options: AlarmTellerOptions): Promise<() 
   const { store, clock, config, about, sender } = options
   const { channelsOf } = await import('./channels.ts') // few services send e-mails
   const channels = channelsOf(config, about)
-  const journal = openJournal(
-    store,
-    channels.map(({ name }) => name),
-  )
-  const tell = createTeller(withRemedies(journal), channels, { sender, pauseSeconds: config.pauseSeconds })
+  const names = channels.map(({ name }) => name)
+  function tellFrom(from: Store, sender: string) {
+    const journal = openJournal(from, names)
+    const tell = createTeller(withRemedies(journal), channels, { sender, pauseSeconds: config.pauseSeconds })
+    return async (findings: readonly Finding[]) => {
+      const now = Math.floor(clock.nowMs() / 1_000)
+      journal.update(findings, now)
+      await tell(now)
+    }
+  }
+  const tell = tellFrom(store, sender)
+  // People must hear of a full disk, which the journal on that disk cannot record.
+  const memory = openStore(':memory:', [alertsMigration])
+  const tellUnsaved = tellFrom(memory, `${sender}-unsaved-${clock.nowMs()}`)
   const step = async () => {
-    const now = Math.floor(clock.nowMs() / 1_000)
-    const alarms = listAlarms().filter(({ code }) => code !== 'not-told')
-    journal.update(
-      alarms.map(({ code, subject, message }) => ({ kind: code, subject, message })),
-      now,
-    )
-    await tell(now)
+    const findings = listAlarms()
+      .filter(({ code }) => code !== 'not-told')
+      .map(({ code, subject, message }) => ({ kind: code, subject, message }))
+    try {
+      await tell(findings)
+    } catch (error) {
+      await tellUnsaved(findings)
+      throw error
+    }
     return undefined
   }
   const loop = startLoop(options, { name: 'alerts', idleMs: LOOK_MS, step })
-  return () => loop.stop()
+  return async () => {
+    await loop.stop()
+    memory.close()
+  }
 }

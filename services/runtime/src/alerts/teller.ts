@@ -15,7 +15,7 @@ export function createTeller(
   const tell = async (channel: Channel, now: number) => {
     const notices = journal.waiting(channel.name)
     const [first, last] = [notices[0], notices.at(-1)]
-    if (!first || !last || now - (toldAt.get(channel.name) ?? 0) < pauseSeconds) return
+    if (!first || !last || Math.abs(now - (toldAt.get(channel.name) ?? 0)) < pauseSeconds) return
     const outbox: Outbox<Notice[]> = {
       transport: { send: batch => handOver(channel, batch, `${sender}-${first.id}-${last.id}`) },
       guarantee: 'at-least-once',
