@@ -52,6 +52,7 @@ export function agingChain(upstream: Answer): { answer: Answer; addEmptyBlocks(c
     }
 
     const result = await upstream(method, params)
+    if (gap.blocks === 0) return result ?? null
     // By the gap of now: it may have been added while the node answered.
     const shown = (n: string) => (Number(n) > gap.after ? toHex(Number(n) + gap.blocks) : n)
     if (method === 'eth_blockNumber') return shown(result as string)

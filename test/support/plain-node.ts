@@ -4,6 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
+import { localFetch } from '@nexus/runtime/local-fetch'
 import { createPublicClient, http } from 'viem'
 import { WITHIN_MS } from './process.ts'
 
@@ -33,6 +34,8 @@ export interface PlainNodeOptions {
   hardfork?: 'cancun'
   /** It keeps the state of only so many blocks, as a full node does (default: all). */
   stateBlocks?: number
+  /** A block is final at this depth, which is even (default: 64). */
+  finalityBlocks?: number
 }
 
 /** A node as public ones are: it has no accounts of its own, takes only signed transactions, and makes a block every few seconds. */
@@ -52,6 +55,7 @@ export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNo
   args.push('--chain-id', String(chainId))
   // Old states go to disk, gigabytes in a long test. By default they stay in the home folder.
   args.push('--cache-path', path.join(folder, 'states'))
+  if (options.finalityBlocks) args.push('--slots-in-an-epoch', String(options.finalityBlocks / 2))
   if (hardfork) args.push('--hardfork', hardfork)
   if (stateBlocks) args.push('--prune-history', String(stateBlocks))
   const node = spawn(process.execPath, ['node_modules/.bin/anvil', ...args], { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -65,7 +69,7 @@ export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNo
     })
   })
   const client = createPublicClient({
-    transport: http(url, { timeout: WITHIN_MS }),
+    transport: http(url, { timeout: WITHIN_MS, fetchFn: localFetch }),
     cacheTime: 0,
     pollingInterval: 100,
   })

@@ -16,7 +16,7 @@ import { privateKeyToAccount } from 'viem/accounts'
 import { agingChain } from '../../support/aging-chain.ts'
 import { installedPackage } from '../../support/installed.ts'
 import { reserveNodePorts } from '../../support/node-ports.ts'
-import { startPlainNode } from '../../support/plain-node.ts'
+import { type PlainNodeOptions, startPlainNode } from '../../support/plain-node.ts'
 import { eventually } from '../../support/process.ts'
 import { staticHost } from '../../support/static-host.ts'
 
@@ -47,17 +47,23 @@ export const secondsAt = (time: string): number => Date.parse(time) / 1_000
 type Json = any
 
 /** An empty folder, and anvil with the ID of Gnosis behind an endpoint that limits log ranges. */
-export async function openWorkplace(startsAt: string) {
+export async function openWorkplace(startsAt: string, chainOptions: Partial<PlainNodeOptions> = {}) {
   const installed = installedPackage()
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-network-'))
   const file = (name: string) => path.join(folder, name)
-  const chain = await startPlainNode({ rich: [], blockTime: 0.2, startsAt: secondsAt(startsAt), chainId: 100 })
+  const chain = await startPlainNode({
+    rich: [],
+    blockTime: 0.2,
+    startsAt: secondsAt(startsAt),
+    chainId: 100,
+    ...chainOptions,
+  })
   const aging = agingChain(passOnTo(chain.url))
   const endpoint = await startFaultyEndpoint(aging.answer, { kind: 'few-blocks', most: MAX_LOG_BLOCKS })
   const web = await staticHost(file('www'))
   const port = await reserveNodePorts()
   const running = new Map<string, ChildProcess>()
-  const env = {
+  const env: NodeJS.ProcessEnv = {
     HOME: folder,
     NEXUS_RPC: endpoint.url,
     NEXUS_MANIFEST: 'manifest.json',
@@ -90,7 +96,7 @@ export async function openWorkplace(startsAt: string) {
   async function stopProcess(name: string): Promise<void> {
     const child = running.get(name)
     running.delete(name)
-    if (!child || child.exitCode !== null) return
+    if (!child || child.exitCode !== null || child.signalCode !== null) return
     child.kill()
     await once(child, 'exit')
   }
@@ -131,6 +137,8 @@ export async function openWorkplace(startsAt: string) {
     endpoint,
     web,
     installed,
+    /** Of every command and service. */
+    env,
     file,
     read,
     write,

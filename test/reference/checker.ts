@@ -1,5 +1,5 @@
 /** What everybody must have, from the term sheet, the members and the schedule. It imports nothing of the product. Amounts are base units. */
-import type { Member } from '../../../examples/maize/invent.ts'
+import type { Member } from '../../examples/maize/invent.ts'
 import {
   addDays,
   COUPON_PERCENT,
@@ -38,7 +38,9 @@ const PHASES: readonly { limit: number; pays: (rain: readonly number[]) => numbe
 /** Each index rises or falls with every day's rain, so the driest and the wettest filling bound all others. */
 export function judgePhase(schedule: Schedule, district: string, year: number, phase: number, today: string) {
   const days = listPhaseDays(year, phase)
-  const rain = days.map(day => readPublished(schedule, district, day, today))
+  // A revision counts only if it comes before the evidence is final.
+  const isRevised = schedule.troubles.some(({ kind }) => kind === 'revision')
+  const rain = days.map(day => readPublished(schedule, district, day, today, isRevised))
   const bounds = [0, MAX_RAIN].map(gap =>
     pick(PHASES, phase).pays(rain.map(tenths => (tenths === null || tenths > MAX_RAIN ? gap : tenths))),
   )
@@ -74,14 +76,36 @@ export const computeCapital = ({ members }: Schedule) => ({
   senior: sumInsured(members),
 })
 
-/** @param prices for each season so far, the published premium of each district, in parts per million */
-export function computeBooks(schedule: Schedule, prices: readonly ReadonlyMap<string, number>[]) {
-  const books = { ...computeCapital(schedule), donorPaid: 0, operators: 0, farmersGot: 0 }
+export const BONDS = { operator: 10_000e6, dispute: 500e6, reward: 50e6 }
+
+/** What each has at the start. The admin gives the seller `premiums` and `bonds`, and can bond three committees. */
+export function computeFunds(schedule: Schedule) {
+  const total = 2 * sumInsured(schedule.members)
+  const admin = 2 * total + 15 * BONDS.operator
+  return { ...computeCapital(schedule), donor: total, premiums: total, bonds: total, admin }
+}
+
+/** A cover's fee goes to its packs in equal parts. The commons get a tenth of each, and its signers the rest. */
+export const shareFees = (covers: readonly { fee: number; packs: readonly string[][] }[], operator: string): number =>
+  sum(
+    covers.flatMap(({ fee, packs }) => {
+      const each = Math.floor(fee / packs.length)
+      return packs
+        .filter(signers => signers.includes(operator))
+        .map(signers => Math.floor((each - Math.floor(each / 10)) / signers.length))
+    }),
+  )
+
+/** @param seasons for each so far, the published premium of each district, in parts per million */
+export function computeBooks(schedule: Schedule, seasons: readonly { premiums: ReadonlyMap<string, number> }[]) {
+  const books = { ...computeCapital(schedule), donorPaid: 0, farmersPaid: 0, farmersGot: 0 }
+  /** The operators' share of each cover. */
+  const fees: number[] = []
   const phones: Record<string, { paidCents: number; gotCents: number }> = {}
   const phone = (number: string) => (phones[number] ??= { paidCents: 0, gotCents: 0 })
   /** Less than a cent waits for her next payment. */
   const carried = new Map<Member, number>()
-  for (const [season, premiums] of prices.entries()) {
+  for (const [season, { premiums }] of seasons.entries()) {
     const year = pick(YEARS, season)
     const covers = schedule.members.map(one => settle(schedule, one, year, premiums.get(one.district) ?? Number.NaN))
     for (const { member, payout, premium, refund } of covers) {
@@ -91,16 +115,17 @@ export function computeBooks(schedule: Schedule, prices: readonly ReadonlyMap<st
       phone(findPhone(schedule, member, year, 'sale')).paidCents += 100 * Math.ceil(premium / 2 / UNITS_PER_SHILLING)
       if (cents > 0) phone(findPhone(schedule, member, year, 'payment')).gotCents += cents
       books.donorPaid += (premium - refund) / 2
+      books.farmersPaid += premium / 2
       books.farmersGot += payout + refund / 2
     }
     const earned = [...Map.groupBy(covers, one => one.member.district).values()].map(sold =>
       sum(sold.map(one => one.premium - one.refund)),
     )
-    const fees = sum(earned.map(premium => Math.floor(premium / 50)))
-    const returned = books.junior + books.senior + sum(earned) - fees - sum(covers.map(one => one.payout))
-    books.operators += fees
+    const shares = earned.map(premium => Math.floor(premium / 50))
+    const returned = books.junior + books.senior + sum(earned) - sum(shares) - sum(covers.map(one => one.payout))
+    fees.push(...shares)
     books.senior = Math.min(returned, Math.floor((books.senior * (100 + COUPON_PERCENT)) / 100))
     books.junior = returned - books.senior
   }
-  return { ...books, phones }
+  return { ...books, phones, fees, carried: sum([...carried.values()]) }
 }

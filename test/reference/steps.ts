@@ -1,9 +1,19 @@
-import { auditAlarms, auditCapital, auditPhones, auditPremiums, reconstructPayouts } from './audit.ts'
-import { findTrouble } from './faults.ts'
+import {
+  auditAlarms,
+  auditBonds,
+  auditCapital,
+  auditDonor,
+  auditFees,
+  auditPhones,
+  auditSeller,
+  reconstructPayouts,
+} from './audit.ts'
+import { replaceOperator } from './incidents.ts'
 import { closeSeason, measurePhase } from './payouts.ts'
+import { meet } from './people.ts'
 import { openSale, openSeason, priceSeason, raiseCapital, sellCovers } from './sale.ts'
 import { pick, YEARS } from './schedule.ts'
-import { designCover, replaceOperator, setUpPayments, startNetwork } from './set-up.ts'
+import { designCover, startNetwork } from './set-up.ts'
 import type { World } from './world.ts'
 
 type Step = readonly [name: string, run: (world: World) => unknown]
@@ -16,13 +26,14 @@ function listSeasonSteps(year: number, n: number): Step[] {
     ['raise capital', world => raiseCapital(world, season(world))],
     ['open the sale', world => openSale(world, season(world))],
     ['sell', world => sellCovers(world, season(world))],
-    ['change operators', world => findTrouble(world, 'operator-replaced', year) && replaceOperator(world)],
+    ['change operators', world => meet(world, 'operator-replaced') && replaceOperator(world)],
     ...['sowing', 'flowering', 'harvest'].map(
       (name, phase): Step => [name, world => measurePhase(world, season(world), phase)],
     ),
     ['close', world => closeSeason(world, season(world))],
     ["compare the farmers' money", auditPhones],
-    ['compare the money of donor and operators', auditPremiums],
+    ["compare the donor's money", auditDonor],
+    ["compare the operators' fees", auditFees],
   ]
   return steps.map(([name, run]) => [`${year}: ${name}`, run])
 }
@@ -30,9 +41,10 @@ function listSeasonSteps(year: number, n: number): Step[] {
 export const steps: readonly Step[] = [
   ['start the network', startNetwork],
   ['design the cover', designCover],
-  ['set up payments', setUpPayments],
   ...YEARS.flatMap(listSeasonSteps),
   ["compare the investors' money", auditCapital],
   ['reconstruct every payout', reconstructPayouts],
+  ['compare the bonds', auditBonds],
   ['check the alarms', auditAlarms],
+  ["compare the seller's money", auditSeller],
 ]

@@ -1,53 +1,52 @@
 /** A season until its sale ends: the price, the capital, the subsidy and the farmers. */
 import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { expect } from 'chai'
-import { COOPERATIVES, formatMembers, type Member } from '../../../examples/maize/invent.ts'
-import { configure, controlNode } from '../../more/support/installed-network.ts'
-import { readCovers, waitUntil } from './chain.ts'
+import { COOPERATIVES, formatMembers, type Member } from '../../examples/maize/invent.ts'
+import { findSeller, readCovers, waitUntil } from './chain.ts'
 import { computeCapital, sumInsured } from './checker.ts'
-import { findTrouble, strike } from './faults.ts'
-import { COUPON_PERCENT, findPhone, pick, RATE } from './schedule.ts'
-import { USSD_SECRET, usdc, withCalendar } from './set-up.ts'
+import { backUp, strike } from './faults.ts'
+import { meet, run, type } from './people.ts'
+import { COUPON_PERCENT, findPhone, pick } from './schedule.ts'
+import { applyNetwork, usdc } from './set-up.ts'
 import type { Season, World } from './world.ts'
 
-/** Runs a command. An unsure person runs it again, which may be refused. */
-export async function type(world: World, year: number, line: string, who?: string) {
-  const result = await world.network.json(line, who)
-  if (findTrouble(world, 'commands-repeated', year)) await world.network.attempt(line, who)
-  return result
+const TOKEN_FILE = 'node/payments/sales.token'
+const readSecret = ({ network }: World, name: string) => readFileSync(network.file(name), 'utf8').trim()
+
+async function askBridge(world: World, path: string): Promise<string> {
+  const headers = { authorization: `Bearer ${readSecret(world, TOKEN_FILE)}` }
+  return (await fetch(world.bridge + path, { headers })).text()
 }
 
 export async function priceSeason(world: World, year: number): Promise<void> {
-  const { nexus, addressIn } = world.network
+  const { addressIn } = world.network
   if (world.seasons.length === 0) {
     const parties = `--manager ${addressIn('admin')} --complaint-bond "100 USDC" --sponsor ${addressIn('donor')}=50`
-    await nexus(
+    await run(
+      world,
       `cover pool maize.json --year ${year} --asset USDC ${parties} --starts-at ${year}-02-01T00:00:00Z --out pool-${year}.json`,
     )
     return
   }
-  await world.moveTo(`${year}-01-05`)
-  const printed = await nexus(
-    `cover renew pool-${year - 1}.json --mirror ${world.mirror}`,
-    undefined,
-    withCalendar(world),
-  )
+  await world.calendar.moveTo(`${year}-01-05`)
+  const printed = await run(world, `cover renew pool-${year - 1}.json --mirror ${world.mirror.url}`)
   expect(printed).to.include(`history to ${year - 1}`)
 }
 
 export async function openSeason(world: World, year: number): Promise<void> {
   const { network, schedule, seasons } = world
-  const send = async (line: string, who: string) => (await type(world, year, `${line} --yes`, who)).effects
+  const send = async (line: string, who: string) => (await type(world, `${line} --yes`, who)).effects
   const insured = sumInsured(schedule.members)
-  const { poolId } = await send(`pool create pool-${year}.json --source open-meteo=${world.mirror}`, 'admin')
+  const { poolId } = await send(`pool create pool-${year}.json --source open-meteo=${world.mirror.url}`, 'admin')
   const after = seasons[0] ? `--after ${seasons[0].facility}` : ''
   const { facility } = await send(
-    `pool facility ${poolId} --cap ${usdc(4 * insured)} --senior-per-junior 2 --coupon ${COUPON_PERCENT} ${after}`,
+    `pool facility ${poolId} --cap "${usdc(4 * insured)}" --senior-per-junior 2 --coupon ${COUPON_PERCENT} ${after}`,
     'admin',
   )
   const budget = usdc(Math.floor(insured / schedule.districts.length))
-  await send(`pool sponsor ${poolId} --amount ${budget} --seller ${network.addressIn('seller')}`, 'donor')
+  await send(`pool sponsor ${poolId} --amount "${budget}" --seller ${findSeller(world)}`, 'donor')
   const offers: { document: { place: { name: string } }; premiumPercent: number }[] = network.read(
     `pool-${year}.json`,
   ).offers
@@ -59,10 +58,10 @@ export async function raiseCapital(world: World, { year, facility }: Season): Pr
   const { network, schedule } = world
   if (world.seasons.length === 1) {
     for (const [layer, units] of Object.entries(computeCapital(schedule)))
-      await network.nexus(`pool deposit ${facility} --amount ${usdc(units)} --layer ${layer} --roll --yes`, layer)
+      await run(world, `pool deposit ${facility} --amount "${usdc(units)}" --layer ${layer} --roll --yes`, layer)
     return
   }
-  await world.moveTo(`${year}-01-20`)
+  await world.calendar.moveTo(`${year}-01-20`)
   const facilities = { address: network.read('manifest.json').contracts.Facilities, abi: facilitiesAbi } as const
   await waitUntil(world, 'the keeper to roll both layers', async () => {
     const [, state] = await network.chain.client.readContract({
@@ -74,24 +73,24 @@ export async function raiseCapital(world: World, { year, facility }: Season): Pr
   })
 }
 
-export async function openSale(world: World, { year }: Season): Promise<void> {
-  const { network, seasons } = world
-  await network.stopProcess('node')
-  await world.moveTo(`${year}-02-01`)
-  const offers = seasons.map(({ poolId }) => ({ pool: poolId, rate: `${RATE}` }))
-  configure(network, 'node/payments/bridge.json', { premiums: { offers } })
-  if (!network.read('node/node.json').roles.payments)
-    await network.nexus('node add payments --config node/payments/bridge.json')
-  await controlNode(network).start()
+export async function openSale(world: World, { year, poolId }: Season): Promise<void> {
+  await world.calendar.moveTo(`${year}-02-01`)
+  await applyNetwork(world, { payments: { premiums: { offers: world.seasons.map(one => ({ pool: one.poolId })) } } })
+  await waitUntil(world, 'the bridge to offer the pool', async () =>
+    expect(await askBridge(world, '/sales/offers')).to.include(poolId.slice(0, -4)),
+  )
+  await backUp(world)
 }
 
 /** She answers each screen as it comes. */
-async function buyByUssd({ bridge }: World, { phone, district, sumInsured }: Member): Promise<void> {
+async function buyByUssd(world: World, { phone, district, sumInsured }: Member): Promise<void> {
   const session = { sessionId: randomUUID(), phoneNumber: `+${phone}` }
   const answers: string[] = []
   for (;;) {
     const body = new URLSearchParams({ ...session, text: answers.join('*') })
-    const screen = await (await fetch(`${bridge}/ussd/${USSD_SECRET}`, { method: 'POST', body })).text()
+    const screen = await (
+      await fetch(`${world.bridge}/ussd/${readSecret(world, 'node/payments/ussd.secret')}`, { method: 'POST', body })
+    ).text()
     if (!screen.startsWith('CON') || answers.length > 30)
       return void expect(screen).to.include('Enter your mobile money PIN')
     const [, choice] = new RegExp(`^(\\d+) (Buy cover|.*${district}.*|Continue|Pay)$`, 'm').exec(screen) ?? []
@@ -101,14 +100,21 @@ async function buyByUssd({ bridge }: World, { phone, district, sumInsured }: Mem
 
 const buysByUssd = ({ id }: Member) => id % 10 === 0
 
-async function register(world: World, year: number, members: readonly Member[]): Promise<void> {
+async function register(world: World, members: readonly Member[]): Promise<void> {
   for (const [name, own] of Map.groupBy(members, one => one.cooperative)) {
     world.network.write('members.csv', formatMembers(own))
-    await type(
-      world,
-      year,
-      `fiat import members.csv --cooperative ${name} --template pawapay --consent forms --by officer`,
-    )
+    await type(world, `fiat import members.csv --cooperative ${name} --template pawapay --consent forms --by officer`)
+  }
+}
+
+const describeSale = ({ bridge }: World, name: string) =>
+  `fiat sell --list ${name}.csv --cooperative ${name} --consent forms --by officer --bridge ${bridge} --token-file ${TOKEN_FILE}`
+
+/** An outage can end a sale with a refund. The officer then asks those farmers again. */
+async function retrySales(world: World, members: readonly Member[]): Promise<void> {
+  for (const [name, own] of Map.groupBy(members, one => one.cooperative)) {
+    world.network.write(`${name}.csv`, formatMembers(own))
+    await world.network.attempt(`${describeSale(world, name)} --retry`)
   }
 }
 
@@ -116,12 +122,12 @@ export async function sellCovers(world: World, season: Season): Promise<void> {
   const { network, schedule } = world
   const { year } = season
   const members = schedule.members.map(one => ({ ...one, phone: findPhone(schedule, one, year, 'sale') }))
-  await register(world, year, members.filter(buysByUssd))
+  await register(world, members.filter(buysByUssd))
   for (const member of members.filter(buysByUssd)) await buyByUssd(world, member)
   for (const name of COOPERATIVES) {
     const listed = members.filter(one => one.cooperative === name && !buysByUssd(one))
-    const line = `fiat sell --list ${name}.csv --cooperative ${name} --consent forms --by officer --bridge ${world.bridge} --token-file sales.token`
-    if (findTrouble(world, 'list-corrected', year)) {
+    const line = describeSale(world, name)
+    if (meet(world, 'list-corrected')) {
       const [short, misplaced] = [pick(listed, 1), pick(listed, 2)]
       const wrong = [
         { ...short, phone: short.phone.slice(0, -2) },
@@ -131,17 +137,22 @@ export async function sellCovers(world: World, season: Season): Promise<void> {
       await network.attempt(line)
     }
     network.write(`${name}.csv`, formatMembers(listed))
-    await type(world, year, line)
+    await type(world, line)
   }
-  await strike(world, year, 'sale')
+  await strike(world, year, 2, 'sale')
   const expected = [...season.premiums.keys()].map(name => sumInsured(members.filter(one => one.district === name)))
-  await waitUntil(world, 'every farmer to be insured', async () =>
-    expect((await readCovers(world, season)).map(one => Number(one.soldAssets))).to.deep.equal(expected),
-  )
+  await waitUntil(world, 'every farmer to be insured', async () => {
+    const { sales } = JSON.parse(await askBridge(world, '/sales/summary'))
+    const isOver = ['new', 'asked', 'paid', 'buying', 'refunding'].every(state => sales[state] === 0)
+    const total = members.length * world.seasons.length
+    if (isOver && sales.covered < total && world.struck.size > 0) await retrySales(world, members)
+    expect(sales.covered, JSON.stringify(sales)).to.be.at.least(total)
+  })
+  expect((await readCovers(world, season)).map(one => Number(one.soldAssets))).to.deep.equal(expected)
+  meet(world, 'number-changed')
   const later = schedule.members.map(one => ({ ...one, phone: findPhone(schedule, one, year, 'payment') }))
   await register(
     world,
-    year,
     later.filter((one, n) => one.phone !== members[n]?.phone),
   )
 }

@@ -7,8 +7,8 @@ import {
   inventRain,
   listDays,
   type Member,
-} from '../../../examples/maize/invent.ts'
-import sheet from '../../../examples/maize/term-sheet.json' with { type: 'json' }
+} from '../../examples/maize/invent.ts'
+import sheet from '../../examples/maize/term-sheet.json' with { type: 'json' }
 
 export const YEARS = [2027, 2028] as const
 /** Shillings for one token. */
@@ -19,10 +19,13 @@ export const DELAY_DAYS = 6
 
 /** These strike while services work. */
 export const FAULTS = [
-  'kill-relayer',
-  'kill-observatory',
-  'kill-keeper',
-  'kill-bridge',
+  'kill',
+  'power-cut',
+  'restore',
+  'full-disk',
+  'wrong-clock',
+  'reorganisation',
+  'lost-answers',
   'lost-transactions',
   'rate-limit',
   'endpoint-down',
@@ -30,16 +33,21 @@ export const FAULTS = [
   'no-blocks',
   'source-down',
 ] as const
-const KINDS = [
+/** Each of these has a phase of a year to itself. */
+const INCIDENTS = ['lie', 'revision', 'late-revision', 'source-moves', 'operator-down'] as const
+const GAPS = ['source-ends', 'late-days', 'lost-days', 'spike'] as const
+export const KINDS = [
   ...FAULTS,
-  'late-days',
-  'lost-days',
-  'spike',
+  ...INCIDENTS,
+  ...GAPS,
   'operator-replaced',
   'commands-repeated',
+  'commands-killed',
   'list-corrected',
   'number-changed',
-  'provider-answers',
+  'late-answers',
+  'reversed-answers',
+  'empty-wallet',
 ] as const
 export const MOMENTS = ['sale', 'evidence', 'settlement', 'payment'] as const
 
@@ -47,7 +55,7 @@ export interface Trouble {
   kind: (typeof KINDS)[number]
   year: number
   moment: (typeof MOMENTS)[number]
-  /** Of the term sheet, for troubles of data. */
+  /** Of the term sheet. */
   phase: number
   /** Picks the district, the farmer, and the instant within the moment. */
   target: number
@@ -74,32 +82,60 @@ export function pick<T>(items: readonly T[], index: number): T {
   return item
 }
 
-/** The sandbox of pawaPay is slow, loses replies or fails once for numbers that end so. */
-const FAULTY_ENDINGS = ['03', '04', '05', '06', '08', '21', '23', '24', '25']
+/** The sandbox of pawaPay has these faults for numbers that end so. */
+const FAULTY_ENDINGS: Partial<Record<Trouble['kind'], string[]>> = {
+  'late-answers': ['03', '04', '05', '06', '08', '21', '23', '24', '25'],
+  'reversed-answers': ['07', '11', '26'],
+}
+const FLOWERING = 1
+/** What a seed cannot choose. Every drop counts only at flowering, and a source that has ended allows no renewal. */
+const FIXED: Partial<Record<Trouble['kind'], Partial<Trouble>>> = {
+  lie: { phase: FLOWERING },
+  revision: { phase: FLOWERING },
+  'late-revision': { phase: FLOWERING },
+  'source-ends': { year: 2028, phase: 2 },
+  'source-down': { moment: 'evidence' },
+}
 
-/** @param only the troubles to keep, by their numbers */
+const isOneOf = (kinds: readonly string[], { kind }: Trouble) => kinds.includes(kind)
+
+export const isStanding = (trouble: Trouble): boolean => isOneOf([...GAPS, ...Object.keys(FAULTY_ENDINGS)], trouble)
+
+function excludes(earlier: Trouble, later: Trouble): boolean {
+  if (earlier.kind === 'revision' && later.kind === 'late-revision') return true
+  const isSamePhase = earlier.year === later.year && earlier.phase === later.phase
+  return isSamePhase && isOneOf(INCIDENTS, earlier) && isOneOf([...INCIDENTS, ...GAPS], later)
+}
+
+function drawTroubles(seed: number, kinds: readonly string[] | undefined): Trouble[] {
+  const troubles: Trouble[] = []
+  for (const kind of KINDS.filter(one => kinds?.includes(one) ?? draw(seed, one) < (one === 'kill' ? 0.8 : 0.3))) {
+    const whole = (name: string) => Math.floor(10_000 * draw(seed, kind, name))
+    const trouble = {
+      kind,
+      year: pick(YEARS, whole('year')),
+      moment: pick(MOMENTS, whole('moment')),
+      phase: whole('phase') % 3,
+      target: whole('target'),
+      ...FIXED[kind],
+    }
+    if (!troubles.some(earlier => excludes(earlier, trouble))) troubles.push(trouble)
+  }
+  return troubles
+}
+
+/** @param kinds the troubles to have in place of the seed's own. The seed still places each */
 export function createSchedule(
   seed: number,
   size: { districts: number; farmers: number },
-  only?: readonly number[],
+  kinds?: readonly string[],
 ): Schedule {
-  const troubles = KINDS.filter(kind => draw(seed, kind) < 0.45)
-    .map(kind => {
-      const whole = (name: string) => Math.floor(10_000 * draw(seed, kind, name))
-      return {
-        kind,
-        year: pick(YEARS, whole('year')),
-        moment: pick(MOMENTS, whole('moment')),
-        phase: whole('phase') % 3,
-        target: whole('target'),
-      }
-    })
-    .filter((_, n) => only?.includes(n) ?? true)
+  const troubles = drawTroubles(seed, kinds)
   const districts = inventDistricts(size.districts)
-  const endings = troubles.some(({ kind }) => kind === 'provider-answers') ? FAULTY_ENDINGS : []
+  const endings = troubles.flatMap(({ kind }) => FAULTY_ENDINGS[kind] ?? [])
   const members = inventMembers(seed, districts, size.farmers).map((one, n) => ({
     ...one,
-    phone: one.phone.slice(0, -2) + (endings[n % 50] ?? one.phone.slice(-2)),
+    phone: one.phone.slice(0, -2) + (endings[n % 500] ?? one.phone.slice(-2)),
   }))
   return { seed, districts, members, troubles }
 }
@@ -134,15 +170,19 @@ export function readPublished(
   district: string,
   day: string,
   today: string,
+  isRevised: boolean,
 ): number | null {
   if (day > addDays(today, -DELAY_DAYS)) return null
   for (const { kind, year, phase, target } of troubles) {
-    if (!day.startsWith(`${year}`) || pick(districts, target).name !== district) continue
+    if (!day.startsWith(`${year}`)) continue
     const days = listPhaseDays(year, phase)
+    if (kind === 'source-ends' && day >= pick(days, target)) return null
+    if (pick(districts, target).name !== district) continue
     const hit = days.slice(target % 25, (target % 25) + 3)
+    if (kind.endsWith('revision') && isRevised && day === hit[0]) return findRain(seed, district, day) + 70
     if (kind === 'spike' && day === hit[0]) return 99_999
     if (kind === 'lost-days' && hit.includes(day)) return null
-    if (kind === 'late-days' && hit.includes(day) && today < addDays(`${days.at(-1)}`, 15)) return null
+    if (kind === 'late-days' && hit.includes(day) && today < addDays(`${days.at(-1)}`, 20)) return null
   }
   return findRain(seed, district, day)
 }

@@ -1,0 +1,72 @@
+/**
+ * `npm run simulate -- 1-30 [--size 30,5000] [--troubles kill,lie] [--jobs 2] [--again]` runs the reference programme for each seed.
+ * It skips the runs that have passed with the same sources. test/reference/README.md has more.
+ */
+import { hash } from 'node:crypto'
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { parseArgs } from 'node:util'
+import { runProgramme } from '../test/reference/run.ts'
+import { createSchedule, KINDS } from '../test/reference/schedule.ts'
+import { installedPackage } from '../test/support/installed.ts'
+
+const { values, positionals } = parseArgs({
+  options: {
+    size: { type: 'string', default: '3,50' },
+    troubles: { type: 'string' },
+    jobs: { type: 'string', default: '1' },
+    again: { type: 'boolean' },
+  },
+  allowPositionals: true,
+})
+
+function refuse(message: string): never {
+  console.error(message)
+  process.exit(2)
+}
+
+const seeds = positionals.flatMap(range => {
+  const [, first, last = first] =
+    /^(\d+)(?:-(\d+))?$/.exec(range) ?? refuse(`invalid seed "${range}": expected 7 or 1-30`)
+  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => Number(first) + n)
+})
+const [districts = 0, farmers = 0] = values.size.split(',').map(Number)
+const kinds = values.troubles?.split(',').filter(kind => kind !== 'none')
+if (seeds.length === 0) refuse('name the seeds, such as 1-30')
+if (!(districts >= 1 && farmers >= Math.max(districts, 20)))
+  refuse(`invalid size "${values.size}": expected districts and at least 20 farmers, such as 30,5000`)
+if (!/^[1-9]\d*$/.test(values.jobs)) refuse(`invalid --jobs "${values.jobs}": expected a number of runs at once`)
+for (const kind of kinds ?? [])
+  if (!KINDS.some(one => one === kind))
+    refuse(`unknown trouble "${kind}": expected none, or some of ${KINDS.join(', ')}`)
+
+process.env['NODE_COMPILE_CACHE'] ??= path.resolve('.nexus/compile-cache')
+const sources = [installedPackage().tarball, ...globSync('test/reference/*.{ts,mjs}').sort()]
+const folder = `.nexus/simulate/${hash('sha256', Buffer.concat(sources.map(file => readFileSync(file)))).slice(0, 12)}`
+mkdirSync(folder, { recursive: true })
+const total = seeds.length
+let failed = 0
+
+async function runSeed(seed: number): Promise<void> {
+  const variant = kinds ? `-${hash('sha256', kinds.join()).slice(0, 6)}` : ''
+  const file = `${folder}/${districts}x${farmers}-seed-${seed}${variant}.json`
+  if (existsSync(file) && !values.again) return console.log(`✔ seed ${seed} has passed before`)
+  try {
+    const figures = await runProgramme(createSchedule(seed, { districts, farmers }, kinds), (name, seconds) => {
+      if (total === 1) console.log(`${`${seconds}`.padStart(5)} s  ${name}`)
+    })
+    writeFileSync(file, JSON.stringify(figures, null, 2))
+    console.log(`✔ seed ${seed} (${figures.seconds} s): ${figures.struck.join(', ') || 'no troubles'}`)
+  } catch (error) {
+    failed++
+    console.log(`✘ ${error instanceof Error ? error.message : error}`)
+  }
+}
+
+await Promise.all(
+  Array.from({ length: Number(values.jobs) }, async () => {
+    for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) await runSeed(seed)
+  }),
+)
+console.log(`${total - failed} passed, ${failed} failed. The figures of each run are in ${folder}`)
+process.exit(failed === 0 ? 0 : 1)
