@@ -58,7 +58,13 @@ export function planNode({ folder, services }: Node): Plan {
   const { plan, addSettings, addService, addFixed } = createPlanner(configs, [...roots, [folder, '']])
   const node = addSettings(path.join(folder, NODE_FILE), {}, NODE_FILE, [folder, ''])
   const roles = node['roles'] as Record<string, string[]> // the caller has read node.json
-  plan.leftOut = Object.keys(roles).filter(name => !services.some(service => service.name === name))
+  for (const [name, words] of Object.entries(roles)) {
+    const [group, command, served = '-'] = words
+    // A site has no state. It goes on serving the folder into which the relayers publish.
+    if (group === 'node' && command === 'site' && !served.startsWith('-'))
+      roles[name] = words.with(2, path.resolve(folder, served))
+    else if (!services.some(service => service.name === name)) plan.leftOut.push(name)
+  }
   for (const name of plan.leftOut) delete roles[name]
   for (const service of services) {
     const { name, role, configFile } = service
