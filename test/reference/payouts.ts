@@ -103,7 +103,11 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
       pawapay.wallet.covers = () => pawapay.payouts.size < last
     }
     const [before, file] = [await countOrders(world), `orders-${world.typed.length}-${year}-${phase}-${round}.json`]
-    await type(world, `fiat order ${parties} --template pawapay --rate ${RATE} --out ${file}`, 'officer')
+    await type(
+      world,
+      `fiat order ${parties} --template pawapay --rate ${RATE} --out ${file}${round > 1 ? ' --retry' : ''}`,
+      'officer',
+    )
     await type(world, `fiat approve ${file} --yes`, 'manager')
     await strike(world, year, phase, 'payment')
     await waitUntil(world, 'the provider to pay or refuse each order', async () => {

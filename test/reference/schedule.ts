@@ -179,7 +179,8 @@ export function readPublished(
     if (kind === 'source-ends' && day >= pick(days, target)) return null
     if (pick(districts, target).name !== district) continue
     const hit = days.slice(target % 25, (target % 25) + 3)
-    if (kind.endsWith('revision') && isRevised && day === hit[0]) return findRain(seed, district, day) + 70
+    // With 82 mm at flowering, each lie or revision changes the payout.
+    if (/lie|revision/.test(kind) && days.includes(day)) return kind !== 'lie' && isRevised && day === hit[0] ? 90 : 20
     if (kind === 'spike' && day === hit[0]) return 99_999
     if (kind === 'lost-days' && hit.includes(day)) return null
     if (kind === 'late-days' && hit.includes(day) && today < addDays(`${days.at(-1)}`, 20)) return null

@@ -1,5 +1,5 @@
 /** The calendar of the chain and of all machines, and the maker of blocks. */
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Network } from '../more/support/installed-network.ts'
 
@@ -20,7 +20,8 @@ export function openCalendar({ chain, file, env }: Network, firstDay: string) {
   }
   save()
   env['MACHINE_FOLDER'] = file('machine')
-  env['NODE_OPTIONS'] = `--import=${import.meta.resolve('./machine.mjs')}`
+  copyFileSync(new URL('machine.mjs', import.meta.url), file('machine/machine.mjs'))
+  env['NODE_OPTIONS'] = `--import=${file('machine/machine.mjs')}`
 
   const nowMs = () => Date.now() + state.offsetMs
   /** @param beforeBlock runs when the machines have the new time, and the chain has not */
