@@ -158,7 +158,9 @@ export function listLoggedAlarms({ network }: World): (Pick<Alarm, 'remedy'> & {
 export async function auditAlarms(world: World): Promise<void> {
   for (const { alarm, remedy, msg } of listLoggedAlarms(world)) {
     expect(remedy, `the remedy of ${alarm}`).to.be.a('string')
-    if (world.schedule.troubles.length === 0) expect(alarm, msg).to.equal('premium-payouts-due')
+    // A skip of the calendar between two requests can look like a day without final blocks.
+    if (world.schedule.troubles.length === 0 && alarm !== 'finality-stalled')
+      expect(alarm, msg).to.equal('premium-payouts-due')
   }
   await waitUntil(world, 'every alarm to end', async () =>
     expect((await readStatus(world)).alarms.map(one => `${one.code}: ${one.message}`).join('\n')).to.equal(''),
