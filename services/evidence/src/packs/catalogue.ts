@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import type { ParserModule } from '@nexus/kit/observation'
-import { codeClosure, codeHashOf } from './closure.ts'
+import { type CodeCache, codeClosure, codeHashOf } from './closure.ts'
 import { type Catalogue, createCatalogue, versionOf } from './create-catalogue.ts'
 import { importCode } from './import-code.ts'
 import { normalise, readManifest } from './manifest.ts'
@@ -23,8 +23,11 @@ export function loadCatalogue(packsDir = join(root, 'packs'), codeDir = join(roo
     if (packs[i]?.id !== folder)
       throw inputError('bad-manifest', `the pack in folder ${folder} calls itself "${packs[i]?.id}"`, { folder })
   })
+  const cache: CodeCache = new Map()
   const pinnedCode = <Module>(what: string, entry: string, codeHash: Hex) => {
-    const files = codeClosure(codeDir, entry)
+    // Only while a list is made: code that is asked for later is checked as it is on disk then.
+    if (cache.size === 0) queueMicrotask(() => cache.clear())
+    const files = codeClosure(codeDir, entry, cache)
     requireHash(what, codeHash, codeHashOf(files))
     // `import` resolves the path again each time, and a portfolio asks for each of its places
     let loaded: Module | undefined

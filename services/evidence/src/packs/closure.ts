@@ -9,21 +9,26 @@ export interface CodeFile {
   bytes: Uint8Array
 }
 
+export type CodeCache = Map<string, { bytes: Uint8Array; imports: readonly string[] }>
+
 /** `import … from '…'`, `export … from '…'` and `import '…'`, at the start of a line as our formatter leaves them. */
 const IMPORT = /^(?:import|export)\b(?:[^'";]*?\bfrom)?\s*'([^']+)'/gm
 
 /**
  * An entry file and everything it imports, directly or through others, types included, sorted by path. Only relative imports are
  * allowed: evidence code must run from its pack without any package.
+ * @param cache the files of this folder that were read already: models share most of theirs
  */
-export function codeClosure(codeDir: string, entry: string): readonly CodeFile[] {
+export function codeClosure(codeDir: string, entry: string, cache: CodeCache = new Map()): readonly CodeFile[] {
   const files = new Map<string, CodeFile>()
   const pending = [entry]
   for (let path = pending.pop(); path !== undefined; path = pending.pop()) {
     if (files.has(path)) continue
-    const bytes = readCode(codeDir, path)
+    const bytes = cache.get(path)?.bytes ?? readCode(codeDir, path)
+    const imports = cache.get(path)?.imports ?? importsOf(new TextDecoder().decode(bytes))
+    cache.set(path, { bytes, imports })
     files.set(path, { path, bytes })
-    for (const target of importsOf(new TextDecoder().decode(bytes))) {
+    for (const target of imports) {
       if (!target.startsWith('./') && !target.startsWith('../'))
         throw inputError('foreign-import', `${path} imports "${target}": evidence code imports only its own files`, {
           path,
