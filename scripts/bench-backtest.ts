@@ -1,38 +1,14 @@
-/** Measures the cost of a backtest as a whole process: `node scripts/bench-backtest.ts` prints it, and `npm run bench` publishes it. */
-import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+/** Measures the cost of a backtest as a whole process: `node scripts/bench-backtest.ts`. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { rainTable } from './bench-inputs.ts'
+import { type Usage, usageOf } from './bench-usage.ts'
 
 const RUNS = 5
 const COVER = ['--season', '11-01..02-29', '--pays', '800 mm: 0 %, 600 mm: 100 %', '--limit', '200 USD']
 
-export interface Usage {
-  /** Of all threads. */
-  cpuMs: number
-  wallMs: number
-  memoryMiB: number
-}
-
-/** A process knows best what it has used. */
-export function usageOf(args: readonly string[], folder: string): Usage {
-  const file = path.join(folder, 'usage.json')
-  const hook = `import { writeFileSync } from 'node:fs'
-    process.on('exit', () => writeFileSync(${JSON.stringify(file)}, JSON.stringify(process.resourceUsage())))`
-  const options = [
-    '--disable-warning=ExperimentalWarning',
-    '--import',
-    `data:text/javascript,${encodeURIComponent(hook)}`,
-  ]
-  const began = performance.now()
-  execFileSync(process.execPath, [...options, ...args], { stdio: 'ignore' })
-  const wallMs = performance.now() - began
-  const used = JSON.parse(readFileSync(file, 'utf8')) as NodeJS.ResourceUsage
-  return { wallMs, cpuMs: (used.userCPUTime + used.systemCPUTime) / 1000, memoryMiB: used.maxRSS / 1024 }
-}
-
-export function backtestRates(): [what: string, rate: string][] {
+function backtestRates(): [what: string, rate: string][] {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-bench-history-'))
   const history = path.join(folder, 'rain.csv')
   const rateOf = (what: string): [string, string] => {

@@ -3,8 +3,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import type { GasLedger } from '../test/contracts/gas/ledger.ts'
 
 export interface Rates {
-  machine: string
-  rows: [what: string, figure: string][]
+  /** A sentence that names the machine. */
+  conditions: string
+  rows: [what: string, figure: string, peer: string][]
 }
 
 const docs = (name: string) => new URL(`../docs/${name}`, import.meta.url)
@@ -76,7 +77,7 @@ export function renderBenchmarks(): Record<string, string> {
   const rates: Rates = JSON.parse(readFileSync(docs('rates.json'), 'utf8'))
   const gasUsed = (key: string) => {
     const entry = gas[key]
-    if (!entry) throw new Error(`docs/gas.json has no "${key}": run \`npm run bench\``)
+    if (!entry) throw new Error(`docs/gas.json has no "${key}": run \`node scripts/bench-gas.ts\``)
     return entry.gasUsed
   }
   const headlines = HEADLINES.map(([what, key, peer, peerKey]) => [
@@ -94,22 +95,29 @@ export function renderBenchmarks(): Record<string, string> {
   return {
     'reference/benchmarks.md': `# Benchmarks
 
+For those who compare Nexus with other tools: what it costs on chain, and how long large jobs take. \`npm run bench\` measures both and writes this page.
+
+## Gas
+
 ${table(['What a user does', 'Gas', "Peer's gas", 'Ratio', 'Peer'], headlines)}
 
-\`npm run bench\` measures all figures and writes this page. Gas comes from the receipts of the real contracts, and each peer runs on the same
+Gas comes from the receipts of the real contracts, and each peer runs on the same
 EVM. No peer sells covers, so the first four rows compare with the plainest contract that moves tokens in the same way.
-Compensation for false evidence has no peer: on \`CoverPools\`, a cover's loss costs ${figure(gasUsed("pools: report a cover's loss to the bonds"))} gas to report and ${figure(gasUsed('pools: compensate a cover from the bonds'))} to pay, for all its holders.
 [The gas reference](gas.md) has every operation.
 
 ## Speed
 
-Times are medians on ${rates.machine}, unless a row names another processor.
+${rates.conditions}
 
-${table(['What', 'Time'], rates.rows)}
+${table(['What a user does', 'Nexus', 'Peer'], rates.rows)}
+
+Times are of whole commands on made-up data, and memory is the peak. [pandas](../../scripts/bench-portfolio.py) must find the same expected losses; Nexus also writes a report.
+The payments' ledger is encrypted. The slow phone is Chromium with an empty cache, 400 kbit/s, 400 ms of latency and a quarter of the processor; its times are medians of three visits.
+The other \`bench-*.ts\` files in [scripts](../../scripts) print further figures, such as the capacity of a station receiver and the cost of an idle relayer.
 `,
     'reference/gas.md': `# Gas reference
 
-\`npm run bench\` writes this page from receipts; [the benchmarks](benchmarks.md) have the ten main figures. A test fails when a figure
+\`node scripts/bench-gas.ts\` writes this page from receipts; [the benchmarks](benchmarks.md) have the ten main figures. A test fails when a figure
 exceeds its limit, or moves by more than half a per cent without this page.
 
 - **Anchor:** the smallest quorum signs a feed's second or a later report. Networks use the rows "with history".

@@ -1,15 +1,9 @@
+/** How time and memory of an index grow with its input: `node scripts/bench-inputs.ts`. */
 import { spawnSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
 import { run as drySpell } from '../oracles/models/dry-spell/v2/index.ts'
 import { run as strongest } from '../oracles/models/quake-max-magnitude/v2/index.ts'
 import { merge, parse as parseCsv } from '../oracles/sources/csv/v2/parse.ts'
 import { parse as parseQuakes } from '../oracles/sources/usgs-geojson/v2/parse.ts'
-
-/** A table of that many households. */
-export function writeLargeList(file: string, households: number): void {
-  const row = (n: number) => `0x${(n + 1).toString(16).padStart(40, '0')},${(n % 7) + 1}`
-  writeFileSync(file, `account,weight\n${Array.from({ length: households }, (_, n) => row(n)).join('\n')}\n`)
-}
 
 const DAY_MS = 86_400_000
 const RAIN_FROM = Date.UTC(1820, 0, 1)
@@ -62,7 +56,7 @@ const inputs: Record<string, Input> = {
 }
 
 /** Large inputs from their bytes to an index, each in a process of its own: time, and the most memory that process held. */
-export function inputRates(): [what: string, figure: string][] {
+function inputRates(): [what: string, figure: string][] {
   return Object.entries(inputs).flatMap(([name, { what, sizes }]) =>
     sizes.map((size): [string, string] => {
       const { stdout, stderr, status } = spawnSync(process.execPath, [import.meta.filename, name, `${size}`], {
@@ -84,4 +78,8 @@ function measure(name: string, size: number): void {
   process.stdout.write(JSON.stringify({ ms, peakMb, inputMb: Math.round(bytes.length / 1e5) / 10 }))
 }
 
-if (process.argv[1] === import.meta.filename) measure(process.argv[2] ?? '', Number(process.argv[3]))
+if (import.meta.main) {
+  const [name, size] = process.argv.slice(2)
+  if (name) measure(name, Number(size))
+  else for (const rate of inputRates()) console.log(rate.join(': '))
+}

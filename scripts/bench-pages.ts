@@ -13,6 +13,7 @@ const phone: BrowserContextOptions = { viewport: { width: 360, height: 740 }, ha
 
 const median = (times: number[]): string => {
   const middle = times.sort((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0
+  if (times.some(Number.isNaN)) throw new Error('a page did not note when it was shown')
   return `${(middle / 1_000).toFixed(1)} s`
 }
 
@@ -50,57 +51,58 @@ async function onSlowPhone(browser: Browser, run: RecordedRun): Promise<[string,
   const kB = (bytes = Number.NaN) => `${Math.round(bytes / 1_000)} kB`
   const [payout, first] = [payouts[0], firstPages[0]]
   return [
+    ["See a payout's headline on a slow phone", until(payouts, 'summary')],
     [
-      'on a slow phone (400 kbit/s, 400 ms, a quarter of the processor): the headline of a payout',
-      until(payouts, 'summary'),
-    ],
-    [
-      'there, the payout from the chain',
+      'See that payout as the chain has it',
       `${until(payouts, PAYOUT)} and ${kB(payout?.bytes)}; ${kB(payout?.allBytes)} with its picture and checks`,
     ],
-    ['there, the first page', `${until(firstPages, FIRST_PAGE)}; ${kB(first?.allBytes)} with its lists`],
+    ['Open the first page on that phone', `${until(firstPages, FIRST_PAGE)}; ${kB(first?.allBytes)} with its lists`],
   ]
 }
 
-/** Empty where there is no Chromium. */
-export async function pageRates(): Promise<[what: string, figure: string][]> {
+async function onFastPhone(browser: Browser, run: RecordedRun): Promise<[string, string][]> {
+  const opened: number[] = []
+  for (let turn = 0; turn < RUNS; turn++) {
+    const context = await browser.newContext({ locale: 'en-KE', ...phone }) // with an empty cache
+    const page = await context.newPage()
+    const began = performance.now()
+    await page.goto(`${run.url}/#/payout/${run.outcome.policies[0]?.settleTx}`)
+    await page.locator('.payout').getByRole('button').first().click({ trial: true }) // it is there, and the page reacts
+    opened.push(performance.now() - began)
+    await context.close()
+  }
+
+  const clock = chainClock(localRpc(run.rpcUrl).request)
+  const page = await browser.newPage({ locale: 'en-KE', ...phone })
+  await page.goto(`${run.url}/#/pool/${run.outcome.poolId}`)
+  const newestBlock = async () => (await page.locator('.freshness').textContent())?.split('. ')[0]
+  const shown: number[] = []
+  for (let turn = 0; turn < RUNS; turn++) {
+    const before = await newestBlock()
+    await clock.moveBy(3_600) // mines a block
+    const began = performance.now()
+    while ((await newestBlock()) === before) await page.waitForTimeout(20)
+    shown.push(performance.now() - began)
+  }
+  await page.close()
+  return [
+    ['a payout opened from its link, until the page reacts', median(opened)],
+    ['from a new block to its effect on an open page', median(shown)],
+  ]
+}
+
+async function withPages(measure: typeof onSlowPhone): Promise<[what: string, figure: string][]> {
   const browser = await launchChromium()
-  if (!browser) return []
+  if (!browser) throw new Error('Chromium is missing: run scripts/install-tools.sh')
   const run = await startDemoRun()
   try {
-    const opened: number[] = []
-    for (let turn = 0; turn < RUNS; turn++) {
-      const context = await browser.newContext({ locale: 'en-KE', ...phone }) // with an empty cache
-      const page = await context.newPage()
-      const began = performance.now()
-      await page.goto(`${run.url}/#/payout/${run.outcome.policies[0]?.settleTx}`)
-      await page.locator('.payout').getByRole('button').first().click({ trial: true }) // it is there, and the page reacts
-      opened.push(performance.now() - began)
-      await context.close()
-    }
-
-    const clock = chainClock(localRpc(run.rpcUrl).request)
-    const page = await browser.newPage({ locale: 'en-KE', ...phone })
-    await page.goto(`${run.url}/#/pool/${run.outcome.poolId}`)
-    const newestBlock = async () => (await page.locator('.freshness').textContent())?.split('. ')[0]
-    const shown: number[] = []
-    for (let turn = 0; turn < RUNS; turn++) {
-      const before = await newestBlock()
-      await clock.moveBy(3_600) // mines a block
-      const began = performance.now()
-      while ((await newestBlock()) === before) await page.waitForTimeout(20)
-      shown.push(performance.now() - began)
-    }
-    await page.close()
-    return [
-      ['a payout opened from its link, until the page reacts', median(opened)],
-      ['from a new block to its effect on an open page', median(shown)],
-      ...(await onSlowPhone(browser, run)),
-    ]
+    return await measure(browser, run)
   } finally {
     await browser.close()
     await run.stop()
   }
 }
 
-if (process.argv[1] === import.meta.filename) console.log(await pageRates())
+export const measureSlowPhone = () => withPages(onSlowPhone)
+
+if (import.meta.main) console.log([...(await withPages(onFastPhone)), ...(await measureSlowPhone())])

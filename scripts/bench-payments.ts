@@ -1,4 +1,4 @@
-/** How long it takes to pay many people: `node scripts/bench-payments.ts` prints it, and `npm run bench` publishes it. */
+/** How long it takes to pay many people: `node scripts/bench-payments.ts`. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -8,7 +8,7 @@ import { eachPayment, openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { statement } from '@nexus/practice/sandbox/bank/messages'
 import { account, iban } from '../test/services/payments/iso20022/bank-world.ts'
 import { startPostgres } from '../test/support/postgres.ts'
-import { type Usage, usageOf } from './bench-backtest.ts'
+import { describeUsage, inTemporaryFolder, sumUsage, type Usage, usageOf } from './bench-usage.ts'
 
 const PEOPLE = 400_000
 /** With a ledger in PostgreSQL. */
@@ -20,11 +20,7 @@ const WORKERS = 4
 const command = ['services/cli/src/main.ts', 'pay']
 const text = (ms: number) => `${(ms / 1_000).toFixed(1)} s`
 
-function sumOf(runs: readonly Usage[]): string {
-  const total = (name: 'wallMs' | 'cpuMs') => runs.reduce((sum, one) => sum + one[name], 0)
-  const memory = Math.max(...runs.map(({ memoryMiB }) => memoryMiB))
-  return `${text(total('wallMs'))}, of which the processors worked ${text(total('cpuMs'))}; ${Math.round(memory)} MB at most`
-}
+const sumOf = (runs: readonly Usage[]) => describeUsage(sumUsage(runs))
 
 function writeList(file: string, people: number, corrected = 0): void {
   const phone = (n: number) => `07${(n < corrected ? 20_000_000 : 10_000_000) + n}`
@@ -94,7 +90,14 @@ function readingStatement(folder: string): Usage {
   return run('results', file)
 }
 
-export async function paymentRates(): Promise<[what: string, rate: string][]> {
+/** Import, approval and the provider's files, with an encrypted ledger in SQLite. */
+export const measurePaying = (people: number): Promise<Usage> =>
+  inTemporaryFolder(async folder => {
+    const { before, send } = await paying(folder, path.join(folder, 'ledger'), people)
+    return sumUsage([...before, usageOf([...command, ...send], folder)])
+  })
+
+async function paymentRates(): Promise<[what: string, rate: string][]> {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-bench-payments-'))
   const shared = path.join(folder, 'shared')
   mkdirSync(shared)

@@ -1,13 +1,14 @@
 /**
  * Back-tests many stations with `nexus cover backtest` and with pandas, in one run, and fails if their expected losses differ.
  * `node scripts/bench-portfolio.ts [STATIONS] [total|spell|degree-days] [by-date] [monthly] [alone]` prints one figure, and `npm run bench` publishes several.
- * `PYTHON` names an interpreter that has pandas (default: python3); `alone` needs none.
+ * `PYTHON` names an interpreter that has pandas (default: that of install-tools.sh, else python3); `alone` needs none.
  */
 import { execFileSync } from 'node:child_process'
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from 'node:fs'
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { type Usage, usageOf } from './bench-backtest.ts'
+import { describeUsage, type Usage, usageOf } from './bench-usage.ts'
+import { toolsFolder } from './tools.ts'
 
 const COVER = ['--season', '03-01..05-31', '--pays', '260 mm: 0 %, 120 mm: 100 %', '--limit', '200 USD']
 const RAIN = { rain: { quantity: 'rain', unit: 'mm' } }
@@ -71,13 +72,11 @@ function expectedLosses(file: string, column: string): Map<string, number> {
   return new Map(rows.map(row => [row[0] ?? '', Number(row[header.indexOf(column)] || Number.NaN)]))
 }
 
-const usageText = ({ wallMs, cpuMs, memoryMiB }: Usage) =>
-  `${(wallMs / 1000).toFixed(1)} s, in which the processors worked ${(cpuMs / 1000).toFixed(1)} s; ${Math.round(memoryMiB)} MB at most`
-
 function runPandas(rain: string, result: string, sheet = 'total'): Usage & { version: string } {
   const began = performance.now()
   const script = path.join(import.meta.dirname, 'bench-portfolio.py')
-  const used = execFileSync(process.env['PYTHON'] ?? 'python3', [script, rain, result, sheet], { encoding: 'utf8' })
+  const python = process.env['PYTHON'] ?? [path.join(toolsFolder, 'python3')].find(existsSync) ?? 'python3'
+  const used = execFileSync(python, [script, rain, result, sheet], { encoding: 'utf8' })
   return { ...JSON.parse(used), wallMs: performance.now() - began }
 }
 
@@ -89,11 +88,10 @@ function writeDesign(folder: string, name: keyof typeof SHEETS): string {
   return file
 }
 
-function rateOf(table: Table): [what: string, rate: string] {
-  const { stations, sheet, isByDate, isMonthly, isAlone } = table
+export function measurePortfolio(table: Table): { own: Usage; peer?: ReturnType<typeof runPandas> } {
+  const { stations, sheet, isAlone } = table
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-bench-portfolio-'))
   const [rain, result] = [path.join(folder, 'rain.csv'), path.join(folder, 'pandas.csv')]
-  const what = `40 years of ${isMonthly ? 'monthly' : 'daily'} ${sheet === 'degree-days' ? 'temperatures' : 'rain'} at ${stations.toLocaleString('en')} stations${isByDate ? ', sorted by date,' : ''} to expected losses and a page, by \`nexus cover backtest\`${sheet ? ` of \`${SHEETS[sheet].index}\`` : ''}`
   try {
     writeWeather(rain, table)
     const cover = sheet ? [writeDesign(folder, sheet)] : [rain, ...COVER]
@@ -101,31 +99,24 @@ function rateOf(table: Table): [what: string, rate: string] {
     const found = expectedLosses(path.join(folder, 'rain-places.csv'), 'expected loss (USD)')
     const results = [...found.values()].filter(loss => loss >= 0).length
     if (results !== stations) throw new Error(`only ${results} of ${stations} stations have a result`)
-    if (isAlone) return [what, usageText(own)]
+    if (isAlone) return { own }
     const peer = runPandas(rain, result, sheet)
     const expected = expectedLosses(result, 'expected loss')
     for (const [station, loss] of found)
       if (!(Math.abs((expected.get(station) ?? Number.NaN) - loss) < MAX_DIFFERENCE))
         throw new Error(`${station}: Nexus expects a loss of ${loss}, and pandas of ${expected.get(station)}`)
-    return [what, `${usageText(own)}. pandas ${peer.version}, for the same expected losses: ${usageText(peer)}`]
+    return { own, peer }
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
 }
-
-export const portfolioRates = (): [what: string, rate: string][] =>
-  [
-    { stations: 1000 },
-    ...SHEET_NAMES.map(sheet => ({ stations: 1000, sheet })),
-    { stations: 1000, isByDate: true },
-    { stations: 10_000, isAlone: true },
-    { stations: 10_000, isMonthly: true },
-  ].map(rateOf)
 
 if (import.meta.main) {
   const words = process.argv.slice(2)
   const stations = Number(words.find(word => /^\d+$/.test(word)) ?? 1000)
   const [isByDate, isMonthly, isAlone] = [words.includes('by-date'), words.includes('monthly'), words.includes('alone')]
   const sheet = SHEET_NAMES.find(name => words.includes(name))
-  console.log(rateOf({ stations, sheet, isByDate, isMonthly, isAlone }).join(': '))
+  const { own, peer } = measurePortfolio({ stations, sheet, isByDate, isMonthly, isAlone })
+  console.log(`Nexus: ${describeUsage(own)}`)
+  if (peer) console.log(`pandas ${peer.version}: ${describeUsage(peer)}`)
 }

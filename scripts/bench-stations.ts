@@ -1,4 +1,4 @@
-/** Measures the capacity of a receiver of field stations: `node scripts/bench-stations.ts` prints it, and `npm run bench` publishes it. */
+/** Measures the capacity of a receiver of field stations: `node scripts/bench-stations.ts`. */
 import { execFileSync } from 'node:child_process'
 import { generateKeyPairSync } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -90,7 +90,7 @@ async function take({ devices, batches, readings, everySeconds }: Load) {
 }
 
 /** Each in a process of its own, for its memory. */
-export function stationRates(): [what: string, rate: string][] {
+function stationRates(): [what: string, rate: string][] {
   return loads.map((load, i) => {
     const script = fileURLToPath(import.meta.url)
     const args = ['--disable-warning=ExperimentalWarning', script, `${i}`]
