@@ -10,7 +10,7 @@ import path from 'node:path'
 
 /** They decide how every test runs. */
 const underEveryTest =
-  /^(package(-lock)?\.json|hardhat\.config\.ts|scripts\/(check|bootstrap|solc)\.\w+|services\/runtime\/src\/install\.mjs)$/
+  /^(package(-lock)?\.json|hardhat\.config\.ts|scripts\/(check|check\/steps|bootstrap|solc)\.\w+|services\/runtime\/src\/install\.mjs)$/
 const isTest = (file: string) => /^test\/.*(\.test\.ts|\.t\.sol)$/.test(file)
 const comments = /\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm
 const isText = (file: string) => /\.(ts|tsx|mjs|sol|md)$/.test(file)

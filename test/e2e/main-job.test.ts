@@ -506,7 +506,7 @@ describe('the main job', () => {
     return { from, provider, state, money: moneyOf(receipt), tx: reason?.tx }
   }
 
-  it('can be served again, after kill -9 too: the same chain, packs and documents, at the same addresses', async () => {
+  it('can be served again, after kill -9 too: the same chain, packs and documents, at the same addresses (deep)', async () => {
     let endpoints: Endpoints | undefined
     for (const signal of ['SIGKILL', 'SIGTERM'] as const) {
       const serving = await serve<Endpoints>('up', '--resume', '--json', '--dir', layout.root)

@@ -17,7 +17,7 @@ describe('paying while both sides crash', () => {
       payOrdersWithCrashes(kind, isDeep ? 10_000 : 400, isDeep ? 20 : 3))
 })
 
-describe('paying while the power fails, with the loss of what was not synced', () => {
+describe('paying while the power fails, with the loss of what was not synced (deep)', () => {
   let disks: ReturnType<typeof createDisks>
   before(function () {
     const reason = whyNoPowerCuts()

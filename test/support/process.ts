@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { until } from '@nexus/practice/local/poll'
 
 /** Only ends tests that hang. A busy machine can take ten times as long as an idle one, and must not fail a test. */
-export const WITHIN_MS = 900_000
+export const WITHIN_MS = Number(process.env['TEST_WAIT_MS']) || 900_000
 /** Asks until there is an answer; a test waits for a condition, never for a time. */
 export const eventually = <T>(what: string, ask: () => Promise<T | undefined>, withinMs = WITHIN_MS) =>
   until(ask, { what, withinMs, everyMs: 40 })

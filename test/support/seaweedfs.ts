@@ -5,6 +5,7 @@ import path from 'node:path'
 import type { BucketConfig } from '@nexus/evidence/relayer/publish/config'
 import { freePorts } from '@nexus/runtime/ports'
 import { AwsClient } from 'aws4fetch'
+import { pathWithTools } from '../../scripts/tools.ts'
 import { eventually } from './process.ts'
 
 const KEY = { AccessKeyId: 'operator', SecretAccessKey: 'secret-of-this-test' }
@@ -18,8 +19,9 @@ export type Seaweed = Awaited<ReturnType<typeof startSeaweed>>
  * @param options.isPublic whether anybody may read
  */
 export async function startSeaweed(folder: string, { isPublic = false } = {}) {
-  if (spawnSync('weed', ['version']).error)
-    throw new Error('`weed` is not on the PATH: install SeaweedFS, which conda-forge has as "seaweedfs"')
+  const env = { ...process.env, PATH: pathWithTools }
+  if (spawnSync('weed', ['version'], { env }).error)
+    throw new Error('`weed` is not on the PATH: run scripts/install-tools.sh --deep')
   mkdirSync(folder, { recursive: true })
   const credentials = [{ accessKey: KEY.AccessKeyId, secretKey: KEY.SecretAccessKey }]
   const identities = [
@@ -72,7 +74,7 @@ export async function startSeaweed(folder: string, { isPublic = false } = {}) {
     if (isRunning()) return
     const logFile = path.join(folder, 'weed.log')
     const output = openSync(logFile, 'a')
-    child = spawn('weed', ['server', ...options], { cwd: folder, stdio: ['ignore', output, output] })
+    child = spawn('weed', ['server', ...options], { cwd: folder, env, stdio: ['ignore', output, output] })
     closeSync(output)
     const isUp = await eventually('SeaweedFS', async () => {
       if (!isRunning()) return false

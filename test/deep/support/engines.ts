@@ -2,28 +2,27 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { pathWithTools } from '../../../scripts/tools.ts'
 
-const PACKAGES = {
-  etcd: 'etcd of conda-forge',
-  'kube-apiserver': 'kubernetes-server of conda-forge',
-  'kube-controller-manager': 'kubernetes-server of conda-forge',
-  helm: 'kubernetes-helm of conda-forge',
-  'docker-compose': 'docker-compose of conda-forge',
-  uaserver: 'asyncua of conda-forge',
-  buildah: 'buildah of Debian',
-  debootstrap: 'debootstrap of Debian',
-  npm: 'npm',
-  prometheus: 'prometheus of Debian',
-  'prometheus-alertmanager': 'prometheus-alertmanager of Debian',
-  promtool: 'prometheus of Debian',
-  'systemd-analyze': 'systemd of Debian',
-}
-type Engine = keyof typeof PACKAGES
+type Engine =
+  | 'etcd'
+  | 'kube-apiserver'
+  | 'kube-controller-manager'
+  | 'helm'
+  | 'docker-compose'
+  | 'uaserver'
+  | 'buildah'
+  | 'debootstrap'
+  | 'npm'
+  | 'prometheus'
+  | 'prometheus-alertmanager'
+  | 'promtool'
+  | 'systemd-analyze'
 
 export function findEngine(name: Engine): string {
-  const folders = (process.env['PATH'] ?? '').split(path.delimiter)
+  const folders = pathWithTools.split(path.delimiter)
   const found = folders.map(folder => path.join(folder, name)).find(existsSync)
-  if (!found) throw new Error(`${name} is not on the PATH: install the package ${PACKAGES[name]}`)
+  if (!found) throw new Error(`${name} is not on the PATH: run scripts/install-tools.sh --deep`)
   return found
 }
 

@@ -11,8 +11,7 @@ import { type SimulatedChain, simulatedChain } from '../runtime/support.ts'
 
 const TIP = parseGwei('0.001')
 
-describe('a command that sends through faulty endpoints', function () {
-  this.timeout(120_000)
+describe('a command that sends through faulty endpoints', () => {
   const key = generatePrivateKey()
   const account = privateKeyToAddress(key)
   let network: SimulatedChain

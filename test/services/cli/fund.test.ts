@@ -1,9 +1,7 @@
-import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { type MatchFlags, settingsOf } from '@nexus/cli/fund/options'
 import { readRound } from '@nexus/cli/fund/read'
 import { collusionText, matchText } from '@nexus/cli/fund/text'
@@ -11,8 +9,8 @@ import { collusionReport } from '@nexus/funding/collusion'
 import { matchRound } from '@nexus/funding/match'
 import type { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
+import { nexus as runNexus } from '../../support/nexus.ts'
 
-const main = fileURLToPath(new URL('../../../services/cli/src/main.ts', import.meta.url))
 const CONTRIBUTIONS = 'project,contributor,amount'
 // Gitcoin's worked example, in units of 6 decimals
 const GIVEN: Record<string, number[]> = { A: [1, 4, 1, 9], B: [1, 1, 1, 1, 1, 1, 4], C: [1, 9, 1, 9, 1, 9, 4] }
@@ -30,13 +28,13 @@ describe('nexus fund', () => {
   })
   after(() => rm(folder, { recursive: true, force: true }))
 
-  const nexus = (...args: string[]) => {
-    const run = spawnSync(process.execPath, [main, 'fund', ...args], { encoding: 'utf8' })
+  const nexus = async (...args: string[]) => {
+    const run = await runNexus(['fund', ...args])
     return { ...run, error: () => JSON.parse(run.stderr.trim().split('\n').at(-1) ?? '') }
   }
 
-  it('match: one JSON document, the published figures of three projects', () => {
-    const { status, stdout, stderr } = nexus(
+  it('match: one JSON document, the published figures of three projects', async () => {
+    const { status, stdout, stderr } = await nexus(
       ...['match', '--variant', 'linear', '--input', file, '--budget', '100000000', '--cap-bps', '5000', '--json'],
     )
     expect([status, stderr]).to.deep.equal([0, ''])
@@ -63,7 +61,7 @@ describe('nexus fund', () => {
         { project: 'P2', sqrtSum: '4', contributed: '8' },
       ]),
     )
-    const { status, stdout } = nexus(
+    const { status, stdout } = await nexus(
       ...[
         'match',
         '--variant',
@@ -92,7 +90,18 @@ describe('nexus fund', () => {
     const wrong = path.join(folder, 'wrong.csv')
     const page = path.join(folder, 'never.html')
     await writeFile(wrong, [CONTRIBUTIONS, ...rows, 'C,s9,-1', ''].join('\n'))
-    const run = nexus('match', '--variant', 'linear', '--input', wrong, '--budget', '100', '--html', page, '--json')
+    const run = await nexus(
+      'match',
+      '--variant',
+      'linear',
+      '--input',
+      wrong,
+      '--budget',
+      '100',
+      '--html',
+      page,
+      '--json',
+    )
     expect([run.status, run.stdout, existsSync(page)]).to.deep.equal([2, '', false])
     expect(run.error()).to.deep.equal({
       code: 'negative-amount',
@@ -106,10 +115,10 @@ describe('nexus fund', () => {
     // 16.00 and 9.00 to the well have roots of 40 and 30 cents: 70² - 2500 = 2400. One gift of 36.00 has no match.
     await writeFile(money, 'date;Project;Donor;Amount\n;Well;ann;16,00\n;well ;Tom;9,00\n;Pump;ANN;36,00\n')
     const args = ['match', '--variant', 'linear', '--input', money, '--budget', '50.5']
-    const refused = nexus(...args.with(-1, '50'))
+    const refused = await nexus(...args.with(-1, '50'))
     expect(refused.status).to.equal(2)
     expect(refused.error().message).to.include('line 2').and.to.include('--decimals 2')
-    const told = nexus(...args, '--decimals', '2')
+    const told = await nexus(...args, '--decimals', '2')
     expect([told.status, told.stderr]).to.deep.equal([
       0,
       '3 of 4 columns separated by semicolon (ignored: date), 3 donations, 2 projects, 2 people\n',
@@ -117,13 +126,13 @@ describe('nexus fund', () => {
     expect(told.stdout)
       .to.include('50.50 of 50.50 matched (100 %), 0.00 left over')
       .and.to.match(/Well +25\.00 +70 +50\.50 +100 %/)
-    const { stdout, stderr } = nexus(...args, '--decimals', '2', '--json')
+    const { stdout, stderr } = await nexus(...args, '--decimals', '2', '--json')
     expect(stderr).to.equal('')
     expect(JSON.parse(stdout)).to.deep.include({ budget: '5050', matched: '5050', decimals: 2 })
   })
 
-  it('collusion: what each variant would have paid, as one JSON document', () => {
-    const { status, stdout } = nexus(
+  it('collusion: what each variant would have paid, as one JSON document', async () => {
+    const { status, stdout } = await nexus(
       ...[
         'collusion',
         '--input',

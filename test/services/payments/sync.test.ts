@@ -295,7 +295,7 @@ describe('sending, fetching and reconciling', () => {
     let bank: Awaited<ReturnType<typeof serveBank>>
     const rows = [0, 1, 3].map(n => `P${n},Household,${iban(100 + n)},5.00`)
     const filesAtBank = () => readdirSync(world.at('bank/received')).length
-    const connection = () => ({ url: bank.url, timeoutMs: 5_000 })
+    const connection = () => ({ url: bank.url, timeoutMs: 60_000 })
     beforeEach(async () => {
       await open()
       bank = await serveBank(world.at('bank'), 0, expect.fail)

@@ -16,7 +16,7 @@ describe('chain profiles', () => {
       if (!name.startsWith('Celo'))
         expect(oracle?.address, name).to.equal(l1Fee === 'oracle' ? GAS_PRICE_ORACLE : undefined)
     }
-  }).timeout(60_000)
+  })
 
   it("name amounts in the chain's currency, and in ether where the chain is unknown", () => {
     const texts = [137, 42_220, 100, 8_453, 31_337].map(id => formatNative(15n * 10n ** 17n, id))

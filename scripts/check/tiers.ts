@@ -1,0 +1,76 @@
+/** When each test file runs. Names are globs below test/, without `.test.ts`. CONTRIBUTING.md has the rules. */
+import { globSync } from 'node:fs'
+import path from 'node:path'
+
+export type Tier = 'quick' | 'more' | 'deep'
+
+export const root = path.resolve(import.meta.dirname, '../..')
+export const findTests = (...names: string[]): string[] =>
+  globSync(
+    names.map(name => `test/${name}.test.ts`),
+    { cwd: root },
+  ).sort()
+
+/** The last row that names a file decides. A comment names the tests that keep the same path in the CI. */
+const TIERS: [Tier, string][] = [
+  ['more', '{dapp,e2e,more,package}/**/*'],
+  ['deep', '{deep,proofs}/**/*'],
+  ['quick', 'e2e/main-job'],
+
+  ['more', 'services/cli/{aep-send,backtest,commons,cover,deploy,design-pool,dispute,distribution,evidence-bonds}'],
+  ['more', 'services/cli/{feed,feed-fees,first-pool-bonds,grievance,harmed-by-a-lie,implausible,insurers-page}'],
+  ['more', 'services/cli/{many-stations,mcp,named-sources,nvm-seats,old-chain,operator-bonds,plan-pool,registry}'],
+  ['more', 'services/cli/{report,round,seats,station-register}'],
+  ['more', 'services/keeper/{covers,keeper,node,offers,operate,payouts,pool-rules,reconstructed-rules}'],
+  ['more', 'services/lib/{first-pools,pool-terms,testing}'],
+  ['more', 'services/payments/{desk-access,desk-payments,postgres}'],
+  ['more', 'services/reconstruct/{baskets,covers,fallback,plan,pools,proof}'],
+  ['more', 'services/runtime/{event-cache,power-cut}'],
+  ['more', 'services/studio/{figures,node,programme}'],
+
+  ['deep', 'more/{agents,hardhat,histories,hosted-endpoint,kill,large-list,plan-installed,seven-*,two-chains}'],
+  ['deep', '{e2e/early-action,package/release,services/*/committee-of-seven}'],
+  ['deep', 'services/premiums/premiums'], // services/premiums/money, more/dapp/basic-phone
+  ['deep', 'more/sdk-installed'], // releases/sdk, more/tutorial-installed
+  ['deep', '{more/deploy,services/cli/deploy-page}'], // more/network/apply, services/cli/deployed-network
+  ['deep', 'package/parts'], // package/install
+  ['deep', 'e2e/{build-page,up-killed}'], // e2e/main-job, services/cli/design-pool
+  ['deep', 'e2e/{indexer,subgraph,subgraph-mappings,subgraph-seats}'], // e2e/subgraph-directory
+  ['deep', 'dapp/rail-proposals'], // dapp/rails, services/cli/rail-actions
+  ['deep', 'dapp/{sale-checks,term-sheet}'], // services/sale/sale, dapp/paying
+  ['deep', 'dapp/{credentials,endpoint,idle}'],
+  ['deep', 'services/reconstruct/{carriers,reconstruct}'], // services/reconstruct/pools, releases/stored
+  ['deep', 'services/cli/{federation,fund-posted,rail-silence}'], // contracts/governance, contracts/funding
+  ['deep', 'services/cli/{six-sectors/six-sectors,standards}'],
+  ['deep', 'services/{formats/outage,relayer/at-rest,runtime/history}'],
+]
+
+const byFile = <T>(rows: [T, string][]) =>
+  new Map(rows.flatMap(([value, name]) => findTests(name).map(file => [file, value] as const)))
+
+const tiers = byFile(TIERS)
+export const getTier = (file: string): Tier => tiers.get(file) ?? 'quick'
+
+/** Rough minutes of the files that are a step of their own. They only decide the order. */
+export const minutes = byFile([
+  [2, 'deep/*'],
+  [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
+  [4, '{more/{bank-payments,large-list,releases/run-folder},package/{install,release}}'],
+  [8, '{deep/{marketplace,play,results,studio},more/{*-installed,hosted-endpoint},e2e/main-job}'],
+  [15, '{deep/{guide*,programme,reference*},more/{kill,seven-nodes}}'],
+])
+
+export interface Reduction {
+  env?: NodeJS.ProcessEnv
+  /** Only the tests whose title matches. */
+  grep?: string
+}
+
+/** How `npm run test:deep` shortens the largest runs. `--full` runs them as they are. */
+export const reductions = byFile<Reduction>([
+  [{ env: { NEXUS_FEEDS: '100' } }, 'deep/programme'],
+  [{ env: { NEXUS_FEEDS: '300' } }, 'deep/idle-cost'],
+  [{ env: { NEXUS_FEEDS: '30' } }, 'more/seven-nodes'],
+  [{ grep: 'in turn|power cut' }, 'more/kill'],
+  [{ env: { NEXUS_DEEP: undefined } }, '{more/{bank-payments,deploy,large-list,pawapay-payouts},services/**/*}'],
+])

@@ -1,0 +1,74 @@
+import { execFileSync } from 'node:child_process'
+import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { setImmediate } from 'node:timers/promises'
+import { expect } from 'chai'
+import { openPassed } from '../../scripts/check/passed.ts'
+import { runSteps } from '../../scripts/check/schedule.ts'
+import { listSteps, type Size, type Step } from '../../scripts/check/steps.ts'
+
+describe('the runner of all checks', () => {
+  it('has a step for every test file', () => {
+    for (const size of ['usual', 'deep'] as const) {
+      const run = new Set(listSteps(size).flatMap(({ tests = [] }) => tests))
+      expect(globSync('test/**/*.{test.ts,t.sol}').filter(file => !run.has(file))).to.deep.equal([])
+    }
+  })
+
+  it('runs each title once, in its tier', () => {
+    const steps = { usual: listSteps('usual'), deep: listSteps('deep') }
+    const tiersOf = (size: Exclude<Size, 'full'>, title: string) =>
+      steps[size]
+        .filter(({ tests }) => tests?.includes('test/project/check.test.ts'))
+        .filter(({ run }) => new RegExp(`${run[run.indexOf('--grep') + 1]}`).test(title))
+        .map(({ tier }) => tier)
+        .join()
+    const titles = ['a pool pays', 'a pool (long) pays', 'a pool pays (deep)', 'a pool (long) pays (deep)']
+    expect(titles.map(title => tiersOf('usual', title))).to.deep.equal(['quick', 'more', '', ''])
+    expect(titles.map(title => tiersOf('deep', title))).to.deep.equal(['quick', 'more', 'quick', 'more'])
+  })
+
+  it('starts the longest step that waits for no other and for no lock', async () => {
+    const events: string[] = []
+    const steps = [
+      { name: 'e', minutes: 1 },
+      { name: 'a', minutes: 9, after: 'b' },
+      { name: 'b', minutes: 8, lock: 'ports' },
+      { name: 'c', minutes: 7, lock: 'ports' },
+      { name: 'd', minutes: 2 },
+    ]
+    await runSteps(steps, 2, async ({ name }) => {
+      events.push(`+${name}`)
+      await setImmediate()
+      events.push(`-${name}`)
+    })
+    expect(events.join(' ')).to.equal('+b +d -b +a -d +c -a +e -c -e')
+  })
+
+  it('resumes only after a whole pass with the same files and settings', () => {
+    const root = mkdtempSync(path.join(tmpdir(), 'nexus-check-'))
+    try {
+      execFileSync('git', ['init', '--quiet', root])
+      const write = (name: string, text: string) => writeFileSync(path.join(root, name), text)
+      write('.gitignore', 'results')
+      write('a.ts', '1')
+      const open = (env = {}) => openPassed(root, path.join(root, 'results'), env)
+      const step: Step = { name: 'a', tier: 'deep', run: ['a.ts'], minutes: 1 }
+      const result = { passed: 2, failed: 0, skipped: 0, seconds: 1, processorSeconds: 1 }
+      open().record(step, result)
+      expect(open({ NEXUS_FUZZ_SEED: '1' }).find(step)).to.equal(undefined)
+      expect(open().find({ ...step, env: { NEXUS_DEEP: '1' } })).to.equal(undefined)
+      write('a.ts', '2')
+      expect(open().find(step)).to.equal(undefined)
+      write('a.ts', '1')
+      expect(open().find(step)).to.deep.equal(result)
+      for (const flaw of [{ failed: 1 }, { skipped: 1 }]) {
+        open().record(step, { ...result, ...flaw })
+        expect(open().find(step)).to.equal(undefined)
+      }
+    } finally {
+      rmSync(root, { recursive: true })
+    }
+  })
+})
