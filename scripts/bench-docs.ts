@@ -101,7 +101,7 @@ For those who compare Nexus with other tools: what it costs on chain, and how lo
 
 ${table(['What a user does', 'Gas', "Peer's gas", 'Ratio', 'Peer'], headlines)}
 
-Gas comes from the receipts of the real contracts, and each peer runs on the same
+Gas comes from the receipts of the real contracts, to half a per cent, and each peer runs on the same
 EVM. No peer sells covers, so the first four rows compare with the plainest contract that moves tokens in the same way.
 [The gas reference](gas.md) has every operation.
 

@@ -7,11 +7,11 @@ import { writeBenchmarks } from './bench-docs.ts'
 const FILE = 'docs/gas.json'
 
 const tests = globSync('test/contracts/**/*.test.ts').filter(file => readFileSync(file, 'utf8').includes('recordGas('))
-const before = readFileSync(FILE)
+const before = readFileSync(FILE, 'utf8')
 try {
   rmSync(FILE) // so that no figure outlives its test
   execFileSync(process.execPath, ['node_modules/hardhat/dist/src/cli.js', 'test', 'mocha', ...tests.sort()], {
-    env: { ...process.env, NEXUS_GAS: 'write' },
+    env: { ...process.env, NEXUS_GAS: 'write', NEXUS_GAS_BEFORE: before },
     stdio: 'inherit',
   })
   const gas = readLedger()

@@ -26,7 +26,11 @@ const TOLERANCE = 0.005
 export function recordGas(what: string, gasUsed: bigint, most: bigint | null = null, tolerance = TOLERANCE): void {
   const ledger = readLedger()
   if (writing) {
-    const entry: GasEntry = { gasUsed: Number(gasUsed), most: most === null ? null : Number(most) }
+    // A figure that still holds stays: a lucky draw as the new middle would fail the unlucky ones.
+    const before: GasLedger = JSON.parse(process.env['NEXUS_GAS_BEFORE'] ?? '{}')
+    const published = before[what]?.gasUsed ?? 0
+    const holds = Math.abs(Number(gasUsed) - published) <= published * tolerance
+    const entry: GasEntry = { gasUsed: holds ? published : Number(gasUsed), most: most === null ? null : Number(most) }
     const sorted = Object.entries({ ...ledger, [what]: entry }).sort(([a], [b]) =>
       a.localeCompare(b, 'en', { numeric: true }),
     )
