@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { watchPayments } from '@nexus/payments/fiat-bridge/alarms'
-import { awaitsProvider } from '@nexus/payments/fiat-bridge/book'
+import { hasWork } from '@nexus/payments/fiat-bridge/book'
 import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
 import { holdOrders } from '@nexus/payments/fiat-bridge/holds'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
@@ -182,7 +182,7 @@ describe('payments in PostgreSQL', () => {
     watchPayments({ store, account: folder, isCash: false }, nowMs + 3_600_000)
     for (const code of ['payments-unconfirmed', 'payments-refused'])
       expect(clearAlarm(code, folder), code).to.equal(true)
-    expect(awaitsProvider(store)).to.equal(false)
+    expect(hasWork(store)).to.equal(true)
     world.close()
     expect(world.calls).to.deep.equal([
       ...['markSent 0', 'markSent 1', 'markSent 2', 'reportPaid 0', 'reportPaid 2', 'giveBack 1', 'giveBack 2'],

@@ -95,11 +95,10 @@ export const findAnsweredOrders = (store: Store): KnownOrder[] =>
     `state = 'sent' AND is_handed = 1 AND NOT ${hasPayment("payments.state = 'sent' OR payments.state = 'paid' AND is_reported = 1")}`,
   )
 
-/** Whether the provider still has to get a payment, or to answer on one. */
-export const awaitsProvider = (store: Store): boolean =>
-  store.get(
-    `SELECT order_id FROM fiat_orders WHERE state = 'sent' AND NOT ${hasPayment("payments.state = 'paid'")} LIMIT 1`,
-  ) !== undefined
+/** Whether an order is yet to be taken, paid or put before the committee. The others only wait for time to pass. */
+export const hasWork = (store: Store): boolean =>
+  store.get("SELECT order_id FROM fiat_orders WHERE state = 'open' OR state = 'sent' AND aep_id IS NULL LIMIT 1") !==
+  undefined
 
 /** Newest first. */
 export const findRecipientOrders = (store: Store, recipientId: Hex): KnownOrder[] =>

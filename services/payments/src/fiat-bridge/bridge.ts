@@ -37,7 +37,7 @@ import { reportPass, watchPayments } from './alarms.ts'
 import type { Answers } from './answers.ts'
 import { batchesMigration, createBatches } from './batches.ts'
 import { createBondCheck } from './bonds.ts'
-import { awaitsProvider, bookMigration, countsOf, createBook, type OpenedOrder, orderOfPayment } from './book.ts'
+import { bookMigration, countsOf, createBook, hasWork, type OpenedOrder, orderOfPayment } from './book.ts'
 import { answerOrders, askMembers, packOf, packsMigration } from './committee.ts'
 import type { BridgeConfig } from './config.ts'
 import { readBondSeconds } from './contract.ts'
@@ -73,8 +73,8 @@ export const bridgeMigrations = [
   holdsMigration,
 ]
 
-/** While no payment waits, the provider is asked only at every so many passes. */
-const IDLE_PASSES = 10
+/** Half of the time after which a bridge without a pass is not ready. */
+const MAX_IDLE_MS = 30_000
 
 export interface Running {
   url: string
@@ -194,8 +194,8 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
         ),
       isUnmined: ({ orderId }) => batches.isUnmined(`markSent:${orderId}`),
     })
-    let passes = 0
-    let refusedFiles = 0
+    const { pollMs, idleMs = 5 * pollMs } = config.chain
+    const choosePause = () => (hasWork(store) ? pollMs : Math.max(pollMs, Math.min(idleMs, MAX_IDLE_MS)))
     repeat('pay', config.chain.pollMs, async () => {
       if (!isChecked) {
         await requireChainId(chain)
@@ -207,7 +207,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       await book.sync(head, final =>
         reopenLostCalls({ chain, store, calls, log }, [fiatOrders, registryAddress], final),
       )
-      if (passes++ % IDLE_PASSES === 0 || awaitsProvider(store)) refusedFiles = await delivery.exchange()
+      const refusedFiles = await delivery.exchange()
       const fresh = await book.fresh(head)
       const wanted = new Map<string, OpenedOrder>()
       let questions = 0
@@ -239,14 +239,14 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       states.reset()
       for (const { state, count } of countsOf(store)) states.set({ state }, count)
       passedAtMs = clock.nowMs()
-      return undefined
+      return choosePause()
     })
     /** Beside the payments: members of the committee can take their time. */
     repeat('answer', config.chain.pollMs, async () => {
       if (passedAtMs === 0) return undefined // nothing is known yet
       await answerOrders({ store, registry, at, feedId, rail, ask, submit, isUnderWay, call: batches.add, log, clock })
       batches.send()
-      return undefined
+      return choosePause()
     })
     const watched = { store, account: account.address, isCash: paysVouchers(template) }
     repeat('alarms', 5 * config.chain.pollMs, async () => void watchPayments(watched, clock.nowMs()))
