@@ -33,7 +33,7 @@ const DATA = [
   'deploy/operate/{Dockerfile,**/*.*}',
   'node_modules/@ethereum-attestation-service/eas-contracts/{LICENSE,package.json}',
   'node_modules/@ethereum-attestation-service/eas-contracts/artifacts/contracts/*.sol/{EAS,SchemaRegistry}.json',
-  'node_modules/@safe-global/safe-singleton-factory/{LICENSE,package.json,dist/index.js,artifacts/*/*.json}',
+  'node_modules/@safe-global/safe-singleton-factory/{LICENSE,package.json}',
   'node_modules/@safe-global/safe-smart-account/{LICENSE,package.json}',
   'node_modules/@safe-global/safe-smart-account/build/artifacts/contracts/!(test)/**/!(*.dbg).json',
   'node_modules/vega-datasets/{package.json,datapackage.json,build/index.js,data/earthquakes.json,data/seattle-weather.csv,data/world-110m.json}',
@@ -77,6 +77,16 @@ const toJs = (file: string) => file.replace(/\.ts$/, '.js')
 
 rmSync(next, { recursive: true, force: true })
 for (const file of globSync(DATA)) cpSync(file, join(next, file))
+
+// The package has a folder for each of several hundred chains. As one table they take 4 MB less on a disk.
+const FACTORY = 'node_modules/@safe-global/safe-singleton-factory'
+const factories = globSync(`${FACTORY}/artifacts/*/deployment.json`)
+  .sort()
+  .map(file => [path.basename(path.dirname(file)), JSON.parse(readFileSync(file, 'utf8'))])
+write(
+  join(next, FACTORY, 'dist/index.js'),
+  `const byChain = ${JSON.stringify(Object.fromEntries(factories))}\nexports.getSingletonFactoryInfo = chainId => byChain[chainId]\n`,
+)
 
 const sources = new Set([ENTRY, LIBRARY, TESTING, PAYMENTS])
 for (const file of sources) {

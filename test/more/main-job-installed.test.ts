@@ -54,7 +54,7 @@ describe('the main job, with the installed package and no script', () => {
   })
   after(() => Promise.all([network?.stop(), guide?.close()]))
 
-  it('starts a network from one file and one funding, and opens a pool, as docs/how-to/deploy.md says', async () => {
+  it('starts a network from one file and one funding, and opens a pool, as docs/how-to/go-live.md says', async () => {
     await guide.follow('1. Write the file')
     seller = network.addressIn('admin')
     guide.names['ADMIN'] = seller

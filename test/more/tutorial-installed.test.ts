@@ -6,8 +6,7 @@ import { createOutsideProject, type OutsideProject } from '../support/outside-pr
 import { readSection } from '../support/page-section.ts'
 
 function readCode(page: string, heading: string, language: string): string {
-  const [, code] =
-    new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection(`docs/how-to/${page}.md`, heading)) ?? []
+  const [, code] = new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection(`docs/${page}.md`, heading)) ?? []
   return code ?? expect.fail(`"${heading}" has no ${language} block`)
 }
 
@@ -39,19 +38,19 @@ describe("a builder's own project, with the installed package", () => {
 
   before(() => {
     project = createOutsideProject()
-    const [, packages = ''] = /\.tgz (.*)/.exec(readCode('tutorial', 'Set up a project', 'sh')) ?? []
+    const [, packages = ''] = /\.tgz (.*)/.exec(readCode('guide/12-build', 'Set up a project', 'sh')) ?? []
     project.install(...packages.split(' '), '@types/node', '@types/mocha')
-    project.write('hardhat.config.ts', readCode('tutorial', 'Set up a project', 'ts'))
+    project.write('hardhat.config.ts', readCode('guide/12-build', 'Set up a project', 'ts'))
   })
   after(() => project?.remove())
 
   it('runs the tutorial: it prices, opens, buys, anchors and sees the payout', () => {
-    const program = readCode('tutorial', 'Write the test', 'ts')
+    const program = readCode('guide/12-build', 'Write the test', 'ts')
     expect(program.trimEnd().split('\n')).to.have.length.at.most(25)
     project.write('test/cover.ts', program)
-    const output = hardhat(...readCode('tutorial', 'Run it', 'sh').trim().split(' ').slice(2))
+    const output = hardhat(...readCode('guide/12-build', 'Run it', 'sh').trim().split(' ').slice(2))
     expect(output)
-      .to.include(readCode('tutorial', 'Run it', 'text'))
+      .to.include(readCode('guide/12-build', 'Run it', 'text'))
       .and.include('1 passing')
     expect(typeCheck('test/cover.ts')).to.deep.equal([])
   })
@@ -60,8 +59,8 @@ describe("a builder's own project, with the installed package", () => {
     project.install('@openzeppelin/contracts', '@chainlink/contracts')
     const imports = globSync('contracts/**/I[A-Z]*.sol').map((file, n) => `import "nexus/${file}" as I${n};`)
     project.write('contracts/All.sol', ['pragma solidity ^0.8.20;', ...imports].join('\n'))
-    project.write('contracts/RainPledge.sol', readCode('hardhat', OWN_CONTRACT, 'solidity'))
-    project.write('test/RainPledge.ts', readCode('hardhat', OWN_CONTRACT, 'ts'))
+    project.write('contracts/RainPledge.sol', readCode('how-to/hardhat', OWN_CONTRACT, 'solidity'))
+    project.write('test/RainPledge.ts', readCode('how-to/hardhat', OWN_CONTRACT, 'ts'))
     const solc = { version: '0.8.20', path: path.join(OLDEST_SOLC, 'soljson.js') }
     const solidity = JSON.stringify({ profiles: { default: solc, production: solc } })
     const config = readFileSync(project.file('hardhat.config.ts'), 'utf8')
@@ -71,8 +70,8 @@ describe("a builder's own project, with the installed package", () => {
   })
 
   it('compiles that contract with Foundry', () => {
-    project.write('contracts/RainPledge.sol', readCode('hardhat', OWN_CONTRACT, 'solidity'))
-    project.write('foundry.toml', readCode('hardhat', 'Foundry', 'toml'))
+    project.write('contracts/RainPledge.sol', readCode('how-to/hardhat', OWN_CONTRACT, 'solidity'))
+    project.write('foundry.toml', readCode('how-to/hardhat', 'Foundry', 'toml'))
     project.write('solc.cjs', SOLC_PROGRAM)
     chmodSync(project.file('solc.cjs'), 0o755)
     run(

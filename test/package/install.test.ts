@@ -86,6 +86,17 @@ describe('the npm package, installed into an empty folder', () => {
     expect(typescript).to.deep.equal(['dist/services/lib/src/index.d.ts'])
   })
 
+  it('has the guide where the help says, with its pictures and the pages and examples that it links to', () => {
+    const [, first = ''] = /^The guide: (.*)/m.exec(run('--help')) ?? []
+    const folder = path.dirname(first)
+    const targets = readdirSync(folder).flatMap(page =>
+      [...readFileSync(path.join(folder, page), 'utf8').matchAll(/\]\(([^):#]+)[#)]/g)].map(([, link]) => `${link}`),
+    )
+    expect(targets).to.include('../images/programme.svg')
+    expect(targets.filter(target => !existsSync(path.join(folder, target)))).to.deep.equal([])
+    expect(files).to.include.members(['nexus/examples/maize/term-sheet.json', 'nexus/examples/maize/full/north.csv'])
+  })
+
   it('has the image, the chart, the Compose file and the systemd units', () => {
     const names = (folder: string) => readdirSync(folder, { recursive: true }).sort()
     const shipped = names(path.join(installed, 'nexus/dist/deploy/operate'))

@@ -35,7 +35,7 @@ export interface Installed {
 
 const root = path.resolve(import.meta.dirname, '../..')
 const SOURCES = [
-  '{contracts,dapp,deploy,oracles,packs,scripts,services,standards,subgraph}/**',
+  '{contracts,dapp,deploy,docs,examples,oracles,packs,scripts,services,standards,subgraph}/**',
   '{nexus,package*.json}',
 ]
 const KEEP_MS = 3_600_000

@@ -2,8 +2,8 @@
 export const guideCommands: readonly string[] = [
   'up',
   'cover new',
-  'cover backtest',
   'cover price',
+  'cover backtest',
   'deploy init',
   'deploy plan',
   'deploy apply',

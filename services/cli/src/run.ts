@@ -5,6 +5,7 @@ import { Command, CommanderError } from 'commander'
 import { commands, jobs } from './commands.ts'
 import { helpLayout } from './help.ts'
 import { nameSuccessor } from './legacy/successors.ts'
+import { guidePath } from './shared/manual.ts'
 import { reportError } from './shared/output.ts'
 
 /** Errors of usage come from the parser; everything else from the command itself. */
@@ -41,7 +42,7 @@ export async function run(words: readonly string[]): Promise<void> {
     .helpOption('-h, --help', 'Show the help')
     .commandsGroup('Help:')
     .helpCommand('help [command]', 'Show the help of a command')
-    .addHelpText('after', `\nFor earlier contracts: ${legacy.join(', ')}`)
+    .addHelpText('after', `\nThe guide: ${guidePath()}\nFor earlier contracts: ${legacy.join(', ')}`)
     .exitOverride()
     .configureOutput({ outputError: () => {} })
     .showHelpAfterError(false)

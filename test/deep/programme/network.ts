@@ -1,4 +1,4 @@
-/** A network made with the commands of docs/how-to/deploy.md: four relayers with packs in S3, two observatories and two keepers. */
+/** A network made with the commands of docs/how-to/go-live.md: four relayers with packs in S3, two observatories and two keepers. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { readManifest } from '@nexus/chain/manifest'

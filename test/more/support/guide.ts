@@ -1,4 +1,4 @@
-/** Types the commands of docs/how-to/deploy.md, with the options that its last section gives for a trial on one machine. */
+/** Types the commands of docs/how-to/go-live.md, with options for a trial on one machine. */
 import { portOffsets } from '@nexus/deploy/apply/addresses'
 import { expect } from 'chai'
 import { reserveNodePorts } from '../../support/node-ports.ts'
@@ -12,7 +12,7 @@ export const FARMER = '0x1111111111111111111111111111111111111111'
 const rain = (date: string) => ((Number(date.slice(8)) % 5) * ((Number(date.slice(0, 4)) % 11) + 2)) / 5
 
 function readBlock(heading: string, language: string, place: number): string {
-  const blocks = readSection('docs/how-to/deploy.md', heading).matchAll(
+  const blocks = readSection('docs/how-to/go-live.md', heading).matchAll(
     new RegExp(`\`\`\`${language}\n([^]*?)\n\`\`\``, 'g'),
   )
   return [...blocks][place]?.[1] ?? expect.fail(`"${heading}" lacks a block of ${language}`)

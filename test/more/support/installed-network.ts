@@ -1,4 +1,4 @@
-/** A network that is made and run by the installed `nexus` command alone, as docs/how-to/deploy.md and docs/how-to/pay.md say. */
+/** A network that is made and run by the installed `nexus` command alone, as docs/how-to/go-live.md and docs/how-to/pay.md say. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs'
 import { expect } from 'chai'
 import { listenField } from '../../../services/cli/src/shared/address.ts'
 import { action, build } from '../../../services/cli/src/shared/define.ts'
@@ -8,6 +9,34 @@ async function help(command: string): Promise<string> {
   expect(status, stderr).to.equal(0)
   return stdout
 }
+
+describe('the help', () => {
+  const blocks = globSync('docs/guide/[0-9]*.md')
+    .sort()
+    .flatMap(page => readFileSync(page, 'utf8').split('```'))
+    .filter(part => part.startsWith('sh\n'))
+    .join('')
+  const namesIn = (text: string) => [...text.matchAll(/^ {2}([a-z][a-z-]*) {2}/gm)].map(([, name = '']) => name)
+
+  /** @returns the subcommands that the guide uses */
+  async function expectGuideFirst(group: string): Promise<string[]> {
+    const text = await help(group)
+    const lists = text.split('\n\n').filter(part => !/^(Arguments|Options):/.test(part) && namesIn(part).length > 0)
+    const typed = [...blocks.matchAll(new RegExp(`\\b${`nexus ${group}`.trim()} ([a-z-]+)`, 'g'))].map(
+      ([, name = '']) => name,
+    )
+    const used = [...new Set(typed)].filter(name => name !== 'help' && lists.flatMap(namesIn).includes(name))
+    if (used.length === 0) expect(text).not.to.include('Main commands')
+    else expect(namesIn(`${lists[0]}`), `nexus ${group}: run \`npm run commands\``).to.deep.equal(used)
+    return used
+  }
+
+  it('begins with the commands that the guide runs, in its order, for nexus and for each group', async () => {
+    const groups = await expectGuideFirst('')
+    expect(groups).to.include.members(['cover', 'pool', 'reconstruct'])
+    for (const group of groups) await expectGuideFirst(group)
+  })
+})
 
 describe('former names', () => {
   for (const [group, former, usual] of [

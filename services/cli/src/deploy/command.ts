@@ -164,6 +164,6 @@ export function command(): Command {
     mint,
   }
   const description =
-    'Deploy Nexus to a public chain or a test network. Start with `nexus deploy init`, then `plan` and `apply` (docs/how-to/deploy.md). The other commands are single steps.'
+    'Deploy Nexus to a public chain or a test network. Start with `nexus deploy init`, then `plan` and `apply` (docs/how-to/go-live.md). The other commands are single steps.'
   return build('deploy', group(description, commands, 'contracts'))
 }

@@ -16,6 +16,7 @@ import { requireAbsent, writeJson } from '../shared/files.ts'
 import { openChain, reading, requireRpc } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
+import { draftPracticeFields } from '../shared/practice.ts'
 import { terminalQuestions } from '../shared/questions.ts'
 import { readSources, sourceOptions } from '../shared/source.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -60,7 +61,7 @@ export const init = action({
     const draft = await reading(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))
     parseNetworkFile(draft, file)
     await writeJson(beside(names.schema), createJsonSchema())
-    await writeJson(file, draft)
+    await writeJson(file, { ...draft, ...draftPracticeFields() })
     const key = input.admin ? '' : ` Its key is in ${beside('admin')}: back it up, and keep it away from the node.`
     emit(
       input.json === true,

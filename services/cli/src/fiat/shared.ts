@@ -1,4 +1,3 @@
-import { homedir } from 'node:os'
 import path from 'node:path'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { Readable } from '@nexus/cover/onchain/reading'
@@ -7,6 +6,7 @@ import { type OpenVault, openVault, type Vault, type VaultEntry } from '@nexus/p
 import { hasLedger, openLedger } from '@nexus/payments/ledger'
 import { isEncrypted } from '@nexus/payments/personal'
 import { knowsVault, syncRegister } from '@nexus/payments/register/sync'
+import { nexusHome } from '@nexus/runtime/home'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
 import { count, folderOf, openLedgerOf } from '../pay/shared.ts'
@@ -17,7 +17,7 @@ import type { vaultOptions } from './fields.ts'
 export type VaultOptions = Input<typeof vaultOptions>
 
 export const vaultFiles = ({ vault, vaultKey }: VaultOptions): { folder: string; keyFile: string } => {
-  const home = path.join(process.env['HOME'] || homedir(), '.nexus')
+  const home = nexusHome()
   return {
     folder: path.resolve(vault ?? path.join(home, 'payees')),
     keyFile: path.resolve(vaultKey ?? path.join(home, 'payees.key')),

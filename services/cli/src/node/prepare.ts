@@ -66,8 +66,8 @@ function copyPackage(to: string): Fetched {
   }
   const root = isCheckout ? own : path.dirname(own)
   // `nexus doctor` compares the hash of all files with that of the release.
-  const contracts = globSync('contracts/**/*.sol', { cwd: root })
-  for (const name of ['dist', 'nexus', 'package.json', 'LICENSE', 'README.md', 'CHANGELOG.md', ...contracts])
+  const { files }: { files: string[] } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'))
+  for (const name of ['package.json', 'LICENSE', 'README.md', ...globSync(files, { cwd: root })])
     cpSync(path.join(root, name), path.join(to, name), { recursive: true })
   // scripts/package.ts writes it
   return (JSON.parse(readFileSync(path.join(to, 'dist', 'package.json'), 'utf8')) as { fetched: Fetched }).fetched

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs'
-import { homedir } from 'node:os'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { createSecretFile } from '@nexus/payments/key-file'
@@ -15,6 +14,7 @@ import {
   sealList,
   unsealedName,
 } from '@nexus/payments/sealed'
+import { nexusHome } from '@nexus/runtime/home'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import type { Input } from '../shared/fields.ts'
 import { readBytes, readDocument, requireAbsent } from '../shared/files.ts'
@@ -27,7 +27,7 @@ interface IdentityOption {
 }
 
 const identityFile = ({ identity }: IdentityOption): string =>
-  path.resolve(identity ?? path.join(process.env['HOME'] || homedir(), '.nexus', 'identity.txt'))
+  path.resolve(identity ?? path.join(nexusHome(), 'identity.txt'))
 
 async function loadIdentities(options: IdentityOption): Promise<string[]> {
   const file = identityFile(options)

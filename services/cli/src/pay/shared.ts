@@ -1,4 +1,4 @@
-import { homedir, userInfo } from 'node:os'
+import { userInfo } from 'node:os'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
@@ -7,6 +7,7 @@ import { printable } from '@nexus/kit/printable'
 import { hasLedger, openLedger, type Payment } from '@nexus/payments/ledger'
 import type { NameCounts } from '@nexus/payments/name-check'
 import type { Reason } from '@nexus/payments/reasons'
+import { nexusHome } from '@nexus/runtime/home'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Input } from '../shared/fields.ts'
@@ -31,7 +32,7 @@ export type TrialOptions = Input<typeof trialOptions>
 /** Where the ledger is: a folder, or the URL of a PostgreSQL database. @throws NexusError `which-ledger` */
 export function folderOf({ ledger }: LedgerOptions): string {
   if (ledger !== undefined) return isPostgresUrl(ledger) ? ledger : path.resolve(ledger)
-  const folder = path.resolve(process.env['HOME'] || homedir(), '.nexus', 'payments')
+  const folder = path.resolve(nexusHome(), 'payments')
   const url = process.env['DATABASE_URL']
   if (url === undefined || !isPostgresUrl(url)) return folder
   // An empty ledger would pay everybody again whom the other one knows.

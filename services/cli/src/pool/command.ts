@@ -16,6 +16,7 @@ import { facility, findFacility, planFacilityCollection, planFacilityDeposit, ro
 import { list } from './list.ts'
 import { planCreatePool, planOfferPool } from './open.ts'
 import { planAccept, planCancel, planCollect, planDeposit, planListing, planSettle } from './plans.ts'
+import { showSeason } from './season.ts'
 import { show } from './show.ts'
 import { planSponsor } from './sponsor.ts'
 
@@ -47,8 +48,11 @@ export const poolCommands = {
         'ID of a pool or of a cover, or address of a facility; for a pool of earlier contracts, its name or address',
       ),
     },
-    options: { account: optional('address', 'also show what this account holds and can collect', parseAddress) },
-    read: ({ pool, account }, network) => show(network, pool, account),
+    options: {
+      account: optional('address', 'also show what this account holds and can collect', parseAddress),
+      season: flag("for a pool: show each sold offer's readings, payout and next step"),
+    },
+    read: ({ pool, account, season }, network) => (season ? showSeason(network, pool) : show(network, pool, account)),
     json: ({ document }) => document,
     text: ({ text }) => text,
   }),

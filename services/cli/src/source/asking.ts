@@ -34,9 +34,12 @@ export async function readChoices(
   return choices
 }
 
-export function askingOf(catalogue: Catalogue, { mirror, login }: Pick<Asking, 'mirror' | 'login'>): Asking {
+export function askingOf(
+  catalogue: Catalogue,
+  { mirror, login }: Pick<Asking, 'mirror' | 'login'>,
+  clock = { nowSeconds: () => Math.floor(Date.now() / 1000) },
+): Asking {
   if (mirror !== undefined && !/^https?:$/.test(URL.parse(mirror)?.protocol ?? ''))
     throw inputError('usage', `invalid --mirror "${mirror}": expected an address such as https://mirror.example/api`)
-  const clock = { nowSeconds: () => Math.floor(Date.now() / 1000) }
   return { catalogue, clock, mirror, login, interactive: { onProgress: downloadProgress() } }
 }

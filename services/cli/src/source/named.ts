@@ -14,6 +14,7 @@ import { jsonOption, optional, optionalList, required } from '../shared/fields.t
 import { emitFindings } from '../shared/findings.ts'
 import { withFlagNames } from '../shared/flag-names.ts'
 import { emit, listed, type Row, rows } from '../shared/output.ts'
+import { readPracticeClock } from '../shared/practice.ts'
 import { askingOf, readChoices, splitSetting } from './asking.ts'
 
 const name = required('name', 'A source of `nexus source list`')
@@ -69,7 +70,8 @@ export const check = action({
     const source = namedSource(catalogue, input.name)
     const choices = await readChoices(source, (input.settings ?? []).map(splitSetting))
     const { findings, isComplete } = await withFlagNames(checkOptions, async () => {
-      if (!source.service.isGrid) return checkDrift(source, choices, askingOf(catalogue, input))
+      if (!source.service.isGrid)
+        return checkDrift(source, choices, askingOf(catalogue, input, await readPracticeClock(input)))
       const { checkGrid } = await import('../grid/check.ts')
       return checkGrid(source, bindSource(source, { ...exampleChoices(source.service), ...choices }).choices, input)
     })

@@ -20,6 +20,9 @@ const up = action({
   options: {
     once: flag('Stop when the example is done, instead of keeping the services running'),
     resume: flag('Serve the last run again, and play a season on it in the browser'),
+    world: flag(
+      'Run only the outside world, to practise your own programme as in the guide: a chain, wallets, weather, pawaPay and SMS. Its default folder is "world"',
+    ),
     story: optional(
       'name',
       'Tell another story, and stop. early-action: people are paid before a flood. city: a city runs its own rail. cut-off: cells pay cash without a network',
@@ -35,7 +38,14 @@ const up = action({
     quiet: flag('Print no progress'),
     ...jsonOption,
   },
-  async run({ once, resume, story, source, dir, legacy, short, quiet, json }) {
+  async run({ once, resume, world, story, source, dir, legacy, short, quiet, json }) {
+    if (world) {
+      if (once || story || source.length > 0)
+        throw inputError('usage', '--world cannot be combined with --once, --story or --source')
+      const { runWorld } = await import('./world.ts')
+      await runWorld(dir === lastRun.root ? 'world' : dir, json === true)
+      return exitSoon()
+    }
     if (once && resume)
       throw inputError('usage', '--once and --resume cannot be combined: --resume keeps running until you stop it')
     if (story && (resume || source.length > 0))

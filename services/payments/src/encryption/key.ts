@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { homedir } from 'node:os'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { nexusHome } from '@nexus/runtime/home'
 import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
 import { createKeyFile, readKeyFile } from '../key-file.ts'
@@ -28,7 +28,7 @@ export const readKeyRecord = (store: Store): KeyRecord | undefined => store.get<
 /** The key file that the user chose, if any. */
 export const chosenKeyFile = (): string | undefined => process.env['NEXUS_LEDGER_KEY_FILE'] || undefined
 
-export const defaultKeyFile = (): string => path.resolve(process.env['HOME'] || homedir(), '.nexus', 'ledger.key')
+export const defaultKeyFile = (): string => path.resolve(nexusHome(), 'ledger.key')
 
 /**
  * Finds the key of an encrypted ledger. It never makes one.

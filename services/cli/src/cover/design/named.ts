@@ -26,6 +26,7 @@ import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { requireAbsent } from '../../shared/files.ts'
 import { withFlagNames } from '../../shared/flag-names.ts'
+import { readPracticeClock } from '../../shared/practice.ts'
 import type { Questions } from '../../shared/questions.ts'
 import { askingOf, readChoices, splitSetting } from '../../source/asking.ts'
 import { type NewOptions, newOptions } from './options.ts'
@@ -144,7 +145,7 @@ export async function namedDesign(
   const table = `${file.slice(0, -extname(file).length)}.csv`
   await requireAbsent(table)
   const column = isSeries ? feed.variable : `${feed.variable} (${unit})`
-  const asking = askingOf(catalogue, options)
+  const asking = askingOf(catalogue, options, await readPracticeClock(options))
   const history = await withFlagNames(newOptions, () =>
     variables
       ? fetchVariables(source, bound, variables, { ...asking, from: options.from })

@@ -3,6 +3,7 @@ import { recordedArea } from '@nexus/cover/grid/cells'
 import { sourceOfProduct } from '@nexus/cover/grid/products'
 import { historyPath, keepingCopy, updateNamedHistory } from '@nexus/cover/programme/update-history'
 import { downloadCells } from '../../grid/download.ts'
+import { readPracticeClock } from '../../shared/practice.ts'
 import { askingOf } from '../../source/asking.ts'
 import { readDesignStudy } from '../backtest/study.ts'
 import { gridOfHistory } from './grid.ts'
@@ -11,6 +12,7 @@ import type { RenewInput } from './options.ts'
 /** Fetches the new season of each history that came from a publisher. @returns notes for the seller */
 export async function updateHistories(designs: readonly string[], { mirror, login }: RenewInput): Promise<string[]> {
   const notes: string[] = []
+  const clock = await readPracticeClock({ mirror })
   const done = new Set<string>()
   for (const file of designs) {
     const { design, catalogue } = await readDesignStudy(file)
@@ -26,7 +28,7 @@ export async function updateHistories(designs: readonly string[], { mirror, logi
       const from = month && `${year}-${month.padStart(2, '0')}`
       const asked = { source, from, areas: grid.places.map(recordedArea), variable: grid.variable, mirror, login }
       notes.push(await keepingCopy(path, () => downloadCells(path, asked)))
-    } else notes.push(...(await updateNamedHistory(design, askingOf(catalogue, { mirror, login }))))
+    } else notes.push(...(await updateNamedHistory(design, askingOf(catalogue, { mirror, login }, clock))))
   }
   return notes
 }

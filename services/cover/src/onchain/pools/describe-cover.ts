@@ -102,7 +102,8 @@ async function findNextStep(
   return { kind: 'becomes-final', at: certainAt }
 }
 
-async function hasUncollected({ client, manifest }: Readable, offer: OfferDescription): Promise<boolean> {
+/** Whether the pool still holds money that is due to the cover's holders. */
+export async function hasUncollected({ client, manifest }: Readable, offer: OfferDescription): Promise<boolean> {
   const dueAssets = (offer.payoutAssets ?? 0n) + offer.refundAssets + offer.compensationAssets
   if (dueAssets === 0n) return false
   const payments = await reading(() =>

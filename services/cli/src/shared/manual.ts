@@ -1,0 +1,8 @@
+import path from 'node:path'
+
+const sources = path.resolve(import.meta.dirname, '../../../..')
+/** The package has its code in `dist`, and the manual beside that. */
+const root = import.meta.filename.endsWith('.ts') ? sources : path.dirname(sources)
+
+export const guidePath = (): string => path.join(root, 'docs', 'guide', 'README.md')
+export const examplesPath = (): string => path.join(root, 'examples')

@@ -1,0 +1,30 @@
+/** What commands do differently in the shell of `nexus up --world`, where a season passes in minutes. */
+const isPractice = (): boolean => process.env['NEXUS_PRACTICE'] === 'on'
+
+/** The chain's clock, which the world's weather follows. Undefined outside the world, and for the real publisher. */
+export async function readPracticeClock({ mirror }: { mirror?: string | undefined }) {
+  const rpc = process.env['NEXUS_RPC']
+  if (!isPractice() || !rpc || mirror === undefined) return undefined
+  const { openChain, reading } = await import('./network.ts')
+  const client = await openChain({ rpc })
+  const { timestamp } = await reading(() => client.getBlock())
+  return { nowSeconds: () => Number(timestamp) }
+}
+
+const chain = { confirmations: 1, pollMs: 1_000, idleMs: 4_000 }
+const network = { checkMs: 10_000 }
+const SHORT_WAITS = {
+  relayer: {
+    chain,
+    network,
+    attestation: { takeOverMs: 5_000, roundMs: 1_000 },
+    packs: { pullMs: 10_000, freshMs: 1_000, sourceRetryMs: 2_000 },
+  },
+  observatory: { chain, sourceRetryMs: 4_000, delivery: { retryMs: 1_000 } },
+  keeper: { chain, network, retryMs: 2_000 },
+  payments: { chain, retryMs: 2_000, premiums: { confirmMs: 500 } },
+  'payment-member': { chain },
+}
+
+/** Fields for a new network file. */
+export const draftPracticeFields = () => (isPractice() ? { settings: SHORT_WAITS } : {})

@@ -1,0 +1,31 @@
+import path from 'node:path'
+import { tryAgainError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { startWorld } from '@nexus/practice/world/world'
+import { terminationSignal } from '@nexus/runtime/lifecycle'
+import { examplesPath, guidePath } from '../shared/manual.ts'
+import { emit, rows } from '../shared/output.ts'
+
+export async function runWorld(dir: string, json: boolean): Promise<void> {
+  const stopped = terminationSignal()
+  const { urls, now, chainEnded, stop } = await startWorld(path.resolve(dir), examplesPath())
+  const time = formatUtcSeconds(now)
+  const script = path.join(dir, 'env.sh')
+  emit(json, { ...urls, time, script }, () =>
+    [
+      rows(`The practice world is ready. It is ${time} there.`, [
+        ['chain', urls.chain],
+        ['weather', `${urls.weather}, a mirror of open-meteo with invented values`],
+        ['pawaPay', path.join(dir, 'pawapay.json')],
+        ['SMS', `${path.join(dir, 'sms.json')}; messages arrive in ${path.join(dir, 'phones.jsonl')}`],
+        ['guide', guidePath()],
+      ]),
+      `Next, in another terminal: . ${script}`,
+      'Ctrl-C stops the world, and the same command continues it.',
+    ].join('\n'),
+  )
+  // Ctrl-C reaches the chain too, which then exits with 0.
+  const hasCrashed = await Promise.race([stopped.then(() => false), chainEnded.then(([status]) => status !== 0)])
+  await stop()
+  if (hasCrashed) throw tryAgainError('chain-unavailable', 'the chain has ended: run the same command to continue')
+}

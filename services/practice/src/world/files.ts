@@ -1,0 +1,44 @@
+/** What the outside world hands to an insurer: addresses, wallets and the logins of two providers. */
+import { writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { TOKEN, wallets } from './wallets.ts'
+
+export const PAWAPAY_TOKEN = 'practice'
+
+export type WorldUrls = Record<'chain' | 'weather' | 'pawapay' | 'sms', string>
+
+const quote = (text: string) => `'${text.replaceAll("'", "'\\''")}'`
+
+const formatScript = (folder: string, { chain, weather }: WorldUrls, examples: string): string =>
+  [
+    '# The practice world, for a shell. Everybody knows these keys: use them nowhere else.',
+    `export NEXUS_RPC=${chain} NEXUS_MANIFEST=manifest.json`,
+    "# Commands take the chain's date for today, new networks poll often, and the weather has no rate limit or cache.",
+    'export NEXUS_PRACTICE=on NEXUS_LOCAL_RATE_LIMIT=off NEXUS_DOWNLOAD_CACHE=off',
+    '# Invented people stay out of your real vault and ledger.',
+    `export NEXUS_HOME=${quote(path.join(folder, 'home'))}`,
+    `export WEATHER=${weather} TOKEN=${TOKEN} EXAMPLES=${quote(examples)}`,
+    ...wallets.map(({ name, address, privateKey }) => `export ${name}=${address} ${name}_KEY=${privateKey}`),
+    'as() { export NEXUS_KEY_ENV="$1_KEY"; }',
+    `weather() { curl -sS --noproxy '*' -X POST "$WEATHER/weather/$1"; }`,
+    `faucet() { curl -sS --noproxy '*' -X POST "$WEATHER/faucet/$1"; }`,
+  ].join('\n')
+
+export function writeWorldFiles(folder: string, urls: WorldUrls, examples: string): void {
+  const files = {
+    'env.sh': formatScript(folder, urls, examples),
+    'pawapay.token': PAWAPAY_TOKEN,
+    'pawapay.json': { url: urls.pawapay, tokenFile: 'pawapay.token', pawapay: {} },
+    'sms.json': {
+      title: 'Practice gateway',
+      url: urls.sms,
+      json: { to: '{phone}', text: '{text}', id: '{id}' },
+      accepted: '"status":"accepted"',
+      knowsCopies: true,
+    },
+  }
+  for (const [name, content] of Object.entries(files)) {
+    const text = typeof content === 'string' ? content : JSON.stringify(content, null, 2)
+    writeFileSync(path.join(folder, name), `${text}\n`, { mode: 0o600 })
+  }
+}

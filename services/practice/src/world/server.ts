@@ -1,0 +1,65 @@
+/** Serves the weather, the choice of it, and the faucet. */
+import { once } from 'node:events'
+import { existsSync, readFileSync } from 'node:fs'
+import { createServer, type IncomingMessage } from 'node:http'
+import { writeFileDurably } from '@nexus/kit/durable'
+import { chainClock } from '@nexus/runtime/localchain/clock'
+import { isAddress } from 'viem'
+import { z } from 'zod'
+import type { LocalRpc } from '../local/rpc.ts'
+import { archiveQuery, type Choice, readArchive } from './open-meteo.ts'
+import { GIFT, giveFunds } from './wallets.ts'
+import { isOutlook, OUTLOOKS } from './weather.ts'
+
+type Reply = [status: number, body: string | object]
+
+/** @param file keeps the chosen weather */
+export async function serveWorld(rpc: LocalRpc, port: number, file: string) {
+  const choices: Choice[] = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : []
+  const clock = chainClock(rpc.request)
+  const url = `http://127.0.0.1:${port}`
+
+  async function choose(outlook: string): Promise<Reply> {
+    if (!isOutlook(outlook))
+      return [400, `unknown weather "${outlook}"; use one of: ${Object.keys(OUTLOOKS).join(', ')}`]
+    const choice = { chosenAt: await clock.nowSeconds(), outlook }
+    await writeFileDurably(file, Buffer.from(JSON.stringify([...choices, choice])))
+    choices.push(choice)
+    return [200, `The weather is ${outlook} from tomorrow on.`]
+  }
+
+  async function give(address: string): Promise<Reply> {
+    if (!isAddress(address)) return [400, `invalid address "${address}": expected 0x and 40 hex digits`]
+    await giveFunds(rpc, address)
+    return [200, `Sent ${GIFT} to ${address}.`]
+  }
+
+  async function answer({ method, url: target = '/' }: IncomingMessage): Promise<Reply> {
+    const { pathname, searchParams } = new URL(target, url)
+    const [, route, argument = ''] = pathname.split('/')
+    if (method === 'POST' && route === 'weather') return choose(argument)
+    if (method === 'POST' && route === 'faucet') return give(argument)
+    if (pathname !== '/v1/archive') return [404, 'the practice world mirrors only the source open-meteo']
+    const { data, error } = archiveQuery.safeParse(Object.fromEntries(searchParams))
+    if (error) return [400, { error: true, reason: z.prettifyError(error) }]
+    return [200, readArchive(data, await clock.nowSeconds(), choices)]
+  }
+
+  // One request at a time: gifts share a nonce, and choices a file.
+  let queue = Promise.resolve()
+  const server = createServer((request, response) => {
+    queue = queue.then(async () => {
+      const [status, body] = await answer(request).catch((error: Error): Reply => [503, error.message])
+      if (typeof body === 'string') response.writeHead(status, { 'content-type': 'text/plain' }).end(`${body}\n`)
+      else response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
+    })
+  })
+  await once(server.listen(port, '127.0.0.1'), 'listening')
+  return {
+    url,
+    async close(): Promise<void> {
+      server.closeAllConnections()
+      await new Promise(resolve => server.close(resolve))
+    },
+  }
+}

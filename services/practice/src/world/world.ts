@@ -1,0 +1,73 @@
+/** `nexus up --world`: all that is outside an insurer. It deploys no contract of Nexus, and runs none of its services. */
+import { once } from 'node:events'
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { writeFileDurably } from '@nexus/kit/durable'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { chainClock } from '@nexus/runtime/localchain/clock'
+import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
+import { lockFolder } from '@nexus/runtime/lock'
+import { freePorts, isFree } from '@nexus/runtime/ports'
+import { localRpc } from '../local/rpc.ts'
+import { servePawaPay } from '../sandbox/pawapay.ts'
+import { serveSmsGateway } from '../sandbox/sms-gateway.ts'
+import { PAWAPAY_TOKEN, type WorldUrls, writeWorldFiles } from './files.ts'
+import { serveWorld } from './server.ts'
+import { fillWallets } from './wallets.ts'
+
+const STARTS_AT = '2027-01-10T00:00:00Z'
+const BLOCK_MS = 3_000
+
+type Ports = Record<keyof WorldUrls, number>
+
+/** A world keeps its ports, since the network's files name them. */
+async function claimPorts(folder: string): Promise<Ports> {
+  const file = path.join(folder, 'world.json')
+  if (!existsSync(file)) {
+    if (readdirSync(folder).length > 0)
+      throw inputError('usage', `${folder} has other files: name a new folder with --dir`)
+    const [chain, weather, pawapay, sms] = await freePorts(4)
+    await writeFileDurably(file, Buffer.from(JSON.stringify({ chain, weather, pawapay, sms })))
+  }
+  const ports: Ports = JSON.parse(readFileSync(file, 'utf8'))
+  for (const [name, port] of Object.entries(ports))
+    if (!(await isFree(port)))
+      throw tryAgainError('port-in-use', `another process listens on port ${port} (${name}): stop it and try again`)
+  return ports
+}
+
+/** Starts a world, or continues the one in the folder. @param examples the folder that `$EXAMPLES` names */
+export async function startWorld(folder: string, examples: string) {
+  const at = (name: string) => path.join(folder, name)
+  const stops: (() => unknown)[] = [lockFolder(folder)]
+  async function stop(): Promise<void> {
+    while (stops.length > 0) await stops.pop()?.()
+  }
+  function keep({ url, close }: { url: string; close(): Promise<void> }): string {
+    stops.push(close)
+    return url
+  }
+  try {
+    mkdirSync(folder, { recursive: true })
+    const ports = await claimPorts(folder)
+    const chain = await spawnLocalChain({ journal: at('chain.jsonl'), port: ports.chain, start: STARTS_AT })
+    stops.push(chain.stop)
+    const chainEnded = once(chain.process, 'exit')
+    const rpc = localRpc(chain.url)
+    await fillWallets(rpc)
+    // A block that fails is made up for by the next. `chainEnded` reports a chain that is gone.
+    const miner = setInterval(() => rpc.request('evm_mine').catch(() => {}), BLOCK_MS)
+    stops.push(() => clearInterval(miner))
+    const urls = {
+      chain: chain.url,
+      weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'))),
+      pawapay: keep(await servePawaPay(PAWAPAY_TOKEN, ports.pawapay, at('payouts.jsonl'))),
+      sms: keep(await serveSmsGateway(folder, ports.sms)),
+    }
+    writeWorldFiles(folder, urls, examples)
+    return { urls, now: await chainClock(rpc.request).nowSeconds(), chainEnded, stop }
+  } catch (error) {
+    await stop()
+    throw error
+  }
+}

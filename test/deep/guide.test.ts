@@ -1,0 +1,84 @@
+/**
+ * Types the commands of the guide's pages 2 to 11 into bash, with the installed package, and expects the output that they show.
+ * `NEXUS_GUIDE_DIR=FOLDER` keeps the run with its transcript, and goes on from the step that failed.
+ * play.test.ts plays the demo of page 1, and tutorial-installed.test.ts runs page 12.
+ */
+import { globSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { expect } from 'chai'
+import { installedPackage } from '../support/installed.ts'
+import { takePictures } from './guide/pictures.ts'
+import { openReader, type Reader } from './guide/reader.ts'
+
+const { NEXUS_GUIDE_DIR: kept, NEXUS_SCREENSHOTS: pictures } = process.env
+const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0)
+
+/** The example's term sheet, in shillings for a sum insured of 10,000. */
+function computePayout(rain: (first: string, last: string) => number[]): number {
+  const days = rain('03-15', '04-20').map(mm => (mm < 2.5 ? 'd' : ' '))
+  const spell = Math.max(
+    ...days
+      .join('')
+      .split(' ')
+      .map(run => run.length),
+  )
+  const deficit = Math.min(100, Math.max(0, 150 - sum(rain('04-21', '05-31'))))
+  const isFlooded = rain('07-01', '07-31').some((_, n, all) => sum(all.slice(n, n + 3)) >= 90)
+  return Math.min(
+    10_000,
+    (spell >= 14 ? 2_000 : 0) + (spell >= 20 ? 2_000 : 0) + 80 * deficit + (isFlooded ? 4_000 : 0),
+  )
+}
+
+describe('the guide, with the installed package', function () {
+  this.bail(true)
+  let folder: string
+  let reader: Reader
+
+  before(async () => {
+    const { command, env } = installedPackage()
+    folder = kept ? path.resolve(kept) : mkdtempSync(path.join(tmpdir(), 'nexus-guide-'))
+    mkdirSync(folder, { recursive: true })
+    // A reader has none of the test runner's settings.
+    const own = Object.entries(env).filter(([name]) => !name.startsWith('NEXUS_') || name === 'NEXUS_PACKAGES')
+    reader = await openReader(folder, { ...Object.fromEntries(own), PATH: `${path.dirname(command)}:${env['PATH']}` })
+    await reader.resume()
+  })
+  after(async () => {
+    await reader?.close()
+    if (folder && !kept) rmSync(folder, { recursive: true, force: true })
+  })
+
+  for (const page of globSync('docs/guide/[01]*.md').sort().slice(1, -1))
+    it(`works as ${page} says`, () => reader.follow(page))
+
+  it('has paid each phone what the term sheet gives for the rain of 2027', () => {
+    const readLines = (name: string) => reader.read(name).trim().split('\n')
+    const readRows = (name: string) =>
+      readLines(name)
+        .slice(1)
+        .map(line => line.split(','))
+    const history = readRows('maize.csv')
+    const records: { payoutId: string; phone: string; amount: string }[] = readLines('world/payouts.jsonl').map(line =>
+      JSON.parse(line),
+    )
+    const payouts = [...new Map(records.map(one => [one.payoutId, one])).values()]
+    const members = ['north.csv.old', 'south.csv'].flatMap(readRows)
+    expect(members).to.have.length(50)
+    for (const [, name, phone, district, insured] of members) {
+      const due = computePayout((first, last) =>
+        history
+          .filter(([place, day = '']) => place === district && day >= `2027-${first}` && day <= `2027-${last}`)
+          .map(([, , mm]) => Number(mm)),
+      )
+      const paid = sum(payouts.filter(one => `+${one.phone}` === phone).map(one => Number(one.amount)))
+      // An order rounds down to the cent.
+      expect(paid, name)
+        .to.be.above(0)
+        .and.closeTo((due * Number(insured)) / 10_000, 0.011)
+    }
+  })
+
+  if (pictures) it('takes its screenshots', () => takePictures(reader, pictures))
+})

@@ -1,0 +1,127 @@
+/** A reader with bash. Her shell and her place in the guide are kept in the folder, so that a later run can go on. */
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { readPath } from '@nexus/deploy/apply/overlay'
+import { expect } from 'chai'
+import { reserveNodePorts } from '../../support/node-ports.ts'
+import { WITHIN_MS } from '../../support/process.ts'
+import { readSteps, type Step, shows } from './pages.ts'
+
+const POOL = /^pool: (0x\w+)/gm
+const FACILITY = /^Open facility (0x\w+)/gm
+const HASH = /^0x\w{40},(0x\w{64})/gm
+/** Where she finds each value in the last output, and which match it is. */
+const PRINTED: Record<string, [RegExp, number?]> = {
+  SELLER: [/seller.*?(0x\w{40})/gi],
+  POOL: [POOL],
+  NEXT_POOL: [POOL],
+  FACILITY: [FACILITY],
+  NEXT_FACILITY: [FACILITY],
+  DECISION: [/^decision:? +(0x\w{64})/gim],
+  GATE: [/deployed at (0x\w+)/gm],
+  ATTESTED_ANA: [HASH],
+  ATTESTED_BEN: [HASH, 1],
+  ATTESTED_CEM: [HASH, 2],
+  ROUND: [/(0x\w{40})/g],
+  PAYOUT: [/paid in (0x\w+)/g],
+}
+const POLL_MS = 5_000
+
+type Typed = Extract<Step, { kind: 'type' }>
+
+interface Progress {
+  port: number
+  /** The number of steps, by page. */
+  done: Record<string, number>
+  servers: Typed[]
+  output: string
+}
+
+export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinMs = WITHIN_MS) {
+  const at = (name: string) => path.join(folder, name)
+  const read = (name: string) => readFileSync(at(name), 'utf8')
+  const progress: Progress = existsSync(at('.progress'))
+    ? JSON.parse(read('.progress'))
+    : { port: await reserveNodePorts(), done: {}, servers: [], output: '' }
+  const options = { cwd: folder, env: { ...env, HOME: folder }, encoding: 'utf8', maxBuffer: 2 ** 28 } as const
+  const stops: (() => Promise<unknown>)[] = []
+  appendFileSync(at('.shell'), '')
+
+  /** The only change to the guide's commands: the node gets free ports. */
+  const withPorts = (text: string) => text.replace(/\b74(\d\d)\b/g, (_, offset) => `${progress.port + Number(offset)}`)
+
+  function type(text: string) {
+    const script = `. ./.shell; exec 2>&1; set -e\n${withPorts(text)}`
+    const { status, stdout } = spawnSync('bash', ['-c', script], options)
+    appendFileSync(at('transcript.txt'), `$ ${text}\n${stdout}\n`)
+    if (/^(\. |\w+=|as \w+$)/.test(text)) appendFileSync(at('.shell'), `${withPorts(text)}\n`)
+    return { status, stdout }
+  }
+
+  async function expectOutput({ text, expected }: Typed, look: () => ReturnType<typeof type>, waitMs: number) {
+    for (const deadline = Date.now() + waitMs; ; await sleep(POLL_MS)) {
+      const { status, stdout } = look()
+      if (status === 0 && shows(stdout, expected)) return stdout
+      if (Date.now() >= deadline)
+        expect.fail(`${text}\nexited with ${status}:\n${stdout}\nThe guide expects:\n${expected.join('\n')}`)
+    }
+  }
+
+  async function start(step: Typed): Promise<void> {
+    const log = `.server-${stops.length}.log`
+    writeFileSync(at(log), '')
+    const script = `. ./.shell; exec >${log} 2>&1; exec ${step.text.replace(/&$/, '')}`
+    const child = spawn('bash', ['-c', script], { ...options, stdio: 'ignore' })
+    const exited = once(child, 'exit')
+    stops.push(() => {
+      child.kill()
+      return exited
+    })
+    await expectOutput(step, () => ({ status: child.exitCode ?? 0, stdout: read(log) }), withinMs)
+  }
+
+  async function take(step: Step): Promise<void> {
+    if (step.kind === 'copy') {
+      const [pattern, index = 0] = PRINTED[step.name] ?? expect.fail(`nothing says where ${step.name} is printed`)
+      const value = [...progress.output.matchAll(pattern)][index]?.[1]
+      type(`${step.name}=${value ?? expect.fail(`no ${step.name} in:\n${progress.output}`)}`)
+    } else if (step.kind === 'edit') {
+      const document = JSON.parse(read(step.file))
+      const fields = JSON.parse(type(`cat <<END\n{${step.text.replace(/,$/, '')}}\nEND`).stdout)
+      Object.assign(readPath(document, step.place) ?? expect.fail(`${step.file} lacks ${step.place}`), fields)
+      writeFileSync(at(step.file), JSON.stringify(document, null, 2))
+    } else if (/(&|# leave it running)$/.test(step.text)) {
+      await start(step)
+      progress.servers.push(step)
+    } else
+      progress.output = await expectOutput(
+        step,
+        () => type(step.text),
+        /# repeat until$/.test(step.text) ? withinMs : 0,
+      )
+  }
+
+  return {
+    progress,
+    read,
+    type,
+    async resume(): Promise<void> {
+      for (const server of progress.servers) await start(server)
+    },
+    async follow(page: string): Promise<void> {
+      for (const [index, step] of readSteps(page).entries()) {
+        if (index < (progress.done[page] ?? 0)) continue
+        await take(step)
+        progress.done[page] = index + 1
+        writeFileSync(at('.progress'), JSON.stringify(progress))
+      }
+    },
+    async close(): Promise<void> {
+      while (stops.length > 0) await stops.pop()?.()
+    },
+  }
+}
+export type Reader = Awaited<ReturnType<typeof openReader>>

@@ -1,0 +1,91 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { localRpc } from '@nexus/practice/local/rpc'
+import { startWorld } from '@nexus/practice/world/world'
+import { chainClock } from '@nexus/runtime/localchain/clock'
+import { expect } from 'chai'
+import { parseEther } from 'viem'
+import {
+  COOPERATIVES,
+  formatDistricts,
+  formatMembers,
+  inventDistricts,
+  inventMembers,
+} from '../../../examples/maize/invent.ts'
+import { nexus } from '../../support/nexus.ts'
+
+describe('the practice world (long)', () => {
+  let root: string
+  let world: Awaited<ReturnType<typeof startWorld>>
+  const start = async () => {
+    world = await startWorld(path.join(root, 'world'), 'examples')
+  }
+  const post = async (route: string) => (await fetch(`${world.urls.weather}/${route}`, { method: 'POST' })).status
+  const moveTo = (day: string) => chainClock(localRpc(world.urls.chain).request).moveTo(Date.parse(day) / 1_000)
+  async function readRain(first: string, last: string): Promise<(number | null)[]> {
+    const query = `latitude=12&longitude=-3.5&start_date=${first}&end_date=${last}&daily=precipitation_sum`
+    return JSON.parse(await (await fetch(`${world.urls.weather}/v1/archive?${query}`)).text()).daily.precipitation_sum
+  }
+  const readTotal = async (year: number) =>
+    (await readRain(`${year}-02-01`, `${year}-11-30`)).reduce((total: number, mm) => total + (mm ?? Number.NaN), 0)
+
+  before(() => {
+    root = mkdtempSync(path.join(tmpdir(), 'nexus-world-'))
+    return start()
+  })
+  after(async () => {
+    await world?.stop()
+    rmSync(root, { recursive: true })
+  })
+
+  it("publishes a day's weather six days later, by the chain's clock", async () => {
+    expect((await readRain('2027-01-04', '2027-01-05')).map(mm => mm !== null)).to.deep.equal([true, false])
+    await moveTo('2027-01-11')
+    expect(await readRain('2027-01-04', '2027-01-05')).not.to.include(null)
+  })
+
+  it('changes only the weather to come, and keeps it through a restart', async () => {
+    const usual = await readTotal(2026)
+    expect([await post('weather/dry'), await post('weather/foggy')]).to.deep.equal([200, 400])
+    await moveTo('2028-01-01')
+    const dry = await readTotal(2027)
+    expect(dry).to.be.below(usual * 0.7)
+    await post('weather/wet')
+    const { urls } = world
+    await world.stop()
+    await start()
+    await moveTo('2029-01-01')
+    expect(world.urls).to.deep.equal(urls)
+    expect([await readTotal(2026), await readTotal(2027)]).to.deep.equal([usual, dry])
+    expect(await readTotal(2028)).to.be.above(usual * 2)
+  })
+
+  it('fills any wallet', async () => {
+    const address = '0x1111111111111111111111111111111111111111'
+    expect(await Promise.all([address, address, '0x11'].map(to => post(`faucet/${to}`)))).to.deep.equal([200, 200, 400])
+    expect(await localRpc(world.urls.chain).client.getBalance({ address })).to.equal(parseEther('40'))
+  })
+
+  it('has a clock that moves before anything is deployed', async () => {
+    const on = ['--rpc', world.urls.chain, '--manifest', path.join(root, 'manifest.json')]
+    await nexus(['clock', '2030-01-01', ...on])
+    expect((await nexus(['clock', '+3d', ...on])).stdout).to.include('It is now 2030-01-04')
+  })
+})
+
+describe('the lists of the maize example', () => {
+  it('are those of seed 1', () => {
+    for (const [folder, districtCount, farmerCount] of [
+      ['.', 3, 50],
+      ['full', 30, 5_000],
+    ] as const) {
+      const read = (name: string) => readFileSync(`examples/maize/${folder}/${name}.csv`, 'utf8')
+      const districts = inventDistricts(districtCount)
+      const members = inventMembers(1, districts, farmerCount)
+      expect(read('districts')).to.equal(formatDistricts(districts))
+      for (const name of COOPERATIVES)
+        expect(read(name)).to.equal(formatMembers(members.filter(one => one.cooperative === name)))
+    }
+  })
+})
