@@ -57,7 +57,7 @@ export const minutes = byFile([
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder},package/{install,release}}'],
   [8, '{deep/{marketplace,play,results,studio},more/{*-installed,hosted-endpoint},e2e/main-job}'],
-  [15, '{deep/{guide*,programme,reference*},more/{kill,seven-nodes}}'],
+  [15, '{deep/{guide*,programme},more/{kill,reference-installed,seven-nodes}}'],
 ])
 
 export interface Reduction {
