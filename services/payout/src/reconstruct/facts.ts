@@ -54,6 +54,19 @@ export interface EvidenceDeps extends ChainFactsDeps {
 
 export const evidenceFactsOf = ({ packs, ...deps }: EvidenceDeps): EvidenceFacts => withPack(chainFactsOf(deps), packs)
 
+const MAX_KEPT = 256
+const MAX_KEPT_CHARACTERS = 100_000
+/** An auditor checks hundreds of payouts that rest on the same few packs. */
+const recomputations = new Map<string, Recomputation>()
+
+/** @param files verified against `aepId`, which so fixes the code and its inputs */
+async function recomputeOnce(aepId: string, files: Parameters<typeof recomputePack>[0]): Promise<Recomputation> {
+  const result = recomputations.get(aepId) ?? (await recomputePack(files))
+  if (recomputations.size >= MAX_KEPT) recomputations.clear()
+  if (JSON.stringify(result).length <= MAX_KEPT_CHARACTERS) recomputations.set(aepId, result)
+  return result
+}
+
 /** Adds the pack, and what its code computes. */
 export function withPack<F extends ChainFacts>(facts: F, packs: PackSource): F & EvidenceFacts {
   const { aepId, anchor } = facts
@@ -83,7 +96,7 @@ export function withPack<F extends ChainFacts>(facts: F, packs: PackSource): F &
     const window = { from: Date.parse(claims.window.from) / 1000, to: Date.parse(claims.window.to) / 1000 }
     if (feedIdOf(claims.feed) !== feedId || window.from !== from || window.to !== to)
       throw verificationError('not-run', 'its code was not run: the pack is of another feed or window than the anchor')
-    return recomputePack(files)
+    return verification.ok ? recomputeOnce(aepId, files) : recomputePack(files)
   })
 
   return { ...facts, pack, recomputed }
