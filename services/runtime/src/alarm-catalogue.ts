@@ -133,7 +133,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy: 'Check `publish` in the configuration, and the web host or bucket.',
     },
     'pack-lost': {
-      when: 'A pack is missing or damaged, and no peer has it.',
+      when: 'An anchored pack is missing or damaged, and neither the public store nor a peer has it.',
       remedy: 'Copy `AEP_ID.zip` from a public store or an observatory into `storeDir`.',
     },
     'pack-store-unavailable': {

@@ -39,7 +39,7 @@ describe('packs that the disk has lost', () => {
   })
 
   /** Both packs are served, and one peer answers with these bytes. */
-  const repair = (theirs: Uint8Array | undefined) => {
+  const repair = (theirs: Uint8Array | undefined, more: Partial<RepairDeps> = {}) => {
     const served = [pack, other].map((one, n) => ({ aepId: one.aepId, position: n + 1 }))
     const peer = {
       operator: operator(0).address,
@@ -56,6 +56,7 @@ describe('packs that the disk has lost', () => {
       },
       store,
       peers: new Map([[peer.operator, peer]]),
+      ...more,
     }
     return repairPacks(deps, 0)
   }
@@ -90,6 +91,15 @@ describe('packs that the disk has lost', () => {
     await repair(zipPack(files))
     expect(store.isWhole(aepId)).to.equal(true)
     expect(listAlarms()).to.deep.equal([])
+  })
+
+  it('come back from the public store when no peer has them, and are not missed if they were never anchored', async () => {
+    rmSync(file())
+    await repair(undefined, { receiptsRootOf: () => null })
+    expect(listAlarms()).to.deep.equal([])
+    const published = { operator: operator(1).address, pack: async () => zipPack(files) }
+    await repair(undefined, { published, receiptsRootOf: () => other.aepId })
+    expect(store.isWhole(aepId)).to.equal(true)
   })
 
   it('takes no new pack while the disk is full', async () => {

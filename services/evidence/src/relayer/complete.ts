@@ -56,6 +56,17 @@ function ownReceipts({ state, registry }: CompleteDeps, aepId: Hex, root: Hex): 
   return receipts.length > 0 && receiptsRoot(receipts) === root ? receipts : undefined
 }
 
+/** The receipts in a pack's files, if they are those of its anchor. */
+export function findReceipts(files: Map<string, Uint8Array>, aepId: Hex, root: Hex): StoredReceipt[] | undefined {
+  const { aepId: theirs, receipts } = verifyPack(files)
+  if (theirs !== aepId) return undefined
+  const found = receipts.flatMap(({ operator }) => {
+    const bytes = files.get(receiptName(operator))
+    return bytes ? [{ operator: operator.toLowerCase() as Hex, bytes }] : []
+  })
+  return found.length > 0 && receiptsRoot(found) === root ? found : undefined
+}
+
 async function receiptsFromPeers(
   { peers, log }: CompleteDeps,
   aepId: Hex,
@@ -64,15 +75,8 @@ async function receiptsFromPeers(
   for (const peer of peers.values()) {
     try {
       const zip = await peer.pack(aepId)
-      if (!zip) continue
-      const files = unzipPack(zip)
-      const { aepId: theirs, receipts } = verifyPack(files)
-      if (theirs !== aepId) continue
-      const found = receipts.flatMap(({ operator }) => {
-        const bytes = files.get(receiptName(operator))
-        return bytes ? [{ operator: operator.toLowerCase() as Hex, bytes }] : []
-      })
-      if (found.length > 0 && receiptsRoot(found) === root) return found
+      const found = zip && findReceipts(unzipPack(zip), aepId, root)
+      if (found) return found
     } catch (error) {
       log.info({ peer: peer.operator, aepId, ...errorFields(error) }, 'peer did not help')
     }

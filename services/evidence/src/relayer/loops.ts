@@ -20,6 +20,7 @@ import { createLeader } from './lead.ts'
 import { tellMembership } from './membership.ts'
 import type { LoopName, Parts } from './parts.ts'
 import { createPublisher } from './publish/publisher.ts'
+import { readPublishedPack } from './publish/site.ts'
 import { pullPacks } from './pull.ts'
 import { isInDoubt } from './recovery.ts'
 import { repairPacks } from './repair.ts'
@@ -85,7 +86,16 @@ export function startLoops(parts: Parts): void {
       repairs.isDue = true
     }
     const place = config.packs.s3 && 'in the bucket'
-    repairedUpTo = await repairPacks({ log, state, store, peers, keepFrom, place, onStoreFailure }, repairedUpTo)
+    const { publish } = config
+    const published = publish && {
+      operator: identity.operator,
+      pack: (aepId: Hex) => readPublishedPack(publish, aepId, config.packs.mostBytes),
+    }
+    const receiptsRootOf = (aepId: Hex) => registry.anchor(aepId)?.receiptsRoot ?? null
+    repairedUpTo = await repairPacks(
+      { log, state, store, peers, published, receiptsRootOf, keepFrom, place, onStoreFailure },
+      repairedUpTo,
+    )
     if (repairedUpTo !== 0) return 1_000
     if (repairs.isDue) return REPAIR_AGAIN_MS
     if (config.packs.previousS3) log.info({}, 'all packs are copied: "packs.previousS3" can be removed')

@@ -3,6 +3,7 @@ import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import { errorFields, type Log } from '@nexus/runtime/log'
 import { verifyPack } from '../aep/verify.ts'
 import { unzipPack } from '../aep/zip.ts'
+import { findReceipts } from './complete.ts'
 import type { Peer } from './peers.ts'
 import { isStoreFailure } from './s3/client.ts'
 import type { State } from './state.ts'
@@ -13,6 +14,10 @@ export interface RepairDeps {
   state: Pick<State, 'servedAfter' | 'markComplete'>
   store: Pick<AnyPackStore, 'isWhole' | 'receive' | 'keep' | 'discard'>
   peers: ReadonlyMap<Hex, Pick<Peer, 'operator' | 'pack'>>
+  /** The operator's own public store. After the loss of a machine that ran all operators, only it has the packs. */
+  published?: Pick<Peer, 'operator' | 'pack'> | undefined
+  /** Null for a pack that is not on chain, whose loss harms nobody. */
+  receiptsRootOf?(aepId: Hex): Hex | null
   /** Packs whose window ended before this are removed from the disk (unix seconds); left out, all are kept. */
   keepFrom?: number | undefined
   /** Where the packs are, for messages. Left out, "on the disk". */
@@ -47,30 +52,36 @@ export async function repairPacks(deps: RepairDeps, after: number): Promise<numb
   return packs.length < MAX_PER_PASS ? 0 : (packs.at(-1)?.position ?? 0)
 }
 
-async function repair({ log, state, store, peers, place = 'on the disk' }: RepairDeps, aepId: Hex): Promise<void> {
-  const files = await fromPeers(peers, log, aepId)
+async function repair(deps: RepairDeps, aepId: Hex): Promise<void> {
+  const { log, state, store, peers, published, place = 'on the disk' } = deps
+  const root = deps.receiptsRootOf?.(aepId)
+  const files = await fromPeers([...(published && root ? [published] : []), ...peers.values()], log, aepId)
   if (!files) {
+    if (root === null) return
     const message = `pack ${aepId} is missing or damaged ${place}, and no peer has it`
     raiseAlarm({ code: LOST, subject: aepId, message })
     return
   }
   await store.receive(aepId, files)
+  // The publisher replaces the public copy with this one, which must not lose its receipts.
+  const receipts = (root && findReceipts(files, aepId, root)) || []
   try {
-    await store.keep(aepId, [])
+    await store.keep(aepId, receipts)
   } finally {
-    // It has no receipts now, even if the upload only seemed to fail: those of its anchor are put in again.
+    // It may have no receipts now, even if the upload only seemed to fail: those of its anchor are put in again.
     state.markComplete(aepId, '0x')
   }
+  if (root && receipts.length > 0) state.markComplete(aepId, root)
   clearAlarm(LOST, aepId)
   log.warn({ aepId }, `pack was missing or damaged ${place}: fetched again from a peer`)
 }
 
 async function fromPeers(
-  peers: RepairDeps['peers'],
+  peers: readonly Pick<Peer, 'operator' | 'pack'>[],
   log: Log,
   aepId: Hex,
 ): Promise<Map<string, Uint8Array> | undefined> {
-  for (const peer of peers.values()) {
+  for (const peer of peers) {
     try {
       const zip = await peer.pack(aepId)
       const files = zip && unzipPack(zip)

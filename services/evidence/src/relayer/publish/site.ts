@@ -24,6 +24,7 @@ export interface Site {
 }
 
 const TIMEOUT_MS = 120_000
+const READ_TIMEOUT_MS = 30_000
 const withTimeout = (signal: AbortSignal) => AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)])
 
 export function openSite({ publicUrl, folder = '', s3 }: PublishConfig): Site {
@@ -63,4 +64,21 @@ async function upload(bucket: BucketConfig, file: PublicFile, signal: AbortSigna
     if (!isStoreFailure(error)) throw error
     throw error.cause instanceof NexusError ? error.cause : tryAgainError('upload-refused', error.message)
   }
+}
+
+/** A pack from the public store, or undefined if that has none within the limit. @throws if the host cannot be reached */
+export async function readPublishedPack(
+  { publicUrl }: PublishConfig,
+  aepId: Hex,
+  maxBytes: number,
+): Promise<Uint8Array | undefined> {
+  const response = await fetch(`${publicUrl}/packs/${aepId}.zip`, { signal: AbortSignal.timeout(READ_TIMEOUT_MS) })
+  const parts: Uint8Array[] = []
+  let length = 0
+  for await (const part of response.body ?? []) {
+    length += part.length
+    if (response.status !== 200 || length > maxBytes) return undefined
+    parts.push(part)
+  }
+  return length > 0 ? Buffer.concat(parts) : undefined
 }
