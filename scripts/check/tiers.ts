@@ -31,6 +31,7 @@ const TIERS: [Tier, string][] = [
   ['deep', 'more/{agents,hardhat,histories,hosted-endpoint,kill,large-list,plan-installed,seven-*,two-chains}'],
   ['deep', '{e2e/early-action,package/release,services/*/committee-of-seven}'],
   ['deep', 'services/premiums/premiums'], // services/premiums/money, more/dapp/basic-phone
+  ['deep', 'more/main-job-installed'], // more/reference-installed
   ['deep', 'more/sdk-installed'], // releases/sdk, more/tutorial-installed
   ['deep', '{more/deploy,services/cli/deploy-page}'], // more/network/apply, services/cli/deployed-network
   ['deep', 'package/parts'], // package/install
