@@ -105,7 +105,7 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
     const [before, file] = [await countOrders(world), `orders-${world.typed.length}-${year}-${phase}-${round}.json`]
     await type(
       world,
-      `fiat order ${parties} --template pawapay --rate ${RATE} --out ${file}${round > 1 ? ' --retry' : ''}`,
+      `fiat order ${parties} --template pawapay --rate ${RATE} --out ${file}${before.returned > 0 ? ' --retry' : ''}`,
       'officer',
     )
     await type(world, `fiat approve ${file} --yes`, 'manager')
