@@ -154,6 +154,7 @@ describe('a shop that sells covers for mobile money', () => {
     for (let n = 0; n < MAX_ORDERS; n++) await ask('orders', orderFor('0'))
     expect(await ask('orders', orderFor('0712000950'))).to.include({ reason: 'busy' })
     expect(await ask('orders', orders[0] ?? {})).to.include({ state: 'declined' })
-    expect((await seller.ask('sales')).stdout).to.include('premiums-shop-busy')
+    const { stdout, stderr } = await seller.ask('sales')
+    expect(stdout, stderr).to.include('premiums-shop-busy')
   })
 })
