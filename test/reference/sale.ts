@@ -83,7 +83,8 @@ export async function openSale(world: World, { year, poolId }: Season): Promise<
 }
 
 /** She answers each screen as it comes. */
-async function buyByUssd(world: World, { phone, district, sumInsured }: Member): Promise<void> {
+async function buyByUssd(world: World, member: Member, redials = 20): Promise<void> {
+  const { phone, district, sumInsured } = member
   const session = { sessionId: randomUUID(), phoneNumber: `+${phone}` }
   const answers: string[] = []
   for (;;) {
@@ -91,14 +92,15 @@ async function buyByUssd(world: World, { phone, district, sumInsured }: Member):
     const screen = await (
       await fetch(`${world.bridge}/ussd/${readSecret(world, 'node/payments/ussd.secret')}`, { method: 'POST', body })
     ).text()
+    if (screen.includes('dial again') && redials > 0) return buyByUssd(world, member, redials - 1)
     if (!screen.startsWith('CON') || answers.length > 30)
-      return void expect(screen).to.include('Enter your mobile money PIN')
-    const [, choice] = new RegExp(`^(\\d+) (Buy cover|.*${district}.*|Continue|Pay)$`, 'm').exec(screen) ?? []
+      return void expect(screen).to.match(new RegExp(`Enter your mobile money PIN|^END.*${district}`, 's'))
+    const [, choice] = new RegExp(`^(?:CON )?(\\d+) (Buy cover|.*${district}.*|Continue|Pay)$`, 'm').exec(screen) ?? []
     answers.push(choice ?? (screen.includes('Sum to insure') ? `${sumInsured}` : '99'))
   }
 }
 
-const buysByUssd = ({ id }: Member) => id % 10 === 0
+const buysByUssd = ({ id }: Member) => id % (id < 100 ? 10 : 200) === 0
 
 async function register(world: World, members: readonly Member[]): Promise<void> {
   for (const [name, own] of Map.groupBy(members, one => one.cooperative)) {

@@ -14,7 +14,7 @@ import type { World } from './world.ts'
 export const usdc = (units: number): string => `${units / 1e6} USDC`
 
 /** Documented settings, because a season passes in a minute. */
-function describeQuickSettings(): Settings {
+function describeQuickSettings(farmers: number): Settings {
   const chain = { pollMs: 400, idleMs: 3_000, logBlocks: 50_000 }
   const resting = { ...chain, pollMs: 700, idleMs: 15_000 }
   const sender = { chain, transactions: { rebroadcastMs: 3_000 } }
@@ -28,7 +28,7 @@ function describeQuickSettings(): Settings {
     },
     observatory: { chain: resting, sourceRetryMs: 30_000, delivery: { retryMs: 700 } },
     keeper: { ...sender, retryMs: 1_000 },
-    payments: { ...sender, retryMs: 1_000, premiums: { confirmMs: 200 } },
+    payments: { ...sender, retryMs: Math.max(1_000, farmers), premiums: { confirmMs: Math.max(200, farmers) } },
     'payment-member': { chain },
   }
 }
@@ -73,7 +73,7 @@ export async function startNetwork(world: World): Promise<void> {
   await applyNetwork(world, {
     rules: { challengeWindow: `${CHALLENGE_HOURS} hours` },
     funding: { gas: '10' },
-    settings: describeQuickSettings(),
+    settings: describeQuickSettings(schedule.members.length),
     payments: {
       connection: 'pawapay.json',
       purpose: 'Maize cover',

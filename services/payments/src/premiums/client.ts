@@ -40,10 +40,15 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
     offers: () => call('/sales/offers'),
     async start(request) {
       const outcomes: Started[] = []
-      for (let n = 0; n < request.buyers.length; n += MAX_BUYERS) {
-        const buyers = request.buyers.slice(n, n + MAX_BUYERS)
-        for (const one of await call<Started[]>('/sales', { ...request, buyers }))
-          outcomes.push('problem' in one ? one : { ...one, priceAmount: BigInt(one.priceAmount) })
+      // The bridge checks each offer of a request, and buys its covers together. So a request should have few places.
+      const rows = [...Map.groupBy(request.buyers.entries(), ([, { place }]) => place).values()].flat()
+      for (let n = 0; n < rows.length; n += MAX_BUYERS) {
+        const some = rows.slice(n, n + MAX_BUYERS)
+        const answers = await call<Started[]>('/sales', { ...request, buyers: some.map(([, buyer]) => buyer) })
+        for (const [at, [index]] of some.entries()) {
+          const one = answers[at] ?? { kind: 'unknown', problem: 'the bridge gave no answer for this person' }
+          outcomes[index] = 'problem' in one ? one : { ...one, priceAmount: BigInt(one.priceAmount) }
+        }
       }
       return outcomes
     },

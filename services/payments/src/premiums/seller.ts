@@ -23,6 +23,7 @@ import { admitSales } from './admit.ts'
 import { watchSales } from './alarms.ts'
 import { buyCovers } from './buy.ts'
 import { openBuyers } from './buyers.ts'
+import { listSold } from './catalogue.ts'
 import type { PremiumsConfig } from './config.ts'
 import type { SellerDeps } from './deps.ts'
 import { createPayoutWatch } from './due-payouts.ts'
@@ -50,6 +51,8 @@ function readToken(file: string): string {
   if (token.length >= MIN_TOKEN_LENGTH) return token
   throw inputError('bad-config', `${file} needs a random token of at least ${MIN_TOKEN_LENGTH} characters`, { file })
 }
+
+const CATALOGUE_MS = 60_000
 
 function readUssdSecret(file: string, token: string): string {
   const secret = readToken(file)
@@ -125,6 +128,8 @@ export function startSeller(
   if (config.shop) serveShop(server, deps, config.shop.maxOrdersPerHour, enqueue, covers.wake)
   const complaints = openComplaints(deps)
   if (config.ussd) serveUssd(server, { ...deps, complaints, enqueue }, readUssdSecret(config.ussd.secretFile, token))
+  // A pool's terms take longer to read than a caller can wait.
+  if (config.ussd) repeat('catalogue', CATALOGUE_MS, async () => void (await listSold(deps)))
 
   const waiting = new Set<string>()
   const repeatTexts = (name: string, everyMs: number, send: () => Promise<Sent>) =>

@@ -1,8 +1,9 @@
 import { WAD } from '@nexus/cover/onchain/pools/shares'
+import type { Hex } from 'viem'
 import { parseMoney } from '../currency.ts'
 import { listSold } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
-import { whyNotAsk } from '../premiums/offer.ts'
+import { type Offer, whyNotAsk } from '../premiums/offer.ts'
 import { isRegistered, phoneKeyOf } from '../premiums/person.ts'
 import type { Enqueue } from '../premiums/routes.ts'
 import { isEnded } from '../premiums/sales.ts'
@@ -13,17 +14,41 @@ import type { Voice } from '../sms/phrases.ts'
 import { findOwnSales, showCovers } from './account.ts'
 import { ask, choose, type Dialogue } from './screens.ts'
 
+/** A screen is due within seconds, which suffice to read the sales of so many offers. */
+const MAX_READ = 8
+
+/** The offers of large pools by their fixed terms, or null outside the dates of their sale. Only the one that she chooses is read. */
+async function listByDates({ config, offers }: SellerDeps, onUnreadable: (error: unknown) => void) {
+  const listed = new Map<Hex, Offer | null>()
+  async function addPool(pool: Hex): Promise<void> {
+    const all = await offers.listPool(pool)
+    if (!all[0] || all.length <= MAX_READ) return
+    const { readAt, startsAt, endsAt } = (await offers.recent(all[0].coverId)).pool
+    for (const one of all)
+      listed.set(one.coverId, startsAt <= readAt && readAt < Math.min(endsAt, one.saleEndsAt) ? one : null)
+  }
+  await Promise.all(config.offers.map(({ pool }) => pool && addPool(pool).catch(onUnreadable)))
+  return listed
+}
+
 /** One offer that cannot be read hides no other. */
 async function listOffers(deps: SellerDeps) {
   const { offers, account } = deps
   const failures: unknown[] = []
   const sold = await listSold(deps, error => void failures.push(error))
+  const byDates = await listByDates(deps, error => void failures.push(error))
+  async function findOpen(cover: Hex): Promise<Offer | null | undefined> {
+    if (byDates.has(cover)) return byDates.get(cover)
+    const offer = await offers.recent(cover)
+    return whyNotAsk(offer, account) ? null : offer
+  }
   const results = await Promise.allSettled(
-    sold.map(async ({ cover, name }) => ({ cover, name, offer: await offers.recent(cover) })),
+    sold.map(async ({ cover, name }) => {
+      const offer = await findOpen(cover)
+      return offer ? [{ cover, name, offer }] : []
+    }),
   )
-  const open = results.flatMap(one =>
-    one.status === 'fulfilled' && !whyNotAsk(one.value.offer, account) ? one.value : [],
-  )
+  const open = results.flatMap(one => (one.status === 'fulfilled' ? one.value : []))
   failures.push(...results.flatMap(one => (one.status === 'rejected' ? [one.reason] : [])))
   if (failures.length > 0 && open.length === 0) throw failures[0]
   return open
@@ -46,6 +71,7 @@ export async function* buy(deps: SellerDeps & { enqueue: Enqueue }, voice: Voice
   )
   const earlier = findOwnSales(deps, phone).filter(sale => sale.cover === cover && !isEnded(sale))
   if (earlier.length > 0) return showCovers(deps, voice, earlier)
+  if (whyNotAsk(await deps.offers.recent(cover), deps.account)) return say('noOffers')
 
   const notBought = say('notBought', { ask: config.sms.ask })
   const confirm = (text: string, yes: string) =>
