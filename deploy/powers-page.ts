@@ -41,7 +41,7 @@ export function powersPage(
     'Who can do what that not everybody can, read from a chain on which the suite was deployed, the powers handed over and a rail opened: every function',
     'that changes anything was called by a stranger, and whoever turned them away was asked whom they would let in. `npm run powers` writes this page; a test',
     'compares it with a chain of its own. What each role may and may never do is written in [roles.ts](../../services/governance/src/powers/roles.ts).',
-    'It also has the roles and functions of the [frozen contracts](released/README.md).',
+    'It also has the roles and functions of the [frozen contracts](../released/README.md).',
     '',
     '## Roles of the AccessManager',
     '| Role | Held by | May | May never | Functions |',

@@ -154,12 +154,15 @@ export function listLoggedAlarms({ network }: World): (Pick<Alarm, 'remedy'> & {
   return lines.map(line => JSON.parse(line))
 }
 
+/** A skip of the calendar between two requests looks like a day without an answer. */
+const RAISED_BY_SKIPS = ['finality-stalled', 'covers-not-checked']
+
 /** Without troubles, the only alarm calls the officers to approve payouts. With them, each alarm ends. */
 export async function auditAlarms(world: World): Promise<void> {
   for (const { alarm, remedy, msg } of listLoggedAlarms(world)) {
     expect(remedy, `the remedy of ${alarm}`).to.be.a('string')
-    // A skip of the calendar between two requests can look like a day without final blocks.
-    if (world.schedule.troubles.length === 0 && alarm !== 'finality-stalled')
+
+    if (world.schedule.troubles.length === 0 && !RAISED_BY_SKIPS.includes(alarm))
       expect(alarm, msg).to.equal('premium-payouts-due')
   }
   await waitUntil(world, 'every alarm to end', async () =>

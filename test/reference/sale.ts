@@ -82,7 +82,7 @@ export async function openSale(world: World, { year, poolId }: Season): Promise<
   await backUp(world)
 }
 
-/** She answers each screen as it comes. */
+/** She answers each screen as it comes. If an earlier call has bought her cover, the menu ends with its terms. */
 async function buyByUssd(world: World, member: Member, redials = 20): Promise<void> {
   const { phone, district, sumInsured } = member
   const session = { sessionId: randomUUID(), phoneNumber: `+${phone}` }
@@ -94,7 +94,7 @@ async function buyByUssd(world: World, member: Member, redials = 20): Promise<vo
     ).text()
     if (screen.includes('dial again') && redials > 0) return buyByUssd(world, member, redials - 1)
     if (!screen.startsWith('CON') || answers.length > 30)
-      return void expect(screen).to.match(new RegExp(`Enter your mobile money PIN|^END.*${district}`, 's'))
+      return void expect(screen).to.match(/Enter your mobile money PIN|^END.*90 mm/s)
     const [, choice] = new RegExp(`^(?:CON )?(\\d+) (Buy cover|.*${district}.*|Continue|Pay)$`, 'm').exec(screen) ?? []
     answers.push(choice ?? (screen.includes('Sum to insure') ? `${sumInsured}` : '99'))
   }
