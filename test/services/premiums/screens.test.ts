@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { formula } from '@nexus/cover/terms/formula'
-import { describeTriggers } from '@nexus/payments/sms/cover'
+import { describeResult, describeTriggers } from '@nexus/payments/sms/cover'
 import { createVoice } from '@nexus/payments/sms/phrases'
 import { smsLanguages } from '@nexus/payments/sms/text'
 import { choose, paginate } from '@nexus/payments/ussd/screens'
@@ -65,6 +65,34 @@ describe('the screens of a basic phone', () => {
       expect(describeTriggers(createVoice('en'), cover)).to.include(
         `pays below 200 mm, 100% at 100 mm. Measured: ${words}.`,
       )
+    }
+  })
+
+  it("state a phase's payout as a share of the whole sum insured", () => {
+    const phase = { feedId: '0x0', fallbacks: [], windowStartsAt: 0, windowEndsAt: 86_400 }
+    const ramp = formula('down', 0, [
+      { x: 10n, below: WAD, at: WAD, above: WAD },
+      { x: 100n, below: 0n, at: 0n, above: 0n },
+    ])
+    const step = formula('up', 0, [{ x: 90n, below: 0n, at: WAD, above: WAD }])
+    const parts = [
+      { ...phase, formula: ramp, limit: 7_500n },
+      { ...phase, formula: step, limit: 3_000n },
+    ]
+    const describeUnder = (limit: bigint) =>
+      describeTriggers(createVoice('en'), { parts, basket: { limit } } as unknown as CoverDescription) // all that is read
+    expect(describeUnder(12_000n)).to.include('below 100, 62% at 10.').and.include('at 90 or more (25%).')
+    expect(describeUnder(3_000n)).to.include('below 100, 100% at 10.').and.include('at 90 or more.')
+  })
+
+  it('call a payout her total only once it cannot grow', () => {
+    for (const [outcome, payoutWad, words] of [
+      ['open', WAD / 4n, 'so far: about 150'],
+      ['open', WAD, 'in all: about 600'],
+      ['payout', WAD / 4n, 'in all: about 150'],
+    ] as const) {
+      const cover = { outcome, payoutWad, maxPayoutWad: WAD, refundAssets: 0n } as CoverDescription // all that is read
+      expect(describeResult(createVoice('en'), cover, 60_000n, 'KES')).to.equal(`Your payout ${words} KES.`)
     }
   })
 

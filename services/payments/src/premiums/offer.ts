@@ -20,6 +20,7 @@ export type Offer = Sale &
     | 'coverId'
     | 'untrustedDocument'
     | 'parts'
+    | 'basket'
     | 'pool'
     | 'subsidy'
     | 'premiumPpm'

@@ -1,7 +1,7 @@
 /** A cover's triggers, readings and payout in few words, from its terms on chain. */
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
-import type { PartDescription, ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
-import { WAD } from '@nexus/cover/onchain/pools/shares'
+import type { ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
+import { minOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { payoutSteps } from '@nexus/cover/terms/payout-steps'
 import { triggerOf } from '@nexus/cover/terms/threshold'
 import { nameIndex } from '@nexus/cover/wording/index-name'
@@ -23,12 +23,15 @@ function valueText(voice: Voice, { feedId, formula, untrusted }: ProductDescript
   return unit === 'days' ? voice.say('days', { value }) : `${value} ${unit === 'percent' ? '%' : unit}`.trim()
 }
 
-/** Where it begins to pay, and where it pays most. A curve without one trigger gives all its steps. */
-function ruleText(voice: Voice, product: ProductDescription): string {
+/**
+ * Where it begins to pay, and where it pays most. A curve without one trigger gives all its steps.
+ * @param toPercent turns the product's payout into per cent of the sum insured, which is the only amount that she knows
+ */
+function ruleText(voice: Voice, product: ProductDescription, toPercent: (payoutWad: bigint) => bigint): string {
   const trigger = triggerOf(product.formula)
   const steps = payoutSteps(product.formula)
   const share = (payoutWad: bigint, x: bigint) =>
-    voice.say('share', { share: `${(payoutWad * 100n) / WAD}`, value: valueText(voice, product, x) })
+    voice.say('share', { share: `${toPercent(payoutWad)}`, value: valueText(voice, product, x) })
   if (trigger.kind === 'other')
     return steps
       .flatMap(({ from, to, payoutWad }) =>
@@ -37,7 +40,10 @@ function ruleText(voice: Voice, product: ProductDescription): string {
       .join(', ')
   const start = voice.say(trigger.kind, { value: valueText(voice, product, trigger.x) })
   const end = steps.at(trigger.kind === 'below' || trigger.kind === 'up-to' ? 0 : -1)
-  return end && steps.length > 2 ? `${start}, ${share(end.payoutWad, end.to ?? end.from ?? 0n)}` : start
+  if (!end) return start
+  if (steps.length > 2) return `${start}, ${share(end.payoutWad, end.to ?? end.from ?? 0n)}`
+  const percent = toPercent(end.payoutWad)
+  return percent < 100n ? `${start} (${percent}%)` : start
 }
 
 /** An expression anchors one value for a whole stretch with the same payout, so only that stretch is known. */
@@ -53,14 +59,20 @@ function readingText(voice: Voice, product: ProductDescription, x: bigint): stri
 /** One sentence for each part, followed by its reading if there is one. */
 export function describeTriggers(
   voice: Voice,
-  { parts, partReadings = [] }: { parts: readonly PartDescription[]; partReadings?: CoverDescription['partReadings'] },
+  {
+    parts,
+    basket,
+    partReadings = [],
+  }: Pick<CoverDescription, 'parts' | 'basket'> & Partial<Pick<CoverDescription, 'partReadings'>>,
 ): string {
   const sentences = parts.map((part, n) => {
     const reading = partReadings[n]
     const product = part.fallbacks.find(({ productId }) => productId === reading?.productId) ?? part
     const name = product.untrusted ? `${nameIndex(product.untrusted.feed, voice.language)}, ` : ''
     const period = voice.say('period', { from: dayText(part.windowStartsAt), to: dayText(part.windowEndsAt - 1) })
-    const rule = `${name}${period}: ${ruleText(voice, product)}.`
+    const toPercent = (wad: bigint) =>
+      minOf(100n, basket ? (wad * 100n * part.limit) / (basket.limit * WAD) : (wad * 100n) / WAD)
+    const rule = `${name}${period}: ${ruleText(voice, product, toPercent)}.`
     // Half a season's rain would read like a drought.
     if (!reading?.isFinal || reading.payoutWad === null) return rule
     return `${rule} ${voice.say('measured', { value: readingText(voice, product, reading.value) })}`
@@ -71,8 +83,10 @@ export function describeTriggers(
 /** What a sum insured gets. Empty while the cover is open and has paid nothing. */
 export function describeResult(voice: Voice, cover: CoverDescription, sumAmount: bigint, currency: string): string {
   const { payoutWad, outcome, refundAssets } = cover
+  const canGrow = outcome === 'open' && (payoutWad ?? 0n) < cover.maxPayoutWad
   return [
-    payoutWad && voice.say('payout', { money: voice.money((sumAmount * payoutWad) / WAD, currency) }),
+    payoutWad &&
+      voice.say(canGrow ? 'payoutSoFar' : 'payout', { money: voice.money((sumAmount * payoutWad) / WAD, currency) }),
     outcome === 'no-payout' && voice.say('noPayout'),
     (outcome === 'refund' || refundAssets > 0n) && voice.say('noEvidence'),
   ]
