@@ -9,6 +9,7 @@ import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
 import { openLedger } from '@nexus/payments/ledger'
 import type { Person } from '@nexus/payments/people'
+import { readContacts } from '@nexus/payments/premiums/members'
 import { differencesText } from '@nexus/payments/register/compare'
 import { enrol } from '@nexus/payments/register/enrol'
 import { readTemplate } from '@nexus/payments/template'
@@ -34,8 +35,9 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   const bytes = await readBytes(file, MAX_BYTES)
   keepHeapLean(bytes)
   const { folder, keyFile } = vaultFiles(options)
+  const readFile = options.accounts ? readPayees : readContacts // only accounts have weights
   const { read, columns, sheet, warnings, keepColumns } = reading(file, () =>
-    readPayees(folder, bytes, readTemplate(options.template), listChoices(options)),
+    readFile(folder, bytes, readTemplate(options.template), listChoices(options)),
   )
   warnings.forEach(printWarning)
   const pair = staffOf(options)

@@ -1,17 +1,17 @@
-import { existsSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import { usedHeaders } from '../import-list.ts'
-import { columnsOf } from '../lists/columns.ts'
+import { type Column, columnsOf } from '../lists/columns.ts'
 import type { Mapping } from '../lists/header.ts'
 import { type ListChoices, readList } from '../people.ts'
 import { paysCash, type Template } from '../template.ts'
 
 /**
  * Reads a list of people for a vault, whose folder keeps the chosen columns as a ledger does.
- * @returns also `keepColumns`, to call once the people are in the vault
+ * @returns also `keepColumns`, to call once the people are in the vault, with the columns that the officer did not choose
  * @throws Refusal
  */
 export function readPayees(folder: string, bytes: Uint8Array, template: Template, choices: ListChoices) {
@@ -26,9 +26,11 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
       if (person.name) person.listedName = person.name
       person.name = ''
     }
-  async function keepColumns(): Promise<void> {
-    if (Object.keys(choices.columns ?? {}).length === 0) return
-    kept.set(table.header.signature, table.header.mapping)
+  async function keepColumns(inferred: readonly Column[] = []): Promise<void> {
+    const isChosen = ([column]: [string, string]) => !inferred.some(one => one === column)
+    if (!Object.entries(choices.columns ?? {}).some(isChosen)) return
+    kept.set(table.header.signature, Object.fromEntries(Object.entries(table.header.mapping).filter(isChosen)))
+    mkdirSync(folder, { recursive: true, mode: 0o700 }) // a seller's vault can be on another computer
     await writeFileDurably(file, [JSON.stringify(Object.fromEntries(kept))], 0o600)
   }
   return { read, sheet, warnings, columns: usedHeaders(table.header, template), keepColumns }

@@ -1,5 +1,7 @@
 /** A cooperative's list, which may have no IDs and may be a corrected one. */
+import { Refusal } from '@nexus/kit/tables/refusal'
 import { readPayees } from '../fiat-bridge/read-payees.ts'
+import type { Column } from '../lists/columns.ts'
 import { Question } from '../lists/question.ts'
 import type { ListChoices } from '../people.ts'
 import { isScoped, scopedId } from '../register/identity.ts'
@@ -19,7 +21,7 @@ export function readMembers(
   bytes: Uint8Array,
   template: Template,
   choices: ListChoices,
-): ReturnType<typeof readPayees> {
+): ReturnType<typeof readPayees> & { hasNoIds?: true } {
   try {
     return readPayees(folder, bytes, template, choices)
   } catch (error) {
@@ -31,21 +33,51 @@ export function readMembers(
     if (amount && !otherSum && lacksSums && (choices.amount ?? choices.columns?.amount) === undefined) {
       const columns = { ...(person && { person }), ...choices.columns, amount }
       // Kept, the sum insured would count as the amount of a payment too.
-      return { ...readMembers(folder, bytes, template, { ...choices, columns }), async keepColumns() {} }
+      const inferred: Column[] = person && !choices.columns?.person ? ['amount', 'person'] : ['amount']
+      const list = readMembers(folder, bytes, template, { ...choices, columns })
+      return { ...list, keepColumns: () => list.keepColumns(inferred) }
     }
     const [id, phone] = (['person', 'phone'] as const).map(name => fields.find(({ column }) => column === name))
     const hasNoIds =
       choices.columns?.person === '' ||
       (choices.columns?.person === undefined && id?.candidates.every(one => one === phone?.chosen))
+    if (hasNoIds && phone?.isRequired && phone.candidates.length === 0 && !choices.columns?.phone)
+      throw new Refusal(
+        'no-column',
+        'no column of the phone: call it "phone" in the header, or choose it with --column "phone=HEADER"',
+      )
     if (!hasNoIds || !phone?.chosen) throw error
     const list = readPayees(folder, bytes, template, {
       ...choices,
       columns: { ...choices.columns, person: phone.chosen },
     })
     for (const one of list.read.people) one.person = scopedId(choices.cooperative, phoneId(one.to))
-    return { ...list, async keepColumns() {} } // or the next list would have its numbers, as typed, for IDs
+    // Kept, this column would give the next list its numbers, as typed, for IDs.
+    return { ...list, hasNoIds: true, keepColumns: (inferred = []) => list.keepColumns([...inferred, 'person']) }
   }
 }
+
+/** A list that only says where people are paid, such as that of a sale with a corrected number. It needs IDs, but no amounts. @throws Refusal */
+export function readContacts(
+  folder: string,
+  bytes: Uint8Array,
+  template: Template,
+  choices: ListChoices,
+): ReturnType<typeof readPayees> {
+  try {
+    const list = readMembers(folder, bytes, template, choices)
+    if (list.hasNoIds) throw new Refusal('no-column', NEEDS_IDS)
+    return list
+  } catch (error) {
+    if (!(error instanceof Question) || error.question.about !== 'columns' || choices.amount !== undefined) throw error
+    if (!error.question.fields.some(({ column, candidates }) => column === 'amount' && candidates.length === 0))
+      throw error
+    return readContacts(folder, bytes, template, { ...choices, amount: '1' }) // the vault keeps no amount
+  }
+}
+
+const NEEDS_IDS =
+  'no column of the ID: call it "id" in the header, or choose it with --column "id=HEADER". A member who bought without an ID has one from her first number, such as tel-254712345678. To change her number, import only her row, with that ID'
 
 /**
  * Compares a list with its cooperative's earlier sales of a cover. Without IDs, a corrected number looks like a new member, and no PIN

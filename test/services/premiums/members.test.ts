@@ -1,0 +1,47 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
+import { readContacts, readMembers } from '@nexus/payments/premiums/members'
+import { readTemplate } from '@nexus/payments/template'
+import { expect } from 'chai'
+
+const NUMBERED = Buffer.from('Member No.,Line,Sum Insured (KSh)\n17,0712345041,9000\n')
+const UNNUMBERED = Buffer.from('Line,Sum insured\n0712345041,9000\n')
+const LINE = { columns: { phone: 'Line' } }
+
+describe("a cooperative's list", () => {
+  const template = readTemplate('pawapay')
+  let vault: string
+  beforeEach(() => {
+    vault = path.join(mkdtempSync(path.join(tmpdir(), 'nexus-members-')), 'vault')
+  })
+  afterEach(() => rmSync(path.dirname(vault), { recursive: true }))
+
+  it('keeps the chosen columns, and never makes a sum insured the amount of a payment', async () => {
+    for (const [bytes, person] of [
+      [NUMBERED, '17'],
+      [UNNUMBERED, 'tel-254712345041'],
+    ] as const) {
+      await readMembers(vault, bytes, template, LINE).keepColumns()
+      expect(readMembers(vault, bytes, template, {}).read.people[0]).to.include({ person, amount: 900_000n })
+      expect(() => readPayees(vault, bytes, template, {})).to.throw('no column of the ID, amount')
+    }
+  })
+
+  it('is asked for its phones, not for IDs that a sale does not need', () => {
+    expect(() => readMembers(vault, UNNUMBERED, template, {})).to.throw('--column "phone=HEADER"')
+  })
+
+  it('corrects a number with the headers of its sale, or without amounts', () => {
+    for (const bytes of [NUMBERED, Buffer.from('id,Line\n17,0712345041\n')])
+      expect(readContacts(vault, bytes, template, LINE).read.people[0]).to.include({
+        person: '17',
+        to: '+254712345041',
+      })
+  })
+
+  it('corrects no number without an ID, and says which ID she has', () => {
+    expect(() => readContacts(vault, UNNUMBERED, template, LINE)).to.throw('her first number, such as tel-')
+  })
+})
