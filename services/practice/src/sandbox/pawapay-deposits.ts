@@ -1,7 +1,8 @@
 /**
  * Deposits and refunds, after https://docs.pawapay.io/v2/docs/deposits, /v2/docs/refunds, /v2/docs/failure_codes and
- * /v2/api-reference/refunds/initiate-refund. Only accepted requests are remembered, and only until the sandbox stops.
+ * /v2/api-reference/refunds/initiate-refund. Only accepted requests are remembered.
  */
+import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { z } from 'zod'
 import { failure, failureReason, LIMITS, NETWORKS, type PawaPayRoute } from './pawapay-payouts.ts'
 import { centsOf, type Wallet } from './pawapay-wallet.ts'
@@ -86,12 +87,26 @@ function depositRejection({ amount, currency, payer }: z.infer<typeof depositReq
   return phoneNumber.endsWith(REJECTED) ? 'PROVIDER_TEMPORARILY_UNAVAILABLE' : null
 }
 
-export function depositRoutes(wallet: Wallet, clock: () => number) {
+/** @param file keeps the transfers for the next start: one a line, each time that its status can have changed */
+export function depositRoutes(wallet: Wallet, clock: () => number, file?: string) {
   const deposits = new Map<string, Transfer>()
   const refunds = new Map<string, Transfer>()
   const tried = new Set<string>()
   type Kind = 'deposit' | 'refund'
   const known = { deposit: deposits, refund: refunds }
+
+  function remember(kind: Kind, transfer: Transfer): void {
+    const { id, phone, cents } = transfer
+    if (!known[kind].has(id) && isCompleted(transfer))
+      wallet.book({ id, phone, cents: kind === 'deposit' ? cents : -cents })
+    known[kind].set(id, transfer)
+  }
+  function keep(kind: Kind, transfer: Transfer): void {
+    if (file !== undefined) appendFileSync(file, `${JSON.stringify([kind, transfer])}\n`)
+    remember(kind, transfer)
+  }
+  const lines = file !== undefined && existsSync(file) ? readFileSync(file, 'utf8').split('\n') : []
+  for (const line of lines.filter(Boolean)) remember(...(JSON.parse(line) as [Kind, Transfer])) // as `keep` wrote it
 
   const reply = (kind: Kind, id: string, status: string, more: object) => ({
     status: 200,
@@ -105,14 +120,13 @@ export function depositRoutes(wallet: Wallet, clock: () => number) {
   }
 
   function begin(kind: Kind, transfer: Omit<Transfer, 'created' | 'asked'>): ReturnType<PawaPayRoute> {
-    const { id, phone, cents } = transfer
+    const { id, phone } = transfer
     if (phone.endsWith(FAILS_BEFORE) && !tried.has(id)) {
       tried.add(id)
       return failure(500, 'UNKNOWN_ERROR')
     }
     const created = new Date(clock()).toISOString().replace(/\.\d+/, '')
-    known[kind].set(id, { ...transfer, created, asked: 0 })
-    if (isCompleted(transfer)) wallet.book({ id, phone, cents: kind === 'deposit' ? cents : -cents })
+    keep(kind, { ...transfer, created, asked: 0 })
     if (phone.endsWith(LOST)) return 'lost'
     if (phone.endsWith(FAILS_AFTER)) return failure(500, 'UNKNOWN_ERROR')
     return reply(kind, id, 'ACCEPTED', { created, ...(kind === 'deposit' && { nextStep: 'FINAL_STATUS' }) })
@@ -168,6 +182,7 @@ export function depositRoutes(wallet: Wallet, clock: () => number) {
     if (!transfer) return { status: 'NOT_FOUND' }
     const { phone, provider, course, created } = transfer
     const status = course[Math.min(transfer.asked++, course.length - 1)]
+    if (transfer.asked < course.length) keep(kind, transfer)
     const data = {
       [`${kind}Id`]: id,
       status,

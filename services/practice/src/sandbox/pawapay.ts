@@ -15,6 +15,8 @@ export interface PawaPayOptions {
   /** In PEM form, by their IDs. With them, requests that move money must be signed. */
   publicKeys?: Readonly<Record<string, string>> | undefined
   clock?: () => number
+  /** Keeps the deposits and refunds for the next start. */
+  depositsFile?: string
   /** Asked before the sandbox's own, once token and signature are checked. */
   routes?: readonly PawaPayRoute[]
 }
@@ -69,7 +71,7 @@ export async function servePawaPay(token: string, port = 0, file?: string, optio
   const { publicKeys, clock = Date.now } = options
   const wallet = createWallet(options.balance)
   const { payouts, route: payoutRoute } = payoutRoutes(wallet, clock, file)
-  const { deposits, refunds, route: depositRoute } = depositRoutes(wallet, clock)
+  const { deposits, refunds, route: depositRoute } = depositRoutes(wallet, clock, options.depositsFile)
   const routes = [...(options.routes ?? []), payoutRoute, depositRoute, toolkit(publicKeys !== undefined)]
 
   function replyTo(request: IncomingMessage, bytes: Buffer) {

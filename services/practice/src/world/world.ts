@@ -61,7 +61,9 @@ export async function startWorld(folder: string, examples: string) {
     const urls = {
       chain: chain.url,
       weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'))),
-      pawapay: keep(await servePawaPay(PAWAPAY_TOKEN, ports.pawapay, at('payouts.jsonl'))),
+      pawapay: keep(
+        await servePawaPay(PAWAPAY_TOKEN, ports.pawapay, at('payouts.jsonl'), { depositsFile: at('deposits.jsonl') }),
+      ),
       sms: keep(await serveSmsGateway(folder, ports.sms)),
     }
     writeWorldFiles(folder, urls, examples)
