@@ -41,6 +41,15 @@ export function describeFollowing({ file, manifest, own, former, partners }: Wor
   }
 }
 
+/** It pays about 12,000 holders. The budget for strangers' pools would let 5,000 farmers wait a week. */
+const OWN_POOL_GAS_PER_DAY = 1_000_000_000
+
+/** Each pool that you sell has a budget of its own at your keeper. */
+function describeBudgets({ payments }: NetworkFile): Settings | undefined {
+  const pools = (payments?.premiums?.offers ?? []).map(({ pool, cover }) => pool ?? `${cover?.slice(0, -4)}0000`)
+  return pools.length > 0 ? { pools: Object.fromEntries(pools.map(pool => [pool, OWN_POOL_GAS_PER_DAY])) } : undefined
+}
+
 /** @returns also the files outside the node's folder that its services read */
 export function describeNode(world: World) {
   const { file, fileName, folder, own, former, serving, inForce, deps, manifest, provider } = world
@@ -112,6 +121,7 @@ export function describeNode(world: World) {
   const officers = Object.entries(file.officers).map(([account, channels]) => [account, toChannels(channels, '../..')])
   const keeper = service(names.keeper, 'keeper', {
     listen: { port: file.port + portOffsets.keeper },
+    gas: describeBudgets(file),
     officers: officers.length > 0 ? Object.fromEntries(officers) : undefined,
     network,
   })

@@ -79,6 +79,8 @@ export async function openSale(world: World, { year, poolId }: Season): Promise<
   await waitUntil(world, 'the bridge to offer the pool', async () =>
     expect(await askBridge(world, '/sales/offers')).to.include(poolId.slice(0, -4)),
   )
+  // Only the full size would exhaust the budget that the pools of strangers share.
+  expect(world.network.read('node/keeper/keeper.json').gas.pools).to.have.property(poolId)
   await backUp(world)
 }
 
