@@ -116,7 +116,8 @@ describe('a keeper of pools of the second version', () => {
     await receives(w.token, holder.address, 360n * UNIT)
     await receives(w.token, sponsor.address, ofSponsor + 35n * UNIT)
     await receives(w.token, agent.address, ofAgent + 15n * UNIT)
-    expect(await keeper.settled()).not.to.have.property('alarms')
+    // The alarm about the last part ends with the next check of the covers.
+    await eventually('the alarms to end', async () => !('alarms' in (await keeper.settled())) || undefined)
   })
 
   it('leaves small commissions and budgets to their owners', async () => {

@@ -83,9 +83,7 @@ export function institutions(deps: Omit<NetworkDeps, 'manifest'>): Seats {
     async relay({ id: decision }, votes) {
       let last: Hex = '0x'
       for (const [seat, [choice, reason]] of Object.entries(votes))
-        last = await transactionOf(
-          shell.send(holderOf(Number(seat)), 'nvm vote', { decision, seat, choice, reason }),
-        )
+        last = await transactionOf(shell.send(holderOf(Number(seat)), 'nvm vote', { decision, seat, choice, reason }))
       return last
     },
     execute: ({ id: decision }) => transactionOf(shell.send(holderOf(0), 'nvm execute', { decision })),
