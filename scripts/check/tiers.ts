@@ -28,7 +28,7 @@ const TIERS: [Tier, string][] = [
   ['more', 'services/runtime/{event-cache,power-cut}'],
   ['more', 'services/studio/{figures,node,programme}'],
 
-  ['deep', 'more/{agents,hardhat,histories,hosted-endpoint,kill,large-list,plan-installed,seven-*,two-chains}'],
+  ['deep', 'more/{agents,hardhat,histories,kill,large-list,plan-installed,seven-*,two-chains}'],
   ['deep', '{e2e/early-action,package/release,services/*/committee-of-seven}'],
   ['deep', 'services/premiums/premiums'], // services/premiums/money, more/dapp/basic-phone
   ['deep', 'more/main-job-installed'], // more/reference-installed
@@ -57,7 +57,7 @@ export const minutes = byFile([
   [2, 'deep/*'],
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder},package/{install,release}}'],
-  [8, '{deep/{marketplace,play,results,studio},more/{*-installed,hosted-endpoint},e2e/main-job}'],
+  [8, '{deep/{marketplace,play,results,studio},more/*-installed,e2e/main-job}'],
   [15, '{deep/{guide*,programme},more/{kill,reference-installed,seven-nodes}}'],
 ])
 
