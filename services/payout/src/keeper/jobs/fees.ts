@@ -7,7 +7,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { encodeFunctionData, keccak256 } from 'viem'
 import { type CoverFeesDeps, planCoverFees } from '../../operators/cover-fees.ts'
 import { storedHistory } from '../covers/packs.ts'
-import { DAY, eventsOf, type Job, type Plan, sourceOf, type View } from '../tasks/job.ts'
+import { eventsOf, HOUR, type Job, type Plan, sourceOf, type View } from '../tasks/job.ts'
 import { idText, poolIdOf, SHARES_INDEX } from './pool-tokens.ts'
 import { possible } from './possible.ts'
 import { MAX_EVIDENCE_GAS } from './settlements.ts'
@@ -61,7 +61,8 @@ export function createFeesJob(deps: FeesDeps): Job {
       weight: token.wholeTokens(assets),
       maxGas: MAX_EVIDENCE_GAS,
     }
-    return { steps: await possible(view, [step]), lookAt: now + DAY }
+    // The plan reads the latest block, so its step may not be possible in the view's block yet.
+    return { steps: await possible(view, [step]), lookAt: now + HOUR }
   }
 
   const closed = sourceOf(KIND, deps.pools, eventsOf(coverPoolsAbi, 'CoverClosed'), ({ args }) => [
