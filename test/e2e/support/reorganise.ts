@@ -19,15 +19,6 @@ async function rewrite(chain: Supervised, journal: string, change: (blocks: stri
 export const takeBack = (chain: Supervised, journal: string, block: bigint) =>
   rewrite(chain, journal, blocks => blocks.slice(0, Number(block) - 1))
 
-/** Leaves out the last empty block but so many: the transactions after it are in other blocks then. */
-export const moveTransactions = (chain: Supervised, journal: string, depth: number) =>
-  rewrite(chain, journal, blocks => {
-    const empty = blocks.findIndex(
-      (block, at) => at >= blocks.length - depth && JSON.parse(block).method === 'evm_mine',
-    )
-    return blocks.filter((_, at) => at !== empty)
-  })
-
 /** Makes a block now and then, so that transactions get confirmations. */
 export function keepMining({ request }: LocalRpc, everyMs: number): { stop(): void } {
   const timer = setInterval(() => request('evm_mine').catch(() => undefined), everyMs) // the chain may be restarting
