@@ -46,7 +46,7 @@ const OWN_POOL_GAS_PER_DAY = 1_000_000_000
 
 /** Each pool that you sell has a budget of its own at your keeper. */
 function describeBudgets({ payments }: NetworkFile): Settings | undefined {
-  const pools = (payments?.premiums?.offers ?? []).map(({ pool, cover }) => pool ?? `${cover?.slice(0, -4)}0000`)
+  const pools = (payments?.premiums?.offers ?? []).map(({ pool }) => pool)
   return pools.length > 0 ? { pools: Object.fromEntries(pools.map(pool => [pool, OWN_POOL_GAS_PER_DAY])) } : undefined
 }
 
