@@ -279,6 +279,20 @@ describe('the rehearsal of a pool', () => {
     expect((await onService('when,what\n2026-03-01,x\n')).causes).to.deep.equal(['history-unreadable'])
   })
 
+  it('compares each place with its own rows of a shared history', async () => {
+    const days = daysOf('2026-01-01', '2026-01-10')
+    const rows = days.map(day => `Kitui,${day},2\nKitui West,${day},5\n`)
+    const data = Buffer.from(`station,date,rain (mm)\n${rows.join('')}`)
+    answer = () => rain('2026-01-01', '2026-06-01')
+    const compare = (station: string) => {
+      const histories = [{ dataset: 'rain', data, reader: { adapter: 'csv', options: { station } } }]
+      return rehearse(sold(feed()), { rain: `${origin}/rain.csv` }, { histories })
+    }
+    expect((await compare('Kitui')).text).to.include('10 values agree with the priced history')
+    expect((await compare('Kitui West')).text).to.include('it gives 2 mm, and the history 5 mm')
+    expect((await compare('Embu')).causes).to.deep.equal(['history-unreadable'])
+  })
+
   it('asks a service for the days of a history that ends before the rehearsed season', async () => {
     answer = serveLevels('2020-01-01')
     const data = `date,level\n${daysOf('2022-01-01', '2022-12-31').join(',1\n')},1\n`

@@ -9,6 +9,7 @@ import { decimalsOf } from '../../../../oracles/shared/decimal.ts'
 import { convert, unitNamed } from '../../../../oracles/shared/guards/units.ts'
 import { givenAccess, listDatasets } from './access.ts'
 import { expected, readPeriod, type Stage } from './attempt.ts'
+import { narrowToStation } from './own-rows.ts'
 import { listRecent, listSeasons, type Sold, valueSpan } from './periods.ts'
 import { type Failed, failed, type PricedHistory } from './result.ts'
 
@@ -76,7 +77,7 @@ async function readHistory(stage: Stage, history: PricedHistory, comparing: Comp
     }
     const feed = { ...stage.feed, source: source ?? stage.feed.source }
     const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data
-    const sources = await alone(feed, dataset, bytes, comparing)
+    const sources = await alone(feed, dataset, narrowToStation(bytes, reader?.options), comparing)
     const only = fallbackOf(feed) === null ? null : stage.only
     const read = await readPeriod({ ...stage, feed, sources, only }, comparing.sold, comparing.now)
     if (read.kind !== 'read') return unreadable(read.kind === 'empty' ? 'it has no values' : read.failure.reason)
