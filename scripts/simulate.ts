@@ -1,13 +1,16 @@
 /**
- * `npm run simulate -- 1-30 [--size 30,5000] [--troubles kill,lie] [--jobs 2] [--again]` runs the reference programme for each seed.
+ * `npm run simulate -- 1-30 [--size 30,5000] [--troubles kill,lie] [--jobs 2] [--again] [--hold]` runs the reference programme for each seed.
  * It skips the runs that have passed with the same sources. test/reference/README.md has more.
  */
 import { hash } from 'node:crypto'
+import { once } from 'node:events'
 import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { runProgramme } from '../test/reference/run.ts'
+import { OLD_FAULTS, type OldFault } from '../test/reference/old-faults.ts'
+import { type RunOptions, runProgramme } from '../test/reference/run.ts'
 import { createSchedule, KINDS } from '../test/reference/schedule.ts'
+import type { World } from '../test/reference/world.ts'
 import { installedPackage } from '../test/support/installed.ts'
 
 const { values, positionals } = parseArgs({
@@ -16,6 +19,7 @@ const { values, positionals } = parseArgs({
     troubles: { type: 'string' },
     jobs: { type: 'string', default: '1' },
     again: { type: 'boolean' },
+    hold: { type: 'boolean' },
   },
   allowPositionals: true,
 })
@@ -25,14 +29,16 @@ function refuse(message: string): never {
   process.exit(2)
 }
 
-const seeds = positionals.flatMap(range => {
+const runs = positionals.flatMap((range): (() => Promise<void>)[] => {
+  const faults = Object.entries(OLD_FAULTS).filter(([name]) => [name, 'old-faults'].includes(range))
+  if (faults.length > 0) return faults.map(one => () => putBack(...one))
   const [, first, last = first] =
-    /^(\d+)(?:-(\d+))?$/.exec(range) ?? refuse(`invalid seed "${range}": expected 7 or 1-30`)
-  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => Number(first) + n)
+    /^(\d+)(?:-(\d+))?$/.exec(range) ?? refuse(`invalid seed "${range}": expected 7, 1-30 or old-faults`)
+  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => () => runSeed(Number(first) + n))
 })
 const [districts = 0, farmers = 0] = values.size.split(',').map(Number)
 const kinds = values.troubles?.split(',').filter(kind => kind !== 'none')
-if (seeds.length === 0) refuse('name the seeds, such as 1-30')
+if (runs.length === 0) refuse('name the seeds, such as 1-30')
 if (!(districts >= 1 && farmers >= Math.max(districts, 20)))
   refuse(`invalid size "${values.size}": expected districts and at least 20 farmers, such as 30,5000`)
 if (!/^[1-9]\d*$/.test(values.jobs)) refuse(`invalid --jobs "${values.jobs}": expected a number of runs at once`)
@@ -44,28 +50,46 @@ process.env['NODE_COMPILE_CACHE'] ??= path.resolve('.nexus/compile-cache')
 const sources = [installedPackage().tarball, ...globSync('test/reference/*.{ts,mjs}').sort()]
 const folder = `.nexus/simulate/${hash('sha256', Buffer.concat(sources.map(file => readFileSync(file)))).slice(0, 12)}`
 mkdirSync(folder, { recursive: true })
-const total = seeds.length
+const total = runs.length
 let failed = 0
+
+const options: RunOptions = {
+  onStep(name, seconds) {
+    if (total === 1) console.log(`${`${seconds}`.padStart(5)} s  ${name}`)
+  },
+  ...(values.hold && { onFailure: hold }),
+}
+
+async function hold({ network, schedule }: World, cause: unknown): Promise<void> {
+  console.log(`${cause}\nSeed ${schedule.seed} still runs in ${network.file('')}. Go on with: kill -HUP ${process.pid}`)
+  await once(process, 'SIGHUP')
+}
+
+async function putBack(name: string, { seed, troubles, patches, caughtAt }: OldFault): Promise<void> {
+  const schedule = createSchedule(seed, { districts: 3, farmers: 50 }, troubles)
+  const message = await runProgramme(schedule, { ...options, patches }).then(() => 'the run passed', String)
+  if (!message.includes(`failed at "${caughtAt}"`))
+    throw new Error(`${name} was not caught at "${caughtAt}": ${message}`)
+  console.log(`✔ ${name} is caught: ${message.split('\n')[0]}`)
+}
 
 async function runSeed(seed: number): Promise<void> {
   const variant = kinds ? `-${hash('sha256', kinds.join()).slice(0, 6)}` : ''
   const file = `${folder}/${districts}x${farmers}-seed-${seed}${variant}.json`
   if (existsSync(file) && !values.again) return console.log(`✔ seed ${seed} has passed before`)
-  try {
-    const figures = await runProgramme(createSchedule(seed, { districts, farmers }, kinds), (name, seconds) => {
-      if (total === 1) console.log(`${`${seconds}`.padStart(5)} s  ${name}`)
-    })
-    writeFileSync(file, JSON.stringify(figures, null, 2))
-    console.log(`✔ seed ${seed} (${figures.seconds} s): ${figures.struck.join(', ') || 'no troubles'}`)
-  } catch (error) {
-    failed++
-    console.log(`✘ ${error instanceof Error ? error.message : error}`)
-  }
+  const figures = await runProgramme(createSchedule(seed, { districts, farmers }, kinds), options)
+  writeFileSync(file, JSON.stringify(figures, null, 2))
+  console.log(`✔ seed ${seed} (${figures.seconds} s): ${figures.struck.join(', ') || 'no troubles'}`)
+}
+
+function report(error: unknown): void {
+  failed++
+  console.log(`✘ ${error instanceof Error ? error.message : error}`)
 }
 
 await Promise.all(
   Array.from({ length: Number(values.jobs) }, async () => {
-    for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) await runSeed(seed)
+    for (let run = runs.shift(); run; run = runs.shift()) await run().catch(report)
   }),
 )
 console.log(`${total - failed} passed, ${failed} failed. The figures of each run are in ${folder}`)

@@ -1,9 +1,10 @@
 /** Loaded before each command and service. It gives the process the simulation's clock, and records what the process uses. */
 import { subscribe } from 'node:diagnostics_channel'
 import { readFileSync, watch, writeFileSync } from 'node:fs'
+import { registerHooks } from 'node:module'
 import { isMainThread } from 'node:worker_threads'
 
-const { MACHINE_FOLDER: folder, MACHINE_CRASH_MS: crashMs, NEXUS_RPC: rpcUrl } = process.env
+const { MACHINE_FOLDER: folder, MACHINE_CRASH_MS: crashMs, MACHINE_PATCHES: patches, NEXUS_RPC: rpcUrl } = process.env
 const command = process.argv.slice(2).join(' ')
 /** The source never lies to the fourth operator. */
 const isHonest = command.includes('operator-4/')
@@ -61,6 +62,18 @@ function recordUsage() {
   setInterval(save, 10_000).unref()
   process.on('exit', save)
 }
+
+/** See old-faults.ts. */
+function loadPatched(url, context, load) {
+  const loaded = load(url, context)
+  for (const [file, text, replacement] of JSON.parse(patches))
+    if (url.endsWith(`/services/${file}.js`)) {
+      if (!`${loaded.source}`.includes(text)) throw new Error(`${file} no longer has "${text}": update old-faults.ts`)
+      loaded.source = `${loaded.source}`.replace(text, replacement)
+    }
+  return loaded
+}
+if (patches) registerHooks({ load: loadPatched })
 
 // A pack's own code runs without access to files.
 if (!process.permission && isMainThread) {

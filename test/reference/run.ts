@@ -1,9 +1,10 @@
 /** Runs the programme of examples/maize through two bad years, with the installed package. */
 import { cpSync, rmSync } from 'node:fs'
 import { measureRun } from './figures.ts'
+import type { Patch } from './old-faults.ts'
 import type { Schedule } from './schedule.ts'
 import { steps } from './steps.ts'
-import { openWorld } from './world.ts'
+import { openWorld, type World } from './world.ts'
 
 function describeFailure({ seed, districts, members, troubles }: Schedule, step: string, folder: string): string {
   const kinds = troubles.map(one => one.kind).join() || 'none'
@@ -14,9 +15,17 @@ function describeFailure({ seed, districts, members, troubles }: Schedule, step:
   ].join('\n')
 }
 
+export interface RunOptions {
+  onStep?: (name: string, seconds: number) => void
+  /** Chain and services run on until this resolves. */
+  onFailure?: (world: World, cause: unknown) => Promise<void>
+  patches?: readonly Patch[]
+}
+
 /** @throws if anybody ends with another amount than the checker says, or something that is due does not happen */
-export async function runProgramme(schedule: Schedule, onStep: (name: string, seconds: number) => void = () => {}) {
+export async function runProgramme(schedule: Schedule, { onStep, onFailure, patches }: RunOptions = {}) {
   const world = await openWorld(schedule)
+  if (patches) world.network.env['MACHINE_PATCHES'] = JSON.stringify(patches)
   const beganMs = performance.now()
   const readSeconds = () => Math.round((performance.now() - beganMs) / 1_000)
   let [current, deployedAtBlock] = ['', 0n]
@@ -25,10 +34,11 @@ export async function runProgramme(schedule: Schedule, onStep: (name: string, se
       current = name
       await step(world)
       deployedAtBlock ||= await world.network.chain.client.getBlockNumber()
-      onStep(name, readSeconds())
+      onStep?.(name, readSeconds())
     }
     return { seconds: readSeconds(), ...(await measureRun(world, deployedAtBlock)) }
   } catch (cause) {
+    await onFailure?.(world, cause)
     const folder = `.nexus/simulate/failed-${schedule.seed}`
     await Promise.all(['node', 'partner'].map(world.network.stopProcess))
     rmSync(folder, { recursive: true, force: true })

@@ -1,0 +1,47 @@
+/** Faults of earlier releases. Each is put back as the installed package loads, to show that the checker catches it. */
+import type { Trouble } from './schedule.ts'
+
+/** A file below services/ without its extension, a text in it, and what replaces that. */
+export type Patch = readonly [file: string, text: string, replacement: string]
+
+export interface OldFault {
+  seed: number
+  troubles: Trouble['kind'][]
+  patches: Patch[]
+  /** The step that must fail. */
+  caughtAt: string
+}
+
+export const OLD_FAULTS: Record<string, OldFault> = {
+  /** A day without a value counted as dry, and paid. */
+  'gaps-are-dry': {
+    seed: 11,
+    troubles: ['lost-days'],
+    patches: [
+      [
+        'evidence/src/packs/compute',
+        'parse(bytes, options, name)',
+        "parse(Buffer.from(Buffer.from(bytes).toString().replaceAll('null', '0')), options, name)",
+      ],
+    ],
+    caughtAt: "2027: compare the farmers' money",
+  },
+  /** Two lists had a member 1. One paid the premium, and the other got her payout. */
+  'shared-ids': {
+    seed: 2,
+    troubles: [],
+    patches: [
+      ['payments/src/register/identity', 'const scope = plainWords(cooperative)', "const scope = 'all'"],
+      ['payments/src/register/identity', 'known.to !== listed.to &&', 'false &&'],
+      ['payments/src/premiums/subsidy', 'left -= sale.sumAmount', 'continue'],
+    ],
+    caughtAt: "2027: compare the farmers' money",
+  },
+  /** Operators earned nothing by default. */
+  'unpaid-operators': {
+    seed: 2,
+    troubles: [],
+    patches: [['cover/src/onchain/pools/pool-file', 'return isAdded ?', 'return false ?']],
+    caughtAt: "2027: compare the operators' fees",
+  },
+}
