@@ -11,7 +11,7 @@ import { type Hex, zeroAddress } from 'viem'
 import { listConsent, listenFor, portOffsets, siteRole } from './addresses.ts'
 import { names } from './folder.ts'
 import { badNetwork } from './network-file.ts'
-import type { Settings } from './overlay.ts'
+import { readPath, type Settings } from './overlay.ts'
 import { listSignedElsewhere } from './payments/member.ts'
 import { describePayments } from './payments/services.ts'
 import type { Channels, NetworkFile, OwnOperator } from './schema.ts'
@@ -44,9 +44,13 @@ export function describeFollowing({ file, manifest, own, former, partners }: Wor
 /** It pays about 12,000 holders. The budget for strangers' pools would let 5,000 farmers wait a week. */
 const OWN_POOL_GAS_PER_DAY = 1_000_000_000
 
-/** Each pool that you sell has a budget of its own at your keeper. */
-function describeBudgets({ payments }: NetworkFile): Settings | undefined {
-  const pools = (payments?.premiums?.offers ?? []).map(({ pool }) => pool)
+/** Each pool that you sell has a budget of its own at your keeper. It keeps that when it leaves the offers, since it pays after its sale. */
+function describeBudgets({ payments }: NetworkFile, present: Settings): Settings | undefined {
+  const earlier = Object.entries(readPath(present, ['gas', 'pools']) ?? {})
+  const pools = [
+    ...earlier.flatMap(([pool, gas]) => (gas === OWN_POOL_GAS_PER_DAY ? pool : [])),
+    ...(payments?.premiums?.offers ?? []).map(({ pool }) => pool),
+  ]
   return pools.length > 0 ? { pools: Object.fromEntries(pools.map(pool => [pool, OWN_POOL_GAS_PER_DAY])) } : undefined
 }
 
@@ -121,7 +125,7 @@ export function describeNode(world: World) {
   const officers = Object.entries(file.officers).map(([account, channels]) => [account, toChannels(channels, '../..')])
   const keeper = service(names.keeper, 'keeper', {
     listen: { port: file.port + portOffsets.keeper },
-    gas: describeBudgets(file),
+    gas: describeBudgets(file, readPresent(folder, { name: names.keeper, role: 'keeper' })),
     officers: officers.length > 0 ? Object.fromEntries(officers) : undefined,
     network,
   })

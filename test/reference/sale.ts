@@ -75,12 +75,12 @@ export async function raiseCapital(world: World, { year, facility }: Season): Pr
 
 export async function openSale(world: World, { year, poolId }: Season): Promise<void> {
   await world.calendar.moveTo(`${year}-02-01`)
-  await applyNetwork(world, { payments: { premiums: { offers: world.seasons.map(one => ({ pool: one.poolId })) } } })
+  await applyNetwork(world, { payments: { premiums: { offers: [{ pool: poolId }] } } })
   await waitUntil(world, 'the bridge to offer the pool', async () =>
     expect(await askBridge(world, '/sales/offers')).to.include(poolId.slice(0, -4)),
   )
   // Only the full size would exhaust the budget that the pools of strangers share.
-  expect(world.network.read('node/keeper/keeper.json').gas.pools).to.have.property(poolId)
+  expect(world.network.read('node/keeper/keeper.json').gas.pools).to.have.keys(world.seasons.map(one => one.poolId))
   await backUp(world)
 }
 
