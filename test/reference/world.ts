@@ -17,9 +17,14 @@ export interface Season {
 }
 
 const FIRST_DAY = '2027-01-05'
+/** The endpoint is no archive node. At the full size, old states would also take tens of gigabytes. */
+const STATE_BLOCKS = 256
 
 export async function openWorld(schedule: Schedule) {
-  const network = await openWorkplace(`${FIRST_DAY}T00:00:00Z`, { finalityBlocks: FINALITY_BLOCKS })
+  const network = await openWorkplace(`${FIRST_DAY}T00:00:00Z`, {
+    finalityBlocks: FINALITY_BLOCKS,
+    stateBlocks: STATE_BLOCKS,
+  })
   network.env['NEXUS_LOCAL_RATE_LIMIT'] = 'off'
   const calendar = openCalendar(network, FIRST_DAY)
   const miner = startMiner(network)
