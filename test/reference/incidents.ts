@@ -1,5 +1,6 @@
 /** Troubles that need a person. Each waits for the alarm, and does what it says. */
 import { appendFileSync, existsSync } from 'node:fs'
+import path from 'node:path'
 import { portOffsets } from '@nexus/deploy/apply/addresses'
 import { expect } from 'chai'
 import { configure } from '../more/support/installed-network.ts'
@@ -107,7 +108,7 @@ export function decidePayments({ network, pawapay }: World, { message, remedy }:
       if (group !== 'fiat') continue
       const settings = network.read(`${node}/${config}`)
       const { folder } = settings.payments ?? settings.providers[0].payments
-      const file = network.file(`${node}/${config}/../${folder}/decisions.csv`)
+      const file = path.resolve(network.file(node), config, '..', folder, 'decisions.csv')
       appendFileSync(file, (existsSync(file) ? '' : 'payment,result,reason,by,approved by\n') + rows.join(''))
     }
 }
