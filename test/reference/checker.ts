@@ -56,11 +56,10 @@ export const sumInsured = (members: readonly Member[]): number =>
 export const computePayout = (members: readonly Member[], shillings: readonly number[]): number =>
   (sumInsured(members) / LIMIT) * Math.min(LIMIT, sum(shillings))
 
-function settle(schedule: Schedule, member: Member, year: number, premiumPpm: number) {
-  const phases = PHASES.map(({ limit }, n) => ({
-    limit,
-    ...judgePhase(schedule, member.district, year, n, `${year}-12-31`),
-  }))
+const judgeSeason = (schedule: Schedule, district: string, year: number) =>
+  PHASES.map(({ limit }, n) => ({ limit, ...judgePhase(schedule, district, year, n, `${year}-12-31`) }))
+
+function settle(member: Member, phases: ReturnType<typeof judgeSeason>, premiumPpm: number) {
   const payout = computePayout(
     [member],
     phases.map(one => one.lowest),
@@ -107,7 +106,10 @@ export function computeBooks(schedule: Schedule, seasons: readonly { premiums: R
   const carried = new Map<Member, number>()
   for (const [season, { premiums }] of seasons.entries()) {
     const year = pick(YEARS, season)
-    const covers = schedule.members.map(one => settle(schedule, one, year, premiums.get(one.district) ?? Number.NaN))
+    const covers = [...Map.groupBy(schedule.members, one => one.district)].flatMap(([district, members]) => {
+      const phases = judgeSeason(schedule, district, year)
+      return members.map(one => settle(one, phases, premiums.get(district) ?? Number.NaN))
+    })
     for (const { member, payout, premium, refund } of covers) {
       const due = (carried.get(member) ?? 0) + payout + refund / 2
       const cents = Math.floor((due + ALLOWANCE) / UNITS_PER_CENT)
