@@ -1,4 +1,5 @@
 /** How people type commands, and hear of alarms. */
+import { rmSync } from 'node:fs'
 import { expect } from 'chai'
 import { draw } from '../../examples/maize/invent.ts'
 import { waitUntil } from './chain.ts'
@@ -34,6 +35,9 @@ export async function type(world: World, line: string, who?: string) {
   const { network, schedule, typed } = world
   const crash = { MACHINE_CRASH_MS: `${Math.round(700 + 3_000 * draw(schedule.seed, typed.length))}` }
   const first = meet(world, 'commands-killed') && (await network.attempt(`${line} --json`, who, crash))
+  const [, out] = /--out (\S+)/.exec(line) ?? []
+  // No command overwrites a file, and she does not trust one from a crash.
+  if (out && first && first.status !== 0) rmSync(network.file(out), { force: true })
   const printed = first?.status === 0 ? first.stdout : await run(world, `${line} --json`, who)
   if (meet(world, 'commands-repeated')) await network.attempt(line, who)
   return JSON.parse(printed)
