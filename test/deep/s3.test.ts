@@ -175,6 +175,8 @@ describe('SeaweedFS', () => {
 
     it('gets a damaged and a deleted pack back from peers', async () => {
       const [first, second] = anchored.map(({ aepId }) => aepId)
+      // The relayer would ask its own public store first.
+      for (const { aepId } of anchored) await weed.request(`public/packs/${aepId}.zip`, { method: 'DELETE' })
       await weed.request(`own/${first}.zip`, { method: 'PUT', body: 'damaged' })
       await weed.request(`own/${second}.zip`, { method: 'DELETE' })
       expect([await statusAt(`/packs/${first}.zip`), await statusAt(`/packs/${second}.zip`)]).to.deep.equal([404, 404])
