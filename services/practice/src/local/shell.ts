@@ -84,7 +84,7 @@ export function openShell({ rpc, layout }: { rpc: LocalRpc; layout: RunLayout },
     appendFileSync(log, `nexus ${args.map(quoted).join(' ')}${by ? `   # as ${nameOf(by, cast)}` : ''}\n`)
     const key = by ? { NEXUS_KEY_ENV: KEY_VARIABLE, [KEY_VARIABLE]: by.privateKey } : {}
     // A story's orders must not meet the rules of the user's own ledger.
-    const home = args[0] === 'fiat' ? { HOME: path.resolve(layout.root), DATABASE_URL: '' } : {}
+    const home = args[0] === 'fiat' ? { HOME: path.resolve(layout.root), NEXUS_HOME: '', DATABASE_URL: '' } : {}
     return runCommand({
       args,
       cwd: path.resolve(layout.root),
