@@ -99,7 +99,7 @@ describe('an outage cover in the formats of others (long)', () => {
     expect(await w.rpc.client.waitForTransactionReceipt({ hash })).to.include({ status: 'success' })
   }
   async function openRail(): Promise<Hex> {
-    const terms = { ...examples('how-to/rails')[0], founders: [deployer.address], packs: [] }
+    const terms = { ...examples('how-to/city')[0], founders: [deployer.address] }
     const { to, data } = await planRailOpening(chain(), terms, {
       readText: async () => 'A charter',
       findClauses: () => [],
