@@ -1,4 +1,4 @@
-import { mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs'
+import { globSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { runLayout } from '@nexus/practice/local/layout'
@@ -96,7 +96,11 @@ describe('kill -9 in the course of the main job', () => {
           if (step++ % 3 !== 0) return
           const running = [...relayers, observatory, keeper].filter(one => one.pid !== undefined)
           await Promise.all(running.map(one => one.kill9({ stayDown: true })))
+          // The demo's clock adds the rain from this process, whose syncs the disk does not see.
+          const sources = globSync(`${disk.folder}/**/sources/*.csv`).map(file => [file, readFileSync(file)] as const)
           disk.cut(random)
+          for (const [file, bytes] of sources) writeFileSync(file, bytes)
+          disk.syncAll()
           await Promise.all(running.map(one => one.start()))
         },
       }).finally(() => {

@@ -85,13 +85,14 @@ export async function startNetwork(folder: string, feeds: number) {
       page: async () => (await fetch(url)).text(),
       ready: () => seldom(`${name} to be ready`, () => getJson(`${url}/ready`)),
       backUp: () => run('node', 'backup', '--dir', dir, '--out', backup),
-      /** The disk is lost. */
+      /** The disk is lost. The operator supplies what a restore leaves out: the passphrase and the current data. */
       async restore() {
         await kept.stop()
         renameSync(passphrase, `${backup}-passphrase`)
         rmSync(dir, { recursive: true })
         await run('node', 'restore', backup, '--dir', dir)
         copyFileSync(`${backup}-passphrase`, passphrase)
+        ownCopies(loadCatalogue(), [DATASET], path.join(dir, 'relayer', 'sources'))
         kept.start()
       },
     }
