@@ -1,4 +1,5 @@
 import { expect } from 'chai'
+import { isInstrumented } from '../gas/ledger.ts'
 import {
   anchor,
   anyValue,
@@ -54,7 +55,7 @@ describe('EvidenceGateway (INV-EV-21)', () => {
     const sender = ethers.concat(['0x0001', '0x0000', '0x02', '0x7a69', '0x14', await registry.getAddress()])
     await expect(gateway.deliver(moody, aepId))
       .to.emit(moody, 'Received')
-      .withArgs(anyValue, sender, (gas: bigint) => gas > 499_000n && gas < 500_000n)
+      .withArgs(anyValue, sender, (gas: bigint) => gas > (isInstrumented ? 490_000n : 499_000n) && gas < 500_000n)
   })
 
   it("keeps a failing recipient's message due, and serves the others", async () => {

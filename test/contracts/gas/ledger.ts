@@ -4,6 +4,8 @@ import { expect } from 'chai'
 
 const file = fileURLToPath(new URL('../../../docs/gas.json', import.meta.url))
 const writing = process.env['NEXUS_GAS'] === 'write'
+/** Code that is compiled for coverage takes more gas than the code that is deployed. */
+export const isInstrumented = process.argv.includes('--coverage')
 
 export interface GasEntry {
   gasUsed: number
@@ -24,6 +26,7 @@ const TOLERANCE = 0.005
  * @param tolerance part of the figure by which it may differ where chance decides what is done, such as who is drawn
  */
 export function recordGas(what: string, gasUsed: bigint, most: bigint | null = null, tolerance = TOLERANCE): void {
+  if (isInstrumented) return
   const ledger = readLedger()
   if (writing) {
     // A figure that still holds stays: a lucky draw as the new middle would fail the unlucky ones.
