@@ -130,6 +130,12 @@ describe('an operator that gathers a quorum of four', () => {
     expect(asked).to.deep.equal([])
   })
 
+  it('says that a pack is refused only when the others can be no quorum', async () => {
+    const refuses: Partial<Peer> = { receipt: async () => ({ kind: 'refused', code: 'refused-pack', message: 'no' }) }
+    expect(await run([peer(1), peer(2, refuses), peer(3, gone)])).not.to.have.property('isRefused')
+    expect(await run([peer(1), peer(2, refuses), peer(3, refuses)])).to.include({ isRefused: true })
+  })
+
   it('takes another in the place of one that gave a receipt and then does not sign', async () => {
     const refuses = { attest: async () => ({ kind: 'refused' as const, code: 'busy', message: 'not now' }) }
     expect((await run([peer(1, refuses), peer(2), peer(3)], 1)).kind).to.equal('submitted')

@@ -42,6 +42,7 @@ describe('an operator whose turn may come', () => {
   ) => {
     const time = manualClock(0)
     const gathered: Hex[] = []
+    const verdict: { isRefused?: true } = {}
     const { registry, fake } = fakeRegistry({ latest })
     const log: Log = { ...silentLog, warn: (fields: unknown) => void said.push(fields as object) } as Log
     const one = createLeader({
@@ -57,11 +58,11 @@ describe('an operator whose turn may come', () => {
       hasReceipt,
       async gather({ aepId }) {
         gathered.push(aepId)
-        return { kind: 'waiting', for: 'receipts', have: 1, need: 3 }
+        return { kind: 'waiting', for: 'receipts', have: 1, need: 3, ...verdict }
       },
       onGathered() {},
     })
-    return { one, time, gathered, fake }
+    return { one, time, gathered, fake, verdict }
   }
 
   it('leads at once where it has rank 0, and gives way when its time is over', async () => {
@@ -74,6 +75,16 @@ describe('an operator whose turn may come', () => {
     time.pass(3 * TAKE_OVER_MS) // the others have had their turns
     await one.step()
     expect(gathered).to.have.length(2)
+  })
+
+  it('asks once an hour for a pack that the committee has refused', async () => {
+    const { one, time, gathered, verdict } = leader(packs(1))
+    verdict.isRefused = true
+    for (const expected of [1, 1, 1, 2]) {
+      await one.step()
+      expect(gathered).to.have.length(expected)
+      time.pass(20 * 60_000)
+    }
   })
 
   it('leads for one more turn if the next operator had not accepted the pack, and so counts turns from later', async () => {

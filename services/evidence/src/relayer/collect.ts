@@ -40,6 +40,8 @@ export function createCollection(
   const busy = new Set<Hex>()
   /** They gave a receipt and owe nothing, in the order in which they answered. */
   const ready = new Set<Hex>()
+  /** They have refused the pack, which is final. */
+  const refusers = new Set<Hex>()
   let isSubmitted = false
   let end = () => {}
 
@@ -50,6 +52,7 @@ export function createCollection(
     busy.delete(operator)
     if (hasHelped) {
       owed.delete(operator)
+      refusers.delete(operator)
       ready.add(operator)
     }
     proceed()
@@ -61,6 +64,7 @@ export function createCollection(
       const refusal = await work()
       if (!refusal) return true
       log.info({ peer: operator, aepId, code: refusal.code, error: refusal.message }, 'peer refused')
+      if (refusal.code === 'refused-pack') refusers.add(operator)
       const peer = peers.get(operator)
       if (refusal.code === 'unknown-pack' && peer) deps.onUnknown(peer, aepId)
     } catch (error) {
@@ -150,7 +154,9 @@ export function createCollection(
       waiting.abort()
       if (isSubmitted) return { kind: 'submitted', signers: need }
       const receipts = state.receiptsOf(aepId, version).length
-      if (receipts < need) return { kind: 'waiting', for: 'receipts', have: receipts, need }
+      const isRefused = operators.length - refusers.size < need
+      if (receipts < need)
+        return { kind: 'waiting', for: 'receipts', have: receipts, need, ...(isRefused && { isRefused }) }
       return { kind: 'waiting', for: 'signatures', have: Math.max(0, ...drafts.map(({ signed }) => signed.size)), need }
     },
   }

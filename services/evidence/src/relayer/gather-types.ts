@@ -32,8 +32,8 @@ export interface GatherDeps {
 
 export type GatherOutcome =
   | { kind: 'submitted'; signers: number }
-  /** Too few answered; nothing was sent. */
-  | { kind: 'waiting'; for: 'receipts' | 'signatures'; have: number; need: number }
+  /** Too few answered; nothing was sent. `isRefused`: so many have refused the pack that the others are no quorum. */
+  | { kind: 'waiting'; for: 'receipts' | 'signatures'; have: number; need: number; isRefused?: true }
 
 /** The signatures of one pack under one configuration. They are kept from one attempt to the next. */
 export interface Collection {

@@ -36,8 +36,8 @@ export interface LeadDeps {
 /** Packs worked on at once. The others follow at once: none waits for ever behind some that nobody will sign. */
 const MOST_AT_ONCE = 8
 
-/** A reorganisation can take back the later anchor because of which a pack is given up. */
-const SUPERSEDED_MS = 3_600_000
+/** A pack that was given up is tried again after this: a reorganisation can take back a later anchor, and a restored peer judges anew. */
+const GIVEN_UP_MS = 3_600_000
 
 /** Leads what it is this operator's turn to lead. */
 export interface Leader {
@@ -49,8 +49,8 @@ export function createLeader(deps: LeadDeps): Leader {
   const { clock, log, state, registry, sender, operator, takeOverMs } = deps
   /** Those tried longest ago come first. */
   const triedAtMs = new Map<Hex, number>()
-  /** When a later anchor was seen: the registry will not take these packs any more. */
-  const supersededAtMs = new Map<Hex, number>()
+  /** Packs that a later anchor has superseded, or that the committee of this version has refused. */
+  const givenUp = new Map<Hex, { atMs: number; version: number }>()
   /** Messages about packs that wait: said once for each cap. */
   const cappedAt = new Map<Hex, number>()
 
@@ -108,18 +108,20 @@ export function createLeader(deps: LeadDeps): Leader {
   async function lead(pack: PackRecord, configuration: Configuration): Promise<void> {
     const { aepId, report } = pack
     triedAtMs.set(aepId, clock.nowMs())
-    if (clock.nowMs() - (supersededAtMs.get(aepId) ?? Number.NEGATIVE_INFINITY) < SUPERSEDED_MS) return
-    if ((await registry.latestSequence(report.feedId)) >= report.sequence)
-      return void supersededAtMs.set(aepId, clock.nowMs())
+    const { operators, version } = configuration
+    const last = givenUp.get(aepId)
+    if (last?.version === version && clock.nowMs() - last.atMs < GIVEN_UP_MS) return
+    const giveUp = () => void givenUp.set(aepId, { atMs: clock.nowMs(), version })
+    if ((await registry.latestSequence(report.feedId)) >= report.sequence) return giveUp()
     if (await isCapped(pack)) return
     const [turn, isLonger] = [turnOf(pack), isKept(pack, configuration)]
     if (!isLonger && (await isBack(pack, configuration))) return
     const outcome = await deps.gather(pack, configuration)
-    const { operators, version } = configuration
     const without = operators.filter(one => deps.hasReceipt?.(aepId, version, one) === false)
     if (!isLonger) ownTurns.set(aepId, { turn, without })
     log.info({ aepId, ...outcome }, outcome.kind === 'waiting' ? 'no quorum yet' : 'quorum gathered')
     if (outcome.kind === 'submitted') deps.onGathered(aepId)
+    else if (outcome.isRefused) giveUp()
   }
 
   return {
@@ -128,7 +130,7 @@ export function createLeader(deps: LeadDeps): Leader {
       if (!configuration) return undefined
       const unanchored = state.unanchored()
       const known = new Set(unanchored.map(({ aepId }) => aepId))
-      for (const map of [triedAtMs, supersededAtMs, cappedAt, ownTurns])
+      for (const map of [triedAtMs, givenUp, cappedAt, ownTurns])
         for (const aepId of map.keys()) if (!known.has(aepId)) map.delete(aepId)
       const ours = unanchored
         .filter(pack => isOurs(pack, configuration))
