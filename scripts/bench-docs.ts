@@ -1,6 +1,7 @@
-/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/gas.json and docs/rates.json: `node scripts/bench-docs.ts`. */
+/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/{gas,rates,programme}.json: `node scripts/bench-docs.ts`. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { GasLedger } from '../test/contracts/gas/ledger.ts'
+import { listProgrammeRows } from './bench-programme.ts'
 
 export interface Rates {
   /** A sentence that names the machine. */
@@ -92,12 +93,26 @@ export function renderBenchmarks(): Record<string, string> {
     most === null ? [] : [[what, figure(gasUsed), figure(most)]],
   )
   const peers = entries.flatMap(([what, { gasUsed, most }]) => (most === null ? [[what, figure(gasUsed)]] : []))
+  const [sizes = [], ...programme] = listProgrammeRows()
   return {
     'reference/benchmarks.md': `# Benchmarks
 
-For those who compare Nexus with other tools: what it costs on chain, and how long large jobs take. \`npm run bench\` measures both and writes this page.
+For those who compare Nexus with other tools: what a programme needs, what it costs on chain, and how long large jobs take.
+
+## A whole programme
+
+[The maize programme](../../examples/maize/README.md) runs through two bad years [with troubles](../../test/reference/README.md). \`npm run simulate -- SEED --size DISTRICTS,FARMERS --record\` writes a column.
+
+${table(sizes, programme)}
+
+- **Gas** is everybody's after the deployment: pools, sales, evidence, payouts, payment orders and their confirmations.
+- **Commands** include the set-up and the remedies of troubles. A payout takes two, one from each officer.
+- **Time** counts from the source's publication. The 24 hours are this network's challenge window. The seconds are the services' work, on two cores shared with the chain and other runs, with files in memory. Add your chain's finality, the officers' time and the provider's.
+- **Requests** are those of the busiest service of its kind. The calendar skips idle days, so add [a service's cost at rest](../explanation/scaling.md#cost-at-rest).
 
 ## Gas
+
+\`npm run bench\` measures this section and the next.
 
 ${table(['What a user does', 'Gas', "Peer's gas", 'Ratio', 'Peer'], headlines)}
 

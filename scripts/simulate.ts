@@ -1,5 +1,5 @@
 /**
- * `npm run simulate -- 1-30 [--size 30,5000] [--troubles kill,lie] [--jobs 2] [--again] [--hold]` runs the reference programme for each seed.
+ * `npm run simulate -- 1-30 [--size 30,5000] [--troubles kill,lie] [--jobs 2] [--again] [--hold] [--record]` runs the reference programme for each seed.
  * It skips the runs that have passed with the same sources. test/reference/README.md has more.
  */
 import { hash } from 'node:crypto'
@@ -12,6 +12,8 @@ import { type RunOptions, runProgramme } from '../test/reference/run.ts'
 import { createSchedule, KINDS } from '../test/reference/schedule.ts'
 import type { World } from '../test/reference/world.ts'
 import { installedPackage } from '../test/support/installed.ts'
+import { writeBenchmarks } from './bench-docs.ts'
+import { recordProgramme } from './bench-programme.ts'
 
 const { values, positionals } = parseArgs({
   options: {
@@ -19,6 +21,7 @@ const { values, positionals } = parseArgs({
     troubles: { type: 'string' },
     jobs: { type: 'string', default: '1' },
     again: { type: 'boolean' },
+    record: { type: 'boolean' },
     hold: { type: 'boolean' },
   },
   allowPositionals: true,
@@ -52,6 +55,7 @@ const folder = `.nexus/simulate/${hash('sha256', Buffer.concat(sources.map(file 
 mkdirSync(folder, { recursive: true })
 const total = runs.length
 let failed = 0
+const toRecord: { seed: number; file: string }[] = []
 
 const options: RunOptions = {
   onStep(name, seconds) {
@@ -76,10 +80,13 @@ async function putBack(name: string, { seed, troubles, patches, caughtAt }: OldF
 async function runSeed(seed: number): Promise<void> {
   const variant = kinds ? `-${hash('sha256', kinds.join()).slice(0, 6)}` : ''
   const file = `${folder}/${districts}x${farmers}-seed-${seed}${variant}.json`
-  if (existsSync(file) && !values.again) return console.log(`✔ seed ${seed} has passed before`)
-  const figures = await runProgramme(createSchedule(seed, { districts, farmers }, kinds), options)
-  writeFileSync(file, JSON.stringify(figures, null, 2))
-  console.log(`✔ seed ${seed} (${figures.seconds} s): ${figures.struck.join(', ') || 'no troubles'}`)
+  if (existsSync(file) && !values.again) console.log(`✔ seed ${seed} has passed before`)
+  else {
+    const figures = await runProgramme(createSchedule(seed, { districts, farmers }, kinds), options)
+    writeFileSync(file, JSON.stringify(figures, null, 2))
+    console.log(`✔ seed ${seed} (${figures.seconds} s): ${figures.struck.join(', ') || 'no troubles'}`)
+  }
+  if (values.record) toRecord.push({ seed, file })
 }
 
 function report(error: unknown): void {
@@ -92,5 +99,9 @@ await Promise.all(
     for (let run = runs.shift(); run; run = runs.shift()) await run().catch(report)
   }),
 )
+// Only now: the manual is part of the package, which would be packed again.
+for (const { seed, file } of toRecord)
+  recordProgramme({ seed, districts, farmers }, JSON.parse(readFileSync(file, 'utf8')))
+if (toRecord.length > 0) writeBenchmarks()
 console.log(`${total - failed} passed, ${failed} failed. The figures of each run are in ${folder}`)
 process.exit(failed === 0 ? 0 : 1)
