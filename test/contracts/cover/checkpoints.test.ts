@@ -81,6 +81,21 @@ describe('Reading evidence in steps (INV-POOL-24)', () => {
     expect(await collect(w, cover, who.holder)).to.equal(whole(400))
   })
 
+  it('tells clients its version of the rules, and which histories it has read', async () => {
+    const { query, packs } = await measured()
+    const isRead = () => w.products.hasCheckpoint(query, toMarker(packs).aepId)
+    expect([await w.products.rulesVersion(), await isRead()]).to.deep.equal([3n, false])
+    await w.products.checkpoint(query, [packs])
+    expect(await isRead()).to.equal(true)
+  })
+
+  it('names no counted packs while evidence can still come', async () => {
+    const { cover } = await listed(w, 1_000)
+    await buy(w, cover, 1_000)
+    await goTo(week(w).to)
+    await refused(w.products.countedPacks(await readQuery(cover), []), 'Products_TooEarly')
+  })
+
   it('lets nobody hide or add a pack, or bring in the result of other rules', async () => {
     const { cover, query, packs } = await measured()
     const [first, all] = [packs.slice(0, 1), toMarker(packs)]

@@ -1,4 +1,7 @@
 import { expect } from 'chai'
+import { addBonds } from '../cover/bonded.ts'
+import { deployOnEarlierRegistry } from '../cover/fourth-release.ts'
+import { anchorPack, deploy as deployPools, goTo, week } from '../cover/world.ts'
 import { CHALLENGE, DAY, ethers, hash, networkHelpers, roles, State } from '../evidence/world.ts'
 import { accuse, anchorBy, type Backed, backed, lieBy, postFor, start, statesOf } from './backed-world.ts'
 import { BOND, BondState, signedBy } from './world.ts'
@@ -57,6 +60,14 @@ describe('A committee that lies', () => {
     expect([await w.bonds.falseBy(lie.aepId), await w.registry.falseCount()]).to.deep.equal([2n, 1n])
   })
 
+  it('keeps its final packs once its bonds are free', async () => {
+    const lie = await add()
+    await rotate()
+    await time.increaseTo(await w.bonds.freeAt(2))
+    await w.bonds.declareFalse(lie.aepId, WHY)
+    expect(await states(lie)).to.deep.equal([State.final])
+  })
+
   it('loses its open packs with more than f bonds, and not with fewer', async () => {
     const [open, unanchored] = [await add(), lieBy(w)]
     await accuse(w, unanchored, [0, 1])
@@ -88,6 +99,8 @@ describe('A committee that lies', () => {
       const before = await add()
       await hold(6)
       const finalAt = (await time.latest()) + 14 * DAY + CHALLENGE
+      const heldUntil = finalAt - CHALLENGE
+      expect(await w.registry.committeeHolds(2)).to.deep.equal([[operator(6), heldUntil - 14 * DAY, heldUntil]])
       const after = await add('another feed')
       await time.increaseTo(finalAt - 1)
       expect(await states(before, after)).to.deep.equal([State.anchored, State.anchored])
@@ -132,5 +145,33 @@ describe('A committee that lies', () => {
       await w.bonds.divide(2)
       await expect(w.bonds.payCommons(2)).to.changeTokenBalance(ethers, w.token, w.commons, BOND)
     })
+  })
+})
+
+describe('Bonds that came later than their registry', () => {
+  it('void no pack of a committee without bonds', async () => {
+    const w = await deployPools()
+    await goTo(week(w).to)
+    const aepId = await anchorPack(w, 100n, week(w))
+    const { bonds } = await addBonds(w)
+    await bonds.declareFalse(aepId, WHY)
+    expect(await w.registry.stateOf(aepId)).to.equal(State.final)
+  })
+
+  it('refuse holds that the registry lacks, and still declare a fault', async () => {
+    const w = await deployOnEarlierRegistry()
+    const { disputer, adjudicator } = await roles()
+    await goTo(week(w).to)
+    const aepId = await anchorPack(w, 100n, week(w))
+    for (const call of [
+      () => w.bonds.declareFalse(aepId, WHY),
+      () => w.bonds.holdCommittee(2, WHY),
+      () => w.bonds.dismissHold(2, disputer, false, WHY),
+    ])
+      await expect(call()).to.be.revertedWithCustomError(w.bonds, 'Bonds_NoHolds')
+    await w.registry.connect(disputer).dispute(aepId, WHY)
+    await w.registry.connect(adjudicator).rule(aepId, false, WHY)
+    await w.bonds.connect(adjudicator).declareCulpable(aepId, WHY)
+    expect(await w.bonds.isCulpable(aepId)).to.equal(true)
   })
 })

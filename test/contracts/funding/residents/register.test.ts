@@ -104,6 +104,32 @@ describe('a register of residents', () => {
     await refuses(clerk.setClerk(c.attester), 'Residents_NotClerk')
   })
 
+  it('refuses missing addresses, empty offers, and more keys or choices than fit', async () => {
+    const { refuses, clerk, register, factory, attester, opener, stranger, round, vote, ana } = await city()
+    const withoutTreasury = [factory, attester, opener, ethers.ZeroAddress, REASON]
+    await refuses(ethers.deployContract('ResidentRegister', withoutTreasury), 'Residents_NoAddress')
+    await refuses(clerk.setClerk(ethers.ZeroAddress), 'Residents_NoAddress')
+    await refuses(clerk.offerCredits(round, 0, UNIT), 'Credits_EmptyOffer')
+    await refuses(register.recount(stranger, []), 'Residents_NoCredits')
+    await refuses(vote(ana, ...Array.from({ length: 21 }, (_, n) => choice(n, 1))), 'Credits_TooManyChoices')
+    await refuses(clerk.enrol(4, new Uint8Array(20 * 1_201)), 'Residents_TooMany')
+    const countsSlot = 4
+    await networkHelpers.setStorageAt(await register.getAddress(), countsSlot, 2 ** 20 - 1)
+    await refuses(clerk.enrol(2 ** 20, TREASURY), 'Residents_TooMany')
+  })
+
+  it('shows its counts, rounds and ballots, and the first key of a replaced letter', async () => {
+    const { clerk, register, credits, round, vote, ana } = await city()
+    await vote(ana, choice(1, 4))
+    await clerk.replaceLetter(2, 1, letter('new'))
+    expect(await register.counts()).to.deep.equal([3n, 0n, 2n, 1n])
+    expect(await register.creditRounds()).to.deep.equal([await round.getAddress()])
+    expect(await credits.ballotOf(1)).to.deep.equal([[BigInt(choice(1, 4))], true])
+    const [residents, firstKeys] = await register.residentsFrom(2, 2)
+    expect(residents.map(({ letterKey }) => letterKey)).to.deep.equal([letter('new').address, letter(3).address])
+    expect(firstKeys).to.deep.equal([letter(2).address, letter(3).address])
+  })
+
   it('INV-ROUND-13: starts voting only when all credits are funded, and then fixes them', async () => {
     const { vote, ana, refuses, usd, credits, clerk, round } = await networkHelpers.loadFixture(unfunded)
     await refuses(vote(ana, choice(0, 1)), 'Credits_NotFunded')

@@ -74,6 +74,18 @@ describe('The recovery of a quorum (INV-RAIL-14)', () => {
     expect(await w.counted()).to.equal(1n)
   })
 
+  it('shows who has answered, and takes no answer after the request has lapsed', async () => {
+    const { book, id, ana, ben, rail } = await loadFixture(stuck)
+    const { presentVotes, silentVotes } = await book.recoveryOf(id)
+    expect([presentVotes, silentVotes]).to.deep.equal([VOTES, 6n * VOTES])
+    expect([await book.hasAnswered(id, ana), await book.hasAnswered(id, ben)]).to.deep.equal([true, false])
+    await time.increase(60 * DAY)
+    await expect(book.connect(ben).confirmPresence(rail.governor)).to.be.revertedWithCustomError(
+      book,
+      'Rails_NoRecovery',
+    )
+  })
+
   it('cannot be started by a stranger, under the name of another rail, or on an old request', async () => {
     const w = await loadFixture(stuck)
     const request = (by: typeof w.ana) => w.book.connect(by).requestRecovery(w.rail.governor, '')
