@@ -31,8 +31,14 @@ export const OLD_FAULTS: Record<string, OldFault> = {
     seed: 2,
     troubles: [],
     patches: [
-      ['payments/src/register/identity', 'const scope = plainWords(cooperative)', "const scope = 'all'"],
+      [
+        'payments/src/register/identity',
+        'const scope = plainWords(cooperative)',
+        "const scope = (id === '1' ? 'all' : cooperative)",
+      ],
       ['payments/src/register/identity', 'known.to !== listed.to &&', 'false &&'],
+      ['payments/src/premiums/start', 'if (otherPlace !== undefined)', 'if (false)'],
+      ['payments/src/premiums/start', '&& !isMistyped)', '&& false)'],
       ['payments/src/premiums/subsidy', 'left -= sale.sumAmount', 'continue'],
     ],
     caughtAt: "2027: compare the farmers' money",

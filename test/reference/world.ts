@@ -17,8 +17,8 @@ export interface Season {
 }
 
 const FIRST_DAY = '2027-01-05'
-/** As a full node. At the full size, anvil needs about 50 MB for the state of each block. */
-const STATE_BLOCKS = 128
+/** The endpoint is no archive node. At the full size, anvil needs 18 GB for the states of so many blocks. */
+const STATE_BLOCKS = 256
 
 export async function openWorld(schedule: Schedule) {
   const network = await openWorkplace(`${FIRST_DAY}T00:00:00Z`, {
