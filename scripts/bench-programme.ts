@@ -30,6 +30,7 @@ function summarise(run: Run, { processes, struck, gas, payments, commands, payou
     commands,
     slowestPayoutSeconds: Math.max(...payoutSeconds),
     processorSeconds: processes.reduce((sum, one) => sum + one.processorSeconds, 0),
+    peakMegabytes: Math.max(...processes.map(one => one.peakMegabytes)),
     services,
   }
 }
@@ -57,6 +58,7 @@ export function listProgrammeRows(): string[][] {
     row('Commands that people typed', run => whole(run.commands)),
     row('Last reading to last phone, slowest payout', run => `24 h and ${whole(run.slowestPayoutSeconds)} s`),
     row('CPU of all services and commands', run => `${whole(run.processorSeconds)} s`),
+    row('Peak memory of the largest process', run => `${whole(run.peakMegabytes)} MB`),
     ...Object.keys(SERVICES).map(name =>
       row(`${name}: RPC requests, peak memory`, ({ services }) =>
         services
