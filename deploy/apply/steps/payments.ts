@@ -133,8 +133,6 @@ function listWarnings({ file, folder, partners }: World, payments: Payments): It
   if (payments.premiums?.offers.length && Number(earlierRate) > Number(getMaxRate(payments)))
     warnings.push(`the bridge will refuse payouts at ${earlierRate}: give the offers that were sold at it that "rate"`)
   if (file.run === 'helm')
-    warnings.push(
-      'in Kubernetes, payments need PostgreSQL and settings.payments.journal, and only Prometheus reports their alarms',
-    )
+    warnings.push('in Kubernetes, payments need PostgreSQL, and only Prometheus reports their alarms')
   return warnings.map(warning)
 }

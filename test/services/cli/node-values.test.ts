@@ -115,6 +115,13 @@ describe('the Helm values of a node', () => {
     await expectRefusal(/would both be rain\.csv/)
   })
 
+  it('put the journal of payments on their volume, unless it has a place (INV-PAY-14)', async () => {
+    add('payments', 'fiat bridge', keeper)
+    expect((await print()).configOf('payments').journal).to.equal('../data/journal')
+    add('payments', 'fiat bridge', { ...keeper, journal: '../far' })
+    expect((await print()).configOf('payments').journal).to.equal('../shared/far')
+  })
+
   it('are refused for payments that are in a local database', async () => {
     add('payments', 'fiat bridge', keeper)
     expect((await print()).services.payments.needsPostgres).to.equal(true)

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { watchPayments } from '@nexus/payments/fiat-bridge/alarms'
@@ -6,6 +6,8 @@ import { hasWork } from '@nexus/payments/fiat-bridge/book'
 import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
 import { holdOrders } from '@nexus/payments/fiat-bridge/holds'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
+import { openBridgeJournal } from '@nexus/payments/journal/bridge'
+import { recordDepartures } from '@nexus/payments/journal/journal'
 import { restartJournal } from '@nexus/payments/journal/payments'
 import { migrations, openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { checkLimits } from '@nexus/payments/limits'
@@ -15,6 +17,7 @@ import { describeLedger } from '@nexus/payments/report/describe'
 import { syncPayments } from '@nexus/payments/sync'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
 import { clearAlarm } from '@nexus/runtime/alarms'
+import { silentLog } from '@nexus/runtime/log'
 import { openPostgres } from '@nexus/runtime/postgres'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
@@ -134,6 +137,49 @@ describe('payments in PostgreSQL', () => {
     const store = openLedger(url, options)
     expect(restartJournal(store)).to.equal(2)
     store.close()
+  })
+
+  it('are held after a restore though no journal is named, and a second computer can pay (INV-PAY-14)', () => {
+    const server = openPostgres(database.url, 'public', [])
+    const [first, second] = [path.join(folder, 'first.key'), path.join(folder, 'second.key')]
+    function pay(pathname: string, options: { keyFile: string; journal?: string }, purpose: string) {
+      const store = openLedger(Object.assign(new URL(database.url), { pathname }).href, options)
+      try {
+        const number = programme(store).pay([`${purpose},073300000${purpose.length},100`], { purpose })
+        return paymentsOf(store, number)[0]?.state
+      } finally {
+        store.close()
+      }
+    }
+    server.run('CREATE DATABASE live')
+    expect(pay('live', { keyFile: first }, 'March')).to.equal('sent')
+    for (const copy of ['restored', 'named']) server.run(`CREATE DATABASE ${copy} TEMPLATE live`)
+    server.close()
+    copyFileSync(first, second)
+    expect(pay('live', { keyFile: second }, 'May')).to.equal('sent')
+    expect(pay('live', { keyFile: first }, 'June')).to.equal('sent')
+    expect(pay('restored', { keyFile: first }, 'June')).to.equal('unknown')
+    const named = { keyFile: first, journal: path.join(folder, 'for-all') }
+    expect(pay('live', named, 'August')).to.equal('sent')
+    expect(pay('live', { keyFile: second }, 'October')).to.equal('sent')
+    expect(['June', 'October'].map(month => pay('named', named, month))).to.deep.equal(['unknown', 'unknown'])
+  })
+
+  it('keep a bridge from paying again from an older database, though it names no journal (INV-PAY-14)', () => {
+    function findHeld(schema: string, computer: string, owed: string[]) {
+      const config = { databaseUrl: database.url, vault: { folder, keyFile: path.join(folder, computer) } }
+      const store = openBridgeJournal(openPostgres(database.url, schema, bridgeMigrations), config, 'secret', silentLog)
+      const held = recordDepartures(
+        store,
+        owed.map(one => ({ owed: one, attempt: 'payout' })),
+      )
+      expect(store.get('SELECT place FROM journal WHERE wasLost = 1')).to.equal(undefined)
+      store.close()
+      return held.map(one => one.owed)
+    }
+    expect(findHeld('newer', 'main', ['order 1'])).to.deep.equal([])
+    expect(findHeld('newer', 'standby', ['order 2'])).to.deep.equal([])
+    expect(findHeld('older', 'main', ['order 1', 'order 3'])).to.deep.equal(['order 1'])
   })
 
   it('are matched by phone and reported to a donor', () => {

@@ -1,13 +1,16 @@
-import { findJournal } from '@nexus/payments/journal/journal'
-import { describeHeld, NO_JOURNAL, restartJournal } from '@nexus/payments/journal/payments'
+import { describeJournalGap, findJournal } from '@nexus/payments/journal/journal'
+import { describeHeld, restartJournal } from '@nexus/payments/journal/payments'
 import type { Store } from '@nexus/runtime/sqlite'
 import { emit } from '../shared/output.ts'
 import { count, type LedgerOptions, withLedgerOf } from './shared.ts'
 
-/** Warns of a ledger without a journal, and of an import's held payments. */
+/** Warns of a ledger without a whole journal, and of an import's held payments. */
 export function warnOfJournal(store: Store, number?: number): void {
-  const warning = findJournal(store) ? number !== undefined && describeHeld(store, number) : NO_JOURNAL
-  if (warning) console.error(`warning: ${warning}`)
+  const journal = findJournal(store)
+  const gap = describeJournalGap(journal)
+  if (gap) console.error(`warning: ${gap}: name a folder or bucket that all users share in NEXUS_LEDGER_JOURNAL`)
+  const held = journal && number !== undefined && describeHeld(store, number)
+  if (held) console.error(`warning: ${held}`)
 }
 
 export function replaceLostJournal(options: LedgerOptions): void {

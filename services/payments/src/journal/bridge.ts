@@ -5,21 +5,21 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { type OpenedOrder, ordersIn } from '../fiat-bridge/book.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import { changeSale, findSales, type Sale } from '../premiums/sales.ts'
-import { findJournal, recordDepartures, withJournal } from './journal.ts'
+import { describeJournalGap, findJournal, recordDepartures, withJournal } from './journal.ts'
 
 type Places = Pick<BridgeConfig, 'journal' | 'databaseUrl' | 'vault'>
 
 const orderName = ({ orderId }: OpenedOrder) => `order ${orderId}`
 const saleName = ({ cover, holder }: Sale) => `sale ${cover} ${holder}`
 
-export const defaultBridgeJournal = ({ databaseUrl, vault }: Places): string | undefined =>
-  databaseUrl === undefined ? `${path.resolve(vault.keyFile)}.journal` : undefined
+export const defaultBridgeJournal = ({ vault }: Places): string => `${path.resolve(vault.keyFile)}.journal`
 
 /** @param secret follows from the vault's key and the account, so that even an empty database finds the journal */
 export function openBridgeJournal(database: Store, config: Places, secret: string, log: Log): Store {
   const store = withJournal(database, {
     named: config.journal,
     besideKey: defaultBridgeJournal(config),
+    isShared: config.databaseUrl !== undefined,
     keyed: () => secret,
     onLost(own, journal) {
       const orders = ordersIn(own, 'open', 'sent')
@@ -29,8 +29,8 @@ export function openBridgeJournal(database: Store, config: Places, secret: strin
       journal.restart([...orders.map(orderName), ...sales.map(saleName)])
     },
   })
-  if (config.journal === undefined && !findJournal(store))
-    log.warn({}, 'this bridge has no journal, so it could pay again after a restore: set "journal"')
+  const gap = config.journal === undefined && describeJournalGap(findJournal(store))
+  if (gap) log.warn({}, `${gap}: set "journal"`)
   return store
 }
 

@@ -28,8 +28,10 @@ export interface Doubt {
 export interface JournalOptions {
   /** The place that the user chose. The journal moves there. */
   named: string | undefined
-  /** The default place. A shared database has none. */
-  besideKey: string | undefined
+  /** The default place. */
+  besideKey: string
+  /** Whether other computers can use the database. Until a place is named, each then keeps a local journal beside its key. */
+  isShared: boolean
   /** A secret that follows from the key, if there is one. */
   keyed(): string | undefined
   /** The secret of a ledger without a key, which stores it. */
@@ -45,6 +47,8 @@ export interface JournalOptions {
 /** Call `catchUp`, `append` and `restart` in a transaction. Its commit writes the journal, or throws. */
 export interface Journal {
   place: string
+  /** It holds only what this computer sent, so it cannot tell whether it has lost anything. */
+  isLocal: boolean
   /** Reads what other copies wrote. @throws NexusError `journal-missing`, `journal-unusable` */
   catchUp(): void
   append(departures: Iterable<Departure>): void
@@ -62,6 +66,12 @@ type Journalled = Store & { [JOURNAL]?: () => Journal | undefined }
 
 /** Undefined for a trial, and for a ledger that has no place for one. */
 export const findJournal = (store: Journalled): Journal | undefined => store[JOURNAL]?.()
+
+/** Says how a restore could still lead to a second payment. */
+export function describeJournalGap(journal: Pick<Journal, 'isLocal'> | undefined): string | undefined {
+  if (!journal) return 'there is no journal, so a restored database could pay again'
+  return journal.isLocal ? 'the journal is local, so another computer could pay again after a restore' : undefined
+}
 
 /**
  * Appends what is about to leave. Let it leave only after the outermost transaction has returned.
@@ -85,16 +95,24 @@ const MAX_ENTRIES = 20_000
 /** The file in which a journal's old place names its new one, for backups that know only the old. */
 const MOVED = 'moved'
 const MAX_MOVES = 16
+/** An empty file, whose writing shows that a local journal can be kept. */
+const LOCAL = 'local'
 const BOOKMARKS = 'ledgers'
 /** Stands for the batches of an earlier ledger until they are found, so that an absent journal does not pass for an empty one. */
 const INHERITED = 'inherited'
 const batchName = (text: string): string => hash('sha256', text).slice(0, 32)
 const listBatches = (storage: Storage): string[] => storage.list().filter(name => /^[0-9a-f]{32}$/.test(name))
 
+function copyBatches(from: Storage, to: Storage): void {
+  const present = new Set(to.list())
+  for (const name of listBatches(from)) if (!present.has(name)) to.write(name, from.read(name))
+}
+
 /** Gives a ledger its journal. A journal that cannot be used stops departures, and nothing else. */
 export function withJournal(inner: Store, options: JournalOptions): Store {
   let depth = 0
   let mustWrite = false
+  const defaultPlace = options.isShared ? undefined : options.besideKey
   const storages = new Map<string, Storage>()
   const readRow = () => inner.get<{ place: string; secret: string }>('SELECT place, secret FROM journal')
   let secret = ''
@@ -127,7 +145,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
   }
 
   function writeBatches(): void {
-    const place = readRow()?.place
+    const place = readRow()?.place ?? (journal.isLocal ? journal.place : undefined)
     while (place !== undefined) {
       const batch = inner.get<{ name: string; unwritten: string }>(
         'SELECT name, unwritten FROM journal_batches WHERE unwritten IS NOT NULL LIMIT 1',
@@ -149,7 +167,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
 
   /** The key's folder can be read-only, once the journal is elsewhere. */
   function withBookmarks<T>(place: string, use: (storage: Storage) => T): T[] {
-    return [...new Set([place, options.besideKey ?? place])].flatMap(one => {
+    return [...new Set([place, defaultPlace ?? place])].flatMap(one => {
       try {
         return [use(storageAt(one, BOOKMARKS))]
       } catch (error) {
@@ -161,6 +179,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
 
   let bookmarked: string | undefined
   function bookmark(place: string): void {
+    if (journal.isLocal) return
     withBookmarks(place, storage => options.bookmarks?.write(storage, { place, secret }))
     bookmarked = place
   }
@@ -180,13 +199,30 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
 
   /** The first batch is empty. It makes even the earliest backup notice a missing journal. */
   function begin(place: string): void {
-    if (inherit(place)) return
     const keyed = options.keyed()
     secret = keyed ?? options.unkeyed?.() ?? randomUUID()
+    if (options.isShared) leaveLocalJournals(place)
+    if (inherit(place)) return
     const text = randomUUID()
     storageAt(place).write(batchName(text), text)
     inner.run('INSERT INTO journal (place, secret, wasLost) VALUES (?, ?, 0)', place, keyed ? '' : secret)
     inner.run('INSERT INTO journal_batches (name) VALUES (?)', batchName(text))
+  }
+
+  /** This computer's batches move to the named place. Those of other computers will not be there. */
+  function leaveLocalJournals(place: string): void {
+    if (peek(options.besideKey).length > 0) copyBatches(storageAt(options.besideKey), storageAt(place))
+    const present = new Set(storageAt(place).list())
+    for (const { name } of inner.all<{ name: string }>('SELECT name FROM journal_batches WHERE unwritten IS NULL'))
+      if (!present.has(name)) inner.run('DELETE FROM journal_batches WHERE name = ?', name)
+  }
+
+  function useLocalJournal(): Journal | undefined {
+    const keyed = options.isShared && options.keyed()
+    if (!keyed) return undefined
+    secret = keyed
+    if (!journal.isLocal) storageAt(options.besideKey).write(LOCAL, '')
+    return Object.assign(journal, { place: options.besideKey, isLocal: true })
   }
 
   /** The files at a place where the journal may no longer be. */
@@ -199,9 +235,10 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
   }
 
   function locate(stored: string): string {
-    const { named, besideKey } = options
+    const { named } = options
     let place = stored
-    if (place !== named && besideKey && peek(place).length === 0 && peek(besideKey).length > 0) place = besideKey
+    if (place !== named && defaultPlace && peek(place).length === 0 && peek(defaultPlace).length > 0)
+      place = defaultPlace
     for (let moves = 0; moves < MAX_MOVES && peek(place).includes(MOVED); moves++) {
       const next = storageAt(place).read(MOVED)
       if (next === place) break
@@ -211,9 +248,8 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
     if (named === undefined || named === place) return place
     if (peek(place).length === 0) return peek(named).length > 0 ? named : place
     const [from, to] = [storageAt(place), storageAt(named)]
-    const present = new Set(to.list())
-    for (const name of listBatches(from)) if (!present.has(name)) to.write(name, from.read(name))
-    if (present.has(MOVED)) to.write(MOVED, named)
+    copyBatches(from, to)
+    if (to.list().includes(MOVED)) to.write(MOVED, named)
     from.write(MOVED, named)
     return named
   }
@@ -226,10 +262,11 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
   const unreadable = new Set<string>()
   const journal: Journal = {
     place: '',
+    isLocal: false,
     digest,
     append: departures => addBatches(departures),
     catchUp() {
-      moveTo(locate(journal.place))
+      if (!journal.isLocal) moveTo(locate(journal.place))
       const { place } = journal
       const storage = storageAt(place)
       const known = inner.all<{ name: string; size: number | null }>(
@@ -238,7 +275,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       const foreign = new Set(listBatches(storage))
       unreadable.clear()
       for (const { name, size } of known) {
-        if (!foreign.delete(name) && size === null) unreadable.add(name)
+        if (!foreign.delete(name) && size === null && !journal.isLocal) unreadable.add(name)
         if (size !== null) mustWrite = true
       }
       if (foreign.size > 0 && unreadable.delete(INHERITED))
@@ -261,7 +298,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       )
     },
     restart(open) {
-      moveTo(options.named ?? (peek(journal.place).length > 0 ? journal.place : (options.besideKey ?? journal.place)))
+      moveTo(options.named ?? (peek(journal.place).length > 0 ? journal.place : (defaultPlace ?? journal.place)))
       bookmark(journal.place)
       const damaged = new Set(peek(journal.place))
       for (const name of unreadable)
@@ -300,9 +337,12 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       inner.close()
     },
     [JOURNAL]() {
-      const first = options.named ?? options.besideKey
+      const first = options.named ?? defaultPlace
       try {
-        if (first !== undefined && !readRow()) inner.atomically(() => readRow() ?? begin(first))
+        if (!readRow()) {
+          if (first === undefined) return useLocalJournal()
+          inner.atomically(() => readRow() ?? begin(first))
+        }
       } catch (error) {
         // A key in a read-only folder served before there were journals. Such a ledger warns until it names one.
         if (options.named !== undefined || !isJournalError(error)) throw error
@@ -310,8 +350,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       const row = readRow()
       if (!row) return undefined
       secret = row.secret || (options.keyed() ?? '')
-      journal.place = row.place
-      return journal
+      return Object.assign(journal, { place: row.place, isLocal: false })
     },
   }
   try {

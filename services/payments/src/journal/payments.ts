@@ -54,7 +54,8 @@ export function openLedgerJournal(store: Store, folder: string, options: KeyOpti
   return withJournal(store, {
     bookmarks: createBookmarks(homes, key && createCipher(key, 'bookmarks')),
     named: named && path.resolve(named),
-    besideKey: isPostgresUrl(folder) ? undefined : `${path.resolve(keyFile)}.journal`,
+    besideKey: `${path.resolve(keyFile)}.journal`,
+    isShared: isPostgresUrl(folder),
     keyed: () => (isEncrypted(store) ? `${personal(store, '\0the secret of the journal')}` : undefined),
     unkeyed() {
       // A backup from before the journal must find it too.
@@ -220,6 +221,3 @@ export function describeHeld(store: Store, number: number): string | null {
   if (!count) return null
   return `import ${number}: ${count} held as unknown, because another copy of this ledger may have paid them. See "After a restore" in docs/reference/ledger.md`
 }
-
-export const NO_JOURNAL =
-  'this ledger has no journal, so it could pay again after a restore: name a folder or bucket that all its users share in NEXUS_LEDGER_JOURNAL'

@@ -93,6 +93,8 @@ export function valuesOfService(service: Service, node: Node) {
     // With it, a restored service checks its database before it pays or signs.
     if (existsSync(markerOf(configFile))) files.addFile(markerOf(configFile), name)
   }
+  // Its default place, beside the key, is read-only in a pod.
+  if (roleName === 'payments') settings['journal'] ??= 'journal'
   // No node is there to pass the alarms on.
   if (node.alerts && ROLES_WITH_ALERTS.includes(roleName)) settings['alerts'] ??= structuredClone(node.alerts)
   if (roleName === 'indexer') settings['dataDir'] = '../data/indexer'
