@@ -87,6 +87,15 @@ describe('an operator whose turn may come', () => {
     }
   })
 
+  it('asks a new committee at once for a pack that the old one has refused', async () => {
+    const { one, gathered, verdict, fake } = leader(packs(1))
+    verdict.isRefused = true
+    await one.step()
+    fake.configuration = { ...configuration, version: configuration.version + 1 }
+    await one.step()
+    expect(gathered).to.have.length(2)
+  })
+
   it('leads for one more turn if the next operator had not accepted the pack, and so counts turns from later', async () => {
     const [isDown, answers, hasReceipt] = [() => false, async () => true, () => false]
     const { one, time, gathered } = leader(packs(1), undefined, 0, [], isDown, answers, hasReceipt)
