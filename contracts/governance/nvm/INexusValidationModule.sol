@@ -11,7 +11,7 @@ type DecisionId is bytes32;
 /// @notice 0…6
 type SeatId is uint8;
 
-/// @dev `Recuse`: the seat takes no part in this decision, and cannot change that.
+/// @dev `Recuse`: the seat takes no part in this decision, unless it votes later.
 enum Choice {
     Yes,
     No,
@@ -95,7 +95,7 @@ struct Decision {
 
 /// @title The Nexus Validation Machine: seats vote on what a Safe does
 /// @notice A module of one Safe. A seat opens a decision, and the class of the decision follows from its calls alone
-/// (IActionClasses). Each seat answers once, with a rationale: yes, no, abstain, veto or recuse. Once the quorum of the
+/// (IActionClasses). Each seat answers with a rationale: yes, no, abstain, veto or recuse. Once the quorum of the
 /// class is reached and its delay has passed, anyone can execute the decision: all calls or none.
 ///
 /// | Class | Yes | Vetoes kill | Delay | Each dissent adds | At most | To vote | To execute |
@@ -118,9 +118,9 @@ struct Decision {
 ///
 /// An emergency pauses a target for at most 72 hours. The seats that voted for it then rest for that target: for 7 days
 /// after 72 hours, and for less after a shorter pause. A pause needs two seats in favour that do not rest, or four in
-/// all. The same holds for every decision that directly pauses a target which is listed for emergencies. An ordinary
-/// decision can extend the pause with `extendPause(uint40,bytes32)`, which must name the decision that last paused that
-/// target.
+/// all. The same holds for every decision that directly pauses a target which is listed for emergencies. A
+/// ratification can extend the pause with `extendPause(uint40,bytes32)`, which must name the decision that last paused
+/// that target.
 /// @dev EIP-712, domain ("Nexus NVM", "1", chainid, this):
 /// `Ballot(bytes32 decisionId,uint8 seatId,uint32 seatEpoch,uint8 choice,bytes32 rationaleHash)`,
 /// `DatedBallot(bytes32 decisionId,uint8 seatId,uint32 seatEpoch,uint8 choice,bytes32 rationaleHash,uint8 withdrawals,uint40 deadline)`,
