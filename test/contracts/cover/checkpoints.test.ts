@@ -81,6 +81,20 @@ describe('Reading evidence in steps (INV-POOL-24)', () => {
     expect(await collect(w, cover, who.holder)).to.equal(whole(400))
   })
 
+  it('pays on a pack that follows a checkpoint in which none counted', async () => {
+    const { cover } = await listed(w, 1_000)
+    await buy(w, cover, 1_000)
+    await goTo(week(w).to)
+    await anchorPack(w, 900n, week(w), { eql: 2 })
+    await time.increase(CHALLENGE)
+    const read = await historyOf(w, cover)
+    await w.products.checkpoint(await readQuery(cover), [read])
+    await anchorPack(w, 300n, week(w))
+    await time.increase(CHALLENGE)
+    await w.pools.settle(cover, [toMarker(read), ...(await historyOf(w, cover)).slice(1)])
+    expect(await collect(w, cover, who.holder)).to.equal(whole(300))
+  })
+
   it('tells clients its version of the rules, and which histories it has read', async () => {
     const { query, packs } = await measured()
     const isRead = () => w.products.hasCheckpoint(query, toMarker(packs).aepId)

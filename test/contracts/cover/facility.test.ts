@@ -87,6 +87,7 @@ describe('Facilities', () => {
     for (const changes of [{ couponBps: 601 }, { couponBps: 199 }, { maxSeniorPercent: 201 }])
       await refuses(name(await openFacility(w, [[nextPool, 10_000]], changes)), 'OtherLayers')
     await goTo(seasonStart(w, 1) - NOTICE - DAY)
+    await name(await openFacility(w, [[nextPool, 10_000]], { couponBps: 0, maxSeniorPercent: 0 }))
     await name(await openFacility(w, [[nextPool, 10_000]], { couponBps: 600, maxSeniorPercent: 100 }))
     await goTo(seasonStart(w, 1) - NOTICE)
     await refuses(name(next), 'NextClosesTooSoon')

@@ -1,7 +1,9 @@
 import { expect } from 'chai'
+import { deployOnEarlierRegistry } from '../cover/fourth-release.ts'
+import { anchorPack, goTo, people, week } from '../cover/world.ts'
 import { accuse, anchorBy, backed, lieBy, start, successor } from '../staking/backed-world.ts'
 import { LIABILITY, REWARD, signedBy } from '../staking/world.ts'
-import { DAY, ethers, hash, networkHelpers, roles } from './world.ts'
+import { DAY, ethers, hash, networkHelpers, roles, State } from './world.ts'
 
 const { time } = networkHelpers
 const PRICE = 500n * 10n ** 6n
@@ -56,6 +58,23 @@ describe('The bonds of a dispute on which nobody ruled (INV-EV-20)', () => {
     await accuse(w, w.lie, FIVE)
     await time.increase(10 * LIABILITY)
     await expectPaid(w, w.friend, w.payer)
+  })
+
+  it('come back after a declared fault on an earlier registry, where the pack stays upheld', async () => {
+    const w = await deployOnEarlierRegistry()
+    const { buyer, stranger } = await people()
+    const disputes = await ethers.deployContract('DisputeBond', [w.registry, w.token, PRICE, stranger])
+    await w.evidence.authority.grantRole(11n, disputes, 0)
+    await disputes.addOperatorBonds(w.bonds)
+    await w.token.connect(buyer).approve(disputes, PRICE)
+    await goTo(week(w).to)
+    const aepId = await anchorPack(w, 100n, week(w))
+    await disputes.connect(buyer).dispute(aepId, WHY)
+    await time.increase(18 * DAY)
+    await expect(disputes.settle(aepId)).to.be.revertedWithCustomError(disputes, 'Disputes_Kept')
+    await w.bonds.connect((await roles()).adjudicator).declareCulpable(aepId, WHY)
+    expect(await w.registry.stateOf(aepId)).to.equal(State.upheld)
+    await expect(disputes.settle(aepId)).to.changeTokenBalance(ethers, w.token, buyer, PRICE)
   })
 
   it('are lost when the signers’ bonds are free, so a baseless dispute is never free', async () => {

@@ -76,6 +76,18 @@ describe('A committee that lies', () => {
     expect(await states(open)).to.deep.equal([State.void])
   })
 
+  it('loses its open packs to anybody who closes it, if its bonds were lost before it started', async () => {
+    const next = { ...(await postFor(w, w.operators, w.quorum, 2)), configVersion: 3 }
+    const activeFrom = (await time.latest()) + CHALLENGE + DAY
+    await w.bonds.connect((await roles()).curator).announce(...next.content, activeFrom)
+    await accuse(w, lieBy(w, next), QUORUM, next)
+    await time.increaseTo(activeFrom)
+    const open = await add('feed', next)
+    expect(await states(open)).to.deep.equal([State.anchored])
+    await w.bonds.connect(w.friend).close(3)
+    expect(await states(open)).to.deep.equal([State.void])
+  })
+
   it('has no false round served, recorded or not', async () => {
     const specification = '{"datasetVersion":"1","decimals":1,"model":"rain-sum"}'
     const words = ethers.toUtf8Bytes(specification)
