@@ -4,11 +4,12 @@ import { renameSync, rmSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Fault } from '@nexus/practice/sandbox/faulty-endpoint'
 import { expect } from 'chai'
+import { FINALITY_BLOCKS } from '../support/miner.ts'
 import { eventually } from '../support/process.ts'
 import { readStatus, run } from './people.ts'
 import { FAULTS, pick, type Trouble } from './schedule.ts'
 import { startNode } from './set-up.ts'
-import { FINALITY_BLOCKS, HOUR_MS } from './time.ts'
+import { HOUR_MS } from './time.ts'
 import type { World } from './world.ts'
 
 const LASTS_MS = 5_000

@@ -6,7 +6,7 @@ import type { Address, Hex } from 'viem'
 import { openWorkplace } from '../more/support/installed-network.ts'
 import { startPublishers } from '../support/publishers.ts'
 import { isStanding, readPublished, type Schedule, type Trouble } from './schedule.ts'
-import { FINALITY_BLOCKS, openCalendar, startMiner } from './time.ts'
+import { openCalendar } from './time.ts'
 
 export interface Season {
   year: number
@@ -21,13 +21,9 @@ const FIRST_DAY = '2027-01-05'
 const STATE_BLOCKS = 256
 
 export async function openWorld(schedule: Schedule) {
-  const network = await openWorkplace(`${FIRST_DAY}T00:00:00Z`, {
-    finalityBlocks: FINALITY_BLOCKS,
-    stateBlocks: STATE_BLOCKS,
-  })
+  const network = await openWorkplace(`${FIRST_DAY}T00:00:00Z`, { stateBlocks: STATE_BLOCKS })
   network.env['NEXUS_LOCAL_RATE_LIMIT'] = 'off'
   const calendar = openCalendar(network, FIRST_DAY)
-  const miner = startMiner(network)
   const pawapay = await servePawaPay('secret', 0, undefined, { clock: calendar.nowMs })
   const gateway = await serveSmsGateway(network.file('phones'), 0)
   const servers: { close(): Promise<void> }[] = [pawapay, gateway]
@@ -58,7 +54,7 @@ export async function openWorld(schedule: Schedule) {
     schedule,
     network,
     calendar,
-    miner,
+    miner: network.miner,
     pawapay,
     source,
     startMirror,
@@ -73,7 +69,6 @@ export async function openWorld(schedule: Schedule) {
     /** For each round that paid: real seconds from the last reading to the last phone. */
     payoutSeconds: [] as number[],
     async close(): Promise<void> {
-      await miner.stop()
       await network.stop()
       await Promise.all(servers.map(one => one.close()))
     },

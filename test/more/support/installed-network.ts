@@ -15,6 +15,7 @@ import { type Address, createWalletClient, encodeFunctionData, erc20Abi, getAddr
 import { privateKeyToAccount } from 'viem/accounts'
 import { agingChain } from '../../support/aging-chain.ts'
 import { installedPackage } from '../../support/installed.ts'
+import { FINALITY_BLOCKS, startMiner } from '../../support/miner.ts'
 import { reserveNodePorts } from '../../support/node-ports.ts'
 import { type PlainNodeOptions, startPlainNode } from '../../support/plain-node.ts'
 import { eventually } from '../../support/process.ts'
@@ -53,11 +54,13 @@ export async function openWorkplace(startsAt: string, chainOptions: Partial<Plai
   const file = (name: string) => path.join(folder, name)
   const chain = await startPlainNode({
     rich: [],
-    blockTime: 0.2,
+    blockTime: 3_600,
+    finalityBlocks: FINALITY_BLOCKS,
     startsAt: secondsAt(startsAt),
     chainId: 100,
     ...chainOptions,
   })
+  const miner = startMiner(chain)
   const aging = agingChain(passOnTo(chain.url))
   const endpoint = await startFaultyEndpoint(aging.answer, { kind: 'few-blocks', most: MAX_LOG_BLOCKS })
   const web = await staticHost(file('www'))
@@ -134,6 +137,7 @@ export async function openWorkplace(startsAt: string, chainOptions: Partial<Plai
       write('network.json', { ...others, rules: { ...rules, challengeWindow: '1 hour' }, settings: QUICK, ...changes })
     },
     chain,
+    miner,
     endpoint,
     web,
     installed,
@@ -184,6 +188,7 @@ export async function openWorkplace(startsAt: string, chainOptions: Partial<Plai
       }),
     async stop(): Promise<void> {
       await Promise.all([...running.keys()].map(stopProcess))
+      await miner.stop()
       await Promise.all([endpoint.close(), web.close(), chain.stop()])
       rmSync(folder, { recursive: true, force: true })
     },
