@@ -47,6 +47,7 @@ const GROUPS: Record<string, string> = {
   'web application': 'dapp/**/*',
 }
 const JOURNEYS = '{deep,e2e,more,package,proofs}/**/*'
+const LARGE_NETWORK_MINUTES = 8
 
 function listStaticSteps(): Step[] {
   const solidity = /\.sol$/
@@ -90,11 +91,10 @@ function listContractSteps(size: Size): Step[] {
   ]
 }
 
+const LEFT_OUT: Record<Size, string> = { usual: '(?!.*\\((deep|full)\\))', deep: '(?!.*\\(full\\))', full: '' }
+
 /** Mocha's option for the titles that match a pattern. */
-const selectTitles = (size: Size, pattern = '') => [
-  '--grep',
-  `^${size === 'usual' ? '(?!.*\\(deep\\))' : ''}${pattern}`,
-]
+const selectTitles = (size: Size, pattern = '') => ['--grep', `^${LEFT_OUT[size]}${pattern}`]
 
 function createFileStep(file: string, size: Size): Step {
   const tier = getTier(file)
@@ -108,6 +108,8 @@ function createFileStep(file: string, size: Size): Step {
     env: size === 'usual' ? {} : { NEXUS_DEEP: '1', ...env },
     minutes: minutes.get(file) ?? 1,
     ...(tier !== 'quick' && { after: BUILD }),
+    // Services poll for as long as they run, so several large networks at once leave no time for their work.
+    ...((minutes.get(file) ?? 0) >= LARGE_NETWORK_MINUTES && { lock: 'a large network' }),
     ...(/support\/deploy-page\.ts/.test(read(file)) && { lock: 'the ports that the manual names' }),
   }
 }

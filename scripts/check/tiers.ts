@@ -72,6 +72,6 @@ export const reductions = byFile<Reduction>([
   [{ env: { NEXUS_FEEDS: '100' } }, 'deep/programme'],
   [{ env: { NEXUS_FEEDS: '300' } }, 'deep/idle-cost'],
   [{ env: { NEXUS_FEEDS: '30' } }, 'more/seven-nodes'],
-  [{ grep: 'in turn|power cut' }, 'more/kill'],
+  [{ grep: 'power cut' }, 'more/kill'], // more/reference-installed and e2e/up-killed have plain kills
   [{ env: { NEXUS_DEEP: undefined } }, '{more/{bank-payments,deploy,large-list,pawapay-payouts},services/**/*}'],
 ])

@@ -209,9 +209,12 @@ describe('journeys by keyboard on a phone', () => {
     })
 })
 
+/** Each engine runs in one language, and with `--full` in all. */
+const sizeTag = (engine: string, language: string) => (language === (engine === 'old' ? 'ar' : 'sw') ? '' : ' (full)')
+
 for (const engine of isDeep ? ['today', 'old'] : [])
   for (const language of ['en', 'ar', 'sw'])
-    describe(`journeys by keyboard on a slow phone: ${engine} Chromium, "${language}"`, () => {
+    describe(`journeys by keyboard on a slow phone: ${engine} Chromium, "${language}"${sizeTag(engine, language)}`, () => {
       let visit: PreparedVisit
       let page: Page
       let close: () => Promise<void>

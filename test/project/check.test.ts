@@ -17,8 +17,8 @@ describe('the runner of all checks', () => {
   })
 
   it('runs each title once, in its tier', () => {
-    const steps = { usual: listSteps('usual'), deep: listSteps('deep') }
-    const tiersOf = (size: Exclude<Size, 'full'>, title: string) =>
+    const steps = { usual: listSteps('usual'), deep: listSteps('deep'), full: listSteps('full') }
+    const tiersOf = (size: Size, title: string) =>
       steps[size]
         .filter(({ tests }) => tests?.includes('test/project/check.test.ts'))
         .filter(({ run }) => new RegExp(`${run[run.indexOf('--grep') + 1]}`).test(title))
@@ -27,6 +27,7 @@ describe('the runner of all checks', () => {
     const titles = ['a pool pays', 'a pool (long) pays', 'a pool pays (deep)', 'a pool (long) pays (deep)']
     expect(titles.map(title => tiersOf('usual', title))).to.deep.equal(['quick', 'more', '', ''])
     expect(titles.map(title => tiersOf('deep', title))).to.deep.equal(['quick', 'more', 'quick', 'more'])
+    expect([tiersOf('deep', 'a pool (full) pays'), tiersOf('full', 'a pool (full) pays')]).to.deep.equal(['', 'quick'])
   })
 
   it('starts the longest step that waits for no other and for no lock', async () => {
