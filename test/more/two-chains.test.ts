@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { readManifest } from '@nexus/chain/manifest'
+import { completeFeed } from '@nexus/cover/terms/complete-feed'
 import type { ObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { observatorySchema } from '@nexus/evidence/observatory/config'
 import { startObservatory } from '@nexus/evidence/observatory/observatory'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { startRelayer } from '@nexus/evidence/relayer/relayer'
 import type { Hex } from '@nexus/kit/canonical'
@@ -111,7 +111,7 @@ describe('one measurement on two chains', () => {
     first.halt()
 
     const { feed: written } = JSON.parse(readFileSync(file('terms.json'), 'utf8'))
-    const feed = feedSpecFor({ ...written, ...written.source, catalogue: loadCatalogue() })
+    const feed = completeFeed(loadCatalogue(), written)
     const window = { from: TODAY + DAY, to: TODAY + 2 * DAY }
     const onChain = (node: PlainNode, { chainId, registry }: typeof ofFirst) => ({
       ...{ chainId, rpcUrls: [node.url], registry, confirmations: 1, pollMs: 400, idleMs: 400, timeoutMs: 2_000 },
