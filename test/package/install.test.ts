@@ -306,7 +306,7 @@ describe('the npm package, installed into an empty folder', () => {
         stdio: 'pipe',
       })
       const help = execFileSync('npx', ['nexus', 'help'], { cwd: project, encoding: 'utf8' })
-      expect(help).to.equal(run('help'))
+      expect(help).to.equal(run('help').replace(installed, path.join(project, 'node_modules')))
     })
   }
 
