@@ -1,92 +1,88 @@
-/**
- * Finds the test files that a change can reach, for `npm test -- --changed`. A file depends on each file and folder that it names, in
- * imports or as text; on contracts that a contract test names; and on the commands that a test or a page runs. It can name more than it uses,
- * and a test can depend on a file that nothing names: the CI runs all tests.
- */
+/** Finds the steps and test files that a change can reach, for `npm test -- --changed`. */
 import { spawnSync } from 'node:child_process'
-import { existsSync, globSync, readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
+import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { findPackage } from './check/packages.ts'
+import { type FindNeeds, openReferences } from './check/references.ts'
+import type { Step } from './check/steps.ts'
+
+export interface Change {
+  /** Edited, added and deleted files. A renamed file has both names. */
+  files: string[]
+  /** The same, without the contracts in which only comments or spaces changed. */
+  code: string[]
+}
 
 /** They decide how every test runs. */
-const underEveryTest =
-  /^(package(-lock)?\.json|hardhat\.config\.ts|scripts\/(check|check\/steps|bootstrap|solc)\.\w+|services\/runtime\/src\/install\.mjs)$/
-const isTest = (file: string) => /^test\/.*(\.test\.ts|\.t\.sol)$/.test(file)
-const comments = /\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm
-const isText = (file: string) => /\.(ts|tsx|mjs|sol|md)$/.test(file)
-/** Whoever names one of these folders, means a part of it. */
-const tooBroad = new Set([
-  '.',
-  '..',
-  'contracts',
-  'deploy',
-  'docs',
-  'oracles',
-  'scripts',
-  'services',
-  'standards',
-  'test',
-])
-/** Loads each command when it runs: who runs one depends on that one only. */
-const COMMANDS = 'services/cli/src/commands.ts'
+const UNDER_EVERY_TEST =
+  /^(package(-lock)?\.json|\.mocharc\.json|hardhat\.config\.ts|test\/support\/(fixed-seed|no-event-cache|own-alarms)\.ts)$/
+/** They look at all sources, and do not test what one of them does. */
+const PROJECT_WIDE = /^test\/(project\/|releases\/surface\.test\.ts)/
 
-function git(root: string, ...args: string[]): string[] {
-  const { status, stdout, stderr } = spawnSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 26 })
-  if (status !== 0) throw new Error(`git ${args.join(' ')}: ${stderr.trim()}`)
-  return stdout.split('\n').filter(line => line !== '')
+function git(root: string, ...args: string[]): string | undefined {
+  const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 26 })
+  return status === 0 ? stdout : undefined
 }
 
-/** Files that differ from a commit, with those that git does not know yet. */
-export function changedSince(root: string, commit: string): string[] {
-  const [base = commit] = git(root, 'merge-base', commit, 'HEAD')
-  return [...git(root, 'diff', '--name-only', base), ...git(root, 'ls-files', '--others', '--exclude-standard')]
-}
+/** The named commit, or else the main branch, or else HEAD. Undefined if it has no history in common with HEAD. */
+export const findBase = (root: string, named?: string): string | undefined =>
+  (named ? [named] : ['origin/main', 'main', 'HEAD']).find(name => git(root, 'merge-base', name, 'HEAD'))
 
-/** @returns the test files, or undefined if the change can reach all of them */
-export function affectedTests(root: string, changed: readonly string[]): string[] | undefined {
-  if (changed.some(file => underEveryTest.test(file))) return undefined
-  const reExports = globSync('{dapp,deploy,services/*}/.compat/**/*.ts', { cwd: root })
-  const files = new Set([
-    ...git(root, 'ls-files', '--cached', '--others', '--exclude-standard'),
-    ...reExports,
-    ...changed,
-  ])
-  /** By the file or folder that is named. */
-  const namedBy = new Map<string, Set<string>>()
-  const resolve = createRequire(path.join(root, 'package.json')).resolve
-  const packages = new Map<string, string | undefined>()
-  const fileOfPackage = (name: string) => {
-    if (!packages.has(name))
-      try {
-        packages.set(name, path.relative(root, resolve(name)))
-      } catch {
-        packages.set(name, undefined) // a package that is mentioned, not installed
-      }
-    return packages.get(name)
+/** One comment does change the bytecode: the old mark of memory-safe assembly. */
+const stripComments = (solidity: string) =>
+  solidity
+    .replace(/("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|(?:\s|\/\/.*|\/\*[\s\S]*?\*\/)+/g, (gap, text) =>
+      text || gap.includes('@solidity') ? gap : ' ',
+    )
+    .trim()
+
+/** What differs from the commit at which HEAD left `base`, with the files that git does not know yet. */
+export function readChange(root: string, base: string): Change {
+  const commit = `${git(root, 'merge-base', base, 'HEAD')}`.trim()
+  const edited = git(root, 'diff', '-z', '--name-only', '--no-renames', commit)
+  const added = git(root, 'ls-files', '-z', '--others', '--exclude-standard')
+  if (edited === undefined || added === undefined) throw new Error(`git cannot compare ${root} with ${base}`)
+  const files = `${edited}${added}`.split('\0').filter(file => file !== '')
+  const hasSameCode = (file: string) => {
+    if (!/^contracts\/.*\.sol$/.test(file) || !existsSync(path.join(root, file))) return false
+    const before = git(root, 'show', `${commit}:${file}`)
+    return before !== undefined && stripComments(before) === stripComments(readFileSync(path.join(root, file), 'utf8'))
   }
-  const contracts = new Map([...files].filter(file => file.endsWith('.sol')).map(file => [path.parse(file).name, file]))
+  return { files, code: files.filter(file => !hasSameCode(file)) }
+}
 
-  for (const file of files) {
-    if (!isText(file) || file === COMMANDS || !existsSync(path.join(root, file))) continue
-    const text = readFileSync(path.join(root, file), 'utf8').replace(comments, '')
-    const name = (target: string | undefined) => {
-      if (target && !tooBroad.has(target)) namedBy.set(target, (namedBy.get(target) ?? new Set()).add(file))
+/** The tests that need a changed file. If none tests a source file, those of its package. */
+function selectTests(findNeeds: FindNeeds, tests: readonly string[], { files, code }: Change): Set<string> {
+  const all = tests.map(test => ({ test, needs: findNeeds([test]) }))
+  const select = (file: string) => {
+    const found = all.filter(({ needs }) => needs.has(file))
+    // A test that runs a contract cannot notice its comments.
+    if (!code.includes(file)) return found.filter(({ test, needs }) => test.endsWith('.ts') && !needs.has('hardhat'))
+    if (file.endsWith('.md') || found.some(({ test }) => !PROJECT_WIDE.test(test))) return found
+    const folders = findPackage(file)?.tests ?? []
+    return [...found, ...all.filter(({ test }) => folders.some(folder => test.startsWith(`test/${folder}/`)))]
+  }
+  return new Set(files.flatMap(select).map(({ test }) => test))
+}
+
+/** Leaves out the steps, test files and files to lint that the change cannot reach. */
+export function narrowSteps(root: string, steps: readonly Step[], change: Change): Step[] {
+  const { files, code } = change
+  if (files.some(file => UNDER_EVERY_TEST.test(file))) return [...steps]
+  const findNeeds = openReferences(root)
+  const selected = selectTests(findNeeds, [...new Set(steps.flatMap(({ tests = [] }) => tests))], change)
+  return steps.flatMap(step => {
+    const { tests, lints, reads, inputs } = step
+    if (tests) {
+      const kept = tests.filter(test => selected.has(test))
+      return kept.length > 0 ? { ...step, tests: kept } : []
     }
-    // a page runs commands; what it links to can change without it
-    if (/^(docs|test\/(?!contracts|solidity))/.test(file))
-      for (const [, command] of text.matchAll(/(?:'|nexus )([a-z]+)(?=['\s])/g))
-        for (const folder of [command, `legacy/${command}`]) name(`services/cli/src/${folder}/command.ts`)
-    if (file.endsWith('.md')) continue
-    for (const [, quoted = ''] of text.matchAll(/['"`]([@.\w][\w@./-]*\/[\w@./-]*)/g))
-      if (quoted.startsWith('@nexus/')) name(fileOfPackage(quoted.replace(/\/$/, '')))
-      else for (const from of [path.dirname(file), '.']) name(path.join(from, quoted).replace(/\/$/, ''))
-    if (file.startsWith('test/contracts/')) for (const [word] of text.matchAll(/\b[A-Z]\w+/g)) name(contracts.get(word))
-  }
-
-  const reached = new Set(changed)
-  for (const file of reached) {
-    for (let named = file; named !== '.'; named = path.dirname(named))
-      for (const one of namedBy.get(named) ?? []) reached.add(one)
-  }
-  return [...reached].filter(file => isTest(file) && existsSync(path.join(root, file))).sort()
+    if (lints && !files.includes(lints.settings)) {
+      const all = files.filter(file => lints.files.test(file) && existsSync(path.join(root, file)))
+      return all.length > 0 ? { ...step, lints: { ...lints, all } } : []
+    }
+    if (reads) return code.some(file => reads.test(file)) ? step : []
+    const needs = inputs && findNeeds(inputs)
+    return !needs || code.some(file => file.endsWith('.sol') || needs.has(file)) ? step : []
+  })
 }

@@ -7,15 +7,16 @@ import { createWriteStream, mkdirSync, readFileSync } from 'node:fs'
 import { availableParallelism, getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { affectedTests, changedSince } from './affected.ts'
+import { findBase, narrowSteps, readChange } from './affected.ts'
 import { openPassed, type Result } from './check/passed.ts'
 import { runSteps } from './check/schedule.ts'
 import { BUILD, listSteps, type Step } from './check/steps.ts'
-import { root } from './check/tiers.ts'
+import { BUDGET_MINUTES, root } from './check/tiers.ts'
 import './compat.mjs'
 import { readChildSeconds } from './processor-time.ts'
 
 const logs = path.join(root, '.nexus', 'check')
+const COMMANDS = { quick: 'npm test', more: 'npm run test:more', deep: 'npm run test:deep' }
 
 const { values, positionals } = parseArgs({
   options: {
@@ -24,6 +25,7 @@ const { values, positionals } = parseArgs({
     full: { type: 'boolean' },
     only: { type: 'string', multiple: true },
     changed: { type: 'boolean' },
+    bail: { type: 'boolean' },
     resume: { type: 'boolean' },
     list: { type: 'boolean' },
     // Tests often wait for a block or a disk: two steps more than processors keep these busy.
@@ -32,19 +34,39 @@ const { values, positionals } = parseArgs({
   },
   allowPositionals: true,
 })
-if (!/^[1-9]\d*$/.test(values.jobs)) throw new Error(`invalid --jobs "${values.jobs}": expected a number from 1`)
 
-/** Leaves out steps that were not asked for, and tests that the change cannot reach. */
-function selectSteps(all: readonly Step[]): Step[] {
-  const isInTier = ({ tier, isJourney }: Step) =>
-    values.deep || (values.more ? tier === 'more' : tier === 'quick' || (values.changed && !isJourney))
-  const named = all.filter(isInTier).filter(({ name }) => values.only?.some(word => name.includes(word)) ?? true)
-  const changed = values.changed ? changedSince(root, positionals[0] ?? 'origin/main') : undefined
-  const affected = changed && affectedTests(root, changed)
-  if (!affected) return named
-  return named
-    .map(step => (step.tests ? { ...step, tests: step.tests.filter(file => affected.includes(file)) } : step))
-    .filter(({ tests, reads }) => tests?.length !== 0 && (!reads || changed.some(file => reads.test(file))))
+function exit(status: number, message: string): never {
+  console[status === 0 ? 'log' : 'error'](message)
+  process.exit(status)
+}
+
+if (!/^[1-9]\d*$/.test(values.jobs)) exit(2, `invalid --jobs "${values.jobs}": expected a number from 1`)
+if (positionals.length > (values.changed ? 1 : 0))
+  exit(2, `unexpected argument "${positionals.at(-1)}": use --only WORD, or --changed COMMIT`)
+
+const tier = values.deep ? 'deep' : values.more ? 'more' : 'quick'
+
+function selectNamed(all: readonly Step[]): Step[] {
+  const steps = all.filter(step => values.deep || step.tier === tier)
+  for (const word of values.only ?? []) {
+    if (steps.some(({ name }) => name.includes(word))) continue
+    const elsewhere = all.find(({ name }) => name.includes(word))
+    if (elsewhere) exit(2, `"${elsewhere.name}" is in another tier: run it with \`${COMMANDS[elsewhere.tier]}\``)
+    exit(2, `no step has "${word}" in its name; the steps are:\n${steps.map(({ name }) => `  ${name}`).join('\n')}`)
+  }
+  return steps.filter(({ name }) => values.only?.some(word => name.includes(word)) ?? true)
+}
+
+function selectChanged(steps: readonly Step[]): Step[] {
+  const base = findBase(root, positionals[0])
+  if (!base) exit(2, `git finds no commit "${positionals[0] ?? 'HEAD'}" in ${root}: name another after --changed`)
+  const change = readChange(root, base)
+  if (change.files.length === 0) exit(0, `Nothing to test: no file differs from ${base}.`)
+  const narrowed = narrowSteps(root, steps, change)
+  const changed = `${change.files.length === 1 ? '1 file differs' : `${change.files.length} files differ`} from ${base}`
+  if (narrowed.length === 0) exit(0, `Nothing to test: ${changed}, and no selected step needs a changed file.`)
+  console.log(`${changed}; test files to run: ${new Set(narrowed.flatMap(({ tests = [] }) => tests)).size}`)
+  return narrowed
 }
 
 const describeCounts = ({ passed, failed, skipped }: Pick<Result, 'passed' | 'failed' | 'skipped'>) =>
@@ -64,7 +86,9 @@ async function runStep(step: Step): Promise<Result> {
   const began = Date.now()
   const log = path.join(logs, `${step.name.replace(/[^a-zA-Z0-9]+/g, '-')}.log`)
   const file = createWriteStream(log)
-  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', ...step.run, ...(step.tests ?? [])], {
+  const bail = values.bail && step.run.some(word => word.includes('mocha')) ? ['--bail'] : []
+  const args = [...step.run, ...bail, ...(step.tests ?? step.lints?.all ?? [])]
+  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', ...args], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
@@ -101,7 +125,7 @@ async function runStep(step: Step): Promise<Result> {
 }
 
 const all = listSteps(values.full ? 'full' : values.deep ? 'deep' : 'usual')
-const selected = selectSteps(all)
+const selected = values.changed ? selectChanged(selectNamed(all)) : selectNamed(all)
 const passed = openPassed(root, path.join(logs, 'results'), process.env)
 const results = new Map<string, Result>()
 for (const step of values.resume ? selected : []) {
@@ -113,7 +137,10 @@ const steps = selected.filter(({ name }) => !results.has(name))
 // Also after a pass: the compiled contracts may be gone, or of other files.
 steps.push(...all.filter(step => !steps.includes(step) && steps.some(({ after }) => after === step.name)))
 if (values.list) {
-  for (const { tier, name } of steps) console.log(`${tier.padEnd(5)} ${name}`)
+  for (const { tier, name, tests = [] } of steps) {
+    console.log(`${tier.padEnd(5)} ${name}`)
+    if (values.changed) for (const file of tests) console.log(`        ${file}`)
+  }
   process.exit()
 }
 
@@ -122,6 +149,7 @@ const began = Date.now()
 // The quick tier ends first: later steps write packages and types, which the linters must not see half written.
 for (const phase of [steps.filter(({ tier }) => tier === 'quick'), steps.filter(({ tier }) => tier !== 'quick')])
   await runSteps(phase, Number(values.jobs), async step => {
+    if (values.bail && [...results.values()].some(({ failed }) => failed > 0)) return
     const result = await runStep(step)
     passed.record(step, result)
     results.set(step.name, result)
@@ -129,8 +157,11 @@ for (const phase of [steps.filter(({ tier }) => tier === 'quick'), steps.filter(
 
 const sum = (key: keyof Result) => [...results.values()].reduce((total, result) => total + result[key], 0)
 const total = { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped') }
-console.log(`\n${Math.round((Date.now() - began) / 1000)} s; the output of every step is in .nexus/check`)
+const isWhole = !(values.changed || values.only || values.resume || values.full)
+const budget = isWhole ? ` (the budget on two cores is ${BUDGET_MINUTES[tier] * 60} s)` : ''
+console.log(`\n${Math.round((Date.now() - began) / 1000)} s${budget}; the output of every step is in .nexus/check`)
 if (sum('processorSeconds') > 0) console.log(`${sum('processorSeconds')} s of processor time in all steps`)
 for (const [name, { failed }] of results) if (failed > 0) console.log(`✘ ${name}`)
 console.log(describeCounts(total))
-process.exit(total.failed === 0 && total.passed > 0 && !(values['no-skips'] && total.skipped > 0) ? 0 : 1)
+const hasRun = total.passed > 0 || values.changed
+process.exit(total.failed === 0 && hasRun && !(values['no-skips'] && total.skipped > 0) ? 0 : 1)

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { openReferences } from './references.ts'
 import type { Step } from './steps.ts'
 
 export interface Result {
@@ -13,8 +14,10 @@ export interface Result {
   processorSeconds: number
 }
 
-/** Covers every file that git does not ignore, committed or not. Null outside a git checkout. */
-function hashTree(root: string): string | null {
+const hash = (content: string | Buffer) => createHash('sha256').update(content).digest('hex')
+
+/** The hash of every file that git does not ignore, committed or not. Null outside a git checkout. */
+function hashFiles(root: string): [name: string, hash: string][] | null {
   if (!existsSync(path.join(root, '.git'))) return null
   const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard']
   let names: string[]
@@ -23,33 +26,36 @@ function hashTree(root: string): string | null {
   } catch {
     return null // git is missing, or has printed why it refuses
   }
-  const hash = createHash('sha256')
-  for (const name of names.sort()) {
-    const stats = statSync(path.join(root, name), { throwIfNoEntry: false })
-    if (stats?.isFile()) hash.update(`${name}\0${stats.size}\0`).update(readFileSync(path.join(root, name)))
-  }
-  return hash.digest('hex')
+  return names
+    .filter(name => statSync(path.join(root, name), { throwIfNoEntry: false })?.isFile())
+    .sort()
+    .map(name => [name, hash(readFileSync(path.join(root, name)))])
 }
 
-/** A pass counts for the same files, command, Node and NEXUS_ variables. The files are those at the time of this call. */
+/** A pass counts for the same inputs, command, Node and NEXUS_ variables. The files are those at the time of this call. */
 export function openPassed(root: string, folder: string, env: NodeJS.ProcessEnv) {
-  const tree = hashTree(root)
+  const tree = hashFiles(root)
   const variables = Object.entries(env).filter(([name]) => name.startsWith('NEXUS_'))
-  const fileOf = (step: Step) => {
-    const key = JSON.stringify([tree, process.version, variables.sort(), step.run, step.tests, step.env])
-    return path.join(folder, `${createHash('sha256').update(key).digest('hex')}.json`)
+  const findNeeds = openReferences(root)
+  const fileOf = ({ inputs, tests = [], run, lints, env }: Step) => {
+    const needs = inputs && findNeeds([...inputs, ...tests, 'package.json', 'package-lock.json'])
+    const files = tree?.filter(([name]) => !needs || name.endsWith('.sol') || needs.has(name))
+    const key = JSON.stringify([files, process.version, variables.sort(), run, lints?.all, tests, env])
+    return path.join(folder, `${hash(key)}.json`)
   }
   return {
     /** A step that skipped tests runs again: what they lacked may be there now. */
     find(step: Step): Result | undefined {
-      if (tree === null || !existsSync(fileOf(step))) return undefined
-      const result: Result = JSON.parse(readFileSync(fileOf(step), 'utf8'))
+      const file = fileOf(step)
+      if (tree === null || !existsSync(file)) return undefined
+      const result: Result = JSON.parse(readFileSync(file, 'utf8'))
       return result.failed + result.skipped === 0 ? result : undefined
     },
     record(step: Step, result: Result): void {
       mkdirSync(folder, { recursive: true })
-      writeFileSync(`${fileOf(step)}.tmp`, JSON.stringify(result))
-      renameSync(`${fileOf(step)}.tmp`, fileOf(step))
+      const file = fileOf(step)
+      writeFileSync(`${file}.tmp`, JSON.stringify(result))
+      renameSync(`${file}.tmp`, file)
     },
   }
 }

@@ -1,6 +1,8 @@
 /** The steps of all tiers. */
 import { globSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { findPackageTests, PACKAGES } from './packages.ts'
+import { openReferences } from './references.ts'
 import { findTests, getTier, minutes, reductions, root, type Tier } from './tiers.ts'
 
 export interface Step {
@@ -13,13 +15,17 @@ export interface Step {
   env?: NodeJS.ProcessEnv
   /** Roughly; the longest step starts first. */
   minutes: number
-  /** With `--changed`, it runs only if such a file changed. */
+  /** With `--changed`, it runs only if the code of such a file changed. */
   reads?: RegExp
+  /** A linter. `all` follows its arguments; with `--changed`, the changed `files` do, unless its `settings` changed. */
+  lints?: { all: string[]; files: RegExp; settings: string }
+  /** It depends only on Solidity, on these files, on its tests, and on what they need. Other steps may depend on any file. */
+  inputs?: string[]
   /** The name of a step that must have ended. */
   after?: string
-  /** Steps with the same lock never run together. */
-  lock?: string
-  /** A whole run, which `npm test -- --changed` leaves to its tier. */
+  /** Steps that share a lock never run together. */
+  locks?: string[]
+  /** A whole run of the product. */
   isJourney?: boolean
 }
 
@@ -31,49 +37,57 @@ export const BUILD = 'build: committed ABIs and bytecode are current'
 const bin = (name: string) => path.join('node_modules', name)
 const MOCHA = [bin('mocha/bin/mocha.js'), '--exit']
 const HARDHAT = bin('hardhat/dist/src/cli.js')
-/** One checker: several check the same types again, which takes twice the processor time. */
-const tsc = (project: string) => [bin('typescript-native/bin/tsc'), '-p', project, '--checkers', '1']
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
+const findNeeds = openReferences(root, 'test/')
 
-/** Small files share a process, because loading the modules takes seconds. The first group that names a file has it. */
-const GROUPS: Record<string, string> = {
-  // Apart from the others: these load Hardhat's matchers, which let chai compare whole numbers only.
-  'keeper, seats': 'services/{keeper/**/*,cli/seats}',
-  'command line': 'services/cli/**/*',
-  oracles: '{oracles,services/relayer}/**/*',
-  'governance off chain': 'services/{commons,governance,grievance,nvm}/**/*',
-  services: '{project,services}/**/*',
-  'promises of releases': 'releases/**/*',
-  'web application': 'dapp/**/*',
-}
 const JOURNEYS = '{deep,e2e,more,package,proofs}/**/*'
 const LARGE_NETWORK_MINUTES = 8
 
+/** One checker: several check the same types again, which takes twice the processor time. */
+function checkTypes(project: string): string[] {
+  const state = ['--incremental', '--tsBuildInfoFile', path.join('.nexus', 'types', project, 'tsbuildinfo')]
+  return [bin('typescript-native/bin/tsc'), '-p', project, '--checkers', '1', ...state]
+}
+
 function listStaticSteps(): Step[] {
-  const solidity = /\.sol$/
-  const steps = [
-    { name: BUILD, run: ['scripts/build.ts', '--check'], reads: /\.sol$|^services\/chain\/generated/, minutes: 99 },
-    { name: 'types', run: tsc('.'), reads: /\.(ts|sol)$/, after: BUILD },
+  const steps: Omit<Step, 'tier' | 'minutes'>[] = [
+    { name: 'types', run: checkTypes('.'), reads: /\.(m?ts|mjs|json|sol)$/, after: BUILD },
+    { name: 'types: web application', run: checkTypes('dapp'), reads: /^(?!test\/|scripts\/).*\.(tsx?|json)$/ },
     {
       name: 'lint: Solidity',
-      run: [bin('solhint/solhint.js'), '--max-warnings', '0', '--noPoster', 'contracts/**/*.sol'],
-      reads: solidity,
+      run: [bin('solhint/solhint.js'), '--max-warnings', '0', '--noPoster'],
+      lints: { all: ['contracts/**/*.sol'], files: /^contracts\/.*\.sol$/, settings: '.solhint.json' },
+      inputs: ['.solhint.json'],
     },
-    { name: 'lint: Solidity, by forge', run: ['scripts/forge-lint.ts'], reads: solidity },
+    {
+      // It runs the compiler's analysis, which also checks NatSpec.
+      name: 'lint: Solidity, by forge',
+      run: ['scripts/forge-lint.ts'],
+      lints: { all: [], files: /^contracts\/.*\.sol$/, settings: 'foundry.toml' },
+      inputs: ['foundry.toml', 'scripts/forge-lint.ts', 'scripts/forge-solc.mjs'],
+    },
     {
       name: 'format: Solidity',
-      run: [bin('prettier/bin/prettier.cjs'), '--check', '{contracts,test}/**/*.sol'],
-      reads: solidity,
+      run: [bin('prettier/bin/prettier.cjs'), '--check'],
+      lints: { all: ['{contracts,test}/**/*.sol'], files: /^(contracts|test)\/.*\.sol$/, settings: '.prettierrc.json' },
+      inputs: ['.prettierrc.json'],
     },
-    { name: 'types: web application', run: tsc('dapp') },
-    { name: 'lint: TypeScript', run: [bin('@biomejs/biome/bin/biome'), 'check', '--error-on-warnings', '.'] },
+    {
+      name: 'lint: TypeScript',
+      run: [bin('@biomejs/biome/bin/biome'), 'check', '--error-on-warnings', '--no-errors-on-unmatched'],
+      lints: { all: ['.'], files: /\.(tsx?|mjs)$|^nexus$/, settings: 'biome.json' },
+    },
   ]
-  return steps.map(step => ({ tier: 'quick', minutes: 0, ...step }))
+  const inputs = ['scripts/build.ts', 'hardhat.config.ts']
+  return [
+    { name: BUILD, tier: 'quick', run: ['scripts/build.ts', '--check'], inputs, minutes: 99 },
+    ...steps.map((step): Step => ({ ...step, tier: 'quick', minutes: step.after ? 1 : 0 })),
+  ]
 }
 
 function listContractSteps(size: Size): Step[] {
   const mocha = [HARDHAT, 'test', 'mocha', '--no-compile']
-  const tests = findTests('contracts/**/*')
+  const tests = findPackageTests('contracts')
   const steps: Step[] = [
     { name: 'test: contracts', tier: 'quick', run: [...mocha, '--grep-exclude', '\\(long\\)'], tests, minutes: 7 },
     { name: 'test: contracts, long tests', tier: 'more', run: [...mocha, '--grep', '\\(long\\)'], tests, minutes: 1 },
@@ -85,8 +99,10 @@ function listContractSteps(size: Size): Step[] {
       minutes: size === 'full' ? 30 : 5,
     },
   ]
+  const env = size === 'full' ? { NEXUS_DEEP: '1' } : {}
+  const inputs = ['hardhat.config.ts']
   return [
-    ...steps.map(step => ({ ...step, after: BUILD, env: size === 'full' ? { NEXUS_DEEP: '1' } : {} })),
+    ...steps.map(step => ({ ...step, after: BUILD, env, inputs })),
     { name: 'coverage of contracts', tier: 'deep', run: ['scripts/coverage.ts'], minutes: 10, isJourney: true },
   ]
 }
@@ -95,6 +111,13 @@ const LEFT_OUT: Record<Size, string> = { usual: '(?!.*\\((deep|full)\\))', deep:
 
 /** Mocha's option for the titles that match a pattern. */
 const selectTitles = (size: Size, pattern = '') => ['--grep', `^${LEFT_OUT[size]}${pattern}`]
+
+function listLocks(tests: readonly string[]): string[] {
+  // Services poll for as long as they run, so several large networks at once leave no time for their work.
+  const isLarge = tests.some(file => (minutes.get(file) ?? 0) >= LARGE_NETWORK_MINUTES)
+  const hasFixedPorts = findNeeds(tests).files.has('test/support/manual-ports.ts')
+  return [...(isLarge ? ['a large network'] : []), ...(hasFixedPorts ? ['the ports that the manual names'] : [])]
+}
 
 function createFileStep(file: string, size: Size): Step {
   const tier = getTier(file)
@@ -108,16 +131,15 @@ function createFileStep(file: string, size: Size): Step {
     env: size === 'usual' ? {} : { NEXUS_DEEP: '1', ...env },
     minutes: minutes.get(file) ?? 1,
     ...(tier !== 'quick' && { after: BUILD }),
-    // Services poll for as long as they run, so several large networks at once leave no time for their work.
-    ...((minutes.get(file) ?? 0) >= LARGE_NETWORK_MINUTES && { lock: 'a large network' }),
-    ...(/support\/deploy-page\.ts/.test(read(file)) && { lock: 'the ports that the manual names' }),
+    locks: listLocks([file]),
   }
 }
 
-function listGroupSteps(group: string, files: string[], size: Size): Step[] {
+/** Small files share a process, because loading the modules takes seconds. */
+function listGroupSteps(group: string, files: string[], size: Size, needsBuild = false): Step[] {
   const inTier = (tier: Tier) => files.filter(file => getTier(file) === tier)
   // Among the pages, the variable adds tests. Elsewhere it enlarges them.
-  const isDeep = size === 'full' || (size === 'deep' && group === 'web application')
+  const isDeep = size === 'full' || (size === 'deep' && group === 'dapp')
   const create = (tier: Tier, suffix: string, tests: string[], pattern?: string): Step => ({
     name: `test: ${group}${suffix}`,
     tier,
@@ -125,7 +147,8 @@ function listGroupSteps(group: string, files: string[], size: Size): Step[] {
     tests,
     env: isDeep ? { NEXUS_DEEP: '1' } : {},
     minutes: tests.length / (tier === 'quick' ? 40 : 4),
-    ...((tier !== 'quick' || group === 'keeper, seats') && { after: BUILD }),
+    ...((tier !== 'quick' || needsBuild) && { after: BUILD }),
+    locks: listLocks(tests),
   })
   const withLongTests = inTier('quick').filter(file => read(file).includes('(long)'))
   return [
@@ -136,18 +159,27 @@ function listGroupSteps(group: string, files: string[], size: Size): Step[] {
   ]
 }
 
+/** Hardhat's matchers let chai compare whole numbers only, so the files that load them have another process. */
+function listPackageSteps(name: string, size: Size): Step[] {
+  const loadsHardhat = (file: string) => findNeeds([file]).files.has('hardhat')
+  const { plain = [], hardhat = [] } = Object.groupBy(findPackageTests(name), file =>
+    loadsHardhat(file) ? 'hardhat' : 'plain',
+  )
+  return [...listGroupSteps(name, plain, size), ...listGroupSteps(`${name}, with Hardhat`, hardhat, size, true)]
+}
+
 export function listSteps(size: Size): Step[] {
-  const left = new Set(findTests(...Object.values(GROUPS)))
-  const groups = Object.entries(GROUPS).flatMap(([group, name]) => {
-    const files = findTests(name).filter(file => left.delete(file))
-    return listGroupSteps(group, files, size)
-  })
-  // In the CI, the short journeys share a process too.
-  const short = size === 'usual' ? findTests('more/*/**/*') : []
-  groups.push(...listGroupSteps('networks, desks', short, size).map(step => ({ ...step, isJourney: true })))
-  const journeys = findTests(JOURNEYS)
-    .filter(file => !short.includes(file))
-    .map(file => ({ ...createFileStep(file, size), isJourney: true }))
-  const steps = [...listStaticSteps(), ...listContractSteps(size), ...groups, ...journeys]
-  return steps.filter(({ tests }) => tests?.length !== 0)
+  const packages = Object.keys(PACKAGES)
+    .filter(name => name !== 'contracts')
+    .flatMap(name => listPackageSteps(name, size))
+  // In the CI, the short journeys share a process too, unless they need a lock.
+  const short = size === 'usual' ? findTests('more/*/**/*').filter(file => listLocks([file]).length === 0) : []
+  const long = findTests(JOURNEYS).filter(file => !short.includes(file))
+  const journeys = [...listGroupSteps('networks, desks', short, size), ...long.map(file => createFileStep(file, size))]
+  return [
+    ...listStaticSteps(),
+    ...listContractSteps(size),
+    ...packages,
+    ...journeys.map(step => ({ ...step, isJourney: true })),
+  ].filter(({ tests }) => tests?.length !== 0)
 }

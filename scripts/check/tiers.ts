@@ -4,6 +4,9 @@ import path from 'node:path'
 
 export type Tier = 'quick' | 'more' | 'deep'
 
+/** On two cores, from a fresh clone. The CI runs `quick` and `more`; `deep` includes both. */
+export const BUDGET_MINUTES: Record<Tier, number> = { quick: 10, more: 35, deep: 120 }
+
 export const root = path.resolve(import.meta.dirname, '../..')
 export const findTests = (...names: string[]): string[] =>
   globSync(
@@ -15,7 +18,7 @@ export const findTests = (...names: string[]): string[] =>
 const TIERS: [Tier, string][] = [
   ['more', '{dapp,e2e,more,package}/**/*'],
   ['deep', '{deep,proofs}/**/*'],
-  ['quick', 'e2e/main-job'],
+  ['quick', 'dapp/{contract-wallets,covers,endpoints,events,index-names,left-out,places,powers,wallets,words}'],
 
   ['more', 'services/cli/{aep-send,backtest,commons,cover,deploy,design-pool,dispute,distribution,evidence-bonds}'],
   ['more', 'services/cli/{feed,feed-fees,first-pool-bonds,grievance,harmed-by-a-lie,implausible,insurers-page}'],

@@ -3,75 +3,144 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
-import { affectedTests, changedSince } from '../../scripts/affected.ts'
+import { findBase, narrowSteps, readChange } from '../../scripts/affected.ts'
+import { BUILD, listSteps, type Step } from '../../scripts/check/steps.ts'
 
-/** A small project; each test but the last depends on other files in one way. */
+const NEXUS = "import '../services/cli/src/commands.ts'\n"
+
+/** A small project, in which each test needs other files in its own way. */
 const files = {
   'package.json': '{}',
-  'services/rain/src/sum.ts': 'export const sum = 1',
-  'services/rain/src/total.ts': "import { sum } from './sum.ts'\nexport const total = sum",
-  'services/cli/src/commands.ts': "const load = () => [import('./pay/command.ts'), import('./pool/command.ts')]",
-  'services/cli/src/pay/command.ts': "import { total } from '../../../rain/src/total.ts'",
-  'services/cli/src/pool/command.ts': '',
-  'contracts/Pool.sol': 'import "./Money.sol";',
-  'contracts/Money.sol': '',
+  'services/kit/package.json': '{ "name": "@nexus/kit", "exports": { "./total": "./src/total.ts" } }',
+  'services/kit/src/sum.ts': "const help = 'see services/kit/src/unused.ts'",
+  'services/kit/src/total.ts': "import { sum } from './sum.ts'\nimport type {\n  Unit,\n} from './unused.ts'",
+  'services/kit/src/unused.ts': '',
+  'services/kit/src/table.ts': "new URL('../data', import.meta.url)\nawait import('./workbook.ts')",
+  'services/kit/src/workbook.ts': '',
+  'services/kit/data/holidays.json': '{}',
+  'services/payout/src/role.ts': "const role = { command: ['keeper'], run: () => import('./main.ts') }",
+  'services/payout/src/main.ts': '',
+  'services/cli/src/commands.ts': "[import('./pay/command.ts'), import('./keeper/command.ts')]",
+  'services/cli/src/pay/command.ts': "import '@nexus/kit/total'\nimport '../../../payout/src/role.ts'",
+  'services/cli/src/keeper/command.ts': "import '../../../payout/src/role.ts'",
+  'contracts/Pool.sol': 'import {Money} from "./Money.sol";',
+  'contracts/Money.sol': 'library Money { string constant URL = "https://a"; }',
   'docs/pay.md': '    nexus pay people.csv',
+  'docs/other.md': '',
   'packs/rain/pack.json': '{}',
-  'test/import.test.ts': "import { total } from '../services/rain/src/total.ts'",
-  'test/named.test.ts': "spawn(process.execPath, ['services/rain/src/sum.ts'])",
+  'test/import.test.ts': "import { total } from '@nexus/kit/total'",
+  'test/named.test.ts': "spawn(process.execPath, ['services/kit/src/sum.ts'])",
   'test/folder.test.ts': "new URL('../packs/rain/', import.meta.url)",
-  'test/command.test.ts': "await nexus(['pay', 'people.csv'])",
-  'test/page.test.ts': "follow('docs/pay.md')",
-  'test/contracts/pool.test.ts': "deployContract('Pool')",
+  'test/table.test.ts': "import '../services/kit/src/table.ts'",
+  'test/pay.test.ts': `${NEXUS}it('keeper is a word', () => nexus(['pay', 'keeper']))`,
+  'test/keeper.test.ts': `${NEXUS}nexus(account, 'keeper')`,
+  'test/page.test.ts': `${NEXUS}follow('docs/pay.md')`,
+  'test/contracts/pool.test.ts': "import 'hardhat'\ndeployContract('Pool')",
   'test/solidity/Pool.t.sol': 'import "../../contracts/Pool.sol";',
-  'test/none.test.ts': "// as '../services/rain/src/sum.ts' does",
+  'test/project/text.test.ts': "globSync('{contracts/**/*.sol,services/kit/src/unused.ts}')",
+  'test/services/kit/own.test.ts': "// as '../../../services/kit/src/sum.ts' does",
 }
 
 describe('npm test -- --changed', () => {
   let root: string
+  let steps: Step[]
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=t', '-c', 'user.email=t@example.org', ...args], { cwd: root, stdio: 'pipe' })
   const write = (file: string, text: string) => {
     mkdirSync(path.dirname(path.join(root, file)), { recursive: true })
     writeFileSync(path.join(root, file), text)
   }
+  const listTests = (narrowed: Step[]) =>
+    narrowed.flatMap(({ tests = [] }) => tests.map(file => file.replace(/^test\/|\.(test\.ts|t\.sol)$/g, ''))).sort()
+  const narrowTo = (file: string) => narrowSteps(root, steps, { files: [file], code: [file] })
+  const narrow = () => narrowSteps(root, steps, readChange(root, 'HEAD'))
+
   before(() => {
     root = mkdtempSync(path.join(tmpdir(), 'nexus-affected-'))
     for (const [file, text] of Object.entries(files)) write(file, text)
-    git('init', '--quiet')
+    git('init', '--quiet', '--initial-branch', 'trunk')
     git('add', '.')
     git('commit', '--quiet', '--message', 'All')
+    git('tag', 'start')
+    const tests = Object.keys(files).filter(file => file.startsWith('test/'))
+    const checks = listSteps('usual').filter(step => step.tier === 'quick' && !step.tests)
+    steps = [...checks, { name: 'tests', tier: 'quick', run: [], tests, minutes: 1 }]
+  })
+  afterEach(() => {
+    git('reset', '--quiet', '--hard', 'start')
+    git('clean', '--quiet', '--force')
   })
   after(() => rmSync(root, { recursive: true, force: true }))
 
   for (const [changed, tests] of Object.entries({
-    'services/rain/src/sum.ts': ['command', 'import', 'named', 'page'],
-    'services/cli/src/pay/command.ts': ['command', 'page'],
-    'services/cli/src/pool/command.ts': [],
-    'contracts/Money.sol': ['contracts/pool', 'solidity/Pool'],
+    'services/kit/src/sum.ts': ['import', 'named', 'page', 'pay'],
+    'services/kit/src/unused.ts': ['project/text', 'services/kit/own'],
+    'services/kit/src/workbook.ts': ['table'],
+    'services/kit/data/holidays.json': ['table'],
+    'services/cli/src/pay/command.ts': ['page', 'pay'],
+    'services/payout/src/main.ts': ['keeper'],
+    'contracts/Money.sol': ['contracts/pool', 'project/text', 'solidity/Pool'],
+    'docs/pay.md': ['page'],
+    'docs/other.md': [],
     'packs/rain/pack.json': ['folder'],
-    'test/none.test.ts': ['none'],
+    'test/table.test.ts': ['table'],
   }))
-    it(`runs ${tests.length === 0 ? 'nothing' : tests.join(', ')} after a change of ${changed}`, () => {
-      const names = affectedTests(root, [changed])?.map(file => file.replace(/^test\/|\.(test\.ts|t\.sol)$/g, ''))
-      expect(names).to.deep.equal(tests)
+    it(`runs ${tests.length === 0 ? 'no test' : tests.join(', ')} after a change of ${changed}`, () => {
+      expect(listTests(narrowTo(changed))).to.deep.equal(tests)
     })
 
   it('runs everything after a change of what all tests run on', () => {
-    expect(affectedTests(root, ['package.json'])).to.equal(undefined)
+    expect(narrowTo('package.json')).to.deep.equal(steps)
   })
 
-  it('counts what was committed, edited, added and removed since', () => {
+  it('lints the changed files, and all after a change of the rules', () => {
+    const linted = (file: string) => narrowTo(file).flatMap(({ lints }) => lints?.all ?? [])
+    expect(linted('services/kit/src/sum.ts')).to.deep.equal(['services/kit/src/sum.ts'])
+    expect(linted('biome.json')).to.deep.equal(['.'])
+    expect(linted('services/kit/src/deleted.ts')).to.deep.equal([])
+  })
+
+  it("neither compiles nor runs a contract after a change of its comments, but checks the contract's text", () => {
+    write('contracts/Money.sol', `/// @title Money\n${files['contracts/Money.sol'].replace('{', '{ /* "a */\n')}`)
+    const names = narrow().map(({ name }) => name)
+    expect(names).to.deep.equal(['lint: Solidity', 'lint: Solidity, by forge', 'format: Solidity', 'tests'])
+    expect(listTests(narrow())).to.deep.equal(['project/text'])
+  })
+
+  for (const [from, to] of [
+    ['//a', '//b'],
+    ['{', '{ /// @solidity memory-safe-assembly\n'],
+  ] as const)
+    it(`takes ${JSON.stringify(to)} for code`, () => {
+      write('contracts/Money.sol', files['contracts/Money.sol'].replace(from, to))
+      expect(narrow().map(({ name }) => name)).to.include.members([BUILD, 'types'])
+      expect(listTests(narrow())).to.include('contracts/pool')
+    })
+
+  it('runs the tests of a deleted file, and those of the old name of a renamed one', () => {
+    rmSync(path.join(root, 'services/kit/data/holidays.json'))
+    git('mv', 'docs/pay.md', 'docs/paying.md')
+    expect(listTests(narrow())).to.deep.equal(['page', 'table'])
+  })
+
+  it('counts what was committed, edited and added since', () => {
+    expect(readChange(root, 'HEAD').files).to.deep.equal([])
     write('contracts/Pool.sol', '')
     git('commit', '--quiet', '--all', '--message', 'Commit')
-    write('contracts/Money.sol', '// edited')
-    write('docs/new.md', '')
-    rmSync(path.join(root, 'services/rain/src/total.ts'))
-    expect(changedSince(root, 'HEAD~1').sort()).to.deep.equal([
-      'contracts/Money.sol',
-      'contracts/Pool.sol',
-      'docs/new.md',
-      'services/rain/src/total.ts',
+    write('docs/pay.md', '')
+    write('docs/año.md', '')
+    expect(readChange(root, 'HEAD~1').files).to.have.members(['contracts/Pool.sol', 'docs/pay.md', 'docs/año.md'])
+  })
+
+  it('compares with the main branch of the origin, or else of this clone, or else with HEAD', () => {
+    expect([findBase(root), findBase(root, 'start'), findBase(root, 'none')]).to.deep.equal([
+      'HEAD',
+      'start',
+      undefined,
     ])
+    git('branch', 'main')
+    expect(findBase(root)).to.equal('main')
+    git('update-ref', 'refs/remotes/origin/main', 'HEAD')
+    expect(findBase(root)).to.equal('origin/main')
   })
 })

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -6,14 +6,41 @@ import { setImmediate } from 'node:timers/promises'
 import { expect } from 'chai'
 import { openPassed } from '../../scripts/check/passed.ts'
 import { runSteps } from '../../scripts/check/schedule.ts'
-import { listSteps, type Size, type Step } from '../../scripts/check/steps.ts'
+import { BUILD, listSteps, type Size, type Step } from '../../scripts/check/steps.ts'
 
 describe('the runner of all checks', () => {
-  it('has a step for every test file', () => {
+  it('has one step for every test file, and another for the long tests of a quick file', () => {
     for (const size of ['usual', 'deep'] as const) {
-      const run = new Set(listSteps(size).flatMap(({ tests = [] }) => tests))
-      expect(globSync('test/**/*.{test.ts,t.sol}').filter(file => !run.has(file))).to.deep.equal([])
+      const steps = listSteps(size).filter(({ name }) => !name.endsWith(', long tests'))
+      const run = steps.flatMap(({ tests = [] }) => tests).sort()
+      expect(run, 'name a new folder in scripts/check/packages.ts').to.deep.equal(
+        globSync('test/**/*.{test.ts,t.sol}').sort(),
+      )
     }
+  })
+
+  it('has a step for every package', () => {
+    const names = listSteps('usual').map(({ name }) => name)
+    for (const file of globSync('{services/*,dapp,deploy}/package.json'))
+      expect(names).to.include(`test: ${path.basename(path.dirname(file))}`)
+  })
+
+  it("keeps Hardhat's matchers from other tests, and gives the manual's ports to one step at a time", () => {
+    const steps = listSteps('deep')
+    const stepOf = (name: string) => steps.find(({ tests }) => tests?.includes(`test/${name}.test.ts`))
+    expect(stepOf('services/keeper/advances')).to.include({ name: 'test: payout, with Hardhat', after: BUILD })
+    expect(stepOf('services/keeper/plan')).to.include({ name: 'test: payout' })
+    expect(stepOf('services/cli/deploy-page')?.locks).to.deep.equal(['the ports that the manual names'])
+    expect(stepOf('services/cli/help')?.locks).to.deep.equal([])
+  })
+
+  it('says which steps there are when --only names none', () => {
+    const list = (word: string) =>
+      spawnSync(process.execPath, ['scripts/check.ts', '--list', '--only', word], { encoding: 'utf8' })
+    expect(list('payments')).to.include({ status: 0, stdout: 'quick test: payments\n' })
+    const { status, stderr } = list('paymnts')
+    expect(status).to.equal(2)
+    expect(stderr).to.include('no step has "paymnts"').and.include('  test: payments\n')
   })
 
   it('runs each title once, in its tier', () => {
@@ -35,8 +62,8 @@ describe('the runner of all checks', () => {
     const steps = [
       { name: 'e', minutes: 1 },
       { name: 'a', minutes: 9, after: 'b' },
-      { name: 'b', minutes: 8, lock: 'ports' },
-      { name: 'c', minutes: 7, lock: 'ports' },
+      { name: 'b', minutes: 8, locks: ['ports'] },
+      { name: 'c', minutes: 7, locks: ['ports'] },
       { name: 'd', minutes: 2 },
     ]
     await runSteps(steps, 2, async ({ name }) => {
@@ -64,6 +91,17 @@ describe('the runner of all checks', () => {
       expect(open().find(step)).to.equal(undefined)
       write('a.ts', '1')
       expect(open().find(step)).to.deep.equal(result)
+
+      const contracts: Step = { ...step, inputs: [], tests: ['pool.test.ts'] }
+      write('pool.test.ts', "import './a.ts'")
+      const resumesAfter = (name: string) => {
+        open().record(contracts, result)
+        write(name, '// edited')
+        return open().find(contracts) !== undefined
+      }
+      const edited = ['README.md', 'b.ts', 'a.ts', 'Pool.sol', 'package-lock.json', 'pool.test.ts']
+      expect(edited.filter(resumesAfter)).to.deep.equal(['README.md', 'b.ts'])
+
       for (const flaw of [{ failed: 1 }, { skipped: 1 }]) {
         open().record(step, { ...result, ...flaw })
         expect(open().find(step)).to.equal(undefined)
