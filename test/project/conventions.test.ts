@@ -33,7 +33,7 @@ describe('Hardhat', () => {
 
 describe('the command line', () => {
   it('groups its help by job, with legacy commands in one line at the end', async () => {
-    const { stdout } = await nexus(['help'])
+    const { stdout } = await nexus(['help', '--all'])
     for (const heading of Object.values(jobs)) expect(stdout).to.include(`\n${heading}:\n`)
     expect(stdout)
       .to.match(/\nFor earlier contracts: policy, charter\n$/)

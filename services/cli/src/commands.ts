@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 
-/** The headings of the help, in its order. */
+/** The headings of `--help --all`, in its order. */
 export const jobs = {
   sell: 'Sell covers and pay people',
   operate: 'Operate a network',
@@ -10,7 +10,7 @@ export const jobs = {
 } as const
 
 interface Entry {
-  /** A `legacy` command serves frozen contracts. It works, and the help names it in one line at the end. */
+  /** A `legacy` command serves frozen contracts. It works, and `--help --all` names it in one line at the end. */
   job: keyof typeof jobs | 'legacy'
   summary: string
   /** @param args what follows the name, for a group with a subcommand that needs little of what the others load; all of them without it */
@@ -69,12 +69,12 @@ export const commands: Record<string, Entry> = {
   },
   node: {
     job: 'operate',
-    summary: 'Run several services as one program, with one configuration and backup',
+    summary: 'Run several services as one program, and back them up',
     load: () => import('./node/command.ts'),
   },
   operator: {
     job: 'operate',
-    summary: 'Join the committee that checks and signs evidence, and manage your node',
+    summary: 'Post a bond to sign evidence, and slash those who lie',
     load: () => import('./operator/command.ts'),
   },
   relayer: {
@@ -118,17 +118,17 @@ export const commands: Record<string, Entry> = {
   },
   nvm: {
     job: 'govern',
-    summary: 'Propose, vote on and execute decisions of the six governing institutions',
+    summary: 'Propose, vote on and execute decisions of the six seats',
     load: () => import('./nvm/command.ts'),
   },
   rail: {
     job: 'govern',
-    summary: 'Propose, vote on and execute decisions of a rail, a local DAO',
+    summary: 'Open a local DAO, vote in it, and spend its treasury',
     load: () => import('./rail/command.ts'),
   },
   round: {
     job: 'govern',
-    summary: 'Run a quadratic funding round: open it, apply, donate, match and pay out',
+    summary: 'Open a funding round, apply, donate, match and pay out',
     load: () => import('./round/command.ts'),
   },
   residents: {
@@ -158,7 +158,7 @@ export const commands: Record<string, Entry> = {
   },
   dispute: {
     job: 'govern',
-    summary: 'Dispute false evidence before anything is paid on it',
+    summary: 'Dispute false evidence before it pays, and rule on it',
     load: () => import('./dispute/command.ts'),
   },
   grievance: {
@@ -173,7 +173,7 @@ export const commands: Record<string, Entry> = {
   },
   reconstruct: {
     job: 'check',
-    summary: 'Recompute a payout from public data to check that it was correct',
+    summary: 'Recompute a payout from public data, to the last unit',
     load: () => import('./reconstruct/command.ts'),
   },
   aep: {
@@ -188,7 +188,7 @@ export const commands: Record<string, Entry> = {
   },
   report: {
     job: 'check',
-    summary: 'Make reports for supervisors and donors, and check them against the chain',
+    summary: 'Report to supervisors and donors, and verify such reports',
     load: () => import('./report/command.ts'),
   },
   log: {
@@ -203,7 +203,7 @@ export const commands: Record<string, Entry> = {
   },
   up: {
     job: 'build',
-    summary: 'Run the whole system on a local chain, from sensor data to payouts',
+    summary: 'Run all five systems on a local chain, or play the demo',
     load: () => import('./up/command.ts'),
   },
   keys: {

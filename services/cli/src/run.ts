@@ -5,6 +5,7 @@ import { Command, CommanderError } from 'commander'
 import { commands, jobs } from './commands.ts'
 import { helpLayout } from './help.ts'
 import { nameSuccessor } from './legacy/successors.ts'
+import { asksForAll, DESCRIPTION, formatOverview } from './overview.ts'
 import { guidePath } from './shared/manual.ts'
 import { reportError } from './shared/output.ts'
 
@@ -32,20 +33,28 @@ function inherit(parent: Command): void {
 
 const legacy = Object.keys(commands).filter(name => commands[name]?.job === 'legacy')
 
+function normaliseHelp(words: readonly string[]): readonly string[] {
+  if (asksForAll(words)) return ['--help']
+  // `help pool buy` is `pool buy --help`, which loads the command.
+  return words[0] === 'help' && Object.hasOwn(commands, `${words[1]}`) ? [...words.slice(1), '--help'] : words
+}
+
 /** Runs one command line, `args` as a shell would give them; the exit status is left in `process.exitCode`. */
 export async function run(words: readonly string[]): Promise<void> {
-  // `help pool buy` is `pool buy --help`, which loads the command.
-  const args = words[0] === 'help' && Object.hasOwn(commands, `${words[1]}`) ? [...words.slice(1), '--help'] : words
+  const args = normaliseHelp(words)
   const program = new Command('nexus')
-    .description('Parametric insurance, funding rounds and governance on chain, backed by verifiable evidence.')
+    .description(DESCRIPTION)
     .configureHelp(helpLayout)
     .helpOption('-h, --help', 'Show the help')
     .commandsGroup('Help:')
     .helpCommand('help [command]', 'Show the help of a command')
-    .addHelpText('after', `\nThe guide: ${guidePath()}\nFor earlier contracts: ${legacy.join(', ')}`)
     .exitOverride()
     .configureOutput({ outputError: () => {} })
     .showHelpAfterError(false)
+  const guide = `The guide: ${guidePath()}`
+  if (asksForAll(words)) program.addHelpText('after', `\n${guide}\nFor earlier contracts: ${legacy.join(', ')}`)
+  // Only the text is short: hidden commands would not be suggested for a mistyped name.
+  else program.helpInformation = () => `${formatOverview()}${guide}\n`
   const [name = '', ...rest] = args
   // Only without a command: the parser would take it from `charter show --version 2` too.
   if (!Object.hasOwn(commands, name)) program.version(version, '-V, --version', 'Show the version')

@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { expect } from 'chai'
+import { commands } from '../../../services/cli/src/commands.ts'
 import { listenField } from '../../../services/cli/src/shared/address.ts'
 import { action, build } from '../../../services/cli/src/shared/define.ts'
 import { nexus } from '../../support/nexus.ts'
@@ -20,7 +21,7 @@ describe('the help', () => {
 
   /** @returns the subcommands that the guide uses */
   async function expectGuideFirst(group: string): Promise<string[]> {
-    const text = await help(group)
+    const text = await help(group || '--all')
     const lists = text.split('\n\n').filter(part => !/^(Arguments|Options):/.test(part) && namesIn(part).length > 0)
     const typed = [...blocks.matchAll(new RegExp(`\\b${`nexus ${group}`.trim()} ([a-z-]+)`, 'g'))].map(
       ([, name = '']) => name,
@@ -35,6 +36,45 @@ describe('the help', () => {
     const groups = await expectGuideFirst('')
     expect(groups).to.include.members(['cover', 'pool', 'reconstruct'])
     for (const group of groups) await expectGuideFirst(group)
+  })
+
+  it('fits one screen, with the five systems and every group that the guide runs', async () => {
+    const text = await help('')
+    const lines = text.trimEnd().split('\n')
+    expect(lines).to.have.length.at.most(30)
+    expect(lines.filter(line => line.length > 80 && !line.startsWith('The guide: '))).to.deep.equal([])
+    for (const [system, group] of [
+      ['NVM multisig governance', 'nvm'],
+      ['Rail DAOs', 'rail'],
+      ['Parametric payouts', 'cover'],
+      ['Quadratic funding', 'round'],
+      ['Staking and slashing', 'operator'],
+    ])
+      expect(text).to.include(`\n${system}:\n  ${group} `)
+    expect(namesIn(text)).to.include.members([...(await expectGuideFirst('')), 'dispute', 'pay'])
+    expect(Object.keys(commands)).to.include.members(namesIn(text))
+    expect(text).to.include('nexus --help --all')
+    expect((await nexus(['help'])).stdout).to.equal(text)
+  })
+
+  for (const words of ['--help --all', '--all', 'help --all', '--all -h'])
+    it(`has every command as: nexus ${words}`, async () => {
+      const { status, stdout } = await nexus(words.split(' '))
+      const legacy = /^For earlier contracts: (.*)/m.exec(stdout)?.[1]?.split(', ') ?? []
+      expect(status).to.equal(0)
+      expect([...namesIn(stdout), ...legacy]).to.have.members([...Object.keys(commands), 'help'])
+    })
+
+  it('explains and suggests a command that its first screen leaves out', async () => {
+    expect(namesIn(await help(''))).not.to.include('grievance')
+    expect((await nexus(['help', 'grievance'])).stdout).to.include('Usage: nexus grievance')
+    expect((await nexus(['greivance'])).stderr).to.include('Did you mean grievance?')
+  })
+
+  it('leaves --all to a command', async () => {
+    const { status, stderr } = await nexus(['clock', '+1d', '--all'])
+    expect(status).to.equal(2)
+    expect(stderr).to.include("unknown option '--all'")
   })
 })
 
