@@ -11,7 +11,9 @@ const readProse = (page: string) => readFileSync(page, 'utf8').replace(/```[\s\S
 
 /** The links of a page to files of the repository. Code blocks are skipped. */
 function readLinks(page: string): { link: string; file: string; anchor: string | undefined }[] {
-  const links = [...readProse(page).matchAll(/\]\(([^)\s]+)\)/g)].map(([, link = '']) => link)
+  const links = [...readProse(page).matchAll(/\]\(([^)\s]+)\)|<img src="([^"]+)"/g)].map(
+    ([, link, image]) => `${link ?? image}`,
+  )
   return links
     .filter(link => !/^[a-z]+:/.test(link))
     .map(link => {
