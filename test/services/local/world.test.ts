@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -23,9 +24,9 @@ describe('the practice world (long)', () => {
   }
   const post = async (route: string) => (await fetch(`${world.urls.weather}/${route}`, { method: 'POST' })).status
   const moveTo = (day: string) => chainClock(localRpc(world.urls.chain).request).moveTo(Date.parse(day) / 1_000)
-  async function readRain(first: string, last: string): Promise<(number | null)[]> {
+  async function readRain(first: string, last: string, mirror = world.urls.weather): Promise<(number | null)[]> {
     const query = `latitude=12&longitude=-3.5&start_date=${first}&end_date=${last}&daily=precipitation_sum`
-    return JSON.parse(await (await fetch(`${world.urls.weather}/v1/archive?${query}`)).text()).daily.precipitation_sum
+    return JSON.parse(await (await fetch(`${mirror}/v1/archive?${query}`)).text()).daily.precipitation_sum
   }
   const readTotal = async (year: number) =>
     (await readRain(`${year}-02-01`, `${year}-11-30`)).reduce((total: number, mm) => total + (mm ?? Number.NaN), 0)
@@ -43,6 +44,15 @@ describe('the practice world (long)', () => {
     expect((await readRain('2027-01-04', '2027-01-05')).map(mm => mm !== null)).to.deep.equal([true, false])
     await moveTo('2027-01-11')
     expect(await readRain('2027-01-04', '2027-01-05')).not.to.include(null)
+  })
+
+  it('has a forged mirror, where the published days have no rain', async () => {
+    const script = '. world/env.sh; echo $FORGED_WEATHER'
+    const forged = execFileSync('bash', ['-c', script], { cwd: root, encoding: 'utf8' }).trim()
+    const rain = await readRain('2026-11-01', '2027-01-10')
+    expect(rain.filter(Boolean)).to.have.length.above(5)
+    expect(rain).to.include(null)
+    expect(await readRain('2026-11-01', '2027-01-10', forged)).to.deep.equal(rain.map(mm => (mm === null ? null : 0)))
   })
 
   it('changes only the weather to come, and keeps it through a restart', async () => {

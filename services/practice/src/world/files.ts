@@ -17,7 +17,7 @@ const formatScript = (folder: string, { chain, weather }: WorldUrls, examples: s
     'export NEXUS_PRACTICE=on NEXUS_LOCAL_RATE_LIMIT=off NEXUS_DOWNLOAD_CACHE=off',
     '# Invented people stay out of your real vault and ledger.',
     `export NEXUS_HOME=${quote(path.join(folder, 'home'))}`,
-    `export WEATHER=${weather} TOKEN=${TOKEN} EXAMPLES=${quote(examples)}`,
+    `export WEATHER=${weather} FORGED_WEATHER=${weather}/forged TOKEN=${TOKEN} EXAMPLES=${quote(examples)}`,
     ...wallets.map(({ name, address, privateKey }) => `export ${name}=${address} ${name}_KEY=${privateKey}`),
     'as() { export NEXUS_KEY_ENV="$1_KEY"; }',
     `weather() { curl -sS --noproxy '*' -X POST "$WEATHER/weather/$1"; }`,

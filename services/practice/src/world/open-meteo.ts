@@ -41,7 +41,9 @@ export interface Choice {
   outlook: Outlook
 }
 
-export function readArchive(query: z.infer<typeof archiveQuery>, now: number, choices: readonly Choice[]) {
+type ArchiveQuery = z.infer<typeof archiveQuery>
+
+export function readArchive(query: ArchiveQuery, now: number, choices: readonly Choice[]) {
   const { latitude, longitude, daily } = query
   const [field, unit] = VARIABLES[daily]
   const time: string[] = []
@@ -61,4 +63,12 @@ export function readArchive(query: z.infer<typeof archiveQuery>, now: number, ch
     daily_units: { time: 'iso8601', [daily]: unit },
     daily: { time, [daily]: values },
   }
+}
+
+/** The archive of somebody who wants a drought cover to pay: it never rains. */
+export function readForgedArchive(query: ArchiveQuery, now: number, choices: readonly Choice[]) {
+  const archive = readArchive(query, now, choices)
+  if (query.daily !== 'precipitation_sum') return archive
+  const values = archive.daily[query.daily]?.map(value => (value === null ? null : 0))
+  return { ...archive, daily: { ...archive.daily, [query.daily]: values } }
 }

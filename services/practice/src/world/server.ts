@@ -1,4 +1,4 @@
-/** Serves the weather, the choice of it, and the faucet. */
+/** Serves the weather, a forgery of it, the choice of it, and the faucet. */
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { createServer, type IncomingMessage } from 'node:http'
@@ -7,11 +7,16 @@ import { chainClock } from '@nexus/runtime/localchain/clock'
 import { isAddress } from 'viem'
 import { z } from 'zod'
 import type { LocalRpc } from '../local/rpc.ts'
-import { archiveQuery, type Choice, readArchive } from './open-meteo.ts'
+import { archiveQuery, type Choice, readArchive, readForgedArchive } from './open-meteo.ts'
 import { GIFT, giveFunds } from './wallets.ts'
 import { isOutlook, OUTLOOKS } from './weather.ts'
 
 type Reply = [status: number, body: string | object]
+
+const ARCHIVES = new Map([
+  ['/v1/archive', readArchive],
+  ['/forged/v1/archive', readForgedArchive],
+])
 
 /** @param file keeps the chosen weather */
 export async function serveWorld(rpc: LocalRpc, port: number, file: string) {
@@ -39,10 +44,11 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string) {
     const [, route, argument = ''] = pathname.split('/')
     if (method === 'POST' && route === 'weather') return choose(argument)
     if (method === 'POST' && route === 'faucet') return give(argument)
-    if (pathname !== '/v1/archive') return [404, 'the practice world mirrors only the source open-meteo']
+    const read = ARCHIVES.get(pathname)
+    if (!read) return [404, 'the practice world mirrors only the source open-meteo']
     const { data, error } = archiveQuery.safeParse(Object.fromEntries(searchParams))
     if (error) return [400, { error: true, reason: z.prettifyError(error) }]
-    return [200, readArchive(data, await clock.nowSeconds(), choices)]
+    return [200, read(data, await clock.nowSeconds(), choices)]
   }
 
   // One request at a time: gifts share a nonce, and choices a file.
