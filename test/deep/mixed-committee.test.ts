@@ -29,7 +29,7 @@ import { deliver } from '../services/relayer/support/cluster.ts'
 import { sealed } from '../services/relayer/support/parts.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
 
-const MEMBERS = ['first', 'second', 'third', 'fourth', 'today'] as const
+const MEMBERS = ['first', 'second', 'third', 'fourth', 'fifth', 'today'] as const
 type Member = (typeof MEMBERS)[number]
 
 const FOLDERS = {
@@ -37,11 +37,13 @@ const FOLDERS = {
   second: 'second',
   third: 'third/relayer',
   fourth: 'fourth/relayer',
+  fifth: 'fifth/relayer',
   today: 'today/relayer',
 }
 const OTHER_CONFIGS = [
   'third/node.json',
   'fourth/node.json',
+  'fifth/node.json',
   'third/keeper/keeper.json',
   'run/observatory/observatory.json',
 ]
@@ -80,12 +82,12 @@ describe('a committee with an operator of each release', function () {
   /** Makes the folders, and gives each the first release's sources and short waits. @returns the committee */
   async function enrol(rpc: LocalRpc, rpcUrl: string, registry: Hex) {
     const network = ['--rpc', rpcUrl, '--manifest', 'run/manifest.json']
-    const ports = await freePorts(8)
+    const ports = await freePorts(10)
     const first = read(configOf('first'))
     for (const member of MEMBERS)
       urls.set(member, `http://127.0.0.1:${member === 'first' ? first.listen.port : ports.pop()}`)
     await nexus('second', 'operator', 'init', '--dir', 'second', '--url', `${urls.get('second')}`, ...network)
-    for (const member of ['third', 'fourth', 'today'] as const) {
+    for (const member of ['third', 'fourth', 'fifth', 'today'] as const) {
       await nexus(member, 'node', 'add', 'relayer', '--dir', member, '--url', `${urls.get(member)}`, ...network)
       edit(`${member}/node.json`, { listen: { port: ports.pop() } })
     }
@@ -127,6 +129,7 @@ describe('a committee with an operator of each release', function () {
       second: [cliOf(member), ...args],
       third: [cliOf(member), ...args],
       fourth: [cliOf(member), ...args],
+      fifth: [cliOf(member), ...args],
       today: undefined,
     }[member]
     services.set(member, { service, oldEntry })
@@ -160,7 +163,7 @@ describe('a committee with an operator of each release', function () {
       address: manifest.registry,
       abi: evidenceRegistryAbi,
       functionName: 'announceConfiguration',
-      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 4, activeFrom],
+      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 5, activeFrom],
     })
     await clock.moveTo(activeFrom)
     const mining = keepMining(rpc, 1_000)
@@ -212,12 +215,12 @@ describe('a committee with an operator of each release', function () {
     expect(await paymentsAfter(1, due.length)).to.deep.equal(due)
   })
 
-  it("anchors with the first release, the second, the fourth and today's", async () => {
+  it("anchors with the first release, the second, the fourth, the fifth and today's", async () => {
     await anchorWithout('third')
     await startAsReleased('third')
   })
 
-  it("anchors with the first release, the third, the fourth and today's, while the second is upgraded", () =>
+  it("anchors with the first release, the third, the fourth, the fifth and today's, while the second is upgraded", () =>
     upgrade('second'))
 
   it('anchors while the first is upgraded', () => upgrade('first'))
@@ -225,6 +228,8 @@ describe('a committee with an operator of each release', function () {
   it("anchors while the third's node is upgraded", () => upgrade('third'))
 
   it("anchors while the fourth's node is upgraded", () => upgrade('fourth'))
+
+  it("anchors while the fifth's node is upgraded", () => upgrade('fifth'))
 
   it('anchors with only the upgraded operators', async () => {
     await anchorWithout('today')

@@ -3,7 +3,7 @@ import { nexus } from '../support/nexus.ts'
 import { isCorrected } from './kept/corrected.ts'
 import { missing, runLine, type Workplace } from './kept/results.ts'
 import { hasRecord, inFolder, type Kept, onChain, readRecord } from './kept/workplace.ts'
-import { type Release, releases } from './releases.ts'
+import { isLater, type Release, releases } from './releases.ts'
 
 async function replay(release: Release, workplace: Workplace, { results }: Kept): Promise<void> {
   expect(Object.keys(results)).to.have.length.above(5)
@@ -19,7 +19,7 @@ async function replay(release: Release, workplace: Workplace, { results }: Kept)
 
 for (const release of releases)
   describe(`what users kept from the ${release.name} release`, () => {
-    it('their files give the same results', async () => {
+    it(`their files give the same results${isLater(release) ? ' (long)' : ''}`, async () => {
       const kept = readRecord<Kept>(release, 'files')
       await inFolder(kept.files, cwd => replay(release, { run: nexus, cwd }, kept))
     })

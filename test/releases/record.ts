@@ -4,7 +4,7 @@
  */
 
 import { spawn } from 'node:child_process'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { recordContractCode } from './contract-code.ts'
@@ -30,17 +30,12 @@ const nexus: Run = async (args, cwd) => {
   return { status, stdout, stderr }
 }
 
-// The first three releases exported every file. Of later ones, only the SDK is public.
-const exportsByList = () =>
-  !('./*' in JSON.parse(readFileSync(path.join(root, 'services/lib/package.json'), 'utf8')).exports)
-
 mkdirSync(path.join(folder, 'surface'), { recursive: true })
 if (only.length === 0) await recordEvidenceCode(name, root)
 if (only.length === 0 || only.includes('contracts')) recordContractCode(name, root)
 for (const [kind, { factsOf }] of Object.entries(kinds)) {
   if (only.length > 0 && !only.includes(kind)) continue
-  const isSdkOnly = kind === 'modules' && exportsByList()
-  const facts = Object.entries(await factsOf({ root, nexus, ...(isSdkOnly && { recorded: ['@nexus/lib/index'] }) }))
+  const facts = Object.entries(await factsOf({ root, nexus }))
   const lines = facts.map(([key, fact]) => `${JSON.stringify(key)}: ${JSON.stringify(fact)}`)
   writeFileSync(path.join(folder, 'surface', `${kind}.json`), `{\n${lines.join(',\n')}\n}\n`)
   console.log(`${kind}: ${facts.length}`)

@@ -21,3 +21,6 @@ export function releaseNamed(name: string): Release {
   if (!found) throw new Error(`there is no release "${name}" in test/releases`)
   return found
 }
+
+/** `npm test` runs the slow tests of the first four releases, and leaves those of later ones to `test:more`. */
+export const isLater = ({ name }: Release): boolean => !['first', 'second', 'third', 'fourth'].includes(name)

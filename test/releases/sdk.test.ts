@@ -16,10 +16,14 @@ const BREAKS = [
 ]
 
 /** A program that uses every export as the release declared it, one use a line. */
-function writeCaller({ exports }: Sdk): string[] {
-  const checks = exports.flatMap(({ name, kind }) => {
-    if (kind === 'type') return [`None<Lost<Old.${name}, New.${name}>>`]
-    const [was, now] = ['Old', 'New'].map(side => `Calls<typeof ${side}.${name}>`)
+function writeCaller({ exports, declarations }: Sdk): string[] {
+  const declared = Object.values(declarations).join('\n')
+  const checks = exports.flatMap(({ name, kind, entry = '' }) => {
+    if (kind === 'type') {
+      const type = new RegExp(`\\b(?:interface|type) ${name}<\\w+>`).test(declared) ? `${name}<string>` : name
+      return [`None<Lost<Old${entry}.${type}, New${entry}.${type}>>`]
+    }
+    const [was, now] = ['Old', 'New'].map(side => `Calls<typeof ${side}${entry}.${name}>`)
     return [
       `None<Lost<${was}, ${now}>>`,
       `Fits<${was}['args'], ${now}['args']>`,
@@ -27,8 +31,10 @@ function writeCaller({ exports }: Sdk): string[] {
     ]
   })
   return [
-    "import type * as Old from './services/lib/src/index.js'",
-    "import type * as New from '../../services/lib/src/index.ts'",
+    ...[...new Set(exports.map(({ entry }) => entry ?? ''))].flatMap(entry => [
+      `import type * as Old${entry} from './services/lib/src/${entry || 'index'}.js'`,
+      `import type * as New${entry} from '../../services/lib/src/${entry || 'index'}.ts'`,
+    ]),
     "import type { Calls, Fits, Lost, None, Readable } from '../../test/releases/sdk-types.ts'",
     ...exports
       .filter(one => one.isInBrowser)

@@ -11,8 +11,8 @@ export interface Sdk {
   /** The names in `nexus/abis` and `nexus/typechain`. */
   contracts: string[]
   declarations: Files
-  /** Exports, and whether browsers have them too. */
-  exports: { name: string; kind: 'type' | 'function' | 'value'; isInBrowser: boolean }[]
+  /** Exports, and whether browsers have them too. `entry` is for those of `nexus/testing` and `nexus/payments`. */
+  exports: { name: string; kind: 'type' | 'function' | 'value'; isInBrowser: boolean; entry?: string }[]
 }
 
 export const listEntries = (root: string): string[] =>
@@ -31,20 +31,28 @@ export function recordSdk(release: Release, root: string): void {
     declarations[name] = text
       .replace(/'[./]+zod\/v4\/classic\/index\.js'/g, "'zod'")
       .replace(/^ *\/\*\*[\s\S]*?\*\/\n/gm, '')
-  const entries = ['index', 'actions'].map(name => path.join(types, `services/lib/src/${name}.d.ts`))
-  const program = ts.createProgram(entries, { module: ts.ModuleKind.NodeNext, types: [] })
+  const others = ['testing', 'payments'].filter(entry => listEntries(root).includes(`./${entry}`))
+  const fileOf = (entry: string) => path.join(types, `services/lib/src/${entry}.d.ts`)
+  const program = ts.createProgram(['index', 'actions', ...others].map(fileOf), {
+    module: ts.ModuleKind.NodeNext,
+    types: [],
+  })
   const checker = program.getTypeChecker()
-  const [inNode = [], inBrowser = []] = entries.map(entry => {
-    const source = program.getSourceFile(entry)
+  const listExports = (entry: string) => {
+    const source = program.getSourceFile(fileOf(entry))
     const module = source && checker.getSymbolAtLocation(source)
-    if (!module) throw new Error(`${entry} is missing: run npm pack there`)
-    return checker.getExportsOfModule(module)
-  })
-  const exports = inNode.map((symbol): Sdk['exports'][number] => {
-    const { flags } = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol
-    const kind = flags & ts.SymbolFlags.Function ? 'function' : flags & ts.SymbolFlags.Value ? 'value' : 'type'
-    return { name: symbol.name, kind, isInBrowser: inBrowser.some(({ name }) => name === symbol.name) }
-  })
+    if (!module) throw new Error(`${fileOf(entry)} is missing: run npm pack there`)
+    return checker.getExportsOfModule(module).map(symbol => {
+      const { flags } = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol
+      const kind = flags & ts.SymbolFlags.Function ? 'function' : flags & ts.SymbolFlags.Value ? 'value' : 'type'
+      return { name: symbol.name, kind } as const
+    })
+  }
+  const inBrowser = new Set(listExports('actions').map(({ name }) => name))
+  const exports = [
+    ...listExports('index').map(one => ({ ...one, isInBrowser: inBrowser.has(one.name) })),
+    ...others.flatMap(entry => listExports(entry).map(one => ({ ...one, isInBrowser: false, entry }))),
+  ]
   writeRecord(release, 'sdk', {
     entries: listEntries(root),
     contracts: listContracts(path.join(root, 'dist')),

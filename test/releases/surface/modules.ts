@@ -27,7 +27,7 @@ export function pathsOf(root: string): string[] {
       const pattern = path.normalize(to)
       const [before = '', after = ''] = pattern.split('*')
       for (const file of globSync(pattern.replace('*', '**/*'), { cwd: folder, exclude: ['**/node_modules'] }).sort()) {
-        if (!file.endsWith('.ts')) continue
+        if (from.includes('*') && !file.endsWith('.ts')) continue
         const star = file.slice(before.length, file.length - after.length)
         paths.add(path.posix.join(name, from.replace('*', star)))
       }
@@ -49,13 +49,21 @@ export function modulesOf(root: string, paths: readonly string[] = pathsOf(root)
     if (known || file === undefined) return known ?? {}
     const found: Record<string, Fact> = {}
     read.set(file, found) // before what it re-exports, which may lead back here
+    const { statements } = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest)
     const from = (specifier: ts.Expression | undefined): Facts =>
       specifier && ts.isStringLiteral(specifier) ? exportsOf(fileOf(file, specifier.text)) : found
-    const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest)
+    const local = (name: string): Fact | undefined => {
+      const imported = findImport(statements, name)
+      return imported && isOwnModule(imported.specifier) ? from(imported.specifier)[imported.name] : found[name]
+    }
     // A value and its type may have one name: the value says more.
-    for (const statement of source.statements)
-      for (const [exported, fact] of exportedBy(statement, from))
+    for (const statement of statements)
+      for (const [exported, fact] of exportedBy(statement, from, local))
         if (fact.is !== 'type' || !found[exported]) found[exported] = fact
+    // A module's own names hide those of `export *`.
+    for (const statement of statements.filter(ts.isExportDeclaration))
+      if (!statement.exportClause)
+        for (const [exported, fact] of Object.entries(from(statement.moduleSpecifier))) found[exported] ??= fact
     return found
   }
 
@@ -71,24 +79,41 @@ export function modulesOf(root: string, paths: readonly string[] = pathsOf(root)
 
 type Exported = readonly [name: string, fact: Fact]
 
-function exportedBy(statement: ts.Statement, from: (specifier: ts.Expression | undefined) => Facts): Exported[] {
-  if (ts.isExportDeclaration(statement)) {
-    const there = from(statement.moduleSpecifier)
-    const { exportClause } = statement
-    if (!exportClause) return Object.entries(there)
-    if (!ts.isNamedExports(exportClause)) return [[exportClause.name.text, { is: 'value' }]]
-    return exportClause.elements.map(({ name, propertyName, isTypeOnly }) => [
-      name.text,
-      there[(propertyName ?? name).text] ?? { is: statement.isTypeOnly || isTypeOnly ? 'type' : 'value' },
-    ])
+function findImport(statements: readonly ts.Statement[], local: string) {
+  for (const { importClause, moduleSpecifier } of statements.filter(ts.isImportDeclaration)) {
+    const bindings = importClause?.namedBindings
+    const element = bindings && ts.isNamedImports(bindings) && bindings.elements.find(({ name }) => name.text === local)
+    if (element) return { specifier: moduleSpecifier, name: (element.propertyName ?? element.name).text }
   }
+  return undefined
+}
+
+function exportedBy(
+  statement: ts.Statement,
+  from: (specifier: ts.Expression) => Facts,
+  local: (name: string) => Fact | undefined,
+): Exported[] {
+  if (ts.isExportDeclaration(statement)) {
+    const { exportClause, moduleSpecifier } = statement
+    if (!exportClause) return []
+    if (!ts.isNamedExports(exportClause)) return [[exportClause.name.text, { is: 'value' }]]
+    return exportClause.elements.flatMap(({ name, propertyName, isTypeOnly }): Exported[] => {
+      const { text } = propertyName ?? name
+      const fact = moduleSpecifier ? from(moduleSpecifier)[text] : local(text)
+      if (!fact && isOwnModule(moduleSpecifier)) return []
+      return [[name.text, fact ?? { is: statement.isTypeOnly || isTypeOnly ? 'type' : 'value' }]]
+    })
+  }
+  if (ts.isExportAssignment(statement)) return [['default', factOf(statement.expression)]]
   const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined
   if (!modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword)) return []
   if (ts.isVariableStatement(statement))
-    return statement.declarationList.declarations.map(({ name, initializer }) => [
-      ts.isIdentifier(name) ? name.text : '',
-      factOf(initializer),
-    ])
+    return statement.declarationList.declarations.flatMap(({ name, initializer }): Exported[] =>
+      // The records of the second and third release have an empty name for `export const { a, b } = …`.
+      ts.isIdentifier(name)
+        ? [[name.text, factOf(initializer)]]
+        : ['', ...namesIn(name)].map(one => [one, { is: 'value' }]),
+    )
   if (ts.isInterfaceDeclaration(statement))
     return [[statement.name.text, { is: 'type', ...(!statement.heritageClauses && fieldsOf(statement.members)) }]]
   if (ts.isTypeAliasDeclaration(statement))
@@ -102,6 +127,15 @@ function exportedBy(statement: ts.Statement, from: (specifier: ts.Expression | u
     return [[statement.name?.text ?? 'default', factOf(statement)]]
   return []
 }
+
+/** We read these modules whole, so a name that they lack is gone, though a re-export still lists it. */
+const isOwnModule = (specifier: ts.Expression | undefined): boolean =>
+  specifier !== undefined && ts.isStringLiteral(specifier) && /^(\.|@nexus\/)(?!.*\.json$)/.test(specifier.text)
+
+const namesIn = (name: ts.BindingName): string[] =>
+  ts.isIdentifier(name)
+    ? [name.text]
+    : name.elements.flatMap(one => (ts.isBindingElement(one) ? namesIn(one.name) : []))
 
 /** Only of a type that is written out where it stands: of others we would have to look for them elsewhere. */
 const fieldsOf = (members: ts.NodeArray<ts.TypeElement>): Pick<Fact, 'fields'> => ({
