@@ -24,6 +24,8 @@ export interface Named {
   name: string
   /** Its data or period. */
   about?: string
+  /** Found by these words too, which are not shown. */
+  keywords?: string
   /** Of an offer or a pool. Null: it has none. */
   seller?: Address | null
 }
@@ -124,6 +126,6 @@ export async function findByName(suite: Suite, words: Words, text: string): Prom
   const named = accounts.map(async ([account, name]) => {
     return { href: `#${await placeOfAccount(suite, getAddress(account))}`, name }
   })
-  const found = all.filter(({ name, about = '' }) => isWanted(`${name} ${about}`))
+  const found = all.filter(({ name, about = '', keywords = '' }) => isWanted(`${name} ${about} ${keywords}`))
   return [...listed, ...found, ...(await Promise.all(named))]
 }

@@ -1,7 +1,7 @@
 import { describeDocument } from '@nexus/cover/onchain/pools/document'
 import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { coverAt, coverIdOf, poolIdOf, readOpening } from '@nexus/cover/onchain/pools/read'
-import { findSeller } from '@nexus/cover/onchain/pools/seller'
+import { findSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { readPoolsVersion } from '@nexus/cover/onchain/pools/version'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'

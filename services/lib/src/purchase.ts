@@ -1,5 +1,6 @@
 import { type Member, planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
+import type { Sender } from '@nexus/cover/onchain/send-calls'
 import { type DistributionTerms, readList } from '@nexus/cover/terms/distribution/list'
 import { describeSellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import { inputError } from '@nexus/kit/errors'
@@ -25,8 +26,14 @@ export type PurchaseParameters = WriteParameters &
  * Plans a purchase, and refuses it as `buyCover` does.
  * @param list in place of `households`, if the caller has read and checked the list itself
  */
-export async function preparePurchase(client: Client, parameters: PurchaseParameters, list?: DistributionTerms) {
-  const sender = await connectSender(client, parameters)
+export const preparePurchase = async (client: Client, parameters: PurchaseParameters, list?: DistributionTerms) =>
+  planCover(await connectSender(client, parameters), parameters, list)
+
+/** As in the fourth release, it leaves the verdict on the measurement to its caller. */
+export const planCoverPurchase = (sender: Sender, parameters: PurchaseParameters, list?: DistributionTerms) =>
+  planCover(sender, { allowUnmeasured: true, ...parameters }, list)
+
+async function planCover(sender: Sender, parameters: PurchaseParameters, list?: DistributionTerms) {
   const { sumInsuredAssets, holder, households } = parameters
   if (holder !== undefined && (households !== undefined || list))
     throw inputError('usage', 'a cover is bought for a `holder` or for `households`: give one of them')
@@ -51,8 +58,14 @@ export type GroupPurchaseParameters = WriteParameters &
   }
 
 /** Plans a purchase for members, and refuses it as `buyForMembers` does. */
-export async function prepareGroupPurchase(client: Client, parameters: GroupPurchaseParameters) {
-  const sender = await connectSender(client, parameters)
+export const prepareGroupPurchase = async (client: Client, parameters: GroupPurchaseParameters) =>
+  planMembers(await connectSender(client, parameters), parameters)
+
+/** As in the fourth release, it leaves the verdict on the measurement to its caller. */
+export const planMembersPurchase = (sender: Sender, parameters: GroupPurchaseParameters) =>
+  planMembers(sender, { allowUnmeasured: true, ...parameters })
+
+async function planMembers(sender: Sender, parameters: GroupPurchaseParameters) {
   if (!Array.isArray(parameters.members))
     throw inputError('usage', 'expected a list of { holder, sumInsuredAssets } in `members`')
   const members = parameters.members.map((member: Member, index) => ({

@@ -52,6 +52,18 @@ async function errorFrom(work: Promise<unknown>): Promise<NexusError> {
 }
 
 describe('pricing with the SDK', () => {
+  it('gives the same second opinion beside a technical price as without one', async () => {
+    const years = table(Array.from({ length: 25 }, (_, n) => 20 + ((n * 37) % 70)))
+    const opinion = async (more: object) => {
+      const { fittedLoss } = await backtestCover({ design: { ...design, ...more }, history: years })
+      return fittedLoss ? fittedLoss.amount : Number.NaN
+    }
+    const [asItWas, drier] = [await opinion({}), await opinion({ climateChange: '-20 %' })]
+    expect(drier).to.be.above(asItWas * 1.2)
+    expect(await opinion({ pricing: {} })).to.equal(asItWas)
+    expect(await opinion({ pricing: {}, climateChange: '-20 %' })).to.be.closeTo(drier, 0.5)
+  })
+
   it('back-tests a cover from text or bytes, and measures its basis risk', async () => {
     const result = await backtestCover({ design, history, losses: 'year,loss\n2001,50\n2003,300\n2004,0\n' })
     expect(result.years.map(({ payout }) => payout?.amount)).to.deep.equal(['0.00', '100.00', '200.00', '0.00'])

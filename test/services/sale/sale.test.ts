@@ -1,14 +1,24 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { requirePackOnSale } from '@nexus/cover/marketplace/sale'
+import { planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
+import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
+import { planOpening, requireInTime } from '@nexus/cover/onchain/pools/open'
+import { parsePool } from '@nexus/cover/onchain/pools/pool-file'
+import { assetOfPool, coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { planAcceptance } from '@nexus/cover/onchain/pools/seller'
+import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { planCoverPurchase, planMembersPurchase } from '@nexus/lib/purchase'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
+import { connectSender } from '../../../services/lib/src/write.ts'
 import { type Assistant, openAssistant } from '../../support/assistant.ts'
 import { eventually } from '../../support/process.ts'
 import type { RecordsWorld } from '../cli/records.ts'
-import { poolHelpers } from '../lib/pool-fixtures.ts'
+import { failure, poolHelpers } from '../lib/pool-fixtures.ts'
 import { openSeller, type Seller, seller } from '../premiums/seller.ts'
 import { type Case, openingCases, saleCases } from './cases.ts'
 import { findingsNamed, holderFor, openingFaces, refusalMessage, SUM_ASSETS, saleFaces } from './faces.ts'
@@ -144,6 +154,60 @@ describe('opening pools and selling covers (long)', () => {
       )
       expect(stdout + stderr).to.match(/WARNING +operators will not measure/)
       expect(await market.insured(holder, cover)).to.equal(SUM_ASSETS)
+    })
+  })
+
+  describe("the fourth release's planners", () => {
+    const connect = (who = owner) => connectSender(poolHelpers(world).clientFor(who), { manifest: world.manifest })
+
+    it('take `beyondBonds`, and leave the measurement to their caller', async () => {
+      const sender = await connect()
+      const sum = { sumInsuredAssets: SUM_ASSETS }
+      const [members, { manifest }] = [[{ holder: owner.address, ...sum }], world]
+      const planners = (coverId: Hex, beyondBonds: boolean) => [
+        planPurchase(sender, { coverId, ...sum, insured: owner.address, beyondBonds }),
+        planGroupPurchase(sender, { coverId, members, beyondBonds }),
+        planCoverPurchase(sender, { manifest, coverId, ...sum, beyondBonds }),
+        planMembersPurchase(sender, { manifest, coverId, members, beyondBonds }),
+      ]
+      const codes = async (...args: Parameters<typeof planners>) => [
+        ...new Set(await Promise.all(planners(...args).map(failure))),
+      ]
+      expect(await codes(market.cover('plan'), false)).to.deep.equal(['plans-exceed-bonds'])
+      expect(await codes(market.cover('plan'), true)).to.deep.equal(['no error'])
+      expect(await codes(market.cover('unread'), false)).to.deep.equal(['no error'])
+      const strict = planPurchase(sender, { coverId: market.cover('unread'), ...sum, insured: owner.address })
+      expect(await failure(strict)).to.equal('not-measured')
+    })
+
+    it('check the bonds, the pack and the consent, each by itself', async () => {
+      const sender = await connect(accounts.underwriter)
+      const { network } = sender
+      const [plan, sound] = [market.cover('plan'), market.cover('sound')]
+      const asset = await assetOfPool(network, poolIdOf(plan))
+      const checks = [
+        requireWithinBonds(network, asset, BigInt(plan), SUM_ASSETS),
+        requireWithinBonds(network, asset, BigInt(plan), USD),
+        requirePackOnSale(network, market.cover('lake')),
+        requirePackOnSale(network, sound),
+      ]
+      const codes = await Promise.all(checks.map(failure))
+      expect(codes).to.deep.equal(['plans-exceed-bonds', 'no error', 'pack-suspended', 'no error'])
+      expect(await planAcceptance(sender, poolIdOf(sound))).to.deep.equal({ calls: [], seller: sender.account.address })
+    })
+
+    it('plan a pool that is too late, and say so', async () => {
+      const { network, account } = await connect(accounts.underwriter)
+      const context = { catalogue: createFeedCatalogue(loadCatalogue()), sender: account.address }
+      for (const [offer, code] of [
+        ['late', 'too-late'],
+        ['unread', undefined],
+      ] as const) {
+        const pool = await parsePool(network, poolWith([offer], '2027-02-02T00:00:00Z'), context)
+        const { tooLate, calls } = await planOpening(network, pool)
+        expect([tooLate?.code, calls.at(-1)?.label]).to.deep.equal([code, 'open the pool'])
+        expect(await failure(requireInTime(network, pool))).to.equal(code ?? 'no error')
+      }
     })
   })
 

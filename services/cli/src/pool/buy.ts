@@ -4,7 +4,7 @@ import type { Member, MembersStanding } from '@nexus/cover/onchain/pools/insured
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { ONLY_PHONES, sellByPhoneCommand } from '@nexus/cover/onchain/pools/phone-members'
 import { assetOfPool, coverIdOf } from '@nexus/cover/onchain/pools/read'
-import { readSeller } from '@nexus/cover/onchain/pools/seller'
+import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
 import { inputError } from '@nexus/kit/errors'

@@ -1,6 +1,6 @@
 import { backtestForPrice } from '../pricing/place.ts'
 import { listPlainLoadings } from '../pricing/premium-table.ts'
-import { backtest } from './backtest.ts'
+import { type BacktestInput, backtest } from './backtest.ts'
 import { changed, detrended, parseChange } from './detrend.ts'
 import { fittedLoss } from './fitted.ts'
 import { fileName } from './history/file-name.ts'
@@ -21,9 +21,13 @@ export async function backtestHistory(study: Study): Promise<Report> {
     historyHash: study.historyHash,
     station: study.station ?? null,
   }
+  const isRain = index.unit === 'mm' && design.phases.every(phase => (phase.index ?? index).unit === 'mm')
+  const secondOpinion = (years: BacktestInput) => (isRain ? fittedLoss(years) : null)
   // A technical price needs all places, so `priceReports` sets it afterwards.
-  if (design.written.pricing)
-    return { ...(await backtestForPrice(study, measured)), ...about, unadjusted: null, premium: null, fittedLoss: null }
+  if (design.written.pricing) {
+    const { cover: counted, found } = await backtestForPrice(study, measured)
+    return { ...found, ...about, unadjusted: null, premium: null, fittedLoss: secondOpinion(counted) }
+  }
   const asItWas = backtest(cover)
   const { detrend: isDetrended = false, climateChange } = design.written
   const change = climateChange === undefined ? 0n : parseChange(`${climateChange}`)
@@ -42,9 +46,6 @@ export async function backtestHistory(study: Study): Promise<Report> {
         : []),
     ],
     premium: found.counted === 0 ? null : premiumOf(found.expectedLoss.assets, limit.assets, listPlainLoadings(design)),
-    fittedLoss:
-      index.unit === 'mm' && design.phases.every(phase => (phase.index ?? index).unit === 'mm')
-        ? fittedLoss(counted)
-        : null,
+    fittedLoss: secondOpinion(counted),
   }
 }

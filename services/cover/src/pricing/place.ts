@@ -15,13 +15,17 @@ import { moveDataset, type Series, splitSeries, summariseSeries } from './variab
 export async function backtestForPrice(study: Study, measured: Measured) {
   const asItWas = backtest(measured.cover)
   const moves = study.moves?.get(placeKey(study))
-  if (moves) return backtest(await measured.replay(dataset => moveDataset(dataset, asItWas.years, moves)))
+  if (moves) {
+    const cover = await measured.replay(dataset => moveDataset(dataset, asItWas.years, moves))
+    return { cover, found: backtest(cover) }
+  }
   const { waitingDays = DEFAULT_WAITING_DAYS, design } = study
   const fromYear = design.written.pricing?.fromYear ?? 0
   const counted = asItWas.years.filter(({ year, payout }) => payout !== null && year >= fromYear)
   const earlier = counted[0] ? daysCountedEarlier(measured, counted[0]) : 0
   const seasons = counted.map(({ year, first, end }) => ({ year, first: first - earlier, end }))
-  return { ...asItWas, variables: listSeries(measured).map(series => summariseSeries(series, seasons, waitingDays)) }
+  const variables = listSeries(measured).map(series => summariseSeries(series, seasons, waitingDays))
+  return { cover: measured.cover, found: { ...asItWas, variables } }
 }
 
 /** An index such as SPI counts days before its season, and sales end before those. */

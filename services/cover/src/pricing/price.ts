@@ -47,8 +47,13 @@ export async function priceReports(
   const moves = planMoves(study.design, reports, year)
   const repeated = moves.size === 0 ? all : await repeat({ ...study, moves })
   const movedReports = new Map(all.map((report, n) => [report, repeated[n]]))
-  for (const report of reports)
-    report.risk = toRisk(report, moves.has(placeKey(report)) ? movedReports.get(report) : report, settings)
+  const { detrend, climateChange } = study.design.written
+  for (const report of reports) {
+    const moved = moves.has(placeKey(report)) ? movedReports.get(report) : report
+    report.risk = toRisk(report, moved, settings)
+    // As without `pricing`, the second opinion follows only a change of climate that the design states.
+    if (detrend === true || climateChange !== undefined) report.fittedLoss = moved?.fittedLoss ?? null
+  }
   const exposures = listExposures(reports)
   const risks = exposures.map(({ risk }) => risk)
   const joint = allocateWorstYears(exposures)

@@ -49,7 +49,7 @@ export async function checkOffer(network: Readable, offered: Offered): Promise<O
   return { measurement, findings: [...findings, ...checkWaitingPeriod(offered)] }
 }
 
-function checkStatements(subject: string, measurement: Measurement): Finding[] {
+export function checkStatements(subject: string, measurement: Measurement): Finding[] {
   const { verdict, untrusted, objections } = measurement
   if (verdict === 'yes') return []
   if (verdict === 'unknown') {

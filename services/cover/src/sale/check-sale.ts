@@ -41,7 +41,7 @@ export async function checkSale(
   return { measurement, findings: [...packFindings, ...bondFindings, ...findings] }
 }
 
-async function checkPacks(network: Readable, coverId: Hex): Promise<Finding[]> {
+export async function checkPacks(network: Readable, coverId: Hex): Promise<Finding[]> {
   const code = await readPackSuspension(network, coverId)
   if (code === null) return []
   const message = `cover ${coverId} is not on sale: ${RULES[code].summary}. Choose another offer`

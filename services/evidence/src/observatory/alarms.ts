@@ -1,6 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { durationText } from '@nexus/kit/time'
 import { createAlarmGroup } from '@nexus/runtime/alarm-group'
+import type { Log } from '@nexus/runtime/log'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { expectedWaitSeconds, sourceDelaySeconds } from '../packs/source-delay.ts'
@@ -26,10 +27,10 @@ export interface PassState {
 }
 
 /** Raises an alarm for each sold cover that will not be measured, each window that should have evidence by now, and each corrected source. */
-export function watchJobs(catalogue: Catalogue): (chains: readonly PassState[]) => void {
-  const setSkipped = createAlarmGroup('cover-not-measured')
-  const setLate = createAlarmGroup('window-late')
-  const setCorrected = createAlarmGroup('source-corrected')
+export function watchJobs(catalogue: Catalogue, log?: Log): (chains: readonly PassState[]) => void {
+  const setSkipped = createAlarmGroup('cover-not-measured', log)
+  const setLate = createAlarmGroup('window-late', log)
+  const setCorrected = createAlarmGroup('source-corrected', log)
 
   function lateAfterSeconds({ feed }: Job, { outcome }: JobReport): number {
     const { source, params } = feed

@@ -49,16 +49,19 @@ const withInner = (call: DecodedCall): DecodedCall[] =>
     ...(one.contract === 'RailBook' ? [] : (one.consentsTo ?? []).flatMap(withInner)),
   ])
 
-/** Warns of each call that is, carries or votes on one without a sentence; then of each that changes a safeguard. */
-export function callWarnings({ party }: Names, calls: readonly DecodedCall[]): Warning[] {
-  const unexplained = calls.flatMap((call, index): Warning[] => {
+/** Warns of each call that is, carries or votes on one without a sentence. */
+export const unexplainedCalls = ({ party }: Names, calls: readonly DecodedCall[]): Warning[] =>
+  calls.flatMap((call, index): Warning[] => {
     const unknown = withInner(call).find(one => !isExplained(one))
     return unknown ? [{ kind: 'unexplained', call: index + 1, contract: party(unknown.to) }] : []
   })
+
+/** Warns of each unexplained call; then of each that changes a safeguard. */
+export function callWarnings(names: Names, calls: readonly DecodedCall[]): Warning[] {
   const safeguards = calls.flatMap((call, index) =>
     withInner(call)
       .filter(changesSafeguard)
       .map(({ words = '', sentence }): Warning => ({ kind: 'safeguard', call: index + 1, words, sentence })),
   )
-  return [...unexplained, ...safeguards]
+  return [...unexplainedCalls(names, calls), ...safeguards]
 }

@@ -1,7 +1,7 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import { readSeller } from '@nexus/cover/onchain/pools/seller'
+import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { managerOf } from '@nexus/cover/onchain/pools/sold'
 import { inputError } from '@nexus/kit/errors'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'

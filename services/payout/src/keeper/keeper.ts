@@ -32,6 +32,7 @@ import { formatEther } from 'viem'
 import { createNextChange } from '../legacy/keeper/next-change.ts'
 import { bookMigration, createBook, emptyBook, poolsMigration } from '../legacy/keeper/policies.ts'
 import { isFinalAnswer, work } from '../legacy/keeper/work.ts'
+import type { OpenSmsGateway } from '../subscriptions/channels.ts'
 import { subscriptionsMigration } from '../subscriptions/tables.ts'
 import { accusationsMigration } from './accusations.ts'
 import { type Chores, createChores } from './chores.ts'
@@ -54,6 +55,8 @@ export interface KeeperDeps {
   chain?: Chain
   /** For funding rounds whose match is posted. Left out, the keeper shows their payouts as skipped. */
   postedResultOf?: PostedResultOf
+  /** For subscriptions by SMS, in place of the gateway that their file describes. */
+  openSmsGateway?: OpenSmsGateway
   /** Called after each step that must survive a kill. */
   onStep?: (step: SenderStep, subject: string) => void
 }
@@ -219,6 +222,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       repeat,
       idleMs: passes.idleMs,
       isDoubted: () => missing().length > 0,
+      openSmsGateway: deps.openSmsGateway,
     }
     const waitingMessages =
       config.subscriptions &&

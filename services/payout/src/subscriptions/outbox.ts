@@ -112,7 +112,7 @@ export function openOutbox({ store, clock, log, channels, retryMs, maxMessagesPe
           return true
         },
         record(_, state, reply) {
-          const problem = state === 'refused' ? 'the gateway refuses this number' : (reply.problem ?? null)
+          const problem = reply.problem ?? (state === 'refused' ? 'the gateway refuses this number' : null)
           logIfNew(`${name} ${channel}`, problem)
           save(state, problem)
         },

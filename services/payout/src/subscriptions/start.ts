@@ -9,7 +9,7 @@ import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { KeeperConfig } from '../keeper/config.ts'
 import { createAlarmSet } from '../keeper/tasks/alarms.ts'
-import { openChannels } from './channels.ts'
+import { type OpenSmsGateway, openChannels } from './channels.ts'
 import type { SubscriptionsConfig } from './config.ts'
 import { readSubscriptions } from './files.ts'
 import { watchLogs } from './logs.ts'
@@ -26,6 +26,7 @@ export interface SubscriptionsDeps extends Pick<Frame, 'life' | 'repeat'> {
   idleMs(): number
   /** Whether the endpoint has lost events. */
   isDoubted(): boolean
+  openSmsGateway?: OpenSmsGateway | undefined
 }
 
 /** @throws NexusError `bad-config`, `manifest-unreadable`, `manifest-invalid` */
@@ -46,7 +47,7 @@ export function startSubscriptions(deps: SubscriptionsDeps, config: Subscription
     store,
     clock,
     log,
-    channels: openChannels(config),
+    channels: openChannels(config, deps.openSmsGateway),
     retryMs: keeper.retryMs,
     maxMessagesPerDay: config.maxMessagesPerDay,
   })

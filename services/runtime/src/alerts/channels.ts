@@ -1,6 +1,7 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { mailTransport } from '../notify/mail.ts'
+import { type Mail, mailTransport } from '../notify/mail.ts'
+import type { Reply } from '../notify/transport.ts'
 import { webhookTransport } from '../notify/webhook.ts'
 import type { AlertsConfig, MailConfig, WebhookConfig } from './config.ts'
 import type { Notice } from './journal.ts'
@@ -20,19 +21,26 @@ export const channelsOf = (
   about = 'Field stations',
 ): Channel[] => [...(mail ? [mailChannel(mail, about)] : []), ...(webhook ? [webhookChannel(webhook)] : [])]
 
+const reasonOf = ({ delivery, problem = '' }: Reply) => (delivery === 'sent' ? undefined : problem)
+
+/** @returns a function that sends one e-mail, and gives the reason if the server did not take it */
+export function createMailer(config: Omit<MailConfig, 'to'>): (mail: Mail) => Promise<string | undefined> {
+  const transport = mailTransport(config)
+  return async mail => reasonOf(await transport.send(mail))
+}
+
+/** @returns the reason if the receiver did not take it */
+export const postWebhook = async (config: WebhookConfig, id: string, body: string): Promise<string | undefined> =>
+  reasonOf(await webhookTransport(config).send({ id, body }))
+
 function mailChannel(config: MailConfig, about: string): Channel {
   const { host, to } = config
-  const transport = mailTransport(config)
+  const sendMail = createMailer(config)
   return {
     name: 'mail',
     async send(notices, id) {
-      const { delivery, problem } = await transport.send({
-        id,
-        to,
-        subject: `${about}: ${subjectOf(notices)}`,
-        text: textOf(notices),
-      })
-      if (delivery !== 'sent')
+      const problem = await sendMail({ id, to, subject: `${about}: ${subjectOf(notices)}`, text: textOf(notices) })
+      if (problem !== undefined)
         throw tryAgainError('not-told', `${host} did not take an alert by e-mail: ${problem}`, { host })
     },
   }
@@ -46,8 +54,8 @@ function webhookChannel(config: WebhookConfig): Channel {
       const body = JSON.stringify({
         alerts: notices.map(({ id: _, ...one }) => ({ ...one, at: formatUtcSeconds(one.at) })),
       })
-      const { delivery, problem } = await webhookTransport(config).send({ id, body })
-      if (delivery !== 'sent') throw tryAgainError('not-told', `${host} did not take an alert: ${problem}`, { host })
+      const problem = await postWebhook(config, id, body)
+      if (problem !== undefined) throw tryAgainError('not-told', `${host} did not take an alert: ${problem}`, { host })
     },
   }
 }

@@ -133,7 +133,10 @@ export const isAccepted = (
 ): boolean => eql >= minEql && (acceptsProvisional || !(flags & ReportFlag.provisional))
 
 /** When a pack is final or, in a pool that pays during disputes, a challenge window after its dispute began. */
-function payableAt({ paysDuringDispute, challengeSeconds }: WindowRules, { finalAt, disputedAt }: PackFacts): number {
+export function payableAt(
+  { paysDuringDispute, challengeSeconds }: WindowRules,
+  { finalAt, disputedAt }: PackFacts,
+): number {
   return paysDuringDispute && disputedAt !== null ? Math.min(finalAt, disputedAt + challengeSeconds) : finalAt
 }
 

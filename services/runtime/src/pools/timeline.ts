@@ -4,7 +4,14 @@
  */
 import type { AnchorState } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
-import { deadlines, FALLBACK_SECONDS, type ListedPack, projectWindow, type WindowRules } from './rules.ts'
+import {
+  deadlines,
+  disputeLength,
+  FALLBACK_SECONDS,
+  type ListedPack,
+  projectWindow,
+  type WindowRules,
+} from './rules.ts'
 import type { CoverTerms, InsuredProduct } from './terms.ts'
 import { listWindows, type Period } from './windows.ts'
 
@@ -86,3 +93,12 @@ export const changesOf = (timelines: readonly ProductTimeline[]): number[] =>
     cutoffAt,
     ...accepted.flatMap(({ paysAt, finalAt }) => [paysAt, finalAt]),
   ])
+
+export const cutoffOf = (product: InsuredProduct): number =>
+  deadlines(product, { pausedSeconds: 0, minDeadline: 0 }).cutoffAt
+
+/** The deadline before void packs extend it, on the registry's running time. For a fallback it is a lower bound. */
+export const firstDeadlineOf = ({ query }: Pick<CoverTerms, 'query'>, product: InsuredProduct): number =>
+  deadlines(product, query).deadline
+
+export const disputeSecondsOf = ({ flags }: Pick<PackState, 'flags'>): number => disputeLength(flags)

@@ -1,6 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { durationText } from '@nexus/kit/time'
 import { createAlarmGroup } from '../alarm-group.ts'
+import type { Log } from '../log.ts'
 import type { SoldWindow } from './cover.ts'
 
 /** Field stations report within three days. The shortest reporting deadline is 30. */
@@ -50,8 +51,8 @@ export const lateText = ({ coverId, waitedSeconds }: LateEvidence): string =>
   `cover ${coverId} has waited for evidence for ${durationText(waitedSeconds)}`
 
 /** Keeps one alarm for each late cover. */
-export function watchLateEvidence(): { raise(late: readonly LateEvidence[]): void } {
-  const setAlarms = createAlarmGroup('evidence-late')
+export function watchLateEvidence(log?: Log): { raise(late: readonly LateEvidence[]): void } {
+  const setAlarms = createAlarmGroup('evidence-late', log)
   return {
     raise: late =>
       setAlarms(

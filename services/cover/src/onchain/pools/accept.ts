@@ -4,7 +4,7 @@ import type { PlannedCall } from '../planned-call.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
 import { acceptCall } from './calls.ts'
 import { readOpening } from './read.ts'
-import { findSeller } from './seller.ts'
+import { findSeller } from './read-seller.ts'
 import { readPoolsVersion } from './version.ts'
 
 /**

@@ -29,8 +29,13 @@ export interface Purchase {
   sumInsuredAssets: bigint
   /** The account that payouts go to, or a list of households that share them. */
   insured: Address | DistributionTerms
-  overrides: Overrides
+  overrides?: Overrides
+  /** The fourth release's form of `overrides`. Its callers check the measurement themselves. */
+  beyondBonds?: boolean
 }
+
+const overridesOf = ({ overrides, beyondBonds }: Pick<Purchase, 'overrides' | 'beyondBonds'>): Overrides =>
+  overrides ?? { beyondBonds, allowUnmeasured: beyondBonds !== undefined }
 
 /** In base units of the pool's token. */
 export interface Price {
@@ -54,12 +59,12 @@ export interface PlannedPurchase extends Price, OfferCheck {
  */
 export async function planPurchase(sender: Sender, purchase: Purchase): Promise<PlannedPurchase> {
   const { network } = sender
-  const { coverId, sumInsuredAssets, insured, overrides } = purchase
+  const { coverId, sumInsuredAssets, insured } = purchase
   requireAmount(sumInsuredAssets, 'sum insured')
   const asset = await assetOfPool(network, poolIdOf(coverId))
   const { offer } = await coverAt(network, coverId)
   const checked = await checkSale(network, { coverId, sumInsuredAssets })
-  requireNoRefusal(checked.findings, overrides)
+  requireNoRefusal(checked.findings, overridesOf(purchase))
   const { holder, calls } =
     typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
   const price = await readPrice(network, coverId, premiumOf(sumInsuredAssets, BigInt(offer.premiumPpm)))
@@ -89,22 +94,19 @@ export interface PlannedGroupPurchase extends Price, OfferCheck {
   standing: MembersStanding
 }
 
-export interface GroupPurchase {
+export interface GroupPurchase extends Pick<Purchase, 'overrides' | 'beyondBonds'> {
   coverId: Hex
   members: readonly Member[]
   /** The sums are what members should hold, and only the rest is bought. Otherwise they are added to what members hold. */
   onlyMissing?: boolean | undefined
-  overrides: Overrides
 }
 
 /**
  * Buys for 500 members in each transaction. Each holds a cover of its own. There are no calls if nobody lacks cover.
  * @throws NexusError `bad-members`, `not-supported`, `pending-transaction`, and those of `planPurchase`
  */
-export async function planGroupPurchase(
-  sender: Sender,
-  { coverId, members, onlyMissing = false, overrides }: GroupPurchase,
-): Promise<PlannedGroupPurchase> {
+export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase): Promise<PlannedGroupPurchase> {
+  const { coverId, members, onlyMissing = false } = purchase
   const { network } = sender
   requireMembers(members)
   const asset = await assetOfPool(network, poolIdOf(coverId))
@@ -136,7 +138,7 @@ export async function planGroupPurchase(
   const facts = { asset, sumInsuredAssets, premiumAssets, subsidyAssets, priceAssets, standing, ...checked }
   const [first, second] = batches
   if (!first) return { calls: [], ...facts }
-  requireNoRefusal(checked.findings, overrides)
+  requireNoRefusal(checked.findings, overridesOf(purchase))
   // One purchase of the whole sum shows now whether the capacity and the subsidy last until the end of the list.
   const trial = second ? buyCall(network.manifest, coverId, sumInsuredAssets, sender.account.address) : first.call
   const approvals = (await planPayment(sender, trial, asset, priceAssets)).slice(0, -1)

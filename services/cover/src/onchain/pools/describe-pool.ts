@@ -4,7 +4,7 @@ import { type Asset, isListedAsset } from '../asset.ts'
 import { type Readable, reading } from '../reading.ts'
 import type { PremiumShare } from './pool-terms.ts'
 import { capitalIdsOf, coverIdsOf, poolHoldings, premiumSharesId, viewOfferPool } from './read.ts'
-import { findSeller } from './seller.ts'
+import { findSeller } from './read-seller.ts'
 import { type PoolsVersion, readPoolsVersion } from './version.ts'
 
 /** Amounts are base units of `asset`. Times are unix seconds. */

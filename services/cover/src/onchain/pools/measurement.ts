@@ -7,6 +7,8 @@ import type { Statement } from '@nexus/evidence/scope/statement'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
+import { checkStatements } from '../../sale/check-offer.ts'
+import { requireNoRefusal } from '../../sale/findings.ts'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
 import { type Readable, reading } from '../reading.ts'
 import type { WindowedPeriod, Windows } from './basket.ts'
@@ -167,3 +169,7 @@ export function combineMeasurements(parts: readonly Measurement[]): Measurement 
   const objections = new Map(parts.flatMap(part => part.objections).map(one => [`${one.reason} ${one.remedy}`, one]))
   return { ...worst, objections: [...objections.values()] }
 }
+
+/** @param subject names the offer in the error @throws NexusError `not-measured` if the verdict is `no` */
+export const requireMeasured = (measurement: Measurement, subject: string): void =>
+  requireNoRefusal(checkStatements(subject, measurement))

@@ -1,7 +1,8 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import type { NexusError } from '@nexus/kit/errors'
 import { bytesToHex, type Hex, zeroAddress } from 'viem'
-import { checkOpening, type OpeningCheck } from '../../sale/check-opening.ts'
-import { type Overrides, requireNoRefusal } from '../../sale/findings.ts'
+import { checkOpening, checkTimes, type OpeningCheck } from '../../sale/check-opening.ts'
+import { findingError, type Overrides, requireNoRefusal } from '../../sale/findings.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import { isPublished, planFeedAndFormula } from '../publish.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -15,18 +16,17 @@ export interface PoolOpening extends OpeningCheck {
   poolId: Hex
   /** The same pool was opened before. */
   isOpen: boolean
+  /** The first finding `too-late`, as an error. */
+  tooLate: NexusError | null
   calls: PlannedCall[]
 }
 
 /**
  * Plans the calls that publish the feeds, formulas, products, baskets and documents that the chain lacks, and open the pool.
+ * @param overrides left out, no finding stops it: the caller judges them
  * @throws NexusError `no-cover-pools`, `feed-unknown`, a finding's code
  */
-export async function planOpening(
-  network: Readable,
-  pool: ParsedPool,
-  overrides: Overrides = {},
-): Promise<PoolOpening> {
+export async function planOpening(network: Readable, pool: ParsedPool, overrides?: Overrides): Promise<PoolOpening> {
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
   const { functionName, args, poolId: id } = encodeOpening(pool.terms)
@@ -36,9 +36,14 @@ export async function planOpening(
   if (!isOpen)
     calls.push({ label: 'open the pool', ...pools, functionName, args, ...(calls.length > 0 && { afterOthers: true }) })
   const { offers, findings } = await checkOpening(network, pool, { poolId: id, isOpen })
-  if (calls.length > 0) requireNoRefusal(findings, overrides)
-  return { poolId: tokenIdText(id), isOpen, calls, offers, findings }
+  if (overrides && calls.length > 0) requireNoRefusal(findings, overrides)
+  const late = findings.find(({ code }) => code === 'too-late')
+  return { poolId: tokenIdText(id), isOpen, tooLate: late ? findingError(late) : null, calls, offers, findings }
 }
+
+/** @throws NexusError `too-late` */
+export const requireInTime = async (network: Readable, pool: ParsedPool): Promise<void> =>
+  requireNoRefusal(await checkTimes(network, pool))
 
 async function planProducts(network: Readable, { version, offers }: ParsedPool): Promise<PlannedCall[]> {
   const { client, manifest } = network
