@@ -78,11 +78,10 @@ export function planExportLists(root: string): ExportLists {
     for (const { file, specifier } of imports) {
       if (!isOwn(specifier) || exported.has(specifier)) continue
       const target = findModule(one, specifier)
-      const relative = target && path.posix.relative(path.posix.dirname(file), path.posix.join(folder, target))
+      if (!target) continue // a test's invented source, or a mistake that the type check finds
+      const relative = path.posix.relative(path.posix.dirname(file), path.posix.join(folder, target))
       lists.problems.push(
-        relative
-          ? `${file} imports ${specifier}, which is not exported because no other package needs it: import it by its file, '${relative.replace(/^(?!\.\.\/)/, './')}'`
-          : `${file} imports ${specifier}, which leads to no file: correct the import`,
+        `${file} imports ${specifier}, which is not exported because no other package needs it: import it by its file, '${relative.replace(/^(?!\.\.\/)/, './')}'`,
       )
     }
   }
