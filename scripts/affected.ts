@@ -73,6 +73,7 @@ export function narrowSteps(root: string, steps: readonly Step[], change: Change
   const selected = selectTests(findNeeds, [...new Set(steps.flatMap(({ tests = [] }) => tests))], change)
   return steps.flatMap(step => {
     const { tests, lints, reads, inputs } = step
+    if (reads) return code.some(file => reads.test(file)) ? step : []
     if (tests) {
       const kept = tests.filter(test => selected.has(test))
       return kept.length > 0 ? { ...step, tests: kept } : []
@@ -81,7 +82,6 @@ export function narrowSteps(root: string, steps: readonly Step[], change: Change
       const all = files.filter(file => lints.files.test(file) && existsSync(path.join(root, file)))
       return all.length > 0 ? { ...step, lints: { ...lints, all } } : []
     }
-    if (reads) return code.some(file => reads.test(file)) ? step : []
     const needs = inputs && findNeeds(inputs)
     return !needs || code.some(file => file.endsWith('.sol') || needs.has(file)) ? step : []
   })

@@ -47,7 +47,7 @@ if (positionals.length > (values.changed ? 1 : 0))
 const tier = values.deep ? 'deep' : values.more ? 'more' : 'quick'
 
 function selectNamed(all: readonly Step[]): Step[] {
-  const steps = all.filter(step => values.deep || step.tier === tier)
+  const steps = all.filter(step => values.deep || step.tier === tier || (values.changed && step.reads))
   for (const word of values.only ?? []) {
     if (steps.some(({ name }) => name.includes(word))) continue
     const elsewhere = all.find(({ name }) => name.includes(word))
@@ -147,7 +147,8 @@ if (values.list) {
 mkdirSync(logs, { recursive: true })
 const began = Date.now()
 // The quick tier ends first: later steps write packages and types, which the linters must not see half written.
-for (const phase of [steps.filter(({ tier }) => tier === 'quick'), steps.filter(({ tier }) => tier !== 'quick')])
+const isEarly = (step: Step) => step.tier === 'quick' || tier === 'quick'
+for (const phase of [steps.filter(isEarly), steps.filter(step => !isEarly(step))])
   await runSteps(phase, Number(values.jobs), async step => {
     if (values.bail && [...results.values()].some(({ failed }) => failed > 0)) return
     const result = await runStep(step)

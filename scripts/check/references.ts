@@ -25,7 +25,7 @@ const READS: Record<string, string[]> = {
 
 const COMMENTS = /^\s*\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm
 const TYPE_IMPORTS = /^(?:import|export) type (?:\{[^}]*\}|\*(?: as \w+)?|\w+) from '[^']+'|typeof import\('[^']+'\)/gm
-const STATIC_IMPORTS = /\b(?:from|import) (['"])(\S+?)\1/g
+const STATIC_IMPORTS = /^(?:import|(?:import|export|\}).* from) (['"])(\S+?)\1/gm
 const LAZY_IMPORTS = /\bimport\(\s*(['`])([^\s$]\S*?)\1/g
 const PATHS = /(['`])([\w@.{][\w@./*{},$[\]-]*)\1/g
 /** A line of a shell, or the first text among arguments. A test's title is neither. */

@@ -15,7 +15,7 @@ export interface Step {
   env?: NodeJS.ProcessEnv
   /** Roughly; the longest step starts first. */
   minutes: number
-  /** With `--changed`, it runs only if the code of such a file changed. */
+  /** With `--changed`, it runs if the code of such a file changed, and only then, whatever its tier. */
   reads?: RegExp
   /** A linter. `all` follows its arguments; with `--changed`, the changed `files` do, unless its `settings` changed. */
   lints?: { all: string[]; files: RegExp; settings: string }
@@ -41,6 +41,8 @@ const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
 const findNeeds = openReferences(root, 'test/')
 
 const JOURNEYS = '{deep,e2e,more,package,proofs}/**/*'
+/** Too slow for `npm test`, but no shorter test runs a changed page. */
+const EACH_PAGE = 'test/dapp/screens.test.ts'
 const LARGE_NETWORK_MINUTES = 8
 
 /** One checker: several check the same types again, which takes twice the processor time. */
@@ -162,8 +164,9 @@ function listGroupSteps(group: string, files: string[], size: Size, needsBuild =
 /** Hardhat's matchers let chai compare whole numbers only, so the files that load them have another process. */
 function listPackageSteps(name: string, size: Size): Step[] {
   const loadsHardhat = (file: string) => findNeeds([file]).files.has('hardhat')
-  const { plain = [], hardhat = [] } = Object.groupBy(findPackageTests(name), file =>
-    loadsHardhat(file) ? 'hardhat' : 'plain',
+  const { plain = [], hardhat = [] } = Object.groupBy(
+    findPackageTests(name).filter(file => file !== EACH_PAGE),
+    file => (loadsHardhat(file) ? 'hardhat' : 'plain'),
   )
   return [...listGroupSteps(name, plain, size), ...listGroupSteps(`${name}, with Hardhat`, hardhat, size, true)]
 }
@@ -180,6 +183,14 @@ export function listSteps(size: Size): Step[] {
     ...listStaticSteps(),
     ...listContractSteps(size),
     ...packages,
+    {
+      name: 'test: dapp, each page opens',
+      tier: 'more',
+      run: MOCHA,
+      tests: [EACH_PAGE],
+      reads: /^dapp\/(?!.*\.md$)|^test\/dapp\/screens/,
+      minutes: 1,
+    },
     ...journeys.map(step => ({ ...step, isJourney: true })),
   ].filter(({ tests }) => tests?.length !== 0)
 }
