@@ -36,7 +36,7 @@ const TIERS: [Tier, string][] = [
   ['deep', 'services/premiums/premiums'], // services/premiums/money, more/dapp/basic-phone
   ['deep', 'more/main-job-installed'], // more/reference-installed
   ['deep', 'more/sdk-installed'], // releases/sdk, more/tutorial-installed
-  ['deep', '{more/deploy,services/cli/deploy-page}'], // more/network/apply, services/cli/deployed-network
+  ['deep', 'services/cli/deploy-page'], // more/network/apply, services/cli/deployed-network
   ['deep', 'package/parts'], // package/install
   ['deep', 'e2e/{build-page,up-killed}'], // e2e/main-job, services/cli/design-pool
   ['deep', 'e2e/{indexer,subgraph,subgraph-mappings,subgraph-seats}'], // e2e/subgraph-directory
@@ -76,5 +76,5 @@ export const reductions = byFile<Reduction>([
   [{ env: { NEXUS_FEEDS: '300' } }, 'deep/idle-cost'],
   [{ env: { NEXUS_FEEDS: '30' } }, 'more/seven-nodes'],
   [{ grep: 'power cut' }, 'more/kill'], // more/reference-installed and e2e/up-killed have plain kills
-  [{ env: { NEXUS_DEEP: undefined } }, '{more/{bank-payments,deploy,large-list,pawapay-payouts},services/**/*}'],
+  [{ env: { NEXUS_DEEP: undefined } }, '{more/{bank-payments,large-list,pawapay-payouts},services/**/*}'],
 ])

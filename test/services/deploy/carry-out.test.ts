@@ -1,13 +1,14 @@
 import { quicknet } from '@nexus/deploy/modules/quicknet'
-import { contractsThere } from '@nexus/deploy/network/carry-out'
+import { bundledAttestations, withAttestations } from '@nexus/deploy/network/attestations'
+import { contractsThere, isComplete } from '@nexus/deploy/network/carry-out'
 import { isWired } from '@nexus/deploy/network/wiring'
-import { SINGLETON_FACTORY } from '@nexus/runtime/create2'
+import { ensureSingletonFactory, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import type { SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
 import { dataSlice, getCreate2Address, keccak256 } from 'ethers'
-import { parseTransaction, RpcRequestError } from 'viem'
+import { createWalletClient, parseTransaction, RpcRequestError } from 'viem'
 import { quicknet as served, unpacked } from '../../contracts/grievance/beacon.ts'
-import { account, clientOver, deploySuite, killedEachTime, openWorld, plan, SALT } from './world.ts'
+import { account, clientOver, deploySuite, killedEachTime, openWorld, plan, SALT, transportTo } from './world.ts'
 
 describe('a deployment to a network', () => {
   let chain: SimulatedChain
@@ -23,12 +24,20 @@ describe('a deployment to a network', () => {
   })
 
   it('creates each contract once, although it is killed before and after every transaction', async () => {
-    const sent = await killedEachTime(chain, request => deploySuite(clientOver(request)))
+    await chain.request('hardhat_setCode', SINGLETON_FACTORY, '0x')
+    const whole = withAttestations(plan, bundledAttestations())
+    const sent = await killedEachTime(chain, async request => {
+      const client = clientOver(request)
+      await ensureSingletonFactory({ client, wallet: createWalletClient({ account, transport: transportTo(request) }) })
+      await deploySuite(client, undefined, whole)
+    })
     const client = clientOver(chain.request)
     expect((await contractsThere(client, plan)).size).to.equal(plan.contracts.length)
     expect(await isWired(client, plan)).to.equal(true)
-    expect(sent).to.equal(plan.contracts.length + 1)
-    expect(await client.getTransactionCount(account)).to.equal(sent)
+    expect(await isComplete(client, whole)).to.equal(true)
+    // Ether for the factory's signer, two contracts of EAS, the schema and the roles. That signer sends one more.
+    expect(await client.getTransactionCount(account)).to.equal(plan.contracts.length + 5)
+    expect(sent).to.equal(plan.contracts.length + 6)
   })
 
   it('offers more than a transaction that waits already, until it is taken', async () => {

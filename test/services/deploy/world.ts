@@ -48,9 +48,12 @@ export const clientOver = (request: SimulatedChain['request']): PublicClient =>
 export const deploySuite = (
   client: PublicClient,
   fees: Pick<CarryOutDeps, 'maxGweiPerGas' | 'maxTipPerGas'> = { maxGweiPerGas: 500 },
-): Promise<void> => carryOut({ client, chainId, account, clock: systemClock, pollMs: 1, say: () => {}, ...fees }, plan)
+  planned = plan,
+): Promise<void> =>
+  carryOut({ client, chainId, account, clock: systemClock, pollMs: 1, say: () => {}, ...fees }, planned)
 
 class Killed extends Error {}
+const MAX_RUNS = 200
 
 /**
  * Runs a job until it is done, as a process that is killed around every transaction: each run sends one, and then loses either the answer or
@@ -62,7 +65,7 @@ export async function killedEachTime(
   job: (request: SimulatedChain['request']) => Promise<unknown>,
 ): Promise<number> {
   let sent = 0
-  for (let run = 0; ; run++) {
+  for (let run = 0; run < MAX_RUNS; run++) {
     let isKilled = false
     let left = 1
     const killed = Promise.withResolvers<never>()
@@ -89,4 +92,5 @@ export async function killedEachTime(
     if (!failure) return sent
     if (!isKilled) throw failure
   }
+  throw new Error(`the job still sends transactions after ${MAX_RUNS} runs`)
 }
