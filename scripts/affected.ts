@@ -5,6 +5,7 @@ import path from 'node:path'
 import { findPackage } from './check/packages.ts'
 import { type FindNeeds, openReferences } from './check/references.ts'
 import type { Step } from './check/steps.ts'
+import { shortJourneys } from './check/tiers.ts'
 
 export interface Change {
   /** Edited, added and deleted files. A renamed file has both names. */
@@ -18,6 +19,8 @@ const UNDER_EVERY_TEST =
   /^(package(-lock)?\.json|\.mocharc\.json|hardhat\.config\.ts|test\/support\/(fixed-seed|no-event-cache|own-alarms)\.ts)$/
 /** They look at all sources, and do not test what one of them does. */
 const PROJECT_WIDE = /^test\/(project\/|releases\/surface\.test\.ts)/
+
+const FEW_FILES = 15
 
 function git(root: string, ...args: string[]): string | undefined {
   const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 26 })
@@ -52,10 +55,19 @@ export function readChange(root: string, base: string): Change {
 }
 
 /** The tests that need a changed file. If none tests a source file, those of its package. */
-function selectTests(findNeeds: FindNeeds, tests: readonly string[], { files, code }: Change): Set<string> {
+function selectTests(
+  root: string,
+  findNeeds: FindNeeds,
+  tests: readonly string[],
+  { files, code }: Change,
+): Set<string> {
   const all = tests.map(test => ({ test, needs: findNeeds([test]) }))
+  const findOwnImports = openReferences(root, 'test/')
+  const isAbout = (test: string, file: string) =>
+    !shortJourneys.includes(test) ||
+    [...findOwnImports([test]).files].some(own => findPackage(own) === findPackage(file))
   const select = (file: string) => {
-    const found = all.filter(({ needs }) => needs.has(file))
+    const found = all.filter(({ test, needs }) => needs.has(file) && isAbout(test, file))
     // A test that runs a contract cannot notice its comments.
     if (!code.includes(file)) return found.filter(({ test, needs }) => test.endsWith('.ts') && !needs.has('hardhat'))
     if (file.endsWith('.md') || found.some(({ test }) => !PROJECT_WIDE.test(test))) return found
@@ -65,13 +77,31 @@ function selectTests(findNeeds: FindNeeds, tests: readonly string[], { files, co
   return new Set(files.flatMap(select).map(({ test }) => test))
 }
 
+/** Loading the modules again takes longer than a few files do, so steps with few files left share a process. */
+function mergeSmallSteps(steps: readonly Step[]): Step[] {
+  const groups = Map.groupBy(steps, step => {
+    const { tier, tests, run, env, after, locks } = step
+    return tier === 'quick' && tests && tests.length < FEW_FILES ? JSON.stringify([run, env, after, locks]) : step
+  })
+  return [...groups.values()].flatMap(group => {
+    const [first] = group
+    if (!first || group.length === 1) return group
+    return {
+      ...first,
+      name: `test: ${group.map(({ name }) => name.replace('test: ', '')).join('; ')}`,
+      tests: group.flatMap(({ tests = [] }) => tests),
+      minutes: group.reduce((sum, { minutes }) => sum + minutes, 0),
+    }
+  })
+}
+
 /** Leaves out the steps, test files and files to lint that the change cannot reach. */
 export function narrowSteps(root: string, steps: readonly Step[], change: Change): Step[] {
   const { files, code } = change
   if (files.some(file => UNDER_EVERY_TEST.test(file))) return [...steps]
   const findNeeds = openReferences(root)
-  const selected = selectTests(findNeeds, [...new Set(steps.flatMap(({ tests = [] }) => tests))], change)
-  return steps.flatMap(step => {
+  const selected = selectTests(root, findNeeds, [...new Set(steps.flatMap(({ tests = [] }) => tests))], change)
+  const narrowed = steps.flatMap(step => {
     const { tests, lints, reads, inputs } = step
     if (reads) return code.some(file => reads.test(file)) ? step : []
     if (tests) {
@@ -85,4 +115,5 @@ export function narrowSteps(root: string, steps: readonly Step[], change: Change
     const needs = inputs && findNeeds(inputs)
     return !needs || code.some(file => file.endsWith('.sol') || needs.has(file)) ? step : []
   })
+  return mergeSmallSteps(narrowed)
 }

@@ -12,6 +12,7 @@ const TOO_BROAD = /^(\.\.?|contracts|dapp|deploy|docs|oracles|scripts|services|s
 const READS: Record<string, string[]> = {
   'deploy/network/sources.ts': [], // only `deploy verify --sources` reads contracts, and its test names them
   'scripts/build.ts': ['services/chain/generated/**/*'],
+  'scripts/check/references.ts': [],
   'services/evidence/src/packs/catalogue.ts': ['packs/**/!(*.md)', 'oracles/**/*.ts'],
   'services/governance/src/nips/installed.ts': ['standards/*.md'],
   'test/dapp/support/messages.ts': ['{dapp,services/compat/adapters/dapp}/**/*.json'],

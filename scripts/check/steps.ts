@@ -41,9 +41,17 @@ const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
 const findNeeds = openReferences(root, 'test/')
 
 const JOURNEYS = '{deep,e2e,more,package,proofs}/**/*'
-/** Too slow for `npm test`, but no shorter test runs a changed page. */
-const EACH_PAGE = 'test/dapp/screens.test.ts'
 const LARGE_NETWORK_MINUTES = 8
+
+/** Too slow for `npm test`, but no shorter test runs a changed page. */
+const PAGES_STEP: Step = {
+  name: 'test: dapp, each page opens',
+  tier: 'more',
+  run: MOCHA,
+  tests: ['test/dapp/screens.test.ts'],
+  reads: /^dapp\/(?!.*\.md$)|^test\/dapp\/screens/,
+  minutes: 1,
+}
 
 /** One checker: several check the same types again, which takes twice the processor time. */
 function checkTypes(project: string): string[] {
@@ -165,7 +173,7 @@ function listGroupSteps(group: string, files: string[], size: Size, needsBuild =
 function listPackageSteps(name: string, size: Size): Step[] {
   const loadsHardhat = (file: string) => findNeeds([file]).files.has('hardhat')
   const { plain = [], hardhat = [] } = Object.groupBy(
-    findPackageTests(name).filter(file => file !== EACH_PAGE),
+    findPackageTests(name).filter(file => !PAGES_STEP.tests?.includes(file)),
     file => (loadsHardhat(file) ? 'hardhat' : 'plain'),
   )
   return [...listGroupSteps(name, plain, size), ...listGroupSteps(`${name}, with Hardhat`, hardhat, size, true)]
@@ -183,14 +191,7 @@ export function listSteps(size: Size): Step[] {
     ...listStaticSteps(),
     ...listContractSteps(size),
     ...packages,
-    {
-      name: 'test: dapp, each page opens',
-      tier: 'more',
-      run: MOCHA,
-      tests: [EACH_PAGE],
-      reads: /^dapp\/(?!.*\.md$)|^test\/dapp\/screens/,
-      minutes: 1,
-    },
+    PAGES_STEP,
     ...journeys.map(step => ({ ...step, isJourney: true })),
   ].filter(({ tests }) => tests?.length !== 0)
 }

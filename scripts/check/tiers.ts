@@ -1,5 +1,5 @@
 /** When each test file runs. Names are globs below test/, without `.test.ts`. CONTRIBUTING.md has the rules. */
-import { globSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 
 export type Tier = 'quick' | 'more' | 'deep'
@@ -53,16 +53,26 @@ const byFile = <T>(rows: [T, string][]) =>
   new Map(rows.flatMap(([value, name]) => findTests(name).map(file => [file, value] as const)))
 
 const tiers = byFile(TIERS)
-export const getTier = (file: string): Tier => tiers.get(file) ?? 'quick'
+
+/** Whether each statement that declares tests is a long suite. `npm test` need not load such a file. */
+function hasOnlyLongTests(file: string): boolean {
+  const statements = readFileSync(path.join(root, file), 'utf8').match(/^(describe|for|it|test)\w* ?\(.*/gm)
+  return statements?.every(line => line.startsWith('describe(') && line.includes('(long)')) ?? false
+}
+
+export const getTier = (file: string): Tier => tiers.get(file) ?? (hasOnlyLongTests(file) ? 'more' : 'quick')
 
 /** Rough minutes of the files that are a step of their own. They only decide the order. */
 export const minutes = byFile([
   [2, 'deep/*'],
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
-  [4, '{more/{bank-payments,large-list,releases/run-folder},package/{install,release}}'],
-  [8, '{deep/{marketplace,play,results,studio},more/*-installed,e2e/main-job}'],
+  [4, '{more/{bank-payments,large-list,releases/run-folder,tutorial-installed},package/{install,release}}'],
+  [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/main-job}'],
   [15, '{deep/{guide*,programme},more/{kill,reference-installed,seven-nodes}}'],
 ])
+
+/** Quick files that run a whole network. `--changed` runs them only for the packages that they import themselves. */
+export const shortJourneys = findTests('services/{lib/pools,relayer/station-owners}')
 
 export interface Reduction {
   env?: NodeJS.ProcessEnv

@@ -1,6 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import type { Route } from '../../dapp/src/route.ts'
 import type { RecordedRun } from './support/recorded-run.ts'
 import { desktop } from './support/screens.ts'
 import { startDemoSession } from './support/session.ts'
@@ -9,9 +9,9 @@ import { startDemoSession } from './support/session.ts'
 const MAX_WAIT_MS = 120_000
 
 /** These need a link or a chain that the demo does not make. Their own tests open them. */
-type Elsewhere = 'agent' | 'propose' | 'cover' | 'pool' | 'facility' | 'resident'
+const ELSEWHERE = ['agent', 'propose', 'cover', 'pool', 'facility', 'resident']
 
-const SCREENS: Record<Exclude<Route['screen'], Elsewhere>, [address: (run: RecordedRun) => string, shows: string]> = {
+const SCREENS: Record<string, [address: (run: RecordedRun) => string, shows: string]> = {
   home: [() => '/', 'Last payout: 20,000 nxUSD'],
   payout: [({ outcome }) => `/payout/${outcome.households.payoutTx}`, 'sent on 10 February 2018'],
   receipt: [({ outcome }) => `/r/${outcome.payments.household.receipt}`, '58,050 KES'],
@@ -60,6 +60,11 @@ describe('the web page', () => {
     page.on('pageerror', error => errors.push(error.message))
   })
   after(() => page?.context().close())
+
+  it('of each kind is opened here, or elsewhere', () => {
+    const kinds = readFileSync('dapp/src/pages.ts', 'utf8').match(/(?<=^ {2})\w+(?=: page\()/gm)
+    expect([...Object.keys(SCREENS), ...ELSEWHERE]).to.have.members(kinds ?? [])
+  })
 
   for (const [screen, [address, shows]] of Object.entries(SCREENS))
     it(`"${screen}" shows "${shows}" after the demo`, async () => {

@@ -93,6 +93,29 @@ describe('npm test -- --changed', () => {
     expect(narrowTo('package.json')).to.deep.equal(steps)
   })
 
+  it('runs few files of several packages in one process, but not beside Hardhat', () => {
+    const step = (name: string, test: string): Step => ({ name, tier: 'quick', run: [], tests: [test], minutes: 1 })
+    const all = [
+      step('test: kit', 'test/import.test.ts'),
+      { ...step('test: payout, with Hardhat', 'test/named.test.ts'), after: BUILD },
+      step('test: cli', 'test/pay.test.ts'),
+    ]
+    const files = ['services/kit/src/sum.ts']
+    expect(narrowSteps(root, all, { files, code: files }).map(one => [one.name, ...listTests([one])])).to.deep.equal([
+      ['test: kit; cli', 'import', 'pay'],
+      ['test: payout, with Hardhat', 'named'],
+    ])
+  })
+
+  it('runs a whole network only for the packages that its test imports (long)', () => {
+    const quick = listSteps('usual').filter(({ tier }) => tier === 'quick')
+    const select = (file: string) => listTests(narrowSteps(process.cwd(), quick, { files: [file], code: [file] }))
+    expect(select('services/cover/src/onchain/pools/read.ts')).to.include('services/lib/pools')
+    expect(select('services/edge-bridge/src/modbus/value.ts'))
+      .to.include('services/edge-bridge/modbus')
+      .and.not.include('services/lib/pools')
+  })
+
   it('lints the changed files, and all after a change of the rules', () => {
     const linted = (file: string) => narrowTo(file).flatMap(({ lints }) => lints?.all ?? [])
     expect(linted('services/kit/src/sum.ts')).to.deep.equal(['services/kit/src/sum.ts'])

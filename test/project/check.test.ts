@@ -7,6 +7,7 @@ import { expect } from 'chai'
 import { openPassed } from '../../scripts/check/passed.ts'
 import { runSteps } from '../../scripts/check/schedule.ts'
 import { BUILD, listSteps, type Size, type Step } from '../../scripts/check/steps.ts'
+import { getTier } from '../../scripts/check/tiers.ts'
 
 describe('the runner of all checks', () => {
   it('has one step for every test file, and another for the long tests of a quick file', () => {
@@ -55,6 +56,11 @@ describe('the runner of all checks', () => {
     expect(titles.map(title => tiersOf('usual', title))).to.deep.equal(['quick', 'more', '', ''])
     expect(titles.map(title => tiersOf('deep', title))).to.deep.equal(['quick', 'more', 'quick', 'more'])
     expect([tiersOf('deep', 'a pool (full) pays'), tiersOf('full', 'a pool (full) pays')]).to.deep.equal(['', 'quick'])
+  })
+
+  it('leaves a file that has only long tests to test:more', () => {
+    const files = ['sale/sale', 'keeper/plan', 'deploy/carry-out'].map(name => `test/services/${name}.test.ts`)
+    expect(files.map(getTier)).to.deep.equal(['more', 'quick', 'quick'])
   })
 
   it('starts the longest step that waits for no other and for no lock', async () => {

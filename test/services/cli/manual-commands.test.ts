@@ -42,7 +42,7 @@ async function findProblem(page: string, [name = '', ...words]: string[]): Promi
   return unknown && `no option ${unknown}`
 }
 
-describe('the commands in the manual (long)', () => {
+describe('the commands in the manual', () => {
   it('exist with their options, and are legacy only on the pages about earlier contracts', async () => {
     const invocations = pages.flatMap(page => readInvocations(page).map(words => ({ page, words })))
     expect(invocations).to.have.length.above(200)

@@ -39,3 +39,4 @@ function numberOf(bytes: Buffer, type: ModbusRegister['type']): number {
       return bytes.readDoubleBE()
   }
 }
+// x
