@@ -6,6 +6,7 @@ import { readCompiler } from '@nexus/chain/compiler'
 import { isFrozen } from '@nexus/chain/contracts'
 import { readFrozenSources } from '@nexus/chain/frozen-sources'
 import { inputError } from '@nexus/kit/errors'
+import { hasDevPackages, installPackages } from '@nexus/runtime/install'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const { resolve } = createRequire(import.meta.url)
@@ -65,6 +66,7 @@ export function standardInput(artifact: string): object {
       "--sources needs the compiler's whole input, which the npm package leaves out: check out the repository at the version that `nexus --version` prints, and run `./nexus deploy verify --sources FOLDER` there, with the same --manifest and --rpc",
     )
   if (isFrozen(artifact)) return readFrozenSources().contracts[artifact].input
+  if (!hasDevPackages(root)) installPackages(root, { dev: true }) // the libraries that contracts import
   const { shared, contracts } = readCompiler()
   const compilation = contracts[artifact]
   if (!compilation) throw new Error(`${artifact} is not compiled here`)

@@ -1,10 +1,12 @@
 import { execFile, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect } from 'chai'
+import { packageOf } from '../../scripts/bundle.ts'
+import { onDemand } from '../../services/runtime/src/on-demand.ts'
 
 describe('bringing the right Node', () => {
   let folder: string
@@ -59,6 +61,74 @@ describe('bringing the right Node', () => {
     const both = await Promise.all([start(), start()])
     expect(both.map(({ stdout }) => stdout)).to.deep.equal(['hello\n', 'hello\n'])
     expect(readFileSync(log, 'utf8')).to.equal('install\n')
+  })
+
+  describe('the packages of a checkout', () => {
+    const COMMAND = 'services/cli/src/main.ts'
+    const at = (name: string) => path.join(folder, name)
+
+    beforeEach(() => {
+      mkdirSync(at('services/cli/src'), { recursive: true })
+      writeFileSync(at(COMMAND), '')
+      rmSync(at('node_modules'), { recursive: true })
+      writeFileSync(
+        at('npm.cjs'),
+        `const fs = require('node:fs')
+         const [, , command, ...flags] = process.argv
+         if (command === 'ci') fs.rmSync('node_modules', { recursive: true, force: true })
+         fs.mkdirSync(flags.includes('--omit=dev') ? 'node_modules' : 'node_modules/mocha', { recursive: true })
+         fs.writeFileSync('npm.log', [command, ...flags.filter(flag => /dev|save/.test(flag))].join(' '))
+         process.exit(fs.existsSync('offline') ? 1 : 0)`,
+      )
+    })
+
+    /** @returns what npm was asked to do */
+    function start(script: string, status = 0): string {
+      writeFileSync(at('npm.log'), 'nothing')
+      const env = { ...process.env, npm_execpath: at('npm.cjs') }
+      expect(spawnSync(process.execPath, [at('scripts/bootstrap.mjs'), script], { env }).status).to.equal(status)
+      return readFileSync(at('npm.log'), 'utf8')
+    }
+
+    it('come in two steps: those of the command, then the others', () => {
+      expect([COMMAND, COMMAND, 'hello.mjs', 'hello.mjs', COMMAND].map(script => start(script))).to.deep.equal([
+        'ci --omit=dev',
+        'nothing',
+        'install --no-save --include=dev',
+        'nothing',
+        'nothing',
+      ])
+    })
+
+    it('stay complete for a developer who runs the command after a change of the lock file', () => {
+      start('hello.mjs')
+      writeFileSync(at('package-lock.json'), '{"changed":true}')
+      expect(start(COMMAND)).to.equal('ci --include=dev')
+    })
+
+    it('are installed anew after an install that failed', () => {
+      start(COMMAND)
+      writeFileSync(at('offline'), '')
+      start('hello.mjs', 75)
+      rmSync(at('offline'))
+      expect(start('hello.mjs')).to.equal('ci --include=dev')
+    })
+
+    it('include all that the command and the pages import, without those for development', () => {
+      const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'))
+      const files = globSync('{dapp,deploy,oracles,services}/**/*.{ts,tsx}', { exclude: ['**/node_modules'] })
+      const missing = files.flatMap(file =>
+        [
+          ...readFileSync(file, 'utf8').matchAll(
+            /(?:^(?:import|export) (?!type\b)(?:[^;'"]*\bfrom )?|\bimport\()'([@a-z][^:']*)'/gm,
+          ),
+        ]
+          .map(([, specifier = '']) => packageOf(specifier))
+          .filter(name => packages[`node_modules/${name}`]?.dev && !onDemand.some(one => one === name))
+          .map(name => `${file} imports ${name}`),
+      )
+      expect(missing, 'add each to "dependencies" of its package, then run `npm run lock`').to.deep.equal([])
+    })
   })
 
   it('writes the old import paths during an install, without waiting for that install', () => {

@@ -4,3 +4,5 @@ export function cacheFolder(): string
 export function packagesFolder(): string
 export function npm(folder: string, args: readonly string[], what: string, node?: string): void
 export function alone(folder: string, work: () => void): void
+export function installPackages(root: string, options: { dev: boolean }, node?: string): void
+export function hasDevPackages(root: string): boolean

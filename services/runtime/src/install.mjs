@@ -1,6 +1,7 @@
 // Brings what Nexus runs with, through npm: for a checkout, and for the installed package. Plain JavaScript for any Node >= 18.
 // Everything it says goes to stderr, so that a command's stdout stays its own.
 import { spawn, spawnSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { constants, homedir } from 'node:os'
 import path from 'node:path'
@@ -86,6 +87,36 @@ export function rightNode(folder) {
   if (!isRight()) fail('no-node', `Node ${version} could not be installed for ${platform} (see above); ${ask}`, 75)
   return node
 }
+
+/**
+ * Installs the packages of a checkout, unless those of its lock file are there. `./nexus` needs a third of them. The others are for
+ * development: they come when something first asks for them, and a checkout that has them keeps them.
+ * @throws Error with npm's output, if it fails
+ */
+export function installPackages(root, { dev }, node = process.execPath) {
+  const lock = readFileSync(path.join(root, 'package-lock.json'))
+  const key = `${createHash('sha256').update(lock).digest('hex')} ${process.platform}-${process.arch}`
+  const stamps = { all: `${key}\n`, withoutDev: `${key} without dev\n` }
+  const file = path.join(root, 'node_modules', '.nexus-installed')
+  const readStamp = () => (existsSync(file) ? readFileSync(file, 'utf8') : '')
+  const isInstalled = () => readStamp() === stamps.all || (!dev && readStamp() === stamps.withoutDev)
+  if (isInstalled()) return
+  alone(path.join(root, '.node'), () => {
+    if (isInstalled()) return
+    const wantsAll = dev || hasDevPackages(root)
+    // `npm ci` would first delete the packages that a running demo uses.
+    const command = readStamp() === stamps.withoutDev ? ['install', '--no-save'] : ['ci']
+    rmSync(file, { force: true })
+    if (!wantsAll) rmSync(path.join(root, 'dist'), { recursive: true, force: true }) // built from other packages
+    const what = wantsAll ? 'all packages, for development (about a minute)' : 'the packages that Nexus runs with'
+    const options = [wantsAll ? '--include=dev' : '--omit=dev', '--no-audit', '--no-fund']
+    npm(root, [...command, ...options], `installing ${what}`, node)
+    writeFileSync(file, wantsAll ? stamps.all : stamps.withoutDev)
+  })
+}
+
+/** Also after an `npm install` by hand. */
+export const hasDevPackages = root => existsSync(path.join(root, 'node_modules', 'mocha'))
 
 const isRunning = pid => {
   try {

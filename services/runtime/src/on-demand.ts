@@ -8,8 +8,8 @@ import { tryAgainError } from '@nexus/kit/errors'
 import { alone, npm, packagesFolder } from './install.mjs'
 
 /**
- * Large packages that few commands need. The installed `nexus` fetches each when a command first needs it. A checkout has them, except
- * those with a version here, which it fetches too.
+ * Large packages that few commands need. The installed `nexus` fetches each when a command first needs it. A checkout fetches those
+ * with a version here, and those that it has not installed.
  * Sizes are on disk, with all that a package needs itself.
  */
 const PACKAGES = {
@@ -43,7 +43,13 @@ export type Fetched = Partial<Record<Name, string>>
 /** A file whose imports find the package. @throws NexusError `not-fetched` */
 function folderWith(name: Name): string | URL {
   const { fetched } = JSON.parse(readFileSync(manifest, 'utf8')) as { fetched?: Fetched }
-  return fetched || ownVersion(name) ? fetchInto(packagesFolder(), name, fetched ?? {}) : import.meta.url
+  if (fetched || ownVersion(name)) return fetchInto(packagesFolder(), name, fetched ?? {})
+  if (existsSync(new URL(`node_modules/${name}`, manifest))) return import.meta.url
+  const lock: { packages: Record<string, { version: string }> } = JSON.parse(
+    readFileSync(new URL('package-lock.json', manifest), 'utf8'),
+  )
+  const locked = lock.packages[`node_modules/${name}`]
+  return locked ? fetchInto(packagesFolder(), name, { [name]: locked.version }) : import.meta.url
 }
 
 function placeOf(packages: string, name: Name, fetched: Fetched) {
