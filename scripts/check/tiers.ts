@@ -67,7 +67,7 @@ export const minutes = byFile([
   [2, 'deep/*'],
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder,tutorial-installed},package/{install,release}}'],
-  [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/main-job}'],
+  [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/main-job,more/first-run}'],
   [15, '{deep/{guide*,programme},more/{kill,reference-installed,seven-nodes}}'],
 ])
 

@@ -29,7 +29,7 @@ describe('the demo, played without a wallet', function () {
   let page: Page
   let clicks = 0
 
-  const resume = () => serve<Endpoints>('up', '--resume', '--json', '--dir', layout.root)
+  const resume = () => serve<Endpoints>('up', '--play', '--json', '--dir', layout.root)
   const balanceOf = async ({ address }: { address: Address }) => Number(await testToken(deps).balanceOf(address)) / 1e6
 
   async function press(name: string | RegExp): Promise<void> {
@@ -92,13 +92,14 @@ describe('the demo, played without a wallet', function () {
     layout = runLayout(path.join(mkdtempSync(path.join(tmpdir(), 'nexus-play-')), 'run'))
     const finished = process.env['NEXUS_RUN']
     if (finished) cpSync(finished, layout.root, { recursive: true })
-    else expect(await nexus('up', '--once', '--no-legacy', '--dir', layout.root)).to.include({ status: 0 })
     browser = (await launchChromium()) ?? expect.fail('install the Debian package chromium')
     const began = performance.now()
     up = await resume()
     await visit()
     await page.locator('main h1').waitFor()
-    console.log(`      services, indexer and first page took ${((performance.now() - began) / 1_000).toFixed(1)} s`)
+    console.log(
+      `      network, season, indexer and first page took ${((performance.now() - began) / 1_000).toFixed(1)} s`,
+    )
     deps = playDeps(layout, up.document.chain)
   })
   afterEach(async function () {

@@ -108,7 +108,7 @@ describe('the checkout', () => {
       `\nversion: ${version}\nappVersion: ${version}\n`,
     )
     expect(readFileSync('docs/how-to/kubernetes.md', 'utf8')).to.include(`nexus:${version} `)
-    expect(/^## (.*)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1]).to.equal(version)
+    expect(/^## (\d.*)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1]).to.equal(version)
   })
 
   it('names no registry in its lock file, and locks every platform', () => {

@@ -1,5 +1,5 @@
 /**
- * Records a release: `node test/releases/record.ts NAME CHECKOUT`, where CHECKOUT has the release, installed, and `npm start` has run in it.
+ * Records a release: `node test/releases/record.ts NAME CHECKOUT`, where CHECKOUT has the release, installed, and `./nexus up --once --no-legacy` has run in it.
  * Commands and modules that are looked at are that release's own. More arguments, such as `abis` or `contracts`, record these kinds only.
  */
 

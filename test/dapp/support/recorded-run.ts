@@ -42,7 +42,7 @@ function readRecording(name: string): Map<string, Uint8Array> {
 /** A run from before pools, for the pages of released policy books. */
 export const startRecordedRun = (): Promise<RecordedRun> => replay(readRecording('run.zip.br'))
 
-/** A run of `npm start`, with pools, payouts, receipts, decisions and a round. `fixture/record.ts` renews it. */
+/** A run of `nexus up --once`, with pools, payouts, receipts, decisions and a round. `fixture/record.ts` renews it. */
 export const startDemoRun = (): Promise<RecordedRun> => replay(readRecording('demo.zip.br'), siteNames)
 
 /** The chain of a finished run, a store with its packs, and the pages that show them. */

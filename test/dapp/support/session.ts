@@ -27,7 +27,7 @@ export async function startSession(suite: Mocha.Context): Promise<Session> {
   return { browser, run: await released }
 }
 
-/** The shared chain that `npm start` leaves. Tests only read it. */
+/** The shared chain that `nexus up --once` leaves. Tests only read it. */
 export async function startDemoSession(suite: Mocha.Context): Promise<Session> {
   const browser = await sharedBrowser(suite)
   demo ??= startDemoRun()

@@ -2,7 +2,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { ExitCode, inputError } from '@nexus/kit/errors'
 import { runLayout } from '@nexus/practice/local/layout'
-import type { Outcome } from '@nexus/practice/local/outcome'
+import type { Outcome, TourOutcome } from '@nexus/practice/local/outcome'
 import { silentProgress, terminalProgress } from '@nexus/practice/local/progress'
 import { shortSummary, summary } from '@nexus/practice/local/summary'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
@@ -19,14 +19,17 @@ const up = action({
   example: '--once',
   options: {
     once: flag('Stop when the example is done, instead of keeping the services running'),
+    play: flag(
+      'Play a season in the browser, without the example. It continues the last run if that can be played, and replaces it otherwise',
+    ),
     resume: flag('Serve the last run again, and play a season on it in the browser'),
     world: flag(
       'Run only the outside world, to practise your own programme as in the guide: a chain, wallets, weather, pawaPay and SMS. Its default folder is "world"',
     ),
     story: optional(
       'name',
-      'Tell another story, and stop. early-action: people are paid before a flood. city: a city runs its own rail. cut-off: cells pay cash without a network',
-      oneOf(['early-action', 'city', 'cut-off']),
+      'Tell another story, and stop. tour: one result of each of the five systems, in a minute. early-action: people are paid before a flood. city: a city runs its own rail. cut-off: cells pay cash without a network',
+      oneOf(['tour', 'early-action', 'city', 'cut-off']),
     ),
     source: repeated(
       'name=file',
@@ -38,7 +41,9 @@ const up = action({
     quiet: flag('Print no progress'),
     ...jsonOption,
   },
-  async run({ once, resume, world, story, source, dir, legacy, short, quiet, json }) {
+  async run({ once, play, resume, world, story, source, dir, legacy, short, quiet, json }) {
+    if (play && (once || world || story))
+      throw inputError('usage', '--play cannot be combined with --once, --world or --story')
     if (world) {
       if (once || story || source.length > 0)
         throw inputError('usage', '--world cannot be combined with --once, --story or --source')
@@ -53,6 +58,17 @@ const up = action({
     const folder = path.resolve(dir)
     const sources = Object.fromEntries(await Promise.all(source.map(readSource)))
     const progress = quiet ? silentProgress : terminalProgress(process.stderr)
+    const dirFlag = dirOption(folder)
+    const playCommand = `${program} up --play${dirFlag}   # play a season in your browser: no wallet needed`
+    if (story === 'tour') {
+      const { runTour } = await import('@nexus/practice/local/tour')
+      const { outcome, rows, unexpected } = await runTour({ folder, progress })
+      const whole = `${program} up --once${dirFlag}   # the whole story: crashes, a flood, a complaint, payments to phones`
+      const next = [...resultCommands(folder, outcome), commandLog(folder), whole, playCommand]
+      emit(json === true, outcome, () => shortSummary(outcome, rows, unexpected, next))
+      if (!outcome.ok) process.exitCode = ExitCode.verification
+      return
+    }
     if (story === 'city') {
       const { runCity } = await import('@nexus/practice/local/city/story')
       const { cityText } = await import('@nexus/practice/local/city/report')
@@ -75,11 +91,15 @@ const up = action({
       if (!outcome.ok) process.exitCode = ExitCode.verification
       return
     }
-    const { resumeRun, serve } = await import('@nexus/practice/local/stay-up')
-    if (resume) {
-      const stopped = terminationSignal() // from now on: whoever sees a page may stop us before the last one is served
-      const onPages = json ? undefined : (text: string) => emit(false, null, () => text)
-      const serving = await resumeRun(folder, progress, sources, { onPages })
+    const { playRun, resumeRun, serve } = await import('@nexus/practice/local/stay-up')
+    if (resume || play) {
+      // Ctrl-C ends a set-up at once. Whoever sees a page may stop us before the subgraph is served.
+      let stopped = resume ? terminationSignal() : undefined
+      const onPages = (text: string) => {
+        stopped ??= terminationSignal()
+        if (!json) emit(false, null, () => text)
+      }
+      const serving = await (resume ? resumeRun : playRun)(folder, progress, sources, { onPages })
       if (json) emit(true, serving.endpoints, () => serving.text)
       await stopped
       await serving.stop()
@@ -89,11 +109,10 @@ const up = action({
     const run = await runMainJob({ folder, progress, sources, legacy, playable: true })
     const { outcome, rows, unexpected, pages } = run
     const next = nextCommands(folder, outcome, pages)
-    const play = `${program} up --resume${dirOption(folder)}   # play a season in your browser: no wallet needed`
     emit(json === true, outcome, () =>
       short
-        ? shortSummary(outcome, rows, unexpected, [...next, `${program} up --once   # the whole report`, play])
-        : summary(outcome, rows, unexpected, [...next, play]),
+        ? shortSummary(outcome, rows, unexpected, [...next, `${program} up --once   # the whole report`, playCommand])
+        : summary(outcome, rows, unexpected, [...next, playCommand]),
     )
     if (!outcome.ok) process.exitCode = ExitCode.verification
     try {
@@ -124,25 +143,31 @@ const program = import.meta.url.includes('/node_modules/')
 const dirOption = (folder: string): string =>
   folder === path.resolve(lastRun.root) ? '' : ` --dir ${path.relative(process.cwd(), folder)}`
 
-/** Commands to try next, ready to paste. The first five show the five results of the summary. */
-function nextCommands(
-  folder: string,
-  { aeps, policies, governance, commons }: Outcome,
-  pages: readonly string[],
-): string[] {
-  const relative = (...parts: string[]) => path.relative(process.cwd(), path.join(...parts))
-  const paid = policies.find(({ status }) => status === 'paid')
-  const pack = aeps.find(({ feed }) => feed === paid?.feed)
+const relative = (...parts: string[]) => path.relative(process.cwd(), path.join(...parts))
+const firstPaid = ({ policies }: Outcome | TourOutcome) => policies.find(({ status }) => status === 'paid')
+const commandLog = (folder: string) =>
+  `read what the people of the story typed: ${relative(runLayout(folder).log('commands'))}`
+
+/** They show the five results of the summary, and are ready to paste. */
+function resultCommands(folder: string, outcome: Outcome | TourOutcome): string[] {
   const dir = dirOption(folder)
   return [
-    `${program} nvm show --decision ${governance.decision.id}${dir}`,
+    `${program} nvm show --decision ${outcome.governance.decision.id}${dir}`,
     `${program} rail show${dir}`,
-    `${program} reconstruct ${paid?.settleTx}${dir}`,
-    `${program} round show ${commons.round.round}${dir}`,
+    `${program} reconstruct ${firstPaid(outcome)?.settleTx}${dir}`,
+    `${program} round show ${outcome.commons.round.round}${dir}`,
     `${program} operator list${dir}`,
+  ]
+}
+
+/** What to try after the whole story. */
+function nextCommands(folder: string, outcome: Outcome, pages: readonly string[]): string[] {
+  const pack = outcome.aeps.find(({ feed }) => feed === firstPaid(outcome)?.feed)
+  return [
+    ...resultCommands(folder, outcome),
     `${program} aep verify ${relative(folder, 'operators', '0', 'packs', `${pack?.aepId}.zip`)}`,
     `open in a browser: ${relative(pages[0] ?? folder)}`,
-    `read what the people of the story typed: ${relative(runLayout(folder).log('commands'))}`,
-    `${program} grievance list --account ${commons.grievance.practice.complainant}${dir}   # a household's complaint: docs/how-to/complaint.md`,
+    commandLog(folder),
+    `${program} grievance list --account ${outcome.commons.grievance.practice.complainant}${dirOption(folder)}   # a household's complaint: docs/how-to/complaint.md`,
   ]
 }

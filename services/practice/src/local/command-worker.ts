@@ -58,6 +58,13 @@ function enqueue<T>(work: () => Promise<T>): Promise<T> {
   return result
 }
 
+/** Starts the process of `runCommand` ahead of its first command. */
+export const startCommandWorker = (): Promise<void> =>
+  enqueue(async () => {
+    worker ??= startWorker()
+    await worker
+  })
+
 /** Runs a `nexus` command line. All share one process, because a new process for each would spend a second on loading modules. */
 export const runCommand = (request: CommandRequest): Promise<CommandResult> =>
   enqueue(async () => {

@@ -2,7 +2,7 @@ import { leastQuorum } from '@nexus/kit/report'
 import { accounts } from './accounts.ts'
 import type { FloodScenario } from './flood/scenario.ts'
 import { conserves, type Outcome, type PaymentsOutcome } from './outcome.ts'
-import type { Scenario } from './scenario.ts'
+import type { Cover, Scenario } from './scenario.ts'
 
 /** The faults that the story brings about, in order, and what must come of each. */
 const expectedFaults = [
@@ -14,15 +14,41 @@ const expectedFaults = [
   'killed waited',
 ]
 
+function differences() {
+  const found: string[] = []
+  const expect = (what: string, actual: unknown, expected: unknown) => {
+    if (actual !== expected) found.push(`${what}: ${actual}, not ${expected}`)
+  }
+  return { found, expect }
+}
+
+function rederivation({ reconstructions }: Pick<Outcome, 'reconstructions'>, payoutTx: string | undefined): string {
+  const proof = reconstructions.find(each => each.payoutTx === payoutTx)
+  const failed = proof?.steps.filter(({ ok }) => !ok).map(({ step }) => step)
+  return proof?.ok ? 'equal' : `differs in ${failed?.join(', ')}`
+}
+
+/** As `surprises`, of what these covers paid. */
+export function payoutSurprises(
+  outcome: Pick<Outcome, 'policies' | 'reconstructions'>,
+  covers: readonly Cover[],
+): string[] {
+  const { found, expect } = differences()
+  for (const { name, feedId, expectedPaid } of covers) {
+    const policy = outcome.policies.find(({ feed }) => feed === feedId)
+    expect(`paid for ${name}`, policy?.paidAssets, `${expectedPaid}`)
+    expect(`status of ${name}`, policy?.status, expectedPaid > 0n ? 'paid' : 'zero')
+    expect(`re-derivation of ${name}`, rederivation(outcome, policy?.settleTx), 'equal')
+  }
+  return found
+}
+
 /** Differences between the outcome and the one that the data, the terms and the story give; empty if there are none. */
 export function surprises(
   outcome: Omit<Outcome, 'ok' | 'timings' | 'governance' | 'lie' | 'commons' | 'payments'>,
   { covers, spi, householdShares, flood }: Scenario & { flood: FloodScenario },
 ): string[] {
-  const found: string[] = []
-  const expect = (what: string, actual: unknown, expected: unknown) => {
-    if (actual !== expected) found.push(`${what}: ${actual}, not ${expected}`)
-  }
+  const { found, expect } = differences()
   const insured = [...Object.values(covers), flood.cover]
   const quorum = leastQuorum(accounts.operators.length)
   for (const { name, feedId, expected } of [...insured, spi]) {
@@ -34,21 +60,11 @@ export function surprises(
       expect(`signers of ${name}`, aep.signers.length, quorum)
     }
   }
-  const rederivation = (name: string, payoutTx: string | undefined) => {
-    const proof = outcome.reconstructions.find(each => each.payoutTx === payoutTx)
-    const failed = proof?.steps.filter(({ ok }) => !ok).map(({ step }) => step)
-    expect(`re-derivation of ${name}`, proof?.ok ? 'equal' : `differs in ${failed?.join(', ')}`, 'equal')
-  }
-  for (const { name, feedId, expectedPaid } of insured) {
-    const policy = outcome.policies.find(({ feed }) => feed === feedId)
-    expect(`paid for ${name}`, policy?.paidAssets, `${expectedPaid}`)
-    expect(`status of ${name}`, policy?.status, expectedPaid > 0n ? 'paid' : 'zero')
-    rederivation(name, policy?.settleTx)
-  }
+  found.push(...payoutSurprises(outcome, insured))
   const { paidAssets, payoutTx, households } = outcome.households
   const shares = households.map(household => household.paidAssets)
   expect('paid for the households', paidAssets, `${householdShares.reduce((sum, share) => sum + share, 0n)}`)
-  rederivation('the households’ payout', payoutTx)
+  expect('re-derivation of the households’ payout', rederivation(outcome, payoutTx), 'equal')
   expect('shares of the households', shares.join(' + '), householdShares.join(' + '))
   const { leftOut, highGauges, sirenAt, floodAt } = outcome.flood
   expect('gauges left out', leftOut.join(), flood.stations.at(-1)?.site)

@@ -8,7 +8,7 @@ import type { ChainEvents } from './events.ts'
 import type { AepOutcome, PolicyOutcome } from './outcome.ts'
 import type { CoverPools } from './pools.ts'
 import type { LocalRpc } from './rpc.ts'
-import type { Reading } from './scenario.ts'
+import { type Reading, withUnit } from './scenario.ts'
 import { signersOf } from './story.ts'
 import type { CoverRow } from './summary.ts'
 import type { BoundCover } from './teller.ts'
@@ -100,7 +100,7 @@ export function coverRows(
       name: aep.name,
       source: sourceName,
       observations: observationsOf(aep.aepId),
-      index: unit === 'M' ? (aep.value === '0' ? 'none' : `M ${value}`) : [value, unit].filter(Boolean).join(' '),
+      index: unit === 'M' && aep.value === '0' ? 'none' : withUnit(value, unit),
       trigger: own?.cover.trigger ?? '–',
       eql: aep.eql,
       signed: `${aep.signers.length}/${accounts.operators.length}`,

@@ -21,6 +21,16 @@ export interface Outcome {
   payments: PaymentsOutcome
 }
 
+/** The document that `nexus up --story tour --json` prints. */
+export interface TourOutcome extends Pick<Outcome, 'ok' | 'chainId' | 'aeps' | 'policies' | 'reconstructions' | 'lie'> {
+  story: 'tour'
+  governance: Pick<GovernanceOutcome, 'decision'> & {
+    rail: Pick<GovernanceOutcome['rail'], 'governor' | 'timelock' | 'executed'>
+  }
+  commons: Pick<CommonsOutcome, 'round'>
+  timings: Pick<Outcome['timings'], 'totalMs'>
+}
+
 /** Who rules in the end, and what was done with it once. */
 export interface GovernanceOutcome {
   safe: Hex

@@ -12,6 +12,9 @@ export const DAY = 86_400
 /** Two days: long enough for people to look, short enough for households to wait. */
 export const CHALLENGE_SECONDS = 2 * DAY
 
+/** `17.4 mm`, and `M 6.40` for a magnitude. */
+export const withUnit = (value: string, unit = ''): string => (unit === 'M' ? `M ${value}` : `${value} ${unit}`.trim())
+
 export interface Reading {
   name: string
   /** For the table: what was read, from how many readings. */

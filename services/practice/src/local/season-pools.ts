@@ -1,11 +1,12 @@
 import type { ChainClock } from '@nexus/runtime/localchain/clock'
 import { toHex } from 'viem'
-import { accounts } from './accounts.ts'
+import { type Account, accounts } from './accounts.ts'
 import type { NetworkDeps } from './network.ts'
 import type { Pool } from './pools.ts'
 import { offerCovers } from './sales.ts'
 import { type Cover, DAY, seconds } from './scenario.ts'
 import { openShell } from './shell.ts'
+import { sellCover } from './teller.ts'
 
 const FUNDING_SECONDS = 14 * DAY
 
@@ -37,19 +38,16 @@ export function seasonPools(
     deposit: (...args) => current().deposit(...args),
     buy: (...args) => current().buy(...args),
   }
-  return {
-    pool,
-    opened,
-    withdraw,
-    /** Opens and funds the pool of this cover, unless it is open. */
-    async offer(cover: Cover): Promise<void> {
-      const covers = seasons[opened.length]
-      if (!covers?.includes(cover)) return
-      if (opened.length > 0) await withdraw()
-      await deps.clock.moveTo(seconds(cover.boundAt) - FUNDING_SECONDS)
-      opened.push(await offerCovers(deps, covers, seconds(cover.boundAt)))
-      for (const [index, investor] of accounts.depositors.entries())
-        await pool.deposit('junior', investor, deposits[index] ?? 0n)
-    },
+  /** Opens and funds the pool of this cover, unless it is open. */
+  async function offer(cover: Cover): Promise<void> {
+    const covers = seasons[opened.length]
+    if (!covers?.includes(cover)) return
+    if (opened.length > 0) await withdraw()
+    await deps.clock.moveTo(seconds(cover.boundAt) - FUNDING_SECONDS)
+    opened.push(await offerCovers(deps, covers, seconds(cover.boundAt)))
+    for (const [index, investor] of accounts.depositors.entries())
+      await pool.deposit('junior', investor, deposits[index] ?? 0n)
   }
+  const sell = (cover: Cover, holder: Account) => sellCover({ pool, offer, clock: deps.clock }, cover, holder)
+  return { pool, opened, withdraw, offer, sell }
 }

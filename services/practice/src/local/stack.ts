@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Manifest } from '@nexus/chain/manifest'
@@ -7,6 +7,7 @@ import { startObservatory } from '@nexus/evidence/observatory/observatory'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import type { Hex } from '@nexus/kit/canonical'
+import { inputError } from '@nexus/kit/errors'
 import { leastQuorum } from '@nexus/kit/report'
 import { createLog } from '@nexus/runtime/log'
 import { locate } from '@nexus/runtime/on-demand'
@@ -222,8 +223,19 @@ export function configureStack(
   }
 }
 
-/** An empty folder for a new run. */
+/** Files that leave a folder empty, to its owner. */
+const MARKERS = new Set(['.DS_Store', '.gitkeep'])
+
+/** An empty folder for a new run. @throws NexusError `not-a-run` if it has files, and they are not those of a run */
 export function clearRun(layout: RunLayout): void {
+  const isRun = existsSync(layout.ports) || path.basename(layout.root) === 'last-run'
+  const [other] = isRun || !existsSync(layout.root) ? [] : readdirSync(layout.root).filter(name => !MARKERS.has(name))
+  if (other)
+    throw inputError(
+      'not-a-run',
+      `a new run would delete everything in ${layout.root}, such as ${other}: give --dir a new or empty folder`,
+      { folder: layout.root },
+    )
   rmSync(layout.root, { recursive: true, force: true })
   mkdirSync(layout.root, { recursive: true })
 }

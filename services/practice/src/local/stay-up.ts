@@ -10,9 +10,9 @@ import { writeAccountsFile } from './accounts-file.ts'
 import { stopCommandWorker } from './command-worker.ts'
 import { startLocalGasPayer } from './gas-payer.ts'
 import { type RunLayout, runLayout } from './layout.ts'
-import { lockFolder } from './lock.ts'
 import type { Outcome } from './outcome.ts'
 import { addOwnSources, type OwnSources } from './own-sources.ts'
+import { awaitsSeason, foundInstitutions, openFirstSeason } from './play/first-season.ts'
 import { openGame } from './play/game.ts'
 import { playControls } from './play/routes.ts'
 import { isPlayable } from './play/season.ts'
@@ -25,6 +25,7 @@ import { scenario as makeScenario } from './scenario.ts'
 import { type Endpoints, servingText } from './serving-text.ts'
 import { siteNames } from './site-names.ts'
 import { chainProcess, configureStack, type Stack } from './stack.ts'
+import { type OpenRun, openRun, setUpCommittee, startNetwork, startServices } from './stage.ts'
 import { buildPlayControls, buildWebApplication, serveWebApplication, type WebConfig } from './web-application.ts'
 
 export type { Endpoints }
@@ -58,8 +59,14 @@ export interface ServeOptions {
   building?: ReturnType<typeof buildPages>
 }
 
-const buildPages = (layout: RunLayout): Promise<[pages: string, controls: string | undefined]> =>
-  Promise.all([buildWebApplication(layout.web), isPlayable(layout) ? buildPlayControls(layout.controls) : undefined])
+function buildPages(layout: RunLayout, playable = isPlayable(layout)) {
+  const building = Promise.all([
+    buildWebApplication(layout.web),
+    playable ? buildPlayControls(layout.controls) : undefined,
+  ])
+  building.catch(() => {}) // `serve` shows why
+  return building
+}
 
 /** If the pages cannot be built, the reason is shown and everything else goes on. */
 async function webPagesOf(stack: Stack, layout: RunLayout, config: WebConfig, building = buildPages(layout)) {
@@ -169,6 +176,40 @@ async function startParts(layout: RunLayout, stack: Stack, progress: Progress, p
   return { endpoints, text }
 }
 
+type PageOptions = Pick<ServeOptions, 'onPages'>
+
+const FIRST_SEASON = 'price two drought covers, and open a vote and a round'
+
+async function serveRun(run: OpenRun, stack: Stack, options: ServeOptions): Promise<Serving> {
+  const serving = await serve(run.layout.root, stack, run.progress, options)
+  run.onStop(serving.stop)
+  return { ...serving, stop: run.stop }
+}
+
+async function resume(run: OpenRun, sources: OwnSources, { onPages }: PageOptions): Promise<Serving> {
+  const { layout, progress } = run
+  const ports = await reclaimPorts(layout)
+  const manifest = readManifest(layout.manifest)
+  const catalogue = loadCatalogue()
+  const { covers, spi } = makeScenario(catalogue)
+  const { rpcUrl, process: chain } = chainProcess(layout, ports.chain)
+  run.onStop(() => chain.stop())
+  run.onStop(stopCommandWorker)
+  const isFirstSeason = awaitsSeason(layout)
+  const playable = isFirstSeason || isPlayable(layout)
+  const building = buildPages(layout, playable) // on the core that the replay leaves idle
+  await progress.step('replay the chain', () => chain.start())
+  const readings = [...Object.values(covers), spi]
+  const gauge = playable ? rainSource(layout) : {} // the folder may have moved
+  const stack = configureStack({ layout, catalogue, readings, sources: gauge }, { rpcUrl, chain, manifest, ports })
+  run.onStop(() => stack.stop())
+  addOwnSources(layout, { ...gauge, ...sources })
+  await progress.step(`start relayers, observatory and keeper${isFirstSeason ? `; ${FIRST_SEASON}` : ''}`, () =>
+    startServices(stack, isFirstSeason ? () => openFirstSeason(layout, rpcUrl) : undefined),
+  )
+  return serveRun(run, stack, { onPages, building })
+}
+
 /**
  * Serves what an earlier run left: its chain from the journal, its packs by their operators.
  * @param sources data sets that the operators read from now on, beside those that they have
@@ -177,43 +218,28 @@ export async function resumeRun(
   folder: string,
   progress: Progress,
   sources: OwnSources = {},
-  { onPages }: Pick<ServeOptions, 'onPages'> = {},
+  options: PageOptions = {},
 ): Promise<Serving> {
-  const layout = runLayout(folder)
-  const unlock = lockFolder(folder)
-  let stop = async () => {}
-  const release = async () => {
-    await stop()
-    unlock()
-  }
-  try {
-    const ports = await reclaimPorts(layout)
-    const manifest = readManifest(layout.manifest)
-    const catalogue = loadCatalogue()
-    const { covers, spi } = makeScenario(catalogue)
-    const { rpcUrl, process: chain } = chainProcess(layout, ports.chain)
-    stop = () => chain.stop()
-    const building = buildPages(layout) // on the core that the replay leaves idle
-    building.catch(() => {}) // `serve` shows why
-    await progress.step('replay the chain', () => chain.start())
-    const readings = [...Object.values(covers), spi]
-    const gauge = isPlayable(layout) ? rainSource(layout) : {} // the folder may have moved
-    const stack = configureStack({ layout, catalogue, readings, sources: gauge }, { rpcUrl, chain, manifest, ports })
-    stop = () => stack.stop()
-    addOwnSources(layout, { ...gauge, ...sources })
-    await progress.step('start relayers, observatory and keeper', async () => {
-      await Promise.all([...stack.relayers, stack.observatory, stack.keeper].map(service => service.start()))
-    })
-    const serving = await serve(folder, stack, progress, { onPages, building })
-    return {
-      ...serving,
-      async stop() {
-        await serving.stop()
-        await release()
-      },
-    }
-  } catch (error) {
-    await release()
-    throw error
-  }
+  return openRun(folder, progress, run => resume(run, sources, options))
 }
+
+/** Serves a season to play. It continues the folder's run if that can be played, and replaces it otherwise. */
+export const playRun = (
+  folder: string,
+  progress: Progress,
+  sources: OwnSources,
+  options: PageOptions,
+): Promise<Serving> =>
+  openRun(folder, progress, async run => {
+    const { layout } = run
+    if (isPlayable(layout) || awaitsSeason(layout)) return resume(run, sources, options)
+    const network = await startNetwork(run, { legacy: false })
+    const building = buildPages(layout, true)
+    const readings = Object.values(makeScenario(network.catalogue).covers) // their data, for the pages of the manual
+    const stack = await setUpCommittee(run, network, { readings, ownSources: sources })
+    await progress.step('six institutions take over, and open a rail', () => foundInstitutions(network, stack))
+    await progress.step(`start relayers, observatory and keeper; ${FIRST_SEASON}`, () =>
+      startServices(stack, () => openFirstSeason(layout, network.rpcUrl)),
+    )
+    return serveRun(run, stack, { ...options, building })
+  })

@@ -1,5 +1,5 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import type { Outcome, PolicyOutcome } from './outcome.ts'
+import type { Outcome, PolicyOutcome, TourOutcome } from './outcome.ts'
 import { table } from './table.ts'
 
 export interface CoverRow {
@@ -80,7 +80,7 @@ function paymentsText({ payments }: Outcome): string[] {
 const donorsText = (donors?: number) => (donors === 1 ? '1 donor' : `${donors ?? 'its'} donors`)
 
 /** One result of each of the five things that Nexus does. Every figure was read from the chain. */
-export function fiveResults({ governance, policies, commons, lie }: Outcome): string[] {
+export function fiveResults({ governance, policies, commons, lie }: Outcome | TourOutcome): string[] {
   const amount = (assets: string | bigint) => money(`${assets}`, policies[0]?.assetDecimals ?? 0)
   const { decision, rail } = governance
   const paid = policies.filter(({ status }) => status === 'paid')
@@ -113,32 +113,30 @@ export function fiveResults({ governance, policies, commons, lie }: Outcome): st
   return results.map(([name, text]) => `${name.padEnd(20)}${text}`)
 }
 
-/** The main line of a run, for somebody who sees Nexus for the first time. */
-export function shortSummary(
-  outcome: Outcome,
-  rows: readonly CoverRow[],
-  unexpected: readonly string[],
-  next: readonly string[],
-): string {
-  const { policies, households, aeps, reconstructions, faults, flood, payments } = outcome
+function payoutTable(policies: readonly PolicyOutcome[], rows: readonly CoverRow[]): string[] {
   const covers = rows.flatMap(({ policyId, name, trigger, index }) => {
     const policy = policies.find(one => one.policyId === policyId)
     if (!policy) return []
     const { assetDecimals, paidAssets, coverAssets } = policy
     return [[name, trigger, index, `${money(paidAssets, assetDecimals)} of ${money(coverAssets, assetDecimals)}`]]
   })
-  const shared = households.households.length
-  const signed = Math.min(...aeps.map(({ signers }) => signers.length))
-  const forged = faults.filter(({ outcome }) => outcome === 'refused').length
+  return table(['Cover', 'Pays if', 'Measured', 'Paid'], covers, ['left', 'left', 'right', 'right'])
+}
+
+/** The main line of a run, for somebody who sees Nexus for the first time. */
+export function shortSummary(
+  outcome: Outcome | TourOutcome,
+  rows: readonly CoverRow[],
+  unexpected: readonly string[],
+  next: readonly string[],
+): string {
+  const { policies, reconstructions } = outcome
   const equal = reconstructions.filter(({ ok }) => ok).length
   return [
     '',
-    ...table(['Cover', 'Pays if', 'Measured', 'Paid'], covers, ['left', 'left', 'right', 'right']),
+    ...payoutTable(policies, rows),
     '',
-    `The Hualien cover also paid ${money(households.paidAssets, policies[0]?.assetDecimals ?? 0)} for a list of ${shared} households, each its own share.`,
-    `The river flood was measured by ${flood.sites.length} gauges, of which ${flood.leftOut.length} lied. A siren warned the village ${hoursBefore(flood)} hours before.`,
-    `${payments.paid} people got their money on a phone or in a bank account, each once, though one account was wrong and one answer of the bank was lost.`,
-    `At least ${signed} operators computed and signed each measurement; they refused ${forged} forged ones.`,
+    ...('story' in outcome ? [] : incidentsText(outcome)),
     `${equal} of ${reconstructions.length} payouts were computed again from public data, with the same result to the last unit.`,
     '',
     ...fiveResults(outcome),
@@ -147,6 +145,19 @@ export function shortSummary(
     'Next',
     ...next.map(command => `  ${command}`),
   ].join('\n')
+}
+
+/** What only the whole story has. */
+function incidentsText({ policies, households, aeps, faults, flood, payments }: Outcome): string[] {
+  const shared = households.households.length
+  const signed = Math.min(...aeps.map(({ signers }) => signers.length))
+  const forged = faults.filter(({ outcome }) => outcome === 'refused').length
+  return [
+    `The Hualien cover also paid ${money(households.paidAssets, policies[0]?.assetDecimals ?? 0)} for a list of ${shared} households, each its own share.`,
+    `The river flood was measured by ${flood.sites.length} gauges, of which ${flood.leftOut.length} lied. A siren warned the village ${hoursBefore(flood)} hours before.`,
+    `${payments.paid} people got their money on a phone or in a bank account, each once, though one account was wrong and one answer of the bank was lost.`,
+    `At least ${signed} operators computed and signed each measurement; they refused ${forged} forged ones.`,
+  ]
 }
 
 /** The summary of a run for people. */

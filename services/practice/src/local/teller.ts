@@ -47,11 +47,22 @@ interface Refusal {
   differences: { mine?: unknown; theirs?: unknown }[]
 }
 
+/** Moves the clock to the day of the sale. */
+export async function sellCover(
+  { pool, offer, clock }: Pick<StoryDeps, 'pool' | 'offer' | 'clock'>,
+  cover: Cover,
+  holder: Account,
+): Promise<BoundCover> {
+  await offer?.(cover)
+  await clock.moveTo(seconds(cover.boundAt))
+  return { cover, holder, policyId: await pool.buy(cover, holder.address) }
+}
+
 export type Teller = ReturnType<typeof tellerOf>
 
 /** The steps that all chapters have, and what they write down. */
 export function tellerOf(deps: StoryDeps) {
-  const { stack, pools, pool, clock, events, progress } = deps
+  const { stack, pools, clock, events, progress } = deps
   const { relayers, relayerUrls } = stack
   const bound: BoundCover[] = []
   const faults: Fault[] = []
@@ -67,11 +78,9 @@ export function tellerOf(deps: StoryDeps) {
 
   const buy = (cover: Cover, holder: Account): Promise<BoundCover> =>
     step(`${cover.boundAt}: buy the cover "${cover.name}"`, async say => {
-      await deps.offer?.(cover)
-      await clock.moveTo(seconds(cover.boundAt))
-      const policyId = await pool.buy(cover, holder.address)
+      const sold = await sellCover(deps, cover, holder)
       say(`covers ${cover.from} to ${cover.to}; pays if ${cover.trigger}`)
-      return { cover, holder, policyId }
+      return sold
     })
   const bind = async (cover: Cover, holder: Account) => void bound.push(await buy(cover, holder))
 

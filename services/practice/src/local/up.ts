@@ -1,11 +1,5 @@
 import { writeFileSync } from 'node:fs'
-import module from 'node:module'
 import path from 'node:path'
-import { readManifest } from '@nexus/chain/manifest'
-import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
-import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
-import { chainClock } from '@nexus/runtime/localchain/clock'
 import { toHex } from 'viem'
 import { readTotalConservation } from './books.ts'
 import { fundBuilders } from './builders.ts'
@@ -13,7 +7,6 @@ import { stopCommandWorker } from './command-worker.ts'
 import { share } from './commons.ts'
 import { appointIssuer } from './credentials.ts'
 import { demoScenario } from './demo-scenario.ts'
-import { chainEvents } from './events.ts'
 import { paymentSurprises, surprises } from './expectations.ts'
 import { floodOutcome } from './flood/outcome.ts'
 import { openRiver } from './flood/river.ts'
@@ -24,30 +17,22 @@ import { lyingOperators } from './governance/lying-operators.ts'
 import { govern } from './governance.ts'
 import { households as makeHouseholds } from './households.ts'
 import { institutions } from './institutions.ts'
-import { runLayout } from './layout.ts'
-import { lockFolder } from './lock.ts'
-import { configureServices, deployNetwork, formCommittee } from './network.ts'
 import type { Outcome } from './outcome.ts'
-import { addOwnSources, type OwnSources } from './own-sources.ts'
+import type { OwnSources } from './own-sources.ts'
 import { openPacks, writePages } from './pages.ts'
 import { passPayoutOn, payPeople, preparePayments } from './payments/pay-people.ts'
 import { openSeason } from './play/open-season.ts'
 import { playDeps } from './play/season.ts'
-import { rainSource, rainUntil } from './play/weather.ts'
 import { coverPools } from './pools.ts'
-import { choosePorts } from './ports.ts'
 import type { Progress } from './progress.ts'
+import { publishedPacks, recomputePayouts } from './recompute.ts'
 import { withRecordedRain } from './recorded-rain.ts'
-import { localRpc } from './rpc.ts'
-import { CHALLENGE_SECONDS, DAY } from './scenario.ts'
 import { seasonPools } from './season-pools.ts'
-import { chainProcess, clearRun, configureStack, type Stack } from './stack.ts'
+import type { Stack } from './stack.ts'
+import { openRun, setUpCommittee, startNetwork, startServices } from './stage.ts'
 import { type Told, tell } from './story.ts'
 import { suite as makeSuite } from './suite.ts'
 import type { CoverRow } from './summary.ts'
-
-/** The defaults of a public network, but for the draw of arbiters: the random beacon did not exist in the years of the story. */
-const PARAMETERS = { challengeWindow: `${CHALLENGE_SECONDS} seconds`, draws: 'blocks', blockTime: '1 day' }
 
 export interface RunOptions {
   /** Folder of the run; what an earlier run left there is replaced. */
@@ -86,56 +71,24 @@ export async function runMainJob({
   onStep,
 }: RunOptions): Promise<Run> {
   const began = performance.now()
-  const unlock = lockFolder(folder)
-  const stops: (() => Promise<void> | void)[] = [unlock]
-  const stop = async () => {
-    for (let next = stops.pop(); next; next = stops.pop()) await next()
-  }
-  try {
-    const layout = runLayout(folder)
-    clearRun(layout)
-    const catalogue = loadCatalogue()
+  return openRun(folder, progress, async run => {
+    const network = await startNetwork(run, { legacy })
+    const { layout, catalogue, rpc, rpcUrl, manifest, events } = network
     const scenario = demoScenario(catalogue)
-
-    progress.chapter('Set up a local chain and seven operators')
-    const ports = await choosePorts(layout)
-    const { rpcUrl, process: chain } = chainProcess(layout, ports.chain)
-    stops.push(() => chain.stop())
-    await progress.step('start the chain', async say => {
-      await Promise.all([chain.start(), compileServices()])
-      say(rpcUrl)
-    })
-    const rpc = localRpc(rpcUrl)
-    const clock = withRecordedRain(chainClock(rpc.request), layout, catalogue)
-    stops.push(stopCommandWorker)
-    const manifest = await progress.step('deploy the contracts with `nexus deploy`', async () => {
-      await clock.moveBy(DAY) // the command compares `blockTime` with the chain's blocks
-      return deployNetwork({ rpc, layout }, { ...PARAMETERS, version: legacy ? 1 : 2 })
-    })
+    const clock = withRecordedRain(network.clock, layout, catalogue)
     if (!manifest.devices) throw new Error('the manifest has no register of stations')
-    const network = { rpc, layout, manifest }
     const flood = floodScenario(catalogue, manifest.devices)
     const covers = [...Object.values(scenario.covers), flood.cover]
     const readings = [...covers, scenario.spi]
     const suite = makeSuite(rpc, manifest)
     const pools = coverPools(rpc, manifest, suite)
-    const events = chainEvents(rpc, manifest)
     const river = await openRiver(layout, flood.stations)
-    stops.push(() => river.stop())
-    const stack = await progress.step('form the committee: seven operators, of whom five must agree', async () => {
-      const options = { layout, catalogue, readings, sources: { ...river.sources, ...rainSource(layout) } }
-      await rainUntil(layout, await clock.nowSeconds())
-      await formCommittee(network, ports)
-      await configureServices(network, options, ports)
-      return configureStack(options, { rpcUrl, chain, manifest, ports })
-    })
-    addOwnSources(layout, { ...rainSource(layout), ...sources })
-    stops.push(() => stack.stop())
+    run.onStop(() => river.stop())
+    const stack = await setUpCommittee(run, network, { readings, sources: river.sources, ownSources: sources })
     await onConfigured?.(rpcUrl)
     await progress.step('start the services: seven relayers, the observatory and the keeper', async say => {
-      const services = [...stack.relayers, stack.observatory, stack.keeper]
-      await Promise.all([...services.map(service => service.start()), appointIssuer(network)])
-      say(`${services.length} processes`)
+      await startServices(stack, () => appointIssuer(network))
+      say(`${stack.relayers.length + 2} processes`)
     })
     const { dry, wet, hualien, tokyo: quiet } = scenario.covers
     const offered = [[dry], [wet], [hualien, quiet], [flood.cover, flood.liedAbout]]
@@ -177,7 +130,7 @@ export async function runMainJob({
     if (!tokyo || !inPart) throw new Error('no cover paid nothing, or none paid in part')
     const paymentDeps = { ...deps, rpcUrl }
     const prepared = await preparePayments(paymentDeps)
-    stops.push(() => prepared.services.stop())
+    run.onStop(() => prepared.services.stop())
     const commons = await share({ ...deps, nvm: governance.nvm, complaint: tokyo, practice: inPart })
     await passPayoutOn(paymentDeps, prepared.list.holder)
     const payments = await payPeople(paymentDeps, prepared)
@@ -200,7 +153,7 @@ export async function runMainJob({
       payments,
     }
     writeFileSync(layout.outcome, `${JSON.stringify(outcome, null, 2)}\n`)
-    return { outcome, rows, pages, unexpected, stack, stop }
+    return { outcome, rows, pages, unexpected, stack, stop: run.stop }
 
     async function conclude({ bound, faults, households, timings, flood: flooded }: Told) {
       progress.chapter('Check the accounts, and compute every payout again')
@@ -208,30 +161,12 @@ export async function runMainJob({
       const aeps = await gatherAeps(rpc, events, readings)
       const policies = await gatherPolicies(pools, bound, suite.asset)
       await Promise.all(stack.relayers.map(relayer => relayer.ready()))
-      const store = firstOf((readManifest(layout.manifest).publicStores ?? []).map(packSource))
       const payouts = [
         ...policies.map(({ settleTx, name }) => ({ tx: settleTx, name })),
         { tx: households.payoutTx, name: 'the households' },
       ]
-      const reconstructions = await progress.step(
-        `compute ${payouts.length} payouts again from the chain and the published evidence packs`,
-        async say => {
-          const results: Outcome['reconstructions'] = []
-          const waiting = payouts.entries()
-          const takeNext = async () => {
-            for (const [at, { tx, name }] of waiting) {
-              say(name)
-              const { payoutTx, ok, steps } = await reconstruct({ tx, rpcUrl, packs: store, manifest })
-              results[at] = { payoutTx, ok, steps: steps.map(each => ({ step: each.step, ok: each.ok })) }
-            }
-          }
-          // two at a time: each waits for a process that runs the code of its pack
-          await Promise.all([takeNext(), takeNext()])
-          say(`${results.filter(({ ok }) => ok).length} of ${results.length} equal to the last unit`)
-          return results
-        },
-      )
-      const packs = await openPacks(store, aeps)
+      const reconstructions = await recomputePayouts({ layout, rpcUrl, progress }, payouts)
+      const packs = await openPacks(publishedPacks(layout), aeps)
       const pages = await progress.step('write a web page for each evidence pack', say => {
         say(path.relative(process.cwd(), path.dirname(layout.page('x'))))
         return writePages({ fileOf: layout.page, catalogue, packs, aeps, policies, covers })
@@ -259,14 +194,5 @@ export async function runMainJob({
       const rows = coverRows(aeps, readings, bound, used)
       return { results, rows, pages, unexpected }
     }
-  } catch (error) {
-    await stop()
-    throw error
-  }
-}
-
-/** Loads the code of the services into Node's cache of compiled modules. Otherwise, on a fresh machine, nine processes compile it at once. */
-async function compileServices(): Promise<void> {
-  await Promise.all([import('@nexus/evidence/relayer/main'), import('@nexus/payout/keeper/main')])
-  module.flushCompileCache()
+  })
 }

@@ -12,17 +12,23 @@ import { endow } from './endow.ts'
 const { city, people } = accounts
 const [ana, ben, cem, dia] = people
 
+/** The ID of the role that opens funding rounds. */
+export function roundsRole(): bigint {
+  const role = roles.find(({ name }) => name === 'FUNDING_ROUNDS')
+  if (!role) throw new Error('there is no role for opening rounds')
+  return role.id
+}
+
 /** Lets a city open rounds, gives everybody in docs/how-to/rounds.md money, and writes down who they are, for a shell. */
 export async function welcomeCity(
   { rpc, manifest, layout, clock }: Pick<GovernanceDeps, 'rpc' | 'manifest' | 'layout' | 'clock'>,
   nvm: Seats,
 ): Promise<void> {
-  const opening = roles.find(({ name }) => name === 'FUNDING_ROUNDS')
   const [asset] = Object.values(manifest.assets)
-  if (!opening || !asset) throw new Error('there is no role for opening rounds, or no asset')
+  if (!asset) throw new Error('the manifest has no asset')
   const decision = await nvm.open(0, 'the city may open rounds of its own', [
     encoded(manifest.accessManager, {
-      ...{ abi: accessManagerAbi, functionName: 'grantRole', args: [opening.id, city.address, 0] },
+      ...{ abi: accessManagerAbi, functionName: 'grantRole', args: [roundsRole(), city.address, 0] },
     }),
   ])
   const yes: ['yes', string] = ['yes', 'it knows its valley']

@@ -10,7 +10,7 @@ import type { Seats } from '../nvm.ts'
 import type { LieOutcome } from '../outcome.ts'
 import { until } from '../poll.ts'
 import type { CoverPools } from '../pools.ts'
-import { DAY, seconds, USD } from '../scenario.ts'
+import { DAY, seconds, USD, withUnit } from '../scenario.ts'
 import { openShell } from '../shell.ts'
 import type { BoundCover } from '../teller.ts'
 import { encoded, type GovernanceDeps, must } from './deps.ts'
@@ -25,12 +25,14 @@ const DELIVERY_SECONDS = 3 * DAY
 /**
  * The worst case: a quorum of the operators lies, so that nobody can stop the false evidence. The household disputes it, the institutions
  * rule, each liar loses a bond, and the true reading pays.
+ * @param reason of the household's dispute
  */
 export async function lyingOperators(
   deps: GovernanceDeps & { pools: CoverPools },
   nvm: Seats,
   { cover, holder, policyId }: BoundCover,
   say: (detail: string) => void,
+  reason = 'the gauges signed higher levels',
 ): Promise<LieOutcome> {
   const { stack, rpc, layout, clock, events, pools } = deps
   const { operatorBonds, disputeBond } = readManifest(layout.manifest) // as the hand-over left it
@@ -46,7 +48,7 @@ export async function lyingOperators(
         ),
       { what: `an anchor of ${cover.name}`, withinMs: WITHIN_MS },
     )
-  const measured = ({ value }: { value: bigint }) => `${unscaleDecimal(value, cover.feed.decimals)} ${cover.unit}`
+  const measured = ({ value }: { value: bigint }) => withUnit(unscaleDecimal(value, cover.feed.decimals), cover.unit)
 
   say('five of seven operators turn off their relayers, and sign a value at which the cover pays nothing')
   const liars = stack.relayers.slice(0, leastQuorum(stack.relayers.length))
@@ -56,7 +58,7 @@ export async function lyingOperators(
   const lie = await anchorOfCover()
 
   say('the household disputes it and pays a bond; the institutions rule it void')
-  const disputed = { aepId: lie.aepId, by: holder, disputeBond, reason: 'the gauges signed higher levels' }
+  const disputed = { aepId: lie.aepId, by: holder, disputeBond, reason }
   await dispute(deps, disputed)
   await ruleVoid(deps, nvm, disputed)
 

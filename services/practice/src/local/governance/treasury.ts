@@ -16,11 +16,22 @@ const PRICE = 800n * USD
 /** Each member of a rail has so many. */
 const VOTES_PER_MEMBER = 10_000n
 
+interface Purchase extends Pick<Motion, 'governor' | 'cite'> {
+  description?: string
+  /** The institutions' reason for their consent. */
+  why?: string
+}
+
 /** The members pay dues, and vote to spend them. A payment from the treasury needs the institutions' consent too. */
 export async function payFromTreasury(
   deps: GovernanceDeps,
   nvm: Seats,
-  { governor: rail, cite }: Pick<Motion, 'governor' | 'cite'>,
+  {
+    governor: rail,
+    cite,
+    description = 'Buy a fourth river gauge',
+    why = 'one of three gauges failed in the flood',
+  }: Purchase,
   say: (detail: string) => void,
 ): Promise<ExecutedProposal> {
   const { rpc, manifest, clock } = deps
@@ -34,8 +45,7 @@ export async function payFromTreasury(
     await rpc.send(member, { address: token.address, abi: token.abi, functionName: 'transfer', args: [treasury, DUES] })
   }
 
-  say('a member proposes it, citing the evidence of the flood')
-  const description = 'Buy a fourth river gauge'
+  say('a member proposes it, citing the evidence')
   const reasonHash = keccak256(stringToHex(description))
   const pay = {
     contract: 'RailTreasury',
@@ -52,7 +62,7 @@ export async function payFromTreasury(
     functionName: 'consent',
     args: [timelock, operationId, reasonHash],
   })
-  await decide(deps, nvm, { why: 'one of three gauges failed in the flood', calls: [consent], aepIds: cite })
+  await decide(deps, nvm, { why, calls: [consent], aepIds: cite })
   await clock.moveTo(eta)
   const { transactions, doneIn } = await shell.send(proposer, `rail execute ${id}`, { rail })
   const tx = doneIn ?? transactions[0]?.tx
