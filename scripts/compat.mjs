@@ -63,7 +63,10 @@ for (const { folder, name, exports = {} } of workspaces)
 
 for (const { folder, name } of workspaces) {
   const targets = new Map([...below(allPaths, map.packages[name]), ...below(map.paths, name)])
-  if (targets.size === 0) continue
+  if (targets.size === 0) {
+    rmSync(path.join(root, folder, '.compat'), { recursive: true, force: true })
+    continue
+  }
   // Running programs may be importing these files, so only a change rewrites them.
   const key = createHash('sha256')
     .update(JSON.stringify([...targets]))

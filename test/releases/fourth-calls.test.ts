@@ -32,9 +32,11 @@ import { subscriptionsMigration } from '@nexus/payout/subscriptions/tables'
 import { createAlarmGroup } from '@nexus/runtime/alarm-group'
 import { listAlarms } from '@nexus/runtime/alarms'
 import { createMailer, postWebhook } from '@nexus/runtime/alerts/channels'
+import type { BatchReader } from '@nexus/runtime/batch-reader'
 import { type Log, silentLog } from '@nexus/runtime/log'
+import { askOutcome } from '@nexus/runtime/pools/evidence'
 import type { CoverTerms, InsuredProduct } from '@nexus/runtime/pools/terms'
-import { cutoffOf, disputeSecondsOf, firstDeadlineOf } from '@nexus/runtime/pools/timeline'
+import { cutoffOf, disputeSecondsOf, firstDeadlineOf, readTimelines } from '@nexus/runtime/pools/timeline'
 import { openStore } from '@nexus/runtime/sqlite'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { watchLateEvidence } from '@nexus/runtime/unpaid/late-evidence'
@@ -118,11 +120,33 @@ describe("the fourth release's rules for evidence", () => {
     })
   })
 
+  const pack = { aepId: toHex(1), listedAt: 11 * DAY, eql: 2, flags: 0, finalAt: 13 * DAY, isFalse: false }
+  const terms = {
+    productsAt: zeroAddress,
+    query: { pausedSeconds: 0, minDeadline: 0, countsDisputed: false },
+    products: [{ ...product, from: 0, to: 10 * DAY, reportSeconds: 30 * DAY, fallback: 0 }],
+  } as unknown as CoverTerms // the other fields are not read
+  const timelinesOf = (isFalse: boolean) =>
+    readTimelines(terms, () => [{ ...pack, state: 'final', isFalse }], { pausedSeconds: 0, challengeSeconds: 2 * DAY })
+
+  it('give the timeline of packs that say `isFalse`', () => {
+    const [[sound], [proved]] = [timelinesOf(false), timelinesOf(true)]
+    expect([sound?.accepted[0]?.paysAt, sound?.expiresAt, sound?.hasFalse]).to.deep.equal([13 * DAY, 40 * DAY, false])
+    expect([proved?.accepted, proved?.expiresAt, proved?.packs[0]?.isFalse]).to.deep.equal([[], 220 * DAY, true])
+  })
+
+  it('show the contract the packs of timelines', async () => {
+    const reader = { ask: async (call: unknown) => call } as BatchReader // it returns the call
+    const shown = [{ aepId: pack.aepId, listedAt: pack.listedAt }]
+    for (const history of [timelinesOf(false), shown])
+      expect(await askOutcome(reader, terms, history)).to.deep.include({ args: [terms.query, shown] })
+  })
+
   it('give the deadlines of a product, and the length of a dispute', () => {
     const insured = { to: 10 * DAY, reportSeconds: 30 * DAY } as InsuredProduct // they read no other field
-    const terms = (minDeadline: number) => ({ query: { pausedSeconds: DAY, minDeadline } }) as CoverTerms
+    const termsWith = (minDeadline: number) => ({ query: { pausedSeconds: DAY, minDeadline } }) as CoverTerms
     expect(cutoffOf(insured)).to.equal(220 * DAY)
-    expect([0, 50 * DAY].map(min => firstDeadlineOf(terms(min), insured) / DAY)).to.deep.equal([39, 50])
+    expect([0, 50 * DAY].map(min => firstDeadlineOf(termsWith(min), insured) / DAY)).to.deep.equal([39, 50])
     expect([0, 4, 4 | 64, 4 | 32].map(flags => disputeSecondsOf({ flags }) / DAY)).to.deep.equal([0, 14, 4, 28])
   })
 })

@@ -63,7 +63,7 @@ const parseFor = ({ network, account }: Sender, definition: PoolDefinition): Pro
 
 async function plan(sender: Sender, pool: ParsedPool, overrides: Overrides) {
   const { network, account } = sender
-  const { poolId, isOpen, findings, calls: opening, offers } = await planOpening(network, pool, overrides)
+  const { poolId, isOpen, tooLate, findings, calls: opening, offers } = await planOpening(network, pool, overrides)
   const bond = isOpen ? [] : await planPoolBond(network, pool, account.address)
   const calls = [...bond, ...opening]
   if (calls[0] && !calls[0].afterOthers) await simulateCall(sender, calls[0])
@@ -71,5 +71,5 @@ async function plan(sender: Sender, pool: ParsedPool, overrides: Overrides) {
   const { manager, startsAt, paysDuringDispute, shares } = pool.terms
   const seller = isOpen ? await readSeller(network, poolId) : isAddressEqual(manager, account.address) ? manager : null
   const opened = { poolId, coverIds, asset: pool.asset, startsAt, manager, seller, paysDuringDispute, shares, offers }
-  return { calls, ...opened, findings, parsed: pool }
+  return { calls, ...opened, findings, tooLate, parsed: pool }
 }

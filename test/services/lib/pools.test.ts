@@ -1,6 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { writeManifest } from '@nexus/chain/manifest'
+import { findSettlementPacks } from '@nexus/cover/onchain/pools/packs'
 import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
 import {
   buyCover,
@@ -276,6 +277,10 @@ describe('the SDK for pools and covers', () => {
     await measure('2018-02-11', 190n) // too late to count
     const due = await describeCover(february)
     expect([due.reading?.aepId, due.next?.kind]).to.deep.equal([first, 'settle'])
+    // The fourth release gave the packs as an array, and the fifth in a field.
+    const shown = await findSettlementPacks({ client: world.rpc.client, manifest }, february)
+    expect(shown[0]?.aepId).to.equal(first)
+    expect([...shown]).to.deep.equal(shown.packs)
     const highest = await describeCover(anyReading)
     expect([highest.reading?.aepId, highest.next?.kind]).to.deep.equal([progress, 'settle'])
 

@@ -9,6 +9,7 @@ import { planAcceptance } from '@nexus/cover/onchain/pools/seller'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { prepareOpening } from '@nexus/lib/opening'
 import { planCoverPurchase, planMembersPurchase } from '@nexus/lib/purchase'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
@@ -206,6 +207,9 @@ describe('opening pools and selling covers (long)', () => {
         const pool = await parsePool(network, poolWith([offer], '2027-02-02T00:00:00Z'), context)
         const { tooLate, calls } = await planOpening(network, pool)
         expect([tooLate?.code, calls.at(-1)?.label]).to.deep.equal([code, 'open the pool'])
+        const definition = { manifest: world.manifest, pool: poolWith([offer], '2027-02-02T00:00:00Z') }
+        const opening = await prepareOpening(poolHelpers(world).clientFor(accounts.underwriter), definition)
+        expect(opening.tooLate?.code).to.equal(code)
         expect(await failure(requireInTime(network, pool))).to.equal(code ?? 'no error')
       }
     })

@@ -10,7 +10,7 @@ import type { RailView } from './read.ts'
 /** The values are today's: a vote that changes a setting changes what the charter says. */
 export async function readCharter(
   network: Network,
-  { page, settings, budget, budgetBypasses }: Pick<RailView, 'page' | 'settings' | 'budget' | 'budgetBypasses'>,
+  { page, settings, budget, budgetBypasses = [] }: Pick<RailView, 'page' | 'settings' | 'budget'> & Partial<RailView>,
 ): Promise<WordingDescription> {
   const feeBps = page.fees.find(({ kind }) => kind === 'premium')?.bps ?? 0
   const hasGuardian = settings.guardian !== zeroAddress

@@ -132,7 +132,11 @@ export async function prepareOpenPool(
   requireNetwork(client, parameters, '{ manifest, pool }')
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
   requireBoolean('skipRehearsal', parameters.skipRehearsal)
-  const { parsed: _parsed, ...opening } = await prepareRehearsedOpening(client, {
+  const {
+    tooLate: _tooLate,
+    parsed: _parsed,
+    ...opening
+  } = await prepareRehearsedOpening(client, {
     ...parameters,
     allowUnmeasured: true,
   })

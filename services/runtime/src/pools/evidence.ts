@@ -67,6 +67,7 @@ export function createEvidenceReader(deps: EvidenceDeps): (terms: CoverTerms) =>
       listedAt,
       value: anchor.value,
       state,
+      isFalse,
     }
     if (isFinal(pack.state) || pack.state === 'void') decided?.set(aepId, pack)
     return pack
@@ -91,11 +92,18 @@ export function createEvidenceReader(deps: EvidenceDeps): (terms: CoverTerms) =>
 export const historyOf = (timelines: readonly ProductTimeline[]): Listed[] =>
   timelines.flatMap(({ packs }) => packs.map(({ aepId, listedAt }) => ({ aepId, listedAt })))
 
-/** Asks the contract what all evidence makes due. It refuses a history that is not complete. */
-export const askOutcome = (reader: BatchReader, terms: CoverTerms, fullHistory: readonly Listed[]) =>
+/**
+ * Asks the contract what all evidence makes due. It refuses a history that is not complete.
+ * @param fullHistory the packs to show, or the timelines that have them
+ */
+export const askOutcome = (
+  reader: BatchReader,
+  terms: CoverTerms,
+  fullHistory: readonly (Listed | ProductTimeline)[],
+) =>
   reader.ask<Outcome>({
     address: terms.productsAt,
     abi: coverProductsAbi,
     functionName: 'outcomeOf',
-    args: [terms.query, fullHistory],
+    args: [terms.query, fullHistory.flatMap(one => ('packs' in one ? historyOf([one]) : one))],
   })

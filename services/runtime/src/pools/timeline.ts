@@ -10,6 +10,7 @@ import {
   FALLBACK_SECONDS,
   type ListedPack,
   projectWindow,
+  toPackFacts,
   type WindowRules,
 } from './rules.ts'
 import type { CoverTerms, InsuredProduct } from './terms.ts'
@@ -18,7 +19,15 @@ import { listWindows, type Period } from './windows.ts'
 /** A pack in the history of its window. A false one has `replaceBy` 0, a lower bound: that time moves without any event of the pack. */
 export interface PackState extends ListedPack {
   state: AnchorState
+  /** Whether the operators' bonds have a proof against it. */
+  isFalse?: boolean
 }
+
+type FourthPackState = Pick<PackState, 'aepId' | 'listedAt' | 'state' | 'isFalse' | 'eql' | 'flags' | 'finalAt'>
+
+/** The fourth release's callers give fewer fields. No time depends on the value. */
+const complete = (pack: PackState | FourthPackState): PackState =>
+  'replaceBy' in pack ? pack : { ...pack, ...toPackFacts(pack, pack.state, pack.isFalse ? 0 : null), value: 0n }
 
 export interface RegistryClock {
   /** Unix seconds less the registry's running time. */
@@ -48,8 +57,8 @@ export interface ProductTimeline {
 
 /** @param historyOf the packs of one window, in order */
 export function readTimelines(
-  terms: CoverTerms,
-  historyOf: (feedId: Hex, window: Period) => readonly PackState[],
+  terms: Omit<CoverTerms, 'rulesVersion'> & Partial<CoverTerms>,
+  historyOf: (feedId: Hex, window: Period) => readonly (PackState | FourthPackState)[],
   { pausedSeconds, challengeSeconds }: RegistryClock,
 ): ProductTimeline[] {
   function readProduct(product: InsuredProduct, before: ProductTimeline | undefined): ProductTimeline {
@@ -57,12 +66,15 @@ export function readTimelines(
     const minDeadline = before ? before.deadline - pausedSeconds + FALLBACK_SECONDS : query.minDeadline
     const rules: WindowRules = {
       ...deadlines(product, { pausedSeconds: query.pausedSeconds, minDeadline }),
-      version: terms.rulesVersion,
+      version: terms.rulesVersion ?? 2,
       product,
       paysDuringDispute: query.countsDisputed,
       challengeSeconds,
     }
-    const windows = listWindows(product).map(window => ({ window, packs: historyOf(product.feedId, window) }))
+    const windows = listWindows(product).map(window => ({
+      window,
+      packs: historyOf(product.feedId, window).map(complete),
+    }))
     const histories = windows.map(one => one.packs)
     const packs = histories.flat()
     const hasFalse = before?.hasFalse === true || packs.some(({ replaceBy }) => replaceBy !== null)

@@ -10,7 +10,7 @@ import { unlessRefused } from '../unless-refused.ts'
 import { describeOffer, type KnownFacts, type OfferDescription } from './describe-offer.ts'
 import { type EvidenceState, readEvidenceState, type ShownReading } from './evidence-state.ts'
 import { readFirstVersionEvidence } from './first-version-evidence.ts'
-import { findSettlementPacks, incompleteHistoryError } from './packs.ts'
+import { findPacksOrStep, incompleteHistoryError } from './packs.ts'
 import { coverPoolsOf } from './read.ts'
 import { type Pack, settleCall } from './settle.ts'
 
@@ -93,7 +93,7 @@ async function findNextStep(
   if (status !== 'open') return (await hasUncollected(network, offer)) ? { kind: 'collect', at: null } : null
   if (offer.sale === 'upcoming') return { kind: 'sale-starts', at: pool.startsAt }
   if (pool.readAt < windowStartsAt) return { kind: 'window-starts', at: windowStartsAt }
-  const shown = packs ?? (await findSettlementPacks(network, coverId, pool)).packs
+  const shown = packs ?? (await findPacksOrStep(network, coverId, pool)).packs
   // The contract cannot be asked while the evidence needs several transactions.
   if (shown ? await canSettle(network, coverId, shown) : certainAt <= pool.readAt) return { kind: 'settle', at: null }
   if (pool.readAt < windowEndsAt) return { kind: 'window-ends', at: windowEndsAt }

@@ -136,7 +136,7 @@ function explainWrongHistory(error: unknown): never {
  * With `recordsZero`, the first reading of an any-reading cover is shown even if it pays nothing.
  * @throws NexusError `no-such-cover`, `history-incomplete`
  */
-export async function findSettlementPacks(
+export async function findPacksOrStep(
   network: Readable,
   coverId: Hex,
   known: KnownDeployment = {},
@@ -169,6 +169,14 @@ export async function findSettlementPacks(
   const isFirstReading = !cover.hasReading && aepId !== zeroHash
   if (payoutWad <= cover.payoutWad && !(recordsZero && isFirstReading)) return { packs: [] }
   return { packs: chooseEvidence(await readRulesVersion(reader, parts.products), histories[0]?.windows ?? [], aepId) }
+}
+
+/** `findPacksOrStep` for callers of releases. The fourth gave the packs as an array, and the full history in place of a step. */
+export async function findSettlementPacks(...args: Parameters<typeof findPacksOrStep>): Promise<Pack[] & Shortened> {
+  const [network, coverId, known] = args
+  const found = await findPacksOrStep(...args)
+  const readParts = async () => readCoverParts(network, (await coverAt(network, coverId)).offer, known)
+  return Object.assign([...(found.packs ?? (await readFullHistory(network, await readParts())))], found)
 }
 
 /** In the first version, any window within the period counts, and closing needs no pack. */

@@ -6,7 +6,7 @@ import type { PlannedCall } from '../planned-call.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
 import { type CoverLedger, firstVersionLedger, holdersRefund, readCoverLedger, toCoverLedger } from './ledger.ts'
 import { type CoverOutcome, coverOutcome } from './outcome.ts'
-import { findSettlementPacks } from './packs.ts'
+import { findPacksOrStep } from './packs.ts'
 import { coverPoolsOf, readOpenCover } from './read.ts'
 import { coverAfter, coverStatuses, type Pack, type PoolCover, settleCall, trySettleCall } from './settle.ts'
 import { payoutOf } from './shares.ts'
@@ -43,7 +43,7 @@ export async function planSettlement(sender: Sender, coverId: Hex): Promise<Sett
   const { cover, asset } = await readOpenCover(network, coverId)
   const pools = coverPoolsOf(network.manifest).address
   const version = await readPoolsVersion(network)
-  const { packs, step } = await findSettlementPacks(network, coverId, { version }, { recordsZero: true })
+  const { packs, step } = await findPacksOrStep(network, coverId, { version }, { recordsZero: true })
   const { after, ledger } = step
     ? { after: cover, ledger: await readCoverLedger(network, coverId, cover, version) }
     : await simulateSettlement(sender, { pools, version, coverId: BigInt(coverId), packs })
