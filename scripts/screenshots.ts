@@ -4,7 +4,7 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 
-const TESTS = ['test/more/dapp/desk.test.ts', 'test/deep/guide.test.ts']
+const TESTS = ['test/more/dapp/desk.test.ts', 'test/more/guide.test.ts']
 /** The manual's name of each picture, and the test's. */
 const PICTURES = { desk: 'follow-desktop', pool: 'pool', decision: 'decision', payout: 'payout' }
 

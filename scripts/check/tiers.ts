@@ -34,7 +34,7 @@ const TIERS: [Tier, string][] = [
   ['deep', 'more/{agents,hardhat,histories,kill,large-list,plan-installed,seven-*,two-chains}'],
   ['deep', '{e2e/early-action,package/release,services/*/committee-of-seven}'],
   ['deep', 'services/premiums/premiums'], // services/premiums/money, more/dapp/basic-phone
-  ['deep', 'more/main-job-installed'], // more/reference-installed
+  ['deep', 'more/main-job-installed'], // more/guide
   ['deep', 'more/sdk-installed'], // releases/sdk, more/tutorial-installed
   ['deep', 'services/cli/deploy-page'], // more/network/apply, services/cli/deployed-network
   ['deep', 'package/parts'], // package/install
@@ -68,7 +68,7 @@ export const minutes = byFile([
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder,tutorial-installed},package/{install,release}}'],
   [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/main-job,more/first-run}'],
-  [15, '{deep/{guide*,programme},more/{kill,reference-installed,seven-nodes}}'],
+  [15, '{deep/{programme,reference-installed},more/{guide,kill,seven-nodes}}'],
 ])
 
 /** Quick files that run a whole network. `--changed` runs them only for the packages that they import themselves. */
@@ -85,6 +85,6 @@ export const reductions = byFile<Reduction>([
   [{ env: { NEXUS_FEEDS: '100' } }, 'deep/programme'],
   [{ env: { NEXUS_FEEDS: '300' } }, 'deep/idle-cost'],
   [{ env: { NEXUS_FEEDS: '30' } }, 'more/seven-nodes'],
-  [{ grep: 'power cut' }, 'more/kill'], // more/reference-installed and e2e/up-killed have plain kills
+  [{ grep: 'power cut' }, 'more/kill'], // deep/reference-installed and e2e/up-killed have plain kills
   [{ env: { NEXUS_DEEP: undefined } }, '{more/{bank-payments,large-list,pawapay-payouts},services/**/*}'],
 ])

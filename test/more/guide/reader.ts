@@ -27,10 +27,19 @@ const PRINTED: Record<string, [RegExp, number?]> = {
   ATTESTED_CEM: [HASH, 2],
   ROUND: [/(0x\w{40})/g],
   PAYOUT: [/paid in (0x\w+)/g],
+  TREASURY: [/^ +treasury +(0x\w+)/gm],
+  DROUGHT: [/"aepId":"(0x\w+)/g],
+  LIE: [/evidence (0x\w+) looks false/g],
 }
 const POLL_MS = 5_000
 
 type Typed = Extract<Step, { kind: 'type' }>
+
+const NODE_IS_READY: Typed = {
+  kind: 'type',
+  text: 'curl -s http://127.0.0.1:7400/ready   # repeat until',
+  expected: ['"ready":true'],
+}
 
 interface Progress {
   port: number
@@ -93,6 +102,10 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
       const fields = JSON.parse(type(`cat <<END\n{${step.text.replace(/,$/, '')}}\nEND`).stdout)
       Object.assign(readPath(document, step.place) ?? expect.fail(`${step.file} lacks ${step.place}`), fields)
       writeFileSync(at(step.file), JSON.stringify(document, null, 2))
+    } else if (step.text.startsWith('kill %1')) {
+      // Her only background job is the node, which started last.
+      await stops.pop()?.()
+      progress.servers.pop()
     } else if (/(&|# leave it running)$/.test(step.text)) {
       await start(step)
       progress.servers.push(step)
@@ -109,7 +122,10 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
     read,
     type,
     async resume(): Promise<void> {
-      for (const server of progress.servers) await start(server)
+      // The world's date has moved on since its first start.
+      for (const server of progress.servers)
+        await start({ ...server, expected: server.expected.map(line => line.replace(/\d{4}-\d\d-\d\d/, '…')) })
+      if (progress.servers.some(({ text }) => text.startsWith('nexus node run'))) await take(NODE_IS_READY)
     },
     async follow(page: string): Promise<void> {
       for (const [index, step] of readSteps(page).entries()) {

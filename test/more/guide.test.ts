@@ -1,9 +1,10 @@
 /**
- * Types the commands of the guide's pages 2 to 11 into bash, with the installed package, and expects the output that they show.
+ * Types the commands of the guide's pages into bash, with the installed package, and expects the output that they show.
+ * The CI stops after page 6, when the farmers are paid. The deep tests go on from there, in the same run.
  * `NEXUS_GUIDE_DIR=FOLDER` keeps the run with its transcript, and goes on from the step that failed.
- * play.test.ts plays the demo of page 1, and tutorial-installed.test.ts runs page 12.
+ * deep/play.test.ts plays the demo of page 1, and tutorial-installed.test.ts runs page 12.
  */
-import { globSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
@@ -12,6 +13,13 @@ import { takePictures } from './guide/pictures.ts'
 import { openReader, type Reader } from './guide/reader.ts'
 
 const { NEXUS_GUIDE_DIR: kept, NEXUS_SCREENSHOTS: pictures } = process.env
+const PAGES = globSync('docs/guide/[0-9]*.md', { exclude: ['**/{01,12}-*'] }).sort()
+const isMainPath = (page: string) => path.basename(page) < '07'
+const splitLines = (text: string) => text.trim().split('\n')
+const readRows = (name: string) =>
+  splitLines(readFileSync(`examples/maize/${name}`, 'utf8'))
+    .slice(1)
+    .map(line => line.split(','))
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0)
 
 /** The example's term sheet, in shillings for a sum insured of 10,000. */
@@ -50,35 +58,38 @@ describe('the guide, with the installed package', function () {
     if (folder && !kept) rmSync(folder, { recursive: true, force: true })
   })
 
-  for (const page of globSync('docs/guide/[01]*.md').sort().slice(1, -1))
-    it(`works as ${page} says`, () => reader.follow(page))
+  const follow = (page: string) => it(`works as ${page} says`, () => reader.follow(page))
+
+  for (const page of PAGES.filter(isMainPath)) follow(page)
 
   it('has paid each phone what the term sheet gives for the rain of 2027', () => {
-    const readLines = (name: string) => reader.read(name).trim().split('\n')
-    const readRows = (name: string) =>
-      readLines(name)
-        .slice(1)
-        .map(line => line.split(','))
-    const history = readRows('maize.csv')
-    const records: { payoutId: string; phone: string; amount: string }[] = readLines('world/payouts.jsonl').map(line =>
-      JSON.parse(line),
-    )
+    const readRain = (district: string) => {
+      const [, latitude, longitude] = readRows('districts.csv').find(([name]) => name === district) ?? []
+      const query = `latitude=${latitude}&longitude=${longitude}&daily=precipitation_sum&start_date=2027-03-01&end_date=2027-07-31`
+      const { daily } = JSON.parse(reader.type(`curl -s "$WEATHER/v1/archive?${query}"`).stdout)
+      return (first: string, last: string): number[] =>
+        daily.precipitation_sum.slice(daily.time.indexOf(`2027-${first}`), daily.time.indexOf(`2027-${last}`) + 1)
+    }
+    const due = new Map(readRows('districts.csv').map(([name = '']) => [name, computePayout(readRain(name))]))
+    const records: { payoutId: string; phone: string; amount: string }[] = splitLines(
+      reader.read('world/payouts.jsonl'),
+    ).map(line => JSON.parse(line))
     const payouts = [...new Map(records.map(one => [one.payoutId, one])).values()]
-    const members = ['north.csv.old', 'south.csv'].flatMap(readRows)
+    const members = ['north.csv', 'south.csv'].flatMap(readRows)
     expect(members).to.have.length(50)
-    for (const [, name, phone, district, insured] of members) {
-      const due = computePayout((first, last) =>
-        history
-          .filter(([place, day = '']) => place === district && day >= `2027-${first}` && day <= `2027-${last}`)
-          .map(([, , mm]) => Number(mm)),
-      )
+    for (const [, name, phone, district = '', insured] of members) {
       const paid = sum(payouts.filter(one => `+${one.phone}` === phone).map(one => Number(one.amount)))
       // An order rounds down to the cent.
       expect(paid, name)
         .to.be.above(0)
-        .and.closeTo((due * Number(insured)) / 10_000, 0.011)
+        .and.closeTo((Number(due.get(district)) * Number(insured)) / 10_000, 0.011)
     }
   })
 
-  if (pictures) it('takes its screenshots', () => takePictures(reader, pictures))
+  describe('after the first season (deep)', () => {
+    for (const page of PAGES.filter(one => !isMainPath(one))) {
+      follow(page)
+      if (pictures && page.endsWith('11-verify.md')) it('takes its screenshots', () => takePictures(reader, pictures))
+    }
+  })
 })

@@ -11,7 +11,7 @@ const SHOTS = [
   { name: 'payout', id: 'PAYOUT', ready: 'main .checks .holds' },
 ]
 
-/** Photographs the reader's site at the end of the guide. */
+/** Photographs the reader's site after page 11. */
 export async function takePictures({ type }: Pick<Reader, 'type'>, folder: string): Promise<void> {
   const browser = (await launchChromium()) ?? expect.fail('install the package chromium-headless-shell')
   try {
