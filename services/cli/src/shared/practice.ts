@@ -18,6 +18,7 @@ const SHORT_WAITS = {
     chain,
     network,
     attestation: { takeOverMs: 5_000, roundMs: 1_000 },
+    disputes: { confirmMs: 5_000, checkMs: 10_000 },
     packs: { pullMs: 10_000, freshMs: 1_000, sourceRetryMs: 2_000 },
   },
   observatory: { chain, sourceRetryMs: 4_000, delivery: { retryMs: 1_000 } },
