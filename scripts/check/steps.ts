@@ -42,6 +42,8 @@ const findNeeds = openReferences(root, 'test/')
 
 const JOURNEYS = '{deep,e2e,more,package,proofs}/**/*'
 const LARGE_NETWORK_MINUTES = 8
+/** Quick files that a minute runs. Few packages differ much from the usual 40. */
+const FILES_A_MINUTE: Record<string, number> = { cli: 15, lib: 10, project: 20, releases: 5 }
 
 /** Too slow for `npm test`, but no shorter test runs a changed page. */
 const PAGES_STEP: Step = {
@@ -156,7 +158,7 @@ function listGroupSteps(group: string, files: string[], size: Size, needsBuild =
     run: [...MOCHA, ...selectTitles(size, pattern)],
     tests,
     env: isDeep ? { NEXUS_DEEP: '1' } : {},
-    minutes: tests.length / (tier === 'quick' ? 40 : 4),
+    minutes: tests.length / (tier === 'quick' ? (FILES_A_MINUTE[group] ?? 40) : 4),
     ...((tier !== 'quick' || needsBuild) && { after: BUILD }),
     locks: listLocks(tests),
   })

@@ -23,9 +23,10 @@ const TIERS: [Tier, string][] = [
   ['more', 'services/cli/{aep-send,backtest,commons,cover,deploy,design-pool,dispute,distribution,evidence-bonds}'],
   ['more', 'services/cli/{feed,feed-fees,first-pool-bonds,grievance,harmed-by-a-lie,implausible,insurers-page}'],
   ['more', 'services/cli/{many-stations,mcp,named-sources,nvm-seats,old-chain,operator-bonds,plan-pool,registry}'],
-  ['more', 'services/cli/{report,round,seats,station-register}'],
+  ['more', 'services/cli/{nvm,plain-days,policy,pool-offers,report,round,seats,station-register}'],
+  ['more', 'services/{aep/cli,localchain/durable,relayer/{dispute,hostile,station-owners}}'],
   ['more', 'services/keeper/{covers,keeper,node,offers,operate,payouts,pool-rules,reconstructed-rules}'],
-  ['more', 'services/lib/{first-pools,pool-terms,testing}'],
+  ['more', 'services/lib/{first-pools,governance,pool-terms,testing,user-client}'],
   ['more', 'services/payments/{desk-access,desk-payments,postgres}'],
   ['more', 'services/reconstruct/{baskets,covers,fallback,plan,pools,proof}'],
   ['more', 'services/runtime/{event-cache,power-cut}'],
@@ -72,7 +73,7 @@ export const minutes = byFile([
 ])
 
 /** Quick files that run a whole network. `--changed` runs them only for the packages that they import themselves. */
-export const shortJourneys = findTests('services/{lib/pools,relayer/station-owners}')
+export const shortJourneys = findTests('services/lib/pools')
 
 export interface Reduction {
   env?: NodeJS.ProcessEnv
