@@ -69,7 +69,8 @@ function selectTests(
   const select = (file: string) => {
     const found = all.filter(({ test, needs }) => needs.has(file) && isAbout(test, file))
     // A test that runs a contract cannot notice its comments.
-    if (!code.includes(file)) return found.filter(({ test, needs }) => test.endsWith('.ts') && !needs.has('hardhat'))
+    if (!code.includes(file))
+      return found.filter(({ test, needs }) => test.endsWith('.ts') && !needs.files.has('hardhat'))
     if (file.endsWith('.md') || found.some(({ test }) => !PROJECT_WIDE.test(test))) return found
     const folders = findPackage(file)?.tests ?? []
     return [...found, ...all.filter(({ test }) => folders.some(folder => test.startsWith(`test/${folder}/`)))]

@@ -128,6 +128,9 @@ describe('npm test -- --changed', () => {
     const names = narrow().map(({ name }) => name)
     expect(names).to.deep.equal(['lint: Solidity', 'lint: Solidity, by forge', 'format: Solidity', 'tests'])
     expect(listTests(narrow())).to.deep.equal(['project/text'])
+    write('test/project/docs.test.ts', '')
+    const docs: Step = { name: 'docs', tier: 'quick', run: [], tests: ['test/project/docs.test.ts'], minutes: 1 }
+    expect(narrowSteps(root, [docs], { files: ['contracts/Money.sol'], code: [] })).to.deep.equal([docs])
   })
 
   for (const [from, to] of [
