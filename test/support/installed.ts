@@ -94,21 +94,28 @@ export function installedPackage(): Installed {
 
 const tarballIn = (folder: string) => path.join(folder, `${readdirSync(folder).find(name => name.endsWith('.tgz'))}`)
 
+const npm = (cwd: string, ...args: string[]) => execFileSync('npm', args, { cwd, stdio: 'pipe' })
+
 function install(folder: string): void {
-  const project = path.join(folder, 'project')
   rmSync(folder, { recursive: true, force: true })
+  mkdirSync(folder, { recursive: true })
+  npm(root, 'pack', '--pack-destination', folder)
+  installTarball(tarballIn(folder), folder, root)
+}
+
+/** Installs into `project` of the folder. What the command would fetch is in `packages`, as links into the checkout. */
+export function installTarball(tarball: string, folder: string, checkout: string): void {
+  const project = path.join(folder, 'project')
   mkdirSync(project, { recursive: true })
   writeFileSync(path.join(project, 'package.json'), JSON.stringify({ private: true, type: 'module' }))
-  const npm = (cwd: string, ...args: string[]) => execFileSync('npm', args, { cwd, stdio: 'pipe' })
-  npm(root, 'pack', '--pack-destination', folder)
-  npm(project, 'install', '--prefer-offline', '--no-audit', '--no-fund', tarballIn(folder))
+  npm(project, 'install', '--prefer-offline', '--no-audit', '--no-fund', tarball)
   const manifest = path.join(project, 'node_modules/nexus/dist/package.json')
   const { fetched }: { fetched: Record<string, string> } = JSON.parse(readFileSync(manifest, 'utf8'))
   for (const [name, version] of Object.entries(fetched)) {
     const fetchedInto = path.join(folder, 'packages', `${name}@${version}`.replace('/', '+'))
     mkdirSync(fetchedInto, { recursive: true })
     for (const file of ['package.json', 'complete']) writeFileSync(path.join(fetchedInto, file), '{}')
-    symlinkSync(path.join(root, 'node_modules'), path.join(fetchedInto, 'node_modules'))
+    symlinkSync(path.join(checkout, 'node_modules'), path.join(fetchedInto, 'node_modules'))
   }
 }
 

@@ -1,0 +1,70 @@
+/** What the release itself said of its programme, when the recording ended. */
+import { promised } from '../kept/results.ts'
+import { ORDER } from './payments.ts'
+import type { User } from './user.ts'
+
+export interface Facts {
+  /** The shell's variables for what commands printed, such as POOL and TREASURY. DECISION and PROPOSAL are still open. */
+  ids: Record<string, string>
+  /** The rows of `nexus fiat show --out`. */
+  orders: { person: string; shillings: string; state: string; orderId: string }[]
+  /** How many of the second phase's payments are at each stage. */
+  inFlight: Record<'owed' | 'signed' | 'escrowed' | 'queued' | 'unconfirmed', number>
+  /** The JSON of commands that only read, by command. Sentences and what changes with each block stand as their type. */
+  reports: Record<string, unknown>
+  /** The counts of `nexus fiat sales`, which needs the node. */
+  sales: Record<string, number>
+}
+
+const REPORTS = [
+  'fiat show',
+  'pay show',
+  'pool show $POOL --season',
+  'pool show $FACILITY',
+  'pool show $FLOOD_POOL',
+  'nvm seats',
+  'nvm show --decision $DECISION',
+  'rail show',
+  'residents show $REGISTER',
+  'round show $ROUND',
+]
+
+/** Long fields that repeat others, or the files in the folder. */
+const LEFT_OUT = ['pool', 'parts', 'calls', 'outlook', 'untrusted', 'untrustedDocument']
+
+const parseReport = (json: string): unknown =>
+  JSON.parse(json, (field, value) => (LEFT_OUT.includes(field) ? undefined : value))
+const isPromised = (value: unknown, field: string) => field === 'name' || !`${value}`.includes(' ')
+
+/** @param sales was printed before the node stopped */
+export async function readFacts(user: User, sales: string): Promise<Facts> {
+  const readReports = async () => {
+    const reports: Record<string, unknown> = {}
+    for (const line of REPORTS) reports[line] = parseReport(await user.type(`nexus ${line} --json 2>/dev/null`))
+    return reports
+  }
+  const first = await readReports()
+  await user.type('nexus clock +1h')
+  const second = await readReports()
+
+  const variables = [...user.read('.shell').matchAll(/^(\w+)=(0x\w+|\d+)$/gm)]
+  const count = (stage: string): number => JSON.parse(user.read(`${stage}.json`)).orders.length
+  const owed = await user.type(`${ORDER} --out owed.json --dry-run --json 2>/dev/null`)
+  const rows = user.read('orders.csv').trim().split(/\r?\n/).slice(1)
+  return {
+    ids: Object.fromEntries(variables.map(([, name, value]) => [name, value])),
+    orders: rows.map(row => {
+      const [person = '', shillings = '', , state = '', , , orderId = ''] = row.split(',')
+      return { person, shillings, state, orderId }
+    }),
+    inFlight: {
+      owed: JSON.parse(owed).orders - count('signed'),
+      signed: count('signed'),
+      escrowed: count('escrowed'),
+      queued: count('queued'),
+      unconfirmed: count('unconfirmed'),
+    },
+    reports: Object.fromEntries(REPORTS.map(line => [line, promised(first[line], second[line], isPromised)])),
+    sales: JSON.parse(sales).sales,
+  }
+}

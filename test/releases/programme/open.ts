@@ -1,0 +1,83 @@
+/** Opens a release's kept programme with today's code. */
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { nexus } from '../../support/nexus.ts'
+import { eventually, getJson, quickly } from '../../support/process.ts'
+import { runLine } from '../kept/results.ts'
+import { type Release, recorded } from '../releases.ts'
+import { unpackFolder } from './archive.ts'
+import type { Facts } from './facts.ts'
+import { ARCHIVE, FACTS } from './files.ts'
+import { claimPorts, NODE_PORT } from './ports.ts'
+
+const main = fileURLToPath(new URL('../../../services/cli/src/main.ts', import.meta.url))
+const hasEnded = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null
+
+/** Unpacks it into a temporary folder, and starts its world. The node is still stopped, as the user left it. */
+export async function openProgramme(release: Release) {
+  await claimPorts()
+  const facts = recorded<Facts>(release, FACTS)
+  const folder = mkdtempSync(path.join(tmpdir(), 'nexus-programme-'))
+  const read = (name: string) => readFileSync(path.join(folder, name), 'utf8')
+  /** The user's shell. */
+  const env: NodeJS.ProcessEnv = { PATH: process.env['PATH'], HOME: folder, ...facts.ids }
+  const children: ChildProcess[] = []
+
+  async function start(name: string, args: string[], isReady: () => Promise<boolean> | boolean): Promise<void> {
+    const log = openSync(path.join(folder, `${name}.log`), 'w')
+    const child = spawn(process.execPath, [...quickly, main, ...args], {
+      cwd: folder,
+      env,
+      stdio: ['ignore', log, log],
+    })
+    closeSync(log)
+    children.push(child)
+    await eventually(`the ${name} to be ready`, async () => hasEnded(child) || (await isReady()) || undefined)
+    if (hasEnded(child)) throw new Error(`the ${name} ended: ${read(`${name}.log`).slice(-2_000)}`)
+  }
+
+  /** Stops node and world, and deletes the folder. */
+  async function close(): Promise<void> {
+    for (const child of children.splice(0).reverse()) {
+      if (hasEnded(child)) continue
+      child.kill()
+      await once(child, 'exit')
+    }
+    rmSync(folder, { recursive: true, force: true })
+  }
+
+  try {
+    unpackFolder(path.join(release.folder, ARCHIVE), folder)
+    await start('world', ['up', '--world'], () => read('world.log').includes('The practice world is ready'))
+    const shell = execFileSync('bash', ['-c', '. world/env.sh; . ./people.sh; env'], { cwd: folder, env })
+    for (const [, name = '', value] of `${shell}`.matchAll(/^(\w+)=(.*)$/gm)) env[name] = value
+  } catch (error) {
+    await close()
+    throw error
+  }
+
+  const expand = (text: string) => text.replace(/\$(\w+)/g, (whole, name) => env[name] ?? whole)
+  return {
+    facts,
+    folder,
+    env,
+    read,
+    /** Fills in the shell's variables. */
+    expand,
+    /** Runs a command line of `nexus` with `--json`. @param signer a name such as OFFICER @throws if it fails */
+    async run<T>(line: string, signer?: string): Promise<T> {
+      const key = signer && { NEXUS_KEY_ENV: `${signer}_KEY` }
+      const result = await runLine({ run: nexus, cwd: folder, env: { ...env, ...key } }, expand(line))
+      if (result instanceof Error) throw new Error(`nexus ${line}: ${result.message}`)
+      return result as T // the caller knows the command
+    },
+    startNode: () =>
+      start('node', ['node', 'run'], async () => Boolean(await getJson(`http://127.0.0.1:${NODE_PORT}/ready`))),
+    close,
+  }
+}
+export type Programme = Awaited<ReturnType<typeof openProgramme>>

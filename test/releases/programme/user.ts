@@ -1,0 +1,123 @@
+/** A user of a release: she has its installed package, its manual and bash. A second run goes on where the first stopped. */
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { pathToFileURL } from 'node:url'
+import { installTarball } from '../../support/installed.ts'
+import { WITHIN_MS } from '../../support/process.ts'
+import { claimPorts, NODE_PORT, WORLD_PORTS } from './ports.ts'
+
+/** The release's own reader of its guide. */
+interface Reader {
+  progress: { servers: { expected: string[] }[] }
+  type(text: string): { status: number | null; stdout: string }
+  follow(page: string): Promise<void>
+  resume(): Promise<void>
+  close(): Promise<void>
+}
+
+const POLL_MS = 3_000
+
+function findOne(pattern: string, checkout: string): string {
+  const [file] = globSync(pattern, { cwd: checkout })
+  if (!file) throw new Error(`${checkout} has no ${pattern}: check out the release there, and run npm pack`)
+  return path.join(checkout, file)
+}
+
+/** @param work gets the installed package, and the user's folder `programme` */
+export async function openUser(checkout: string, work: string) {
+  const folder = path.join(work, 'programme')
+  const at = (name: string) => path.join(folder, name)
+  const read = (name: string) => readFileSync(at(name), 'utf8')
+  const write = (name: string, content: string | object) =>
+    writeFileSync(at(name), typeof content === 'string' ? content : `${JSON.stringify(content, null, 2)}\n`)
+
+  await claimPorts()
+  if (!existsSync(at('.typed'))) {
+    installTarball(findOne('nexus-*.tgz', checkout), work, checkout)
+    mkdirSync(at('world'), { recursive: true })
+    write('world/world.json', WORLD_PORTS)
+    write('.progress', { port: NODE_PORT, done: {}, servers: [], output: '' })
+    write('.typed', {})
+  }
+  const { openReader } = await import(pathToFileURL(findOne('test/**/guide/reader.ts', checkout)).href)
+  const reader: Reader = await openReader(folder, {
+    PATH: [path.join(work, 'project/node_modules/.bin'), path.dirname(process.execPath), process.env['PATH']].join(':'),
+    NEXUS_PACKAGES: path.join(work, 'packages'),
+  })
+  const results: Record<string, string> = JSON.parse(read('.typed'))
+  const counts = new Map<string, number>()
+  let isStarted = false
+
+  async function start(): Promise<void> {
+    if (isStarted) return
+    const [world] = reader.progress.servers
+    if (world) world.expected = ['The practice world is ready'] // the page also has its first date
+    await reader.resume()
+    isStarted = true
+  }
+
+  /** Does a step, unless an earlier run has done it. @returns its result, then or now */
+  async function once(name: string, step: () => unknown): Promise<string> {
+    counts.set(name, (counts.get(name) ?? 0) + 1)
+    const key = `${counts.get(name)} ${name}`
+    if (results[key] === undefined) {
+      await start()
+      console.log(name)
+      results[key] = `${(await step()) ?? ''}`
+      write('.typed', results)
+    }
+    return results[key]
+  }
+
+  /** @param until repeats the command until it prints this */
+  const type = (command: string, until?: RegExp): Promise<string> =>
+    once(command, async () => {
+      for (const deadline = Date.now() + WITHIN_MS; ; await sleep(POLL_MS)) {
+        const { status, stdout } = reader.type(command)
+        if (status === 0 && (until?.test(stdout) ?? true)) return stdout
+        if (!until || Date.now() > deadline) throw new Error(`${command}\nexited with ${status}:\n${stdout}`)
+      }
+    })
+
+  const readPage = (page: string) => readFileSync(findOne(`docs/${page}.md`, checkout), 'utf8')
+
+  return {
+    folder,
+    read,
+    write,
+    once,
+    type,
+    readPage,
+    /** Sets a variable of the shell to the pattern's group in an output. */
+    async set(name: string, pattern: RegExp, output: string): Promise<string> {
+      const value = pattern.exec(output)?.[1]
+      if (value === undefined) throw new Error(`no ${name} in:\n${output}`)
+      await type(`${name}=${value}`)
+      return value
+    },
+    /** Adds fields to a JSON file. */
+    edit: (name: string, change: (document: Record<string, object>) => object) =>
+      once(`edit ${name}`, () => {
+        const document = JSON.parse(read(name))
+        write(name, { ...document, ...change(document) })
+      }),
+    /** Types a page of the guide, up to a heading. */
+    follow: (page: string, until?: string) =>
+      once(`follow ${page}`, () => {
+        const [text = ''] = readPage(`guide/${page}`).split(`\n## ${until}\n`)
+        const file = path.join(work, `${page.replace('*', '')}.md`)
+        writeFileSync(file, text)
+        return reader.follow(file)
+      }),
+    /** The world starts again with the next step. */
+    async stopNode(): Promise<void> {
+      await reader.close()
+      reader.progress.servers.splice(1)
+      write('.progress', reader.progress)
+      isStarted = false
+    },
+    close: reader.close,
+  }
+}
+export type User = Awaited<ReturnType<typeof openUser>>
