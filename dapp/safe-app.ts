@@ -3,7 +3,7 @@ import type { Plugin } from 'vite'
 
 const manifest = {
   name: 'Nexus',
-  description: 'Parametric insurance: publish, fund, buy and govern covers.',
+  description: 'Govern Nexus, vote in rails, fund projects, and sell or buy covers.',
   iconPath: 'safe-icon.svg',
 }
 const icon = `<svg xmlns="http://www.w3.org/2000/svg" width="128" height="128" viewBox="0 0 32 32">

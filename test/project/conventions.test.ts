@@ -89,7 +89,11 @@ describe('the packages', () => {
     const others = folders.flatMap(folder =>
       readdirSync(folder).flatMap(name => (common.includes(name) ? [] : `${folder}/${name}`)),
     )
-    expect(others.sort()).to.deep.equal(['services/evidence/packs', 'services/runtime/localchain'])
+    expect(others.sort()).to.deep.equal([
+      'services/evidence/packs',
+      'services/practice/indexer-programs',
+      'services/runtime/localchain',
+    ])
   })
 
   it('export by list', () => {
