@@ -1,16 +1,14 @@
 /** The checks that an opening and a sale share. */
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
-import type { Measurement } from '../onchain/pools/measurement.ts'
+import { checkStatements, type Measurement } from '../onchain/pools/measurement.ts'
 import type { Product } from '../onchain/pools/product.ts'
 import { type Readable, reading } from '../onchain/reading.ts'
-import { createFinding, type Finding, RULES } from './findings.ts'
+import { createFinding, type Finding } from './findings.ts'
 
 const LOWEST_CAP = 1
 /** A shorter wait keeps no forecast out, and was probably meant in days. */
 const MIN_WAITING_SECONDS = 3_600
-const MAX_NAME_CHARACTERS = 60
 
 export interface OfferCheck {
   /** Whether a quorum of operators will measure it. A cover without evidence pays nothing. */
@@ -47,19 +45,6 @@ export async function checkOffer(network: Readable, offered: Offered): Promise<O
     findings.push(createFinding('feed-capped', message, { feedId, minEql, maxEql }))
   }
   return { measurement, findings: [...findings, ...checkWaitingPeriod(offered)] }
-}
-
-export function checkStatements(subject: string, measurement: Measurement): Finding[] {
-  const { verdict, untrusted, objections } = measurement
-  if (verdict === 'yes') return []
-  if (verdict === 'unknown') {
-    const message = `${subject}: ${RULES['measurement-unknown'].summary}. Ask them first`
-    return [createFinding('measurement-unknown', message, { measurement })]
-  }
-  const dataset = untrusted ? ` on the dataset ${JSON.stringify(untrusted.dataset.slice(0, MAX_NAME_CHARACTERS))}` : ''
-  const reasons = [...new Set(objections.map(({ reason }) => printable(reason)))].join('; ')
-  const message = `operators will not measure ${subject}${dataset}, so it would pay nothing${reasons && `: ${reasons}`}. Use a dataset that they read (a design's \`station\` names it, or else its \`name\`), or ask them for the remedies in \`details.measurement.objections\``
-  return [createFinding('not-measured', message, { measurement })]
 }
 
 /** The feeds of the parts that can get no evidence of their level, not even through a fallback. */

@@ -5,10 +5,10 @@ import { type Poll, pollOperators } from '@nexus/evidence/scope/quorum'
 import { type CoverWindow, levelObjection } from '@nexus/evidence/scope/rules'
 import type { Statement } from '@nexus/evidence/scope/statement'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { printable } from '@nexus/kit/printable'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
-import { checkStatements } from '../../sale/check-offer.ts'
-import { requireNoRefusal } from '../../sale/findings.ts'
+import { createFinding, type Finding, RULES, requireNoRefusal } from '../../sale/findings.ts'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
 import { type Readable, reading } from '../reading.ts'
 import type { WindowedPeriod, Windows } from './basket.ts'
@@ -168,6 +168,21 @@ export function combineMeasurements(parts: readonly Measurement[]): Measurement 
   if (!worst) throw new Error('an offer has no parts')
   const objections = new Map(parts.flatMap(part => part.objections).map(one => [`${one.reason} ${one.remedy}`, one]))
   return { ...worst, objections: [...objections.values()] }
+}
+
+const MAX_NAME_CHARACTERS = 60
+
+export function checkStatements(subject: string, measurement: Measurement): Finding[] {
+  const { verdict, untrusted, objections } = measurement
+  if (verdict === 'yes') return []
+  if (verdict === 'unknown') {
+    const message = `${subject}: ${RULES['measurement-unknown'].summary}. Ask them first`
+    return [createFinding('measurement-unknown', message, { measurement })]
+  }
+  const dataset = untrusted ? ` on the dataset ${JSON.stringify(untrusted.dataset.slice(0, MAX_NAME_CHARACTERS))}` : ''
+  const reasons = [...new Set(objections.map(({ reason }) => printable(reason)))].join('; ')
+  const message = `operators will not measure ${subject}${dataset}, so it would pay nothing${reasons && `: ${reasons}`}. Use a dataset that they read (a design's \`station\` names it, or else its \`name\`), or ask them for the remedies in \`details.measurement.objections\``
+  return [createFinding('not-measured', message, { measurement })]
 }
 
 /** @param subject names the offer in the error @throws NexusError `not-measured` if the verdict is `no` */
