@@ -19,7 +19,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { readSecretKey } from '@nexus/evidence/log/notes'
 import { hashFolder, releaseStatement, signStatement } from '@nexus/evidence/log/release'
-import type { Outcome } from '@nexus/practice/local/outcome'
+import type { TourOutcome } from '@nexus/practice/local/outcome'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { NODES } from '../../services/runtime/src/install.mjs'
@@ -287,13 +287,13 @@ describe('the npm package, installed into an empty folder', () => {
   })
 
   if (deep) {
-    it('does the main job, in .nexus of the current folder, with all that it needs for that fetched', () => {
-      const text = execFileSync(path.join(installed, '.bin', 'nexus'), ['up', '--once', '--quiet', '--json'], {
+    it('runs the tour, in .nexus of the current folder, with all that it needs for that fetched', () => {
+      const text = execFileSync(path.join(installed, '.bin', 'nexus'), ['up', '--story', 'tour', '--quiet', '--json'], {
         cwd: elsewhere,
         encoding: 'utf8',
         env: { ...process.env, XDG_CACHE_HOME: path.join(root, 'empty') },
       })
-      const outcome: Outcome = JSON.parse(text)
+      const outcome: TourOutcome = JSON.parse(text)
       expect(outcome.ok).to.equal(true)
       expect(existsSync(path.join(elsewhere, '.nexus', 'last-run', 'outcome.json'))).to.equal(true)
     })

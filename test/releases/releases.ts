@@ -22,5 +22,5 @@ export function releaseNamed(name: string): Release {
   return found
 }
 
-/** `npm test` runs the slow tests of the first four releases, and leaves those of later ones to `test:more`. */
-export const isLater = ({ name }: Release): boolean => !['first', 'second', 'third', 'fourth'].includes(name)
+/** `npm test` runs the slow tests of the first release, and leaves those of later ones to `test:more`. */
+export const isLater = ({ name }: Release): boolean => name !== 'first'
