@@ -1,7 +1,13 @@
-/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/{gas,rates,programme}.json: `node scripts/bench-docs.ts`. */
+/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/{first-run,gas,rates,programme}.json: `node scripts/bench-docs.ts`. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { GasLedger } from '../test/contracts/gas/ledger.ts'
 import { listProgrammeRows } from './bench-programme.ts'
+
+export interface FirstRun {
+  command: string
+  conditions: string
+  rows: string[][]
+}
 
 export interface Rates {
   /** A sentence that names the machine. */
@@ -76,6 +82,7 @@ const figure = (value: number) => value.toLocaleString('en')
 export function renderBenchmarks(): Record<string, string> {
   const gas: GasLedger = JSON.parse(readFileSync(docs('gas.json'), 'utf8'))
   const rates: Rates = JSON.parse(readFileSync(docs('rates.json'), 'utf8'))
+  const firstRun: FirstRun = JSON.parse(readFileSync(docs('first-run.json'), 'utf8'))
   const gasUsed = (key: string) => {
     const entry = gas[key]
     if (!entry) throw new Error(`docs/gas.json has no "${key}": run \`node scripts/bench-gas.ts\``)
@@ -97,7 +104,16 @@ export function renderBenchmarks(): Record<string, string> {
   return {
     'reference/benchmarks.md': `# Benchmarks
 
-For those who compare Nexus with other tools: what a programme needs, what it costs on chain, and how long large jobs take.
+For those who compare Nexus with other tools: how long the first run takes, what a programme needs, what it costs on chain, and how long large jobs take.
+
+## The first run
+
+${table(['From', 'First payout', 'All five results', 'Playable page'], firstRun.rows)}
+
+The first two columns are of \`npm start\`, which is \`nexus up --story tour\`. The last is of \`nexus up --play\`, without a story before it.
+Each time starts with an empty npm cache, and includes all that the command fetches: Node 24, and a clone's packages or the package's Hardhat. The registry was nearby, so add your own download time.
+
+${firstRun.conditions} \`${firstRun.command}\` writes this table.
 
 ## A whole programme
 
