@@ -196,6 +196,9 @@ describe('the demo, played without a wallet', function () {
   })
 
   it('next year operators lie, and lose their bonds; the true reading pays, though the demo was restarted', async () => {
+    const lostBonds = async (): Promise<number[]> =>
+      (await show('operator', 'list')).operators.map(({ slashedBonds }: { slashedBonds: number }) => slashedBonds)
+    const lostBefore = await lostBonds()
     await move('Next season', 'selling')
     const before = await insureMaize()
     await move('Dry, and operators lie', 'lied')
@@ -208,8 +211,7 @@ describe('the demo, played without a wallet', function () {
     await move('Let the institutions rule', 'measured')
     await move('Move time on', 'settled')
     expect((await balanceOf(players.farmer)) - before).to.be.closeTo(payoutOf(2020), 0.000_01)
-    const { operators }: { operators: { slashedBonds: number }[] } = await show('operator', 'list')
-    expect(operators.map(({ slashedBonds }) => slashedBonds)).to.have.members([2, 2, 2, 2, 2, 0, 0])
+    expect((await lostBonds()).map((lost, n) => lost - (lostBefore[n] ?? 0))).to.have.members([1, 1, 1, 1, 1, 0, 0])
   })
 
   it('good rains pay nothing', async () => {
