@@ -18,28 +18,36 @@ import { readChildSeconds } from './processor-time.ts'
 const logs = path.join(root, '.nexus', 'check')
 const COMMANDS = { quick: 'npm test', more: 'npm run test:more', deep: 'npm run test:deep' }
 
-const { values, positionals } = parseArgs({
-  options: {
-    more: { type: 'boolean' },
-    deep: { type: 'boolean' },
-    full: { type: 'boolean' },
-    only: { type: 'string', multiple: true },
-    changed: { type: 'boolean' },
-    bail: { type: 'boolean' },
-    resume: { type: 'boolean' },
-    list: { type: 'boolean' },
-    // Tests often wait for a block or a disk: two steps more than processors keep these busy.
-    jobs: { type: 'string', default: `${availableParallelism() + 2}` },
-    'no-skips': { type: 'boolean' },
-  },
-  allowPositionals: true,
-})
+const OPTIONS = {
+  more: { type: 'boolean' },
+  deep: { type: 'boolean' },
+  full: { type: 'boolean' },
+  only: { type: 'string', multiple: true },
+  changed: { type: 'boolean' },
+  bail: { type: 'boolean' },
+  resume: { type: 'boolean' },
+  list: { type: 'boolean' },
+  // Tests often wait for a block or a disk: two steps more than processors keep these busy.
+  jobs: { type: 'string', default: `${availableParallelism() + 2}` },
+  'no-skips': { type: 'boolean' },
+} as const
 
 function exit(status: number, message: string): never {
   console[status === 0 ? 'log' : 'error'](message)
   process.exit(status)
 }
 
+function readArguments() {
+  const usage = `The options are --${Object.keys(OPTIONS).join(', --')}. CONTRIBUTING.md explains them.`
+  if (process.argv.includes('--help')) exit(0, usage)
+  try {
+    return parseArgs({ options: OPTIONS, allowPositionals: true })
+  } catch (error) {
+    exit(2, `${`${error instanceof Error ? error.message : error}`.split('. ')[0]}. ${usage}`)
+  }
+}
+
+const { values, positionals } = readArguments()
 if (!/^[1-9]\d*$/.test(values.jobs)) exit(2, `invalid --jobs "${values.jobs}": expected a number from 1`)
 if (positionals.length > (values.changed ? 1 : 0))
   exit(2, `unexpected argument "${positionals.at(-1)}": use --only WORD, or --changed COMMIT`)

@@ -33,10 +33,12 @@ function inherit(parent: Command): void {
 
 const legacy = Object.keys(commands).filter(name => commands[name]?.job === 'legacy')
 
+const isHelpFor = ([first, name = 'help']: readonly string[]) => first === 'help' && !/^(-|help$)/.test(name)
+
 function normaliseHelp(words: readonly string[]): readonly string[] {
   if (asksForAll(words)) return ['--help']
-  // `help pool buy` is `pool buy --help`, which loads the command.
-  return words[0] === 'help' && Object.hasOwn(commands, `${words[1]}`) ? [...words.slice(1), '--help'] : words
+  // `help pool buy` is `pool buy --help`, which loads the command. An unknown name is refused as without `help`.
+  return isHelpFor(words) ? [...words.slice(1), ...(Object.hasOwn(commands, `${words[1]}`) ? ['--help'] : [])] : words
 }
 
 /** Runs one command line, `args` as a shell would give them; the exit status is left in `process.exitCode`. */

@@ -109,7 +109,8 @@ export function installPackages(root, { dev }, node = process.execPath) {
     rmSync(file, { force: true })
     if (!wantsAll) rmSync(path.join(root, 'dist'), { recursive: true, force: true }) // built from other packages
     const what = wantsAll ? 'all packages, for development (about a minute)' : 'the packages that Nexus runs with'
-    const options = [wantsAll ? '--include=dev' : '--omit=dev', '--no-audit', '--no-fund']
+    // The native parts of Hardhat and Vite are optional packages, which a user's settings may omit.
+    const options = [wantsAll ? '--include=dev' : '--omit=dev', '--include=optional', '--no-audit', '--no-fund']
     npm(root, [...command, ...options], `installing ${what}`, node)
     writeFileSync(file, wantsAll ? stamps.all : stamps.withoutDev)
   })

@@ -28,6 +28,13 @@ describe('the folder of a new run', () => {
     }
   })
 
+  it('keeps the run before it, with what the user added', () => {
+    const folder = folderWith('run', 'ports.json', 'notes.txt')
+    clearRun(runLayout(folder))
+    clearRun(runLayout(folder)) // as after a start that failed at once
+    expect(readdirSync(`${folder}.previous-run`)).to.have.members(['ports.json', 'notes.txt'])
+  })
+
   for (const flags of [['--play'], ['--story', 'tour'], ['--story', 'city'], ['--once']])
     it(`keeps the user's own files from \`nexus up ${flags.join(' ')}\``, async () => {
       const folder = folderWith('documents', 'farmers.csv')

@@ -1,6 +1,6 @@
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { ExitCode, inputError } from '@nexus/kit/errors'
+import { nexusProgram, shellWord } from '@nexus/practice/local/command-line'
 import { runLayout } from '@nexus/practice/local/layout'
 import type { Outcome, TourOutcome } from '@nexus/practice/local/outcome'
 import { silentProgress, terminalProgress } from '@nexus/practice/local/progress'
@@ -133,15 +133,10 @@ const exitSoon = (): void => void setTimeout(() => process.exit(), 1_000).unref(
 
 export const command = (): Command => build('up', up)
 
-const checkout = path.relative(process.cwd(), fileURLToPath(new URL('../../../../nexus', import.meta.url)))
-const program = import.meta.url.includes('/node_modules/')
-  ? 'npx nexus'
-  : checkout.startsWith('..')
-    ? checkout
-    : `./${checkout}`
+const program = nexusProgram()
 
 const dirOption = (folder: string): string =>
-  folder === path.resolve(lastRun.root) ? '' : ` --dir ${path.relative(process.cwd(), folder)}`
+  folder === path.resolve(lastRun.root) ? '' : ` --dir ${shellWord(path.relative(process.cwd(), folder))}`
 
 const relative = (...parts: string[]) => path.relative(process.cwd(), path.join(...parts))
 const firstPaid = ({ policies }: Outcome | TourOutcome) => policies.find(({ status }) => status === 'paid')
@@ -165,7 +160,7 @@ function nextCommands(folder: string, outcome: Outcome, pages: readonly string[]
   const pack = outcome.aeps.find(({ feed }) => feed === firstPaid(outcome)?.feed)
   return [
     ...resultCommands(folder, outcome),
-    `${program} aep verify ${relative(folder, 'operators', '0', 'packs', `${pack?.aepId}.zip`)}`,
+    `${program} aep verify ${shellWord(relative(folder, 'operators', '0', 'packs', `${pack?.aepId}.zip`))}`,
     `open in a browser: ${relative(pages[0] ?? folder)}`,
     commandLog(folder),
     `${program} grievance list --account ${outcome.commons.grievance.practice.complainant}${dirOption(folder)}   # a household's complaint: docs/how-to/complaint.md`,

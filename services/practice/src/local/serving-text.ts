@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { nexusProgram, shellWord } from './command-line.ts'
 import type { RunLayout } from './layout.ts'
 import { people } from './people.ts'
 import { isPlayable } from './play/season.ts'
@@ -27,10 +28,10 @@ export function servingText(endpoints: Endpoints, layout: RunLayout, noSubgraph:
   const accountsFile = path.relative(process.cwd(), layout.accounts)
   const first = people.filter(({ name }) => FIRST.includes(name))
   const commands = [
-    [`. ${accountsFile}`, 'sets the chain and the accounts'],
+    [`. ${shellWord(accountsFile)}`, 'sets the chain and the accounts'],
     ['as HOLDER', 'signs what follows as the holder'],
-    ['nexus clock 2027-03-01T00:00:00Z', 'moves the clock of the chain; without a time, shows it'],
-    ['nexus keys', 'lists all accounts, with their keys'],
+    [`${nexusProgram()} clock 2027-03-01T00:00:00Z`, 'moves the clock of the chain; without a time, shows it'],
+    [`${nexusProgram()} keys`, 'lists all accounts, with their keys'],
   ] as const
   return [
     '',
@@ -48,7 +49,7 @@ export function servingText(endpoints: Endpoints, layout: RunLayout, noSubgraph:
     '  SEAT_0 to SEAT_5 vote for the institutions, ARBITER_1 to ARBITER_8 decide complaints.',
     '',
     'In a second terminal, in this folder:',
-    ...commands.map(([command, what]) => `  ${command.padEnd(34)} # ${what}`),
+    ...commands.map(([command, what]) => `  ${command.padEnd(36)} # ${what}`),
     '',
     'Your own cover, up to its payout: docs/how-to/cover.md. Stop with Ctrl-C.',
     ...(web && isPlayable(layout) ? ['', `Play a season in your browser: ${web}`] : []),

@@ -5,6 +5,7 @@ import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { type Account, accounts } from './accounts.ts'
+import { shellWord } from './command-line.ts'
 import { type CommandResult, runCommand } from './command-worker.ts'
 import type { RunLayout } from './layout.ts'
 import type { NvmCall } from './nvm.ts'
@@ -33,8 +34,6 @@ const flagArguments = (flags: Flags): string[] =>
   Object.entries(flags).flatMap(([name, value]) =>
     value === true ? [`--${name}`] : [`--${name}`, ...[value].flat().map(String)],
   )
-
-const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
 
 /** Names for the log, beside those that `nexus keys` lists. */
 const otherPeople = [
@@ -81,7 +80,7 @@ export function openShell({ rpc, layout }: { rpc: LocalRpc; layout: RunLayout },
 
   function execute(by: Account | null, command: Command, flags: Flags): Promise<CommandResult> {
     const args = [...wordsOf(command), ...flagArguments(flags)]
-    appendFileSync(log, `nexus ${args.map(quoted).join(' ')}${by ? `   # as ${nameOf(by, cast)}` : ''}\n`)
+    appendFileSync(log, `nexus ${args.map(shellWord).join(' ')}${by ? `   # as ${nameOf(by, cast)}` : ''}\n`)
     const key = by ? { NEXUS_KEY_ENV: KEY_VARIABLE, [KEY_VARIABLE]: by.privateKey } : {}
     // A story's orders must not meet the rules of the user's own ledger.
     const home = args[0] === 'fiat' ? { HOME: path.resolve(layout.root), NEXUS_HOME: '', DATABASE_URL: '' } : {}

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Manifest } from '@nexus/chain/manifest'
@@ -226,6 +226,9 @@ export function configureStack(
 /** Files that leave a folder empty, to its owner. */
 const MARKERS = new Set(['.DS_Store', '.gitkeep'])
 
+/** Where a new run moves the one before it, with the seasons that were played and any file that the user added. */
+export const previousRunOf = ({ root }: RunLayout): string => `${path.resolve(root)}.previous-run`
+
 /** An empty folder for a new run. @throws NexusError `not-a-run` if it has files, and they are not those of a run */
 export function clearRun(layout: RunLayout): void {
   const isRun = existsSync(layout.ports) || path.basename(layout.root) === 'last-run'
@@ -236,6 +239,9 @@ export function clearRun(layout: RunLayout): void {
       `a new run would delete everything in ${layout.root}, such as ${other}: give --dir a new or empty folder`,
       { folder: layout.root },
     )
-  rmSync(layout.root, { recursive: true, force: true })
+  if (existsSync(layout.ports)) {
+    rmSync(previousRunOf(layout), { recursive: true, force: true })
+    renameSync(layout.root, previousRunOf(layout))
+  } else rmSync(layout.root, { recursive: true, force: true })
   mkdirSync(layout.root, { recursive: true })
 }

@@ -1,5 +1,7 @@
 /** What the demo, the tour and the whole story begin with: a new chain, its contracts, and seven operators with their services. */
+import { existsSync } from 'node:fs'
 import module from 'node:module'
+import path from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { startCommandWorker, stopCommandWorker } from './command-worker.ts'
@@ -13,7 +15,7 @@ import { choosePorts } from './ports.ts'
 import type { Progress } from './progress.ts'
 import { localRpc } from './rpc.ts'
 import { CHALLENGE_SECONDS, DAY } from './scenario.ts'
-import { chainProcess, clearRun, configureStack, type Stack, type StackOptions } from './stack.ts'
+import { chainProcess, clearRun, configureStack, previousRunOf, type Stack, type StackOptions } from './stack.ts'
 
 /** The defaults of a public network, but for the draw of arbiters: the random beacon did not exist in the years of the story. */
 const PARAMETERS = { challengeWindow: `${CHALLENGE_SECONDS} seconds`, draws: 'blocks', blockTime: '1 day' }
@@ -43,8 +45,13 @@ export async function openRun<T>(folder: string, progress: Progress, begin: (run
 
 /** Replaces what the folder had. @param legacy whether the frozen contracts are deployed too */
 export async function startNetwork({ layout, progress, onStop }: OpenRun, { legacy }: { legacy: boolean }) {
+  const hadRun = existsSync(layout.ports)
   clearRun(layout)
   progress.chapter('Set up a local chain and seven operators')
+  if (hadRun) {
+    const kept = path.relative(process.cwd(), previousRunOf(layout))
+    await progress.step(`keep the last run in ${kept}, until the next one`, async () => {})
+  }
   const ports = await choosePorts(layout)
   const { rpcUrl, process: chain } = chainProcess(layout, ports.chain)
   onStop(() => chain.stop())
