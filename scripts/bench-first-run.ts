@@ -85,7 +85,8 @@ execFileSync('npm', ['pack', '--pack-destination', scratch], { ...clone, stdio: 
 const [tarball = ''] = globSync(path.join(scratch, '*.tgz'))
 function install(): Machine {
   const machine = openMachine()
-  execFileSync('npm', ['install', '--prefix', '.', tarball], { ...machine, stdio: 'pipe' })
+  writeFileSync(path.join(machine.cwd, 'package.json'), '{}')
+  execFileSync('npm', ['install', tarball], { ...machine, stdio: 'pipe' })
   return machine
 }
 const installedTour = await time(install(), 'npx nexus up --story tour')

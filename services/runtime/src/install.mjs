@@ -79,7 +79,9 @@ export function rightNode(folder) {
     alone(folder, () => {
       if (isRight()) return
       const what = `Node ${present} is older than ${MIN_NODE}: fetching Node ${version} into ${folder}`
-      npm(folder, ['install', '--prefix', '.', '--no-save', `${name}@${version}`], what)
+      // With `--prefix` in its place, npm would not read the machine's settings, such as its registry and certificates.
+      writeFileSync(path.join(folder, 'package.json'), '{ "private": true }\n')
+      npm(folder, ['install', '--no-save', `${name}@${version}`], what)
     })
   } catch (error) {
     say(error.message)
