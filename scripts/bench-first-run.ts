@@ -65,22 +65,15 @@ async function time(machine: Machine, command: string): Promise<{ payout: number
   if (url && child.pid) process.kill(-child.pid, 'SIGKILL')
   await ended
   if (!isRight) throw new Error(`${command} failed:\n${output}`)
-  console.error(output)
+  console.error(`${output}\n${command}: ${ready} s`)
   return { payout, ready }
 }
 
 const inSeconds = (...figures: number[]) => figures.map(figure => `${figure} s`)
 const rows: FirstRun['rows'] = []
-if (values.beside) {
-  const { payout, ready } = await time(openMachine(values.beside), 'npm start')
-  rows.push([`A clone of ${values.beside}, for comparison`, ...inSeconds(payout, ready), ''])
-}
 
 const clone = openMachine('HEAD')
-const start = await time(clone, 'npm start')
-const play = await time(openMachine('HEAD'), './nexus up --play')
-rows.unshift(['A clone', ...inSeconds(start.payout, start.ready, play.ready)])
-
+const play = await time(clone, './nexus up --play')
 execFileSync('npm', ['pack', '--pack-destination', scratch], { ...clone, stdio: 'pipe' })
 const [tarball = ''] = globSync(path.join(scratch, '*.tgz'))
 function install(): Machine {
@@ -89,12 +82,15 @@ function install(): Machine {
   execFileSync('npm', ['install', tarball], { ...machine, stdio: 'pipe' })
   return machine
 }
-const installedTour = await time(install(), 'npx nexus up --story tour')
 const installedPlay = await time(install(), 'npx nexus up --play')
-rows.splice(1, 0, [
-  'The installed package',
-  ...inSeconds(installedTour.payout, installedTour.ready, installedPlay.ready),
-])
+const installedTour = await time(install(), 'npx nexus up --story tour')
+const start = await time(openMachine('HEAD'), 'npm start')
+rows.push(['A clone', ...inSeconds(start.payout, start.ready, play.ready)])
+rows.push(['The installed package', ...inSeconds(installedTour.payout, installedTour.ready, installedPlay.ready)])
+if (values.beside) {
+  const { payout, ready } = await time(openMachine(values.beside), 'npm start')
+  rows.push([`A clone of ${values.beside}, for comparison`, ...inSeconds(payout, ready), ''])
+}
 
 for (const row of rows) console.log(row.join(' | '))
 if (!values.print) {
