@@ -34,6 +34,10 @@ function environment(node) {
   const env = { ...process.env, PATH: path.dirname(node) + path.delimiter + process.env.PATH }
   // Set before the process starts, this also saves loading what turns TypeScript into JavaScript. `services/cli/src/main.ts` has the same folder.
   if (env.XDG_CACHE_HOME || env.HOME) env.NODE_COMPILE_CACHE ??= cacheFolder()
+  // npm looks for the machine's settings beside the Node that runs it, so under a fetched Node it would lose them.
+  const settings = path.resolve(process.execPath, '../../etc/npmrc')
+  if (node !== process.execPath && !env.NPM_CONFIG_GLOBALCONFIG && existsSync(settings))
+    env.npm_config_globalconfig ??= settings
   return env
 }
 

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { NODES, npm, say } from '@nexus/runtime/install'
+import { hasDevPackages, installPackages, NODES, npm, say } from '@nexus/runtime/install'
 import { type Fetched, fetchInto } from '@nexus/runtime/on-demand'
 import { emit } from '../shared/output.ts'
 
@@ -61,6 +61,7 @@ function copyPackage(to: string): Fetched {
   const build = path.join(own, 'scripts', 'package.ts')
   const isCheckout = existsSync(build)
   if (isCheckout) {
+    if (!hasDevPackages(own)) installPackages(own, { dev: true })
     say('building the package')
     execFileSync(process.execPath, ['--disable-warning=ExperimentalWarning', build], { cwd: own, stdio: 'pipe' })
   }
@@ -77,7 +78,9 @@ function copyPackage(to: string): Fetched {
 function fetchNode(platform: string, folder: string): void {
   const [name = '', version] = NODES[platform] ?? []
   // --force: npm refuses a package for another processor
-  const args = ['install', '--prefix', '.', '--no-save', '--no-audit', '--no-fund', '--ignore-scripts', '--force']
+  const args = ['install', '--no-save', '--no-audit', '--no-fund', '--ignore-scripts', '--force']
+  const project = path.join(folder, 'package.json')
+  writeFileSync(project, '{ "private": true }\n')
   try {
     npm(folder, [...args, `${name}@${version}`], `fetching Node ${version} for ${platform}`)
   } catch (cause) {
@@ -88,5 +91,5 @@ function fetchNode(platform: string, folder: string): void {
   cpSync(path.join(modules, name, 'bin', 'node'), path.join(folder, 'node'))
   cpSync(path.join(modules, name, 'LICENSE'), path.join(folder, 'LICENSE.node'))
   chmodSync(path.join(folder, 'node'), 0o755)
-  rmSync(modules, { recursive: true })
+  for (const file of [modules, project]) rmSync(file, { recursive: true })
 }
