@@ -25,6 +25,8 @@ export interface Supervised extends Pick<Kept, 'pid' | 'kill9' | 'stop'> {
 const READY_WITHIN_MS = 900_000
 /** Seldom enough that asking nine of them does not slow down their start. */
 const READY_EVERY_MS = 150
+/** Nine processes on two cores. Only a longer wait is worth a line. */
+const USUAL_START_MS = 30_000
 /** A process that dies this often in a row will not come back by trying again. */
 const MOST_RESTARTS = 5
 
@@ -76,6 +78,7 @@ export function supervise(spec: ProcessSpec): Supervised {
       what: `${spec.name} to be ready (its log: ${spec.logFile})`,
       withinMs: READY_WITHIN_MS,
       everyMs: READY_EVERY_MS,
+      patienceMs: USUAL_START_MS,
     }).then(
       () => {
         if (!isWanted) throw notReady('was stopped')
