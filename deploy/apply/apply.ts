@@ -19,6 +19,7 @@ import { planArbiters } from './steps/arbiters.ts'
 import { planCommittee } from './steps/committee.ts'
 import { planDeployment } from './steps/contracts.ts'
 import { planFunds } from './steps/funds.ts'
+import { planArbiterIssuers } from './steps/issuers.ts'
 import { planKeys } from './steps/keys.ts'
 import { planNode, RESTART } from './steps/node.ts'
 import { planPayments } from './steps/payments.ts'
@@ -30,7 +31,7 @@ import { type ApplyDeps, readWorld, type World } from './world.ts'
 
 export type { ApplyDeps }
 
-/** Cards are public before their committee is announced. The site comes twice, because the hand-over changes the manifest. */
+/** Cards are public before their committee is announced. Site and arbiters come twice, because the hand-over changes both. */
 const steps: readonly Step[] = [
   planDeployment,
   planKeys,
@@ -40,8 +41,10 @@ const steps: readonly Step[] = [
   planCommittee,
   planNode,
   planRunner,
+  planArbiterIssuers,
   planArbiters,
   planSeats,
+  planArbiters,
   planSite,
   planReturns,
 ]

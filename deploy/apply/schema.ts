@@ -7,7 +7,7 @@ import { claimsSchema } from '@nexus/runtime/network/card'
 import { zeroAddress } from 'viem'
 import { z } from 'zod'
 import { address, parametersSchema } from '../network/parameters.ts'
-import { seatSchema } from '../network/seats.ts'
+import { arbiterIssuersSchema, seatSchema } from '../network/seats.ts'
 import { gasSchema, paymentsSchema } from './payments/schema.ts'
 
 const account = address.refine(text => text !== zeroAddress, 'an address other than zero')
@@ -89,6 +89,7 @@ export const networkSchema = z.strictObject({
   }),
   sources: sourcesSchema.describe('Mirrors, subscriptions and your own datasets. Public sources need no entry'),
   arbiters: z.strictObject({ accounts: z.array(account).max(30), until: seatSchema.shape.until }).optional(),
+  arbiterIssuers: arbiterIssuersSchema,
   seats: z.array(seatSchema).length(6).optional().describe('Apply hands every power to them, permanently'),
   officers: z
     .record(z.string().regex(/^0x[0-9a-fA-F]{40}$/, 'an address'), channels)

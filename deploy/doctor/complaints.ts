@@ -1,30 +1,46 @@
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { viewAsset } from '@nexus/governance/commons/fund'
-import { fieldId, listCredentials, listIssuers } from '@nexus/governance/credentials'
+import { ARBITRATION, issuerWarning, listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { grievanceAssets, reserveAssets } from '@nexus/governance/grievance/accounts'
+import { listAccredited } from '@nexus/governance/grievance/accredited'
 import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
 import { deskTerms } from '@nexus/governance/grievance/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { bad, type Finding, good, warning } from '@nexus/runtime/finding'
-import type { Address, PublicClient } from 'viem'
+import type { PublicClient } from 'viem'
 import type { Network } from '../network/network.ts'
 import { testToken } from '../network/test-token.ts'
 import { byRole, WAIT } from './remedy.ts'
 
-const ARBITRATION = fieldId('arbitration')
+const ACCREDIT = 'nexus credential issue ADDRESS… --until DATE --reason TEXT'
 
-/** @param leaving an account that does not count, because the hand-over removes it */
-export async function checkIssuer(network: Network, leaving?: Address): Promise<Finding> {
-  const issuers = (await listIssuers(network)).filter(
-    ({ field, issuer }) => field === ARBITRATION && issuer !== leaving,
-  )
-  if (issuers.length > 0)
-    return good('issuer', `${issuers.map(({ issuer }) => issuer).join(', ')} can give arbiters their credential`)
+export async function checkIssuer(network: Network): Promise<Finding> {
+  const safe = network.manifest.governance?.safe
+  const issuers = (await listIssuers(network)).filter(({ field }) => field === ARBITRATION).map(({ issuer }) => issuer)
+  const others = issuers.filter(issuer => issuer !== safe)
+  if (safe && others.length > 0)
+    return warning(
+      'issuer',
+      others.map(issuerWarning).join('. '),
+      `unless the seats want that: ${byRole(network, `nexus credential issuer remove ${others[0]}`)}. Then check the arbiters in \`nexus nvm seats\``,
+    )
+  // A decision that accredits arbiters appoints the Safe itself.
+  if (safe) return good('issuer', 'only the seats can give arbiters their credential')
+  if (issuers.length > 0) return good('issuer', `${issuers.join(', ')} can give arbiters their credential`)
   return bad(
     'issuer',
-    `nobody ${leaving ? 'who stays after the hand-over ' : ''}is appointed to give arbiters their credential`,
-    byRole(network, 'nexus credential issuer add ADDRESS'),
+    'nobody is appointed to give arbiters their credential',
+    `\`${ACCREDIT}\` appoints the admin; \`nexus credential issuer add ADDRESS\` appoints another account until the hand-over`,
   )
+}
+
+/** Whether enough accounts could join for a panel and its appeal. */
+export async function checkAccredited(network: Network): Promise<Finding> {
+  const [{ terms }, accredited] = await Promise.all([deskTerms(network), listAccredited(network)])
+  const count = accredited.filter(({ level }) => level >= terms.leastLevel).length
+  const needed = terms.panelSize + terms.appealPanelSize
+  const found = `${count} arbiters have a credential; a panel and its appeal need ${needed}`
+  return count >= needed ? good('credentials', found) : bad('credentials', found, byRole(network, ACCREDIT))
 }
 
 export async function checkArbiters(network: Network): Promise<Finding> {
@@ -70,10 +86,7 @@ async function countArbiters(network: Network, { check, needed, minLevel, purpos
   // who has resigned cannot join again until the bond is released
   const candidates = qualified.size - arbiters.filter(one => one.leftAt !== 0 && qualified.has(one.arbiter)).length
   const steps: string[] = []
-  if (candidates < needed)
-    steps.push(
-      `an issuer runs \`nexus credential issue ADDRESS… --until DATE --reason TEXT\` for ${needed - candidates} more`,
-    )
+  if (candidates < needed) steps.push(`accredit ${needed - candidates} more with ${byRole(network, ACCREDIT)}`)
   if (joined.length < needed) steps.push(await joinStep(network, needed - joined.length))
   steps.push('a week after an arbiter joined, anyone runs `nexus grievance arbiters enlist ADDRESS`')
   return bad(check, found, steps.join('; '))

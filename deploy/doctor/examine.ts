@@ -4,7 +4,15 @@ import { type Finding, unknown } from '@nexus/runtime/finding'
 import type { Address } from 'viem'
 import { checkPoolRules, checkRegistryRules } from '../network/earlier-contracts.ts'
 import type { Network } from '../network/network.ts'
-import { checkAppeals, checkArbiters, checkCommons, checkIssuer, checkLimit, checkReserve } from './complaints.ts'
+import {
+  checkAccredited,
+  checkAppeals,
+  checkArbiters,
+  checkCommons,
+  checkIssuer,
+  checkLimit,
+  checkReserve,
+} from './complaints.ts'
 import { checkBonds, checkCommittee, checkStores } from './evidence.ts'
 import { checkHandOver } from './hand-over.ts'
 import { WAIT } from './remedy.ts'
@@ -31,11 +39,11 @@ const checks: Readonly<Record<string, (network: Network) => Promise<Finding>>> =
 /** What a network still needs before a cover, a round and a complaint work. A check that fails holds up no other. */
 export const examineNetwork = (network: Network): Promise<Finding[]> => runChecks(network, checks)
 
-/** The findings whose remedy needs a role: after the hand-over, each takes a decision of the institutions. */
-export async function examineBeforeHandOver(network: Network, deployer: Address): Promise<Finding[]> {
+/** The findings whose remedy needs a role: after the hand-over, each takes a decision of the institutions. Released callers name the deployer. */
+export async function examineBeforeHandOver(network: Network, _deployer: Address): Promise<Finding[]> {
   const findings = await runChecks(network, {
     committee: checkCommittee,
-    issuer: () => checkIssuer(network, deployer),
+    credentials: checkAccredited,
     limit: checkLimit,
   })
   // what is announced needs only time

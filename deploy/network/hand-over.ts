@@ -3,17 +3,20 @@ import { getUnderwrittenPools } from '@nexus/cover/legacy/pool/underwritten'
 import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
 import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { fieldName, listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { foundedSafe, foundNvm } from '@nexus/governance/found'
+import { listAccredited } from '@nexus/governance/grievance/accredited'
 import { handOverTo, readPresentDisputeBond } from '@nexus/governance/hand-over'
+import { planIssuers } from '@nexus/governance/powers/issuers'
 import { holdersOf } from '@nexus/governance/powers/powers'
 import { inputError } from '@nexus/kit/errors'
 import { systemClock } from '@nexus/runtime/clock'
-import type { LocalAccount, PublicClient } from 'viem'
+import type { Address, LocalAccount, PublicClient } from 'viem'
 import { examineBeforeHandOver } from '../doctor/examine.ts'
 import { awaitEarlier } from './carry-out.ts'
-import { planIssuers } from './issuers.ts'
 import type { Network } from './network.ts'
 import { requireDistinctHolders, requireTerm, type SeatsFile } from './seats.ts'
+import { canRemovedIssuerRevoke } from './weaknesses.ts'
 
 export const ADMIN = 0n
 
@@ -38,30 +41,66 @@ export async function planHandOver(network: Network, account: LocalAccount, seat
       `${account.address} cannot hand over the powers: ${admins.join(', ') || 'nobody'} can`,
       { admins },
     )
-  const underwrites = await getUnderwrittenPools(network, account.address)
-  const issuers = await reading(() => planIssuers(network, account.address))
-  const left = [
-    ...underwrites.map(name => `underwriter of the pool ${name}, until the institutions remove it`),
-    ...issuers.left,
-  ]
+  const { issuers, arbiters, left } = await reading(() =>
+    readSuccession(network, {
+      admin: account.address,
+      safe,
+      named: seats.arbiterIssuers ?? [],
+      isDone: admins.includes(safe),
+    }),
+  )
   const missing = admins.includes(account.address) ? await examineBeforeHandOver(network, account.address) : []
   const { timestamp } = await reading(() => client.getBlock())
   if (!admins.includes(safe))
     for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, Number(timestamp))
   const disputes = await reading(() => readPresentDisputeBond(client, manifest, bond))
-  return { bond, holders, safe, issuers, left, missing, disputes, execute }
+  return { bond, holders, safe, issuers, arbiters, left, missing, disputes, execute }
 
   async function execute(manifestFile: string, say: (line: string) => void) {
     const wiring = { client, wallet: createWallet(network.client, account), say }
-    await issuers.removeDeployer(wiring)
     const handed = await handOverTo({
       wiring,
       manifest,
       bond,
       formerHolders: [{ name: 'whoever deployed it', address: account.address, abi: [] }],
+      arbiterIssuers: seats.arbiterIssuers,
       establish: calls => foundNvm({ ...wiring, ...founding, seats: seats.seats, termEndsAt: seats.termEndsAt, calls }),
     })
     writeManifest(manifestFile, handed.manifest)
     return handed
   }
+}
+
+interface Succession {
+  admin: Address
+  /** Left out where its address does not matter. */
+  safe?: Address
+  /** Who may go on accrediting arbiters. */
+  named: readonly Address[]
+  /** The powers have moved, so no issuer changes any more. */
+  isDone?: boolean
+}
+
+/** What a hand-over does with issuers, whom the seats must confirm as arbiters, and what stays with the admin. */
+export async function readSuccession(network: Network, { admin, safe, named, isDone }: Succession) {
+  const hasCredentials = network.manifest.rails !== undefined
+  const issuers =
+    isDone && hasCredentials
+      ? { ending: [], starting: [], staying: await listIssuers(network) }
+      : await planIssuers(network, { ofArbiters: safe ? [safe, ...named] : named, formerHolders: [admin] })
+  const issued = (hasCredentials ? await listCredentials(network) : []).filter(
+    ({ issuer, state }) => issuer === admin && state === 'valid',
+  )
+  const left = [
+    ...(await getUnderwrittenPools(network, admin)).map(
+      name => `underwriter of the pool ${name}, until the institutions remove it`,
+    ),
+    ...[...issuers.staying, ...issuers.starting]
+      .filter(({ issuer }) => issuer === admin)
+      .map(({ field }) => `issuer of ${fieldName(field)}, until the institutions remove it`),
+    ...(issued.length > 0 && (await canRemovedIssuerRevoke(network))
+      ? [`the right to revoke the ${issued.length} credentials that it issued`]
+      : []),
+  ]
+  return { issuers, arbiters: await listAccredited(network), left }
 }

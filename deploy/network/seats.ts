@@ -2,8 +2,9 @@ import type { FirstSeat } from '@nexus/governance/establish'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { DAY, formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
-import { getAddress, type Hex, isAddress } from 'viem'
+import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
+import { address } from './parameters.ts'
 
 export const seatSchema = z
   .strictObject({
@@ -31,11 +32,18 @@ export const seatSchema = z
     'a seat with one of "owner", "p256" and "slhDsa"',
   )
 
+export const arbiterIssuersSchema = z
+  .array(address.refine(text => text !== zeroAddress, 'an address other than zero'))
+  .max(8)
+  .optional()
+  .describe('Who may accredit arbiters beside the seats. Each alone could fill a panel with its own accounts')
+
 const schema = z.strictObject({
   version: z.literal(1),
   /** The price of a dispute. */
   disputeBond: z.string(),
   seats: z.array(seatSchema).length(6),
+  arbiterIssuers: arbiterIssuersSchema,
 })
 
 export interface SeatsFile {
@@ -44,13 +52,15 @@ export interface SeatsFile {
   seats: readonly FirstSeat[]
   /** Unix seconds, one for each seat. */
   termEndsAt: readonly number[]
+  /** Who may accredit arbiters beside the Safe. */
+  arbiterIssuers?: readonly Address[]
 }
 
 /** @throws NexusError `bad-seats` with the place of what is wrong */
 export function parseSeatsFile(json: unknown, file: string): SeatsFile {
   const parsed = schema.safeParse(json)
   if (!parsed.success) throw inputError('bad-seats', `${file}: ${explainIssues(parsed.error, json)[0]}`, { file })
-  const { disputeBond, seats } = parsed.data
+  const { disputeBond, seats, arbiterIssuers } = parsed.data
   return {
     disputeBond,
     names: seats.map(({ name }) => name),
@@ -60,6 +70,7 @@ export function parseSeatsFile(json: unknown, file: string): SeatsFile {
       ...(slhDsa ? { slhDsa } : {}),
     })),
     termEndsAt: seats.map(({ until }) => parseUtcSeconds(until)),
+    ...(arbiterIssuers && { arbiterIssuers }),
   }
 }
 

@@ -25,6 +25,12 @@ export function fieldId(field: string): Hex {
   throw inputError('bad-field', `invalid field "${field}": expected a name such as ${names}, or an ID of 32 bytes`)
 }
 
+export const ARBITRATION = fieldId('arbitration')
+
+/** What an issuer of arbiters' credentials could do. */
+export const issuerWarning = (issuer: Address): string =>
+  `${issuer} alone can choose arbiters. With a panel of its own accounts it could decide complaints, award itself compensation, and have true evidence found false`
+
 /** The name of a known field; otherwise its ID. */
 export const fieldName = (id: Hex): string => [...knownFields.keys()].find(name => fieldId(name) === id) ?? id
 

@@ -11,6 +11,7 @@ import type { Named } from './contracts.ts'
 import { prepareAddOperatorBonds } from './disputes/outcome.ts'
 import type { Established, EstablishOptions } from './establish.ts'
 import { type Heirs, handoverCalls, requireHandedOver, watchedRoles } from './powers/handover.ts'
+import { issuerCalls, planIssuers } from './powers/issuers.ts'
 import { type Powers, readPowers } from './powers/powers.ts'
 import { contractsWithPowers, heirsIn } from './suite.ts'
 
@@ -22,6 +23,8 @@ export interface HandOverOptions {
   bond: { asset: Address; assets: bigint }
   /** Accounts that must not hold again what they held. */
   formerHolders: readonly Named[]
+  /** Who may accredit arbiters beside the Safe. Every other issuer of that field is removed. */
+  arbiterIssuers?: readonly Address[] | undefined
   /** Puts the NVM on chain. @param calls what its Safe also does, before its guards are set */
   establish: (calls: NonNullable<EstablishOptions['calls']>) => Promise<Established>
 }
@@ -53,7 +56,7 @@ export async function readPresentDisputeBond(client: PublicClient, manifest: Man
  * @throws NexusError `stray-powers`, `constitution` when it is not as it should be
  */
 export async function handOverTo(options: HandOverOptions): Promise<HandedOver> {
-  const { wiring, manifest, bond, formerHolders, establish } = options
+  const { wiring, manifest, bond, formerHolders, arbiterIssuers = [], establish } = options
   const { client } = wiring
   const { accessManager, commons, registry } = manifest
   if (!commons) throw inputError('incomplete-suite', 'the manifest lists no commons: powers cannot be handed over')
@@ -82,7 +85,13 @@ export async function handOverTo(options: HandOverOptions): Promise<HandedOver> 
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const calls = await handoverCalls(client, accessManager, heirs, fromBlock)
   if (calls.length > 0) {
-    const data = encodeFunctionData({ abi: accessManagerAbi, functionName: 'multicall', args: [calls] })
+    const issuers = await planIssuers(
+      { client, manifest },
+      { ofArbiters: [established.safe, ...arbiterIssuers], formerHolders: formerHolders.map(({ address }) => address) },
+    )
+    // in one transaction with the roles, so that the admin can appoint nobody in between
+    const all = [...(await issuerCalls({ client, manifest }, wiring.wallet.account.address, issuers)), ...calls]
+    const data = encodeFunctionData({ abi: accessManagerAbi, functionName: 'multicall', args: [all] })
     await mined(wiring, 'hand the powers over', { to: accessManager, data })
   }
   const { safe, nvm, nvmGuard, actionClasses, constitution, multiSend } = established

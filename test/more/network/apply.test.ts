@@ -20,7 +20,7 @@ import { sendCalls } from '@nexus/cover/onchain/send-calls'
 import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
 import { createJsonSchema } from '@nexus/deploy/apply/schema'
 import { serveSite } from '@nexus/deploy/site/serve'
-import { listCredentials } from '@nexus/governance/credentials'
+import { listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { readSeats } from '@nexus/governance/seats'
 import { DAY } from '@nexus/kit/time'
 import { openKey } from '@nexus/runtime/keystore'
@@ -358,21 +358,37 @@ describe('plan and apply', () => {
   })
 
   it('hands over, and then writes decisions that the seats can execute', async () => {
-    edit({ seats })
-    await apply()
-    expect(read('site/network/manifest.json').governance).to.have.property('safe')
+    const [named, stray, puppet] = [person(20), person(21), person(22)]
+    await chain.request('anvil_setBalance', stray, toHex(parseEther('1')))
+    await run(`credential issuer add ${stray} --yes`)
+    await run(`credential issue ${puppet} --until 2030-01-01 --reason friend --yes`, 21)
+    edit({ seats, arbiterIssuers: [named] })
+    expect((await plan()).warnings.join('\n'))
+      .to.include(`${named} alone can choose arbiters`)
+      .and.include(`the hand-over removes ${stray}`)
+      .and.include(`to confirm as an arbiter: ${person(10)} has not joined`)
+      .and.include(`to confirm as an arbiter: ${puppet} has not joined, and still could: credential 3, from ${stray}`)
+      .and.include('nexus credential revoke NUMBER')
+    const { left } = await apply()
+    const { safe } = read('site/network/manifest.json').governance
+    const readIssuers = async () =>
+      (await listIssuers(await deps.openNetwork(at('manifest.json')))).map(one => one.issuer)
+    expect(await readIssuers()).to.deep.equal([named, safe])
+    expect(left.waits.join()).to.include(`confirm the arbiters ${person(10)}, ${person(11)} with`)
+    expect(left.warnings.join()).to.include(`the seats have not confirmed an arbiter: ${puppet}`)
     await expectNothingToDo()
 
     edit({
       operators: read('network.json').operators.with(0, { name: 'operator-5', url: 'https://127.0.0.1:7425' }),
       arbiters: { accounts: [person(11), person(12)], until: '2030-01-01' },
+      arbiterIssuers: [],
       seats: seats.with(5, { name: 'Bank', owner: person(7), until: '2030-01-01' }),
     })
     await apply()
     await passDays(1)
     await expectNothingToDo()
     const decisions: Hex[] = []
-    for (const [n, topic] of ['committee', 'arbiters', 'seats'].entries()) {
+    for (const [n, topic] of ['committee', 'arbiters', 'issuers', 'seats'].entries()) {
       const opened = await run(`nvm open --seat ${n} --calls decisions/${topic}.json --rationale agreed --yes`, n + 1)
       const id = /decision: (\w+)/.exec(opened)?.[1] as Hex
       for (const seat of [0, 1, 2, 3, 4])
@@ -389,7 +405,12 @@ describe('plan and apply', () => {
     expect(await readCommittee()).to.include(accountAt('node/operator-5'))
     expect((await readSeats(network))[5]?.owner).to.equal(person(7))
     const valid = (await listCredentials(network)).filter(({ state }) => state === 'valid')
-    expect(valid.map(({ holder }) => holder)).to.deep.equal([person(11), person(12)])
+    expect(valid.map(({ holder, issuer }) => [holder, issuer])).to.deep.equal([
+      [puppet, stray],
+      [person(12), safe],
+      [person(11), safe],
+    ])
+    expect(await readIssuers()).to.deep.equal([safe])
   })
 
   it('says that a proof has closed the committee, and spends nothing on the keys that lied', async () => {

@@ -159,7 +159,6 @@ for (const release of withProgramme)
       expect(await programme.run('deploy plan', 'ADMIN')).to.deep.nested.include({
         provider: programme.facts.ids['SELLER'],
         permanent: [],
-        waits: [],
         'cost.feesWei': '0',
       })
     })

@@ -67,25 +67,25 @@ describe('the page on deploying, on a node without accounts (long)', () => {
   async function prepareRoundsAndComplaints(): Promise<void> {
     const title = 'Rounds and complaints'
     const keys = Array.from({ length: 9 }, (_, n) => keccak256(stringToHex(`key ${n}`)))
-    const [issuer, ...arbiters] = keys.map(key => ({ key, address: privateKeyToAddress(key) }))
+    const [filer, ...arbiters] = keys.map(key => ({ key, address: privateKeyToAddress(key) }))
     for (const key of keys) await node.request('anvil_setBalance', privateKeyToAddress(key), '0xde0b6b3a7640000')
     const ARBITERS = arbiters.map(({ address }) => address).join(' ')
-    Object.assign(reader.names, { ATTESTER: accounts.attester.address, ISSUER: issuer?.address, ARBITERS })
-    reader.env['ISSUER_KEY'] = issuer?.key
-    await reader.follow(title, 0, 5)
+    Object.assign(reader.names, { ATTESTER: accounts.attester.address, FILER: filer?.address, ARBITERS })
+    reader.env['FILER_KEY'] = filer?.key
+    await reader.follow(title, 0, 4)
     for (const { key } of arbiters) {
       reader.env['ARBITER_KEY'] = key
-      await reader.follow(title, 5, 6)
+      await reader.follow(title, 4, 5)
     }
     await node.moveTo(Number((await node.client.getBlock()).timestamp) + 14 * DAY)
     for (const { address } of arbiters) {
       reader.names['ARBITER'] = address
-      await reader.follow(title, 6)
+      await reader.follow(title, 5)
     }
     await writeFile(reader.file('claim.txt'), 'It paid too little.\n')
-    await reader.run('nexus deploy mint $ISSUER --amount "10 nxUSD"')
+    await reader.run('nexus deploy mint $FILER --amount "10 nxUSD"')
     const complain =
-      'nexus grievance open --about policy:$COVER --for $HOLDER --claim-file claim.txt --key-env ISSUER_KEY'
+      'nexus grievance open --about policy:$COVER --for $HOLDER --claim-file claim.txt --key-env FILER_KEY'
     const { effects } = JSON.parse(await reader.run(`${complain} --json`))
     expect(effects.respondent).to.equal(reader.names['DEPLOYER'])
   }

@@ -1,5 +1,5 @@
 import { globSync } from 'node:fs'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { readManifest, writeManifest } from '@nexus/chain/manifest'
@@ -159,7 +159,7 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     expect((await attempt(deployer, ...open)).stderr).to.match(/warning +a panel needs 3 arbiters, and 0 can be drawn/)
     await writeSeats()
     const { stderr } = await attempt(deployer, 'deploy', 'hand-over', 'seats.json', '--dry-run')
-    expect(stderr).to.match(/takes a vote of the institutions.*✗ committee +no operators.*✗ issuer +nobody/s)
+    expect(stderr).to.match(/takes a vote of the institutions.*✗ committee +no operators.*✗ credentials +0 arbiters/s)
     expect(stderr, 'announced already').not.to.include('✗ limit')
   })
 
@@ -200,7 +200,10 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     const all = addressesOf(arbiters)
     expect((await refusal(office, 'credential', 'issue', ...all, ...credential)).code).to.equal('not-issuer')
     await send(deployer, 'credential', 'issue', ...all.slice(0, 2), ...credential)
-    await send(deployer, 'credential', 'issuer', 'add', office.address)
+    const added = JSON.parse(await send(deployer, 'credential', 'issuer', 'add', office.address, '--json'))
+    expect(added.effects.warnings.join()).to.include(`${office.address} alone can choose arbiters`)
+    await send(deployer, 'credential', 'issuer', 'add', deployer.address, '--field', 'equity')
+    await send(deployer, 'credential', 'issuer', 'add', office.address, '--field', 'equity')
     expect(await send(office, 'credential', 'issue', ...all, ...credential)).to.include(`credential 8: ${all[7]}`)
     expect(await send(office, 'credential', 'issue', ...all, ...credential)).to.include('already')
     await send(deployer, 'deploy', 'mint', ...all, '--amount', '500 nxUSD')
@@ -251,20 +254,43 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     expect(await balanceOf(wells)).to.equal(1_050n * UNIT)
   })
 
-  it('leaves the deployer no say over credentials but its own, and is complete then', async () => {
+  it('makes the Safe the only issuer of arbiters, lists them, and is complete then', async () => {
     await send(deployer, 'commons', 'fund', '5000 nxUSD', '--origin', 'a gift')
     await send(deployer, 'grievance', 'give', '400 nxUSD')
+    const written = JSON.parse(await readFile(file('seats.json'), 'utf8'))
+    await writeFile(file('named.json'), JSON.stringify({ ...written, arbiterIssuers: [office.address] }))
+    expect((await attempt(deployer, 'deploy', 'hand-over', 'named.json', '--dry-run')).stderr)
+      .to.match(new RegExp(`issuer stays +${office.address}, of arbitration`))
+      .and.include(`Warning: ${office.address} alone can choose arbiters`)
     const { effects } = JSON.parse(await send(deployer, 'deploy', 'hand-over', 'seats.json', '--json'))
-    expect(effects.left).to.deep.equal(['the right to revoke the 2 credentials that it issued'])
-    expect((await look('credential', 'show')).issuers).to.deep.equal([{ issuer: office.address, field: 'arbitration' }])
+    expect(effects.left).to.deep.equal([])
+    const safe = manifest().governance?.safe
+    expect((await look('credential', 'show')).issuers).to.deep.equal([
+      { issuer: office.address, field: 'equity' },
+      { issuer: safe, field: 'arbitration' },
+    ])
+    for (const listed of [effects.arbiters, (await look('nvm', 'seats')).arbiters])
+      expect(listed.map((one: Record<string, string>) => [one['arbiter'], one['standing']])).to.deep.equal(
+        addressesOf(arbiters).map(address => [address, 'sitting']),
+      )
     const { message } = await refusal(deployer, 'credential', 'issue', latecomer.address, ...credential)
-    expect(message).to.include(`sign as ${office.address}, or add --as-calls`)
+    expect(message).to.include(`sign as ${safe}, or add --as-calls`)
     expect(await missing()).to.deep.equal({})
     expect((await attempt(deployer, 'doctor')).stdout).to.match(/nvm open .*nvm vote .*nvm execute /)
   })
 
-  it('lets the institutions issue a credential, by four seats', async () => {
-    const calls = await run(office, 'credential', 'issue', latecomer.address, ...credential, '--as-calls')
+  it('lets the institutions issue a credential and confirm an arbiter, by four seats', async () => {
+    const [first = office] = arbiters
+    const calls = await run(
+      office,
+      'credential',
+      'issue',
+      latecomer.address,
+      first.address,
+      ...credential,
+      '--replace',
+      '--as-calls',
+    )
     await writeFile(file('calls.json'), calls)
     const [opener = office] = seats
     const open = ['nvm', 'open', '--seat', '0', '--calls', 'calls.json', '--rationale', 'a ninth arbiter', '--json']
@@ -279,6 +305,10 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     expect(credentials[0]).to.include({ level: 3, state: 'valid', issuer: manifest().governance?.safe })
     const held = globSync(`credentials/${latecomer.address}-*.json`, { cwd: folder })
     expect(await look('credential', 'verify', ...held)).to.include({ verdict: 'valid' })
+    expect((await look('nvm', 'seats')).arbiters.slice(-2)).to.containSubset([
+      { arbiter: latecomer.address, standing: 'absent' },
+      { arbiter: first.address, standing: 'sitting', issuer: manifest().governance?.safe },
+    ])
   })
 
   it("hears a complaint, with a panel that drand's real number draws, and pays the compensation", async () => {
@@ -311,7 +341,7 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
   })
 
   it('does not count an arbiter whose credential was revoked', async () => {
-    await send(office, 'credential', 'revoke', '8', '--reason', 'retired')
+    await send(arbiters[7] ?? office, 'credential', 'revoke', '8', '--reason', 'retired')
     // the case before took 150 from the reserve
     expect(await missing()).to.have.keys('appeals', 'reserve')
   })

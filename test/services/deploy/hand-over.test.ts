@@ -1,11 +1,12 @@
 import { earlierContracts, suiteAddresses } from '@nexus/deploy/manifest'
+import { listIssuers } from '@nexus/governance/credentials'
 import { foundedSafe, foundNvm } from '@nexus/governance/found'
 import { type HandedOver, handOverTo } from '@nexus/governance/hand-over'
 import { safeAbi } from '@nexus/governance/safe'
 import { accounts } from '@nexus/practice/local/accounts'
 import type { SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
-import { type Address, createWalletClient, defineChain } from 'viem'
+import { type Address, createWalletClient, defineChain, keccak256, toHex } from 'viem'
 import { account, chainId, clientOver, deploySuite, killedEachTime, openWorld, plan, transportTo } from './world.ts'
 
 const at = (name: string): Address =>
@@ -56,6 +57,9 @@ describe('handing over a deployment', () => {
     expect(await client.readContract({ ...safe, functionName: 'getOwners' })).to.have.members(
       accounts.seats.map(({ address }) => address),
     )
+    expect(await listIssuers({ client, manifest })).to.deep.equal([
+      { issuer: established.safe, field: keccak256(toHex('arbitration')) },
+    ])
     expect(await client.readContract({ ...safe, functionName: 'nonce' })).to.equal(2n)
   })
 })

@@ -5,9 +5,11 @@ import {
   fieldName,
   findMissingCredentials,
   knownFields,
+  listCredentials,
   MAX_LEVEL,
   readIssuerStatus,
   readMinLevel,
+  revokeFunction,
 } from '@nexus/governance/credentials'
 import { createCredential } from '@nexus/governance/identity/credential'
 import { toDidPkh } from '@nexus/governance/identity/did'
@@ -17,7 +19,7 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
-import { type Input, optional, required, requiredList, withDefault } from '../shared/fields.ts'
+import { flag, type Input, optional, required, requiredList, withDefault } from '../shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
 import { type Network, openNetwork, reading } from '../shared/network.ts'
 import { emit, listed, type Row } from '../shared/output.ts'
@@ -37,6 +39,9 @@ const fields = {
     parseLevel,
   ),
   until: required('time', 'When it expires, in UTC, such as 2029-03-01', text => parseUtcSeconds(text)),
+  replace: flag(
+    'Revoke the valid credential of an account first, and keep its level. In a decision, the account is never without one',
+  ),
   out: withDefault(optional('folder', "Folder for each holder's file and QR code"), 'credentials'),
   site: optional('url', "Address of the network's web pages. The QR code then opens the credential there", parseSite),
   signingKey: optional(
@@ -68,9 +73,15 @@ async function issueCredentials(options: Input<typeof args> & Input<typeof field
     throw inputError('bad-time', `--until is in the past: it is ${formatUtcSeconds(Number(timestamp))} on this chain`)
   const minLevel = await reading(() => readMinLevel(network, field))
   const level = options.level ?? minLevel
-  const { missing: holders, kept } = await reading(() =>
-    findMissingCredentials(network, [...given.keys()], field, level),
-  )
+  const named = [...given.keys()]
+  const replaced = options.replace
+    ? (await reading(() => listCredentials(network, { holder: named, field }))).filter(({ state }) => state === 'valid')
+    : []
+  const { missing: holders, kept } = options.replace
+    ? { missing: named, kept: [] }
+    : await reading(() => findMissingCredentials(network, named, field, level))
+  const levelOf = (account: Address) =>
+    options.level ?? replaced.find(({ holder }) => holder === account)?.level ?? level
   for (const one of kept)
     process.stderr.write(
       `${one.holder} keeps credential ${one.id}, which is valid until ${formatUtcSeconds(one.expiresAt)}\n`,
@@ -89,17 +100,29 @@ async function issueCredentials(options: Input<typeof args> & Input<typeof field
       contract: competenceAt(network.manifest).address,
       issuer,
       field: options.field,
-      level,
       validFrom: Number(timestamp),
       validUntil: expiresAt,
       reasonHash,
     }
     const credentials = holders.map(holder =>
-      createCredential({ ...claims, holderDid: given.get(holder) ?? toDidPkh(chainId, holder) }, key),
+      createCredential(
+        { ...claims, level: levelOf(holder), holderDid: given.get(holder) ?? toDidPkh(chainId, holder) },
+        key,
+      ),
     )
-    const issues = credentials.map(
-      (one): NamedCall => ({ contract: 'CompetenceCredentials', function: 'issue', args: toIssueArguments(one) }),
-    )
+    const contract = 'CompetenceCredentials'
+    const issues = credentials.flatMap((one): NamedCall[] => [
+      ...replaced
+        .filter(({ holder }) => holder === one.claims.holder)
+        .map(
+          (old): NamedCall => ({
+            contract,
+            function: revokeFunction(old, options.asCalls ? null : issuer),
+            args: [old.id, reasonHash],
+          }),
+        ),
+      { contract, function: 'issue', args: toIssueArguments(one) },
+    ])
     const files = credentials.map(one => credentialFile(out, one))
     // The files come first: the chain has only their hashes.
     async function writeFiles(): Promise<void> {
@@ -109,6 +132,12 @@ async function issueCredentials(options: Input<typeof args> & Input<typeof field
     if (options.asCalls && !options.dryRun) await writeFiles()
     const rows: Row[] = [
       ...listed('holders', holders),
+      ...listed(
+        'replaces',
+        replaced.map(
+          one => `credential ${one.id} of ${one.holder}, from ${one.issuer}; level ${levelOf(one.holder)} afterwards`,
+        ),
+      ),
       ['field', `${options.field}: ${use ? `lets the holder ${use}` : 'counts only where a rail or gate asks for it'}`],
       ['level', level < minLevel ? `${level}: too low to be drawn for a panel, which needs ${minLevel}` : `${level}`],
       ['until', formatUtcSeconds(expiresAt)],

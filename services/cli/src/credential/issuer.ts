@@ -1,8 +1,9 @@
-import { fieldId } from '@nexus/governance/credentials'
+import { ARBITRATION, fieldId, issuerWarning } from '@nexus/governance/credentials'
 import type { Address, Hex } from 'viem'
 import { group } from '../shared/define.ts'
 import { optionalList, required, withDefault } from '../shared/fields.ts'
 import type { NamedCall } from '../shared/named-calls.ts'
+import type { Row } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { ADDRESS, FIELDS } from './options.ts'
@@ -20,16 +21,16 @@ const setIssuer = (allowed: boolean, description: string) =>
     args: { account: required('address', 'Account of the issuer', parseAddress) },
     options: { field: withDefault(optionalList('names', `One or more of: ${FIELDS}`), 'arbitration') },
     sender: 'role',
-    async plan({ account, field: names }) {
+    async plan({ account, field: names }, { network }) {
       const fields = names.map(fieldId)
+      const isRisky = allowed && fields.includes(ARBITRATION) && account !== network.manifest.governance?.safe
+      const ending = network.manifest.governance ? '' : '. The hand-over removes it, unless "arbiterIssuers" names it'
+      const warnings = isRisky ? [`${issuerWarning(account)}${ending}`] : []
       return {
         title: allowed ? 'Appoint an issuer of credentials' : 'Remove an issuer of credentials',
         calls: fields.map(field => setIssuerCall(account, field, allowed)),
-        effects: { issuer: account, fields, allowed },
-        rows: [
-          ['issuer', account],
-          ['fields', names.join(', ')],
-        ],
+        effects: { issuer: account, fields, allowed, warnings },
+        rows: [['issuer', account], ['fields', names.join(', ')], ...warnings.map((text): Row => ['warning', text])],
       }
     },
   })
@@ -38,6 +39,6 @@ export const issuer = group('Say who may issue credentials', {
   add: setIssuer(true, 'Let an account issue credentials. Needs the role COMPETENCE.'),
   remove: setIssuer(
     false,
-    'Stop an account from issuing credentials. Those it issued stay. Needs the role COMPETENCE.',
+    'Stop an account from issuing credentials. Those it issued stay valid. Needs the role COMPETENCE.',
   ),
 })

@@ -1,4 +1,4 @@
-import { fieldName, findValidCredential, revokeFunction } from '@nexus/governance/credentials'
+import { fieldName, findValidCredential, readIssuerStatus, revokeFunction } from '@nexus/governance/credentials'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { required } from '../shared/fields.ts'
@@ -18,7 +18,8 @@ async function findNumber(network: Network, text: string): Promise<string> {
 }
 
 export const revoke = action({
-  description: 'Revoke a credential from now on. Its issuer and its holder can, and so can the role COMPETENCE.',
+  description:
+    'Revoke a credential from now on. Its holder can, its issuer while it is appointed, and the role COMPETENCE.',
   example: `3 --reason "Retired" ${sending}`,
   args: { id: required('id|file', 'Number of the credential, as `nexus credential show` prints it, or its file') },
   options: sendOptions,
@@ -28,7 +29,13 @@ export const revoke = action({
       const number = await findNumber(deps.network, input.id)
       const credential = await reading(() => findValidCredential(deps.network, number))
       const { id, holder, issuer, field, level } = credential
-      const name = revokeFunction(credential, input.asCalls ? null : deps.account.address)
+      const sender = input.asCalls ? null : deps.account.address
+      const isRemoved =
+        sender === issuer &&
+        sender !== holder &&
+        (await reading(() => readIssuerStatus(deps.network, issuer, field))).status === 'can-appoint'
+      // A removed issuer that has the role COMPETENCE revokes by that.
+      const name = revokeFunction(credential, isRemoved ? null : sender)
       return {
         title: 'Revoke a credential',
         calls: [{ contract: 'CompetenceCredentials', function: name, args: [id, reasonHash] }],

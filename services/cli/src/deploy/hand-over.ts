@@ -1,5 +1,6 @@
 import { ADMIN, planHandOver } from '@nexus/deploy/network/hand-over'
-import { fieldName } from '@nexus/governance/credentials'
+import { ARBITRATION, fieldName, issuerWarning } from '@nexus/governance/credentials'
+import { accreditedText, HOW_TO_CONFIRM, HOW_TO_REVOKE, toAccreditedJson } from '@nexus/governance/grievance/accredited'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
@@ -23,7 +24,20 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
   const network = await openNetwork(options)
   const account = await signerOf(options)
   const planned = await planHandOver(network, account, seats)
-  const { bond, holders, safe, issuers, left, missing, disputes } = planned
+  const { bond, holders, safe, issuers, arbiters, left, missing, disputes } = planned
+  const others = [...issuers.staying, ...issuers.starting].filter(
+    ({ issuer, field }) => field === ARBITRATION && issuer !== safe,
+  )
+  const toConfirm =
+    arbiters.length === 0
+      ? []
+      : [
+          rows(
+            'arbiters, for the seats to confirm',
+            arbiters.map((one): Row => ['', accreditedText(one, safe)]),
+          ),
+          `${HOW_TO_CONFIRM}.\n${HOW_TO_REVOKE}.`,
+        ]
   const warning = `Warning: mend this first. After the hand-over, each step takes a vote of the institutions.\n${findingsText(missing)}`
   const replacement = `Warning: a new price of a dispute needs a new contract. Settle the disputes at ${disputes?.address} first. Afterwards, give operators and keepers the new manifest's disputeBond.`
   const text = [
@@ -32,13 +46,20 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
       ...powerRows(holders, safe),
       ...issuers.ending.map(({ issuer, field }): Row => ['issuer ends', `${issuer}, of ${fieldName(field)}`]),
       ...issuers.staying.map(({ issuer, field }): Row => ['issuer stays', `${issuer}, of ${fieldName(field)}`]),
+      ...issuers.starting.map(({ issuer, field }): Row => ['issuer starts', `${issuer}, of ${fieldName(field)}`]),
     ]),
+    ...toConfirm,
     rows(`what ${account.address} keeps`, left.length > 0 ? left.map((one): Row => ['', one]) : [['', 'nothing']]),
+    ...others.map(({ issuer }) => `Warning: ${issuerWarning(issuer)}.`),
+    ...(issuers.ending.some(({ field }) => field === ARBITRATION)
+      ? [`To keep an issuer of arbiters, name it under "arbiterIssuers" in the file of the seats.`]
+      : []),
     ...(missing.length > 0 ? [warning] : []),
     ...(disputes?.isKept === false ? [replacement] : []),
     'This cannot be undone: from then on, only the six institutions can change anything.',
   ].join('\n')
-  return confirmAndExecute(options, { effects: { ...seats, bond, left, missing }, text, execute })
+  const effects = { ...seats, bond, left, missing, issuers, arbiters: arbiters.map(toAccreditedJson) }
+  return confirmAndExecute(options, { effects, text, execute })
 
   async function execute() {
     const handed = await planned.execute(options.manifest, line => process.stderr.write(`${line}\n`))

@@ -1,13 +1,21 @@
+import {
+  accreditedText,
+  HOW_TO_CONFIRM,
+  HOW_TO_REVOKE,
+  listAccredited,
+  toAccreditedJson,
+} from '@nexus/governance/grievance/accredited'
 import { readSeatsWithStandIns, type SeatWithStandIn } from '@nexus/governance/lost-seats'
 import { endTogether, type SeatView, seatsMatchOwners } from '@nexus/governance/seats'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { keccak256, size } from 'viem'
 import { type Network, reading } from '../shared/network.ts'
-import { rows } from '../shared/output.ts'
+import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 
 export const seatsCommand = query({
-  description: 'List the seats: who holds each one, with which key, until when, and who is the stand-in',
+  description:
+    'List the seats: who holds each one, with which key, until when, and who is the stand-in. It also lists the arbiters',
   example: '',
   read: (_, network) => seatsOf(network),
   json: ({ document }) => document,
@@ -34,14 +42,20 @@ const seatText = ({ seatId, owner, key, termEndsAt, epoch, lapsed, standIn }: Se
 export async function seatsOf(network: Network) {
   const seats = await reading(() => readSeatsWithStandIns(network))
   const matches = await reading(() => seatsMatchOwners(network))
+  const arbiters = await reading(() => listAccredited(network))
+  const safe = network.manifest.governance?.safe
+  const arbiterRows = arbiters.map((one): Row => ['', accreditedText(one, safe)])
   return {
     document: {
       seats: seats.map(seat => ({ ...seat, termEndsAt: formatUtcSeconds(seat.termEndsAt) })),
       ownersMatch: matches,
       termsEndTogether: endTogether(seats),
+      arbiters: arbiters.map(toAccreditedJson),
     },
     text: [
       ...seats.map(seatText),
+      ...(arbiters.length > 0 ? [rows('Arbiters', arbiterRows), `${HOW_TO_REVOKE}.`] : []),
+      ...(arbiters.some(({ issuer }) => issuer !== safe) ? [`${HOW_TO_CONFIRM}.`] : []),
       matches
         ? 'The owners of the Safe match the owners of the seats.'
         : 'WARNING: the owners of the Safe do not match the owners of the seats.',

@@ -3,6 +3,7 @@ import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule
 import { type Hex, isAddressEqual, toFunctionSelector } from 'viem'
 import { classNames, kindNames } from '../class-table.ts'
 import { governanceOf } from '../contracts.ts'
+import { ARBITRATION } from '../credentials.ts'
 import { PUBLIC_ROLE } from '../effects/names.ts'
 import { roles } from '../powers/roles.ts'
 import { findBudgetBypass } from '../rail/budget.ts'
@@ -63,6 +64,12 @@ export const setFunctionRole = (context: CallContext): Draft => ({
   key: context.arg<bigint>('roleId') === PUBLIC_ROLE ? 'functionPublic' : 'functionRole',
   values: { functions: functionsText(context) },
 })
+
+export function setIssuer({ arg, network }: CallContext): Draft {
+  if (!arg<boolean>('allowed')) return { key: 'removeIssuer' }
+  const isSafe = arg('issuer') === network.manifest.governance?.safe
+  return { key: arg<Hex>('field') === ARBITRATION && !isSafe ? 'addArbiterIssuer' : 'addIssuer' }
+}
 
 const BYPASSES = { pay: 'waivePay', setBudget: 'waiveBudget', sign: 'waiveSign' } as const
 const AS_MEMBER: readonly (readonly [RegExp, SentenceKey])[] = [

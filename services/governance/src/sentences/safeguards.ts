@@ -15,6 +15,7 @@ const SAFEGUARDS: ReadonlySet<string> = new Set<SentenceKey>([
   'authority',
   'newRecipient',
   'setClerk',
+  'addArbiterIssuer',
   'waivePay',
   'waiveBudget',
   'waiveSign',

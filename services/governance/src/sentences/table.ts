@@ -23,6 +23,7 @@ import {
   grantRole,
   setClasses,
   setFunctionRole,
+  setIssuer,
   setTarget,
   setTrack,
   setTransferClass,
@@ -214,7 +215,7 @@ const table: Readonly<Record<string, Entries>> = {
     enforceComponent: 'enforce',
   },
   CompetenceCredentials: {
-    setIssuer: either('allowed', 'addIssuer', 'removeIssuer'),
+    setIssuer,
     issue: 'issueCredential',
     revoke: revokeCredential,
     revokeFor: revokeCredential,

@@ -72,6 +72,8 @@ export const callSentences = {
   delist: 'delist {component}, so that no rail can use it',
   enforce: 'apply the present standing of a component to new evidence and sales, as anyone can',
   addIssuer: 'let {issuer} issue credentials in the field {field}, which can add votes and qualify arbiters',
+  addArbiterIssuer:
+    'let {issuer} alone choose arbiters: with a panel of its own accounts it could decide complaints, award itself compensation, and have true evidence found false',
   removeIssuer: 'stop {issuer} from issuing credentials in the field {field}',
   issueCredential: 'give {holder} a credential of level {level} in the field {field} until {expiresAt}',
   revokeCredential: 'take credential {credentialId} from {holder}',

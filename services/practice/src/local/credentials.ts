@@ -1,13 +1,14 @@
-import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Account, accounts } from './accounts.ts'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { chainClock } from '@nexus/runtime/localchain/clock'
+import { type Account, accounts, allArbiters } from './accounts.ts'
 import { endow } from './commons/endow.ts'
 import type { NetworkDeps } from './network.ts'
 import { openShell } from './shell.ts'
 
-const FIELDS = ['arbitration', 'equity', 'instruments'] as const
+const FIELDS = ['equity', 'instruments'] as const
 
 export interface Credential {
-  field: (typeof FIELDS)[number]
+  field: (typeof FIELDS)[number] | 'arbitration'
   level: number
   /** Unix seconds. */
   until: number
@@ -31,5 +32,14 @@ export async function issueCredentials(
     level,
     until: formatUtcSeconds(until).slice(0, 10),
     reason: 'the reviewer has seen their papers',
+  })
+}
+
+/** The deployer accredits the arbiters. After the hand-over, only a decision could. */
+export async function accreditArbiters(deps: NetworkDeps): Promise<void> {
+  const until = (await chainClock(deps.rpc.request).nowSeconds()) + 4 * 365 * DAY
+  await openShell(deps).send(accounts.deployer, `credential issue ${allArbiters.map(one => one.address).join(' ')}`, {
+    until: formatUtcSeconds(until).slice(0, 10),
+    reason: 'certified mediators',
   })
 }

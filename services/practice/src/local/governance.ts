@@ -2,6 +2,7 @@ import { readManifest } from '@nexus/chain/manifest'
 import { holdersOf } from '@nexus/governance/powers/powers'
 import { type Hex, isAddressEqual } from 'viem'
 import { accounts } from './accounts.ts'
+import { accreditArbiters } from './credentials.ts'
 import type { GovernanceDeps } from './governance/deps.ts'
 import { stopAnchoring } from './governance/emergency.ts'
 import { openRail } from './governance/open-rail.ts'
@@ -27,6 +28,7 @@ export async function govern(
   const { progress, layout, floodAep } = deps
   progress.chapter('Governance: six institutions, and a local DAO (a rail)')
   const handed = await progress.step('six institutions form a Safe and take over every privilege', async say => {
+    await accreditArbiters(deps)
     const result = await handOverPowers(deps)
     say(`${result.restrictedFunctions} restricted functions; no decision may break ${result.conditions} conditions`)
     return result

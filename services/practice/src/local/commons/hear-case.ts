@@ -43,7 +43,7 @@ export async function hearCase(
   const token = testToken(deps)
   const { caseOf, reaches, file, vote } = casesOf(deps)
 
-  say('eight arbiters get their credentials and pay their bonds')
+  say('eight arbiters pay their bonds')
   await joinArbiters(deps)
 
   say('a household files a complaint; it needs no bond')
@@ -105,8 +105,6 @@ function contractsOf({ manifest: { grievance } }: GovernanceDeps) {
 async function joinArbiters(deps: GovernanceDeps): Promise<void> {
   const { clock } = deps
   const shell = openShell(deps)
-  const validUntil = (await clock.nowSeconds()) + 2 * YEAR
-  await issueCredentials(deps, allArbiters, { field: 'arbitration', level: 3, until: validUntil })
   for (const arbiter of allArbiters) {
     await testToken(deps).mint(arbiter.address, ARBITER_BOND)
     await shell.send(arbiter, 'grievance arbiters join')
