@@ -133,9 +133,9 @@ library AnchorWordLib {
     function stateAt(AnchorWord self, uint256 timestamp) internal pure returns (AnchorState) {
         if (self.isNone()) return AnchorState.None;
         if (self.has(AnchorFlags.VOID)) return AnchorState.Void;
-        if (self.has(AnchorFlags.UPHELD)) return AnchorState.Upheld;
         bool open = timestamp < self.openUntil();
-        if (self.has(AnchorFlags.DISPUTED)) return open ? AnchorState.Disputed : AnchorState.Upheld;
+        if (self.has(AnchorFlags.DISPUTED | AnchorFlags.UPHELD))
+            return open ? AnchorState.Disputed : AnchorState.Upheld;
         return open ? AnchorState.Anchored : AnchorState.Final;
     }
 }

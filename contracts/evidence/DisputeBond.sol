@@ -10,6 +10,7 @@ import {IEvidenceBonds} from "../staking/IEvidenceBonds.sol";
 import {CommitteeId} from "../staking/IOperatorBonds.sol";
 import {IBriefDisputes} from "./IBriefDisputes.sol";
 import {IDisputeBond} from "./IDisputeBond.sol";
+import {IEvidenceHolds} from "./IEvidenceHolds.sol";
 import {AepId, Anchor, AnchorFlags, AnchorState, IEvidenceRegistry} from "./IEvidenceRegistry.sol";
 import {IOracleCommittee} from "./IOracleCommittee.sol";
 
@@ -20,7 +21,7 @@ contract DisputeBond is IDisputeBond {
     struct Bond {
         address payer;
         bool isSettled;
-        uint32 configVersion; // of a dispute: the committee in force when it was opened
+        uint32 configVersion; // of a dispute: the committee that anchored the evidence, or a later one
     }
 
     /// @dev A bond pays for the harm of a few days.
@@ -38,6 +39,8 @@ contract DisputeBond is IDisputeBond {
     address public immutable beneficiary;
     /// @dev Registries of earlier versions know no brief disputes.
     bool private immutable _hasBriefDisputes;
+    /// @dev Nor do they say which committee anchored a pack.
+    bool private immutable _hasTimeline;
 
     mapping(AepId aepId => Bond) private _disputes;
     mapping(AepId aepId => Bond) private _holds;
@@ -59,6 +62,7 @@ contract DisputeBond is IDisputeBond {
             hasBriefDisputes = false;
         }
         _hasBriefDisputes = hasBriefDisputes;
+        (_hasTimeline, ) = address(registry_).staticcall(abi.encodeCall(IEvidenceHolds.holdSeconds, ()));
     }
 
     /// @inheritdoc IDisputeBond
@@ -80,7 +84,7 @@ contract DisputeBond is IDisputeBond {
     /// @inheritdoc IDisputeBond
     function dispute(AepId aepId, bytes32 reasonHash) external {
         // the registry knows whether there is anything to dispute, and lets nobody dispute twice
-        _disputes[aepId] = Bond(msg.sender, false, registry.currentConfigVersion());
+        _disputes[aepId] = Bond(msg.sender, false, _committeeOf(aepId));
         emit DisputeBonded(aepId, msg.sender, bondAssets, reasonHash);
         if (_hasBriefDisputes && !_isOperator(msg.sender)) {
             _isBrief[aepId] = true;
@@ -125,7 +129,9 @@ contract DisputeBond is IDisputeBond {
 
     /// @inheritdoc IDisputeBond
     function isBrief(AepId aepId) external view returns (bool) {
-        return _isBrief[aepId] && registry.stateOf(aepId) == AnchorState.Disputed;
+        if (!_isBrief[aepId]) return false;
+        (Anchor memory anchor, AnchorState state) = registry.anchorOf(aepId);
+        return state == AnchorState.Disputed && anchor.flags & AnchorFlags.UPHELD == 0;
     }
 
     /// @inheritdoc IDisputeBond
@@ -134,7 +140,7 @@ contract DisputeBond is IDisputeBond {
     }
 
     /// @inheritdoc IDisputeBond
-    /// @dev INV-EV-20. The committee that anchored the evidence is the one in force at the dispute, or ended before that one.
+    /// @dev INV-EV-20
     function outcomeOf(AepId aepId) public view returns (bool isReturned, uint256 keptUntil) {
         if (_disputes[aepId].payer == address(0)) revert Disputes_NotBonded(aepId);
         (Anchor memory anchor, AnchorState state) = registry.anchorOf(aepId);
@@ -150,6 +156,12 @@ contract DisputeBond is IDisputeBond {
             uint256 freeAt = bonds.freeAt(configVersion);
             if (block.timestamp < freeAt) keptUntil = freeAt;
         }
+    }
+
+    /// @dev On an earlier registry the committee in force stands in: its bonds are free no sooner.
+    function _committeeOf(AepId aepId) private view returns (uint32) {
+        if (!_hasTimeline) return registry.currentConfigVersion();
+        return IEvidenceHolds(address(registry)).timeline(aepId).configVersion;
     }
 
     function _isAtFault(IEvidenceBonds bonds, AepId aepId) private view returns (bool) {

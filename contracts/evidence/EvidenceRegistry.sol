@@ -19,6 +19,8 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     using WindowHolds for WindowHold[];
 
     uint40 private constant DISPUTE_SECONDS = 14 days;
+    /// @dev From the anchor. Each dispute holds the copies of its pack, so without it a quorum could dispute them in turn for ever.
+    uint40 private constant DISPUTABLE_SECONDS = 180 days;
     uint40 private constant MIN_CHALLENGE_SECONDS = 1 hours;
     uint40 private constant MAX_CHALLENGE_SECONDS = 30 days;
     bytes32 private constant REPORT_TYPEHASH = keccak256(
@@ -79,6 +81,8 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     mapping(uint32 configVersion => CommitteeHold[]) private _committeeHolds;
     /// @inheritdoc IEvidenceHolds
     mapping(uint32 configVersion => uint40) public discreditedAt;
+    /// @inheritdoc IEvidenceHolds
+    mapping(uint32 configVersion => uint40) public contestedUntil;
 
     constructor(
         address authority,
@@ -132,12 +136,15 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     }
 
     /// @inheritdoc IEvidenceRegistry
+    /// @dev INV-EV-28
     function rule(AepId aepId, bool upheld, bytes32 reasonHash) external restricted {
         AnchorWord word = _disputed(aepId);
         if (!upheld) return _void(aepId, reasonHash);
         _replace(aepId, word.with(AnchorFlags.UPHELD).withFinalAt(uint40(block.timestamp)));
         emit AepUpheld(aepId, _msgSender(), reasonHash);
         _leaveHold(aepId, word);
+        (word, ) = _known(aepId);
+        if (block.timestamp < word.openUntil()) emit AepStillHeld(aepId, word.openUntil());
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -173,13 +180,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     /// @inheritdoc IEvidenceHolds
     /// @dev INV-EV-24
     function holdCommittee(uint32 configVersion, address operator) external restricted {
-        (CommitteeHold[] storage holds, uint256 index) = _findHold(configVersion, operator);
-        if (index != holds.length) revert Evidence_AlreadyHeld(configVersion, operator);
-        uint40 heldFrom = uint40(block.timestamp);
-        uint40 heldUntil = heldFrom + holdSeconds;
-        holds.push(CommitteeHold({operator: operator, heldFrom: heldFrom, heldUntil: heldUntil}));
-        _contestUntil(heldUntil);
-        emit CommitteeHeld(configVersion, operator, heldFrom, heldUntil);
+        if (!_hold(configVersion, operator)) revert Evidence_AlreadyHeld(configVersion, operator);
     }
 
     /// @inheritdoc IEvidenceHolds
@@ -203,6 +204,19 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         ++falseCount;
         emit AepMarkedFalse(aepId, configVersion);
         _discredit(configVersion);
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    /// @dev The hold comes first: voiding can end the hold on the window.
+    function voidAndHold(AepId aepId, address holder, bytes32 reasonHash) external {
+        _requireProver();
+        _known(aepId);
+        AnchorWord word = _anchors[aepId].word;
+        uint32 configVersion = _readRecord(aepId, word).configVersion;
+        if (discreditedAt[configVersion] == 0) _hold(configVersion, holder);
+        if (word.has(AnchorFlags.VOID)) return;
+        ++falseCount;
+        _void(aepId, reasonHash);
     }
 
     /// @inheritdoc IEvidenceHolds
@@ -242,6 +256,11 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
                 voidedAt: record.voidedAt,
                 configVersion: record.configVersion
             });
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    function announcerOf(uint32 configVersion) external view returns (address) {
+        return _announcers[configVersion];
     }
 
     /// @inheritdoc IEvidenceHolds
@@ -376,8 +395,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     /// @param aepId read only if the word is disputed
     function _resolve(AepId aepId, AnchorWord word) private view returns (AnchorWord, AnchorState) {
         bool isUntouched = !word.has(AnchorFlags.DISPUTED) && word.openUntil() > _contestedUntil + challengeSeconds;
-        if (isUntouched || word.isNone() || word.has(AnchorFlags.VOID | AnchorFlags.UPHELD))
-            return (word, word.stateAt(block.timestamp));
+        if (isUntouched || word.isNone() || word.has(AnchorFlags.VOID)) return (word, word.stateAt(block.timestamp));
         Record memory record = _readRecord(aepId, word);
         word = word.withFinalAt(_heldUntil(word, record));
         uint40 voidedAt = discreditedAt[record.configVersion];
@@ -386,18 +404,21 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     }
 
     /// @dev A hold reaches a pack that is not final when it begins. The holds of a committee are in the order of their starts, so one
-    /// pass finds all that do. It has one for each operator at most.
+    /// pass finds all that do. It has one for each operator at most, and one of the hearings.
     function _heldUntil(AnchorWord word, Record memory record) private view returns (uint40 finalAt) {
         WindowHold[] storage windowHolds = _windowHolds[word.windowOfFeed()][record.configVersion];
-        // a disputed pack needs no further time to be disputed
-        finalAt =
-            word.has(AnchorFlags.DISPUTED)
-                ? windowHolds[record.holdIndex].heldUntil
-                : windowHolds.postpone(word.openUntil(), challengeSeconds);
+        uint256 earlier; // holds that are known to have begun while the pack was open
+        if (word.has(AnchorFlags.DISPUTED)) {
+            // a disputed pack needs no further time to be disputed
+            WindowHold storage own = windowHolds[record.holdIndex];
+            (finalAt, earlier) = (own.heldUntil, own.committeeHolds);
+        } else {
+            finalAt = windowHolds.postpone(word.openUntil(), challengeSeconds);
+        }
         CommitteeHold[] storage holds = _committeeHolds[record.configVersion];
         for (uint256 i = 0; i < holds.length; ++i) {
             uint40 openUntil = holds[i].heldUntil + challengeSeconds;
-            if (holds[i].heldFrom < finalAt && finalAt < openUntil)
+            if ((i < earlier || holds[i].heldFrom < finalAt) && finalAt < openUntil)
                 finalAt = windowHolds.postpone(openUntil, challengeSeconds);
         }
     }
@@ -414,6 +435,21 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         (, AnchorState state) = _known(aepId);
         if (state != AnchorState.Disputed) revert Evidence_NotDisputed(aepId, state);
         word = _anchors[aepId].word;
+        if (word.has(AnchorFlags.UPHELD)) revert Evidence_NotDisputed(aepId, AnchorState.Upheld);
+    }
+
+    /// @return isNew false if this holder has held the committee before: then nothing changes
+    function _hold(uint32 configVersion, address holder) private returns (bool isNew) {
+        (CommitteeHold[] storage holds, uint256 index) = _findHold(configVersion, holder);
+        if (index != holds.length) return false;
+        uint40 heldFrom = uint40(block.timestamp);
+        uint40 heldUntil = heldFrom + holdSeconds;
+        holds.push(CommitteeHold({operator: holder, heldFrom: heldFrom, heldUntil: heldUntil}));
+        // INV-ST-27: a hold that comes after the last pack is final reaches none, and keeps no bond
+        if (heldFrom - challengeSeconds < _activeUntil(configVersion) || heldFrom < contestedUntil[configVersion])
+            _contest(configVersion, heldUntil);
+        emit CommitteeHeld(configVersion, holder, heldFrom, heldUntil);
+        return true;
     }
 
     /// @return holds of the committee
@@ -450,7 +486,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         Record storage record = _records[aepId];
         uint32 holdIndex = record.holdIndex;
         _joinHold(aepId, word, upheldAt);
-        _windowHolds[word.windowOfFeed()][record.configVersion].removeDispute(holdIndex);
+        _removeDispute(word, record.configVersion, holdIndex);
     }
 
     /// @dev Stores the `finalAt` that the pack has now, so that no later hold changes it.
@@ -460,7 +496,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         record.voidedAt = state == AnchorState.Void ? discreditedAt[record.configVersion] : uint40(block.timestamp);
         _replace(aepId, word.with(AnchorFlags.VOID));
         emit AepVoided(aepId, _msgSender(), reasonHash);
-        if (state == AnchorState.Disputed) _leaveHold(aepId, word);
+        if (state == AnchorState.Disputed && !word.has(AnchorFlags.UPHELD)) _leaveHold(aepId, word);
     }
 
     function _discredit(uint32 configVersion) private {
@@ -477,18 +513,27 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
 
     function _joinHold(AepId aepId, AnchorWord word, uint40 timeoutAt) private {
         Record storage record = _records[aepId];
+        uint40 disputableUntil = record.anchoredAt + DISPUTABLE_SECONDS;
+        if (block.timestamp >= disputableUntil) revert Evidence_TooOld(aepId, disputableUntil);
         record.holdIndex = _windowHolds[word.windowOfFeed()][record.configVersion].addDispute(
             timeoutAt,
             challengeSeconds
         );
-        _contestUntil(timeoutAt);
+        _contest(record.configVersion, timeoutAt);
         _emitWindowHeld(word, record.configVersion);
     }
 
     function _leaveHold(AepId aepId, AnchorWord word) private {
         Record storage record = _records[aepId];
-        _windowHolds[word.windowOfFeed()][record.configVersion].removeDispute(record.holdIndex);
+        _removeDispute(word, record.configVersion, record.holdIndex);
         _emitWindowHeld(word, record.configVersion);
+    }
+
+    function _removeDispute(AnchorWord word, uint32 configVersion, uint32 holdIndex) private {
+        _windowHolds[word.windowOfFeed()][configVersion].removeDispute(
+            holdIndex,
+            _committeeHolds[configVersion].length
+        );
     }
 
     function _emitWindowHeld(AnchorWord word, uint32 configVersion) private {
@@ -496,6 +541,11 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         WindowHold storage last = holds[holds.length - 1];
         Anchor memory held = word.unpack();
         emit WindowHeld(_feeds[held.feedIndex], held.from, held.to, configVersion, last.heldFrom, last.heldUntil);
+    }
+
+    function _contest(uint32 configVersion, uint40 heldUntil) private {
+        contestedUntil[configVersion] = _later(contestedUntil[configVersion], heldUntil + challengeSeconds);
+        _contestUntil(heldUntil);
     }
 
     function _contestUntil(uint40 time) private {

@@ -11,9 +11,9 @@ struct Timeline {
     uint32 configVersion; // the committee that anchored it
 }
 
-/// @notice One operator's hold on all open packs of its committee.
+/// @notice A hold on all open packs of a committee.
 struct CommitteeHold {
-    address operator;
+    address operator; // or the hearings, for a panel's finding
     uint40 heldFrom;
     uint40 heldUntil;
 }
@@ -35,6 +35,8 @@ interface IEvidenceHolds {
     );
     /// @notice The same for all open packs of a committee. Comes again if the hold is lifted.
     event CommitteeHeld(uint32 indexed configVersion, address indexed operator, uint40 heldFrom, uint40 heldUntil);
+    /// @notice Follows `AepUpheld` if a hold keeps the pack open. It stays `Disputed` until `finalAt`, which holds can still move.
+    event AepStillHeld(AepId indexed aepId, uint40 finalAt);
     /// @notice All packs of this committee that are not final are void. They get no `AepVoided`, and no flag.
     event CommitteeDiscredited(uint32 indexed configVersion);
     /// @notice Follows the pack's `AepVoided`.
@@ -43,6 +45,8 @@ interface IEvidenceHolds {
     error Evidence_AlreadyHeld(uint32 configVersion, address operator);
     error Evidence_NotHeld(uint32 configVersion, address operator);
     error Evidence_Discredited(uint32 configVersion);
+    /// @notice No dispute begins or is extended more than 180 days after the anchor, so that holds end.
+    error Evidence_TooOld(AepId aepId, uint256 disputableUntil);
     /// @notice A sequence is at most the time in unix seconds, so that no report can use up the sequences of its feed.
     error Evidence_SequenceTooHigh(uint256 sequence, uint256 max);
 
@@ -57,6 +61,10 @@ interface IEvidenceHolds {
     /// the proof. A second call changes nothing.
     function markFalse(AepId aepId) external;
 
+    /// @notice Voids one pack, even a final one, and holds its committee in the name of `holder`, unless that name has held it before.
+    /// COMMITTEE role: the caller has checked that a panel found the pack false.
+    function voidAndHold(AepId aepId, address holder, bytes32 reasonHash) external;
+
     /// @notice Voids all open packs of a committee. COMMITTEE role. Has no effect a second time, or before the committee starts.
     function discredit(uint32 configVersion) external;
 
@@ -69,7 +77,14 @@ interface IEvidenceHolds {
     /// @notice Returns when a committee's open packs were voided, or 0.
     function discreditedAt(uint32 configVersion) external view returns (uint40);
 
-    /// @notice How many packs were marked false. A consumer that keeps a result from final packs can trust it until this rises.
+    /// @notice Returns a time after which no dispute or hold keeps a pack of this committee open, or 0. It never falls.
+    /// @dev Registries before the sixth release lack this function, and `announcerOf`.
+    function contestedUntil(uint32 configVersion) external view returns (uint40);
+
+    /// @notice Returns who announced a committee: its bonds contract, if it has bonds.
+    function announcerOf(uint32 configVersion) external view returns (address);
+
+    /// @notice How often a pack was marked false, or voided for a panel's finding. A consumer that keeps a result from final packs can trust it until this rises.
     function falseCount() external view returns (uint32);
 
     /// @notice How long an operator's hold lasts without a ruling.

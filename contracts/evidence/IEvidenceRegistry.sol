@@ -10,7 +10,7 @@ type AepId is bytes32;
 type FeedId is bytes32;
 
 /// @notice Whether a pack counts: it does while it is `Final` or `Upheld`. No consumer needs to ask another contract.
-/// @dev `Disputed` becomes `Upheld` or `Void`. Only a proof that the pack is false turns `Final` or `Upheld` into `Void`.
+/// @dev `Disputed` becomes `Upheld` or `Void`. Only a proof, a declared fault or a panel's finding turns `Final` or `Upheld` into `Void`.
 /// `Void` never changes. IEvidenceHolds says what keeps a pack open, or voids it with others.
 enum AnchorState {
     None,
@@ -88,6 +88,7 @@ interface IEvidenceRegistry is IOracleCommittee {
 
     /// @notice Decides a dispute. ADJUDICATOR role. If nobody rules, the anchor is upheld 14 days after the dispute
     /// began, or 28 days if the dispute was extended. No dispute times out before the end of the challenge window.
+    /// Upholding ends this dispute, and no hold: a held pack gets the flag UPHELD, and stays `Disputed` until its holds end.
     function rule(AepId aepId, bool upheld, bytes32 reasonHash) external;
 
     /// @notice Voids a disputed anchor, like `rule` with `upheld` false. ADJUDICATOR role. A function of its own, so that

@@ -38,6 +38,7 @@ abstract contract OracleCommittee is IOracleCommittee, ExpiringPause {
 
     mapping(uint32 configVersion => Standing) private _standings;
     mapping(uint32 configVersion => address) private _keys;
+    mapping(uint32 configVersion => address) internal _announcers;
     uint32 private _announced; // the newest; versions are 1…_announced
     uint32 private _predecessor; // the one that _announced succeeds; 0 for the first
 
@@ -70,7 +71,7 @@ abstract contract OracleCommittee is IOracleCommittee, ExpiringPause {
         if (_isClosed(current)) _stopUntil(activeFrom);
         _standings[configVersion] = Standing(roster, quorum, activeFrom, FOR_EVER);
         _open(_standings[configVersion], pausedUntil());
-        _keys[configVersion] = keys;
+        (_keys[configVersion], _announcers[configVersion]) = (keys, _msgSender());
         (_announced, _predecessor) = (configVersion, current);
         emit ConfigurationAnnounced(configVersion, activeFrom, quorum, keys, operators, pqKeyHashes);
     }
@@ -109,6 +110,11 @@ abstract contract OracleCommittee is IOracleCommittee, ExpiringPause {
         }
         (quorum, activeUntil) = (_standings[configVersion].quorum, _standings[configVersion].activeUntil);
         activeFrom = _activeFrom(configVersion);
+    }
+
+    /// @dev When its successor starts.
+    function _activeUntil(uint32 configVersion) internal view returns (uint40) {
+        return _standings[configVersion].activeUntil;
     }
 
     /// @dev The configuration in force at a time at which there was one. Only announcements lengthen the loop.

@@ -5,32 +5,50 @@ import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManage
 import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
 
 import {IEvidenceHolds} from "../evidence/IEvidenceHolds.sol";
-import {AepId, Anchor, AnchorState, FeedId, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
+import {AepId, Anchor, AnchorFlags, AnchorState, FeedId, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
 import {IEvidenceBonds} from "../staking/IEvidenceBonds.sol";
-import {CommitteeId} from "../staking/IOperatorBonds.sol";
 import {AccountId, Accounts} from "./Accounts.sol";
 import {GrievanceTerms} from "./GrievanceTerms.sol";
 import {IArbiterRegister} from "./IArbiterRegister.sol";
-import {Hearing, HearingState, IEvidenceHearings} from "./IEvidenceHearings.sol";
+import {Finding, FindingState, Hearing, HearingState, IEvidenceHearings} from "./IEvidenceHearings.sol";
 import {IGrievanceDesk} from "./IGrievanceDesk.sol";
 import {IGrievanceLedger} from "./IGrievanceLedger.sol";
 import {Draw, IGrievancePanels, Seat, SeatState} from "./IGrievancePanels.sol";
 import {CaseId, GrievanceSuite, IGrievanceRail} from "./IGrievanceRail.sol";
 import {Ruling} from "./Ruling.sol";
 
-/// @title Rulings on disputed evidence: the first by the institutions, later ones by a drawn panel
+/// @title Rulings on disputed evidence, and hearings on any pack
 contract EvidenceHearings is IEvidenceHearings, AccessManaged {
-    /// @dev Of evidence that nobody disputed.
-    struct Undisputed {
-        IEvidenceBonds bonds;
+    /// @dev What the released `Hearing` has no room for.
+    // The linter takes an enum for a whole word; it is a byte.
+    // solhint-disable-next-line gas-struct-packing
+    struct Record {
+        // slot 0: 20 + 4 + 4 + 4 bytes
+        IEvidenceBonds bonds; // 0 for a committee without bonds
+        uint32 configVersion;
         uint32 retries;
+        uint32 epoch; // of its committee, when the finding was made
+        // slot 1
+        FindingState finding;
+        uint40 executableAt;
+        uint128 spentAssets; // of the fee
     }
 
+    /// @dev The findings that wait against a committee. Together they keep its bonds once.
+    struct Waiting {
+        IEvidenceBonds bonds;
+        uint32 count;
+        uint32 epoch; // rises when all are overruled
+        bool isHeld;
+    }
+
+    /// @notice How long a finding waits before it takes bonds.
+    uint32 public constant OVERRULE_SECONDS = 7 days;
     /// @notice The time to draw the panel, from the opening.
     uint32 public constant DRAW_SECONDS = 2 days;
     uint32 private constant COMMIT_SECONDS = 4 days;
     uint32 private constant REVEAL_SECONDS = 2 days;
-    /// @notice The time that a dispute must have left. The last three days are for a ratification, if the panel does not decide.
+    /// @notice The time that a dispute must have left for a hearing to decide it. The last three days are for a ratification, if the panel does not decide.
     uint32 public constant HEARING_SECONDS = DRAW_SECONDS + COMMIT_SECONDS + REVEAL_SECONDS + 3 days;
     /// @dev Of draws by time: the clock of a chain may lag, and whoever opens must not know the random number.
     uint256 private constant DRAW_DELAY_SECONDS = 1 hours;
@@ -43,11 +61,14 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
     IArbiterRegister private immutable REGISTER;
     IGrievancePanels private immutable PANELS;
     bool private immutable TIMED;
+    /// @dev Earlier registries do not say whose bonds answer for a pack.
+    bool private immutable HAS_ANNOUNCERS;
 
     /// @dev Kept here, because released registries void any number of reports of a window.
     mapping(bytes32 window => bool) private _hasVoided;
     mapping(AepId aepId => Hearing) private _hearings;
-    mapping(AepId aepId => Undisputed) private _undisputed;
+    mapping(AepId aepId => Record) private _records;
+    mapping(uint32 configVersion => Waiting) private _waiting;
 
     constructor(address authority, IGrievanceRail complaints) AccessManaged(authority) {
         GrievanceSuite memory suite = complaints.suite();
@@ -56,6 +77,7 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
         // panels of the first release lack the function, and draw by blocks
         (bool answers, bytes memory answer) = address(PANELS).staticcall(abi.encodeCall(IGrievancePanels.isTimed, ()));
         TIMED = answers && abi.decode(answer, (bool));
+        (HAS_ANNOUNCERS, ) = address(EVIDENCE).staticcall(abi.encodeCall(IEvidenceHolds.announcerOf, (0)));
     }
 
     /// @inheritdoc IEvidenceHearings
@@ -65,11 +87,15 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
     }
 
     /// @inheritdoc IEvidenceHearings
-    /// @dev INV-GRV-13
+    /// @dev INV-GRV-13. A retry does not take the ruling away again, or liars would open one after each lapse.
     function rule(AepId aepId, bool upheld, bytes32 reasonHash) external restricted {
         HearingState state = _hearings[aepId].state;
-        if (state != HearingState.None && state != HearingState.Undecided) revert Hearings_WrongState(aepId, state);
-        if (!upheld && state == HearingState.None) _useFirstRuling(aepId);
+        if (state == HearingState.None || !isSignedAgain(aepId)) {
+            if (!upheld) _useFirstRuling(aepId);
+        } else {
+            bool hasLapsed = state == HearingState.Undecided || _records[aepId].retries != 0;
+            if (!(state == HearingState.FoundTrue ? upheld : hasLapsed)) revert Hearings_WrongState(aepId, state);
+        }
         EVIDENCE.rule(aepId, upheld, reasonHash);
     }
 
@@ -79,30 +105,45 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
     }
 
     /// @inheritdoc IEvidenceHearings
-    function open(AepId aepId) external {
-        Hearing storage hearing = _hearings[aepId];
-        if (hearing.state != HearingState.None) revert Hearings_WrongState(aepId, hearing.state);
-        (Anchor memory anchor, AnchorState state) = EVIDENCE.anchorOf(aepId);
-        if (state != AnchorState.Disputed) revert Hearings_NotDisputed(aepId);
-        if (!_hasVoided[_windowOf(anchor)]) revert Hearings_NotSignedAgain(aepId);
-        uint256 neededUntil = block.timestamp + HEARING_SECONDS;
-        if (anchor.finalAt < neededUntil) revert Hearings_TooLittleTime(aepId, anchor.finalAt, neededUntil);
-        _open(aepId);
+    /// @dev INV-GRV-21
+    function overrule(AepId aepId, bytes32 reasonHash) external restricted {
+        uint32 configVersion = _endFinding(aepId, FindingState.Overruled).configVersion;
+        emit FindingOverruled(aepId, configVersion, reasonHash);
+        _liftHold(configVersion);
+        _stopWaiting(configVersion, 1);
     }
 
     /// @inheritdoc IEvidenceHearings
-    /// @dev INV-GRV-20
+    function overruleAll(uint32 configVersion, bytes32 reasonHash) external restricted {
+        Waiting storage waiting = _waiting[configVersion];
+        if (waiting.count == 0) revert Hearings_NoneWaiting(configVersion);
+        ++waiting.epoch;
+        emit FindingsOverruled(configVersion, reasonHash);
+        _liftHold(configVersion);
+        _stopWaiting(configVersion, waiting.count);
+    }
+
+    /// @inheritdoc IEvidenceHearings
+    /// @dev INV-GRV-21. The bonds are kept until the fault is declared.
+    function execute(AepId aepId) external {
+        Record storage record = _endFinding(aepId, FindingState.Executed);
+        if (block.timestamp < record.executableAt) revert Hearings_StillWaiting(aepId, record.executableAt);
+        emit FindingExecuted(aepId, record.configVersion);
+        record.bonds.declareFalse(aepId, _reasonOf(aepId));
+        _stopWaiting(record.configVersion, 1);
+        _reimburse(aepId, record.spentAssets);
+    }
+
+    /// @inheritdoc IEvidenceHearings
+    function open(AepId aepId) external {
+        _open(aepId, operatorBondsOf(aepId));
+    }
+
+    /// @inheritdoc IEvidenceHearings
     function openUndisputed(AepId aepId, IEvidenceBonds bonds) external {
-        if (EVIDENCE.stateOf(aepId) != AnchorState.Final) revert Hearings_NotUndisputed(aepId);
-        if (!_isLiable(aepId, bonds)) revert Hearings_NotLiable(aepId, address(bonds));
-        HearingState state = _hearings[aepId].state;
-        // otherwise the liars would open the one hearing, and let it lapse
-        if (state == HearingState.Undecided) ++_undisputed[aepId].retries;
-        else if (state != HearingState.None) revert Hearings_WrongState(aepId, state);
-        _undisputed[aepId].bonds = bonds;
-        delete _hearings[aepId];
-        uint256 fee = _open(aepId);
-        LEDGER.collect(Accounts.appealBond(caseOf(aepId)), _msgSender(), fee);
+        if (address(bonds) == address(0) || address(bonds) != address(operatorBondsOf(aepId)))
+            revert Hearings_NotLiable(aepId, address(bonds));
+        _open(aepId, bonds);
     }
 
     /// @inheritdoc IEvidenceHearings
@@ -138,48 +179,100 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
     }
 
     /// @inheritdoc IEvidenceHearings
-    function isSignedAgain(AepId aepId) external view returns (bool) {
+    function feeAssets() public view returns (uint256) {
+        return _feeOf(DESK.termsOf(DESK.termsVersion()));
+    }
+
+    /// @inheritdoc IEvidenceHearings
+    function bondOf(AepId aepId) public view returns (uint256) {
+        return _isForPanel(aepId) ? 0 : feeAssets();
+    }
+
+    /// @inheritdoc IEvidenceHearings
+    function findingOf(AepId aepId) public view returns (Finding memory finding) {
+        Record storage record = _records[aepId];
+        finding = Finding(record.finding, record.configVersion, record.executableAt);
+        if (finding.state == FindingState.Waiting && record.epoch != _waiting[record.configVersion].epoch)
+            finding.state = FindingState.Overruled;
+    }
+
+    /// @inheritdoc IEvidenceHearings
+    /// @dev A committee can also be announced by a key or a Safe. Its bonds are a contract that believes this one, and that the
+    /// registry believes.
+    function operatorBondsOf(AepId aepId) public view returns (IEvidenceBonds bonds) {
+        if (!HAS_ANNOUNCERS) return bonds;
+        address announcer = _holds().announcerOf(_holds().timeline(aepId).configVersion);
+        if (
+            _mayCall(address(this), announcer, IEvidenceBonds.declareFalse.selector) &&
+            _mayCall(announcer, address(EVIDENCE), IEvidenceHolds.markFalse.selector)
+        ) bonds = IEvidenceBonds(announcer);
+    }
+
+    /// @inheritdoc IEvidenceHearings
+    function isSignedAgain(AepId aepId) public view returns (bool) {
         (Anchor memory anchor, ) = EVIDENCE.anchorOf(aepId);
         return _hasVoided[_windowOf(anchor)];
     }
 
     /// @inheritdoc IEvidenceHearings
-    function feeAssets() external view returns (uint256) {
-        return _feeOf(DESK.termsOf(DESK.termsVersion()));
-    }
-
-    /// @inheritdoc IEvidenceHearings
     function caseOf(AepId aepId) public view returns (CaseId) {
         uint256 first = uint256(keccak256(abi.encode("Nexus Evidence hearing", address(this), aepId)));
-        return CaseId.wrap(first ^ _undisputed[aepId].retries);
+        return CaseId.wrap(first ^ _records[aepId].retries);
     }
 
-    function _open(AepId aepId) private returns (uint256 fee) {
+    function _open(AepId aepId, IEvidenceBonds bonds) private {
         Hearing storage hearing = _hearings[aepId];
+        // otherwise the liars would open the one hearing, and let it lapse
+        if (hearing.state == HearingState.Undecided && address(bonds) != address(0)) ++_records[aepId].retries;
+        else if (hearing.state != HearingState.None) revert Hearings_WrongState(aepId, hearing.state);
+        if (address(bonds) == address(0)) _requireLongDispute(aepId);
+        else _keepBonds(aepId, bonds);
+
         uint32 version = DESK.termsVersion();
         GrievanceTerms memory terms = DESK.termsOf(version);
-        fee = _feeOf(terms);
+        (uint256 fee, uint256 bond) = (_feeOf(terms), bondOf(aepId));
         (hearing.opener, hearing.openedAt) = (_msgSender(), uint40(block.timestamp));
-        (hearing.termsVersion, hearing.state) = (version, HearingState.Drawing);
+        (hearing.termsVersion, hearing.explained, hearing.state) = (version, 0, HearingState.Drawing);
         hearing.drawBlock = uint64(
             TIMED ? block.timestamp + DRAW_DELAY_SECONDS : block.number + terms.appealDrawBlocks
         );
         emit HearingOpened(aepId, _msgSender(), fee, hearing.drawBlock);
-        LEDGER.collect(Accounts.filingBond(caseOf(aepId)), _msgSender(), fee);
+        CaseId caseId = caseOf(aepId);
+        LEDGER.collect(Accounts.filingBond(caseId), _msgSender(), fee);
+        if (bond != 0) LEDGER.collect(Accounts.appealBond(caseId), _msgSender(), bond);
     }
 
-    /// @dev Only a contract that the registry believes can be named, and only one announced each committee.
-    function _isLiable(AepId aepId, IEvidenceBonds bonds) private view returns (bool) {
-        (bool isBelieved, ) = IAccessManager(authority()).canCall(
-            address(bonds),
-            address(EVIDENCE),
-            IEvidenceHolds.markFalse.selector
-        );
-        if (!isBelieved) return false;
-        uint32 configVersion = IEvidenceHolds(address(EVIDENCE)).timeline(aepId).configVersion;
-        return
-            CommitteeId.unwrap(bonds.committeeOf(configVersion)) != 0 &&
-            block.timestamp + HEARING_SECONDS <= bonds.freeAt(configVersion);
+    /// @dev INV-GRV-20
+    function _keepBonds(AepId aepId, IEvidenceBonds bonds) private {
+        (Anchor memory anchor, ) = EVIDENCE.anchorOf(aepId);
+        if (anchor.flags & AnchorFlags.PROVED_FALSE != 0) revert Hearings_ProvedFalse(aepId);
+        uint32 configVersion = _holds().timeline(aepId).configVersion;
+        if (block.timestamp >= bonds.liableUntil(configVersion)) revert Hearings_NotLiable(aepId, address(bonds));
+        (_records[aepId].bonds, _records[aepId].configVersion) = (bonds, configVersion);
+        bonds.keepForHearing(configVersion, true);
+    }
+
+    /// @dev Without bonds a finding can only end a dispute.
+    function _requireLongDispute(AepId aepId) private view {
+        (Anchor memory anchor, AnchorState state) = EVIDENCE.anchorOf(aepId);
+        if (!_isInDispute(anchor, state)) revert Hearings_NotDisputed(aepId);
+        if (!_hasVoided[_windowOf(anchor)]) revert Hearings_NotSignedAgain(aepId);
+        uint256 neededUntil = block.timestamp + HEARING_SECONDS;
+        if (anchor.finalAt < neededUntil) revert Hearings_TooLittleTime(aepId, anchor.finalAt, neededUntil);
+    }
+
+    /// @dev Whether a panel decides the pack's dispute.
+    function _isForPanel(AepId aepId) private view returns (bool) {
+        (Anchor memory anchor, AnchorState state) = EVIDENCE.anchorOf(aepId);
+        return _isInDispute(anchor, state) && _hasVoided[_windowOf(anchor)];
+    }
+
+    function _mayCall(address caller, address target, bytes4 selector) private view returns (bool may) {
+        (may, ) = IAccessManager(authority()).canCall(caller, target, selector);
+    }
+
+    function _holds() private view returns (IEvidenceHolds) {
+        return IEvidenceHolds(address(EVIDENCE));
     }
 
     /// @dev INV-GRV-13
@@ -203,22 +296,62 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
 
         AccountId opener = Accounts.person(hearing.opener);
         uint256 returned = LEDGER.move(Accounts.filingBond(caseId), opener, type(uint256).max);
-        if (state == HearingState.FoundFalse) {
-            LEDGER.move(Accounts.RESERVE, opener, _feeOf(DESK.termsOf(hearing.termsVersion)) - returned);
-        }
-        _applyFinding(aepId, caseId, state, opener);
+        AccountId payee = state == HearingState.FoundTrue ? Accounts.RESERVE : opener;
+        LEDGER.move(Accounts.appealBond(caseId), payee, type(uint256).max);
+        _applyOutcome(aepId, state, _feeOf(DESK.termsOf(hearing.termsVersion)) - returned);
     }
 
-    function _applyFinding(AepId aepId, CaseId caseId, HearingState state, AccountId opener) private {
-        IEvidenceBonds bonds = _undisputed[aepId].bonds;
-        if (address(bonds) != address(0)) {
-            AccountId payee = state == HearingState.FoundTrue ? Accounts.RESERVE : opener;
-            LEDGER.move(Accounts.appealBond(caseId), payee, type(uint256).max);
-            if (state == HearingState.FoundFalse) bonds.declareFalse(aepId, bytes32(CaseId.unwrap(caseId)));
-        } else if (state != HearingState.Undecided && EVIDENCE.stateOf(aepId) == AnchorState.Disputed) {
-            // the dispute may have ended meanwhile, by time or by a proof; the arbiters are paid all the same
-            EVIDENCE.rule(aepId, state == HearingState.FoundTrue, bytes32(CaseId.unwrap(caseId)));
+    function _applyOutcome(AepId aepId, HearingState state, uint256 spentAssets) private {
+        Record storage record = _records[aepId];
+        if (address(record.bonds) != address(0)) {
+            if (state == HearingState.FoundFalse) return _startWaiting(aepId, record, spentAssets);
+            record.bonds.keepForHearing(record.configVersion, false);
+        } else if (state == HearingState.FoundFalse) {
+            _reimburse(aepId, spentAssets);
         }
+        // The dispute may have ended meanwhile. That on a window's first report stays with the institutions: a bribed panel
+        // could otherwise make a lie final within hours.
+        if (state != HearingState.Undecided && _isForPanel(aepId))
+            EVIDENCE.rule(aepId, state == HearingState.FoundTrue, _reasonOf(aepId));
+    }
+
+    function _startWaiting(AepId aepId, Record storage record, uint256 spentAssets) private {
+        (IEvidenceBonds bonds, uint32 configVersion) = (record.bonds, record.configVersion);
+        Waiting storage waiting = _waiting[configVersion];
+        (record.finding, record.epoch) = (FindingState.Waiting, waiting.epoch);
+        (record.executableAt, record.spentAssets) = (uint40(block.timestamp) + OVERRULE_SECONDS, uint128(spentAssets));
+        waiting.bonds = bonds;
+        emit FindingMade(aepId, configVersion, record.executableAt);
+        if (++waiting.count != 1) bonds.keepForHearing(configVersion, false);
+        if (bonds.applyFinding(aepId, _reasonOf(aepId))) waiting.isHeld = true;
+    }
+
+    function _endFinding(AepId aepId, FindingState end) private returns (Record storage record) {
+        FindingState state = findingOf(aepId).state;
+        if (state != FindingState.Waiting) revert Hearings_NotWaiting(aepId, state);
+        record = _records[aepId];
+        record.finding = end;
+    }
+
+    function _stopWaiting(uint32 configVersion, uint32 count) private {
+        Waiting storage waiting = _waiting[configVersion];
+        waiting.count -= count;
+        if (waiting.count == 0) waiting.bonds.keepForHearing(configVersion, false);
+    }
+
+    /// @dev The registry has no holds on a discredited committee.
+    function _liftHold(uint32 configVersion) private {
+        Waiting storage waiting = _waiting[configVersion];
+        if (waiting.isHeld && _holds().discreditedAt(configVersion) == 0) waiting.bonds.liftFindingHold(configVersion);
+    }
+
+    /// @dev Not for an overruled finding, or a bribed panel would empty the reserve by its own pay.
+    function _reimburse(AepId aepId, uint256 assets) private {
+        LEDGER.move(Accounts.RESERVE, Accounts.person(_hearings[aepId].opener), assets);
+    }
+
+    function _reasonOf(AepId aepId) private view returns (bytes32) {
+        return bytes32(CaseId.unwrap(caseOf(aepId)));
     }
 
     /// @dev INV-GRV-15. Penalises as a complaint does: whoever neither revealed nor recused.
@@ -269,6 +402,11 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
 
     function _feeOf(GrievanceTerms memory terms) private pure returns (uint256) {
         return uint256(terms.rewardAssets) * terms.appealPanelSize;
+    }
+
+    /// @dev A held pack stays `Disputed` after it was upheld.
+    function _isInDispute(Anchor memory anchor, AnchorState state) private pure returns (bool) {
+        return state == AnchorState.Disputed && anchor.flags & AnchorFlags.UPHELD == 0;
     }
 
     function _windowOf(Anchor memory anchor) private pure returns (bytes32) {

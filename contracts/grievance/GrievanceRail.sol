@@ -72,6 +72,13 @@ contract GrievanceRail is IGrievanceRail, AccessManaged, EIP712 {
     }
 
     /// @inheritdoc IGrievanceRail
+    function startAfter(uint256 lastCaseId) external restricted {
+        if (caseCount != 0) revert Grievance_Started(caseCount);
+        caseCount = lastCaseId;
+        emit CasesStartAfter(lastCaseId);
+    }
+
+    /// @inheritdoc IGrievanceRail
     function open(Filing calldata filing) external returns (CaseId caseId) {
         address filer = _msgSender();
         (uint32 version, uint96 bondAssets, bool waived) = DESK.admit(filing, filer);

@@ -28,18 +28,41 @@ struct Hearing {
     uint64 drawBlock; // unix seconds, where panels are drawn by time
 }
 
-/// @title Rulings on disputed evidence: the first by the institutions, later ones by a drawn panel
-/// @notice The institutions can void one report for each window of a feed. If a quorum signs that window again and
-/// somebody disputes it, anyone can ask for a hearing. Arbiters are drawn by lot, and each publishes its reasons. More
-/// than half of the panel void the evidence or uphold it. Only if that fails can the institutions void it.
+enum FindingState {
+    None,
+    Waiting, // the pack is void, its committee is held, and the institutions can overrule
+    Executed, // the signers are at fault, and the committee is closed
+    Overruled // the bonds are safe; the pack stays void
+}
+
+/// @notice A panel's finding that a pack of a bonded committee is false.
+struct Finding {
+    FindingState state;
+    uint32 configVersion;
+    uint40 executableAt;
+}
+
+/// @title Rulings on disputed evidence, and hearings on any pack
+/// @notice Anyone can have a pack heard while its signers' bonds are liable. Arbiters are drawn by lot, and each publishes its
+/// reasons. If more than half of them find the pack false, it is void and its committee is held. Seven days later the finding
+/// takes the bonds and closes the committee, unless the institutions have overruled it.
+///
+/// The institutions can void one disputed report for each window of a feed. If a quorum signs that window again, the panel
+/// decides the dispute. Only if that fails can the institutions void it.
 /// @dev Should be the only holder of the registry's ADJUDICATOR role. Needs GRIEVANCE_CASES and GRIEVANCE_LEDGER too.
 /// It uses the arbiters, panels, ledger and terms of complaints; the panel has the size of an appeal's. Arbiters commit,
 /// recuse and reveal at `IGrievancePanels`, with the number `caseOf`. The ruling 1 says that the evidence is false, and
-/// 0 that it is true. A hearing never makes a dispute longer. Works with the registries of all releases.
+/// 0 that it is true. A hearing never makes a dispute longer. Works with the registries of all releases:
+/// on earlier ones, and for committees without bonds, it hears only disputed evidence that was signed again.
 interface IEvidenceHearings {
     event HearingOpened(AepId indexed aepId, address indexed opener, uint256 feeAssets, uint64 drawBlock);
     event ReasonsPublished(AepId indexed aepId, address indexed arbiter, Ruling ruling, string reasons);
     event HearingClosed(AepId indexed aepId, HearingState state, uint256 falseVotes, uint256 trueVotes);
+    event FindingMade(AepId indexed aepId, uint32 indexed configVersion, uint40 executableAt);
+    event FindingExecuted(AepId indexed aepId, uint32 indexed configVersion);
+    event FindingOverruled(AepId indexed aepId, uint32 indexed configVersion, bytes32 reasonHash);
+    /// @notice All findings that wait against this committee. They get no event of their own.
+    event FindingsOverruled(uint32 indexed configVersion, bytes32 reasonHash);
 
     /// @notice A report of this window was voided before. A panel decides on this one.
     error Hearings_SignedAgain(AepId aepId);
@@ -48,10 +71,16 @@ interface IEvidenceHearings {
     error Hearings_NotDisputed(AepId aepId);
     /// @notice The dispute ends before a hearing would. Extend the dispute first.
     error Hearings_TooLittleTime(AepId aepId, uint256 upheldAt, uint256 neededUntil);
-    /// @notice The evidence is not final yet, was disputed, or is void.
+    /// @notice Nothing raises it. It remains for callers that name it.
     error Hearings_NotUndisputed(AepId aepId);
-    /// @notice These bonds do not answer for the evidence until a hearing would end, or are of an earlier release.
+    /// @notice These bonds do not answer for the evidence, or no longer do.
     error Hearings_NotLiable(AepId aepId, address bonds);
+    /// @notice The evidence is proved false already.
+    error Hearings_ProvedFalse(AepId aepId);
+    error Hearings_NotWaiting(AepId aepId, FindingState state);
+    error Hearings_NoneWaiting(uint32 configVersion);
+    /// @notice The institutions can still overrule the finding.
+    error Hearings_StillWaiting(AepId aepId, uint256 executableAt);
     error Hearings_WrongState(AepId aepId, HearingState state);
     error Hearings_TooEarly(AepId aepId);
     error Hearings_NoReasons();
@@ -61,23 +90,33 @@ interface IEvidenceHearings {
     /// @notice Voids disputed evidence, once for each window of a feed. RULING role.
     function voidDisputed(AepId aepId, bytes32 reasonHash) external;
 
-    /// @notice Decides a dispute, unless a hearing runs. RULING role. Voids only what `voidDisputed` could, or what a
-    /// hearing left undecided.
+    /// @notice Decides a dispute. RULING role. On evidence that was signed again, it voids only after a hearing has ended undecided,
+    /// and does not uphold while the first hearing runs.
     function rule(AepId aepId, bool upheld, bytes32 reasonHash) external;
 
     /// @notice Makes a dispute last 14 days longer, once. RULING role.
     function extendDispute(AepId aepId, bytes32 reasonHash) external;
 
-    /// @notice Opens the one hearing that disputed evidence can have, if it was signed again. Anyone can call. The
-    /// dispute must have HEARING_SECONDS left. The caller pays `feeAssets`, and must have approved the ledger.
-    /// @dev The fee pays each arbiter whose vote counts, whatever the vote is. The rest returns to the caller. If the
-    /// evidence is found false, the ledger's reserve makes good what was paid, as far as it can.
+    /// @notice Overrules a finding that has not been executed, and lifts the hold of findings on its committee. Later findings
+    /// place no new one. The pack stays void. RULING role.
+    function overrule(AepId aepId, bytes32 reasonHash) external;
+
+    /// @notice The same for all findings that wait against a committee, so that a flood of them needs one decision. RULING role.
+    function overruleAll(uint32 configVersion, bytes32 reasonHash) external;
+
+    /// @notice Executes a finding that has waited OVERRULE_SECONDS (`IEvidenceBonds.declareFalse`). Anyone can call.
+    function execute(AepId aepId) external;
+
+    /// @notice Opens a hearing. Anyone can call, until the bonds' `liableUntil`, whatever the pack's state. The hearing keeps the bonds,
+    /// and holds no payment. If the panel does not decide, anyone can open another until the same deadline. The caller pays
+    /// `feeAssets` and `bondOf`, and must have approved the ledger.
+    /// @dev The fee pays each arbiter whose vote counts, whatever the vote is. The rest returns to the caller. When a finding is
+    /// executed, the ledger's reserve makes good what was paid, as far as it can. The bond returns unless the evidence is found
+    /// true; then it goes to the reserve.
+    /// Without bonds, a pack has one hearing, and its dispute must have HEARING_SECONDS left.
     function open(AepId aepId) external;
 
-    /// @notice Opens a hearing on final evidence that nobody disputed. Anyone can call, while the signers' bonds are liable for
-    /// HEARING_SECONDS more. It holds no payment. If the panel finds the evidence false, that counts as a proof. If the panel does not
-    /// decide, anyone can open another hearing. The caller pays `feeAssets`, and as much again as a bond.
-    /// @dev The bond returns unless the evidence is found true; then it goes to the ledger's reserve.
+    /// @notice As `open`, for callers of earlier releases.
     /// @param bonds the contract that announced the signers' committee
     function openUndisputed(AepId aepId, IEvidenceBonds bonds) external;
 
@@ -89,6 +128,14 @@ interface IEvidenceHearings {
     function advance(AepId aepId) external returns (HearingState state);
 
     function hearingOf(AepId aepId) external view returns (Hearing memory);
+
+    function findingOf(AepId aepId) external view returns (Finding memory);
+
+    /// @notice Returns the contract whose bonds a finding on this pack would take, or 0.
+    function operatorBondsOf(AepId aepId) external view returns (IEvidenceBonds);
+
+    /// @notice What a hearing that is opened now needs beside its fee: nothing for a dispute that a panel decides, else as much again.
+    function bondOf(AepId aepId) external view returns (uint256 assets);
 
     /// @notice Whether a report of the same feed and window was voided here.
     function isSignedAgain(AepId aepId) external view returns (bool);

@@ -134,6 +134,7 @@ struct GrievanceSuite {
 /// IGrievanceLedger). EIP-712 domain ("Nexus Grievance", "1", chainid, this); accepts signatures of accounts and of
 /// ERC-1271 contracts.
 interface IGrievanceRail {
+    event CasesStartAfter(uint256 lastCaseId);
     event CaseOpened(
         CaseId indexed caseId,
         address indexed complainant,
@@ -170,6 +171,8 @@ interface IGrievanceRail {
     );
     event ArbitersPaid(CaseId indexed caseId, uint8 arbiters, uint256 assetsEach);
 
+    /// @notice Cases have numbers already.
+    error Grievance_Started(uint256 caseCount);
     error Grievance_Unknown(CaseId caseId);
     error Grievance_WrongState(CaseId caseId, GrievanceState state);
     error Grievance_NotParty(CaseId caseId, address caller);
@@ -231,6 +234,11 @@ interface IGrievanceRail {
 
     function grievanceOf(CaseId caseId) external view returns (Grievance memory);
 
+    /// @notice Numbers the cases from `lastCaseId + 1`. ADMIN role, before the first case. A successor needs it to share the ledger,
+    /// arbiters and panels of its predecessor, which know a case by its number alone.
+    function startAfter(uint256 lastCaseId) external;
+
+    /// @notice The number of the latest case.
     function caseCount() external view returns (uint256);
 
     /// @notice What the reserve has paid to arbiters in a period, less what losing sides have paid back. The limit is two rewards

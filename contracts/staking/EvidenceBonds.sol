@@ -34,11 +34,21 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         uint256 commons;
     }
 
+    /// @dev What hearings ask of a committee's bonds.
+    struct Kept {
+        uint32 hearings;
+        uint40 until;
+    }
+
     uint40 private constant DISPUTE_SECONDS = 28 days; // with its extension
     uint40 private constant HOLD_SECONDS = 30 days;
     uint40 private constant NOTICE_SECONDS = 180 days;
     /// @dev How long the reports of losses wait for the successor of a closed committee.
     uint40 private constant SUCCESSION_SECONDS = 180 days;
+    /// @dev The time to bring the signatures after a panel's finding is executed.
+    uint40 private constant FINDING_SECONDS = 7 days;
+    /// @dev How long hearings can keep bonds beyond their liability, even if nobody ends them. One takes 15 days at most.
+    uint40 private constant MAX_KEPT_SECONDS = 60 days;
     uint256 private constant SIGNATURE_BYTES = 64;
     /// @dev `feedId 32 ‖ int64 value ‖ from 8 ‖ to 8 ‖ eql 1 ‖ flags 1`
     uint256 private constant CLAIM_BYTES = 58;
@@ -55,6 +65,9 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     uint40 public immutable liabilitySeconds;
     /// @dev The registry, or 0 if it is of an earlier release.
     IEvidenceHolds private immutable HOLDS;
+    /// @dev Whether the registry has `contestedUntil`.
+    bool private immutable HAS_CONTESTS;
+    uint40 private immutable ACCUSE_SECONDS;
 
     /// @inheritdoc IEvidenceBacking
     mapping(address book => bool) public isBook;
@@ -79,6 +92,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     mapping(uint32 configVersion => uint256) private _bondsLostByHolds;
     /// @inheritdoc IEvidenceBonds
     uint32 public proofCount;
+    mapping(uint32 configVersion => Kept) private _kept;
 
     /// @param books whose covers are compensated; nobody can change them
     constructor(
@@ -97,6 +111,8 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         _books = books;
         (bool hasHolds, ) = address(registry_).staticcall(abi.encodeCall(IEvidenceHolds.holdSeconds, ()));
         HOLDS = IEvidenceHolds(hasHolds ? address(registry_) : address(0));
+        (HAS_CONTESTS, ) = address(registry_).staticcall(abi.encodeCall(IEvidenceHolds.contestedUntil, (0)));
+        ACCUSE_SECONDS = s.accuseSeconds;
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -211,11 +227,12 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     function declareCulpable(AepId aepId, bytes32 reasonHash) external restricted {
         (Anchor memory anchor, AnchorState state) = registry.anchorOf(aepId);
         // Upheld without the flag: nobody ruled in time. Covers were paid, and the bonds still answer.
-        bool isSuspect = state == AnchorState.Void || state == AnchorState.Upheld;
+        bool isSuspect =
+            state == AnchorState.Void || (state == AnchorState.Upheld && anchor.flags & AnchorFlags.UPHELD == 0);
         // Copies of a lie cost only gas. If each needed a panel, one would always count in place of the proved one.
-        if (state == AnchorState.Final && _hasHolds())
-            isSuspect = HOLDS.discreditedAt(HOLDS.timeline(aepId).configVersion) != 0;
-        if (!isSuspect || anchor.flags & AnchorFlags.UPHELD != 0) revert Bonds_NotVoid(aepId);
+        if (!isSuspect && state >= AnchorState.Final && _hasHolds())
+            isSuspect = HOLDS.discreditedAt(_committeeOfPack(aepId)) != 0;
+        if (!isSuspect) revert Bonds_NotVoid(aepId);
         _declareCulpable(aepId, state, reasonHash);
     }
 
@@ -223,6 +240,33 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     function declareFalse(AepId aepId, bytes32 reasonHash) external restricted {
         if (!_hasHolds()) revert Bonds_NoHolds();
         _declareCulpable(aepId, registry.stateOf(aepId), reasonHash);
+        uint32 configVersion = _committeeOfPack(aepId);
+        if (_isLiable(configVersion)) _kept[configVersion].until = uint40(block.timestamp) + FINDING_SECONDS;
+    }
+
+    /// @inheritdoc IEvidenceBonds
+    /// @dev INV-ST-28
+    function keepForHearing(uint32 configVersion, bool isKept) external {
+        _requireHearings();
+        Kept storage kept = _kept[configVersion];
+        if (isKept) {
+            uint256 until = liableUntil(configVersion);
+            if (block.timestamp >= until) revert Bonds_TooLate(configVersion, until);
+        }
+        kept.hearings = isKept ? kept.hearings + 1 : kept.hearings - 1;
+    }
+
+    /// @inheritdoc IEvidenceBonds
+    function applyFinding(AepId aepId, bytes32 reasonHash) external returns (bool isApplied) {
+        _requireHearings();
+        isApplied = _isLiable(_committeeOfPack(aepId)); // INV-EV-4
+        if (isApplied) HOLDS.voidAndHold(aepId, msg.sender, reasonHash);
+    }
+
+    /// @inheritdoc IEvidenceBonds
+    function liftFindingHold(uint32 configVersion) external {
+        _requireHearings();
+        HOLDS.liftHold(configVersion, msg.sender);
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -265,11 +309,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         if (configVersion == 0) revert Harm_NotFalse(aepId);
         Account storage account = _accounts[configVersion];
         if (account.isDivided) revert Harm_AlreadyDivided(configVersion);
-        (bool mayDispute, ) = IAccessManager(authority()).canCall(
-            address(disputes),
-            address(registry),
-            IEvidenceRegistry.dispute.selector
-        );
+        bool mayDispute = _mayCall(address(disputes), address(registry), IEvidenceRegistry.dispute.selector);
         address disputer = mayDispute ? disputes.disputedBy(aepId) : address(0);
         if (disputer == address(0) || _isDisputerRewarded[aepId]) revert Bonds_NotDisputed(address(disputes), aepId);
         (, uint256 quorum, , ) = registry.configuration(configVersion);
@@ -312,7 +352,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     function divide(uint32 configVersion) external {
         Account storage account = _accounts[configVersion];
         if (account.isDivided) revert Harm_AlreadyDivided(configVersion);
-        uint256 closes = closesAt(configVersion);
+        uint256 closes = Math.max(closesAt(configVersion), freeAt(configVersion)); // INV-ST-19
         if (block.timestamp < closes) revert Harm_NotClosed(configVersion, closes);
         account.isDivided = true;
         Parts memory parts = _partsOf(configVersion);
@@ -392,13 +432,22 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     }
 
     /// @inheritdoc IEvidenceBonds
-    function freeAt(uint32 configVersion) public view returns (uint256) {
-        return _endOf(configVersion, _accounts[configVersion].closedAt) + liabilitySeconds;
+    /// @dev INV-ST-27
+    function liableUntil(uint32 configVersion) public view returns (uint256 until) {
+        until = _plainLiabilityEnd(configVersion);
+        if (HAS_CONTESTS) until = Math.max(until, uint256(HOLDS.contestedUntil(configVersion)) + ACCUSE_SECONDS);
     }
 
     /// @inheritdoc IEvidenceBonds
-    /// @dev INV-ST-19: no proof comes later, because a proof needs a committee whose bonds are not free yet. Somebody has to measure what is true,
-    /// so the time waits for the next committee. INV-ST-26: it does not wait for ever.
+    /// @dev INV-ST-28
+    function freeAt(uint32 configVersion) public view returns (uint256) {
+        (uint256 until, Kept storage kept) = (liableUntil(configVersion), _kept[configVersion]);
+        uint256 latest = until + MAX_KEPT_SECONDS;
+        return kept.hearings != 0 ? latest : Math.max(until, Math.min(kept.until, latest));
+    }
+
+    /// @inheritdoc IEvidenceBonds
+    /// @dev Somebody has to measure what is true, so the time waits for the next committee. INV-ST-26: it does not wait for ever.
     function closesAt(uint32 configVersion) public view returns (uint256) {
         Account storage account = _accounts[configVersion];
         uint40 closedAt = account.closedAt;
@@ -410,15 +459,37 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         return address(HOLDS) != address(0);
     }
 
+    function _committeeOfPack(AepId aepId) private view returns (uint32) {
+        return HOLDS.timeline(aepId).configVersion;
+    }
+
+    function _plainLiabilityEnd(uint32 configVersion) private view returns (uint256) {
+        return _endOf(configVersion, _accounts[configVersion].closedAt) + liabilitySeconds;
+    }
+
+    /// @dev The first condition implies the second, and saves most accusers 5,000 gas.
+    function _isLiable(uint32 configVersion) private view returns (bool) {
+        return block.timestamp < _plainLiabilityEnd(configVersion) || block.timestamp < freeAt(configVersion);
+    }
+
+    /// @dev As `restricted`, but the right to call `declareFalse` is enough: with the roles of an earlier release, no hearing would open.
+    function _requireHearings() private {
+        if (!_mayCall(msg.sender, address(this), this.declareFalse.selector)) _checkCanCall(msg.sender, msg.data);
+    }
+
+    function _mayCall(address caller, address target, bytes4 selector) private view returns (bool may) {
+        (may, ) = IAccessManager(authority()).canCall(caller, target, selector);
+    }
+
     /// @dev The decision stops the committee's lies by itself: an accusation needs signatures, which somebody must find first.
     function _declareCulpable(AepId aepId, AnchorState state, bytes32 reasonHash) private {
         isCulpable[aepId] = true;
         emit DeclaredCulpable(aepId, reasonHash);
         if (!_hasHolds()) return;
-        uint32 configVersion = HOLDS.timeline(aepId).configVersion;
+        uint32 configVersion = _committeeOfPack(aepId);
         if (CommitteeId.unwrap(committeeOf[configVersion]) == 0) return;
         // INV-EV-4: once the bonds are free, final evidence stays
-        if (state != AnchorState.Void && block.timestamp >= freeAt(configVersion)) return;
+        if (state != AnchorState.Void && !_isLiable(configVersion)) return;
         HOLDS.markFalse(aepId);
         _countLost(configVersion, 0, true);
     }
@@ -449,8 +520,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
 
     function _requireLiable(uint32 configVersion) private view {
         if (CommitteeId.unwrap(committeeOf[configVersion]) == 0) revert Bonds_UnknownCommittee(configVersion);
-        uint256 free = freeAt(configVersion);
-        if (block.timestamp >= free) revert Bonds_TooLate(configVersion, free);
+        if (!_isLiable(configVersion)) revert Bonds_TooLate(configVersion, freeAt(configVersion));
     }
 
     /// @dev Records which committee anchored false evidence, once.
@@ -503,7 +573,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     function _anchoredIt(uint32 configVersion, AepId aepId, uint256 signers) private view returns (bool) {
         (, uint256 quorum, uint256 activeFrom, uint256 activeUntil) = registry.configuration(configVersion);
         if (signers < quorum) return false;
-        if (_hasHolds()) return HOLDS.timeline(aepId).configVersion == configVersion;
+        if (_hasHolds()) return _committeeOfPack(aepId) == configVersion;
         (Anchor memory anchor, ) = registry.anchorOf(aepId);
         (uint256 earliest, uint256 latest) = (anchor.to, anchor.finalAt);
         if (anchor.flags & AnchorFlags.DISPUTED == 0) {

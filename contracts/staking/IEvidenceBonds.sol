@@ -32,7 +32,7 @@ struct Harm {
 
 /// @title Bonds behind evidence
 /// @notice Each operator of each committee has one bond, for all that it signs as a member. The bond is free one liability after the end of the
-/// committee. Until then, a proof that one signature is false takes it. A lost bond cannot be replaced in the same committee, so no bond
+/// committee, or later if a pack stays open or is being heard. Until then, a proof that one signature is false takes it. A lost bond cannot be replaced in the same committee, so no bond
 /// pays for a signature from before it.
 ///
 /// The bonds that a committee loses go to those whom its false evidence harmed, in this order: pools, for what they paid during a
@@ -78,7 +78,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     error Bonds_TooFarAhead(uint256 activeFrom, uint256 latest);
     error Bonds_NotFree(CommitteeId committeeId, address operator, uint256 freeAt);
     error Bonds_UnknownCommittee(uint32 configVersion);
-    /// @notice The committee ended one liability ago or longer: its bonds are free.
+    /// @notice The committee's bonds are free, or it is too late for a hearing.
     error Bonds_TooLate(uint32 configVersion, uint256 freeAt);
     /// @notice The committee is not in force, or has enough bonds and no notice that is due.
     error Bonds_MayGoOn(uint32 configVersion);
@@ -93,7 +93,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     /// @notice It is no member of the report's committee, or not in the order of addresses.
     error Bonds_WrongSigner(address signer);
     error Bonds_NothingToSlash();
-    /// @notice It is neither void, nor upheld because nobody ruled in time, nor final under a discredited committee.
+    /// @notice It is neither void, nor upheld because nobody ruled in time, nor of a discredited committee.
     error Bonds_NotVoid(AepId aepId);
     error Bonds_NotCulpable(AepId aepId);
     /// @notice Nobody disputed this evidence there, the contract may not open disputes, or the reward was paid.
@@ -140,7 +140,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     /// Anyone can call.
     function close(uint32 configVersion) external;
 
-    /// @notice Returns a bond to who paid it, one liability after the end of its committee. Anyone can call. If no committee
+    /// @notice Returns a bond to who paid it, from `freeAt` on. Anyone can call. If no committee
     /// was announced with it, the payer can call 30 days after posting.
     function withdraw(CommitteeId committeeId, address operator) external;
 
@@ -153,12 +153,25 @@ interface IEvidenceBonds is IEvidenceBacking {
     function accuseEquivocation(SignedReport calldata one, SignedReport calldata other) external;
 
     /// @notice Decides that signing what was anchored of this evidence was a fault. Restricted. The evidence is void, or was disputed
-    /// and nobody ruled in time, or is undisputed and its committee is discredited. The registry marks it false at once,
+    /// and nobody ruled in time, or its committee is discredited. The registry marks it false at once,
     /// and its committee is closed.
     function declareCulpable(AepId aepId, bytes32 reasonHash) external;
 
-    /// @notice The same for final evidence that nobody disputed, and that a drawn panel found false. Restricted to the hearings.
+    /// @notice The same for a panel's finding that nobody overruled. The bonds stay for seven more days, for `accuseCulpable`. Restricted
+    /// to the hearings.
     function declareFalse(AepId aepId, bytes32 reasonHash) external;
+
+    /// @notice Keeps a committee's bonds for one more hearing, or for one less. Restricted to the hearings. One more is possible
+    /// until `liableUntil`.
+    function keepForHearing(uint32 configVersion, bool isKept) external;
+
+    /// @notice Voids the pack that a panel found false, and holds its committee in the caller's name (`IEvidenceHolds.voidAndHold`).
+    /// It takes no bond. Restricted to the hearings.
+    /// @return isApplied false if the bonds are free: then nothing changes
+    function applyFinding(AepId aepId, bytes32 reasonHash) external returns (bool isApplied);
+
+    /// @notice Lifts the hold of `applyFinding`. Restricted to the hearings.
+    function liftFindingHold(uint32 configVersion) external;
 
     /// @notice Holds all open packs of the caller's committee (`IEvidenceHolds.holdCommittee`). An operator that still has its bond
     /// can call, once. It moves no token, so a paused token cannot prevent it.
@@ -181,7 +194,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     /// @param evidence as `ICompensableCovers.dueWithoutFalse` takes it
     function reportHarm(AepId falseAep, address book, uint256 coverId, bytes calldata evidence) external;
 
-    /// @notice Ends the time for reports (`closesAt`). Anyone can call.
+    /// @notice Ends the time for reports. Anyone can call, from `closesAt` and `freeAt` on.
     function divide(uint32 configVersion) external;
 
     /// @notice Pays a holder or a pool. Anyone can call.
@@ -220,7 +233,12 @@ interface IEvidenceBonds is IEvidenceBacking {
 
     function isCulpable(AepId aepId) external view returns (bool);
 
-    /// @notice Returns until when a committee can be accused, exclusive: its bonds are free then. type(uint40).max while it has no end.
+    /// @notice Returns until when a committee's packs can be heard, exclusive: one liability after its end, and the time to accuse
+    /// after its last pack is final. At least type(uint40).max while it has no end.
+    function liableUntil(uint32 configVersion) external view returns (uint256);
+
+    /// @notice Returns until when a committee can be accused, exclusive: its bonds are free then. That is `liableUntil`, unless hearings
+    /// keep the bonds. While a hearing or a finding is pending it is 60 days later, and it falls when they end.
     function freeAt(uint32 configVersion) external view returns (uint256);
 
     /// @notice Returns until when losses can be reported, exclusive: one liability after the last proof, and after the start of the next

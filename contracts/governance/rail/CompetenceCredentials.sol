@@ -67,8 +67,9 @@ contract CompetenceCredentials is ICompetence, Soulbound, AccessManaged {
     function revoke(CredentialId credentialId, bytes32 reasonHash) external {
         Credential storage credential = _known(credentialId);
         address caller = _msgSender();
-        if (caller != credential.issuer && caller != credential.holder) {
-            revert Competence_NotYours(credentialId, caller);
+        if (caller != credential.holder) {
+            if (caller != credential.issuer) revert Competence_NotYours(credentialId, caller);
+            if (!isIssuer[caller][credential.field]) revert Competence_NoIssuer(caller, credential.field);
         }
         _revoke(credentialId, credential, reasonHash);
     }

@@ -67,7 +67,7 @@ interface ICompetence is IERC721, IERC5192 {
         bytes32 evidenceHash
     ) external returns (CredentialId);
 
-    /// @notice Revokes a credential from now on. Only its issuer or holder can call.
+    /// @notice Revokes a credential from now on. Only its holder can call, or its issuer while that is an issuer of the field.
     function revoke(CredentialId credentialId, bytes32 reasonHash) external;
 
     /// @notice Revokes a credential from now on if its issuer does not. Restricted.

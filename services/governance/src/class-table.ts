@@ -73,6 +73,7 @@ export const classTable: readonly ClassEntry[] = [
         'setClosed(uint32,bool)',
         'voidMisstated(bytes32,bytes32,bytes32)',
         'markFalse(bytes32)',
+        'voidAndHold(bytes32,address,bytes32)',
         'discredit(uint32)',
         'holdCommittee(uint32,address)',
         'liftHold(uint32,address)',
@@ -84,7 +85,8 @@ export const classTable: readonly ClassEntry[] = [
     contract: 'EvidenceHearings',
     functions: {
       ordinary: ['extendDispute(bytes32,bytes32)'],
-      ruling: ['voidDisputed(bytes32,bytes32)'],
+      // two seats must not be able to veto the rescue of honest operators' bonds
+      ruling: ['voidDisputed(bytes32,bytes32)', 'overrule(bytes32,bytes32)', 'overruleAll(uint32,bytes32)'],
       ratification: ['rule(bytes32,bool,bytes32)'],
     },
   },
@@ -108,7 +110,12 @@ export const classTable: readonly ClassEntry[] = [
         'declareCulpable(bytes32,bytes32)',
         'dismissHold(uint32,address,bool,bytes32)',
       ],
-      constitutional: ['declareFalse(bytes32,bytes32)'],
+      constitutional: [
+        'declareFalse(bytes32,bytes32)',
+        'keepForHearing(uint32,bool)',
+        'applyFinding(bytes32,bytes32)',
+        'liftFindingHold(uint32)',
+      ],
     },
   },
   { contract: 'PoolCompensation', functions: { ratification: ['listPool(uint256)'] } },

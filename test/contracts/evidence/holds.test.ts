@@ -80,6 +80,64 @@ describe('Holds on evidence', () => {
     expect(await w.states(truth, lie)).to.deep.equal([State.upheld, State.disputed])
   })
 
+  describe('INV-EV-28: upholding ends a dispute, and no hold', () => {
+    const holder = () => w.operators[0] ?? ''
+
+    it('so a copy waits for the dispute on its lie, and is not ruled on twice', async () => {
+      const [lie, copy] = [await w.add(), await w.add()]
+      await w.disputes.disputeBriefly(copy, WHY)
+      await w.disputes.dispute(lie, WHY)
+      const timeoutAt = (await time.latest()) + 14 * DAY
+      await expect(w.rulings.rule(copy, true, WHY))
+        .to.emit(w.registry, 'AepStillHeld')
+        .withArgs(copy, timeoutAt)
+      for (const again of [() => w.rulings.rule(copy, true, WHY), () => w.rulings.extendDispute(copy, WHY)])
+        await expect(again()).to.be.revertedWithCustomError(w.registry, 'Evidence_NotDisputed')
+      await w.registry.voidAndHold(copy, holder(), WHY)
+      await w.registry.liftHold(1, holder())
+      expect(await w.finalAt(lie), 'the copy left the hold once').to.equal(timeoutAt)
+    })
+
+    it('and a pack without other holds is final at once', async () => {
+      const pack = await w.add()
+      await w.disputes.dispute(pack, WHY)
+      await expect(w.rulings.rule(pack, true, WHY)).not.to.emit(w.registry, 'AepStillHeld')
+      await w.registry.holdCommittee(1, holder())
+      expect(await w.states(pack)).to.deep.equal([State.upheld])
+    })
+
+    for (const [order, state] of [
+      ['before', State.disputed],
+      ['after', State.upheld],
+    ] as const)
+      it(`also if the hold comes just ${order} the ruling, in its block`, async () => {
+        const pack = await w.add()
+        await w.disputes.dispute(pack, WHY)
+        const gas = { gasLimit: 500_000 }
+        const steps = [() => w.registry.holdCommittee(1, holder(), gas), () => w.registry.rule(pack, true, WHY, gas)]
+        await w.authority.grantRole(12, (await ethers.getSigners())[0] ?? '', 0) // one sender, so that nonces give the order
+        await ethers.provider.send('evm_setAutomine', [false])
+        for (const step of order === 'before' ? steps : steps.reverse()) await step()
+        await ethers.provider.send('evm_setAutomine', [true])
+        await networkHelpers.mine()
+        expect(await w.states(pack)).to.deep.equal([state])
+        expect((await replay()).get(pack as Hex)?.state).to.equal(anchorStateOf(Number(state)))
+      })
+  })
+
+  it('INV-ST-27: ends a chain of disputes on copies 180 days after their anchors', async () => {
+    const copies = []
+    for (let n = 0; n < 14; n++) copies.push(await w.add())
+    const last = copies.pop() ?? ''
+    for (const copy of copies) {
+      await w.disputes.dispute(copy, WHY)
+      await time.increase(14 * DAY)
+    }
+    expect(await w.states(last)).to.deep.equal([State.anchored])
+    await expect(w.disputes.dispute(last, WHY)).to.be.revertedWithCustomError(w.registry, 'Evidence_TooOld')
+    expect(await w.registry.contestedUntil(1)).to.equal(await w.finalAt(last))
+  })
+
   it('does not let a friend’s brief dispute carry a copy out of the hold', async () => {
     const [lie, copy] = [await w.add(), await w.add()]
     await w.disputes.disputeBriefly(copy, WHY)
@@ -115,6 +173,7 @@ describe('Holds on evidence', () => {
     const [registry, aepId] = [w.registry.connect(stranger), await w.add()]
     for (const call of [
       () => registry.markFalse(aepId),
+      () => registry.voidAndHold(aepId, stranger, WHY),
       () => registry.discredit(1),
       () => registry.holdCommittee(1, stranger),
       () => registry.liftHold(1, stranger),
@@ -151,6 +210,8 @@ describe('Holds on evidence', () => {
         () => w.rulings.rule(recent(), random(2) === 0, WHY),
         async () => w.registry.holdCommittee(...(await holder())),
         async () => w.registry.liftHold(...(await holder())),
+        () => w.rulings.rule(recent(), true, WHY),
+        async () => (random(3) === 0 ? w.registry.voidAndHold(recent(), w.registry, WHY) : undefined),
         async () => {
           if (random(3) !== 0) return
           await time.increaseTo(await w.announce())
@@ -168,6 +229,9 @@ describe('Holds on evidence', () => {
           expect([anchorStateOf(Number(number)), Number(found.finalAt)], `step ${step}`).to.deep.equal([state, finalAt])
           if (state === 'void') expect((await w.registry.timeline(aepId)).voidedAt).to.equal(voidedAt)
           expect(ended.get(aepId) ?? finalAt).to.equal(finalAt)
+          const { anchoredAt, configVersion } = await w.registry.timeline(aepId)
+          const bound = Math.max(Number(anchoredAt) + CHALLENGE, Number(await w.registry.contestedUntil(configVersion)))
+          expect(finalAt, 'INV-ST-27').to.be.at.most(bound)
           if (number >= State.final) ended.set(aepId, finalAt)
         }
       }

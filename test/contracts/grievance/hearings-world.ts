@@ -27,7 +27,7 @@ export async function withHearings(base: World) {
   const { authority, registry } = evidence
   const { adjudicator, disputer } = await roles()
   const hearings = await ethers.deployContract('EvidenceHearings', [authority, base.rail])
-  const names = ['rule', 'voidDisputed', 'extendDispute'] as const
+  const names = ['rule', 'voidDisputed', 'extendDispute', 'overrule', 'overruleAll'] as const
   const selectors = names.map(name => hearings.interface.getFunction(name).selector)
   await authority.setTargetFunctionRole(hearings, selectors, RULING)
   await authority.grantRole(RULING, adjudicator, 0)

@@ -4,7 +4,7 @@ import { deployOnEarlierRegistry } from '../cover/fourth-release.ts'
 import { anchorPack, deploy as deployPools, goTo, week } from '../cover/world.ts'
 import { CHALLENGE, DAY, ethers, hash, networkHelpers, roles, State } from '../evidence/world.ts'
 import { accuse, anchorBy, type Backed, backed, lieBy, postFor, start, statesOf } from './backed-world.ts'
-import { BOND, BondState, signedBy } from './world.ts'
+import { ACCUSE, BOND, BondState, signedBy } from './world.ts'
 
 const { time } = networkHelpers
 const WHY = hash('two other gauges disagree')
@@ -58,6 +58,49 @@ describe('A committee that lies', () => {
     await expect(add()).to.be.revertedWithCustomError(w.registry, 'Committee_Closed')
     await w.bonds.accuseCulpable(signedBy(w, lie.report, QUORUM))
     expect([await w.bonds.falseBy(lie.aepId), await w.registry.falseCount()]).to.deep.equal([2n, 1n])
+  })
+
+  it('INV-EV-28: loses a pack that a ruling upheld: with its open packs during a hold, and by a decision otherwise', async () => {
+    const { disputer, adjudicator } = await roles()
+    const [early, held, proved] = [await add(), await add('second feed'), await add('third feed')]
+    const uphold = ({ aepId }: { aepId: string }) => w.registry.connect(adjudicator).rule(aepId, true, WHY)
+    const declare = () => w.bonds.connect(adjudicator).declareCulpable(early.aepId, WHY)
+    for (const { aepId } of [early, held]) await w.registry.connect(disputer).disputeBriefly(aepId, WHY)
+    await uphold(early)
+    await hold(6)
+    await uphold(held)
+    await time.increase(3 * DAY)
+    expect(await states(early, held)).to.deep.equal([State.upheld, State.disputed])
+    await expect(declare()).to.be.revertedWithCustomError(w.bonds, 'Bonds_NotVoid')
+    await accuse(w, proved, QUORUM)
+    expect(await states(early, held)).to.deep.equal([State.upheld, State.void])
+    await declare()
+    expect(await states(early)).to.deep.equal([State.void])
+  })
+
+  it('INV-ST-27: keeps its bonds while it holds its last pack in turn, and for the time to accuse', async () => {
+    const next = await postFor(w, w.operators, w.quorum, 2)
+    const endsAt = (await time.latest()) + CHALLENGE + DAY
+    await w.bonds.connect((await roles()).curator).announce(...next.content, endsAt)
+    await time.increaseTo(endsAt - 60)
+    const lie = await add()
+    const finalAt = async () => Number((await w.registry.anchorOf(lie.aepId))[0].finalAt)
+    for (const seat of QUORUM) {
+      await time.increaseTo((await finalAt()) - 60)
+      await hold(seat)
+    }
+    const freeAt = (await finalAt()) + ACCUSE
+    expect(freeAt).to.be.above(endsAt + 100 * DAY)
+    await time.increaseTo(await finalAt())
+    await hold(5) // it reaches no pack
+    expect(await w.bonds.freeAt(2)).to.equal(freeAt)
+    await time.increaseTo(freeAt - 60)
+    const withdraw = async () => w.bonds.withdraw(await w.bonds.committeeOf(2), operator(6))
+    await expect(withdraw()).to.be.revertedWithCustomError(w.bonds, 'Bonds_NotFree')
+    await expect(w.bonds.divide(2), 'INV-ST-19').to.be.revertedWithCustomError(w.bonds, 'Harm_NotClosed')
+    await expect(accuse(w, lie, QUORUM)).to.emit(w.bonds, 'BondSlashed')
+    await time.increaseTo(freeAt)
+    await expect(withdraw()).to.emit(w.bonds, 'BondReturned')
   })
 
   it('keeps its final packs once its bonds are free', async () => {

@@ -7,7 +7,7 @@ const RECEIVER = 'onERC1155BatchReceived onERC1155Received onERC721Received'
 /** Only another contract of the suite can call these, or they run once when the contract is made. */
 export const ofContracts: Record<string, string> = {
   AccessManager: 'consumeScheduledOp',
-  EvidenceRegistry: 'capFeed discredit holdCommittee liftHold markFalse setClosed voidMisstated',
+  EvidenceRegistry: 'capFeed discredit holdCommittee liftHold markFalse setClosed voidAndHold voidMisstated',
   TermsStore: 'withdrawTemplate',
   CommonsFund: 'awardCompensation',
   RoundFactory: 'openRailRound',
@@ -17,7 +17,7 @@ export const ofContracts: Record<string, string> = {
   GrievancePanels: 'draw',
   RespondentBonds: 'conclude reserve slash',
   GrievanceOrders: 'issue',
-  OperatorBonds: 'declareFalse',
+  OperatorBonds: 'applyFinding declareFalse keepForHearing liftFindingHold',
   NexusValidationModule: 'beginReplacement completeReplacement stopReplacement',
   NexusGuard: 'checkTransaction',
   RailBook: 'open noteBallot noteQuorum noteDeparture',
@@ -57,7 +57,7 @@ export const ofAnyAccount: Record<string, string> = {
   GrievancePanels: 'commit recuse reveal',
   RespondentBonds: 'commit giveNotice release takeNoticeBack',
   GrievanceOrders: 'apologise award miss proceed proveCorrection',
-  EvidenceHearings: 'advance explain open openUndisputed',
+  EvidenceHearings: 'advance execute explain open openUndisputed',
   OperatorBonds:
     'accuseCulpable accuseEquivocation accuseMisstatement close compensate divide giveNotice holdCommittee payCommons post reportHarm rewardDisputer withdraw',
   FeedFees: 'fund giveNotice open openForCover pay payForCover takeBack withdraw',

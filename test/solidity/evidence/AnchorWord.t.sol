@@ -42,8 +42,8 @@ contract AnchorWordTest is Test {
         bool open = timestamp < anchor.finalAt;
         AnchorState expected;
         if (anchor.flags & AnchorFlags.VOID != 0) expected = AnchorState.Void;
-        else if (anchor.flags & AnchorFlags.UPHELD != 0) expected = AnchorState.Upheld;
-        else if (anchor.flags & AnchorFlags.DISPUTED != 0) expected = open ? AnchorState.Disputed : AnchorState.Upheld;
+        else if (anchor.flags & (AnchorFlags.DISPUTED | AnchorFlags.UPHELD) != 0)
+            expected = open ? AnchorState.Disputed : AnchorState.Upheld;
         else expected = open ? AnchorState.Anchored : AnchorState.Final;
         assertTrue(_word(anchor, 0, 0).stateAt(timestamp) == expected);
     }

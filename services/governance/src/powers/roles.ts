@@ -40,9 +40,9 @@ export const roles = [
   {
     id: 1n,
     name: 'COMMITTEE',
-    may: 'announce the next set of operators, at least a challenge window ahead; stop the present one while too many of its bonds are missing; void an anchor that is proved false, and its committee’s open packs; place and lift an operator’s hold',
+    may: 'announce the next set of operators, at least a challenge window ahead; stop the present one while too many of its bonds are missing; void an anchor that is proved false, and its committee’s open packs; void one that a panel found false; place and lift a hold',
     mayNever:
-      'change the present set, sign evidence, shorten a window, go below a Byzantine quorum, touch final evidence without a proof',
+      'change the present set, sign evidence, shorten a window, go below a Byzantine quorum, touch final evidence without a proof or a finding',
     heldBy: 'OperatorBonds',
     functions: {
       EvidenceRegistry: [
@@ -50,6 +50,7 @@ export const roles = [
         'setClosed(uint32,bool)',
         'voidMisstated(bytes32,bytes32,bytes32)',
         'markFalse(bytes32)',
+        'voidAndHold(bytes32,address,bytes32)',
         'discredit(uint32)',
         'holdCommittee(uint32,address)',
         'liftHold(uint32,address)',
@@ -143,20 +144,22 @@ export const roles = [
     name: 'CULPABILITY',
     may: 'decide that signing evidence that is void, or whose dispute nobody decided in time, was a fault, so that its signers lose their bonds and their open packs; dismiss an operator’s hold, and take its bond for one without grounds',
     mayNever:
-      'say so of evidence that nobody disputed or a ruling upheld, take the bond of an operator who neither signed nor held, say who gets the money',
+      'say so of evidence that nobody disputed or a ruling upheld, unless its committee is discredited; take the bond of an operator who neither signed nor held; say who gets the money',
     functions: { OperatorBonds: ['declareCulpable(bytes32,bytes32)', 'dismissHold(uint32,address,bool,bytes32)'] },
   },
   {
     id: 11n,
     name: 'RULING',
-    may: 'void one disputed report for each window of a feed, uphold disputed evidence, extend a dispute once',
+    may: 'void one disputed report for each window of a feed, uphold disputed evidence, extend a dispute once; overrule a panel’s finding before it takes bonds',
     mayNever:
-      'void what a quorum signs again, unless a drawn panel left it undecided; rule while a hearing runs; choose who is drawn',
+      'void what a quorum signs again, unless a drawn panel left it undecided; make a void pack pay; choose who is drawn',
     functions: {
       EvidenceHearings: [
         'rule(bytes32,bool,bytes32)',
         'voidDisputed(bytes32,bytes32)',
         'extendDispute(bytes32,bytes32)',
+        'overrule(bytes32,bytes32)',
+        'overruleAll(uint32,bytes32)',
       ],
     },
   },
@@ -336,7 +339,7 @@ export const roles = [
   {
     id: 62n,
     name: 'GRIEVANCE_CASES',
-    may: 'do what the state of a case says: admit it, draw its panel, slash who lost or stayed away, issue its orders, report evidence that its panel found false',
+    may: 'do what the state of a case says: admit it, draw its panel, slash who lost or stayed away, issue its orders, keep operators’ bonds during a hearing, void evidence that its panel found false, and report it seven days later',
     mayNever:
       'rule, choose who is drawn, slash beyond a ruling, a penalty and the pay of the arbiters; act unless a case does',
     heldBy: 'GrievanceRail',
@@ -351,7 +354,12 @@ export const roles = [
         'conclude(address,uint256,uint40,bytes32,uint256)',
       ],
       ArbiterRegister: ['penalise(address,uint256,bytes32)'],
-      OperatorBonds: ['declareFalse(bytes32,bytes32)'],
+      OperatorBonds: [
+        'declareFalse(bytes32,bytes32)',
+        'keepForHearing(uint32,bool)',
+        'applyFinding(bytes32,bytes32)',
+        'liftFindingHold(uint32)',
+      ],
     },
   },
   {

@@ -82,7 +82,6 @@ describe('Credentials of competence', () => {
     await expect(
       competence.connect(issuer).issue(ben, hydrology, 3, expiresAt, hash('exam')),
     ).to.be.revertedWithCustomError(competence, 'Competence_NoIssuer')
-    await competence.connect(issuer).revoke(1, hash('error'))
   })
 
   it('are refused without holder, level or future, and a second time in a field', async () => {
@@ -142,6 +141,20 @@ describe('Credentials of competence', () => {
     await expect(competence.levelAt(ana, hydrology, now))
       .to.be.revertedWithCustomError(competence, 'Competence_NotPast')
       .withArgs(now, now)
+  })
+
+  it('stay valid when their issuer is removed, which can then revoke none', async () => {
+    const suite = await networkHelpers.loadFixture(credentials)
+    const { issuer, ana, nvm } = await people()
+    const { competence } = suite
+    const id = await issue(suite, ana, 3)
+    const { field } = await competence.credentialOf(id)
+    await competence.connect(nvm).setIssuer(issuer, field, false)
+    await expect(competence.connect(issuer).revoke(id, hash('spite')))
+      .to.be.revertedWithCustomError(competence, 'Competence_NoIssuer')
+      .withArgs(issuer.address, field)
+    await networkHelpers.mine()
+    expect(await competence.levelAt(ana, field, (await time.latest()) - 1)).to.equal(3)
   })
 
   it('are revoked by issuer, holder or the six institutions, once, and never after they expired', async () => {
