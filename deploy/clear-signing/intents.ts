@@ -25,7 +25,7 @@ export const unsigned: Readonly<Record<string, readonly string[]>> = {
   Distribution: ['initialize'],
   JuniorShares: ['payOutLayer'],
   RiskPool: ['close', 'expose', 'lock', 'pay', 'refund', 'setAuthority'],
-  GrievanceRail: ['setAuthority'],
+  GrievanceRail: ['setAuthority', 'startAfter'],
   RailGovernor: ['initialize', 'onERC1155BatchReceived', 'onERC1155Received', 'onERC721Received', 'relay'],
   RailMembership: ['initialize'],
 }

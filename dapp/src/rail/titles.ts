@@ -15,6 +15,8 @@ const titles: Readonly<Record<string, keyof RailMessages>> = {
   'ComponentRegistry.dismiss': 'action.dismiss',
   'ComponentRegistry.delist': 'action.delist',
   'EvidenceHearings.extendDispute': 'action.extendDispute',
+  'EvidenceHearings.overrule': 'action.overrule',
+  'EvidenceHearings.overruleAll': 'action.overrule',
   'EvidenceRegistry.extendDispute': 'action.extendDispute',
   'NexusValidationModule.renewSeat': 'action.renewSeat',
   'PoolCompensation.listPool': 'action.listPool',

@@ -9,6 +9,12 @@ export type AnchorState = (typeof anchorStates)[number]
 /** Whether evidence in this state pays, and can no longer be disputed. */
 export const isFinal = (state: AnchorState): boolean => state === 'final' || state === 'upheld'
 
+/** Names of a hearing's state, in the order of the contracts' `HearingState`. */
+export const hearingStates = ['none', 'drawing', 'sitting', 'found-false', 'found-true', 'undecided'] as const
+
+/** Names of the state of a panel's finding, in the order of the contracts' `FindingState`. */
+export const findingStates = ['none', 'waiting', 'executed', 'overruled'] as const
+
 /** @throws Error for a number that the contracts do not have */
 function nameIn<T extends string>(names: readonly T[], number: number): T {
   const name = names[number]
@@ -18,6 +24,8 @@ function nameIn<T extends string>(names: readonly T[], number: number): T {
 
 export const policyStatusOf = (number: number): PolicyStatus => nameIn(policyStatuses, number)
 export const anchorStateOf = (number: number): AnchorState => nameIn(anchorStates, number)
+export const hearingStateOf = (number: number) => nameIn(hearingStates, number)
+export const findingStateOf = (number: number) => nameIn(findingStates, number)
 
 /** As in ComponentStatus. */
 export const componentStatuses = [

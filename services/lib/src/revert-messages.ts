@@ -1,4 +1,4 @@
-import { anchorStates, policyStatuses } from '@nexus/chain/states'
+import { anchorStates, findingStates, policyStatuses } from '@nexus/chain/states'
 import { revertArgumentText } from '@nexus/cover/onchain/reading'
 import { roundStatuses } from '@nexus/funding/chain/round'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
@@ -155,6 +155,8 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Bonds_NoticeRuns: (_, releasableAt) =>
     `The notice period of this bond ends on ${at(releasableAt)}. Release it after that.`,
   Grievance_NotParty: (caseId, caller) => `Account ${caller} is not the party of case ${caseId} that can do this.`,
+  Grievance_Started: count =>
+    `This contract has numbered its cases up to ${count} already. Set the first number before the first case.`,
   Grievance_TooEarly: (_, deadline) => from(deadline),
   Grievance_TooLate: (caseId, deadline) => `The deadline for this step of case ${caseId} was ${at(deadline)}.`,
   Grievance_Unknown: caseId => `There is no case ${caseId}.`,
@@ -209,11 +211,20 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Sequence ${sequence} is above ${max}, the chain’s time in seconds. Sign the report with a lower one.`,
   Bonds_NoHolds: () => 'This network’s registry is of an earlier release. Dispute each false pack before it is final.',
   Bonds_NotVoid: aepId =>
-    `Evidence pack ${aepId} can be ruled a fault only if it is void, its dispute ended without a ruling, or it is undisputed and its committee was proved to lie.`,
+    `Evidence pack ${aepId} can be ruled a fault only if it is void, its dispute ended without a ruling, or its committee was proved to lie.`,
   Hearings_NotUndisputed: aepId =>
     `Evidence pack ${aepId} is not both final and undisputed. If it is still open, dispute it.`,
   Hearings_NotLiable: (aepId, bonds) =>
-    `The bonds at ${bonds} do not answer for evidence pack ${aepId} until a hearing would end.`,
+    `The bonds at ${bonds} do not answer for evidence pack ${aepId}, or it is too late for a hearing.`,
+  Hearings_ProvedFalse: aepId =>
+    `Evidence pack ${aepId} is proved false already, and needs no hearing. \`nexus operator accuse\` takes its signers’ bonds.`,
+  Hearings_NotWaiting: (aepId, state) =>
+    `No finding on evidence pack ${aepId} is waiting: its state is "${nameIn(findingStates, state)}". See \`nexus dispute show\`.`,
+  Hearings_NoneWaiting: committee => `No finding against committee ${committee} is waiting, so none can be overruled.`,
+  Hearings_StillWaiting: (aepId, executableAt) =>
+    `The finding on evidence pack ${aepId} waits until ${at(executableAt)}, so that it can be overruled. Execute it after that.`,
+  Evidence_TooOld: (aepId, until) =>
+    `Disputes about evidence pack ${aepId} could be opened or extended until ${at(until)}. Ask for a hearing instead: \`nexus dispute hear\`.`,
   Policies_EvidenceNotFinal: (aepId, state) =>
     `Evidence pack ${aepId} is not final yet: it is ${nameIn(anchorStates, state)}. Try again once it is final.`,
   Fiat_AnswerNotFinal: (aepId, state) =>

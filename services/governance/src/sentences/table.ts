@@ -191,7 +191,7 @@ const table: Readonly<Record<string, Entries>> = {
     holdDispute: 'extendDispute',
     announceConfiguration: 'committee',
   },
-  EvidenceHearings: rulings,
+  EvidenceHearings: { ...rulings, overrule: 'overrule', overruleAll: 'overruleAll' },
   DisputeBond: { dispute: 'dispute', hold: 'extendDispute' },
   OperatorBonds: {
     announce: 'committee',
@@ -273,7 +273,7 @@ const table: Readonly<Record<string, Entries>> = {
   },
   GrievanceDesk: { setTerms: inToken('complaintTerms', ofComplaints) },
   ArbiterRegister: { setBond: inToken('arbiterBond', ofComplaints, 'bondAssets_') },
-  GrievanceRail: { answer: 'answerCase', appeal: 'appealCase' },
+  GrievanceRail: { answer: 'answerCase', appeal: 'appealCase', startAfter: 'startCases' },
   RespondentBonds: { bondFor: inToken('postBond', ofComplaints) },
 
   RailBook: {

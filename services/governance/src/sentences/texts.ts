@@ -57,6 +57,10 @@ export const callSentences = {
   extendDispute: 'keep the reading {reading} in dispute for longer, which delays payouts on it',
   uphold: 'uphold the reading {reading}, so that covers are settled on it',
   void: 'void the reading {reading}, so that no cover pays on it',
+  overrule:
+    'overrule the arbiters who found the reading {reading} false: its signers keep their bonds, and the reading stays void',
+  overruleAll:
+    'overrule all waiting findings of arbiters against committee {configVersion}: its operators keep their bonds, and the readings stay void',
   committee: 'let any {quorum} of these operators sign evidence from {activeFrom}: {operators}',
   culpable: 'take the bond of {assets} from each operator who signed the reading {reading}: {operators}',
   liftHold: 'lift the hold of {operator} on the evidence of committee {configVersion}; that operator keeps its bond',
@@ -108,6 +112,7 @@ export const callSentences = {
   complaintTerms:
     'set all terms of new complaints: a bond of {bondAssets}, or {appealBondAssets} to appeal; claims up to {mostClaimAssets}; {answerSeconds} to answer, and {appealSeconds} to appeal; {panelSize} arbiters, or {appealPanelSize} on appeal, with a reward of {rewardAssets} and a penalty of {penaltyAssets}',
   arbiterBond: 'ask a bond of {assets} from new arbiters',
+  startCases: 'number the complaints of {contract} after {lastCaseId}',
   answerCase: 'answer complaint {caseId} with the text whose hash is {answerHash}',
   appealCase: 'pay the bond for an appeal, so that a new panel hears complaint {caseId}',
   postBond: 'post {assets} as the bond from which {respondent} pays lost complaints',
