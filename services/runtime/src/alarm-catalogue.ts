@@ -126,7 +126,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'evidence-not-checked': {
       when: 'The relayer doubts anchored evidence, or has no result after 1/24 of the challenge window.',
       remedy:
-        'Compare `nexus dispute show AEP_ID` with the source yourself. If the evidence is false, run `nexus dispute open` in time.',
+        'Compare `nexus dispute show AEP_ID` with the source yourself. If the evidence is false, run `nexus dispute open` in time. If you can verify that the publisher served its value, add it to `disputes.confirmed`.',
     },
     'publishing-late': {
       when: 'A file of the public store has been unreadable for five minutes.',

@@ -158,7 +158,7 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       await w.clock.moveBy(7_200)
       await w.restart()
       await w.fund(1)
-      await w.pass()
+      await w.pass(isShown ? 3 : 13) // a pack has ten minutes to arrive
       expect(await w.states(early)).to.deep.equal([state])
       expect(w.alarms()).to.have.keys(state === 'anchored' ? 'evidence-not-checked' : 'false-evidence')
     })

@@ -72,6 +72,8 @@ export interface ObtainOptions {
   readStations?: ReadStations | undefined
   /** What the operator has collected from sources that forget or revise. */
   collection?: Collection | undefined
+  /** A first final answer counts if it was still held at this time, in unix seconds. Default: now. */
+  heldAt?: number | undefined
   /** For commands: waits, tries again and caches, where a service gives up and comes back later. */
   interactive?: AskOptions['interactive']
   timeoutMs?: number

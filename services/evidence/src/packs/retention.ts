@@ -5,12 +5,12 @@ import type { Window } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import type { Catalogue } from './catalogue.ts'
 import { collectedAt } from './collected-name.ts'
-import type { CollectedAnswer, Collection } from './collection.ts'
+import type { CollectedAnswer } from './collection.ts'
 import { findGapDeadline } from './expression.ts'
 import { PLAN } from './feed-sources.ts'
 import { MAX_INPUT_BYTES, tooLarge } from './limits.ts'
 import { findNamedSource } from './named-sources.ts'
-import { heldDocuments } from './revisions.ts'
+import { type HeldOptions, heldDocuments } from './revisions.ts'
 import { type AskOptions, askSource, type HttpAccess, type SourceDocument } from './source-documents.ts'
 
 /** An operator's receipt lists every input, in at most 64 kB. */
@@ -94,7 +94,7 @@ const sizeOf = (documents: readonly SourceDocument[]): number =>
  */
 export async function documentsOverTime(
   access: HttpAccess,
-  options: AskOptions & { window: Window; collection?: Collection | undefined },
+  options: AskOptions & HeldOptions,
 ): Promise<readonly SourceDocument[]> {
   const { catalogue, feed, window, clock, collection, interactive, maxBytes = MAX_INPUT_BYTES } = options
   const retention = interactive ? null : await retentionOf(catalogue, feed, access)

@@ -31,12 +31,17 @@ export function holdPeriod({ delayDays }: Service, { source }: FeedSpec, window:
   return { from: window.to + openDays * DAY, to: window.to + lastDay * DAY }
 }
 
+export interface HeldOptions {
+  window: Window
+  collection?: Collection | undefined
+  /** Whether the hold has ended is judged at this time, in unix seconds. Default: now. */
+  heldAt?: number | undefined
+}
+
 /** The first final answer of this window, if the operator has collected it and still holds to it. */
-export async function heldDocuments(
-  options: AskOptions & { window: Window; collection?: Collection | undefined },
-): Promise<readonly SourceDocument[] | undefined> {
-  const { catalogue, feed, window, clock, collection } = options
+export async function heldDocuments(options: AskOptions & HeldOptions): Promise<readonly SourceDocument[] | undefined> {
+  const { catalogue, feed, window, clock, collection, heldAt = clock.nowSeconds() } = options
   const service = collection && (await revisingService(catalogue, feed))
-  if (!service || clock.nowSeconds() >= holdPeriod(service, feed, window).to) return undefined
+  if (!service || heldAt >= holdPeriod(service, feed, window).to) return undefined
   return collection.read(feedIdOf(feed), window)?.documents
 }

@@ -37,6 +37,8 @@ export const disputesSchema = z.strictObject({
   confirmMs: milliseconds.default(600_000),
   /** Between two looks at the evidence that others anchored. */
   checkMs: milliseconds.default(60_000),
+  /** Evidence packs that the operator has checked by hand. The relayer leaves them alone. */
+  confirmed: z.array(hash).optional(),
 })
 
 export const relayerSchema = z.strictObject({

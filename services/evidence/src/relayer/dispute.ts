@@ -9,12 +9,13 @@ import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
 import type { Sender } from '@nexus/runtime/sender'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { type Blocked, extendDisputes, holdCommittee, openDisputes } from './disputes/act.ts'
-import { createDisputeAlarms, type Findings, NOTHING_FOUND } from './disputes/alarms.ts'
+import { createDisputeAlarms, describeRevision, type Findings, NOTHING_FOUND } from './disputes/alarms.ts'
 import { watchBonds } from './disputes/bonds.ts'
 import { type CheckerDeps, createChecker } from './disputes/checker.ts'
 import { type Contracts, openContracts } from './disputes/contracts.ts'
-import { isLie, type Lie, planCommitteeHolds, planDisputes, type Rules } from './disputes/policy.ts'
-import { readSettings, readStandings, type WatchedAnchor } from './disputes/standing.ts'
+import { isAtStake, isLie, type Lie, planCommitteeHolds, planDisputes, type Rules } from './disputes/policy.ts'
+import { createStakes } from './disputes/stakes.ts'
+import { readFindingHold, readSettings, readStandings, type WatchedAnchor } from './disputes/standing.ts'
 
 export interface DisputeDeps extends CheckerDeps {
   registry: Pick<Registry, 'anchor' | 'stateOf' | 'configuration' | 'configurationOf'>
@@ -47,6 +48,7 @@ const MAX_SENDING_MS = 600_000
 export function watchAnchors(deps: WatchDeps) {
   const { clock, chain, contracts } = deps
   const [checker, bonds, setAlarms] = [createChecker(deps), watchBonds(deps), createDisputeAlarms()]
+  const listAtStake = createStakes(deps)
   let settings: Omit<Rules, 'now'> | undefined
   let wereBlocked = new Set<Hex>()
   let dueSinceMs = new Map<Hex, number>()
@@ -61,21 +63,46 @@ export function watchAnchors(deps: WatchDeps) {
     return undecided
   }
 
-  async function classify(anchors: readonly WatchedAnchor[], rules: Rules): Promise<Omit<Findings, 'blocked'>> {
+  /** By committee, for those with a held anchor. */
+  async function readFindingHolds(head: Head, anchors: readonly WatchedAnchor[], rules: Rules) {
+    const held = anchors.filter(({ finalAt }) => rules.hasHolds && finalAt - rules.now > rules.challengeSeconds)
+    const ends = new Map<number, number | undefined>()
+    for (const version of new Set(held.map(({ configVersion }) => configVersion))) {
+      const configuration = deps.registry.configurationOf(version)
+      ends.set(version, configuration && (await readFindingHold(chain, head, contracts.registry, configuration)))
+    }
+    return ends
+  }
+
+  async function classify(
+    head: Head,
+    anchors: readonly WatchedAnchor[],
+    rules: Rules,
+  ): Promise<Omit<Findings, 'blocked'>> {
     const findCovers = anchors.length > 0 ? await deps.readCovers?.() : undefined
+    const findingHolds = await readFindingHolds(head, anchors, rules)
     const lies: Lie[] = []
     const unchecked: Lie[] = []
     for (const anchor of anchors) {
       const { aepId, state, finalAt } = anchor
       const contradiction = checker.contradiction(aepId)
-      const { verdict, reason = checker.failure(aepId) } = contradiction ?? {}
+      const { verdict, value, reason = checker.failure(aepId) } = contradiction ?? {}
       const isOverdue = finalAt - rules.now <= rules.challengeSeconds * (1 - QUIET_SHARE)
-      const isFalse = contradiction && isLie(anchor, contradiction, findCovers?.(anchor) ?? [], rules)
+      const sold = findCovers?.(anchor) ?? []
+      const covers = value === undefined ? sold : await listAtStake(head, sold, anchor.value, BigInt(value))
+      const isFalse =
+        contradiction && isLie(anchor, contradiction, covers, rules, findingHolds.get(anchor.configVersion))
       if (reason && isFalse) lies.push({ ...anchor, reason })
       else if (isFinal(state) && checker.wasTried(aepId)) checker.forget(aepId)
-      else if (verdict === 'revised' || verdict === 'filled')
+      else if (verdict === 'revised')
+        unchecked.push({
+          ...anchor,
+          reason: `${reason}; ${describeRevision(anchor, isAtStake(anchor, covers), rules)}`,
+        })
+      else if (verdict === 'filled')
         unchecked.push({ ...anchor, reason: `${reason}; the publisher may have revised its data` })
-      else if (reason && isOverdue && !isFinal(state)) unchecked.push({ ...anchor, reason })
+      else if (reason && (isOverdue || (verdict && state === 'disputed')) && !isFinal(state))
+        unchecked.push({ ...anchor, reason })
     }
     return { lies, unchecked }
   }
@@ -129,7 +156,7 @@ export function watchAnchors(deps: WatchDeps) {
       }
       settings ??= await readSettings(chain, head, contracts.registry)
       const rules = { ...settings, now: head.timestamp }
-      const { lies, unchecked } = await classify(anchors, rules)
+      const { lies, unchecked } = await classify(head, anchors, rules)
       setAlarms({ lies, unchecked, blocked: await act(head, lies, rules) })
     },
   }

@@ -24,7 +24,8 @@ export interface OwnReading {
   isWrong?: boolean
 }
 
-export type Obtain = (feed: FeedSpec, window: Window) => Promise<readonly OwnSource[]>
+/** @param heldAt as for `obtainSource` */
+export type Obtain = (feed: FeedSpec, window: Window, heldAt?: number) => Promise<readonly OwnSource[]>
 export type Compute = (
   feed: FeedSpec,
   window: Window,
@@ -40,7 +41,7 @@ export const obtainFrom =
     readStations?: ReadStations,
     collection?: Collection,
   ): Obtain =>
-  async (feed, window) => {
+  async (feed, window, heldAt) => {
     const { adapter, dataset } = feed.source
     // the sources of a plan have names of their own
     const access = adapter === PLAN ? undefined : sources[dataset]
@@ -56,6 +57,7 @@ export const obtainFrom =
       clock: now,
       readStations,
       collection,
+      heldAt,
     })
     const known = adapter === PLAN ? undefined : catalogue.datasets().find(({ id }) => id === dataset)?.access
     const obtained = (access ?? known)?.kind === 'pinned' ? 'own-copy' : 'own-fetch'
@@ -72,26 +74,39 @@ export interface OwnReadingDeps {
 
 /** The operator's own readings. Several packs about one window cost one fetch. */
 export interface OwnReadings {
-  /** @param notOlderThanMs an earlier reading may be used unless it is older than this */
-  of(feed: FeedSpec, window: Window, notOlderThanMs: number): Promise<OwnReading>
+  /**
+   * @param notOlderThanMs an earlier reading may be used unless it is older than this
+   * @param heldAt as for `obtainSource`
+   */
+  of(feed: FeedSpec, window: Window, notOlderThanMs: number, heldAt?: number): Promise<OwnReading>
 }
 
 const MOST_KEPT = 4
 
-export function createOwnReadings({ catalogue, clock, obtain, compute }: OwnReadingDeps): OwnReadings {
+export async function computeReading(
+  { catalogue, compute }: Pick<OwnReadingDeps, 'catalogue' | 'compute'>,
+  feed: FeedSpec,
+  window: Window,
+  inputs: OwnReading['inputs'],
+): Promise<OwnReading> {
+  const computed = await compute(feed, window, inputs)
+  const { waitingFor, isWrong } = catalogue
+    ? await review({ catalogue, feed, window, inputs, computed })
+    : { waitingFor: reasonsOf(computed.result), isWrong: false }
+  return { ...computed, inputs, waitingFor, isWrong }
+}
+
+export function createOwnReadings(deps: OwnReadingDeps): OwnReadings {
+  const { clock, obtain } = deps
   const kept = new Map<string, { atMs: number; reading: OwnReading }>()
   return {
-    async of(feed, window, notOlderThanMs) {
-      const key = `${feedIdOf(feed)} ${window.from} ${window.to}`
+    async of(feed, window, notOlderThanMs, heldAt) {
+      const key = `${feedIdOf(feed)} ${window.from} ${window.to} ${heldAt}`
       const known = kept.get(key)
       if (known && clock.nowMs() - known.atMs <= notOlderThanMs) return known.reading
       const atMs = clock.nowMs()
-      const inputs = (await obtain(feed, window)).map(input => ({ ...input, sha256: sha256Hex(input.bytes) }))
-      const computed = await compute(feed, window, inputs)
-      const { waitingFor, isWrong } = catalogue
-        ? await review({ catalogue, feed, window, inputs, computed })
-        : { waitingFor: reasonsOf(computed.result), isWrong: false }
-      const reading = { ...computed, inputs, waitingFor, isWrong }
+      const inputs = (await obtain(feed, window, heldAt)).map(input => ({ ...input, sha256: sha256Hex(input.bytes) }))
+      const reading = await computeReading(deps, feed, window, inputs)
       kept.delete(key)
       kept.set(key, { atMs, reading })
       for (const oldest of [...kept.keys()].slice(0, Math.max(0, kept.size - MOST_KEPT))) kept.delete(oldest)

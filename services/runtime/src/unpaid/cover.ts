@@ -58,6 +58,8 @@ export interface SoldWindow {
   paysAnyReading: boolean
   /** Left out, it accepts any evidence. */
   accepts?: Pick<Part, 'minEql' | 'acceptsProvisional'> | undefined
+  /** What a value pays. Left out for the earlier books, and pools of the first version. */
+  formulaId?: Hex | undefined
   /** Those of an any-reading product. Pools of the first version state none: every window inside the period pays there. */
   windows?: Windows | undefined
   /** The step of cumulative readings. `windows` then has only the closing one, which alone is owed. */

@@ -63,6 +63,7 @@ function windowsOf({ id, terms, sale }: TermsCover, timelines: readonly ProductT
       to,
       paysAnyReading,
       accepts: { minEql: product.minEql, acceptsProvisional: product.acceptsProvisional },
+      formulaId: product.formulaId,
       expiresAt,
       waitsSince: waitsSince !== undefined && waitsSince <= now && now < expiresAt ? waitsSince : undefined,
       soldAssets: sale.soldAssets,

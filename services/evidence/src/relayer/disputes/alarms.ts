@@ -2,7 +2,7 @@ import { isFinal } from '@nexus/chain/states'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { createAlarmGroup } from '@nexus/runtime/alarm-group'
 import type { Blocked } from './act.ts'
-import type { Lie } from './policy.ts'
+import type { Lie, Rules } from './policy.ts'
 import type { WatchedAnchor } from './standing.ts'
 
 /** Each list has the most important first. */
@@ -22,6 +22,15 @@ const askForRuling = ({ state, finalAt }: Lie): string =>
   isFinal(state)
     ? 'It is final already. Check your source, and tell the institutions'
     : `Check your source, and ask the institutions for a ruling: without one, it is final at ${formatUtcSeconds(finalAt)}`
+
+/** What an operator must know of a difference that a revision could explain. @param isAtStake whether it changes a payout */
+export function describeRevision({ finalAt }: WatchedAnchor, isAtStake: boolean, rules: Rules): string {
+  const doubt = 'the publisher may have revised its data'
+  if (!isAtStake) return `${doubt}. No sold cover depends on the difference, so the relayer will not dispute`
+  const at = formatUtcSeconds(finalAt - Math.ceil(rules.challengeSeconds / 2))
+  const hold = rules.hasHolds ? ' Without tokens for that bond, it will hold the whole committee.' : ''
+  return `${doubt}. A payout depends on the difference, so the relayer will dispute by ${at}.${hold} If you can verify the anchored value, add its ID to disputes.confirmed and restart`
+}
 
 /** @returns a function that replaces the alarms about anchored evidence */
 export function createDisputeAlarms(): (findings: Findings) => void {

@@ -14,12 +14,13 @@ import { findGapDeadline } from '../../packs/expression.ts'
 import { listSignedDatasets } from '../../packs/feed-sources.ts'
 
 import { signersOf } from '../committee.ts'
-import { listInputs } from '../evaluate.ts'
+import { type EvaluateDeps, listInputs } from '../evaluate.ts'
 import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
 import { withRecordsOf } from '../signed-records.ts'
 import { openState, type PackRecord } from '../state.ts'
 import type { AnyPackStore } from '../store.ts'
 import { compareAnchor, isLive, MAX_SKEW_SECONDS } from './compare.ts'
+import type { ListEditions } from './editions.ts'
 import { openGapLedger } from './gaps.ts'
 import { type Contradiction, openLedger } from './ledger.ts'
 
@@ -34,6 +35,9 @@ export interface CheckerDeps {
   operator: Hex
   /** How long a live source must contradict the evidence. */
   confirmMs: number
+  /** The packs that the operator has checked by hand. */
+  confirmed?: readonly Hex[] | undefined
+  checkedElsewhere?: EvaluateDeps['checkedElsewhere']
   /** Whether this operator attests the feed. */
   isOurs(feedId: Hex): boolean
   /** Left out, it knows only the feeds of its packs, and serves them all. */
@@ -44,6 +48,7 @@ export interface CheckerDeps {
     isServed(feedId: Hex, feed: FeedSpec): boolean
     /** Whether its publisher says that it changes final data. */
     isRevised(feed: FeedSpec): Promise<boolean>
+    listEditions?: ListEditions
     /** Those that the configuration names. */
     listed: readonly Hex[] | undefined
     compute: Compute
@@ -52,7 +57,7 @@ export interface CheckerDeps {
   }
 }
 
-/** Data that were obtained no later than this after an anchor are what its signers saw. */
+/** Data that a publisher served within this time of an anchor are what its signers saw. */
 const SAME_EDITION_SECONDS = 3_600
 const MAX_PAUSE_MS = 600_000
 /** After this, a pass acts on what it has found. The other anchors come first in the next one. */
@@ -65,6 +70,15 @@ interface Attempts {
   /** Why the last one gave no result. */
   failure?: string | undefined
 }
+
+/** Whether a pack has these fields of an anchor, and its provisional flag. */
+const isStatedBy = (
+  anchor: AnchorRecord,
+  { report }: PackRecord,
+  fields: readonly (keyof AnchorRecord & keyof PackRecord['report'])[],
+): boolean =>
+  anchor.provisional === ((report.flags & ReportFlag.provisional) !== 0) &&
+  fields.every(field => report[field] === anchor[field])
 
 /** Compares anchors with this operator's own data, until it agrees with them or is told to forget them. */
 export function createChecker(deps: CheckerDeps) {
@@ -87,9 +101,7 @@ export function createChecker(deps: CheckerDeps) {
   /** The pack of an anchor, unless the report misstates it. */
   function findPack(anchor: AnchorRecord): PackRecord | undefined {
     const pack = state.pack(anchor.aepId)
-    if (!pack || anchor.provisional !== ((pack.report.flags & ReportFlag.provisional) !== 0)) return undefined
-    const fields = ['feedId', 'from', 'to', 'sequence', 'value', 'eql'] as const
-    return fields.every(field => pack.report[field] === anchor[field]) ? pack : undefined
+    return pack && isStatedBy(anchor, pack, ['feedId', 'from', 'to', 'sequence', 'value', 'eql']) ? pack : undefined
   }
 
   /** A report has only a quorum's signatures, so it can lack that of an operator who accepted its pack. */
@@ -137,10 +149,50 @@ export function createChecker(deps: CheckerDeps) {
     }
   }
 
-  /** Signers who hide or misstate their pack do not get this benefit of the doubt. */
-  async function isRevisable(anchor: AnchorRecord, feed: FeedSpec): Promise<boolean> {
-    return findPack(anchor)?.state === 'archived' && (anchor.provisional || (await feeds?.isRevised(feed)) === true)
+  /** Whether this operator has signed the same statement: for another chain, or in a pack that lost the race to this one. */
+  async function hasSignedSame(anchor: AnchorRecord, anchoredAt: number): Promise<boolean> {
+    const last = database.get<{ aep_id: Hex }>(
+      `SELECT aep_id FROM packs WHERE feed_id = ? AND from_s = ? AND to_s = ? AND state = 'accepted'
+       ORDER BY decided_at_ms DESC, position DESC LIMIT 1`,
+      anchor.feedId,
+      anchor.from,
+      anchor.to,
+    )
+    // A copy of an anchored pack may bring back a value that was corrected.
+    const rival = last && !registry.anchor(last.aep_id) ? state.pack(last.aep_id) : undefined
+    const isFresh = (rival?.decidedAtMs ?? 0) / 1_000 >= anchoredAt - SAME_EDITION_SECONDS
+    if (rival && isFresh && isStatedBy(anchor, rival, ['value', 'eql'])) return true
+    return findPack(anchor) !== undefined && (await deps.checkedElsewhere?.(anchor.aepId)) !== undefined
   }
+
+  /** INV-REL-19: another reading that the publisher really served, and that bears the anchor out. `failed`: it could not be asked. */
+  async function findEdition(anchor: AnchorRecord, anchoredAt: number, feed: FeedSpec, own: OwnReading) {
+    const { aepId, from, to } = anchor
+    try {
+      const period = { from: anchoredAt - SAME_EDITION_SECONDS, to: anchoredAt }
+      const named = await listNamed(anchor)
+      for await (const edition of feeds?.listEditions?.({ feed, window: { from, to }, own, period, named }) ?? [])
+        if (compareAnchor(feed, { ...anchor, anchoredAt }, edition).kind === 'agrees') return edition
+      return 'none'
+    } catch (error) {
+      log.warn({ aepId, ...errorFields(error) }, "the publisher's other versions cannot be read, will retry")
+      return 'failed'
+    }
+  }
+
+  async function listNamed(anchor: AnchorRecord): Promise<string[]> {
+    const files = findPack(anchor) && (await store.files(anchor.aepId))
+    return files ? readDocument(files, 'claims.json').observations.map(({ id }) => id) : []
+  }
+
+  /** Our value, unless the anchor also claims more than our data bear out: an earlier time, or a higher level. */
+  function findRevisedValue(anchor: AnchorRecord, feed: FeedSpec, own: OwnReading): string | undefined {
+    const isSigned = !own.waitingFor?.length && anchor.eql <= findMaxLevel(anchor, feed, own)
+    return (isSigned && own.result.index.scaled) || undefined
+  }
+
+  const findMaxLevel = (anchor: AnchorRecord, feed: FeedSpec, own: OwnReading): number =>
+    Math.max(1, feeds?.maxLevel?.(feed, own) ?? anchor.eql)
 
   async function recomputePack(anchor: AnchorRecord, feed: FeedSpec) {
     try {
@@ -160,7 +212,7 @@ export function createChecker(deps: CheckerDeps) {
 
   /** For an anchor with a true value. A level below ours pays nothing that silence would not, and a cap can demand it. */
   function judgeLevel(anchor: AnchorRecord, feed: FeedSpec, own: OwnReading, now: number): void {
-    const eql = Math.max(1, feeds?.maxLevel?.(feed, own) ?? anchor.eql)
+    const eql = findMaxLevel(anchor, feed, own)
     const reason = `own source gives evidence level ${eql}, the anchored report says ${anchor.eql}`
     if (anchor.eql <= eql) agree(anchor.aepId)
     else ledger.contradict(anchor.aepId, { reason, dataAt: now, sinceMs: clock.nowMs(), verdict: 'overrated', eql })
@@ -179,19 +231,26 @@ export function createChecker(deps: CheckerDeps) {
     if (found.kind === 'agrees') return judgeLevel(anchor, feed, merged, now)
     const isExplained = await explainByGaps(anchor, anchoredAt, feed, own)
     if (isExplained === 'yes') return judgeLevel(anchor, feed, merged, now)
+    if (await hasSignedSame(anchor, anchoredAt)) return agree(aepId)
     if (found.kind === 'unknown') return
+    const edition = await findEdition(anchor, anchoredAt, feed, own)
+    if (typeof edition === 'object') return judgeLevel(anchor, feed, edition, now)
     const retrievedAt = Math.max(...own.inputs.map(input => Date.parse(input.retrievedAt) / 1_000))
     const { dataAt = Math.min(now, retrievedAt), sinceMs = clock.nowMs() } = ledger.contradiction(aepId) ?? {}
-    const confirmAtMs = sinceMs + (isLive(own) ? deps.confirmMs : 0)
-    let verdict: Contradiction['verdict'] = 'suspected'
     const isLater = dataAt > anchoredAt + SAME_EDITION_SECONDS
+    const isRevisable = isLater && (provisional || (await feeds?.isRevised(feed)) === true)
+    const confirmAtMs = sinceMs + (isLive(own) || isRevisable ? deps.confirmMs : 0)
+    const isConfirmed = clock.nowMs() >= confirmAtMs
+    if (!isConfirmed) attempt.nextAtMs = Math.min(attempt.nextAtMs, confirmAtMs)
+    let verdict: Contradiction['verdict'] = 'suspected'
     if (isLater && isExplained === 'perhaps') verdict = 'filled'
     else if (found.kind === 'differs') {
-      if (isLater && (await isRevisable(anchor, feed))) verdict = 'revised'
-      else if (clock.nowMs() >= confirmAtMs) verdict = 'false'
-      else attempt.nextAtMs = Math.min(attempt.nextAtMs, confirmAtMs)
+      // Signers who hide or misstate their pack get no benefit of the doubt. After an outage, it takes a while to fetch it.
+      if (isRevisable && (!isConfirmed || findPack(anchor)?.state === 'archived')) verdict = 'revised'
+      else if (isConfirmed && edition === 'none') verdict = 'false'
     }
-    ledger.contradict(aepId, { reason: found.reason, dataAt, sinceMs, verdict })
+    const revised = verdict === 'revised' ? findRevisedValue(anchor, feed, merged) : undefined
+    ledger.contradict(aepId, { reason: found.reason, dataAt, sinceMs, verdict, value: revised })
   }
 
   /** All copies and revisions of a window share one request to the source. */
@@ -234,7 +293,7 @@ export function createChecker(deps: CheckerDeps) {
     listUnconfirmed: (): AnchorRecord[] =>
       database.atomically(() =>
         ledger.unconfirmed().flatMap(aepId => {
-          const anchor = forgotten.has(aepId) ? undefined : registry.anchor(aepId)
+          const anchor = forgotten.has(aepId) || deps.confirmed?.includes(aepId) ? undefined : registry.anchor(aepId)
           if (!anchor) return []
           if (hasAccepted(anchor)) agree(aepId)
           else if (deps.isOurs(anchor.feedId)) return anchor

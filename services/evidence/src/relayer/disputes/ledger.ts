@@ -32,6 +32,8 @@ export interface Contradiction {
   verdict: 'suspected' | 'false' | 'revised' | 'filled' | 'overrated'
   /** Our own level, if the anchor is overrated. */
   eql?: number
+  /** Our own value, scaled, if the anchor may be revised and differs in nothing else. */
+  value?: string | undefined
 }
 
 export type Ledger = ReturnType<typeof openLedger>

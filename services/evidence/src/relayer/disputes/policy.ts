@@ -22,24 +22,36 @@ export const isUrgent = ({ finalAt }: Pick<Lie, 'finalAt'>, { now, challengeSeco
 
 /**
  * Whether a contradiction is worth a bond now. A revision, or another setting, can explain some: those must put a cover at stake.
- * @param covers the sold covers of the anchor's window
+ * @param covers the sold covers of the anchor's window, without those that pay the same on our own value
+ * @param findingHeldUntil the end of the hearings' hold on the anchor's committee, if it is the only one
  */
 export function isLie(
   anchor: Pick<Lie, 'finalAt' | 'eql' | 'provisional' | 'state'>,
   { verdict, eql = 0 }: Pick<Contradiction, 'verdict' | 'eql'>,
   covers: readonly Pick<SoldWindow, 'accepts'>[],
   rules: Rules,
+  findingHeldUntil?: number,
 ): boolean {
   if (verdict === 'false') return true
   // A dispute or a hold moves `finalAt` away. The doubt stays, and now needs a ruling.
-  const isContested = anchor.state === 'disputed' || anchor.finalAt - rules.now > rules.challengeSeconds
+  // Not so under the hearings' hold: their finding is about another pack, and may void this one at no cost.
+  const isContested =
+    anchor.state === 'disputed' || anchor.finalAt - (findingHeldUntil ?? rules.now) > rules.challengeSeconds
   if (verdict === 'suspected') return isUrgent(anchor, rules)
   if (verdict === 'filled' || !(isContested || isUrgent(anchor, rules))) return false
-  return covers.some(
+  return isAtStake(anchor, covers, eql)
+}
+
+/** Whether one of these covers accepts the anchor, and would not accept evidence of level `eql`. */
+export const isAtStake = (
+  anchor: Pick<Lie, 'eql' | 'provisional'>,
+  covers: readonly Pick<SoldWindow, 'accepts'>[],
+  eql = 0,
+): boolean =>
+  covers.some(
     ({ accepts: { minEql, acceptsProvisional } = { minEql: 1, acceptsProvisional: true } }) =>
       eql < minEql && minEql <= anchor.eql && (acceptsProvisional || !anchor.provisional),
   )
-}
 
 /**
  * The lies to dispute, in the given order, as far as the bonds go; and the brief disputes to extend, since a stranger who opened one may

@@ -4,7 +4,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { createBatchReader } from '@nexus/runtime/batch-reader'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import { readMulticall } from '@nexus/runtime/multicall'
-import type { AnchorRecord, AnchorState } from '@nexus/runtime/registry'
+import type { AnchorRecord, AnchorState, Configuration } from '@nexus/runtime/registry'
 
 /** Bits of `AnchorFlags`. */
 const [UPHELD, EXTENDED, BRIEF] = [8, 32, 64]
@@ -28,6 +28,18 @@ export async function readSettings(chain: Chain, head: Head, address: Hex) {
     reader.ask({ address, abi: evidenceRegistryAbi, functionName: 'holdSeconds' }),
   ])
   return { challengeSeconds, hasHolds: holdSeconds.ok }
+}
+
+/**
+ * Until when a panel's finding holds a committee, in unix seconds; undefined if none does, or an operator's hold runs beside it.
+ * The hearings hold under their own address.
+ */
+export async function readFindingHold(chain: Chain, head: Head, address: Hex, { version, operators }: Configuration) {
+  const call = { address, abi: evidenceRegistryAbi, functionName: 'committeeHolds', args: [version] }
+  const [holds = []] = await readMulticall<{ operator: Hex; heldUntil: number }[]>(chain, head, [call])
+  const running = holds.filter(({ heldUntil }) => head.timestamp < heldUntil)
+  const isOfOperator = running.some(({ operator }) => operators.some(one => one === operator.toLowerCase()))
+  return isOfOperator ? undefined : running.at(-1)?.heldUntil
 }
 
 /** Leaves out anchors whose block the endpoint has not reached. */

@@ -6,7 +6,6 @@ import type { LoopOptions } from '@nexus/runtime/loop'
 import type { AnchorRecord } from '@nexus/runtime/registry'
 import { toFunctionSelector } from 'viem'
 import { publishedFeeds, type ReadFeed, storedFeeds } from '../../observatory/published-feeds.ts'
-import { revisingService } from '../../packs/revisions.ts'
 import { paysOn } from '../../scope/rules.ts'
 import { disputesSchema } from '../config.ts'
 import { type FindCovers, watchAnchors } from '../dispute.ts'
@@ -14,6 +13,7 @@ import { requireComputable } from '../intake.ts'
 import { computeMaxLevel } from '../own-level.ts'
 import type { Parts } from '../parts.ts'
 import { type Contracts, openContracts } from './contracts.ts'
+import { createEditions, listRevising } from './editions.ts'
 
 const UNKNOWN_FEED = toFunctionSelector('Terms_UnknownFeed(bytes32)')
 /** The search for the dispute contract can be long, so it does not wait for a lie. */
@@ -21,9 +21,9 @@ const SEARCH_EVERY_MS = 86_400_000
 
 /** The relayer's loop for disputes. It needs no setting. */
 export function createDisputeLoop(parts: Parts): Pick<LoopOptions, 'idleMs' | 'step'> {
-  const { config, identity, chain, database, store, registry, sender, evaluation } = parts
+  const { config, identity, chain, database, store, registry, sender, evaluation, collection } = parts
   const { clock, log, operator, life } = identity
-  const { contract, maxOpen, confirmMs, checkMs } = config.disputes ?? disputesSchema.parse({})
+  const { contract, maxOpen, confirmMs, checkMs, confirmed } = config.disputes ?? disputesSchema.parse({})
   const { registry: address, fromBlock } = config.chain
   const contracts = openContracts(chain, database, { registry: address, fromBlock, preferred: contract })
   const watch = watchAnchors({
@@ -39,11 +39,14 @@ export function createDisputeLoop(parts: Parts): Pick<LoopOptions, 'idleMs' | 's
     contracts,
     maxOpen,
     confirmMs,
+    confirmed,
+    checkedElsewhere: evaluation.checkedElsewhere,
     isOurs: feedId => !config.signedElsewhere.includes(feedId) && (config.feeds?.includes(feedId) ?? true),
     feeds: {
       read: createFeedReader(parts, contracts),
       isServed: (feedId, feed) => isServed(parts, feedId, feed),
-      isRevised: async feed => (await revisingService(evaluation.catalogue, feed)) !== null,
+      isRevised: async feed => (await listRevising(evaluation.catalogue, feed)).length > 0,
+      listEditions: createEditions({ ...evaluation, collection, sources: config.sources, clock }),
       listed: config.feeds,
       compute: evaluation.compute,
       maxLevel: (feed, own) => computeMaxLevel(evaluation.catalogue, feed, own),
