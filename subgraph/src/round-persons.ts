@@ -10,7 +10,8 @@ export function handlePersonRegistered(event: PersonRegistered): void {
   person.struckAt = null // of an earlier attestation
   person.save()
   const id = event.address.concat(event.params.identity)
-  if (RoundIdentity.load(id) != null) return
+  const known = RoundIdentity.load(id)
+  if (known != null && known.person == person.id) return
   const identity = new RoundIdentity(id)
   identity.round = event.address
   identity.identity = event.params.identity

@@ -49,6 +49,8 @@ interface IResidentRegister is IIdentityGate {
     error Residents_AccountTaken(address account, uint32 id);
     error Residents_NotResident(address account);
     error Residents_OtherGate(address round, address gate);
+    /// @notice The network's access manager has given no role to this factory's `openRound`.
+    error Residents_UnknownFactory(address factory);
     error Residents_NoCredits(address round);
 
     /// @notice Names the clerk. Only the clerk and the council can call.
@@ -70,6 +72,11 @@ interface IResidentRegister is IIdentityGate {
     /// @notice Offers each resident credits in a round that has this gate. Only the clerk can call, until the first ballot.
     /// @param creditAssets what one credit is worth, in the round's asset
     function offerCredits(address round, uint16 creditsEach, uint96 creditAssets) external;
+
+    /// @notice As `offerCredits`, for a round of a factory that succeeds `rounds`. So residents keep their letters and accounts
+    /// when the network moves to new contracts.
+    /// @param factory one whose `openRound` has a role in the access manager of `rounds`
+    function offerCreditsAt(IRoundFactory factory, address round, uint16 creditsEach, uint96 creditAssets) external;
 
     /// @notice Links the calling account to a resident.
     /// @param signature by the letter's key, of `Letter(uint32 id,address account)` in the EIP-712 domain "Nexus Residents", version "1"

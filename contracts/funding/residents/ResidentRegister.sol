@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
+import {IAccessManaged} from "@openzeppelin/contracts/access/manager/IAccessManaged.sol";
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
@@ -110,15 +112,21 @@ contract ResidentRegister is IResidentRegister, EIP712 {
 
     /// @inheritdoc IResidentRegister
     function offerCredits(address round, uint16 creditsEach, uint96 creditAssets) external onlyClerk {
-        IRoundCredits credits = creditsOf(round);
-        if (address(credits).code.length == 0) {
-            address gate = address(rounds.termsOf(round).gate);
-            if (gate != address(this)) revert Residents_OtherGate(round, gate);
-            Clones.cloneDeterministicWithImmutableArgs(_creditsCode, abi.encodePacked(round), 0);
-            _creditRounds.push(round);
-        }
-        emit CreditsOffered(round, address(credits), creditsEach, creditAssets);
-        credits.setOffer(creditsEach, creditAssets, _counts.enrolled - _counts.left);
+        _offer(rounds, round, creditsEach, creditAssets);
+    }
+
+    /// @dev Anybody can deploy a factory, but only the manager's admin can give its function a role.
+    /// @inheritdoc IResidentRegister
+    function offerCreditsAt(
+        IRoundFactory factory,
+        address round,
+        uint16 creditsEach,
+        uint96 creditAssets
+    ) external onlyClerk {
+        IAccessManager manager = IAccessManager(IAccessManaged(address(rounds)).authority());
+        if (manager.getTargetFunctionRole(address(factory), IRoundFactory.openRound.selector) == 0)
+            revert Residents_UnknownFactory(address(factory));
+        _offer(factory, round, creditsEach, creditAssets);
     }
 
     /// @dev INV-ROUND-12.
@@ -218,6 +226,18 @@ contract ResidentRegister is IResidentRegister, EIP712 {
         if (clerk_ == address(0)) revert Residents_NoAddress();
         clerk = clerk_;
         emit ClerkSet(clerk_);
+    }
+
+    function _offer(IRoundFactory factory, address round, uint16 creditsEach, uint96 creditAssets) private {
+        IRoundCredits credits = creditsOf(round);
+        if (address(credits).code.length == 0) {
+            address gate = address(factory.termsOf(round).gate);
+            if (gate != address(this)) revert Residents_OtherGate(round, gate);
+            Clones.cloneDeterministicWithImmutableArgs(_creditsCode, abi.encodePacked(round), 0);
+            _creditRounds.push(round);
+        }
+        emit CreditsOffered(round, address(credits), creditsEach, creditAssets);
+        credits.setOffer(creditsEach, creditAssets, _counts.enrolled - _counts.left);
     }
 
     function _offered(address round) private view returns (IRoundCredits credits) {

@@ -242,11 +242,15 @@ interface IQuadraticRound is IPostedRound, IERC5267 {
 
     /// @notice Registers the caller as the person whom the attestation names, for this round. A person has one account,
     /// which is not that of a project.
+    /// A person who has lost her account registers a new one, once the attester has revoked the old one's attestation.
+    /// The old account is removed, and its donations become the new one's. Their payer stays: what is taken back of
+    /// them is owed to the account that paid.
     /// From `contributeUntil` on, the same as `renewAttestation` for the caller.
     function register(bytes32 attestation) external;
 
     /// @notice Gives an account of this round a new attestation of the same person in place of a revoked one, until
     /// `reviewUntil`. Anyone can call. The account's donations then stay, also if it was removed before.
+    /// An account that calls for itself can also take over from the person's lost account, as in `register`.
     function renewAttestation(address account, bytes32 attestation) external;
 
     /// @notice Sets what the caller gives, until the window ends. The caller pays the difference if it is more than
@@ -420,7 +424,7 @@ interface IQuadraticRound is IPostedRound, IERC5267 {
     /// @notice Returns from when the donations of a removed account can be returned, in unix seconds.
     function refundableFrom(address account) external view returns (uint256);
 
-    /// @notice Returns the account that stands for a person in this round. It never changes.
+    /// @notice Returns the account that stands for a person in this round. It changes only as `register` says.
     function accountOf(bytes32 identity) external view returns (address);
 
     function nonceOf(address contributor) external view returns (uint256);

@@ -187,13 +187,13 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
         _requireBefore(RoundArgs.reviewUntil());
         bytes32 present = attestationOf[account];
         if (present != 0 && !RoundArgs.gate().isRevoked(present)) revert Rounds_NotRevoked(account, present);
-        bytes32 identity = RoundArgs.gate().identify(account, attestation);
-        if (_holders[identity].account != account) {
+        address known = _holders[RoundArgs.gate().identify(account, attestation)].account;
+        // only the person chooses another account
+        if (known != account && (known == address(0) || account != msg.sender)) {
             _requireBefore(RoundArgs.contributeUntil());
             revert Rounds_NotRegistered(account);
         }
-        attestationOf[account] = attestation;
-        emit PersonRegistered(account, identity, attestation);
+        _register(account, attestation);
     }
 
     /// @inheritdoc IQuadraticRound
@@ -239,7 +239,7 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
 
     /// @dev INV-ROUND-10: who is removed has time to come back before any donation is returned.
     /// @inheritdoc IQuadraticRound
-    function strike(address account) external {
+    function strike(address account) public {
         bytes32 attestation = attestationOf[account];
         if (attestation == 0) revert Rounds_NotRegistered(account);
         if (!RoundArgs.gate().isRevoked(attestation)) revert Rounds_NotRevoked(account, attestation);
@@ -648,16 +648,56 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
 
     // —— inside ——————————————————————————————————————————————————————————————————————————————————————————————
 
-    /// @dev INV-ROUND-2: a person has one account.
+    /// @dev INV-ROUND-2: a person has one account at a time.
     function _register(address account, bytes32 attestation) internal {
         if (_isRecipient[account]) revert Rounds_AlreadyApplied(account);
         bytes32 identity = RoundArgs.gate().identify(account, attestation);
         Holder storage holder = _holders[identity];
         address known = holder.account;
-        if (known == address(0)) holder.account = account;
-        else if (known != account) revert Rounds_IdentityTaken(identity, known);
+        holder.account = account;
         attestationOf[account] = attestation;
         emit PersonRegistered(account, identity, attestation);
+        if (known != address(0) && known != account) _takeOver(identity, known, account);
+    }
+
+    /// @dev INV-ROUND-15. Each donation keeps its payer, or an attester could take it by naming an account of its own.
+    /// The reviewer decides how long the loop is.
+    function _takeOver(bytes32 identity, address from, address to) internal {
+        bytes32 attestation = attestationOf[from];
+        if (attestation != 0) {
+            if (!RoundArgs.gate().isRevoked(attestation)) revert Rounds_IdentityTaken(identity, from);
+            strike(from);
+        }
+        uint256 tokens = RoundArgs.tokenCount();
+        for (uint32 projectId = 0; projectId < _projectCount; ++projectId) {
+            for (uint8 token = 0; token < tokens; ++token) {
+                (uint256 assets, address payer) = giftOf(projectId, from, token);
+                if (assets == 0) continue;
+                _setMoved(projectId, from, payer, token, 0);
+                // an account that gave as another person: one of the two donations would be lost
+                if (_setMoved(projectId, to, payer, token, assets) != 0) revert Rounds_IdentityTaken(identity, from);
+            }
+        }
+    }
+
+    /// @dev Sets one gift without moving money, and emits `Contributed` for it. So the events still add up to the tallies.
+    function _setMoved(
+        uint32 projectId,
+        address contributor,
+        address payer,
+        uint8 token,
+        uint256 assets
+    ) internal returns (uint256 before) {
+        (before, ) = _book.set(projectId, contributor, payer, token, assets);
+        uint256 gift = (uint256(projectId) << 224) | (uint256(token) << 112) | assets;
+        bytes32 topic = Contributed.selector;
+        assembly ("memory-safe") {
+            let data := mload(0x40)
+            mstore(data, 32)
+            mstore(add(data, 32), 1)
+            mstore(add(data, 64), gift)
+            log3(data, 96, topic, contributor, payer)
+        }
     }
 
     /// @dev All is written before any token is called. What the contributor gets back and pays in one token is set off if it

@@ -176,6 +176,8 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Residents_Left: () => 'This resident is no longer in the register. Ask the clerk.',
   Residents_OutOfDate: () => 'The register has changed meanwhile. Try again.',
   Rounds_Closed: until => `The deadline for this was ${at(until)}.`,
+  Rounds_IdentityTaken: (_, account) =>
+    `This person takes part with account ${account}. If that is lost, ask the attester to revoke its attestation. A round of an earlier release takes no other account.`,
   Rounds_NotRegistered: account =>
     `Account ${account} has not registered for this round. Run \`nexus round register\` first.`,
   Rounds_NotRecipient: (recipient, caller) => `Only ${recipient} can do this, and account ${caller} is another.`,

@@ -5,6 +5,8 @@ import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
+import type { NexusError } from '@nexus/kit/errors'
+import { prepareRegisterDonor } from '@nexus/lib/actions'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { decodeFunctionData, erc20Abi, type Hex } from 'viem'
@@ -310,6 +312,30 @@ describe('nexus round', () => {
     await world.clock.moveBy(30 * DAY)
     await world.act(sponsor, 'round', 'accept-recipient', round, '0')
     expect((await show(round)).projects[0]).to.deep.include({ recipient: sponsor.address, newRecipient: null })
+  })
+
+  it('counts a donor once from her new wallet, after the attester has revoked the lost one', async () => {
+    const round = await opened()
+    const lost = await world.attest(cem)
+    await world.act(cem, 'round', 'give', round, '0=9 nxUSD', '--attestation', lost)
+    const found = await world.attest(sponsor, cem)
+    const giving = ['round', 'give', round, '1=4 nxUSD', '--attestation', found]
+    const findAttestation = () =>
+      prepareRegisterDonor(world.rpc.client, { manifest: world.manifest, round, account: sponsor.address }).then(
+        ({ attestation }) => attestation,
+        (error: NexusError) => error.code,
+      )
+    await world.mint(sponsor, 4n * UNIT)
+    expect(await world.refused(sponsor, ...giving)).to.equal('Rounds_IdentityTaken')
+    expect(await findAttestation()).to.equal('other-account')
+    await world.revoke(lost)
+    expect(await findAttestation()).to.equal(found)
+    await world.act(sponsor, ...giving)
+    expect(await world.read('round', 'person', round, sponsor.address)).to.match(/project 0 +9(\.0+)? nxUSD/)
+    const { projects, differences, removed } = await show(round)
+    expect(projects.map((one: { contributors: number }) => one.contributors)).to.deep.equal([1, 1, 0])
+    expect([differences, removed]).to.deep.equal([[], []])
+    await world.revoke(found)
   })
 
   it('ends a round for which nobody posts a result', async () => {

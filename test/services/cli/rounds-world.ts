@@ -41,11 +41,11 @@ export async function startRounds(start = '2026-03-01T00:00:00Z') {
   for (const one of [attester, reviewer, ...people, ...projects, ...pretenders]) await gas(one)
   for (const one of [governor, ...people]) await mint(one, 20_000n * UNIT)
 
-  /** Has the attester say that this is a person. @returns the attestation's uid */
-  const attest = async (person: Account): Promise<Hex> => {
+  /** Has the attester say that this is a person, by default the one whose first wallet it is. @returns the attestation's uid */
+  const attest = async (person: Account, firstWallet = person): Promise<Hex> => {
     const data = encodeAbiParameters(
       [{ type: 'bytes32' }, { type: 'uint256' }],
-      [keccak256(stringToHex(person.address)), 20_000n],
+      [keccak256(stringToHex(firstWallet.address)), 20_000n],
     )
     const about = { recipient: person.address, expirationTime: 0n, revocable: true, refUID: zeroHash, data, value: 0n }
     const hash = await rpc.send(attester, {

@@ -78,7 +78,7 @@ export const ofAnyAccount: Record<string, string> = {
   JuniorShares: `${VAULT} claimHoldback`,
   QuadraticRound:
     'acceptRecipient adoptResult applyAsProject collectContributed collectMatch collectOwed contribute contributeFor contributeWithPermit freeze lapse leaveRound refund refundPool register renewAttestation sendLeftover strike tally voidBallots',
-  ResidentRegister: 'enrol offerCredits recount replaceLetter returnCredits setLeft useLetter vote',
+  ResidentRegister: 'enrol offerCredits offerCreditsAt recount replaceLetter returnCredits setLeft useLetter vote',
   Asset: 'mint permit',
   Safe: 'execTransaction',
 }

@@ -31,7 +31,7 @@ import {TestStablecoin} from "../../mocks/TestStablecoin.sol";
 import {Artifact} from "../Artifact.sol";
 
 /// @notice Five persons with two wallets each, who give to four projects in two tokens, change their minds, are struck and
-/// attested anew; then the round is matched in pieces, or cancelled, and everything is collected.
+/// attested anew, for either wallet; then the round is matched in pieces, or cancelled, and everything is collected.
 /// @dev Keeps what everybody gives in a plain list; what must have come out is computed from it.
 contract RoundHandler is CommonBase, StdUtils {
     uint256 public constant PERSONS = 5;
@@ -56,6 +56,7 @@ contract RoundHandler is CommonBase, StdUtils {
     mapping(address wallet => bool) public registered;
     mapping(uint256 person => address) public walletOf; // the one that stands for the person in the round
     mapping(uint256 project => mapping(address wallet => mapping(uint256 token => uint256))) public given;
+    mapping(uint256 project => mapping(address wallet => address)) public payerOf;
     mapping(uint256 project => bool) public disqualified;
     uint256 public pool;
     uint256 public donated;
@@ -127,16 +128,29 @@ contract RoundHandler is CommonBase, StdUtils {
         (uint256 project, uint256 token) = ((seed >> 8) % PROJECTS, (seed >> 16) % 2);
         assets = (seed >> 24) % 4 == 0 ? 0 : bound(assets, 10, 1e13);
         uint256 again = bound(seed >> 32, 0, 2) * 7;
-        Gift[] memory gifts = new Gift[](2);
-        gifts[0] = _gift(project, token, assets + again); // only the last counts
-        gifts[1] = _gift(project, token, assets);
-        bool allowed = !disqualified[project] && (walletOf[person] == address(0) || walletOf[person] == account);
+        address payer = payerOf[project][walletOf[person]];
+        // what her other wallet paid cannot grow, so she takes it back first
+        bool takesBack = payer != address(0) && payer != account;
+        Gift[] memory gifts = new Gift[](takesBack ? 4 : 2);
+        if (takesBack) (gifts[0], gifts[1]) = (_gift(project, 0, 0), _gift(project, 1, 0));
+        gifts[gifts.length - 2] = _gift(project, token, assets + again); // only the last counts
+        gifts[gifts.length - 1] = _gift(project, token, assets);
+        _give(person, account, gifts);
+    }
+
+    function _give(uint256 person, address account, Gift[] memory gifts) private {
+        Gift last = gifts[gifts.length - 1];
+        (uint256 project, address before) = (last.projectId(), walletOf[person]);
+        bool allowed = !disqualified[project] && (before == account || !registered[before]);
         vm.prank(account);
         try round.contribute(uidOf[account], gifts) {
             if (!allowed) broken = "a gift that was not allowed";
+            if (before != account) _takeOver(before, account);
             walletOf[person] = account;
             registered[account] = true;
-            given[project][account][token] = assets;
+            if (gifts.length == 4) _takeBack(project, account);
+            given[project][account][last.token()] = last.assets();
+            payerOf[project][account] = account;
         } catch {
             if (allowed) broken = "a gift refused";
         }
@@ -304,10 +318,13 @@ contract RoundHandler is CommonBase, StdUtils {
         return address(uint160(0xf00d0000 + i));
     }
 
-    /// @dev Each wallet's gifts in the round, in one call: the checks after each action would take hundreds.
+    /// @dev What each wallet has paid for gifts in the round, in one call: the checks after each action would take hundreds.
     function givenByWallet(uint256 token) external view returns (uint256[2 * PERSONS] memory assets) {
         for (uint256 j = 0; j < assets.length; ++j) {
-            for (uint256 i = 0; i < PROJECTS; ++i) assets[j] += given[i][wallet(j)][token];
+            for (uint256 i = 0; i < PROJECTS; ++i) {
+                uint256 gift = given[i][wallet(j)][token];
+                if (gift != 0) assets[payerOf[i][wallet(j)] == wallet(j) ? j : j ^ 1] += gift;
+            }
         }
     }
 
@@ -330,10 +347,28 @@ contract RoundHandler is CommonBase, StdUtils {
     function _refund(uint256 project, address account, uint256 token) private {
         uint256 due = given[project][account][token];
         if (due == 0) return;
-        uint256 before = _token(token).balanceOf(account);
+        address payer = payerOf[project][account];
+        uint256 before = _token(token).balanceOf(payer);
         round.refund(uint32(project), account, uint8(token));
-        if (_token(token).balanceOf(account) != before + due) broken = "a refund of something else";
+        if (_token(token).balanceOf(payer) != before + due) broken = "a refund of something else";
         given[project][account][token] = 0;
+    }
+
+    /// @dev INV-ROUND-15
+    function _takeOver(address from, address to) private {
+        for (uint256 project = 0; project < PROJECTS; ++project) {
+            payerOf[project][to] = payerOf[project][from];
+            for (uint256 token = 0; token < 2; ++token)
+                (given[project][to][token], given[project][from][token]) = (given[project][from][token], 0);
+        }
+    }
+
+    function _takeBack(uint256 project, address account) private {
+        address payer = payerOf[project][account];
+        for (uint256 token = 0; token < 2; ++token) {
+            if (given[project][account][token] != 0) round.collectOwed(_token(token), payer, payer);
+            given[project][account][token] = 0;
+        }
     }
 
     function _attest(uint256 who) private {

@@ -271,7 +271,7 @@ async function rowsOf(
   const roundIdentities = await Promise.all(
     unique(registered.map(({ args }) => args.identity)).map(async identity => {
       const account = await client.readContract({ ...contract, functionName: 'accountOf', args: [identity] })
-      const first = registered.find(({ args }) => args.identity === identity)
+      const first = registered.find(({ args }) => args.identity === identity && args.account === account)
       return {
         ...{ id: id + identity.slice(2), round: { id }, identity, person: { id: id + low(account).slice(2) } },
         boundAt: first ? await timeOf(first) : null,

@@ -47,7 +47,7 @@ export async function readDonor(network: Readable, round: RoundTokens, account: 
 
 /**
  * Finds the attestation with which an account can register in a round.
- * @throws NexusError `no-attestation`; `other-account` if the same person is registered with another account
+ * @throws NexusError `no-attestation`; `other-account` if the same person is registered with another account, whose attestation stands
  */
 export const requireAttestation = (network: Readable, round: RoundTokens, account: Address): Promise<Hex> =>
   reading(async () => {
@@ -70,7 +70,10 @@ export const requireAttestation = (network: Readable, round: RoundTokens, accoun
       args: [found.identity],
     })
     if (other === zeroAddress || isAddressEqual(other, account)) return found.attestation
-    throw inputError('other-account', `this person is registered with ${other}: donate with that account`, { other })
+    const { isRegistered, isRevoked } = await personAt(network, round, other)
+    if (!isRegistered || isRevoked) return found.attestation // this account takes over
+    const advice = 'donate with that account. If it is lost, ask the attester to revoke its attestation'
+    throw inputError('other-account', `this person is registered with ${other}: ${advice}`, { other })
   })
 
 /** The attestation that goes with a donation: zero once the account is registered. */

@@ -43,7 +43,7 @@ export async function prepareRegisterDonor(
 
 /**
  * Registers an account as a person in a round. The first `contribute` does this too. An account whose attestation was revoked keeps
- * its donations if it registers with a new one before the review ends.
+ * its donations if it registers with a new one before the review ends. The person's new account takes them over in the same way.
  * @throws NexusError with a `RegisterDonorErrorCode`
  * @example
  * await registerDonor(client, { manifest, round })

@@ -104,6 +104,32 @@ describe('a register of residents', () => {
     await refuses(clerk.setClerk(c.attester), 'Residents_NotClerk')
   })
 
+  it('keeps its residents and their accounts for a factory that succeeds its own, and offers credits at no other', async () => {
+    const c = await city()
+    const { refuses, clerk, register, authority, ana } = c
+    const factory = await ethers.deployContract('RoundFactory', [
+      authority,
+      await c.factory.implementation(),
+      c.commons,
+    ])
+    const [role, openRound] = [141n, factory.interface.getFunction('openRound').selector]
+    await authority.grantRole(0n, c.opener, 0)
+    const { round } = await started({ ...c, factory }, { gate: await register.getAddress() })
+    await expect(clerk.offerCredits(round, 10, UNIT)).to.be.revertedWithCustomError(c.factory, 'Rounds_Unknown')
+    await refuses(clerk.offerCreditsAt(factory, round, 10, UNIT), 'Residents_UnknownFactory')
+    await authority.setTargetFunctionRole(factory, [openRound], role)
+    await refuses(register.connect(c.stranger).offerCreditsAt(factory, round, 10, UNIT), 'Residents_NotClerk')
+    await expect(clerk.offerCreditsAt(factory, c.stranger, 1, 1)).to.be.revertedWithCustomError(
+      factory,
+      'Rounds_Unknown',
+    )
+
+    await clerk.offerCreditsAt(factory, round, 10, UNIT)
+    await c.usd.mint(await register.creditsOf(round), 30n * UNIT)
+    await register.connect(ana).vote(round, [choice(0, 4)])
+    expect([...(await round.tallyOf(0))]).to.deep.equal([2_000n, 4n * UNIT, 1n])
+  })
+
   it('refuses missing addresses, empty offers, and more keys or choices than fit', async () => {
     const { refuses, clerk, register, factory, attester, opener, stranger, round, vote, ana } = await city()
     const withoutTreasury = [factory, attester, opener, ethers.ZeroAddress, REASON]

@@ -67,10 +67,10 @@ describe('Who attacks a round', () => {
     await expect(give(r, 1, gift(0, UNIT)))
       .to.be.revertedWithCustomError(r.round, 'Rounds_IdentityTaken')
       .withArgs(hash('ann'), first.address)
-    // the attester moves the person to the other wallet: not in this round
+    // the attester moves the person to the other wallet
     await revoke(r, r.uids[0])
-    await r.round.strike(first.address)
-    await expect(give(r, 1, gift(0, UNIT))).to.be.revertedWithCustomError(r.round, 'Rounds_IdentityTaken')
+    await give(r, 1, gift(0, UNIT))
+    expect((await r.round.tallyOf(0)).contributors).to.equal(1n)
   })
 
   it('by re-entering through a token is refused at the door', async () => {
