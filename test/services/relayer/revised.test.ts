@@ -8,6 +8,7 @@ import { feedSpecFor, feedSpecOfDataset } from '@nexus/evidence/packs/feed-spec'
 import { bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
 import { disputesSchema, type RelayerConfig, readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { createDisputeLoop } from '@nexus/evidence/relayer/disputes/wiring'
+import { evaluate } from '@nexus/evidence/relayer/evaluate'
 import { openParts } from '@nexus/evidence/relayer/parts'
 import { makeReceipt } from '@nexus/evidence/relayer/receipts'
 import { createCollector } from '@nexus/evidence/scope/collector'
@@ -25,7 +26,7 @@ import { openKey } from '@nexus/runtime/keystore'
 import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { silentLog as log } from '@nexus/runtime/log'
 import { expect } from 'chai'
-import type { Hex } from 'viem'
+import { type Hex, zeroHash } from 'viem'
 import { type Publishers, startPublishers } from '../../support/publishers.ts'
 import { anchorReport } from '../cli/anchor-report.ts'
 import { type Cluster, startCluster } from './support/cluster.ts'
@@ -157,9 +158,9 @@ describe("a relayer and a publisher's revision (INV-REL-19) (long)", () => {
   }
 
   /** What an observatory makes of the publisher's present answer. */
-  async function seal(feed: FeedSpec, window: Window) {
+  async function seal(feed: FeedSpec, window: Window, revises: Hex | null = null) {
     const access = config.sources[feed.source.dataset]
-    const produced = await produceAep({ catalogue, feed, window, access, clock, sequence: ++sequence })
+    const produced = await produceAep({ catalogue, feed, window, access, clock, revises, sequence: ++sequence })
     return produced.kind === 'aep' ? produced.pack : expect.fail(JSON.stringify(produced.result))
   }
   type Pack = Awaited<ReturnType<typeof seal>>
@@ -401,7 +402,7 @@ describe("a relayer and a publisher's revision (INV-REL-19) (long)", () => {
       expect(await outcome(packs)).to.deep.equal(QUIET)
     })
 
-    it('spends no bond on a doubt while the hearings hold the committee, and disputes when their hold has ended', async () => {
+    it("signs a window again that a panel has voided, and spends no bond on a doubt until the hearings' hold ends", async () => {
       const { rpc, manifest } = cluster
       const hearings = accounts.sponsor
       const access = { address: manifest.accessManager, abi: accessManagerAbi } as const
@@ -410,11 +411,27 @@ describe("a relayer and a publisher's revision (INV-REL-19) (long)", () => {
         functionName: 'grantRole',
         args: [roleId('COMMITTEE'), hearings.address, 0],
       })
-      const [window] = await sell(SHIPS, 50)
+      const [window, heard] = await sell(SHIPS, 50)
       await moveTo(window.to + FINAL * DAY)
+      const voided = await seal(SHIPS, heard)
+      await anchor(voided)
+      await moveTo(now + 2 * challengeSeconds)
+      const again = await seal(SHIPS, heard, voided.aepId)
+      const judge = async () => {
+        const { parts } = running()
+        await parts.registry.sync()
+        return (await evaluate(parts.evaluation, again, again.files)).kind
+      }
+      expect(await judge()).to.equal('differs')
       const packs = await anchor(await seal(SHIPS, window))
+      await rpc.send(hearings, {
+        ...registry,
+        functionName: 'voidAndHold',
+        args: [voided.aepId, hearings.address, zeroHash],
+      })
+      expect(await judge()).to.equal('agrees')
+
       reviseShips()
-      await rpc.send(hearings, { ...registry, functionName: 'holdCommittee', args: [configVersion, hearings.address] })
       await returnLate(packs)
       expect(await outcome(packs)).to.deep.equal({ ...DOUBTED, isHeld: true })
       await rpc.send(hearings, { ...registry, functionName: 'liftHold', args: [configVersion, hearings.address] })
