@@ -42,12 +42,13 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
 
     /// @dev What a word has no room for. It is stored once a pack is disputed or voided; until then it follows from the word.
     struct Record {
-        // 5 + 5 + 5 + 4 + 4 bytes
+        // 5 + 5 + 5 + 4 + 4 + 1 bytes
         uint40 anchoredAt;
         uint40 disputedAt;
         uint40 voidedAt;
         uint32 configVersion;
         uint32 holdIndex; // of its dispute, among the holds of its window
+        bool isStillHeld; // it was upheld during a hold
     }
 
     /// @inheritdoc IEvidenceHolds
@@ -143,8 +144,10 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         _replace(aepId, word.with(AnchorFlags.UPHELD).withFinalAt(uint40(block.timestamp)));
         emit AepUpheld(aepId, _msgSender(), reasonHash);
         _leaveHold(aepId, word);
-        (word, ) = _known(aepId);
-        if (block.timestamp < word.openUntil()) emit AepStillHeld(aepId, word.openUntil());
+        Record storage record = _records[aepId];
+        if (!_isStillHeld(word, record)) return;
+        record.isStillHeld = true;
+        emit AepStillHeld(aepId, _heldUntil(word, record));
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -207,7 +210,6 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     }
 
     /// @inheritdoc IEvidenceHolds
-    /// @dev The hold comes first: voiding can end the hold on the window.
     function voidAndHold(AepId aepId, address holder, bytes32 reasonHash) external {
         _requireProver();
         _known(aepId);
@@ -407,18 +409,18 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     /// pass finds all that do. It has one for each operator at most, and one of the hearings.
     function _heldUntil(AnchorWord word, Record memory record) private view returns (uint40 finalAt) {
         WindowHold[] storage windowHolds = _windowHolds[word.windowOfFeed()][record.configVersion];
-        uint256 earlier; // holds that are known to have begun while the pack was open
         if (word.has(AnchorFlags.DISPUTED)) {
-            // a disputed pack needs no further time to be disputed
-            WindowHold storage own = windowHolds[record.holdIndex];
-            (finalAt, earlier) = (own.heldUntil, own.committeeHolds);
+            // A disputed pack needs no further time to be disputed. One that was upheld during a hold waits like an undisputed
+            // one, or voiding the lie beside it would make it final before the committee is discredited.
+            finalAt = windowHolds[record.holdIndex].heldUntil;
+            if (record.isStillHeld) finalAt = windowHolds.postpone(finalAt + challengeSeconds, challengeSeconds);
         } else {
             finalAt = windowHolds.postpone(word.openUntil(), challengeSeconds);
         }
         CommitteeHold[] storage holds = _committeeHolds[record.configVersion];
         for (uint256 i = 0; i < holds.length; ++i) {
             uint40 openUntil = holds[i].heldUntil + challengeSeconds;
-            if ((i < earlier || holds[i].heldFrom < finalAt) && finalAt < openUntil)
+            if (holds[i].heldFrom < finalAt && finalAt < openUntil)
                 finalAt = windowHolds.postpone(openUntil, challengeSeconds);
         }
     }
@@ -446,7 +448,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         uint40 heldUntil = heldFrom + holdSeconds;
         holds.push(CommitteeHold({operator: holder, heldFrom: heldFrom, heldUntil: heldUntil}));
         // INV-ST-27: a hold that comes after the last pack is final reaches none, and keeps no bond
-        if (heldFrom - challengeSeconds < _activeUntil(configVersion) || heldFrom < contestedUntil[configVersion])
+        if (heldFrom - challengeSeconds < _anchorsUntil(configVersion) || heldFrom < contestedUntil[configVersion])
             _contest(configVersion, heldUntil);
         emit CommitteeHeld(configVersion, holder, heldFrom, heldUntil);
         return true;
@@ -486,7 +488,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         Record storage record = _records[aepId];
         uint32 holdIndex = record.holdIndex;
         _joinHold(aepId, word, upheldAt);
-        _removeDispute(word, record.configVersion, holdIndex);
+        _windowHolds[word.windowOfFeed()][record.configVersion].removeDispute(holdIndex);
     }
 
     /// @dev Stores the `finalAt` that the pack has now, so that no later hold changes it.
@@ -525,15 +527,19 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
 
     function _leaveHold(AepId aepId, AnchorWord word) private {
         Record storage record = _records[aepId];
-        _removeDispute(word, record.configVersion, record.holdIndex);
+        _windowHolds[word.windowOfFeed()][record.configVersion].removeDispute(record.holdIndex);
         _emitWindowHeld(word, record.configVersion);
     }
 
-    function _removeDispute(AnchorWord word, uint32 configVersion, uint32 holdIndex) private {
-        _windowHolds[word.windowOfFeed()][configVersion].removeDispute(
-            holdIndex,
-            _committeeHolds[configVersion].length
-        );
+    /// @dev Whether a hold on the window or the committee still reaches a pack whose own dispute has ended.
+    function _isStillHeld(AnchorWord word, Record storage record) private view returns (bool) {
+        uint32 configVersion = record.configVersion;
+        if (block.timestamp < _windowHolds[word.windowOfFeed()][configVersion][record.holdIndex].heldUntil) return true;
+        CommitteeHold[] storage holds = _committeeHolds[configVersion];
+        for (uint256 i = 0; i < holds.length; ++i) {
+            if (block.timestamp < holds[i].heldUntil + challengeSeconds) return true;
+        }
+        return false;
     }
 
     function _emitWindowHeld(AnchorWord word, uint32 configVersion) private {

@@ -39,6 +39,7 @@ abstract contract OracleCommittee is IOracleCommittee, ExpiringPause {
     mapping(uint32 configVersion => Standing) private _standings;
     mapping(uint32 configVersion => address) private _keys;
     mapping(uint32 configVersion => address) internal _announcers;
+    mapping(uint32 configVersion => uint40) private _closedAt;
     uint32 private _announced; // the newest; versions are 1…_announced
     uint32 private _predecessor; // the one that _announced succeeds; 0 for the first
 
@@ -83,6 +84,7 @@ abstract contract OracleCommittee is IOracleCommittee, ExpiringPause {
         Standing storage standing = _standings[configVersion];
         _stopUntil(closed ? standing.activeUntil : uint40(block.timestamp));
         standing.openFrom = closed ? FOR_EVER : pausedUntil();
+        if (closed) _closedAt[configVersion] = uint40(block.timestamp);
         emit ConfigurationClosed(configVersion, closed);
     }
 
@@ -112,9 +114,9 @@ abstract contract OracleCommittee is IOracleCommittee, ExpiringPause {
         activeFrom = _activeFrom(configVersion);
     }
 
-    /// @dev When its successor starts.
-    function _activeUntil(uint32 configVersion) internal view returns (uint40) {
-        return _standings[configVersion].activeUntil;
+    /// @dev It anchors nothing from then on: it was closed, or its successor starts.
+    function _anchorsUntil(uint32 configVersion) internal view returns (uint40) {
+        return _isClosed(configVersion) ? _closedAt[configVersion] + 1 : _standings[configVersion].activeUntil;
     }
 
     /// @dev The configuration in force at a time at which there was one. Only announcements lengthen the loop.

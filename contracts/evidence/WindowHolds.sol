@@ -3,11 +3,10 @@ pragma solidity ^0.8.35;
 
 /// @notice Disputes that overlap in time, about packs of one window and one committee.
 struct WindowHold {
-    // 5 + 5 + 4 + 4 bytes
+    // 5 + 5 + 4 bytes
     uint40 heldFrom; // that of the hold before, if its packs were still open when this one began
     uint40 heldUntil; // the latest timeout, or the time of the ruling that left no dispute undecided
     uint32 undecided;
-    uint32 committeeHolds; // how many there were when a ruling ended this hold: within a second, times cannot tell the order
 }
 
 /// @title The holds on one window, oldest first
@@ -31,16 +30,14 @@ library WindowHolds {
             }
             if (block.timestamp < last.heldUntil + challengeSeconds) heldFrom = last.heldFrom;
         }
-        holds.push(WindowHold({heldFrom: heldFrom, heldUntil: timeoutAt, undecided: 1, committeeHolds: 0}));
+        holds.push(WindowHold({heldFrom: heldFrom, heldUntil: timeoutAt, undecided: 1}));
         return count;
     }
 
     /// @notice Takes a dispute out of its hold. The last one ends the hold.
-    /// @param committeeHolds how many holds the committee has had
-    function removeDispute(WindowHold[] storage holds, uint32 index, uint256 committeeHolds) internal {
+    function removeDispute(WindowHold[] storage holds, uint32 index) internal {
         WindowHold storage hold = holds[index];
-        if (--hold.undecided == 0 && block.timestamp < hold.heldUntil)
-            (hold.heldUntil, hold.committeeHolds) = (uint40(block.timestamp), uint32(committeeHolds));
+        if (--hold.undecided == 0 && block.timestamp < hold.heldUntil) hold.heldUntil = uint40(block.timestamp);
     }
 
     /// @notice Returns when a pack is final that would be final at `finalAt` without these holds.

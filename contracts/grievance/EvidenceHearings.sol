@@ -129,9 +129,9 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
         Record storage record = _endFinding(aepId, FindingState.Executed);
         if (block.timestamp < record.executableAt) revert Hearings_StillWaiting(aepId, record.executableAt);
         emit FindingExecuted(aepId, record.configVersion);
+        if (_holds().discreditedAt(record.configVersion) == 0) _reimburse(aepId, record.spentAssets);
         record.bonds.declareFalse(aepId, _reasonOf(aepId));
         _stopWaiting(record.configVersion, 1);
-        _reimburse(aepId, record.spentAssets);
     }
 
     /// @inheritdoc IEvidenceHearings
@@ -222,9 +222,15 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
 
     function _open(AepId aepId, IEvidenceBonds bonds) private {
         Hearing storage hearing = _hearings[aepId];
-        // otherwise the liars would open the one hearing, and let it lapse
-        if (hearing.state == HearingState.Undecided && address(bonds) != address(0)) ++_records[aepId].retries;
-        else if (hearing.state != HearingState.None) revert Hearings_WrongState(aepId, hearing.state);
+        if (hearing.state != HearingState.None) {
+            Record storage record = _records[aepId];
+            // otherwise liars would use up the one hearing: let it lapse, or slip its finding under an `overruleAll`
+            bool isSwept = record.finding != findingOf(aepId).state;
+            if (address(bonds) == address(0) || !(hearing.state == HearingState.Undecided || isSwept))
+                revert Hearings_WrongState(aepId, hearing.state);
+            ++record.retries;
+            (record.finding, record.executableAt) = (FindingState.None, 0);
+        }
         if (address(bonds) == address(0)) _requireLongDispute(aepId);
         else _keepBonds(aepId, bonds);
 
@@ -345,7 +351,7 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
         if (waiting.isHeld && _holds().discreditedAt(configVersion) == 0) waiting.bonds.liftFindingHold(configVersion);
     }
 
-    /// @dev Not for an overruled finding, or a bribed panel would empty the reserve by its own pay.
+    /// @dev Once for a committee, and not if it is overruled: arbiters would otherwise empty the reserve by their own pay.
     function _reimburse(AepId aepId, uint256 assets) private {
         LEDGER.move(Accounts.RESERVE, Accounts.person(_hearings[aepId].opener), assets);
     }

@@ -102,6 +102,7 @@ interface IEvidenceHearings {
     function overrule(AepId aepId, bytes32 reasonHash) external;
 
     /// @notice The same for all findings that wait against a committee, so that a flood of them needs one decision. RULING role.
+    /// It also ends findings that came during the vote, so these packs can be heard again.
     function overruleAll(uint32 configVersion, bytes32 reasonHash) external;
 
     /// @notice Executes a finding that has waited OVERRULE_SECONDS (`IEvidenceBonds.declareFalse`). Anyone can call.
@@ -111,7 +112,7 @@ interface IEvidenceHearings {
     /// and holds no payment. If the panel does not decide, anyone can open another until the same deadline. The caller pays
     /// `feeAssets` and `bondOf`, and must have approved the ledger.
     /// @dev The fee pays each arbiter whose vote counts, whatever the vote is. The rest returns to the caller. When a finding is
-    /// executed, the ledger's reserve makes good what was paid, as far as it can. The bond returns unless the evidence is found
+    /// executed and discredits its committee, the ledger's reserve makes good what was paid, as far as it can. The bond returns unless the evidence is found
     /// true; then it goes to the reserve.
     /// Without bonds, a pack has one hearing, and its dispute must have HEARING_SECONDS left.
     function open(AepId aepId) external;

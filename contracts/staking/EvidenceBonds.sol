@@ -34,7 +34,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         uint256 commons;
     }
 
-    /// @dev What hearings ask of a committee's bonds.
+    /// @dev What keeps a committee's bonds beyond their liability.
     struct Kept {
         uint32 hearings;
         uint40 until;
@@ -45,9 +45,9 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     uint40 private constant NOTICE_SECONDS = 180 days;
     /// @dev How long the reports of losses wait for the successor of a closed committee.
     uint40 private constant SUCCESSION_SECONDS = 180 days;
-    /// @dev The time to bring the signatures after a panel's finding is executed.
-    uint40 private constant FINDING_SECONDS = 7 days;
-    /// @dev How long hearings can keep bonds beyond their liability, even if nobody ends them. One takes 15 days at most.
+    /// @dev The time to bring the signatures after a fault is declared.
+    uint40 private constant SIGNATURES_SECONDS = 7 days;
+    /// @dev How long bonds can be kept beyond their liability, even if nobody ends a hearing. One takes 22 days at most, with its accusation.
     uint40 private constant MAX_KEPT_SECONDS = 60 days;
     uint256 private constant SIGNATURE_BYTES = 64;
     /// @dev `feedId 32 ‖ int64 value ‖ from 8 ‖ to 8 ‖ eql 1 ‖ flags 1`
@@ -240,8 +240,6 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     function declareFalse(AepId aepId, bytes32 reasonHash) external restricted {
         if (!_hasHolds()) revert Bonds_NoHolds();
         _declareCulpable(aepId, registry.stateOf(aepId), reasonHash);
-        uint32 configVersion = _committeeOfPack(aepId);
-        if (_isLiable(configVersion)) _kept[configVersion].until = uint40(block.timestamp) + FINDING_SECONDS;
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -489,7 +487,8 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         uint32 configVersion = _committeeOfPack(aepId);
         if (CommitteeId.unwrap(committeeOf[configVersion]) == 0) return;
         // INV-EV-4: once the bonds are free, final evidence stays
-        if (state != AnchorState.Void && !_isLiable(configVersion)) return;
+        if (_isLiable(configVersion)) _kept[configVersion].until = uint40(block.timestamp) + SIGNATURES_SECONDS;
+        else if (state != AnchorState.Void) return;
         HOLDS.markFalse(aepId);
         _countLost(configVersion, 0, true);
     }

@@ -154,11 +154,10 @@ interface IEvidenceBonds is IEvidenceBacking {
 
     /// @notice Decides that signing what was anchored of this evidence was a fault. Restricted. The evidence is void, or was disputed
     /// and nobody ruled in time, or its committee is discredited. The registry marks it false at once,
-    /// and its committee is closed.
+    /// and its committee is closed. Liable bonds stay for seven more days at least, for `accuseCulpable`.
     function declareCulpable(AepId aepId, bytes32 reasonHash) external;
 
-    /// @notice The same for a panel's finding that nobody overruled. The bonds stay for seven more days, for `accuseCulpable`. Restricted
-    /// to the hearings.
+    /// @notice The same for a panel's finding that nobody overruled. Restricted to the hearings.
     function declareFalse(AepId aepId, bytes32 reasonHash) external;
 
     /// @notice Keeps a committee's bonds for one more hearing, or for one less. Restricted to the hearings. One more is possible

@@ -124,7 +124,7 @@ function applyOwnEvent(pack: Pack, event: RegistryEvent, at: number): void {
     pack.finalAt = event.args.upheldAt
   } else if (event.eventName === 'AepUpheld') pack.finalAt = at
   else if (event.eventName === 'AepStillHeld') {
-    if (pack.disputedUntil !== null && at < pack.disputedUntil) pack.disputedUntil = pack.window.heldUntil
+    pack.disputedUntil = 0 // it waits like an undisputed pack
     pack.finalAt = event.args.finalAt
   } else if (event.eventName === 'AepVoided') pack.voidedAt ??= at
   else if (event.eventName === 'AepMarkedFalse') pack.provedFalseAt = at

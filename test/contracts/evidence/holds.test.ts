@@ -90,12 +90,22 @@ describe('Holds on evidence', () => {
       const timeoutAt = (await time.latest()) + 14 * DAY
       await expect(w.rulings.rule(copy, true, WHY))
         .to.emit(w.registry, 'AepStillHeld')
-        .withArgs(copy, timeoutAt)
+        .withArgs(copy, timeoutAt + CHALLENGE)
       for (const again of [() => w.rulings.rule(copy, true, WHY), () => w.rulings.extendDispute(copy, WHY)])
         await expect(again()).to.be.revertedWithCustomError(w.registry, 'Evidence_NotDisputed')
       await w.registry.voidAndHold(copy, holder(), WHY)
       await w.registry.liftHold(1, holder())
       expect(await w.finalAt(lie), 'the copy left the hold once').to.equal(timeoutAt)
+    })
+
+    it('so voiding the lie leaves a challenge window in which its upheld copy falls with the committee', async () => {
+      const [lie, copy] = [await w.add(), await w.add()]
+      for (const aepId of [lie, copy]) await w.disputes.dispute(aepId, WHY)
+      await w.rulings.rule(copy, true, WHY)
+      await w.rulings.rule(lie, false, WHY)
+      await time.increase(CHALLENGE - 60)
+      await w.registry.markFalse(lie)
+      expect(await w.states(copy)).to.deep.equal([State.void])
     })
 
     it('and a pack without other holds is final at once', async () => {

@@ -218,6 +218,25 @@ describe('One rule for false evidence', () => {
       expect(await w.bonds.freeAt(2), 'nothing keeps the bonds').to.equal(liableUntil)
     })
 
+    it('that fell under an overruling of all can be made again', async () => {
+      await hear(GUILTY)
+      await w.institutions.overruleAll(2, WHY)
+      await open()
+      expect(await findingOf()).to.equal(Finding.none)
+      await decide(GUILTY)
+      await time.increase(7 * DAY)
+      await expect(w.hearings.execute(w.aepId)).to.emit(w.bonds, 'DeclaredCulpable')
+    })
+
+    it('is reimbursed once for a committee, however many copies are heard', async () => {
+      await w.ledger.connect(w.stranger).giveToReserve(5n * FEE)
+      const lies = [w.aepId, await add()]
+      for (const aepId of lies) await hear(GUILTY, aepId)
+      await time.increase(7 * DAY)
+      for (const aepId of lies) await w.hearings.execute(aepId)
+      expect(await w.ledger.balanceOf(await w.ledger.reserve())).to.equal(4n * FEE)
+    })
+
     it('can be overruled after a proof has discredited the committee', async () => {
       const second = await add()
       for (const aepId of [w.aepId, second]) await hear(GUILTY, aepId)

@@ -103,6 +103,29 @@ describe('A committee that lies', () => {
     await expect(withdraw()).to.emit(w.bonds, 'BondReturned')
   })
 
+  it('INV-ST-27: keeps no bond by holds once it is closed, and its packs are final', async () => {
+    const committee = await w.bonds.committeeOf(2)
+    const { payer } = await w.bonds.bondOf(committee, operator(0))
+    await w.bonds.connect(await ethers.getSigner(payer)).giveNotice(committee, operator(0))
+    await time.increase(180 * DAY)
+    await w.bonds.close(2)
+    const freeAt = await w.bonds.freeAt(2)
+    await time.increaseTo(freeAt - 60n)
+    await hold(0)
+    expect(await w.bonds.freeAt(2)).to.equal(freeAt)
+  })
+
+  it('keeps its bonds for seven days after a fault that is declared in the last minute', async () => {
+    const { disputer, adjudicator } = await roles()
+    const lie = await add()
+    await w.registry.connect(disputer).dispute(lie.aepId, WHY)
+    await rotate()
+    await time.increaseTo((await w.bonds.freeAt(2)) - 60n)
+    await w.bonds.connect(adjudicator).declareCulpable(lie.aepId, WHY)
+    await time.increase(7 * DAY - 60)
+    await expect(w.bonds.accuseCulpable(signedBy(w, lie.report, QUORUM))).to.emit(w.bonds, 'BondSlashed')
+  })
+
   it('keeps its final packs once its bonds are free', async () => {
     const lie = await add()
     await rotate()
