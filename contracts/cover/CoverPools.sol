@@ -26,9 +26,10 @@ import {
     PoolLedger,
     PoolState,
     PoolTerms,
+    PremiumShare,
     Subsidy
 } from "./ICoverPools.sol";
-import {ICoverProducts, Outcome, ProductId, Query} from "./ICoverProducts.sol";
+import {Counted, ICoverProducts, Outcome, ProductId, Query} from "./ICoverProducts.sol";
 import {PoolMetadata} from "./PoolMetadata.sol";
 import {PoolShares} from "./PoolShares.sol";
 
@@ -130,8 +131,10 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
 
         uint256 shareBps;
         for (uint256 i = 0; i < details.shares.length; ++i) {
-            shareBps += details.shares[i].bps;
-            _move(address(0), details.shares[i].account, poolId + SHARES, details.shares[i].bps);
+            PremiumShare calldata share = details.shares[i];
+            uint256 bps = share.bps;
+            shareBps += bps;
+            _move(address(0), share.account, poolId + SHARES, bps);
         }
         if (shareBps > ONE_BPS) revert Pools_BpsOutOfRange(shareBps);
         pool.shareBps = uint16(shareBps);
@@ -143,7 +146,8 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
             if (bps == 0) continue;
             uint256 coverId = poolId + FIRST_COVER + i;
             _covers[coverId].isSubsidised = true;
-            (_subsidies[coverId].sponsor, _subsidies[coverId].bps) = (sponsor, bps);
+            Subsidy storage subsidy = _subsidies[coverId];
+            (subsidy.sponsor, subsidy.bps) = (sponsor, bps);
         }
     }
 
@@ -200,7 +204,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         }
         pool.freeAssets += uint128(assets);
         _move(address(0), to, id, assets);
-        _receive(pool.asset, assets);
+        _receiveUnlessBraked(pool, assets);
     }
 
     // ————————————————————————————————————————— covers —————————————————————————————————————————
@@ -270,9 +274,10 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
             revert ICoverProducts.Products_TooEarly(cover.productId, cover.from, cover.to);
         }
         for (uint256 i = 0; i < outcome.readings.length; ++i) {
-            if (AepId.unwrap(outcome.readings[i].aepId) == 0) continue;
+            Counted memory reading = outcome.readings[i];
+            if (AepId.unwrap(reading.aepId) == 0) continue;
             cover.hasReading = true;
-            emit ReadingCounted(coverId, outcome.readings[i].aepId, outcome.readings[i].value, cover.payoutWad);
+            emit ReadingCounted(coverId, reading.aepId, reading.value, cover.payoutWad);
         }
         if (outcome.isOver) _close(coverId, cover, outcome.refundWad);
     }
@@ -307,7 +312,8 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         (assets + subsidy.budgetAssets + subsidy.paidAssets).toUint96();
         _addBudget(coverId, assets);
         emit SubsidyFunded(coverId, seller, assets);
-        _receive(_poolOf(coverId).asset, assets);
+        // a sponsor can replace its seller also while the brake is on
+        if (assets != 0) _receiveUnlessBraked(_poolOf(coverId), assets);
     }
 
     /// @inheritdoc ICoverPools
@@ -434,7 +440,8 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
 
     /// @inheritdoc ICoverPools
     function coverLedgerOf(uint256 coverId) external view returns (CoverLedger memory) {
-        return CoverLedger(_covers[coverId].refundWad, _covers[coverId].disputedAssets, _subsidies[coverId]);
+        Cover storage cover = _covers[coverId];
+        return CoverLedger(cover.refundWad, cover.disputedAssets, _subsidies[coverId]);
     }
 
     /// @inheritdoc ICoverPools
@@ -641,7 +648,8 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     /// @dev The amount given to each unit of a token so far. It never falls, and is 0 while units are made or destroyed.
     function _perUnitOf(uint256 id) private view returns (uint256) {
         uint256 index = id & INDEX_MASK;
-        if (index == SHARES) return PoolShares.perUnit(_poolOf(id).sharedAssets, _poolOf(id).shareBps);
+        Pool storage pool = _poolOf(id);
+        if (index == SHARES) return PoolShares.perUnit(pool.sharedAssets, pool.shareBps);
         if (index >= FIRST_COVER) {
             Cover storage cover = _covers[id];
             uint256 more = cover.hasExtra ? cover.compensationAssets + _refundOf(id, cover) : 0;
@@ -649,7 +657,6 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
                 PoolShares.perUnit(cover.payoutWad, 1e18) +
                 (more == 0 ? 0 : PoolShares.perUnit(more, cover.soldAssets));
         }
-        Pool storage pool = _pools[id - index];
         if (block.timestamp < pool.endsAt) return 0;
         (uint256 junior, uint256 senior) = (pool.juniorAssets, pool.seniorAssets);
         (uint256 juniorPart, uint256 seniorPart) = PoolShares.layersOf(
@@ -677,10 +684,13 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     /// @dev Units take along only what they are given later. So a deposit that is being paid out would look worth more than it is.
     function _update(address from, address to, uint256[] memory ids, uint256[] memory values) internal override {
         for (uint256 i = 0; i < ids.length; ++i) {
-            if (ids[i] & INDEX_MASK <= SENIOR && from != address(0) && block.timestamp >= _poolOf(ids[i]).endsAt)
-                revert Pools_NotTransferable(ids[i], _poolOf(ids[i]).endsAt);
-            _credit(ids[i], from);
-            _credit(ids[i], to);
+            uint256 id = ids[i];
+            if (id & INDEX_MASK <= SENIOR && from != address(0)) {
+                uint256 endsAt = _poolOf(id).endsAt;
+                if (block.timestamp >= endsAt) revert Pools_NotTransferable(id, endsAt);
+            }
+            _credit(id, from);
+            _credit(id, to);
         }
         super._update(from, to, ids, values);
     }
@@ -691,6 +701,12 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         (uint256[] memory ids, uint256[] memory amounts) = (new uint256[](1), new uint256[](1));
         (ids[0], amounts[0]) = (id, amount);
         _update(from, to, ids, amounts);
+    }
+
+    /// @dev INV-POOL-25. Purchases meet the brake in `requireOnSale`.
+    function _receiveUnlessBraked(Pool storage pool, uint256 assets) private {
+        products.requireSalesOpen();
+        _receive(pool.asset, assets);
     }
 
     function _receive(IERC20 asset, uint256 assets) private {

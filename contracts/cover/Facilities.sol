@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
+import {IERC1155} from "@openzeppelin/contracts/token/ERC1155/IERC1155.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Arrays} from "@openzeppelin/contracts/utils/Arrays.sol";
@@ -9,13 +10,16 @@ import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/Reentrancy
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
+import {IExpiringPause} from "../safety/IExpiringPause.sol";
+import {SalesBrake} from "../safety/SalesBrake.sol";
 import {FacilityAccount} from "./FacilityAccount.sol";
 import {ICoverPools, PoolState, PoolTerms} from "./ICoverPools.sol";
 import {Allocation, FacilityState, FacilityTerms, IFacilities, Order} from "./IFacilities.sol";
 
 /// @title The factory and ledger of facilities
-/// @dev An account's part is a function of all that has returned, which only grows. So no payment changes another (INV-FAC-2).
-contract Facilities is IFacilities, ReentrancyGuardTransient {
+/// @dev An account's part is a function of all that has returned, which only grows, and of the coupon, which grows only with premium that
+/// returns. So no payment changes another (INV-FAC-2).
+contract Facilities is IFacilities, SalesBrake, ReentrancyGuardTransient {
     using SafeCast for uint256;
     using SafeERC20 for IERC20;
 
@@ -32,6 +36,8 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
 
     /// @inheritdoc IFacilities
     ICoverPools public immutable pools;
+    /// @dev 0 for pools of an earlier release, which have none.
+    IExpiringPause private immutable _poolsBrake;
 
     /// @inheritdoc IFacilities
     mapping(uint256 poolId => bool) public isRegistered;
@@ -42,8 +48,13 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
     mapping(address facility => FacilityTerms) private _terms;
     mapping(address facility => FacilityState) private _states;
 
-    constructor(ICoverPools pools_) {
+    constructor(ICoverPools pools_) SalesBrake(address(pools_.products().registry())) {
         pools = pools_;
+        address products = address(pools_.products());
+        // A deployer cannot starve this call of gas: the rest would not pay for the code.
+        // solhint-disable-next-line avoid-low-level-calls
+        (bool hasBrake, ) = products.staticcall(abi.encodeCall(IExpiringPause.pausedUntil, ()));
+        _poolsBrake = IExpiringPause(hasBrake ? products : address(0));
     }
 
     /// @inheritdoc IFacilities
@@ -59,6 +70,7 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
 
     /// @inheritdoc IFacilities
     function open(FacilityTerms calldata terms) external returns (address facility) {
+        if (_brakedUntil() == FOR_EVER) revert Brake_Ended();
         facility = predictAddress(terms);
         if (_exists(facility)) revert Facilities_AlreadyOpen(facility);
         _checkAllocations(terms.allocations);
@@ -141,18 +153,37 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IFacilities
-    /// @dev INV-FAC-1. The coupon and each account's part are rounded down.
+    /// @dev INV-FAC-1. Each account's part is rounded down.
     function collectable(uint256 id, address account) public view returns (uint256) {
         (address facility, uint8 layer) = _split(id);
         (FacilityState storage state, Position memory position) = (_states[facility], positions[id][account]);
         if (position.depositedAssets == 0) return 0;
         uint256 returned = returnedAssets(facility);
-        uint256 senior = Math.min(returned, (state.seniorAssets * (ONE_BPS + _terms[facility].couponBps)) / ONE_BPS);
+        uint256 senior = Math.min(returned, state.seniorAssets + earnedCoupon(facility));
         uint256 part =
             layer == SENIOR
                 ? Math.mulDiv(senior, position.depositedAssets, state.seniorAssets)
                 : Math.mulDiv(returned - senior, position.depositedAssets, state.juniorAssets);
-        return Math.saturatingSub(part, position.paidAssets);
+        // Premium and returns are rounded apart, so junior may have been paid a base unit of a later coupon for each pool.
+        return Math.min(Math.saturatingSub(part, position.paidAssets), Math.saturatingSub(returned, state.paidAssets));
+    }
+
+    /// @inheritdoc IFacilities
+    /// @dev INV-FAC-4. Premium counts only from a pool's end, when it returns. Otherwise junior's part could fall.
+    function earnedCoupon(address facility) public view returns (uint256 assets) {
+        FacilityTerms storage terms = _terms[facility];
+        uint256 scaledCoupon = uint256(_state(facility).seniorAssets) * terms.couponBps;
+        if (scaledCoupon == 0) return 0;
+        for (uint256 i = 0; i < terms.allocations.length; ++i) {
+            Allocation memory allocation = terms.allocations[i];
+            PoolState memory pool = pools.poolOf(allocation.poolId);
+            if (pool.earnedAssets == 0 || block.timestamp < pool.endsAt) continue;
+            uint256 deposited = IERC1155(address(pools)).balanceOf(facility, allocation.poolId);
+            // a pool that has earned something has capital, and only junior capital
+            uint256 premium = (pool.earnedAssets * deposited) / pool.juniorAssets;
+            assets += Math.min(scaledCoupon * allocation.weightBps, premium * ONE_BPS * ONE_BPS);
+        }
+        return assets / (ONE_BPS * ONE_BPS);
     }
 
     /// @inheritdoc IFacilities
@@ -168,7 +199,7 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
     function maxDeposit(uint256 id) public view returns (uint256 assets) {
         (address facility, uint8 layer) = _split(id);
         (FacilityTerms storage terms, FacilityState storage state) = (_terms[facility], _states[facility]);
-        if (block.timestamp >= state.closesAt) return 0;
+        if (block.timestamp >= state.closesAt || block.timestamp < _brakedUntil()) return 0;
         assets = terms.maxAssets - state.juniorAssets - state.seniorAssets;
         if (layer != SENIOR) return assets;
         return Math.min(assets, (uint256(state.juniorAssets) * terms.maxSeniorPercent) / 100 - state.seniorAssets);
@@ -183,6 +214,7 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
         (address facility, uint8 layer) = _split(id);
         FacilityState storage state = _states[facility];
         if (block.timestamp >= state.closesAt) revert Facilities_DepositsClosed(facility, state.closesAt);
+        _requireOpenAfter(_brakedUntil());
         uint256 room = maxDeposit(id);
         if (assets > room) revert Facilities_NoRoom(facility, assets, room);
         uint96 units = assets.toUint96();
@@ -259,7 +291,15 @@ contract Facilities is IFacilities, ReentrancyGuardTransient {
     function _canRoll(address facility, address account) private view returns (bool) {
         if (orders[facility][account] != Order.Standing) return false;
         address next = _states[facility].next;
-        return next == address(0) ? _terms[facility].curator != address(0) : block.timestamp < _states[next].closesAt;
+        // a pause ends only by time, so nothing rolls earlier
+        uint256 from = Math.max(block.timestamp, _brakedUntil());
+        if (next == address(0)) return _terms[facility].curator != address(0) && from != FOR_EVER;
+        return from < _states[next].closesAt;
+    }
+
+    /// @dev The later end of this contract's brake and the pools'.
+    function _brakedUntil() private view returns (uint256) {
+        return Math.max(pausedUntil(), address(_poolsBrake) == address(0) ? 0 : _poolsBrake.pausedUntil());
     }
 
     function _hasNoticeEnded(FacilityState storage state) private view returns (bool) {

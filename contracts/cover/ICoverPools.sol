@@ -120,6 +120,8 @@ struct CoverLedger {
 /// | until `endsAt` | wait | are bought and cancelled, each until its waiting time begins; pay as evidence becomes final |
 /// | from `endsAt` | collect what no open cover can take, and the rest as covers close | pay as evidence becomes final |
 ///
+/// The brake of `products` stops deposits, purchases and new budgets of sponsors, and nothing else.
+///
 /// The token ids of a pool: `poolId` is its junior capital, `poolId + 1` its senior capital, `poolId + 2 + i` the cover of offer i,
 /// `poolId + 0xffff` its premium shares. Capital ids count deposited assets, cover ids the sum insured, and shares basis points.
 /// @dev Assumes a token that moves what it is told to, and balances that do not shrink by themselves: all pools of one asset share

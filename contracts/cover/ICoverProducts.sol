@@ -5,6 +5,7 @@ import {FormulaId, ITermsStore} from "../capital/ITermsStore.sol";
 import {AepId, FeedId} from "../evidence/IEvidenceRegistry.sol";
 import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
 import {IFalseEvidence} from "../interfaces/IFalseEvidence.sol";
+import {ISalesBrake} from "../safety/ISalesBrake.sol";
 
 /// @notice keccak256 of abi.encode(product), abi.encode(product, windows) or abi.encode(basket).
 type ProductId is bytes32;
@@ -98,7 +99,9 @@ struct Answer {
 /// The *history* of a window is all its packs, in the order of their listing. The history of a product is that of each of its windows,
 /// from the earliest. The *full history* of a cover is, for each part, the history of its product and then of each fallback.
 /// A window's history may begin with a *marker* in place of packs that have a `checkpoint`: their hash as `aepId`, and 2^40 − 1 as `listedAt`.
-interface ICoverProducts {
+///
+/// Its brake stops the deposits and sales of all pools that use these products. Products of earlier releases have no brake.
+interface ICoverProducts is ISalesBrake {
     /// @param product abi.encode(Product), or abi.encode(Product, Windows)
     event ProductPublished(ProductId indexed productId, FeedId indexed feedId, bytes product);
     /// @param basket abi.encode(Basket)
@@ -180,9 +183,10 @@ interface ICoverProducts {
     function basketOf(ProductId productId) external view returns (Basket memory);
 
     /// @notice Reverts unless a product or basket can be offered for this period: it has 1 to 400 windows, and no template is delisted.
+    /// Nothing can be offered once sales have ended permanently.
     function requireOffer(ProductId productId, uint40 from, uint40 to) external view;
 
-    /// @notice Reverts if one of its templates is delisted, or nobody could measure it.
+    /// @notice Reverts if the brake is on, one of its templates is delisted, or nobody could measure it.
     function requireOnSale(ProductId productId) external view;
 
     /// @notice Reads all evidence of a cover.

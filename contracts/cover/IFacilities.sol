@@ -3,6 +3,7 @@ pragma solidity ^0.8.20;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 
+import {ISalesBrake} from "../safety/ISalesBrake.sol";
 import {ICoverPools} from "./ICoverPools.sol";
 
 struct Allocation {
@@ -14,7 +15,7 @@ struct Allocation {
 struct FacilityTerms {
     address curator; // names the next facility, and can do nothing else; 0: nothing rolls
     uint96 maxAssets; // of both layers together
-    uint16 couponBps; // of senior capital, for the whole season
+    uint16 couponBps; // of senior capital, for the whole season; paid only as far as `earnedCoupon` says
     uint16 maxSeniorPercent; // of the junior capital; 0: there is no senior layer
     Allocation[] allocations; // in rising order of their pools' IDs
 }
@@ -46,8 +47,9 @@ enum Order {
 ///
 /// Each facility has an address of its own, which holds its deposits in the pools and what has returned. The ID of a layer is
 /// that address times 256, plus 0 for junior or 1 for senior.
-/// @dev Assumes of the token what `ICoverPools` does. No role governs this contract, and it keeps no money.
-interface IFacilities {
+/// @dev Assumes of the token what `ICoverPools` does. It keeps no money. Its own brake, and that of the pools, stop deposits and
+/// rolls; no role can do more.
+interface IFacilities is ISalesBrake {
     event PoolRegistered(uint256 indexed poolId);
     event FacilityOpened(address indexed facility, address indexed asset, uint40 closesAt, FacilityTerms terms);
     /// @param payer the account that paid, or the facility that the money rolled from
@@ -114,16 +116,20 @@ interface IFacilities {
     function roll(uint256 id, address account) external returns (uint256 assets);
 
     /// @notice Pays what is due to an account. The account can always call, and name another receiver. Others can pay it unless its
-    /// standing order can still roll.
+    /// standing order can still roll. An order cannot if a brake stays on until the next facility closes.
     function collect(uint256 id, address account, address to) external returns (uint256 assets);
 
     /// @notice Returns what `collect` would pay now, rounded down.
     function collectable(uint256 id, address account) external view returns (uint256 assets);
 
+    /// @notice Returns the senior layer's coupon so far, rounded down. Each pool that has ended pays its weight of the coupon, but at
+    /// most the premium that the facility has earned in it. Earlier contracts lack this function, and pay the whole coupon in any case.
+    function earnedCoupon(address facility) external view returns (uint256 assets);
+
     /// @notice Returns all that has come back from the pools or waits there for collection, with gifts. It is 0 before `closesAt`.
     function returnedAssets(address facility) external view returns (uint256 assets);
 
-    /// @notice Returns how much a layer would take now.
+    /// @notice Returns how much a layer would take now: 0 while a brake is on.
     function maxDeposit(uint256 id) external view returns (uint256 assets);
 
     function positions(uint256 id, address account) external view returns (uint96 depositedAssets, uint160 paidAssets);

@@ -3,7 +3,6 @@ pragma solidity ^0.8.35;
 
 import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
 import {Base64} from "@openzeppelin/contracts/utils/Base64.sol";
-import {Strings} from "@openzeppelin/contracts/utils/Strings.sol";
 
 /// @title What wallets show of a pool's tokens
 /// @dev Part of `CoverProducts`, because `CoverPools` has no room for it.
@@ -13,11 +12,17 @@ abstract contract PoolMetadata {
     function tokenUri(IERC20Metadata asset, uint16 index) external view returns (string memory) {
         string memory kind = "cover";
         if (index < 2) kind = index == 0 ? "junior capital" : "senior capital";
-        uint8 decimals;
+        uint256 decimals;
         if (index == type(uint16).max) kind = "premium share";
         else decimals = asset.decimals();
+        // `Strings.toString` needs more code than `CoverProducts` has room for
+        bytes memory digits;
+        do {
+            digits = abi.encodePacked(uint8(48 + (decimals % 10)), digits);
+            decimals /= 10;
+        } while (decimals != 0);
         // solhint-disable-next-line quotes
-        bytes memory json = abi.encodePacked('{"name":"Nexus ', kind, '","decimals":', Strings.toString(decimals), "}");
+        bytes memory json = abi.encodePacked('{"name":"Nexus ', kind, '","decimals":', digits, "}");
         return string.concat("data:application/json;base64,", Base64.encode(json));
     }
 }

@@ -8,11 +8,13 @@ import {FormulaId, ITermsStore} from "../capital/ITermsStore.sol";
 import {FeedId} from "../evidence/IEvidenceRegistry.sol";
 import {IWindowHistory} from "../evidence/IWindowHistory.sol";
 import {IExpiringPause} from "../safety/IExpiringPause.sol";
+import {SalesBrake} from "../safety/SalesBrake.sol";
 import {Basket, ICoverProducts, Part, Product, ProductId, Windows} from "./ICoverProducts.sol";
 import {ProductEvidence} from "./ProductEvidence.sol";
 
 /// @title Publishing products, and whether they can be sold
-abstract contract ProductCatalogue is ICoverProducts {
+/// @dev It holds the brake of `CoverPools`, which has no room for one.
+abstract contract ProductCatalogue is ICoverProducts, SalesBrake {
     /// @dev Two pointers to `CodeData`, so that a purchase reads only the short one.
     struct StoredBasket {
         address templates; // formula and feed of each product and fallback, packed
@@ -29,8 +31,6 @@ abstract contract ProductCatalogue is ICoverProducts {
     uint256 private constant MAX_PARTS = 32;
     /// @dev Closing a cover reads all its windows in one transaction.
     uint256 private constant MAX_WINDOWS = 400;
-    /// @dev The registry's `pausedUntil` while it has no committee.
-    uint256 private constant FOR_EVER = type(uint40).max;
 
     /// @inheritdoc ICoverProducts
     IWindowHistory public immutable registry;
@@ -41,7 +41,7 @@ abstract contract ProductCatalogue is ICoverProducts {
     mapping(ProductId => Windows) private _windows;
     mapping(ProductId => StoredBasket) private _baskets;
 
-    constructor(IWindowHistory registry_, ITermsStore termsStore_) {
+    constructor(IWindowHistory registry_, ITermsStore termsStore_) SalesBrake(address(registry_)) {
         (registry, termsStore) = (registry_, termsStore_);
     }
 
@@ -87,6 +87,7 @@ abstract contract ProductCatalogue is ICoverProducts {
 
     /// @inheritdoc ICoverProducts
     function requireOffer(ProductId productId, uint40 from, uint40 to) external view {
+        if (pausedUntil() == FOR_EVER) revert Brake_Ended();
         Part[] memory parts = basketOf(productId).parts;
         if (parts.length == 0) {
             _addWindows(0, Part(productId, from, to, 0));
@@ -101,6 +102,8 @@ abstract contract ProductCatalogue is ICoverProducts {
 
     /// @inheritdoc ICoverProducts
     function requireOnSale(ProductId productId) external view {
+        requireSalesOpen();
+        // the registry's own pause stops no sale, but it stands still for ever while it has no committee
         if (IExpiringPause(address(registry)).pausedUntil() == FOR_EVER) revert Products_NoCommittee();
         _requireListed(_allTemplatesOf(productId));
     }
@@ -167,7 +170,9 @@ abstract contract ProductCatalogue is ICoverProducts {
     }
 
     function _allTemplatesOf(ProductId productId) private view returns (bytes memory) {
-        address pointer = _baskets[productId].templates;
+        // a single product's feed is read anyway, so this order saves its buyers a slot
+        bool isSingle = FeedId.unwrap(_products[productId].feedId) != 0;
+        address pointer = isSingle ? address(0) : _baskets[productId].templates;
         return pointer == address(0) ? _templatesOf(productId) : CodeData.read(pointer);
     }
 

@@ -16,6 +16,17 @@ export const unsigned: Readonly<Record<string, readonly string[]>> = {
     'takeBond',
     'withdraw',
   ],
+  // only its brake has words: the others publish or read, and move no money
+  CoverProducts: [
+    'checkpoint',
+    'publish',
+    'publishBasket',
+    'publishDocument',
+    'publishWithWindows',
+    'setAuthority',
+    'setBonds',
+  ],
+  Facilities: ['setAuthority'],
   PolicyBook: ['setAuthority'],
   CoverBook: ['setAuthority'],
   SeasonPool: [
@@ -87,11 +98,19 @@ export const intents: Readonly<Record<string, Readonly<Record<string, string>>>>
     settle: 'Pay what a cover owes',
     withdrawSubsidy: 'Take back the unspent budget of a subsidy',
   },
+  CoverProducts: {
+    endSales: 'End deposits and sales of all pools permanently',
+    extendPause: 'Make an emergency stop longer',
+    pause: 'Stop deposits and sales of all pools',
+  },
   Facilities: {
     collect: 'Collect your money from a facility',
     deposit: 'Put money into a facility',
+    endSales: 'End deposits in all facilities permanently',
+    extendPause: 'Make an emergency stop longer',
     nameNext: 'Name the facility that standing orders roll into',
     open: 'Open a facility of pools',
+    pause: 'Stop deposits in all facilities',
     registerPool: 'Register a pool for facilities',
     roll: 'Carry out a standing order',
     setOrder: 'Give or withdraw your standing order',

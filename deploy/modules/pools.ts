@@ -1,10 +1,23 @@
 import type { IgnitionModuleBuilder, NamedArtifactContractDeploymentFuture } from '@nomicfoundation/ignition-core'
+import { assignFunctions } from './nexus.ts'
 
 type Contract = NamedArtifactContractDeploymentFuture<string>
 
-/** Pools with fixed offers, their covers, and facilities of them. They hold no role, nobody governs them, and anyone opens a pool. */
-export function deployPools(m: IgnitionModuleBuilder, ground: { registry: Contract; termsStore: Contract }) {
+interface PoolDeps {
+  registry: Contract
+  termsStore: Contract
+  /** The registry's access manager. Without it, only its admin can use the brakes. */
+  access?: Contract
+}
+
+/** Pools with fixed offers, their covers, and facilities of them. They hold no role, and anyone opens a pool. Roles can only brake them. */
+export function deployPools(m: IgnitionModuleBuilder, ground: PoolDeps) {
   const coverProducts = m.contract('CoverProducts', [ground.registry, ground.termsStore])
   const coverPools = m.contract('CoverPools', [coverProducts])
-  return { coverProducts, coverPools, facilities: m.contract('Facilities', [coverPools]) }
+  const facilities = m.contract('Facilities', [coverPools])
+  if (ground.access) {
+    assignFunctions(m, ground.access, coverProducts, 'CoverProducts')
+    assignFunctions(m, ground.access, facilities, 'Facilities')
+  }
+  return { coverProducts, coverPools, facilities }
 }

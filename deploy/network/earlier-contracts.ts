@@ -2,8 +2,11 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { brakeText, readBrake } from '@nexus/cover/onchain/brake'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { findBrake, isBrakeEnabled } from '@nexus/governance/brake'
+import type { Network } from '@nexus/governance/contracts'
 import { type Finding, good, warning } from '@nexus/runtime/finding'
 
 const NEW_NETWORK =
@@ -18,7 +21,11 @@ const REGISTRY_WEAKNESSES = [
   'a brief dispute can shorten a long challenge window',
 ]
 
+const NO_BRAKE = 'nobody can stop deposits and sales if a contract is found faulty'
+const WHOLE_COUPON = "a seller who calls a season off still gets a facility's senior coupon, from its junior capital"
+
 const POOL_WEAKNESSES = [
+  NO_BRAKE,
   'an any-reading cover pays on a reading that was corrected, and keeps the premium of unmeasured windows',
   'very many packs can lock a cover',
   'after a late proof, the bonds may repay the pool in place of the holders',
@@ -42,7 +49,32 @@ export async function checkRegistryRules({ client, manifest }: Readable): Promis
   )
 }
 
-export async function checkPoolRules({ client, manifest }: Readable): Promise<Finding> {
+async function checkBrakes(network: Network): Promise<Finding> {
+  const [pools, facilities] = await Promise.all([findBrake(network, 'pools'), findBrake(network, 'facilities')])
+  const hasEarlierFacilities = !facilities && network.manifest.contracts?.['Facilities'] !== undefined
+  const weaknesses = [...(pools ? [] : [NO_BRAKE]), ...(hasEarlierFacilities ? [WHOLE_COUPON] : [])]
+  for (const [scope, brake] of [
+    ['pools', pools],
+    ['facilities', facilities],
+  ] as const)
+    if (brake && !(await isBrakeEnabled(network, scope, brake.address)))
+      return warning(
+        'pools',
+        `the brake of the ${scope} lacks its roles or classes, so two seats cannot use it`,
+        `run \`nexus nvm brake --enable${scope === 'pools' ? '' : ' --facilities'} --reason TEXT\``,
+      )
+  if (weaknesses.length > 0)
+    return warning(
+      'pools',
+      `they are of an earlier release: ${weaknesses.join('; ')}`,
+      `${NEW_NETWORK}. Until then, each manager can stop its own pool with \`nexus pool end\`, and junior investors choose only facilities whose sellers they trust`,
+    )
+  const brake = await readBrake(network, 'facilities')
+  if (brake) return warning('pools', brakeText(brake), '`nexus pool show` says why')
+  return good('pools', 'one reading counts for each window')
+}
+
+export async function checkPoolRules({ client, manifest }: Network): Promise<Finding> {
   const address = manifest.contracts?.['CoverPools']
   if (!address)
     return warning(
@@ -56,7 +88,7 @@ export async function checkPoolRules({ client, manifest }: Readable): Promise<Fi
     abi: coverProductsAbi,
   } as const
   if (await answers(() => client.readContract({ ...products, functionName: 'rulesVersion' })))
-    return good('pools', 'one reading counts for each window')
+    return checkBrakes({ client, manifest })
   const isFirstVersion = !(await answers(() => client.readContract({ ...pools, functionName: 'version' })))
   return warning(
     'pools',

@@ -335,7 +335,7 @@ describe('the pages of pools and their covers', () => {
       sources: { rain: history },
       offers: offers.map(offer => ({ ...offer, premiumPercent: 30 })),
     }
-    const { poolId } = await openPool(curator, { manifest, pool: definition })
+    const { poolId, coverIds } = await openPool(curator, { manifest, pool: definition })
     await openFacility(curator, {
       manifest,
       pools: [{ poolId }],
@@ -365,13 +365,30 @@ describe('the pages of pools and their covers', () => {
     }
     expect(await isTooWide(page)).to.equal(false)
     expect(await barriers(page)).to.deep.equal([])
-    await pools.rpc.send(accounts.underwriter, {
-      address: pools.address,
-      abi: coverPoolsAbi,
-      functionName: 'end',
-      args: [BigInt(poolId)],
-    })
+    const facilityPage = new URL(page.url()).hash.slice(1)
+    const visit = async (where: string, key?: Hex) => {
+      await page.context().close()
+      await open(where, key)
+    }
+
+    await visit('/stop', accounts.deployer.privateKey)
+    await press('Stop this')
+    await page.getByRole('dialog').getByRole('textbox').fill('Deposits <b>count</b> twice')
+    await press('Continue with Test Wallet')
+    await says('This is stopped.')
+    for (const where of [facilityPage, `/cover/${coverIds[0]}`, `/pool/${poolId}`]) {
+      await visit(where, accounts.underwriter.privateKey)
+      await says(/Deposits and sales are paused until \d/)
+      await says('Deposits <b>count</b> twice')
+      expect(await page.getByLabel('Amount').count()).to.equal(0)
+    }
+    await press('Show it with Test Wallet')
+    await press('End the sales')
+    await page.getByRole('dialog').getByRole('button', { name: 'Continue with Test Wallet' }).click()
+    await says('The sales of this pool have ended.')
     await pools.clock.moveTo(startsAt)
+    await visit(facilityPage, depositor.privateKey)
+    await press('Show it with Test Wallet')
     await says('100 nxUSD is ready.')
     await press('Continue with Test Wallet')
     await says('100 nxUSD arrived in your account.')

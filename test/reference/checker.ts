@@ -126,7 +126,8 @@ export function computeBooks(schedule: Schedule, seasons: readonly { premiums: R
     const shares = earned.map(premium => Math.floor(premium / 50))
     const returned = books.junior + books.senior + sum(earned) - sum(shares) - sum(covers.map(one => one.payout))
     fees.push(...shares)
-    books.senior = Math.min(returned, Math.floor((books.senior * (100 + COUPON_PERCENT)) / 100))
+    const coupon = Math.min(Math.floor((books.senior * COUPON_PERCENT) / 100), sum(earned) - sum(shares))
+    books.senior = Math.min(returned, books.senior + coupon)
     books.junior = returned - books.senior
   }
   return { ...books, phones, fees, carried: sum([...carried.values()]) }

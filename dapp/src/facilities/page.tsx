@@ -1,6 +1,7 @@
 import { type FacilityOutlook, type LayerOutlook, readOutlook } from '@nexus/cover/onchain/facilities/outlook'
 import { describeFacility } from '@nexus/cover/onchain/facilities/read'
 import type { Address } from 'viem'
+import { BrakeNote } from '../pools/brake.tsx'
 import { ppmToWad, roundPercent } from '../pools/percent.ts'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { usePoolsWords } from '../pools/words.ts'
@@ -26,7 +27,7 @@ export function FacilityPage({ address }: { address: Address }) {
     readOutlook(suite, await describeFacility(suite, address)),
   )
   if (!facility) return pending
-  const { next, curator } = facility
+  const { next, curator, brake } = facility
   const maturity = outlook.data?.maturity
   const isFunding = facility.state === 'funding'
   const hasSenior = facility.maxSeniorPercent > 0
@@ -38,6 +39,7 @@ export function FacilityPage({ address }: { address: Address }) {
       title={say('title', { count: facility.allocations.length })}
       lead={say('intro')}
     >
+      {brake && <BrakeNote brake={brake} />}
       <Stats
         items={[
           { label: pools.say('stat.capital'), value: amount(facility.juniorAssets + facility.seniorAssets) },
@@ -55,7 +57,10 @@ export function FacilityPage({ address }: { address: Address }) {
         <p className="source">{pools.say('dates.latest', { day: formats.day(locale, maturity.latestAt) })}</p>
       )}
       <UnknownToken pool={facility} />
-      {next && (
+      {hasSenior && (
+        <p className="source">{say(facility.earnedCouponAssets === null ? 'coupon.whole' : 'coupon.earned')}</p>
+      )}
+      {next && brake?.until !== null && (
         <p role="note">
           {say('notice', {
             from: formats.moment(locale, next.rollsFrom),
@@ -67,7 +72,7 @@ export function FacilityPage({ address }: { address: Address }) {
       <Split
         aside={
           <>
-            {isFunding && outlook.data && <Deposit facility={facility} changed={again} />}
+            {isFunding && !brake && outlook.data && <Deposit facility={facility} changed={again} />}
             <Card title={say('mine')}>
               <Own>{account => <Holding facility={facility} account={account} changed={again} />}</Own>
             </Card>

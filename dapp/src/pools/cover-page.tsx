@@ -1,5 +1,6 @@
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
+import type { Suspension } from '@nexus/cover/onchain/pools/sale'
 import { findRefusal } from '@nexus/cover/sale/findings'
 import { findPayout } from '@nexus/payout/reconstruct/find-payout'
 import { useRef } from 'react'
@@ -16,6 +17,7 @@ import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import { type Stat, Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
+import { BrakeNote, useBrake } from './brake.tsx'
 import { Buy } from './buy.tsx'
 import { Cancel } from './cancel.tsx'
 import { CoverBadge, useOfferStats } from './cover-card.tsx'
@@ -132,7 +134,7 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
       {isClosed && <Stats items={[resultStat(words, cover), price, past]} />}
       {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}
       <UnknownToken pool={pool} />
-      {suspension && <p role="note">{say(`sale.${suspension}`)}</p>}
+      {suspension && <Suspended suspension={suspension} />}
       {!suspension && refusal && <Findings findings={[refusal]} />}
       {cover.documentStatus !== 'none' && <DocumentProblem offer={cover} />}
       {!isClosed && <Essentials offer={cover} buy={sale === 'on-sale' ? goToForm : null} />}
@@ -164,6 +166,18 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
       </Split>
       <CoverWording offer={cover} />
     </Page>
+  )
+}
+
+function Suspended({ suspension }: { suspension: Suspension }) {
+  const { say } = usePoolsWords()
+  const { data: brake } = useBrake('pools')
+  const isBraked = suspension === 'paused' || suspension === 'sales-ended'
+  return (
+    <>
+      {brake && <BrakeNote brake={brake} />}
+      {!(brake && isBraked) && <p role="note">{say(`sale.${suspension}`)}</p>}
+    </>
   )
 }
 

@@ -14,9 +14,11 @@ import { Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { BeyondBonds } from './beyond-bonds.tsx'
+import { BrakeNote, useBrake } from './brake.tsx'
 import { CoverBadge } from './cover-card.tsx'
 import { PoolDates } from './dates.tsx'
 import { Deposit } from './deposit.tsx'
+import { EndSales } from './end.tsx'
 import { Mine } from './mine.tsx'
 import { FIRST_OFFERS, readPoolOutlook } from './outlook.ts'
 import { ppmToWad } from './percent.ts'
@@ -37,10 +39,12 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   const first = useLive(`pool ${id}`, suite => readPoolOutlook(suite, id, FIRST_OFFERS))
   const hasMore = first.data?.whole === null
   const all = useLive(`whole pool ${id} ${hasMore}`, async suite => (hasMore ? readPoolOutlook(suite, id) : null))
+  const { data: found } = useBrake('pools')
   if (!first.data) return first.pending
   const { pool } = first.data
   const { offers, whole } = all.data ?? first.data
   const changed = first.again
+  const brake = pool.state === 'ended' ? null : found
   const amount = (assets: bigint) => formats.about(locale, assets, pool.asset)
   const isFunding = pool.state === 'funding'
   const { junior } = capitalIdsOf(pool.poolId)
@@ -58,7 +62,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
       banner={<Standing pool={pool} />}
       eyebrow={
         <>
-          <a href="#/pools">{say('pools.all')}</a> <PoolBadge pool={pool} />
+          <a href="#/pools">{say('pools.all')}</a> <PoolBadge pool={pool} brake={brake} />
         </>
       }
       title={<bdi>{name || say('pool.unnamed')}</bdi>}
@@ -69,9 +73,11 @@ export function OfferPoolPage({ id }: { id: Hex }) {
             {say('pool.season')}
           </a>
           <Share />
+          <EndSales pool={pool} changed={changed} />
         </>
       }
     >
+      {brake && <BrakeNote brake={brake} />}
       <Stats
         items={[
           { label: say('stat.capital'), value: amount(pool.capitalAssets) },
@@ -89,7 +95,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
         aside={
           <>
             {whole && <PoolDates pool={pool} maturity={whole.maturity} />}
-            {whole && isFunding && (
+            {whole && isFunding && !brake && (
               <Card>
                 {!names[`${pool.seller}`.toLowerCase()] && <p role="note">{say('pool.stranger')}</p>}
                 <Deposit pool={pool} maturity={whole.maturity} changed={changed} />

@@ -7,6 +7,9 @@ import { useMoneyWords } from '../words/money/texts.ts'
 /** The reader's sentence for each expected failure, by the code of the SDK's error or the name of the contract's. */
 type Explanations = Readonly<Record<string, (details: Record<string, unknown>) => string>>
 
+/** The brake can come on while a form is open. */
+const BRAKED = ['Brake_Paused', 'Brake_Ended', 'sales-paused', 'sales-ended']
+
 /** An amount in the details of an error; 0 if there is none. */
 export const detailAssets = (detail: unknown): bigint => (typeof detail === 'bigint' ? detail : 0n)
 
@@ -22,8 +25,10 @@ export function usePrepare() {
     } catch (error) {
       if (!(error instanceof NexusError)) throw error
       const isRevert = error.code === 'would-revert'
-      const explain = explanations[isRevert ? `${error.details['reason']}` : error.code]
+      const cause = isRevert ? `${error.details['reason']}` : error.code
+      const explain = explanations[cause]
       if (explain) throw new Impossible(explain(error.details))
+      if (BRAKED.includes(cause)) throw new Impossible(say('send.braked'))
       throw isRevert || error.code === 'cover-closed' ? new Impossible(say('send.not-accepted')) : error
     }
   }

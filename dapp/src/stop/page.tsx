@@ -1,3 +1,4 @@
+import { FOR_EVER } from '@nexus/cover/onchain/brake'
 import { useRailWords } from '../rail/words.ts'
 import { Badge } from '../ui/badge.tsx'
 import { Card, Grid, Page } from '../ui/layout.tsx'
@@ -18,7 +19,10 @@ export function StopPage() {
     return {
       href: `#/decision/${decisionId}`,
       main: name ? say(`stop.${name}`) : (contract ?? target),
-      about: say('stop.was-until', { until: formats.moment(locale, pausedUntil) }),
+      about:
+        pausedUntil === FOR_EVER
+          ? say('stop.no-end')
+          : say('stop.was-until', { until: formats.moment(locale, pausedUntil) }),
     }
   })
   return (
@@ -45,11 +49,15 @@ function PartView({ part, changed }: { part: Part; changed: () => void }) {
         pausedUntil === null ? (
           <Badge tone="good">{say('stop.runs')}</Badge>
         ) : (
-          <Badge tone="bad">{say('stop.until', { until: formats.moment(locale, pausedUntil) })}</Badge>
+          <Badge tone="bad">
+            {pausedUntil === FOR_EVER
+              ? say('stop.no-end')
+              : say('stop.until', { until: formats.moment(locale, pausedUntil) })}
+          </Badge>
         )
       }
     >
-      <Stop part={part} changed={changed} />
+      {pausedUntil !== FOR_EVER && <Stop part={part} changed={changed} />}
     </Card>
   )
 }

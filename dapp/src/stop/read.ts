@@ -1,11 +1,12 @@
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
+import { findBrake } from '@nexus/governance/brake'
 import { type EmergencyView, readEmergencies } from '@nexus/governance/emergencies'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 
 /** A part of the system that can be stopped; each has a text of its own. */
 export interface Part {
-  name: 'registry' | 'policies' | 'covers'
+  name: 'pools' | 'facilities' | 'registry' | 'policies' | 'covers'
   address: Address
   /** Unix seconds; null while it runs. */
   pausedUntil: number | null
@@ -23,9 +24,16 @@ export const pausableAbi = policyBookAbi
 export async function readStops(suite: Suite): Promise<Stops> {
   const { client, manifest } = suite
   const { registry, policyBook, covers, governance } = manifest
-  const known = { registry, policies: policyBook, covers: covers?.book }
+  const [pools, facilities] = await Promise.all([findBrake(suite, 'pools'), findBrake(suite, 'facilities')])
+  const known = {
+    pools: pools?.address,
+    facilities: facilities?.address,
+    registry,
+    policies: policyBook,
+    covers: covers?.book,
+  }
   const { timestamp } = await client.getBlock()
-  const parts = (['registry', 'policies', 'covers'] as const).flatMap(name => {
+  const parts = (['pools', 'facilities', 'registry', 'policies', 'covers'] as const).flatMap(name => {
     const address = known[name]
     return address ? [{ name, address }] : []
   })

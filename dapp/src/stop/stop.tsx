@@ -1,3 +1,4 @@
+import { toAdminCall } from '@nexus/governance/brake'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { decisionIn, proposeCalls } from '../decision/propose.ts'
@@ -31,14 +32,13 @@ export function Stop({ part, changed }: StopProps) {
       functionName: 'pause',
       args: [Number(typed('hours')) * HOUR],
     }
+    const wanted = [{ to: pause.address, value: 0n, data: dataOf(pause) }]
+    if (part.name === 'pools' || part.name === 'facilities') {
+      const withReason = await toAdminCall(suite, wanted, typed('reason'))
+      if (await isAccepted(suite, account, withReason)) return [withReason]
+    }
     if (await isAccepted(suite, account, pause)) return [pause]
-    const calls = await proposeCalls(
-      suite,
-      account,
-      [{ to: pause.address, value: 0n, data: dataOf(pause) }],
-      typed('reason'),
-      words,
-    )
+    const calls = await proposeCalls(suite, account, wanted, typed('reason'), words)
     if (!calls) throw new Impossible(say('stop.nobody'))
     return calls
   }

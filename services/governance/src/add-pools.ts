@@ -66,12 +66,16 @@ export async function planAddedPools(client: PublicClient, manifest: Manifest): 
   return {
     contracts,
     calls: [
-      ...roleCalls({ compensation, bonds, disputes }, earlier.bonds).map(data => ({
+      ...roleCalls({ products, compensation, bonds, disputes }, earlier.bonds).map(data => ({
         to: accessManager,
         value: 0n,
         data,
       })),
-      ...classTableCalls(actionClasses, { OperatorBonds: bonds, PoolCompensation: compensation }),
+      ...classTableCalls(actionClasses, {
+        CoverProducts: products,
+        OperatorBonds: bonds,
+        PoolCompensation: compensation,
+      }),
       nameBonds(earlier.bonds),
       nameBonds(bonds),
     ],
@@ -140,7 +144,8 @@ function readDisputeSettings(client: PublicClient, address: Address) {
 }
 
 /** The earlier contracts keep their roles: the constitution requires it, and they still answer for their committees and disputes. */
-function roleCalls({ compensation, bonds, disputes }: Omit<Contracts, 'pools'>, earlierBonds: Address): Hex[] {
+function roleCalls(added: Omit<Contracts, 'pools'> & { products: Address }, earlierBonds: Address): Hex[] {
+  const { products, compensation, bonds, disputes } = added
   const abi = accessManagerAbi
   const assign = (target: Address, signatures: readonly string[] | undefined, role: bigint): Hex[] =>
     signatures
@@ -155,6 +160,7 @@ function roleCalls({ compensation, bonds, disputes }: Omit<Contracts, 'pools'>, 
   const announcing = everyRole.find(({ name }) => name === 'ANNOUNCING')?.functions.OperatorBonds
   return [
     ...everyRole.flatMap(({ id, functions }) => [
+      ...assign(products, functions.CoverProducts, id),
       ...assign(bonds, functions.OperatorBonds, id),
       ...assign(compensation, functions.PoolCompensation, id),
     ]),

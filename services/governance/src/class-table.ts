@@ -40,6 +40,7 @@ export interface ClassEntry {
 
 const PAUSE = 'pause(uint40)'
 const EXTEND_PAUSE = 'extendPause(uint40,bytes32)'
+const END_SALES = 'endSales()'
 
 /**
  * The class of each power of the suite. Three seats act before anybody can answer, so ordinary decisions only stop, dispute or
@@ -94,6 +95,9 @@ export const classTable: readonly ClassEntry[] = [
     contract: 'TermsStore',
     functions: { ordinary: ['enforceTerms(bytes32)'], constitutional: ['withdrawTemplate(bytes32,bytes32,bool)'] },
   },
+  // the brake of CoverPools
+  { contract: 'CoverProducts', functions: { emergency: [PAUSE], ratification: [EXTEND_PAUSE, END_SALES] } },
+  { contract: 'Facilities', functions: { emergency: [PAUSE], ratification: [EXTEND_PAUSE, END_SALES] } },
   {
     contract: 'PolicyBook',
     functions: { emergency: [PAUSE], ratification: [EXTEND_PAUSE, 'listPool(address)'] },

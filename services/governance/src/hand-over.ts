@@ -4,6 +4,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { ensureDeployed, mined, ownArtifact, type Wiring } from '@nexus/runtime/create2'
 import { type Address, encodeFunctionData, isAddressEqual, type PublicClient } from 'viem'
+import { brakeContracts, findBrake } from './brake.ts'
 import { classTableCalls } from './class-table.ts'
 import type { Condition } from './condition-text.ts'
 import { addConditions, type ConditionView, conditionsOf, readConditions } from './conditions.ts'
@@ -74,6 +75,9 @@ export async function handOverTo(options: HandOverOptions): Promise<HandedOver> 
       outsiders: [...formerHolders.map(({ address }) => address), made.safe],
     })
   const byName = Map.groupBy(contractsWithPowers(manifest), ({ name }) => name)
+  // Pools and facilities of earlier releases have no function that needs a class.
+  for (const scope of ['pools', 'facilities'] as const)
+    if (!(await findBrake({ client, manifest }, scope))) byName.delete(brakeContracts[scope])
   const addresses = Object.fromEntries([...byName].map(([name, all]) => [name, all.map(({ address }) => address)]))
   const established = await establish(async made => [
     ...classTableCalls(made.actionClasses, addresses),

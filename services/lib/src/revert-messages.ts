@@ -31,6 +31,9 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Account ${sender} has ${balance} base units of the token and needs ${needed}. Send it more tokens and try again.`,
   ERC20InsufficientAllowance: (spender, allowance, needed) =>
     `Contract ${spender} may take ${allowance} base units of the token and needs ${needed}. Approve more and try again.`,
+  Brake_Paused: until => `Deposits and sales are paused until ${at(until)}. \`nexus pool show\` says why.`,
+  Brake_Ended: () =>
+    'Deposits and sales of this contract have ended permanently. Covers that were sold are still paid, and capital still returns.',
   Pause_Paused: until => `The contract is paused until ${at(until)}. Try again after that.`,
   Pause_NotLonger: until => `The contract is already paused until ${at(until)}. A new pause must end later.`,
   Pause_TooSoon: nextAt => `The contract was paused recently. It can be paused again from ${at(nextAt)}.`,

@@ -33,6 +33,7 @@ interface Pool {
   others: bigint
   free: bigint
   sold: bigint
+  earned: bigint
   hasEnded: boolean
 }
 interface Season {
@@ -74,7 +75,16 @@ async function play(w: FacilityWorld, seed: number, seen: Set<string>) {
   async function openSeason(n: number, cap: bigint): Promise<Season> {
     const own: Pool[] = []
     for (const [k, bps] of [3_333, 6_667].entries())
-      own.push({ id: await openSeasonPool(w, n, k), bps, ours: 0n, others: 0n, free: 0n, sold: 0n, hasEnded: false })
+      own.push({
+        id: await openSeasonPool(w, n, k),
+        bps,
+        ours: 0n,
+        others: 0n,
+        free: 0n,
+        sold: 0n,
+        earned: 0n,
+        hasEnded: false,
+      })
     const address = await openFacility(
       w,
       own.map(({ id, bps }) => [id, bps]),
@@ -94,7 +104,11 @@ async function play(w: FacilityWorld, seed: number, seen: Set<string>) {
     )
     const returned = await facilities.returnedAssets(season.address)
     expect(season.cash + sum(back) - returned).to.be.within(0n, 6n)
-    const senior = min(returned, (capital(season, SENIOR) * 104n) / 100n)
+    // in millionths of a base unit: 4 % of each pool's weight, as far as its premium goes
+    const coupons = season.pools.map(({ bps, earned, ours, others }) =>
+      min(capital(season, SENIOR) * 4n * BigInt(bps), earned && ((earned * ours) / (ours + others)) * 1_000_000n),
+    )
+    const senior = min(returned, capital(season, SENIOR) + sum(coupons) / 1_000_000n)
     if (senior === returned && season.pools.every(pool => pool.hasEnded && pool.sold === 0n)) seen.add('senior loses')
     return (
       ((stake.layer === SENIOR ? senior : returned - senior) * stake.deposited) / capital(season, stake.layer) -
@@ -201,6 +215,7 @@ async function play(w: FacilityWorld, seed: number, seen: Set<string>) {
       const thousandths = isTotalLoss ? 1_000n : BigInt(random(300))
       await measure(w, pool.id + 2n, thousandths)
       pool.free += (pool.sold * (1_100n - thousandths)) / 1_000n
+      pool.earned = pool.sold / 10n
       pool.sold = 0n
     }
     await networkHelpers.time.increase(NOTICE)

@@ -111,6 +111,22 @@ describe('Facilities', () => {
     expect(await facilities.positions(layerId(other, JUNIOR), alice)).to.deep.equal([whole(1_000), 0n])
   })
 
+  it('lets no roll renew an order that its owner has withdrawn in the next facility (INV-FAC-3)', async () => {
+    const { w, facilities, first, next, id } = await loadFixture(fixture)
+    await facilities.connect(bob).deposit(id, whole(10), bob)
+    await facilities.connect(bob).setOrder(first, true)
+    await facilities.connect(alice).setOrder(next, false)
+    await goTo(w.startsAt)
+    await facilities.connect(carol).nameNext(first, next)
+    await time.increase(NOTICE)
+    for (const who of [alice, bob]) await facilities.connect(stranger).roll(id, who)
+    const [withdrawn, standing] = [2n, 1n]
+    expect([await facilities.orders(next, alice), await facilities.orders(next, bob)]).to.deep.equal([
+      withdrawn,
+      standing,
+    ])
+  })
+
   it('pays nobody but the owner, also through its account or a token that calls back', async () => {
     const { w, facilities, first, id, refuses } = await funded('ReentrantToken')
     await goTo(w.startsAt + 10 * DAY)

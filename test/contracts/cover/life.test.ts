@@ -270,6 +270,13 @@ describe('A pool and its covers', () => {
     ])
   })
 
+  it("tells wallets every digit of a token's decimals", async () => {
+    for (const decimals of [0, 18, 100]) {
+      const uri = await w.products.tokenUri(await ethers.deployContract('TestStablecoin', ['T', 'T', decimals]), 2)
+      expect(JSON.parse(atob(uri.split(',')[1] ?? ''))).to.deep.equal({ name: 'Nexus cover', decimals })
+    }
+  })
+
   it('keeps 1,500 bytes below the size limit', async () => {
     for (const contract of [w.pools, w.products])
       expect(ethers.dataLength(await ethers.provider.getCode(contract))).to.be.at.most(24_576 - 1_500)

@@ -7,6 +7,7 @@ import {
   ethers,
   goTo,
   historyOf,
+  measure,
   networkHelpers,
   nextReport,
   people,
@@ -134,6 +135,30 @@ describe("The operators' share of a premium (INV-POOL-23)", () => {
     await fees.takeBack(BUDGET)
     await fees.withdraw(w.token, commons)
     expect([await w.token.balanceOf(commons), await w.token.balanceOf(fees)]).to.deep.equal([whole(66), whole(60 + 5)])
+  })
+
+  it("takes no rounding from a sponsor's budget", async () => {
+    const w = await deploy()
+    const who = await people()
+    const fees = await ethers.deployContract('FeedFees', [w.registry, await w.bonds.commons(), 1_000, 30 * DAY])
+    await w.token.connect(who.carol).approve(fees, whole(5))
+    await fees.connect(who.carol).open(hash('other feed'), w.token, 1, DAY, whole(5))
+    const shares = [
+      { account: await fees.getAddress(), bps: 1_000, kind: 1 },
+      { account: who.carol.address, bps: 1_000, kind: 0 },
+    ]
+    const { cover, junior } = await running(w, [{}], {}, { shares })
+    // The shares earn 5 base units of a fee and 5 of the premium. Each collection rounds the operators' half down to 2.
+    await w.pools.connect(who.buyer).buy(cover, 2_750, who.holder)
+    await w.pools.connect(who.holder).cancel(cover, 2_500, who.holder)
+    await w.pools.collect(junior + 0xffffn, fees, fees)
+    await measure(w, cover, 0n)
+    expect(await w.pools.sharedPremium(cover)).to.equal(10)
+    const packs = await historyOf(w, cover, true)
+    await expect(fees.openForCover(w.compensation, cover, packs))
+      .to.emit(fees, 'CoverBudgetOpened')
+      .withArgs(BUDGET, w.pools, cover, w.token, 4, [packs[0]?.aepId])
+    expect(await w.token.balanceOf(fees)).to.equal(whole(5) + 4n)
   })
 
   it("cannot be claimed through a stranger's book or bonds, or with shares that were collected", async () => {

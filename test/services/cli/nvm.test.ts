@@ -235,6 +235,44 @@ describe('nexus nvm', () => {
     })
   })
 
+  describe('the brake', () => {
+    const shown = async () => {
+      const { stdout, stderr, status } = await runNexus(['pool', 'show', ...chain(), '--json'])
+      expect(status, stderr).to.equal(0)
+      return JSON.parse(stdout).brake
+    }
+    async function decide(seats: number[], reason: string, ...options: string[]) {
+      const { effects } = await done(act(holder(1), 'brake', '--seat', '1', '--reason', reason, ...options, '--yes'))
+      const vote = ['--decision', effects.decisionId, '--choice', 'yes', '--reason', 'so it is', '--yes']
+      for (const seat of seats) await done(act(holder(seat), 'vote', '--seat', `${seat}`, ...vote))
+      return effects
+    }
+    const execute = (decision: Hex) => done(act(keeper, 'execute', '--decision', decision, '--yes'))
+
+    it('pauses by two seats, is extended and ends sales by ratifications, and tells buyers why', async () => {
+      expect((await refusal(act(holder(1), 'brake', '--reason', 'no seat', '--yes'))).message).to.include('add --seat')
+      const early = await refusal(act(holder(1), 'brake', '--seat', '1', '--extend', '1', '--reason', 'early', '--yes'))
+      expect(early.code).to.equal('not-paused')
+      const pause = await decide([1, 2], 'A refund counts twice')
+      expect([pause.class, await shown()]).to.deep.equal(['emergency', undefined])
+      await execute(pause.decisionId)
+      const until = Number((await world.rpc.client.getBlock()).timestamp) + 72 * HOUR
+      const { decisionId } = pause
+      expect(await shown()).to.include({ scope: 'pools', until, decisionId, untrustedReason: 'A refund counts twice' })
+
+      const longer = await decide([0, 1, 2, 3], 'The fix takes longer', '--extend', '24')
+      const end = await decide([0, 1, 2, 3], 'Facilities cannot be mended', '--end', '--facilities')
+      expect([longer.class, end.class]).to.deep.equal(['ratification', 'ratification'])
+      await world.clock.moveBy(2 * DAY + HOUR)
+      await execute(longer.decisionId)
+      expect(await shown()).to.include({ until: until + 24 * HOUR, untrustedReason: 'The fix takes longer' })
+      await execute(end.decisionId)
+      expect(await shown()).to.include({ scope: 'facilities', until: null, decisionId: end.decisionId })
+      const again = await refusal(act(holder(1), 'brake', '--seat', '1', '--facilities', '--reason', 'again', '--yes'))
+      expect(again.code).to.equal('sales-ended')
+    })
+  })
+
   describe('the class that is said beforehand', () => {
     const dryClass = async (content: unknown) => {
       const from = ['--calls', await calls('class.json', content), '--seat', '0', '--rationale', 'look']

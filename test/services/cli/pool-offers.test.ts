@@ -1,12 +1,17 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { writeManifest } from '@nexus/chain/manifest'
 import { viewOfferPool } from '@nexus/cover/onchain/pools/read'
+import { roleId } from '@nexus/governance/powers/roles'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
+import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { keccak256, parseAbi, toHex } from 'viem'
+import { checkPoolRules } from '../../../deploy/network/earlier-contracts.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
@@ -274,5 +279,74 @@ describe('pools with fixed offers', () => {
     const { holder, isOpen } = JSON.parse(await world.read('distribution', 'show', ...list, '--json'))
     expect(isOpen).to.equal(true)
     expect(await world.read('pool', 'audit', poolId)).to.include(`${holder}: 100 nxUSD`)
+  })
+
+  it('are stopped by the admin with a public reason, and ended by their manager', async () => {
+    const { deployer } = accounts
+    const pool = {
+      ...{ version: 1, asset: 'nxUSD', manager: governor.address, startsAt: '2019-01-01', complaintBond: '0' },
+      offers: [
+        {
+          terms: { ...termsFor('2019-01-11', '2019-01-21'), reportingDeadline: '2019-09-01T00:00:00Z' },
+          premiumPercent: 5,
+        },
+      ],
+    }
+    writeFileSync(world.file('braked.json'), JSON.stringify(pool))
+    const { poolId } = (await world.act(governor, 'pool', 'offer', world.file('braked.json'))).json().effects
+    const deposit = ['pool', 'deposit', poolId, '--amount', '100 nxUSD']
+    await world.act(alice, ...deposit)
+    const key = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+    const doctor = () => checkPoolRules({ client: world.rpc.client, manifest: world.manifest })
+    expect((await doctor()).state).to.equal('good')
+
+    const pause = ['nvm', 'brake', '--pause', '2', '--reason', 'Deposits\u001b[2J count twice']
+    expect(await world.refused(alice, ...pause)).to.equal('AccessManagedUnauthorized')
+    // On this chain the governor has the roles. On a new network the admin has them too.
+    await world.act(governor, 'nvm', 'brake', '--pause', '1', '--facilities', '--reason', 'of a guardian')
+    expect(await world.read('pool', 'show')).to.match(/^Deposits and rolls of all facilities .*\s+reason +not on chain/)
+    for (const role of [roleId('GUARDIAN'), roleId('EXTENDING')]) {
+      const manager = { address: world.manifest.accessManager, abi: accessManagerAbi }
+      await world.rpc.send(deployer, { ...manager, functionName: 'grantRole', args: [role, deployer.address, 0] })
+    }
+    await world.act(deployer, ...pause)
+    expect(await world.read('pool', 'show', poolId))
+      .to.match(/^Deposits and sales of all pools are paused until 2018-10-01T02:/)
+      .and.include('"Deposits\\u001b[2J count twice"')
+      .and.match(/sale .*, but deposits and sales of all pools are paused/)
+    expect(JSON.stringify(await doctor())).to.include('are paused until')
+    const sentBefore = await world.rpc.client.getTransactionCount(alice)
+    const waiting = await world.nexus(alice, ...deposit, ...key)
+    expect([waiting.status, waiting.error().details.reason]).to.deep.equal([75, 'Brake_Paused'])
+    expect(await world.rpc.client.getTransactionCount(alice), 'no approval in vain').to.equal(sentBefore)
+    await world.clock.moveBy(2 * 3_600)
+    await world.act(alice, ...deposit)
+
+    await world.act(deployer, 'nvm', 'brake', '--end', '--reason', 'It cannot be mended')
+    expect(await world.read('pool', 'show', poolId))
+      .to.match(/^Deposits and sales of all pools have ended permanently\s+reason +"It cannot be mended"/)
+      .and.match(/sale +closed/)
+    expect(await world.refused(alice, ...deposit)).to.equal('Brake_Ended')
+    expect((await world.nexus(alice, 'pool', 'end', poolId, ...key)).error().code).to.equal('not-manager')
+    await world.act(governor, 'pool', 'end', poolId)
+    expect((await world.nexus(governor, 'pool', 'end', poolId, ...key)).json().sent).to.equal(false)
+    await world.act(alice, 'pool', 'collect', poolId)
+    expect(await world.read('pool', 'audit', poolId)).to.include(`${alice.address}: 200 nxUSD; paid 200 nxUSD`)
+  })
+
+  it('tell the admin to enable the brake of facilities that were added later', async () => {
+    const { deployer } = accounts
+    const { abi, bytecode } = ownArtifact('Facilities')
+    const args = [world.manifest.contracts?.['CoverPools']]
+    const hash = await world.rpc.walletOf(deployer).deployContract({ abi, bytecode, args })
+    const Facilities = (await world.rpc.client.waitForTransactionReceipt({ hash })).contractAddress ?? '0x'
+    const manifest = { ...world.manifest, contracts: { ...world.manifest.contracts, Facilities } }
+    writeManifest(world.file('later.json'), manifest)
+    const doctor = async () => JSON.stringify(await checkPoolRules({ client: world.rpc.client, manifest }))
+    expect(await doctor()).to.include('nexus nvm brake --enable --facilities')
+    const on = ['--rpc', world.chain.url, '--manifest', world.file('later.json'), '--key-env', 'THE_KEY', '--yes']
+    const enabled = await world.nexus(deployer, 'nvm', 'brake', '--enable', '--facilities', '--reason', 'new', ...on)
+    expect(enabled.status, enabled.stderr).to.equal(0)
+    expect(await doctor()).not.to.include('--enable')
   })
 })

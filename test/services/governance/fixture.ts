@@ -118,6 +118,8 @@ export async function startGovernance({ seatsOn }: { seatsOn?: (wiring: Wiring) 
             RespondentBonds: at('Local#RespondentBonds'),
             OperatorBonds: at('Local#OperatorBonds'),
             PoolCompensation: at('Local#PoolCompensation'),
+            CoverProducts: at('Local#CoverProducts'),
+            Facilities: at('Local#Facilities'),
             GrievanceLedger: at('Local#GrievanceLedger'),
             EvidenceHearings: at('Local#EvidenceHearings'),
           }),
@@ -160,7 +162,13 @@ export async function startGovernance({ seatsOn }: { seatsOn?: (wiring: Wiring) 
       commons: at('Commons#CommonsFund'),
       operatorBonds: at('Local#OperatorBonds'),
       compensation: at('Local#PolicyCompensation'),
-      contracts: { PoolCompensation: at('Local#PoolCompensation'), EvidenceHearings: at('Local#EvidenceHearings') },
+      contracts: {
+        CoverPools: at('Local#CoverPools'),
+        CoverProducts: at('Local#CoverProducts'),
+        Facilities: at('Local#Facilities'),
+        PoolCompensation: at('Local#PoolCompensation'),
+        EvidenceHearings: at('Local#EvidenceHearings'),
+      },
       funding: {
         ...{ factory: at('Local#RoundFactory'), posts: at('Local#MatchPosts') },
         attestations: at('Local#EAS'),

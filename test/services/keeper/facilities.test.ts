@@ -9,7 +9,14 @@ import { setStandingOrder } from '@nexus/lib/actions/set-standing-order'
 import { expect } from 'chai'
 import { createWalletClient, custom, getAddress, toHex } from 'viem'
 import { hardhat } from 'viem/chains'
-import { deployFacilities, NOTICE, openSeasonPool, seasonStart } from '../../contracts/cover/facility-world.ts'
+import {
+  deployFacilities,
+  layerId,
+  NOTICE,
+  openFacility as openByContract,
+  openSeasonPool,
+  seasonStart,
+} from '../../contracts/cover/facility-world.ts'
 import { buy, DAY, ethers, goTo, measure, networkHelpers, people, whole } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
 import { eventually } from '../../support/process.ts'
@@ -106,6 +113,43 @@ describe('facilities', () => {
     await gains(bob, 192)
   })
 
+  it('wait for a pause without gas, roll after it, and pay followers once sales have ended', async () => {
+    const { alice, bob, buyer, carol } = await people()
+    const w = await deployFacilities()
+    const [pool, nextPool] = [await openSeasonPool(w, 0, 0), await openSeasonPool(w, 1, 0)]
+    const [first, next] = [await openByContract(w, [[pool, 10_000]]), await openByContract(w, [[nextPool, 10_000]])]
+    await w.facilities.connect(alice).deposit(layerId(first, 0), whole(1_000), alice)
+    await w.facilities.connect(alice).setOrder(first, true)
+    await w.facilities.connect(buyer).deposit(layerId(first, 0), whole(20), buyer)
+    await w.facilities.connect(bob).deposit(layerId(first, 1), whole(2_000), bob)
+    await goTo(w.startsAt + 10 * DAY)
+    await w.facilities.connect(carol).nameNext(first, next)
+    await networkHelpers.time.increase(NOTICE)
+    await w.products.pause(3_600)
+    const isWhole = (who: typeof bob) =>
+      eventually('a payment', async () => (await w.token.balanceOf(who)) === whole(10_000_000) || undefined)
+    const { registry, store, pools, facilities } = w
+    const sentBefore = await ethers.provider.getTransactionCount(keeper.address)
+    await keeper.start({
+      registry: registry.target,
+      termsStore: store.target,
+      coverPools: pools.target,
+      facilities: facilities.target,
+    })
+
+    // Nothing was sold, so senior capital gets no coupon, and junior capital loses nothing.
+    for (const who of [bob, buyer]) await isWhole(who)
+    await networkHelpers.time.increase(3_600)
+    const rolled = async () => (await facilities.positions(layerId(next, 0), alice)).depositedAssets
+    await eventually('the roll', async () => (await rolled()) === whole(1_000) || undefined)
+    expect(await ethers.provider.getTransactionCount(keeper.address, 'pending')).to.equal(sentBefore + 3)
+
+    // The order went along, and no facility follows the next one.
+    await facilities.endSales()
+    await goTo(seasonStart(w, 1) + 10 * DAY)
+    await isWhole(alice)
+  })
+
   it("show each layer's return in the pools' common years", () => {
     const wad = (percent: number) => BigInt(percent) * 10n ** 16n
     const pool = (coverYear: number, firstYear: number, losses: number[]) => ({
@@ -125,6 +169,13 @@ describe('facilities', () => {
     ).to.deep.equal([
       [wad(18), 2002, wad(-100), wad(-4)],
       [wad(-8), 2002, wad(-20), wad(4)],
+    ])
+
+    // From premium: each pool earns 100, and would owe 125 of a coupon of 50 %.
+    const earned = replayLayers({ junior: 500n, senior: 500n }, 5_000, pools, true)
+    expect(earned.map(one => [one.years[0]?.returnWad, one.unsoldReturnWad])).to.deep.equal([
+      [0n, 0n],
+      [wad(40), 0n],
     ])
   })
 })

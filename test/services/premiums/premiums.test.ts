@@ -1,7 +1,9 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { brakeAbi } from '@nexus/cover/onchain/brake'
 import { deposit, fundSubsidy, getCover, openPool, withdrawSubsidy } from '@nexus/lib/actions'
 import { openVault } from '@nexus/payments/fiat-bridge/vault'
 import { accounts } from '@nexus/practice/local/accounts'
+import { chainClock } from '@nexus/practice/local/clock'
 import { until } from '@nexus/practice/local/poll'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
@@ -163,6 +165,45 @@ describe('premiums by mobile money (long)', () => {
       expect(shop.movesOn('254712000150')).to.deep.equal([-50_000, 50_000])
       const { holder } = await reach('F-1', 'refunded')
       expect((await poolsOn(fork.rpc, world).purchases(maize)).map(one => one.holder)).not.to.include(holder)
+    })
+
+    it('wait for a pause without gas, and refund her if sales end during it or permanently (INV-POOL-25)', async () => {
+      await open('braked', { buyMs: 2_000 })
+      const clock = chainClock(fork.rpc.request)
+      const products = { address: world.manifest.contracts?.['CoverProducts'] ?? '0x', abi: brakeAbi } as const
+      const pause = (hours: number) =>
+        fork.rpc.send(accounts.governor, { ...products, functionName: 'pause', args: [hours * 3_600] })
+      const sent = () => fork.rpc.client.getTransactionCount({ address: seller.address, blockTag: 'pending' })
+      const waits = (person: string) =>
+        eventually(`${person} to wait`, async () =>
+          (await shop.sales())?.find(sale => sale.person === person && sale.line.includes('sales are paused until')),
+        )
+
+      await payDuring('B-1', '254712100150', maize, async () => {
+        await fork.request('hardhat_setBalance', seller.address, '0x0') // so that the next buyer is not asked yet
+        await sellTo('B-2', '254712100250', maize)
+        await pause(1)
+        await giveGas(seller.address, fork)
+      })
+      expect((await waits('B-1')).state).to.equal('paid')
+      const sentBefore = await sent()
+      expect((await sellTo('B-5', '254712100550', maize)).stdout).to.include('sales are paused until')
+      expect((await waits('B-2')).state).to.equal('new')
+      expect([await sent(), shop.movesOn('254712100250')]).to.deep.equal([sentBefore, []])
+      await clock.moveBy(3_600)
+      for (const person of ['B-1', 'B-2']) await reach(person, 'covered')
+      expect(shop.movesOn('254712100150')).to.deep.equal([-50_000])
+
+      await clock.moveTo(seconds('2018-01-29'))
+      await payDuring('B-3', '254712100350', maize, () => pause(72)) // the sale closes in two days
+      expect((await reach('B-3', 'refunded')).line).to.include('sales are paused until 2018-02-01')
+      await clock.moveTo(seconds('2018-02-02'))
+      await payDuring('B-4', '254712100450', beans, () => pause(1))
+      await waits('B-4')
+      await fork.rpc.send(accounts.governor, { ...products, functionName: 'endSales', args: [] })
+      expect((await reach('B-4', 'refunded')).line).to.include('all sales have ended permanently')
+      for (const phone of ['254712100350', '254712100450']) expect(shop.movesOn(phone)).to.deep.equal([-50_000, 50_000])
+      expect(await poolsOn(fork.rpc, world).purchases(maize)).to.have.length(2)
     })
 
     it('buy no second cover after the database is restored from a backup (INV-PREM-1)', async () => {

@@ -18,7 +18,7 @@ import { findSigner, type HolderOptions, holderOptions } from './holder.ts'
 import { bySeat, hinted } from './settings.ts'
 
 export const seatOptions = { ...holderOptions, ...exportOptions, ...signatureOption, ...writeOptions }
-type SeatOptions = WriteOptions & HolderOptions
+export type SeatOptions = WriteOptions & HolderOptions
 
 /** @param makePlan without a key in `keys`, it plans for the seat's owner as the sender */
 export async function actAsSeat(

@@ -9,6 +9,7 @@ import { asVerdict } from '../shared/refusal.ts'
 import { transact } from '../shared/transact.ts'
 import { isExport } from '../shared/unsigned.ts'
 import { exportTypedData, seatOptions } from './as-seat.ts'
+import { brake } from './brake.ts'
 import { execute } from './execute.ts'
 import { key } from './key.ts'
 import { replaceLostCommand, standIn, stillHere } from './lost.ts'
@@ -86,6 +87,7 @@ export function command(): Command {
         withdraw,
         key,
         execute,
+        brake,
         'break-glass': breakGlass,
         'replace-lost': replaceLostCommand,
         'still-here': stillHere,

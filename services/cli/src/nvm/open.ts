@@ -1,5 +1,6 @@
 import { assessmentHash } from '@nexus/governance/assessment'
 import { requireFilledIn } from '@nexus/governance/assessment-form'
+import type { Call } from '@nexus/governance/call'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import type { OpeningPlan } from '@nexus/governance/nvm/open'
@@ -12,9 +13,9 @@ import { readBytes, readJson } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
 import { parseAepId } from '../shared/suite.ts'
 import { isExport } from '../shared/unsigned.ts'
-import type { Plan } from '../shared/write.ts'
-import { seatTransaction } from './as-seat.ts'
-import { holderOf, namesSafe, signsApart } from './holder.ts'
+import type { Deps, Plan } from '../shared/write.ts'
+import { type SeatOptions, seatTransaction } from './as-seat.ts'
+import { type HolderOptions, holderOf, namesSafe, signsApart } from './holder.ts'
 import { parseSeatId, parseWhole, rationaleOf, rationaleOptions } from './options.ts'
 import { callRows, changeRows, citedRows, warningRows } from './rows.ts'
 import { hinted } from './settings.ts'
@@ -51,22 +52,33 @@ export const open = seatTransaction({
     'Open a decision on behalf of a seat. Its calls determine its class, and so the votes and the delay that it needs. Only the holder of the seat can do this.',
   example: `--seat 2 --calls calls.json --cite ${PACK} --reason "Pause anchoring until the feed is repaired"`,
   options,
-  async plan(input, { network: { client, manifest }, account }, keys) {
-    // Each run must come to the same decision, or the signature of an earlier one would not fit.
-    const takesSeveralRuns = isExport(input) || input.signature !== undefined || (await namesSafe(input))
-    const parameters = {
-      manifest,
-      account,
-      ...(await readRationale(input)),
-      calls: parseCalls(await readCalls(input), contractsOf(manifest)),
-      seatId: input.seat,
-      citedAeps: input.cite,
-      nonce: input.nonce ?? (takesSeveralRuns ? 0n : undefined),
-      holder: signsApart(keys) || keys.wallet ? await holderOf(keys, input.seat) : undefined,
-    }
-    return showOpening(await hinted(() => prepareProposeDecision(client, parameters)))
+  async plan(input, deps, keys) {
+    const rationale = await readRationale(input)
+    const calls = parseCalls(await readCalls(input), contractsOf(deps.network.manifest))
+    return planDecision(input, deps, keys, { ...rationale, calls })
   },
 })
+
+/** Plans the opening of a decision by a seat, whatever key it has. */
+export async function planDecision(
+  input: SeatOptions & Pick<Options, 'seat'> & Partial<Pick<Options, 'cite' | 'nonce'>>,
+  { network: { client, manifest }, account }: Deps,
+  keys: HolderOptions,
+  content: Rationale & { calls: Call[] },
+): Promise<Plan> {
+  // Each run must come to the same decision, or the signature of an earlier one would not fit.
+  const takesSeveralRuns = isExport(input) || input.signature !== undefined || (await namesSafe(input))
+  const parameters = {
+    manifest,
+    account,
+    ...content,
+    seatId: input.seat,
+    citedAeps: input.cite,
+    nonce: input.nonce ?? (takesSeveralRuns ? 0n : undefined),
+    holder: signsApart(keys) || keys.wallet ? await holderOf(keys, input.seat) : undefined,
+  }
+  return showOpening(await hinted(() => prepareProposeDecision(client, parameters)))
+}
 
 export function showOpening(opening: OpeningPlan): Plan {
   const { decisionId, rule, seat, proposal, decoded, cited } = opening

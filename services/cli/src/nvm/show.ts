@@ -1,3 +1,4 @@
+import { FOR_EVER } from '@nexus/cover/onchain/brake'
 import { shortId } from '@nexus/governance/decision'
 import {
   type AnnouncementView,
@@ -147,7 +148,7 @@ export async function overviewOf(network: Network, words: Rationales, aepId?: He
     ...emergencies.map(emergency =>
       rows(`Emergency pause of ${emergency.contract ?? emergency.target}: ${emergency.state}`, [
         ['decision', emergency.decisionId],
-        ['paused until', formatUtcSeconds(emergency.pausedUntil)],
+        ['paused until', emergency.pausedUntil === FOR_EVER ? 'no end' : formatUtcSeconds(emergency.pausedUntil)],
         ['next pause', nextPauseText(emergency)],
       ]),
     ),

@@ -15,7 +15,7 @@ import { planBuy } from './buy.ts'
 import { facility, findFacility, planFacilityCollection, planFacilityDeposit, roll } from './facility.ts'
 import { list } from './list.ts'
 import { planCreatePool, planOfferPool } from './open.ts'
-import { planAccept, planCancel, planCollect, planDeposit, planListing, planSettle } from './plans.ts'
+import { planAccept, planCancel, planCollect, planDeposit, planEnd, planListing, planSettle } from './plans.ts'
 import { showSeason } from './season.ts'
 import { show } from './show.ts'
 import { planSponsor } from './sponsor.ts'
@@ -84,6 +84,13 @@ export const poolCommands = {
     example: '0x0f…0000',
     args: { pool },
     plan: ({ pool }, deps) => planAccept(deps, pool),
+  }),
+  end: transaction({
+    description:
+      'As the manager of a pool, end its deposits and sales now. Sold covers stay in force, and depositors can collect the rest.',
+    example: '0x0f…0000',
+    args: { pool },
+    plan: ({ pool }, deps) => planEnd(deps, pool),
   }),
   deposit: transaction({
     description:

@@ -45,7 +45,7 @@ export function termsRows(
       'senior layer',
       maxSeniorPercent === 0
         ? 'none'
-        : `up to ${maxSeniorPercent} % of the junior capital, with a coupon of ${couponBps / 100} % for the season`,
+        : `up to ${maxSeniorPercent} % of the junior capital, with a coupon of ${couponBps / 100} % for the season, ${facility.outlook.isCouponFromPremium ? 'as far as the premiums of each pool pay its part' : 'which junior capital pays even if nothing is sold'}`,
     ],
     ['curator', facility.curator ?? 'none: nothing rolls'],
     ...returnRows(facility.outlook, facility.asset),

@@ -121,7 +121,10 @@ async function planDeployment(deps: Deps, file: string | undefined): Promise<Pla
         coverPoolsOf(manifest).address,
       ])
       writeManifest(file, { ...manifest, contracts: { ...manifest.contracts, Facilities: address } })
-      return { json: { address }, text: `Publish ${file}. Keepers need "facilities": "${address}" under "chain".` }
+      return {
+        json: { address },
+        text: `Publish ${file}. Keepers need "facilities": "${address}" under "chain". Give its brake its roles with \`nexus nvm brake --facilities --enable\`.`,
+      }
     },
   }
 }

@@ -2,6 +2,7 @@
 
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
+import { planPoolEnd } from '@nexus/cover/onchain/pools/end'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
 import { requireWithinBonds } from '@nexus/cover/sale/check-bonds'
@@ -33,6 +34,21 @@ export async function planAccept(deps: Deps, poolId: Hex): Promise<Plan> {
     'You become the seller of these covers, and your bond answers for complaints about them. You cannot take this back.',
   ].join('\n')
   return { calls, effects, text }
+}
+
+export async function planEnd({ network, account }: Deps, poolId: Hex): Promise<Plan> {
+  const { calls, pool } = await planPoolEnd(network, poolId, account.address)
+  if (calls.length === 0)
+    return {
+      calls,
+      effects: { poolId },
+      text: `Pool ${poolId} ended on ${formatUtcSeconds(pool.endsAt)}; nothing to do`,
+    }
+  const text = rows(`End the deposits and sales of pool ${poolId}. You cannot undo this`, [
+    ['depositors', `can collect ${amountText(pool.freeAssets, pool.asset)} at once, and the rest as covers close`],
+    ['sold covers', 'stay in force'],
+  ])
+  return { calls, effects: { poolId, freeAssets: pool.freeAssets }, text }
 }
 
 export async function planDeposit(

@@ -1,3 +1,4 @@
+import type { BrakeScope } from '@nexus/cover/onchain/brake'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { readEndorsers } from '@nexus/governance/rail/dealings'
@@ -11,6 +12,7 @@ import { getPools } from '@nexus/lib/actions/get-pools'
 import type { Address, Hex } from 'viem'
 import { showEarlierPool } from '../legacy/pool/show.ts'
 import { type Network, reading } from '../shared/network.ts'
+import { showBrake } from './brake-text.ts'
 import { findFacility } from './facility.ts'
 import { facilityLine, facilityText } from './facility-text.ts'
 import { coverText, poolLine, poolText } from './text.ts'
@@ -24,20 +26,29 @@ export interface Shown {
 /** @param name a pool or a cover; without one, all pools or the account's covers */
 export async function show(network: Network, name: string | undefined, account: Address | undefined): Promise<Shown> {
   const { client, manifest } = network
-  if (name === undefined) return account ? showCovers(network, account) : showPools(network)
+  if (name === undefined)
+    return account
+      ? withBrake(network, 'pools', await showCovers(network, account))
+      : withBrake(network, 'facilities', await showPools(network))
   const facility = await findFacility(network, name)
   if (facility) {
     const document = await getFacility(client, { manifest, facility, depositor: account })
-    return { document, text: facilityText(document) }
+    return withBrake(network, 'facilities', { document, text: facilityText(document) })
   }
   if (Object.hasOwn(manifest.pools, name) || !/^0x[0-9a-f]{64}$/i.test(name))
     return showEarlierPool(network, name, account)
-  if (!isPoolId(name)) return showCover(network, parseCoverId(name), account)
+  if (!isPoolId(name)) return withBrake(network, 'pools', await showCover(network, parseCoverId(name), account))
   const pool = await getPool(client, { manifest, poolId: name, depositor: account })
   const endorsedBy = await reading(() => readEndorsers(network, pool.poolId))
   const endorsements = endorsedBy.map(({ id, name }) => printable(`Rail ${id}, "${name}", endorses this pool.`))
   const document = endorsedBy.length > 0 ? { ...pool, endorsedBy } : pool
-  return { document, text: [poolText(pool), ...endorsements].join('\n') }
+  return withBrake(network, 'pools', { document, text: [poolText(pool), ...endorsements].join('\n') })
+}
+
+/** A brake that is on comes first. */
+async function withBrake(network: Network, scope: BrakeScope, shown: Shown): Promise<Shown> {
+  const found = await showBrake(network, scope)
+  return found ? { document: { ...shown.document, brake: found.brake }, text: `${found.text}\n${shown.text}` } : shown
 }
 
 export async function showCover({ client, manifest }: Network, coverId: Hex, holder?: Address): Promise<Shown> {

@@ -45,6 +45,8 @@ export const SUSPENSIONS: Readonly<Record<Suspension, string>> = {
   delisted: 'the registry has delisted its template',
   'no-committee': 'no committee of operators could measure it',
   'no-seller': 'its sponsor has not named a seller',
+  paused: 'deposits and sales of all pools are paused',
+  'sales-ended': 'deposits and sales of all pools have ended permanently',
   'pack-suspended': RULES['pack-suspended'].summary,
   'author-unpaid': RULES['author-unpaid'].summary,
 }

@@ -11,7 +11,7 @@ export interface Readable {
 
 /** Refusals that pass with time. */
 const PASSES =
-  /^(Pause_Paused|Corrected_NotSettled|Fees_NotFinal|Fiat_(AnswerNotFinal|TooEarly)|Policies_(EvidenceNotFinal|TooEarly|Held|StillOpen)|Covers_(NothingDue|WrongHistory)|Pools_Insolvent|Products_TooEarly|Seasons_(NotStarted|TooEarly))$/
+  /^(Pause_Paused|Brake_Paused|Corrected_NotSettled|Fees_NotFinal|Fiat_(AnswerNotFinal|TooEarly)|Policies_(EvidenceNotFinal|TooEarly|Held|StillOpen)|Covers_(NothingDue|WrongHistory)|Pools_Insolvent|Products_TooEarly|Seasons_(NotStarted|TooEarly))$/
 
 /** Shows the IDs of pools and covers in hex, as everywhere else. No amount of a pool has 60 digits. */
 export const revertArgumentText = (errorName: string, value: string): string =>

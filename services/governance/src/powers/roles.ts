@@ -85,9 +85,16 @@ export const roles = [
   {
     id: 4n,
     name: 'GUARDIAN',
-    may: 'pause anchoring, policies or covers for at most 72 hours, and at most twice in a row',
-    mayNever: 'pause disputes or rulings, cost anyone a deadline, move money, extend a pause',
-    functions: { EvidenceRegistry: ['pause(uint40)'], PolicyBook: ['pause(uint40)'], CoverBook: ['pause(uint40)'] },
+    may: 'pause anchoring, the deposits and sales of pools and facilities, or the earlier policies and covers, for at most 72 hours, and at most twice in a row',
+    mayNever:
+      'pause disputes, rulings or bonds, or the settling, collecting, cancelling or compensation of a pool; cost anyone a deadline of evidence; move money; extend a pause',
+    functions: {
+      EvidenceRegistry: ['pause(uint40)'],
+      CoverProducts: ['pause(uint40)'],
+      Facilities: ['pause(uint40)'],
+      PolicyBook: ['pause(uint40)'],
+      CoverBook: ['pause(uint40)'],
+    },
   },
   {
     id: 5n,
@@ -113,10 +120,13 @@ export const roles = [
   {
     id: 7n,
     name: 'EXTENDING',
-    may: 'extend a pause that runs, once, by at most 72 hours',
-    mayNever: 'begin a pause, extend one twice or after its end, pause disputes or rulings',
+    may: 'extend a pause that runs, once, by at most 72 hours; end the deposits and sales of pools or facilities permanently',
+    mayNever:
+      'begin a pause, extend one twice or after its end, reopen ended sales; stop disputes, rulings or bonds, or the settling, collecting, cancelling or compensation of a pool',
     functions: {
       EvidenceRegistry: ['extendPause(uint40,bytes32)'],
+      CoverProducts: ['extendPause(uint40,bytes32)', 'endSales()'],
+      Facilities: ['extendPause(uint40,bytes32)', 'endSales()'],
       PolicyBook: ['extendPause(uint40,bytes32)'],
       CoverBook: ['extendPause(uint40,bytes32)'],
     },

@@ -256,6 +256,8 @@ const table: Readonly<Record<string, Entries>> = {
     },
   },
   CoverPools: { deposit: inToken('depositInPool', ofPool), buy: inToken('buyCover', ofPool), collect: 'collect' },
+  CoverProducts: { pause: 'pausePools', extendPause: 'extendPause', endSales: 'endPools' },
+  Facilities: { pause: 'pauseFacilities', extendPause: 'extendPause', endSales: 'endFacilities' },
   RoundFactory: {
     openRound: ({ arg }) => ({ key: 'openNetworkRound', values: { phrases: forfeitsText(arg('capBps')) } }),
     cancelRound: 'cancelRound',

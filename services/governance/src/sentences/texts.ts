@@ -52,6 +52,10 @@ export const callSentences = {
   // Evidence and operators
   pauseEvidence: 'let no operator anchor evidence for {durationSeconds}',
   pauseCovers: 'stop the sales and payouts of {contract} for {durationSeconds}',
+  pausePools: 'stop deposits and sales of all pools and facilities for {durationSeconds}; payouts and refunds go on',
+  pauseFacilities: 'stop deposits and rolls of all facilities for {durationSeconds}; investors can still collect',
+  endPools: 'end deposits and sales of all pools and facilities permanently; sold covers are still paid',
+  endFacilities: 'end deposits and rolls of all facilities permanently; investors can still collect',
   extendPause: 'keep {contract} paused for another {durationSeconds}',
   dispute: 'dispute the reading {reading}, which delays payouts on it',
   extendDispute: 'keep the reading {reading} in dispute for longer, which delays payouts on it',

@@ -6,7 +6,7 @@ import { readL1Fee } from '@nexus/runtime/l1-fee'
 import type { Hex } from 'viem'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
-import { SOLD_OUT, whyNotAsk, whyStop } from './offer.ts'
+import { SOLD_OUT, whyNotAsk, whyPaused, whyStop } from './offer.ts'
 import { type Change, changeSale, findSales, total } from './sales.ts'
 
 /** The gas limit of a purchase for one buyer, with room to spare. */
@@ -28,6 +28,7 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
   const promised = [...findSales(store, "state IN ('asked', 'paid')"), ...findUnminedSales(deps)]
   const offer = await deps.offers.read(cover)
   const { asset } = offer.pool
+  const paused = whyPaused(offer)
   const closed = whyNotAsk(offer, account) ?? (await whyStop(deps.offers, cover))
   const { chainId } = chain.config
   const [tokens, ether, feeData, l1Fee, isApproved] = await Promise.all([
@@ -58,6 +59,12 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
   const nowMs = clock.nowMs()
   store.atomically(() => {
     for (const sale of findSales(store, "state = 'new' AND cover = ? ORDER BY sinceMs, id", cover)) {
+      // A member who has prepaid waits for as long as a pause lasts. Nobody else is asked for money after a day.
+      if (paused !== null && (sale.payer || nowMs - sale.sinceMs <= EXPIRY_MS)) {
+        const sinceMs = sale.payer ? nowMs : sale.sinceMs
+        changeSale(store, sale, { reason: paused, sinceMs, dueMs: nowMs + config.confirmMs }, nowMs)
+        continue
+      }
       const end =
         closed ??
         (sale.sumAssets > offer.capacityAssets ? SOLD_OUT : null) ??

@@ -7,7 +7,7 @@ import { recordSales } from '../journal/bridge.ts'
 import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
-import { SOLD_OUT, whyNotBuy, whyStop } from './offer.ts'
+import { SOLD_OUT, whyNotBuy, whyPaused, whyStop } from './offer.ts'
 import { priceInAssets } from './price.ts'
 import { changeSale, findSales, type Sale, total } from './sales.ts'
 
@@ -27,6 +27,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
   const insured = await findInsured(deps, cover, paid)
   const offer = await deps.offers.read(cover)
   const asset = offer.pool.asset.address
+  const paused = whyPaused(offer)
   const closed = whyNotBuy(offer, account) ?? (await whyStop(deps.offers, cover))
   const balance =
     closed === null && (await ensureAllowance(deps, asset)) ? await readBalance(network, asset, account) : 0n
@@ -53,6 +54,8 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
       const reason = whyRefund(sale)
       const dueMs = nowMs + config.confirmMs
       if (insured.has(sale)) changeSale(store, sale, { state: 'unclear', reason: INSURED }, nowMs)
+      // the time of a pause counts against no limit
+      else if (paused !== null) changeSale(store, sale, { reason: paused, sinceMs: nowMs, dueMs }, nowMs)
       else if (reason !== null) changeSale(store, sale, { state: sale.payer ? 'declined' : 'refunding', reason }, nowMs)
       else if (sale.priceAssets > tokens)
         changeSale(store, sale, { reason: `${LACKS} tokens in ${account}`, dueMs }, nowMs)

@@ -10,6 +10,7 @@ import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { checkSale } from '@nexus/cover/sale/check-sale'
 import { type Finding, findingSummary, findRefusal } from '@nexus/cover/sale/findings'
 import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/clock'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 
@@ -111,7 +112,8 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
       )
       const { subsidy } = offer.subsidy ? await readCoverLedger(network, id, cover, 2) : offer
       const pool = { ...offer.pool, endsAt, capacityAssets, readAt: Number(timestamp) }
-      return { ...offer, pool, subsidy, ...(await describeSale(network, { pool, cover, subsidy, products })) }
+      const { pausedUntil: _, ...terms } = offer
+      return { ...terms, pool, subsidy, ...(await describeSale(network, { pool, cover, subsidy, products })) }
     },
     check: async (coverId, sumInsuredAssets) =>
       (await checkSale(network, { coverId, sumInsuredAssets }, readMeasurement)).findings,
@@ -130,10 +132,18 @@ const CLOSING_SECONDS = 15 * 60
 
 export const SOLD_OUT = 'the offer is sold out'
 
+const pauseText = (until: number): string => `sales are paused until ${formatUtcSeconds(until)}`
+
+/** Why sales wait, if a pause is on that ends before the sale does; otherwise null. */
+export const whyPaused = ({ sale, pausedUntil, saleEndsAt }: Offer): string | null =>
+  sale === 'suspended' && pausedUntil !== undefined && pausedUntil < saleEndsAt ? pauseText(pausedUntil) : null
+
 /** Why this account cannot buy the offer now, or null. */
-export function whyNotBuy({ sale, suspension, pool, subsidy }: Offer, account: Address): string | null {
+export function whyNotBuy({ sale, suspension, pausedUntil, pool, subsidy }: Offer, account: Address): string | null {
   if (sale === 'upcoming') return 'the sale has not begun'
+  if (suspension === 'sales-ended') return 'all sales have ended permanently'
   if (sale === 'closed') return 'the sale has closed'
+  if (pausedUntil !== undefined) return pauseText(pausedUntil)
   if (sale === 'suspended') return `the sale is suspended (${suspension})`
   if (pool.isManagerSeller && !isAddressEqual(pool.manager, account)) return "only the pool's manager can buy the offer"
   if (subsidy?.seller && !isAddressEqual(subsidy.seller, account)) return 'the sponsor has named another seller'

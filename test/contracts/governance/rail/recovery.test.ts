@@ -146,6 +146,14 @@ describe('The recovery of a quorum (INV-RAIL-14)', () => {
     expect(await w.rail.governor.superQuorum((await time.latest()) - 1)).to.equal(63_000n)
   })
 
+  it('keeps those who answered in the quorum if a vote token burns the votes of silent members', async () => {
+    const { book, rail } = await loadFixture(recovered)
+    const now = await time.latest()
+    // Three of seven have answered. Another token does not report departures: only its supply falls.
+    const bases = [7n, 5n, 4n, 2n].map(members => book.quorumBaseAt(rail.governor, now, members * VOTES))
+    expect(await Promise.all(bases)).to.deep.equal([3n, 3n, 3n, 2n].map(members => members * VOTES))
+  })
+
   it('counts members who return or join, and does not subtract the removed twice', async () => {
     const w = await loadFixture(recovered)
     const { governor, membership } = w.rail

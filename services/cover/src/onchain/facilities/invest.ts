@@ -3,26 +3,30 @@ import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { type Asset, amountText } from '../asset.ts'
+import { brakeError } from '../brake.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import { type Layer, requireLayer } from '../pools/deposit.ts'
 import { planPayment, requireAmount } from '../pools/payment.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
 import { facilityCall, orderCall } from './calls.ts'
-import { encodeLayerId } from './layers.ts'
+import { canRoll, encodeLayerId } from './layers.ts'
 import { describeFacility, type FacilityDescription, readHolding, readSeasons, type Season } from './read.ts'
 
 export const DILUTION_WARNING =
-  'Anyone can deposit in these pools beside the facility. That dilutes its part of the premiums, and junior capital still pays the whole coupon.'
+  'Anyone can deposit in these pools beside the facility. That dilutes its part of the premiums, which pay the coupon.'
+const WHOLE_COUPON_WARNING =
+  'This contract is of an earlier release: junior capital pays the whole coupon even if nothing is sold, or the seller calls the season off.'
 export const ORDER_WARNING =
   "With a standing order you trust the curator's prices: it chooses the next pools and coupon, with the same token and sellers. You get 14 days' notice, and can withdraw the order at any time. What has rolled stays for that season."
 
 type Planned<Facts> = Promise<Facts & { calls: PlannedCall[] }>
 
-/** @throws NexusError `bad-amount`, `bad-layer`, `facility-full` */
+/** @throws NexusError `bad-amount`, `bad-layer`, `facility-full`, `sales-paused`, `sales-ended` */
 export function requireRoom(facility: FacilityDescription, layer: Layer, assets: bigint): void {
   requireAmount(assets, 'deposit')
   requireLayer(layer)
   const { asset, maxSeniorPercent } = facility
+  if (facility.brake && facility.state === 'funding') throw brakeError(facility.brake)
   const roomAssets = facility.roomAssets[layer]
   if (assets <= roomAssets) return
   const limit =
@@ -63,22 +67,24 @@ export async function planFacilityDeposit(
         `You have ${amountText(one.depositedAssets, asset)} in its ${one.layer} layer already. This deposit is added.`,
     ),
     DILUTION_WARNING,
+    ...(facility.earnedCouponAssets === null && facility.couponBps > 0 ? [WHOLE_COUPON_WARNING] : []),
     ...(roll || hasStandingOrder ? [ORDER_WARNING] : []),
   ]
   return { calls: [...order, ...(await planPayment(sender, call, asset, assets))], asset, warnings }
 }
 
 /** What has returned, and waits for a standing order that can still roll it. */
-function countWaiting({ facility: { next, curator, readAt }, holding }: Season): bigint {
-  const canRoll = holding.hasStandingOrder && (next ? readAt < next.rollsUntil : curator !== null)
-  return canRoll ? holding.positions.reduce((sum, one) => sum + one.collectableAssets, 0n) : 0n
+function countWaiting({ facility: { next, curator, readAt, brake }, holding }: Season): bigint {
+  const opensAt = brake ? (brake.until ?? Number.POSITIVE_INFINITY) : readAt
+  const waits = holding.hasStandingOrder && canRoll(opensAt, next?.rollsUntil ?? null, curator !== null)
+  return waits ? holding.positions.reduce((sum, one) => sum + one.collectableAssets, 0n) : 0n
 }
 
 /** Says how to carry out an order that is due. Empty if none is. */
 export function describeDueRoll(season: Season): string[] {
   const { facility, next, readAt, asset } = season.facility
   const assets = countWaiting(season)
-  if (!next || readAt < next.rollsFrom || assets === 0n) return []
+  if (!next || readAt < next.rollsFrom || assets === 0n || season.facility.brake) return []
   return [
     `${amountText(assets, asset)} have not rolled yet. They can until ${formatUtcSeconds(next.rollsUntil)}, if there is room. Without a keeper: nexus pool roll ${facility} --account ${season.holding.owner}`,
   ]

@@ -1,5 +1,6 @@
 /** What each layer of a facility can expect, from what the sellers of its pools have published. */
 import type { Address } from 'viem'
+import { hasFunction } from '../has-function.ts'
 import { readClock } from '../history.ts'
 import type { Layer } from '../pools/deposit.ts'
 import { describeOffers } from '../pools/describe-offer.ts'
@@ -10,14 +11,14 @@ import { readOpening } from '../pools/read.ts'
 import type { YearReturn } from '../pools/returns.ts'
 import { WAD } from '../pools/shares.ts'
 import type { Readable } from '../reading.ts'
-import { divideReturns, layers, ONE_BPS } from './layers.ts'
-import type { Allocation, FacilityDescription, FacilityTerms } from './read.ts'
+import { divideReturns, earnedCoupon, layers, ONE_BPS } from './layers.ts'
+import { type Allocation, type FacilityDescription, type FacilityTerms, facilitiesContract } from './read.ts'
 
 /** Each `Wad` is a part of the deposit, for one season in which the pools sell out. */
 export interface LayerOutlook {
   layer: Layer
   expectedReturnWad: bigint
-  /** If no cover is sold. Junior capital then pays the coupon. */
+  /** If no cover is sold. Only in contracts of earlier releases does junior capital then pay the coupon. */
   unsoldReturnWad: bigint
   /** The year in which the pools together lose most. */
   worst: YearReturn
@@ -25,6 +26,8 @@ export interface LayerOutlook {
 }
 
 export interface FacilityOutlook {
+  /** False for contracts of earlier releases, where junior capital pays the whole coupon whatever is sold. */
+  isCouponFromPremium: boolean
   /** Empty if return and risk are unknown: the pools do not all state their payouts for the same past years. */
   layers: LayerOutlook[]
   pools: (Allocation & { seller: Address | null; isUnderpriced: boolean; paysDuringDispute: boolean })[]
@@ -44,6 +47,7 @@ export function replayLayers(
   capital: Record<Layer, bigint>,
   couponBps: number,
   pools: readonly { weightBps: number; losses: PoolLosses }[],
+  isCouponFromPremium = false,
 ): LayerOutlook[] {
   const total = capital.junior + capital.senior
   const returned = (lossWads: readonly bigint[]) => {
@@ -55,7 +59,14 @@ export function replayLayers(
   const byYear = pools.map(
     ({ losses }) => new Map(losses.years.map(({ year, lossWad }) => [year - (losses.coverYear - firstYear), lossWad])),
   )
-  const divide = (assets: bigint) => divideReturns(assets, capital.senior, couponBps)
+  const premiums = pools.map(({ weightBps, losses }) => ({
+    weightBps,
+    premiumAssets: (total * losses.premiumWad * BigInt(weightBps)) / (WAD * ONE_BPS),
+  }))
+  const divide = (assets: bigint, sold = premiums) => {
+    const coupon = isCouponFromPremium ? earnedCoupon(capital.senior, couponBps, sold) : null
+    return divideReturns(assets, capital.senior, couponBps, coupon)
+  }
   const past = [...(byYear[0]?.keys() ?? [])].flatMap(year => {
     const lossWads = byYear.flatMap(losses => losses.get(year) ?? [])
     return lossWads.length === pools.length ? { year, assets: returned(lossWads) } : []
@@ -73,7 +84,7 @@ export function replayLayers(
       return {
         layer,
         expectedReturnWad: toReturn(expected),
-        unsoldReturnWad: toReturn(divide(total)),
+        unsoldReturnWad: toReturn(divide(total, [])),
         worst: toYear(worst),
         years: past.map(toYear),
       }
@@ -81,7 +92,8 @@ export function replayLayers(
 }
 
 function realiseLayers(facility: FacilityDescription): FacilityOutlook['realised'] {
-  const parts = divideReturns(facility.returnedAssets, facility.seniorAssets, facility.couponBps)
+  const { returnedAssets, seniorAssets, couponBps, earnedCouponAssets } = facility
+  const parts = divideReturns(returnedAssets, seniorAssets, couponBps, earnedCouponAssets)
   return layers.flatMap(layer => {
     const capital = facility[`${layer}Assets`]
     return capital === 0n ? [] : { layer, assets: parts[layer], returnWad: (parts[layer] * WAD) / capital - WAD }
@@ -113,8 +125,13 @@ export async function readOutlook(
     challengeSeconds,
   )
   const hasEnded = maturity === null && pools.every(({ pool }) => pool.state === 'ended')
+  const isCouponFromPremium =
+    'earnedCouponAssets' in facility
+      ? facility.earnedCouponAssets !== null
+      : await hasFunction(network, facilitiesContract(network.manifest).address, 'earnedCoupon(address)')
   return {
-    layers: known.length === atRisk.length ? replayLayers(capital, facility.couponBps, known) : [],
+    isCouponFromPremium,
+    layers: known.length === atRisk.length ? replayLayers(capital, facility.couponBps, known, isCouponFromPremium) : [],
     pools: pools.map(({ allocation, pool, offers }) => ({
       ...allocation,
       seller: pool.seller,

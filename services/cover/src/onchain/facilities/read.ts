@@ -3,8 +3,10 @@ import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
+import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
 import { type Address, getAddress, type Hex, zeroAddress } from 'viem'
 import { type Asset, assetAt, isListedAsset } from '../asset.ts'
+import { type Brake, readBrake } from '../brake.ts'
 import type { Layer } from '../pools/deposit.ts'
 import { tokenIdText } from '../pools/read.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -21,7 +23,7 @@ export interface FacilityTerms {
   curator: Address | null
   /** The cap of both layers together. */
   maxAssets: bigint
-  /** Of senior capital, for the whole season. */
+  /** Of senior capital, for the whole season. It is paid from premium: see `earnedCouponAssets`. */
   couponBps: number
   /** The cap of senior capital, in per cent of the junior capital. 0: there is no senior layer. */
   maxSeniorPercent: number
@@ -43,6 +45,10 @@ export interface FacilityDescription extends FacilityTerms {
   roomAssets: Record<Layer, bigint>
   /** All that has come back from the pools so far. */
   returnedAssets: bigint
+  /** The coupon that the pools' premiums have paid so far. Null for a contract of an earlier release: it pays the whole coupon in any case. */
+  earnedCouponAssets: bigint | null
+  /** Stops deposits and rolls. Null if none is on. */
+  brake: Brake | null
   /** Standing orders roll into it between these times. */
   next: { facility: Address; rollsFrom: number; rollsUntil: number } | null
   readAt: number
@@ -68,6 +74,19 @@ async function readRecord({ client, manifest }: Readable, facility: Address) {
   const question = { ...facilitiesContract(manifest), functionName: 'getFacility', args: [facility] } as const
   const [terms, state] = await reading(() => client.readContract(question))
   return { terms, state }
+}
+
+async function readEarnedCoupon({ client, manifest }: Readable, facility: Address): Promise<bigint | null> {
+  try {
+    return await client.readContract({
+      ...facilitiesContract(manifest),
+      functionName: 'earnedCoupon',
+      args: [facility],
+    })
+  } catch (error) {
+    if (revertDataOf(error) === '0x') return null
+    throw explainFailure(error)
+  }
 }
 
 export const isFacility = async (network: Readable, address: Address): Promise<boolean> =>
@@ -100,7 +119,7 @@ export async function describeFacility(network: Readable, facility: Address): Pr
   const contract = facilitiesContract(manifest)
   const readRoom = (layer: Layer) =>
     client.readContract({ ...contract, functionName: 'maxDeposit', args: [encodeLayerId(facility, layer)] })
-  const [asset, { timestamp }, junior, senior, returnedAssets, next] = await reading(() =>
+  const [asset, { timestamp }, junior, senior, returnedAssets, next, earnedCouponAssets, brake] = await reading(() =>
     Promise.all([
       assetAt(network, state.asset),
       client.getBlock(),
@@ -108,6 +127,8 @@ export async function describeFacility(network: Readable, facility: Address): Pr
       readRoom('senior'),
       client.readContract({ ...contract, functionName: 'returnedAssets', args: [facility] }),
       state.next === zeroAddress ? null : readRecord(network, state.next),
+      readEarnedCoupon(network, facility),
+      readBrake(network, 'facilities'),
     ]),
   )
   return {
@@ -125,6 +146,8 @@ export async function describeFacility(network: Readable, facility: Address): Pr
     seniorAssets: state.seniorAssets,
     roomAssets: { junior, senior },
     returnedAssets,
+    earnedCouponAssets,
+    brake,
     next: next && { facility: state.next, rollsFrom: state.rollsFrom, rollsUntil: next.state.closesAt },
     readAt: Number(timestamp),
   }

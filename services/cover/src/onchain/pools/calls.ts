@@ -13,6 +13,9 @@ const call = (chain: Chain, label: string, functionName: string, args: readonly 
 export const acceptCall = (chain: Chain, poolId: Hex): PlannedCall =>
   call(chain, 'accept the pool', 'accept', [BigInt(poolId)])
 
+/** The manager ends a pool's deposits and sales. */
+export const endCall = (chain: Chain, poolId: Hex): PlannedCall => call(chain, 'end the sales', 'end', [BigInt(poolId)])
+
 /** After the contract was allowed to take the assets. @param id junior or senior capital of a pool */
 export const depositCapitalCall = (chain: Chain, id: Hex, assets: bigint, to: Address): PlannedCall =>
   call(chain, 'deposit', 'deposit', [BigInt(id), assets, to])

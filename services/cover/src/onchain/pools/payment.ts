@@ -30,7 +30,7 @@ export async function planPayment(
   // The pool takes the money last. So it checks all its rules even without an approval, and nobody approves in vain.
   await simulateCall(sender, call).catch(error => {
     const isRevert = error instanceof NexusError && error.code === 'would-revert'
-    const isTokenRevert = isRevert && !/^(Pools|Products|Facilities)_/.test(`${error.details['reason']}`)
+    const isTokenRevert = isRevert && !/^(Pools|Products|Facilities|Brake)_/.test(`${error.details['reason']}`)
     if (!(willTransferFail && isTokenRevert)) throw error
   })
   if (balance < assets)

@@ -17,14 +17,24 @@ const ONE_PPM = 1_000_000n
 /**
  * What stops a sale that has not closed. `no-consent`: the manager has not accepted the pool. `delisted`: the registry has withdrawn a
  * template. `no-committee`: no operators could measure it. `no-seller`: its sponsor has not named a seller. `pack-suspended`: its
- * marketplace pack is not certified now. `author-unpaid`: the pool lacks the share of that pack's author.
+ * marketplace pack is not certified now. `author-unpaid`: the pool lacks the share of that pack's author. `paused`: the brake is on.
+ * `sales-ended`: the brake has ended all sales permanently, so the sale is `closed`.
  */
-export type Suspension = 'no-consent' | 'delisted' | 'no-committee' | 'no-seller' | PackSuspension
+export type Suspension =
+  | 'no-consent'
+  | 'delisted'
+  | 'no-committee'
+  | 'no-seller'
+  | 'paused'
+  | 'sales-ended'
+  | PackSuspension
 
 export interface Sale {
   sale: 'upcoming' | 'on-sale' | 'sold-out' | 'suspended' | 'closed'
   /** Why the sale is `suspended`, or why an `upcoming` one would be. */
   suspension: Suspension | null
+  /** Only while it is `paused`. The sale goes on then, unless it has ended meanwhile. */
+  pausedUntil?: number
   saleEndsAt: number
   /** The sum that can still be insured, also by the sponsor's budget. It is 0 once the sale has closed. */
   capacityAssets: bigint
@@ -55,22 +65,26 @@ export async function describeSale(network: Readable, offered: Offered): Promise
   const saleEndsAt = saleEndOf(pool, offer)
   if (pool.readAt >= saleEndsAt || saleEndsAt <= pool.startsAt)
     return { sale: 'closed', suspension: null, saleEndsAt, capacityAssets: 0n }
-  const [ofPool, suspension] = await Promise.all([
+  const [ofPool, stop] = await Promise.all([
     'readCapacity' in pool ? pool.readCapacity() : pool.capacityAssets,
     findSuspension(network, offered),
   ])
+  const { suspension } = stop
+  if (suspension === 'sales-ended') return { sale: 'closed', suspension, saleEndsAt, capacityAssets: 0n }
   const limits = [(pool.capitalAssets * BigInt(offer.maxBps)) / ONE_BPS - soldAssets, ofPool]
   if (subsidy && offer.premiumPpm > 0) limits.push(maxSubsidised(subsidy, offer.premiumPpm))
   const capacityAssets = limits.reduce(minOf)
   const started = suspension ? 'suspended' : capacityAssets > 0n ? 'on-sale' : 'sold-out'
-  return { sale: pool.state === 'funding' ? 'upcoming' : started, suspension, saleEndsAt, capacityAssets }
+  return { sale: pool.state === 'funding' ? 'upcoming' : started, ...stop, saleEndsAt, capacityAssets }
 }
 
 /** The sum insured whose subsidy is the whole budget. */
 const maxSubsidised = ({ budgetAssets, bps }: Subsidy, premiumPpm: number): bigint =>
   (((budgetAssets * ONE_BPS) / BigInt(bps)) * ONE_PPM) / BigInt(premiumPpm)
 
-async function findSuspension(network: Readable, offered: Offered): Promise<Suspension | null> {
+type Stop = Pick<Sale, 'suspension' | 'pausedUntil'>
+
+async function findSuspension(network: Readable, offered: Offered): Promise<Stop> {
   const { pool, cover, subsidy, products } = offered
   const covered = offered.covered ?? (await readCoverParts(network, cover.offer, { version: pool.version, products }))
   const ofPack = await findPackSuspension(
@@ -78,23 +92,24 @@ async function findSuspension(network: Readable, offered: Offered): Promise<Susp
     await readCoverPacks(network, covered, offered.readFeed),
     pool.shares,
   )
-  if (ofPack || pool.version === 1) return ofPack
-  if (pool.awaitsConsent) return 'no-consent'
-  return (
-    (await askProducts(network, products, cover.offer.productId)) ?? (subsidy?.seller === null ? 'no-seller' : null)
-  )
+  if (ofPack || pool.version === 1) return { suspension: ofPack }
+  if (pool.awaitsConsent) return { suspension: 'no-consent' }
+  const stop = await askProducts(network, products, cover.offer.productId)
+  return stop ?? { suspension: subsidy?.seller === null ? 'no-seller' : null }
 }
 
-async function askProducts({ client }: Readable, address: Address, productId: Hex): Promise<Suspension | null> {
+async function askProducts({ client }: Readable, address: Address, productId: Hex): Promise<Stop | null> {
   try {
     await reading(() =>
       client.readContract({ address, abi: coverProductsAbi, functionName: 'requireOnSale', args: [productId] }),
     )
     return null
   } catch (error) {
-    const reason = error instanceof NexusError && error.details['reason']
-    if (reason === 'Products_Delisted') return 'delisted'
-    if (reason === 'Products_NoCommittee') return 'no-committee'
+    const { reason, args } = error instanceof NexusError ? error.details : { reason: null, args: [] }
+    if (reason === 'Products_Delisted') return { suspension: 'delisted' }
+    if (reason === 'Products_NoCommittee') return { suspension: 'no-committee' }
+    if (reason === 'Brake_Ended') return { suspension: 'sales-ended' }
+    if (reason === 'Brake_Paused' && Array.isArray(args)) return { suspension: 'paused', pausedUntil: Number(args[0]) }
     throw error
   }
 }

@@ -8,13 +8,14 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { paymentOf } from '../../onchain/approval.ts'
 import { type Asset, amountText } from '../../onchain/asset.ts'
+import { brakeError, readBrake } from '../../onchain/brake.ts'
 import type { PlannedCall } from '../../onchain/planned-call.ts'
-import { buyCall, depositCapitalCall } from '../../onchain/pools/calls.ts'
+import { buyCall, depositCapitalCall, endCall } from '../../onchain/pools/calls.ts'
 import { describePool } from '../../onchain/pools/describe-pool.ts'
 import type { Measurement } from '../../onchain/pools/measurement.ts'
 import { planOpening } from '../../onchain/pools/open.ts'
 import { parsePool } from '../../onchain/pools/pool-file.ts'
-import { coverAt, coverIdOf, coverPoolsOf } from '../../onchain/pools/read.ts'
+import { coverAt, coverIdOf } from '../../onchain/pools/read.ts'
 import type { Sender } from '../../onchain/send-calls.ts'
 import type { Finding } from '../../sale/findings.ts'
 import { createFeedCatalogue } from '../../terms/complete-feed.ts'
@@ -41,7 +42,7 @@ export interface Funding {
 
 /**
  * Plans the step that is due. The pool follows from the plan and the funder, so a repetition does nothing twice.
- * @throws NexusError `bad-sites`, `too-late`, `insufficient-balance`, and those of `parsePool`
+ * @throws NexusError `bad-sites`, `too-late`, `insufficient-balance`, `sales-paused`, `sales-ended`, and those of `parsePool`
  */
 export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: Catalogue): Promise<Funding> {
   const { network, account } = sender
@@ -70,9 +71,11 @@ export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: 
   }))
   const known = { poolId, asset, sites, findings, measurements: offers.map(({ measurement }) => measurement) }
   const pool = isOpen ? await describePool(network, poolId) : null
+  const brake = await readBrake(network, 'pools')
   if (pool === null || pool.state === 'funding') {
     const lacking = sum(covers) - (pool?.capitalAssets ?? 0n)
     const assets = lacking > 0n ? lacking : 0n
+    if (brake && assets > 0n) throw brakeError(brake)
     const deposit = assets > 0n ? await planBudget(sender, poolId, asset, assets) : []
     return { ...known, step: 'deposit', calls: [...calls, ...deposit], assets, missed: [] }
   }
@@ -82,14 +85,16 @@ export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: 
     const { soldAssets } = await coverAt(network, cover.coverId)
     if (soldAssets < cover.assets) lacking.push({ ...cover, assets: cover.assets - soldAssets })
   }
-  const isOnSale = ({ period }: { period: Window }) => pool.state === 'selling' && pool.readAt < period.from
+  const opensAt = brake ? (brake.until ?? Number.POSITIVE_INFINITY) : pool.readAt
+  const isOnSale = ({ period }: { period: Window }) => pool.state === 'selling' && opensAt < period.from
   const due = lacking.filter(isOnSale)
+  if (brake && due.length > 0) throw brakeError(brake)
   const purchases = due.map(({ coverId, period, assets }) => ({
     ...buyCall(network.manifest, coverId, assets, plan.payee),
     label: `commit ${windowText(period)}`,
   }))
   // Capital is locked while the pool sells. After that, each period returns what it did not pay as soon as it closes.
-  const end = { label: 'end the sales', ...coverPoolsOf(network.manifest), functionName: 'end', args: [BigInt(poolId)] }
+  const end = endCall(network.manifest, poolId)
   const missed = lacking.filter(cover => !isOnSale(cover)).map(({ period }) => period)
   return {
     ...known,

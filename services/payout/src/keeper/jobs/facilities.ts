@@ -1,5 +1,7 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
-import { divideReturns, encodeLayerId, layers, STANDING } from '@nexus/cover/onchain/facilities/layers'
+import { brakeAbi, FOR_EVER } from '@nexus/cover/onchain/brake'
+import { canRoll, divideReturns, encodeLayerId, layers, STANDING } from '@nexus/cover/onchain/facilities/layers'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { minOf } from '@nexus/cover/onchain/pools/shares'
 import type { Hex } from '@nexus/kit/canonical'
@@ -26,8 +28,20 @@ const MAX_GAS = 5_000_000
 export function createFacilitiesJob(address: Hex, tokens: Tokens): Job {
   const call = (functionName: string, ...args: unknown[]) => ({ address, abi: facilitiesAbi, functionName, args })
 
+  /** Now, or when the later of the two brakes ends. Contracts of earlier releases have none, and revert. */
+  async function readOpensAt(view: View): Promise<number> {
+    const pools = await view.read<Hex>(call('pools'))
+    const products = await view.read<Hex>({ address: pools, abi: coverPoolsAbi, functionName: 'products', args: [] })
+    const questions = [address, products].map(one => ({ address: one, abi: brakeAbi, functionName: 'pausedUntil' }))
+    const answers = await view.simulate<number>(questions.map(one => ({ ...one, args: [] })))
+    const until = Math.max(view.head.timestamp, ...answers.map(answer => (answer.ok ? answer.result : 0)))
+    return until === FOR_EVER ? Number.POSITIVE_INFINITY : until
+  }
+
   async function readDue(view: View, facility: Hex, [terms, state]: Facility, returned: bigint): Promise<Due[]> {
-    const parts = divideReturns(returned, state.seniorAssets, terms.couponBps)
+    // Contracts of earlier releases revert, and pay the whole coupon.
+    const [coupon] = await view.simulate<bigint>([call('earnedCoupon', facility)])
+    const parts = divideReturns(returned, state.seniorAssets, terms.couponBps, coupon?.ok ? coupon.result : null)
     const accounts = [...new Set(view.values(KIND, facility))].map(lower)
     async function readOne(layer: Layer, account: Hex): Promise<Due> {
       const [[deposited, paidAssets], order] = await Promise.all([
@@ -96,12 +110,14 @@ export function createFacilitiesJob(address: Hex, tokens: Tokens): Job {
     if (returned.result - paidAssets < token.minAssets) return { lookAt }
 
     const due = (await readDue(view, facility, record, returned.result)).filter(one => one.assets >= token.minAssets)
-    const canRoll = next === zeroAddress ? curator !== zeroAddress : now < rollsUntil
     const orders = due.filter(({ hasOrder }) => hasOrder)
-    const rolls = rollsFrom <= now && now < rollsUntil ? await fitRolls(view, next, orders, token.minAssets) : []
+    const opensAt = orders.length > 0 ? await readOpensAt(view) : now
+    const isWaiting = canRoll(opensAt, next === zeroAddress ? null : rollsUntil, curator !== zeroAddress)
+    const isRolling = rollsFrom <= now && now < rollsUntil && opensAt === now
+    const rolls = isRolling ? await fitRolls(view, next, orders, token.minAssets) : []
     const wanted = [
       ...rolls.map(one => toStep(facility, token, 'roll', one)),
-      ...due.filter(({ hasOrder }) => !(hasOrder && canRoll)).map(one => toStep(facility, token, 'pay', one)),
+      ...due.filter(({ hasOrder }) => !(hasOrder && isWaiting)).map(one => toStep(facility, token, 'pay', one)),
     ]
     // Each is tried alone: together they could exceed the gas of one simulation.
     const steps: Step[] = []
@@ -110,7 +126,7 @@ export function createFacilitiesJob(address: Hex, tokens: Tokens): Job {
     return {
       steps,
       skipped: refused.map(({ what, command }) => ({ what, why: 'the token refuses it', command })),
-      lookAt,
+      lookAt: opensAt > now ? Math.min(lookAt, opensAt) : lookAt,
     }
   }
 

@@ -1,0 +1,25 @@
+import { inputError } from '@nexus/kit/errors'
+import { type Address, type Hex, isAddressEqual } from 'viem'
+import type { PlannedCall } from '../planned-call.ts'
+import type { Readable } from '../reading.ts'
+import { endCall } from './calls.ts'
+import { describePool, type PoolDescription } from './describe-pool.ts'
+
+/**
+ * Plans the manager's end of a pool's deposits and sales. There is no call if they have ended already.
+ * @throws NexusError `no-such-pool`, `not-manager`
+ */
+export async function planPoolEnd(
+  network: Readable,
+  poolId: Hex,
+  account: Address,
+): Promise<{ calls: PlannedCall[]; pool: PoolDescription }> {
+  const pool = await describePool(network, poolId)
+  const { manager } = pool
+  if (!isAddressEqual(manager, account))
+    throw inputError('not-manager', `only its manager, ${manager}, can end pool ${poolId}: use that account`, {
+      poolId,
+      manager,
+    })
+  return { calls: pool.state === 'ended' ? [] : [endCall(network.manifest, poolId)], pool }
+}
