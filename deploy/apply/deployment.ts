@@ -9,6 +9,7 @@ import { type Folder, names } from './folder.ts'
 import { badNetwork } from './network-file.ts'
 import { listDifferences } from './overlay.ts'
 import type { NetworkFile } from './schema.ts'
+import { tryToken } from './try-token.ts'
 
 export interface Given {
   file: NetworkFile
@@ -20,6 +21,8 @@ export interface Deployment extends Network {
   /** Undefined once the deployment is complete. */
   contracts: ContractsPlan | undefined
   asset: Asset
+  /** What the trial of the token has left open. */
+  tokenWarning?: string | undefined
   bondAssets: bigint
   disputeAssets: bigint
 }
@@ -54,10 +57,12 @@ export async function readDeployment(
   if (isBegun) requireFixed(given, deployed?.manifest.governance !== undefined)
   else if (Object.keys(folder.lock.keys).length > 0) throw missingManifest()
   const token = await readToken(deps.client, file.token)
+  const isTried = !deployed && file.token !== 'test token'
+  const tokenWarning = isTried ? await tryToken(deps.client, token, file.admin) : undefined
   const amounts = parseBonds(given, token)
   const complete = ({ client, manifest }: Network, contracts?: ContractsPlan): Deployment => {
     const asset = { ...token, address: manifest.assets[token.symbol] ?? token.address }
-    return { ...amounts, client, manifest, contracts, asset }
+    return { ...amounts, client, manifest, contracts, asset, tokenWarning }
   }
   // A later package has other bytecode, and so other addresses: a recorded deployment is never planned again.
   if (deployed && folder.lock.fixed) return complete(deployed)

@@ -1,5 +1,6 @@
 /**
  * Types the commands of the guide's pages into bash, with the installed package, and expects the output that they show.
+ * `$TOKEN` is replaced by one that behaves as USDT on Ethereum; other tests keep the ordinary token.
  * The CI stops after page 6, when the farmers are paid. The deep tests go on from there, in the same run.
  * `NEXUS_GUIDE_DIR=FOLDER` keeps the run with its transcript, and goes on from the step that failed.
  * deep/play.test.ts plays the demo of page 1, and tutorial-installed.test.ts runs page 12.
@@ -8,8 +9,10 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
+import { wallets } from '../../services/practice/src/world/wallets.ts'
 import { installedPackage } from '../support/installed.ts'
 import { computePayout } from '../support/maize.ts'
+import { deployMock } from '../support/mocks.ts'
 import { takePictures } from './guide/pictures.ts'
 import { openReader, type Reader } from './guide/reader.ts'
 
@@ -44,7 +47,18 @@ describe('the guide, with the installed package', function () {
 
   const follow = (page: string) => it(`works as ${page} says`, () => reader.follow(page))
 
-  for (const page of PAGES.filter(isMainPath)) follow(page)
+  for (const page of PAGES.filter(isMainPath)) {
+    follow(page)
+    if (page.endsWith('02-design.md')) it('goes on with a token like USDT', useTetherLike)
+  }
+
+  async function useTetherLike(): Promise<void> {
+    if (reader.read('.shell').includes('\nTOKEN=')) return // in a run that goes on
+    const rpcUrl = reader.type('echo $NEXUS_RPC').stdout.trim()
+    const token = await deployMock(rpcUrl, (wallets[0] ?? expect.fail()).privateKey, 'TetherLike')
+    for (const { address } of wallets) await token.send('mint', address, 10_000_000_000_000n)
+    reader.type(`TOKEN=${token.address}`)
+  }
 
   it('has paid each phone what the term sheet gives for the rain of 2027', () => {
     const readRain = (district: string) => {

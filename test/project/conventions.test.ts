@@ -71,6 +71,20 @@ describe('the command line', () => {
   })
 })
 
+describe('calls that move or approve a token', () => {
+  const sources = ['{services,deploy,dapp/src,dapp/cell}/**/*.{ts,tsx}']
+  /** These use only the test token. */
+  const isPractice = (file: string) => /^services\/(practice|compat\/adapters\/practice|lib\/src\/testing)\//.test(file)
+  const find = (pattern: RegExp) => grep(pattern, ...sources).filter(file => !isPractice(file))
+
+  it("are built in one module, because viem's ABI fails on a token that returns nothing", () => {
+    expect(find(/functionName: '(transfer|transferFrom|approve)'[,\s}](?!\s*\|)/)).to.deep.equal([
+      'services/chain/src/token.ts',
+    ])
+    expect(find(/erc20Abi,\s*(functionName[,\s}]|'(transfer|transferFrom|approve)')|Asset: erc20Abi/)).to.deep.equal([])
+  })
+})
+
 describe('the packages', () => {
   const folders = globSync('services/*/package.json').map(file => path.dirname(file))
 

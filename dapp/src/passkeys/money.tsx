@@ -1,6 +1,7 @@
+import { transferCall } from '@nexus/chain/token'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { useState } from 'react'
-import { type Address, erc20Abi, getAddress, isAddress, isAddressEqual, zeroAddress } from 'viem'
+import { type Address, getAddress, isAddress, isAddressEqual, zeroAddress } from 'viem'
 import { transfersIn } from '../chain/moved.ts'
 import type { Suite } from '../chain/open.ts'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
@@ -65,7 +66,7 @@ function Pay({ account, asset, balance, changed }: PayProps) {
     // what is sent to the token itself or to 0 is lost
     if (!isAddress(to) || [account, asset.address, zeroAddress].some(one => isAddressEqual(one, to)))
       throw new Impossible(say('pay.bad-account'))
-    return [{ address: asset.address, abi: erc20Abi, functionName: 'transfer', args: [to, assets] }]
+    return [transferCall(asset.address, to, assets)]
   }
 
   return (

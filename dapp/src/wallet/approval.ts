@@ -1,3 +1,4 @@
+import { approveCall } from '@nexus/chain/token'
 import { approvalSteps } from '@nexus/cover/onchain/approval'
 import { type Address, erc20Abi } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -12,7 +13,7 @@ export interface Payment {
 
 /** Lets a contract take exactly this amount: no call where it may already, two where the token wants 0 first. */
 export function approvalCalls(suite: Suite, account: Address, { token, spender, assets }: Payment): Promise<Call[]> {
-  const approve = { address: token, abi: erc20Abi, label: '', functionName: 'approve', args: [spender, assets] }
+  const approve = { label: '', ...approveCall(token, spender, assets) }
   return approvalSteps(suite, account, approve, async call => !(await isAccepted(suite, account, call)))
 }
 

@@ -1,3 +1,4 @@
+import { isFalseAnswer } from '@nexus/chain/token'
 import { revertDataOf } from '@nexus/runtime/failures'
 import type { Abi, Address, EIP1193Provider, Hex, TransactionReceipt } from 'viem'
 import { encodeFunctionData, numberToHex } from 'viem'
@@ -78,7 +79,7 @@ export const dataOf = ({ data, ...call }: Call): Hex => data ?? encodeFunctionDa
 export async function isAccepted({ client }: Suite, account: Address, call: Call, after = 0): Promise<boolean> {
   const isTaken = (at: { blockNumber?: bigint }) =>
     client.call({ account, to: call.address, data: dataOf(call), ...at }).then(
-      () => true,
+      ({ data }) => !isFalseAnswer(dataOf(call), data),
       error => {
         if (revertDataOf(error) !== undefined) return false
         throw error

@@ -1,10 +1,10 @@
+import { approveCall } from '@nexus/chain/token'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { committeeOf, type Registration } from '@nexus/evidence/relayer/operator/registration'
 import { leastQuorum } from '@nexus/kit/report'
 import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { bondStates } from '@nexus/payout/reconstruct/committees'
-import { erc20Abi } from 'viem'
 import { getEarliestCommitteeStart } from '../../network/rules.ts'
 import { toJson } from '../folder.ts'
 import { type Item, planDecision, planFile, type Step, send, wait, warning } from '../step.ts'
@@ -125,10 +125,7 @@ async function planSuccessor(world: World): Promise<Item[]> {
         send(admin, [
           {
             label: 'approve the bond',
-            address: asset.address,
-            abi: erc20Abi,
-            functionName: 'approve',
-            args: [bonds.address, bondAssets],
+            ...approveCall(asset.address, bonds.address, bondAssets),
           },
           { ...bonds, label: `post the bond of ${name}`, functionName: 'post', args: [wanted?.id, operator] },
         ]),

@@ -3,7 +3,8 @@ import { listFixed } from '../deployment.ts'
 import { names } from '../folder.ts'
 import { type Item, type Step, warning } from '../step.ts'
 
-export const planDeployment: Step = async ({ file, folder, contracts, asset, bondAssets, own, keeper }) => {
+export const planDeployment: Step = async world => {
+  const { file, folder, contracts, asset, tokenWarning, bondAssets, own, keeper } = world
   async function record() {
     folder.lock.fixed = listFixed(file)
     // A lost lock file is written again from the keys that are here.
@@ -28,6 +29,7 @@ export const planDeployment: Step = async ({ file, folder, contracts, asset, bon
       },
     },
     ...permanent.map((text): Item => ({ kind: 'permanent', text })),
+    ...(tokenWarning ? [warning(tokenWarning)] : []),
     ...(bondAssets === 0n
       ? [warning('without bonds, nothing compensates for false evidence, however the network grows')]
       : []),

@@ -1,7 +1,8 @@
+import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { mined } from '@nexus/runtime/create2'
-import { erc20Abi, type Hex, parseEther } from 'viem'
+import { type Hex, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { names } from '../folder.ts'
 import { type Item, type Step, send, warning } from '../step.ts'
@@ -38,10 +39,7 @@ export const planFunds: Step = async world => {
           admin.say(
             `${label}: ${(await mined(createWiring(admin), label, { to, data: '0x', value: wei })).transactionHash}`,
           )
-        if (assets > 0n)
-          await send(admin, [
-            { label, address: asset.address, abi: erc20Abi, functionName: 'transfer', args: [to, assets] },
-          ])
+        if (assets > 0n) await send(admin, [{ label, ...transferCall(asset.address, to, assets) }])
         if (!partners.some(({ card }) => card.operator === to)) return
         folder.lock.sponsored.push(to)
         await folder.saveLock()

@@ -1,4 +1,5 @@
 /** The bridge's secrets and tokens, and what would keep it from selling or paying. */
+import { transferCall } from '@nexus/chain/token'
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { findOpening } from '@nexus/cover/onchain/pools/read'
 import { NexusError } from '@nexus/kit/errors'
@@ -77,13 +78,6 @@ async function planTokens(world: World, { funding }: Payments): Promise<Change[]
     const assets = parseTotal(total, purpose) - (await readGiven(world, purpose))
     if (assets <= 0n) continue
     const label = `give ${BRIDGE.name} ${amountText(assets, asset)} for ${purpose}`
-    const transfer = {
-      label,
-      address: asset.address,
-      abi: erc20Abi,
-      functionName: 'transfer',
-      args: [provider, assets],
-    }
     changes.push({
       kind: 'change',
       text: label,
@@ -91,6 +85,7 @@ async function planTokens(world: World, { funding }: Payments): Promise<Change[]
       assets,
       run(admin) {
         if (!provider) throw new Error(`${BRIDGE.name} has no key yet`)
+        const transfer = { label, ...transferCall(asset.address, provider, assets) }
         return send(admin, purpose === 'bonds' ? depositCalls(manifest, provider, asset.address, assets) : [transfer])
       },
     })

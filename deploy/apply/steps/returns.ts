@@ -1,4 +1,5 @@
 /** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left. */
+import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
@@ -7,7 +8,7 @@ import { bondStates } from '@nexus/payout/reconstruct/committees'
 import { mined } from '@nexus/runtime/create2'
 import { readEvents } from '@nexus/runtime/events'
 import { openKey } from '@nexus/runtime/keystore'
-import { erc20Abi, parseEther } from 'viem'
+import { parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { limitFees, readGasPrice } from '../fee-limit.ts'
 import { findKeystore } from '../members.ts'
@@ -79,7 +80,7 @@ async function planLeavers(world: World): Promise<Item[]> {
     const assets = serving.has(address) ? 0n : await readBalance(world, asset.address, address)
     if (assets === 0n) continue
     const label = `take back ${amountText(assets, asset)} from ${name}, which has left`
-    const call = { label, address: asset.address, abi: erc20Abi, functionName: 'transfer', args: [file.admin, assets] }
+    const call = { label, ...transferCall(asset.address, file.admin, assets) }
     if ((await client.getBalance({ address })) === 0n)
       items.push(warning(`send ${address} money for gas, so that apply can ${label}`))
     else

@@ -41,6 +41,7 @@ import {
   zeroHash,
 } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { deployMock } from '../../support/mocks.ts'
 import { nexus } from '../../support/nexus.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
 
@@ -185,6 +186,19 @@ describe('plan and apply', () => {
     await expectRefusal({ rules: { ...rules, challengeWindow: '10 minutes' } }, 'rules.challengeWindow must be')
     await expectRefusal({ arbiters: { accounts: [], until: '2030-02-30' } }, 'arbiters.until')
     await expectRefusal({}, 'nothing was sent: send at least')
+  })
+
+  it('refuses a token that takes a fee, is paused or returns false, before it spends gas', async () => {
+    for (const [name, functionName, args, message] of [
+      ['FeeToken', 'setFeeBps', [10n], '99.9 HOST arrive when 100 HOST are sent'],
+      ['PausedToken', 'setPaused', [true], 'HOST refuses to move 100 HOST'],
+      ['BlacklistToken', 'setBlacklisted', [`0x${'70'.repeat(20)}`, true, 1], 'HOST refuses to move 100 HOST'],
+    ] as const) {
+      const token = await deployMock(chain.url, keyAt(1), name, 'HostileTokens')
+      await token.send('mint', admin.address, 500n * USD)
+      await token.send(functionName, ...args)
+      await expectRefusal({ token: token.address }, message)
+    }
   })
 
   it('warns of a mirror under a misspelt name', async () => {

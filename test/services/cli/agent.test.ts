@@ -3,6 +3,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { writeManifest } from '@nexus/chain/manifest'
+import { transferCall } from '@nexus/chain/token'
 import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
 import { delegationFor, parseMandate, requireSigned } from '@nexus/governance/agents/mandate'
@@ -21,6 +23,7 @@ import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, parseA
 import { checkListCases } from '../../support/list-cases.ts'
 import '../../support/fixed-seed.ts'
 import { openAssistant } from '../../support/assistant.ts'
+import { deployMock } from '../../support/mocks.ts'
 import { WITHIN_MS } from '../../support/process.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
@@ -45,7 +48,10 @@ describe('an agent with a purse (long)', () => {
     await suite(world.rpc, world.manifest).announceCommittee(
       accounts.operators.map(({ address }) => keccak256(address)),
     )
-    asset = world.manifest.assets['nxUSD'] ?? expect.fail()
+    // The other tests of agents have the ordinary token.
+    asset = (await deployMock(world.chain.url, keeper.privateKey, 'TetherLike')).address
+    world.manifest.assets['nxUSD'] = asset
+    writeManifest(world.on.at(-1) ?? expect.fail(), world.manifest)
     purse = purseOf(sponsor.address, agent.address)
     const mint = parseAbi(['function mint(address to, uint256 assets)'])
     for (const { address: to } of [alice, sponsor])
@@ -299,8 +305,7 @@ describe('an agent with a purse (long)', () => {
     const left = await balanceOf(purse)
     await world.act(sponsor, 'agent', 'end', mandate())
     expect([await balanceOf(purse), await balanceOf(sponsor.address)]).to.deep.equal([0n, before + left])
-    const transfer = { address: asset, abi: erc20Abi, functionName: 'transfer', args: [purse, 100n * USD] }
-    await world.rpc.send(sponsor, transfer) // by mistake
+    await world.rpc.send(sponsor, transferCall(asset, purse, 100n * USD)) // by mistake
     const on = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
     const { effects } = (await world.nexus(agent, ...buy(farm.address, '100 nxUSD'), ...on)).json()
     expect(effects.because).to.include('the owner has ended this mandate')

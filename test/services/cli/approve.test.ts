@@ -69,6 +69,50 @@ describe('approving a token as commands do', () => {
     expect(await allowed()).to.equal(0n)
   })
 
+  describe('and a transfer', () => {
+    // with viem's ABI, as a user of the SDK may write it
+    const transfer: PlannedCall = { ...approve(5n), label: 'pay', functionName: 'transfer' }
+    async function tryWith(code: Hex, call = transfer) {
+      await network.rpc('hardhat_setCode', TOKEN, code)
+      const nonce = async () => Number(await network.rpc('eth_getTransactionCount', account.address, 'latest'))
+      const before = await nonce()
+      const outcome = await send(deps, [call]).then(
+        () => 'sent',
+        (error: NexusError) => `${error.code}: ${error.message}`,
+      )
+      return { outcome, transactions: (await nonce()) - before }
+    }
+
+    it('does without a return value, but not without a contract', async () => {
+      expect(await tryWith('0x00')).to.deep.equal({ outcome: 'sent', transactions: 1 })
+      const { outcome, transactions } = await tryWith('0x')
+      expect(outcome).to.match(/^no-contract/)
+      expect(transactions).to.equal(0)
+    })
+
+    it('sends nothing to a token that returns false, or reverts without a reason', async () => {
+      const [RETURNS_FALSE, REVERTS] = ['0x60205ff3', '0x5f5ffd'] as const
+      for (const [code, call, message] of [
+        [RETURNS_FALSE, transfer, 'returned false for transfer()'],
+        [RETURNS_FALSE, approve(5n), 'returned false for approve()'],
+        [REVERTS, transfer, 'the contract rejected this call'],
+      ] as const) {
+        const { outcome, transactions } = await tryWith(code, call)
+        expect(outcome)
+          .to.match(/^would-revert/)
+          .and.to.include(message)
+        expect(transactions).to.equal(0)
+      }
+    })
+
+    it('fails if the token returns false only once it is mined', async () => {
+      const TRUE_WITHOUT_GAS_PRICE = '0x3a155f5260205ff3'
+      const { outcome, transactions } = await tryWith(TRUE_WITHOUT_GAS_PRICE)
+      expect(outcome).to.match(/^reverted: .*the token moved nothing/)
+      expect(transactions).to.equal(1)
+    })
+  })
+
   it('leaves room for gas that costs more once it is mined', async () => {
     const data = encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [SPENDER, 1n] })
     const estimated = await network.rpc('eth_estimateGas', { from: account.address, to: TOKEN, data })

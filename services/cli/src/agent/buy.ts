@@ -6,6 +6,8 @@ import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
 import { addEpisode, type Episode, nextHash } from '@nexus/governance/agents/episodes'
 import { citing, delegationFor, type SignedMandate } from '@nexus/governance/agents/mandate'
+import { purseOf } from '@nexus/governance/agents/purse'
+import { readPremiumAndAllowance } from '@nexus/governance/agents/read-purse'
 import { buyCall } from '@nexus/governance/agents/rights'
 import { describeSellerBond, sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
 import { sha256Hex } from '@nexus/kit/canonical'
@@ -73,7 +75,13 @@ export async function planPurchase(
             buyCall(signed.pools, { cover, coverAssets, holder }),
           ]),
         }
-  const refusal = planned ? await refusalOf(deps, planned) : NOT_LISTED
+  const readFunds = () =>
+    readPremiumAndAllowance(deps.network, signed, purseOf(signed.owner, mandate.agent.account), {
+      cover,
+      coverAssets,
+      holder,
+    })
+  const refusal = planned ? await refusalOf(deps, planned, readFunds) : NOT_LISTED
   const findings =
     refusal === null
       ? (await checkSale(deps.network, { coverId: offer.coverId, sumInsuredAssets: coverAssets })).findings
@@ -112,14 +120,16 @@ export async function planPurchase(
 }
 
 const NOT_LISTED = 'the mandate does not list this cover for this holder'
+const OVER_TOTAL = 'the premium is higher than what is left of the total'
+const OVER_BALANCE = 'the purse has too little money for the premium'
 
 const WORDS: Readonly<Record<string, string>> = {
   'NonceEnforcer:invalid-nonce': 'the owner has ended this mandate, or signed a newer one',
   'TimestampEnforcer:expired-delegation': 'the time of this mandate is over',
   'LimitedCallsEnforcer:limit-exceeded': 'this cover was bought already for this holder',
   'ERC20BalanceChangeEnforcer:exceeded-balance-decrease': 'the premium is higher than the mandate allows',
-  ERC20InsufficientAllowance: 'the premium is higher than what is left of the total',
-  ERC20InsufficientBalance: 'the purse has too little money for the premium',
+  ERC20InsufficientAllowance: OVER_TOTAL,
+  ERC20InsufficientBalance: OVER_BALANCE,
   // of the balance, the condition subtracts the highest premium and not the one that is paid
   Panic: 'the purse has less than the highest premium that the mandate allows for this cover: put more money into it',
 }
@@ -131,13 +141,21 @@ export const isKnownRefusal = (text: string): boolean =>
   Object.values(RULES).some(({ summary }) => summary === text)
 
 /** Null if the chain would let the agent do it. @throws what is not the contracts' refusal */
-async function refusalOf(deps: Deps, call: PlannedCall): Promise<string | null> {
+async function refusalOf(
+  deps: Deps,
+  call: PlannedCall,
+  readFunds: () => ReturnType<typeof readPremiumAndAllowance>,
+): Promise<string | null> {
   try {
     await simulate(deps, call)
     return null
   } catch (error) {
     if (!(error instanceof NexusError) || error.code !== 'would-revert') throw error
     const { reason, args = [] } = error.details as { reason?: string | null; args?: string[] }
-    return WORDS[args[0] ?? ''] ?? WORDS[reason ?? ''] ?? error.message
+    const words = WORDS[args[0] ?? ''] ?? WORDS[reason ?? '']
+    if (words || (reason && reason !== 'Error')) return words ?? error.message
+    // USDT gives no reason, and USDC its own text.
+    const { premium, allowance, held } = await readFunds()
+    return allowance < premium ? OVER_TOTAL : held.balance < premium ? OVER_BALANCE : error.message
   }
 }

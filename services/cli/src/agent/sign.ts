@@ -1,3 +1,4 @@
+import { transferCall } from '@nexus/chain/token'
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
@@ -14,7 +15,7 @@ import {
 import { ensurePurse, purseOf } from '@nexus/governance/agents/purse'
 import { readMandateNonce, readSpentTotal } from '@nexus/governance/agents/read-purse'
 import { inputError } from '@nexus/kit/errors'
-import { erc20Abi, isAddressEqual } from 'viem'
+import { isAddressEqual } from 'viem'
 import type { PrivateKeyAccount } from 'viem/accounts'
 import { readJson } from '../shared/files.ts'
 import { followedBy } from '../shared/follow-up.ts'
@@ -74,10 +75,7 @@ async function planSignature(deps: Deps, mandate: Mandate, fund: string | undefi
   const added = fund === undefined ? 0n : parseAmount(fund, asset)
   const funding: PlannedCall = {
     label: `put ${amountText(added, asset)} into the purse`,
-    address: asset.address,
-    abi: erc20Abi,
-    functionName: 'transfer',
-    args: [purse, added],
+    ...transferCall(asset.address, purse, added),
   }
   const { spent, held } = await readSpentTotal(network, asset.address, {
     purse,

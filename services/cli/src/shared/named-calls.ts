@@ -1,13 +1,15 @@
 /** Plans whose calls name their contracts as the manifest does. The NVM can decide on such calls: see `--as-calls`. */
+
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
 import type { ContractName } from '@nexus/chain/contracts'
+import { tokenAbi } from '@nexus/chain/token'
 import type { Call } from '@nexus/governance/class-table'
 import { contractNamed, contractsOf, type Named } from '@nexus/governance/contracts'
 import { classNeeded } from '@nexus/governance/decisions'
 import { getRequiredRole } from '@nexus/governance/required-role'
 import { inputError } from '@nexus/kit/errors'
-import { type Abi, type Address, encodeFunctionData, erc20Abi, type Hex, slice } from 'viem'
+import { type Abi, type Address, encodeFunctionData, type Hex, slice } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { flag } from './fields.ts'
 import { type Network, reading } from './network.ts'
@@ -51,7 +53,7 @@ export interface NamedPlan {
 }
 
 const unlistedAbis: Partial<Record<NamedCall['contract'], Abi>> = {
-  Asset: erc20Abi,
+  Asset: tokenAbi,
   QuadraticRound: quadraticRoundAbi,
   RandomBeacon: randomBeaconAbi,
 }

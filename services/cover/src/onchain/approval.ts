@@ -1,13 +1,8 @@
-import { type Address, erc20Abi, parseAbi } from 'viem'
+import { approveCall, nextApproval, tokenAbi } from '@nexus/chain/token'
+import { type Address, erc20Abi } from 'viem'
 import { type Asset, amountText } from './asset.ts'
 import type { PlannedCall } from './planned-call.ts'
 import { type Readable, reading } from './reading.ts'
-
-/** USDT's `approve` returns nothing, and others' `true` need not be read: what they allow is looked up. */
-const tokenAbi = parseAbi([
-  'function approve(address spender, uint256 assets)',
-  'function allowance(address owner, address spender) view returns (uint256)',
-])
 
 /** Money that an account pays into a pool. */
 export interface Payment {
@@ -31,10 +26,8 @@ export async function paymentOf(
     ]),
   )
   const approval: PlannedCall = {
-    ...token,
     label: `approve ${amountText(assets, asset)} for the pool`,
-    functionName: 'approve',
-    args: [spender, assets],
+    ...approveCall(asset.address, spender, assets),
   }
   return { balance, approval: allowance < assets ? approval : null }
 }
@@ -59,9 +52,11 @@ export async function approvalSteps(
   )
   if (assets > 0n && allowed >= assets) return []
   const approve = { ...call, abi: tokenAbi }
-  if (allowed === 0n || assets === 0n || !(await isRefused(approve))) return [approve]
+  const first = nextApproval(allowed, assets)
+  // Most tokens need no reset, which would cost a transaction.
+  if (first === assets || !(await isRefused(approve))) return [approve]
   return [
-    { ...approve, label: `${call.label}: reset to 0 first, as this token requires`, args: [spender, 0n] },
+    { ...approve, label: `${call.label}: reset to 0 first, as this token requires`, args: [spender, first] },
     approve,
   ]
 }

@@ -1,5 +1,6 @@
 /** Simulates and sends the calls of a user, for the SDK and the command line. It runs in Node and in a browser. */
 
+import { isFalseAnswer, isTokenWrite } from '@nexus/chain/token'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { currencyName, formatNative } from '@nexus/runtime/chain-profiles'
 import { systemClock } from '@nexus/runtime/clock'
@@ -163,6 +164,8 @@ export async function splitApproval(sender: Sender, call: PlannedCall): Promise<
 async function simulateStep(sender: Sender, call: PlannedCall, blockNumber?: bigint): Promise<unknown> {
   const { address, functionName, args } = call
   const { network, account } = sender
+  if (isTokenWrite(encodeFunctionData(call)))
+    return simulateTokenWrite(sender, call, blockNumber).catch(error => addRevertSentence(sender, error))
   const abi = withErrors(call, sender.abi)
   const { result } = await reading(() =>
     network.client.simulateContract({ address, functionName, args, abi, account, blockNumber }).catch(error => {
@@ -172,6 +175,49 @@ async function simulateStep(sender: Sender, call: PlannedCall, blockNumber?: big
     }),
   ).catch(error => addRevertSentence(sender, error))
   return result
+}
+
+function askToken(sender: Sender, call: PlannedCall, blockNumber?: bigint): Promise<Hex | undefined> {
+  const request = { ...toRequest(call), account: sender.account.address, blockNumber }
+  return reading(() =>
+    sender.network.client.call(request).then(
+      ({ data }) => data,
+      error => rethrowRevert(sender, call, error),
+    ),
+  )
+}
+
+/** It reads the token's answer itself, whatever ABI the call has. @returns true, or undefined if the token returns nothing */
+async function simulateTokenWrite(sender: Sender, call: PlannedCall, blockNumber?: bigint): Promise<true | undefined> {
+  const { address, functionName } = call
+  const answer = await askToken(sender, call, blockNumber)
+  if (isFalseAnswer(encodeFunctionData(call), answer)) {
+    const message = `the token ${address} returned false for ${functionName}(): check the balance, and whether its issuer has blocked an account`
+    throw inputError('would-revert', message, { reason: null, args: [] })
+  }
+  if (answer !== undefined) return true
+  // An address without code returns nothing too.
+  if (await reading(() => sender.network.client.getCode({ address }))) return undefined
+  throw inputError('no-contract', `there is no token at ${address}: check the address and --rpc`, { address })
+}
+
+/**
+ * A token can return true in the simulation and false in the block. Receipts have no results, but it then emits no event.
+ * A token that returns nothing reverts instead.
+ */
+async function hasMovedNothing(sender: Sender, call: PlannedCall, { logs }: TransactionReceipt): Promise<boolean> {
+  if (logs.length > 0 || isApproval(call) || !isTokenWrite(encodeFunctionData(call))) return false
+  const answer = await askToken(sender, call).catch(error => {
+    if (!isRevert(error)) throw error
+  })
+  return answer !== undefined
+}
+
+/** So that a repetition sends this transaction again. */
+async function forget({ sending }: Pick<Sender, 'sending'>, tx: Hash): Promise<void> {
+  if (!sending) return
+  sending.journal.entries = sending.journal.entries.filter(({ hashes }) => !hashes.includes(tx))
+  await sending.journal.save()
 }
 
 async function addRevertSentence({ describeRevert }: Sender, error: unknown): Promise<never> {
@@ -236,6 +282,11 @@ async function describeReceipt(sender: Sender, call: PlannedCall, receipt: Trans
   const tx = receipt.transactionHash
   if (receipt.status !== 'success') {
     const message = `${label}: transaction ${tx} was mined but reverted: ${await explainRevert(sender, call, tx, receipt.gasUsed)}`
+    throw new NexusError(ExitCode.verification, 'reverted', message, { details: { tx } })
+  }
+  if (await hasMovedNothing(sender, call, receipt)) {
+    await forget(sender, tx)
+    const message = `${label}: transaction ${tx} was mined, but the token moved nothing: check the balance, and try again`
     throw new NexusError(ExitCode.verification, 'reverted', message, { details: { tx } })
   }
   const events = parseEventLogs({ abi, logs: receipt.logs }).map(log => ({

@@ -1,3 +1,4 @@
+import { approveCall } from '@nexus/chain/token'
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
@@ -74,7 +75,7 @@ export async function planPayment(
     if (due <= allowance) continue
     const permit = await signPermit(network, account, round, { token, assets: due, deadline })
     if (permit) permits.push(permit)
-    else approvals.push({ ...at, label: 'approve', functionName: 'approve', args: [round.address, due] })
+    else approvals.push({ label: 'approve', ...approveCall(at.address, round.address, due) })
   }
   return { permits, approvals }
 }

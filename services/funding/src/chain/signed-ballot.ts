@@ -63,8 +63,10 @@ export async function planRelay(
 ): Promise<Pick<Contribution, 'calls' | 'changes'>> {
   const { ballot, gifts } = signed
   const changes = changesOf(await reading(() => giftsBefore(network, round.address, ballot.contributor, gifts)), ballot)
+  // A token without permits gives the donor none to sign.
+  const lacksPermits = ballot.payer !== ballot.contributor || signed.permits.length === 0
   const { permits, approvals } =
-    ballot.payer !== ballot.contributor && ballot.payer === sender.address
+    lacksPermits && ballot.payer === sender.address
       ? await planPayment(network, round, sender, changes)
       : { permits: signed.permits, approvals: [] }
   return { calls: [...approvals, roundCall(round.address, 'contributeFor', relayed(signed, permits))], changes }

@@ -1,4 +1,5 @@
 /** The moves of a user in a challenge of a posted result. The watcher has its own plan, for many challenges at once. */
+import { approveCall } from '@nexus/chain/token'
 import type { Asset } from '@nexus/cover/onchain/asset'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { reading } from '@nexus/cover/onchain/reading'
@@ -6,7 +7,6 @@ import { type Sender, type SentCall, sendCalls } from '@nexus/cover/onchain/send
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
-import { erc20Abi } from 'viem'
 import { expectedOf, isRight, type KnownRound } from './known-round.ts'
 import { attack, openAgainst } from './posted/attack.ts'
 import { defend } from './posted/defend.ts'
@@ -87,10 +87,7 @@ export async function planChallenge(sender: Sender, postId: bigint): Promise<Cha
   const bond = opens === 'demand' || opens === 'dispute' ? { assets, asset } : null
   const approve: PlannedCall = {
     label: 'approve',
-    address: asset.address,
-    abi: erc20Abi,
-    functionName: 'approve',
-    args: [postsAt(network).address, assets],
+    ...approveCall(asset.address, postsAt(network).address, assets),
   }
   const calls = challengeId === undefined ? [...(bond ? [approve] : []), toCall(network, opening)] : []
   return { postId, post, known, challengeId, opens, bond, calls }

@@ -1,11 +1,13 @@
 /** The city's credits in one round: what is offered, what is funded, and what comes back. */
+
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
+import { transferCall } from '@nexus/chain/token'
 import { type Asset, readBalance } from '@nexus/cover/onchain/asset'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, erc20Abi, parseAbi } from 'viem'
+import { type Address, erc20Abi } from 'viem'
 import { type PhaseName, phases } from '../chain/round.ts'
 import type { RoundTerms } from '../chain/terms.ts'
 import { getToken, readRoundTokens } from '../chain/tokens.ts'
@@ -143,14 +145,8 @@ export async function planCredits(network: Readable, register: Register, credits
       throw inputError('bad-credits', `${payer} has ${balance} base units, and the credits need ${missingAssets}`)
     calls.push({
       label: 'fund',
-      address,
-      abi: transferAbi,
-      functionName: 'transfer',
-      args: [credits.address, missingAssets],
+      ...transferCall(address, credits.address, missingAssets),
     })
   }
   return { calls, missingAssets }
 }
-
-/** Without a result, because USDT returns none. */
-const transferAbi = parseAbi(['function transfer(address to, uint256 assets)'])

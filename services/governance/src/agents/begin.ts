@@ -1,4 +1,5 @@
-import { type Address, encodeFunctionData, erc20Abi, parseAbi } from 'viem'
+import { tokenAbi } from '@nexus/chain/token'
+import { type Address, encodeFunctionData, parseAbi } from 'viem'
 import type { Call } from '../class-table.ts'
 import { enforcerAt, manager } from './enforcers.ts'
 
@@ -21,7 +22,7 @@ export const nonceAbi = parseAbi([
 export const tokenCall = (token: Address, functionName: 'approve' | 'transfer', args: [Address, bigint]): Call => ({
   to: token,
   value: 0n,
-  data: encodeFunctionData({ abi: erc20Abi, functionName, args }),
+  data: encodeFunctionData({ abi: tokenAbi, functionName, args }),
 })
 
 /**

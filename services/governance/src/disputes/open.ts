@@ -1,13 +1,15 @@
 /** The calls that open a dispute, or extend one. */
+
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { approveCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { reading } from '@nexus/cover/onchain/reading'
 import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
-import { erc20Abi, type Hex, isAddressEqual, zeroAddress } from 'viem'
+import { type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { roleId } from '../powers/roles.ts'
 import { prepareAddOperatorBonds } from './outcome.ts'
@@ -107,10 +109,7 @@ async function prepareBondedCalls(
     ...(protection ? [protection] : []),
     {
       label: `approve the bond of ${amountText(bondAssets, asset)}`,
-      address: asset.address,
-      abi: erc20Abi,
-      functionName: 'approve',
-      args: [contract, bondAssets],
+      ...approveCall(asset.address, contract, bondAssets),
     },
     { ...call, afterOthers: true },
   ]

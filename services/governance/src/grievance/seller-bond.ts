@@ -1,4 +1,5 @@
 import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
+import { approveCall } from '@nexus/chain/token'
 import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
@@ -7,7 +8,7 @@ import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
+import { type Address, type Hex, isAddressEqual } from 'viem'
 import { grievanceAssets, readGrievanceToken, viewBond } from './accounts.ts'
 import { bondNeededUntil, readReportingDeadline } from './bond-for-buyers.ts'
 import { canCommit, describeBond } from './bonds.ts'
@@ -92,10 +93,7 @@ export async function planSellerBond(
   return [
     {
       label: `approve ${amountText(missing, token)} for the bond`,
-      address: asset,
-      abi: erc20Abi,
-      functionName: 'approve',
-      args: [spender, missing],
+      ...approveCall(asset, spender, missing),
     },
     {
       label: `bond ${amountText(missing, token)} for complaints about these covers; it belongs to ${manager}`,

@@ -1,6 +1,8 @@
 /** Reads of FiatOrders, and calls to it, for the people who order payments. */
+
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
+import { approveCall } from '@nexus/chain/token'
 import { hasFunction } from '@nexus/cover/onchain/has-function'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
@@ -106,10 +108,7 @@ export function depositCalls(manifest: Manifest, provider: Address, asset: Addre
   return [
     {
       label: 'let the contract take the money',
-      address: asset,
-      abi: erc20Abi,
-      functionName: 'approve',
-      args: [at.address, assets],
+      ...approveCall(asset, at.address, assets),
     },
     { ...at, label: 'deposit', functionName: 'deposit', args: [asset, provider, assets], afterOthers: true },
   ]

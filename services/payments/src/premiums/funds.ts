@@ -1,3 +1,4 @@
+import { approveCall, nextApproval } from '@nexus/chain/token'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { reading } from '@nexus/cover/onchain/reading'
 import { type Address, encodeFunctionData, erc20Abi, maxUint256 } from 'viem'
@@ -22,11 +23,11 @@ export async function ensureAllowance({ network, account, sender }: SellerDeps, 
     network.client.readContract({ address: asset, abi: erc20Abi, functionName: 'allowance', args: [account, pools] }),
   )
   if (allowance >= UNLIMITED) return true
-  const assets = allowance > 0n ? 0n : maxUint256 // USDT changes an allowance only from zero
+  const assets = nextApproval(allowance, maxUint256)
   sender.submit({
     key: `approve-pools:${asset}:${assets > 0n ? 'all' : 'none'}`,
     to: asset,
-    data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [pools, assets] }),
+    data: encodeFunctionData(approveCall(asset, pools, assets)),
   })
   return false
 }

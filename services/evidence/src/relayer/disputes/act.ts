@@ -1,12 +1,13 @@
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
+import { approveCall, nextApproval } from '@nexus/chain/token'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Call } from '@nexus/runtime/calls'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import type { Log } from '@nexus/runtime/log'
 import type { Registry } from '@nexus/runtime/registry'
 import type { Sender } from '@nexus/runtime/sender'
-import { encodeFunctionData, erc20Abi, keccak256, stringToBytes } from 'viem'
+import { encodeFunctionData, keccak256, stringToBytes } from 'viem'
 import { disputeKey } from './bonds.ts'
 import type { Contracts, DisputeContract } from './contracts.ts'
 import { NO_CONTRACT, NO_CONTRACT_REMEDY, readFunds } from './funds.ts'
@@ -93,8 +94,8 @@ function approve(
 ): Blocked[] {
   const [first] = lies
   if (!first) return []
-  const assets = allowance === 0n ? BigInt(lies.length) * contract.bondAssets : 0n
-  const data = encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [contract.address, assets] })
+  const assets = nextApproval(allowance, BigInt(lies.length) * contract.bondAssets)
+  const data = encodeFunctionData(approveCall(contract.asset, contract.address, assets))
   return block(lies, send(deps, head, { key: `approve-dispute:${first.aepId}`, to: contract.asset, data }))
 }
 

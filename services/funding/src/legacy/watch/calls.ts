@@ -1,7 +1,8 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { approveCall } from '@nexus/chain/token'
 import type { Call } from '@nexus/runtime/calls'
-import { type Abi, type Address, encodeFunctionData, erc20Abi, type Hex } from 'viem'
+import { type Abi, type Address, encodeFunctionData, type Hex } from 'viem'
 import type { Action } from './plan.ts'
 
 interface Wiring {
@@ -41,5 +42,5 @@ export function callOf(action: Action, { posts, self }: Wiring): Call {
 export const approval = (key: string, asset: Address, posts: Address, assets: bigint): Call => ({
   key,
   to: asset,
-  data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [posts, assets] }),
+  data: encodeFunctionData(approveCall(asset, posts, assets)),
 })

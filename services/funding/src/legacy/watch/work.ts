@@ -1,4 +1,5 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
+import { nextApproval } from '@nexus/chain/token'
 import type { Calls } from '@nexus/runtime/calls'
 import { type Chain, readChain } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'
@@ -115,7 +116,7 @@ async function withBonds(deps: WorkDeps, actions: readonly Action[]) {
   const total = balance - rest
   if (total <= allowance) return { affordable: [...affordable, ...free], shortAssets, approve: undefined }
   const key = `approve:${allowance}:${affordable.map(action => action.key).join()}`
-  return { affordable: free, shortAssets, approve: approval(key, bonds.asset, posts, total) }
+  return { affordable: free, shortAssets, approve: approval(key, bonds.asset, posts, nextApproval(allowance, total)) }
 }
 
 async function hasUnknownTransactions({ client }: Chain, self: Address, calls: WorkDeps['calls']): Promise<boolean> {
