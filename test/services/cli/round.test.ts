@@ -6,7 +6,7 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import type { NexusError } from '@nexus/kit/errors'
-import { prepareRegisterDonor } from '@nexus/lib/actions'
+import { prepareContribute, prepareRegisterDonor } from '@nexus/lib/actions'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { decodeFunctionData, erc20Abi, type Hex } from 'viem'
@@ -330,6 +330,14 @@ describe('nexus round', () => {
     expect(await findAttestation()).to.equal('other-account')
     await world.revoke(lost)
     expect(await findAttestation()).to.equal(found)
+    const adding = await prepareContribute(world.rpc.client, {
+      manifest: world.manifest,
+      round,
+      account: sponsor.address,
+      donations: [{ projectId: 0, assets: UNIT }],
+      mode: 'add',
+    }).catch((error: NexusError) => error.code)
+    expect(adding, 'it would cut the 9 to 1').to.equal('paid-by-other')
     await world.act(sponsor, ...giving)
     expect(await world.read('round', 'person', round, sponsor.address)).to.match(/project 0 +9(\.0+)? nxUSD/)
     const { projects, differences, removed } = await show(round)

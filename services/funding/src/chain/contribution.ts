@@ -5,7 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Account, type Address, type Hex, isAddressEqual } from 'viem'
 import { type Change, changesOf, giftsBefore } from './changes.ts'
 import { checkDonations, checkMode, type Donation, type DonationMode } from './donation.ts'
-import { attestationForDonation } from './donor.ts'
+import { attestationForDonation, readAccountBefore } from './donor.ts'
 import { type GiftWish, giftWord } from './gift.ts'
 import { planPayment } from './payment.ts'
 import type { RoundTokens } from './tokens.ts'
@@ -49,7 +49,8 @@ export async function planContribution(
   const wanted = checkDonations(round, request.donations)
   if (wanted.length === 0) throw inputError('bad-gift', 'no donation given: name at least one project')
   const attestation = await attestationForDonation(network, round, address, request.attestation)
-  const earlier = await reading(() => giftsBefore(network, round.address, address, wanted))
+  const before = await reading(() => readAccountBefore(network, round, address, attestation))
+  const earlier = await reading(() => giftsBefore(network, round.address, before, wanted))
   const totals = mode === 'add' ? earlier.map(gift => addToEarlier(gift, address)) : earlier
   const donations = checkDonations(round, totals)
   const changes = changesOf(totals, { contributor: address, payer: address })

@@ -1,5 +1,7 @@
+import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { inputError } from '@nexus/kit/errors'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, type Hex, isAddressEqual, zeroAddress, zeroHash } from 'viem'
@@ -75,6 +77,24 @@ export const requireAttestation = (network: Readable, round: RoundTokens, accoun
     const advice = 'donate with that account. If it is lost, ask the attester to revoke its attestation'
     throw inputError('other-account', `this person is registered with ${other}: ${advice}`, { other })
   })
+
+/** The account under which a person's donations stand until this one registers: itself, or the one that it takes over from. */
+export async function readAccountBefore(
+  { client }: Readable,
+  round: RoundTokens,
+  account: Address,
+  attestation: Hex,
+): Promise<Address> {
+  if (attestation === zeroHash) return account
+  const gate = { address: round.terms.gate, abi: attestationGateAbi } as const
+  const identity = await unlessRefused(() =>
+    client.readContract({ ...gate, functionName: 'identify', args: [account, attestation] }),
+  )
+  if ('refusal' in identity) return account // the round refuses this attestation too
+  const contract = { address: round.address, abi: quadraticRoundAbi } as const
+  const known = await client.readContract({ ...contract, functionName: 'accountOf', args: [identity.value] })
+  return known === zeroAddress ? account : known
+}
 
 /** The attestation that goes with a donation: zero once the account is registered. */
 export async function attestationForDonation(

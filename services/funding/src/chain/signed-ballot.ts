@@ -3,7 +3,7 @@ import type { Account, Address, Hex } from 'viem'
 import { type Ballot, giftBallotTypedData } from './ballot.ts'
 import { changesOf, giftsBefore } from './changes.ts'
 import { type Contribution, roundCall } from './contribution.ts'
-import { attestationForDonation, readBallotNonce } from './donor.ts'
+import { attestationForDonation, readAccountBefore, readBallotNonce } from './donor.ts'
 import { type GiftWish, giftWord } from './gift.ts'
 import { planPayment, type RoundPermit } from './payment.ts'
 import type { RoundTokens } from './tokens.ts'
@@ -49,10 +49,21 @@ export async function signNextBallot(
   const attestation = await attestationForDonation(network, round, contributor, request.attestation)
   const ballot = { contributor, nonce, attestation, payer, deadline }
   const unsigned = { chainId: network.manifest.chainId, round: round.address, ballot, gifts }
-  const changes = changesOf(await reading(() => giftsBefore(network, round.address, contributor, gifts)), ballot)
+  const changes = await readChanges(network, round, ballot, gifts)
   const { permits } = await planPayment(network, round, account, payer === contributor ? changes : [])
   return { ...unsigned, permits, signature: await signBallot(account, unsigned) }
 }
+
+const readChanges = (
+  network: Readable,
+  round: RoundTokens,
+  ballot: SignedBallot['ballot'],
+  gifts: readonly GiftWish[],
+) =>
+  reading(async () => {
+    const before = await readAccountBefore(network, round, ballot.contributor, ballot.attestation)
+    return changesOf(await giftsBefore(network, round.address, before, gifts), ballot)
+  })
 
 /** Plans the calls that send a ballot. The sender pays for the donations if the ballot names it as payer. */
 export async function planRelay(
@@ -62,7 +73,7 @@ export async function planRelay(
   signed: SignedBallot,
 ): Promise<Pick<Contribution, 'calls' | 'changes'>> {
   const { ballot, gifts } = signed
-  const changes = changesOf(await reading(() => giftsBefore(network, round.address, ballot.contributor, gifts)), ballot)
+  const changes = await readChanges(network, round, ballot, gifts)
   // A token without permits gives the donor none to sign.
   const lacksPermits = ballot.payer !== ballot.contributor || signed.permits.length === 0
   const { permits, approvals } =
