@@ -179,8 +179,10 @@ contract Facilities is IFacilities, SalesBrake, ReentrancyGuardTransient {
             PoolState memory pool = pools.poolOf(allocation.poolId);
             if (pool.earnedAssets == 0 || block.timestamp < pool.endsAt) continue;
             uint256 deposited = IERC1155(address(pools)).balanceOf(facility, allocation.poolId);
+            // premium that a later sale has locked again has not returned
+            uint256 returnedPremium = Math.min(pool.earnedAssets, pool.freeAssets);
             // a pool that has earned something has capital, and only junior capital
-            uint256 premium = (pool.earnedAssets * deposited) / pool.juniorAssets;
+            uint256 premium = (returnedPremium * deposited) / pool.juniorAssets;
             assets += Math.min(scaledCoupon * allocation.weightBps, premium * ONE_BPS * ONE_BPS);
         }
         return assets / (ONE_BPS * ONE_BPS);

@@ -450,6 +450,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         // INV-ST-27: a hold that comes after the last pack is final reaches none, and keeps no bond
         if (heldFrom - challengeSeconds < _anchorsUntil(configVersion) || heldFrom < contestedUntil[configVersion])
             _contest(configVersion, heldUntil);
+        else _contestUntil(heldUntil); // the committee could be opened again
         emit CommitteeHeld(configVersion, holder, heldFrom, heldUntil);
         return true;
     }
@@ -539,7 +540,8 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
         for (uint256 i = 0; i < holds.length; ++i) {
             if (block.timestamp < holds[i].heldUntil + challengeSeconds) return true;
         }
-        return false;
+        // a hold that has ended can have carried the pack into a later one on its window
+        return block.timestamp < _heldUntil(word, record);
     }
 
     function _emitWindowHeld(AnchorWord word, uint32 configVersion) private {

@@ -129,8 +129,9 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
         Record storage record = _endFinding(aepId, FindingState.Executed);
         if (block.timestamp < record.executableAt) revert Hearings_StillWaiting(aepId, record.executableAt);
         emit FindingExecuted(aepId, record.configVersion);
-        if (_holds().discreditedAt(record.configVersion) == 0) _reimburse(aepId, record.spentAssets);
+        uint40 discreditedAt = _holds().discreditedAt(record.configVersion);
         record.bonds.declareFalse(aepId, _reasonOf(aepId));
+        if (_holds().discreditedAt(record.configVersion) != discreditedAt) _reimburse(aepId, record.spentAssets);
         _stopWaiting(record.configVersion, 1);
     }
 

@@ -1,6 +1,6 @@
 import { expect } from 'chai'
 import { deployFacilities, JUNIOR, layerId, openFacility, openSeasonPool, SENIOR } from './facility-world.ts'
-import { buy, DAY, goTo, measure, networkHelpers, people, whole } from './world.ts'
+import { buy, DAY, goTo, measure, networkHelpers, open, people, week, whole } from './world.ts'
 
 const { alice, holder, manager, stranger } = await people()
 
@@ -88,6 +88,28 @@ describe('The coupon of a facility (INV-FAC-4)', () => {
     expect(await w.facilities.earnedCoupon(facility)).to.be.closeTo(whole(500), 1n)
     await expectDue(100_000, 200_500)
   })
+
+  for (const first of ['junior', 'senior'])
+    it(`is not paid from premium that a later cover has paid out, if ${first} collects first (INV-FAC-2)`, async () => {
+      const w = await deployFacilities()
+      const idle = await openSeasonPool(w, 0, 0)
+      const { junior: pool } = await open(w, [week(w, 1), week(w, 40)], { seniorPerJunior: 0 })
+      const weights: [bigint, number][] = [
+        [idle, 7_500],
+        [pool, 2_500],
+      ]
+      const facility = await openFacility(w, weights, { maxAssets: whole(400_000) })
+      const [junior, senior] = [layerId(facility, JUNIOR), layerId(facility, SENIOR)]
+      await w.facilities.connect(alice).deposit(junior, whole(200_000), alice)
+      await w.facilities.connect(manager).deposit(senior, whole(200_000), manager)
+      await goTo(w.startsAt)
+      await buy(w, pool + 2n, 100_000) // earns 10,000, and pays all capital
+      await measure(w, pool + 2n, 1_000n)
+      await buy(w, pool + 3n, 10_000) // earns 1,000, and pays that premium
+      if (first === 'junior') await w.facilities.connect(alice).collect(junior, alice, alice)
+      await measure(w, pool + 3n, 1_000n)
+      expect(await w.facilities.collectable(senior, manager)).to.equal(whole(201_000))
+    })
 
   it('never makes a collection fail by rounding, whoever collects first (INV-FAC-1)', async () => {
     const { w, a, b, junior, senior, facility, end } = await load()

@@ -105,8 +105,11 @@ async function play(w: FacilityWorld, seed: number, seen: Set<string>) {
     const returned = await facilities.returnedAssets(season.address)
     expect(season.cash + sum(back) - returned).to.be.within(0n, 6n)
     // in millionths of a base unit: 4 % of each pool's weight, as far as its premium goes
-    const coupons = season.pools.map(({ bps, earned, ours, others }) =>
-      min(capital(season, SENIOR) * 4n * BigInt(bps), earned && ((earned * ours) / (ours + others)) * 1_000_000n),
+    const coupons = season.pools.map(({ bps, earned, free, ours, others }) =>
+      min(
+        capital(season, SENIOR) * 4n * BigInt(bps),
+        earned && ((min(earned, free) * ours) / (ours + others)) * 1_000_000n,
+      ),
     )
     const senior = min(returned, capital(season, SENIOR) + sum(coupons) / 1_000_000n)
     if (senior === returned && season.pools.every(pool => pool.hasEnded && pool.sold === 0n)) seen.add('senior loses')

@@ -108,6 +108,19 @@ describe('Holds on evidence', () => {
       expect(await w.states(copy)).to.deep.equal([State.void])
     })
 
+    it('also one on the window that an ended hold on the committee has carried it into', async () => {
+      const [pack, copy] = [await w.add(), await w.add()]
+      await w.disputes.dispute(pack, WHY)
+      await time.increase(DAY)
+      await w.registry.holdCommittee(1, holder())
+      await time.increase(14 * DAY)
+      await w.disputes.dispute(copy, WHY)
+      const finalAt = (await time.latest()) + 14 * DAY + CHALLENGE
+      await time.increase(3 * DAY)
+      await w.rulings.rule(pack, true, WHY)
+      expect([await w.finalAt(pack), (await replay()).get(pack as Hex)?.finalAt]).to.deep.equal([finalAt, finalAt])
+    })
+
     it('and a pack without other holds is final at once', async () => {
       const pack = await w.add()
       await w.disputes.dispute(pack, WHY)
@@ -146,6 +159,15 @@ describe('Holds on evidence', () => {
     expect(await w.states(last)).to.deep.equal([State.anchored])
     await expect(w.disputes.dispute(last, WHY)).to.be.revertedWithCustomError(w.registry, 'Evidence_TooOld')
     expect(await w.registry.contestedUntil(1)).to.equal(await w.finalAt(last))
+  })
+
+  it('INV-EV-4: applies a hold on a closed committee once that is opened again', async () => {
+    await w.registry.setClosed(1, true)
+    await time.increase(3 * DAY)
+    await w.registry.holdCommittee(1, w.operators[0] ?? '')
+    const finalAt = (await time.latest()) + 14 * DAY + CHALLENGE
+    await w.registry.setClosed(1, false)
+    expect(await w.finalAt(await w.add())).to.equal(finalAt)
   })
 
   it('does not let a friend’s brief dispute carry a copy out of the hold', async () => {

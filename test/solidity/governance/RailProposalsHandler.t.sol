@@ -8,7 +8,14 @@ import {IGovernor} from "@openzeppelin/contracts/governance/IGovernor.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 
 import {IDisputeBond} from "../../../contracts/evidence/IDisputeBond.sol";
-import {AepId, AnchorState, FeedId, IEvidenceRegistry} from "../../../contracts/evidence/IEvidenceRegistry.sol";
+import {
+    AepId,
+    Anchor,
+    AnchorFlags,
+    AnchorState,
+    FeedId,
+    IEvidenceRegistry
+} from "../../../contracts/evidence/IEvidenceRegistry.sol";
 import {BalanceRef, IEffectsGuard, SlotRef} from "../../../contracts/governance/rail/IEffectsGuard.sol";
 import {IEvidenceGuard} from "../../../contracts/governance/rail/IEvidenceGuard.sol";
 import {IRailBook} from "../../../contracts/governance/rail/IRailBook.sol";
@@ -234,7 +241,8 @@ contract RailProposalsHandler is CommonBase, StdUtils {
     function rule(uint256 seed) external {
         if (_aeps.length == 0) return;
         AepId aepId = _someAep(seed);
-        if (registry.stateOf(aepId) != AnchorState.Disputed) return;
+        (Anchor memory pack, AnchorState state) = registry.anchorOf(aepId);
+        if (state != AnchorState.Disputed || pack.flags & AnchorFlags.UPHELD != 0) return;
         ++calls["rule"];
         registry.rule(aepId, (seed >> 8) % 2 == 0, bytes32(seed));
     }
