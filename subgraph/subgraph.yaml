@@ -36,6 +36,8 @@ dataSources:
           handler: handleDisputeExtended
         - event: AepUpheld(indexed bytes32,indexed address,bytes32)
           handler: handleAepUpheld
+        - event: AepStillHeld(indexed bytes32,uint40)
+          handler: handleAepStillHeld
         - event: AepVoided(indexed bytes32,indexed address,bytes32)
           handler: handleAepVoided
         - event: WindowHeld(indexed bytes32,indexed uint40,indexed uint40,uint32,uint40,uint40)
@@ -337,6 +339,35 @@ dataSources:
           handler: handleBondReturned
         - event: BondForfeited(indexed bytes32,indexed address,uint256)
           handler: handleBondForfeited
+  - kind: ethereum/contract
+    name: EvidenceHearings
+    network: nexus
+    source:
+      address: '0x0000000000000000000000000000000000000000'
+      abi: EvidenceHearings
+      startBlock: 0
+    mapping:
+      kind: ethereum/events
+      apiVersion: 0.0.9
+      language: wasm/assemblyscript
+      file: ./src/hearings.ts
+      entities: [Finding, Hearing]
+      abis:
+        - name: EvidenceHearings
+          file: ./generated/abis/EvidenceHearings.json
+      eventHandlers:
+        - event: HearingOpened(indexed bytes32,indexed address,uint256,uint64)
+          handler: handleHearingOpened
+        - event: HearingClosed(indexed bytes32,uint8,uint256,uint256)
+          handler: handleHearingClosed
+        - event: FindingMade(indexed bytes32,indexed uint32,uint40)
+          handler: handleFindingMade
+        - event: FindingExecuted(indexed bytes32,indexed uint32)
+          handler: handleFindingExecuted
+        - event: FindingOverruled(indexed bytes32,indexed uint32,bytes32)
+          handler: handleFindingOverruled
+        - event: FindingsOverruled(indexed uint32,bytes32)
+          handler: handleFindingsOverruled
   - kind: ethereum/contract
     name: OperatorBonds
     network: nexus

@@ -56,6 +56,7 @@ const followed: Record<string, Followed> = {
   CoverBook: { key: 'covers.book', address: of => of.covers?.book },
   DistributionFactory: { key: 'distributions', address: of => of.distributions },
   DisputeBond: { key: 'disputeBond', address: of => of.disputeBond },
+  EvidenceHearings: { key: 'contracts.EvidenceHearings', address: of => of.contracts?.['EvidenceHearings'] },
   OperatorBonds: { key: 'operatorBonds', address: of => of.operatorBonds },
   CommonsFund: { key: 'commons', address: of => of.commons },
   RoundFactory: { key: 'funding.factory', address: of => of.funding?.factory, readsTokens: true },

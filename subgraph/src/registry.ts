@@ -2,6 +2,7 @@ import { Address, BigInt, Bytes, ethereum } from '@graphprotocol/graph-ts'
 import {
   AepAnchored,
   AepDisputed,
+  AepStillHeld,
   AepUpheld,
   AepVoided,
   CommitteeDiscredited,
@@ -166,8 +167,8 @@ export function handleDisputeExtended(event: DisputeExtended): void {
 /** A proof voids a report without a dispute too, and after a ruling. */
 function rule(aepId: Bytes, upheld: boolean, adjudicator: Address, rulingHash: Bytes, event: ethereum.Event): void {
   const aep = Aep.load(aepId)!
-  if (aep.state == 'DISPUTED') {
-    const dispute = Dispute.load(aepId)!
+  const dispute = Dispute.load(aepId)
+  if (aep.state == 'DISPUTED' && dispute != null && dispute.ruledAt === null) {
     dispute.upheld = upheld
     dispute.adjudicator = adjudicator
     dispute.rulingHash = rulingHash
@@ -235,6 +236,17 @@ export function handleCommitteeDiscredited(event: CommitteeDiscredited): void {
 
 export function handleAepUpheld(event: AepUpheld): void {
   rule(event.params.aepId, true, event.params.adjudicator, event.params.reasonHash, event)
+}
+
+/** Follows `AepUpheld`, which has counted the AEP as final. */
+export function handleAepStillHeld(event: AepStillHeld): void {
+  const aep = Aep.load(event.params.aepId)!
+  aep.state = 'DISPUTED'
+  aep.finalAt = event.params.finalAt
+  aep.save()
+  const totals = protocol()
+  totals.disputedAepCount += 1
+  totals.save()
 }
 
 export function handleAepVoided(event: AepVoided): void {

@@ -13,9 +13,10 @@ import { coverCases } from '../subgraph/cover-cases.ts'
 import { fundingCases } from '../subgraph/funding-cases.ts'
 import { governanceCases } from '../subgraph/governance-cases.ts'
 import { grievanceCases } from '../subgraph/grievance-cases.ts'
+import { hearingCases } from '../subgraph/hearing-cases.ts'
 import { operatorCases } from '../subgraph/operator-cases.ts'
 
-const groups = [evidenceCases, operatorCases, coverCases, governanceCases, fundingCases, grievanceCases]
+const groups = [evidenceCases, operatorCases, coverCases, governanceCases, fundingCases, grievanceCases, hearingCases]
 
 /** Writes the subgraph with its cases. It follows only the contracts that these hear from: the runner compiles each mapping for each case. */
 function writeSubgraph(folder: string, cases: Case[]): void {

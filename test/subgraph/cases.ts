@@ -19,6 +19,7 @@ export const deployment = {
   policyBook: `0x${'33'.repeat(20)}`,
   covers: { store: `0x${'34'.repeat(20)}`, book: `0x${'35'.repeat(20)}` },
   distributions: `0x${'36'.repeat(20)}`,
+  contracts: { EvidenceHearings: `0x${'49'.repeat(20)}` },
   disputeBond: `0x${'44'.repeat(20)}`,
   operatorBonds: `0x${'48'.repeat(20)}`,
   commons: `0x${'45'.repeat(20)}`,

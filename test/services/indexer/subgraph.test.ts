@@ -33,7 +33,12 @@ const numbered = (n: number) => `0x${n.toString(16).padStart(40, '0')}`
 const governed = {
   ...deployment,
   covers: { store: numbered(31), book: numbered(32) },
-  contracts: { CoverPools: numbered(34), CoverProducts: numbered(35), Facilities: numbered(36) },
+  contracts: {
+    CoverPools: numbered(34),
+    CoverProducts: numbered(35),
+    Facilities: numbered(36),
+    EvidenceHearings: numbered(37),
+  },
   distributions: numbered(33),
   disputeBond: numbered(1),
   operatorBonds: numbered(18),
@@ -123,6 +128,7 @@ describe('a subgraph manifest for a deployment', () => {
       ['CoverBook', numbered(32), 17],
       ['DistributionFactory', numbered(33), 17],
       ['DisputeBond', numbered(1), 17],
+      ['EvidenceHearings', numbered(37), 17],
       ['OperatorBonds', numbered(18), 17],
       ['NexusValidationModule', numbered(10), 17],
       ['NexusGuard', numbered(11), 17],
@@ -156,7 +162,7 @@ describe('a subgraph manifest for a deployment', () => {
   it('follows nothing that is not deployed', () => {
     assert.deepEqual(sourcesOf(deployment), evidenceAndCover)
     const { governance: _, ...ungoverned } = governed
-    assert.equal(sourcesOf(ungoverned).length, 3 + 3 + 3 + 3 + 2 + 3 + 3 + 7)
+    assert.equal(sourcesOf(ungoverned).length, 3 + 3 + 3 + 3 + 3 + 3 + 3 + 7)
   })
 
   it('is refused without an address', () => {
