@@ -15,6 +15,9 @@ export const hearingStates = ['none', 'drawing', 'sitting', 'found-false', 'foun
 /** Names of the state of a panel's finding, in the order of the contracts' `FindingState`. */
 export const findingStates = ['none', 'waiting', 'executed', 'overruled'] as const
 
+/** A ruling ended the pack's dispute, but a hold keeps it `disputed` until its `finalAt`. @param flags as in `AnchorFlags` */
+export const isUpheldButHeld = (state: AnchorState, flags: number): boolean => state === 'disputed' && (flags & 8) !== 0
+
 /** @throws Error for a number that the contracts do not have */
 function nameIn<T extends string>(names: readonly T[], number: number): T {
   const name = names[number]

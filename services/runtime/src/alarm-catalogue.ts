@@ -205,6 +205,17 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       when: 'A panel has waited an hour for its round of drand.',
       remedy: 'Correct `drandUrls`, or fetch the round yourself and run the command in the message.',
     },
+    'evidence-heard': {
+      when: "A panel hears a pack. A finding that it is false can take its signers' bonds.",
+      remedy:
+        'If you signed the pack, check it with `nexus dispute show AEP_ID`, and publish your data for the arbiters and the seats.',
+      level: 'warn',
+    },
+    'finding-waits': {
+      when: 'A panel found a pack false, and its finding has been neither overruled nor executed.',
+      remedy:
+        'If the pack is true, ask the seats to overrule the finding before the time in the message; before the hand-over, the admin. `nexus dispute show AEP_ID` gives the command.',
+    },
     'execution-late': {
       when: 'A passed vote has been executable for an hour.',
       remedy: 'Run the command in the message from any account.',

@@ -382,7 +382,7 @@ describe('an outage cover in the formats of others (long)', () => {
     )
   })
 
-  it("is one incident that passes OASIS's schemas, and is revoked by a proof", async () => {
+  it("is one incident that passes OASIS's schemas, and is revoked by a proof or a finding", async () => {
     const bundle = JSON.parse(await w.run('report stix'))
     checkStix(bundle)
     expect(bundle.objects).to.have.length(3)
@@ -402,6 +402,8 @@ describe('an outage cover in the formats of others (long)', () => {
       name: `Outage of ${NAME}`,
       x_nexus_hours: `${PAYOUT}`,
     })
+    const foundFalse = toStixBundle(w.manifest, [{ ...reading, state: 'void', voidedAt: reading.finalAt + 1 }])
+    expect(foundFalse.objects?.[1]).to.include({ id: incident.id, revoked: true })
   })
 
   it('tells of an open pack that is voided with its committee, and keeps the false incident as revoked', async () => {

@@ -104,7 +104,7 @@ describe('a keeper of complaints (long)', () => {
     await keeper.noAlarm('payout-late')
   })
 
-  it('draws the panel on undisputed evidence, and has its votes counted', async () => {
+  it('draws the panel on undisputed evidence, has its votes counted, and executes the finding after seven days', async () => {
     const w = await finalInOutage()
     const chain = { ...(await chainOf(w)), hearings: w.hearings.target }
     await w.hearings.connect(w.filer).openUndisputed(w.aepId, w.bonds)
@@ -112,11 +112,17 @@ describe('a keeper of complaints (long)', () => {
     await keeper.start(chain)
     const caseId = await w.hearings.caseOf(w.aepId)
     await eventually('the panel', async () => (await w.panels.seatsOf(caseId, 1)).length || undefined)
+    await keeper.alarm('evidence-heard')
     const seats = [...(await w.panels.seatsOf(caseId, 1))]
     const panel = seats.flatMap(({ arbiter }) => w.arbiters.filter(one => one.address === arbiter))
     await vote({ ...w, again: w.aepId, caseId, panel }, [FALSE, FALSE, FALSE, FALSE, FALSE])
+    expect((await keeper.alarm('finding-waits')).message).to.include(w.aepId)
+    await time.increase(7 * DAY - HOUR)
+    await keeper.settled()
+    expect(await w.bonds.isCulpable(w.aepId)).to.equal(false)
     await time.increase(HOUR)
-    await eventually('the finding', async () => (await w.bonds.isCulpable(w.aepId)) || undefined)
+    await eventually('the execution', async () => (await w.bonds.isCulpable(w.aepId)) || undefined)
+    await keeper.noAlarm('finding-waits')
   })
 
   it('fetches the random numbers of a complaint and a hearing, from the server whose signature the beacon takes', async () => {

@@ -4,8 +4,8 @@ import { anchoredReport } from '@nexus/payout/reconstruct/anchored-report'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'
 import { disputesIn } from '../../../services/payout/src/report/cases.ts'
-import { anchorLie, deploy } from '../../contracts/cover/bonded.ts'
-import { CHALLENGE, DAY, goTo, networkHelpers, roles, week } from '../../contracts/cover/world.ts'
+import { anchorLie, deploy, startCommittee } from '../../contracts/cover/bonded.ts'
+import { CHALLENGE, DAY, goTo, networkHelpers, people, roles, week } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
 import { eventually } from '../../support/process.ts'
 import { useKeeper } from './running.ts'
@@ -46,6 +46,29 @@ describe('a lie that is disputed and declared a fault', () => {
     await time.increase(3_600)
     await eventually('the accusation', async () => (await w.bonds.isFalse(lie.aepId)) || undefined)
     expect((await w.bonds.accountOf(2)).lostBonds).to.equal(3n)
+  })
+
+  it('has the lost bonds divided only when no hearing keeps the others', async () => {
+    const { w, lie, declare, network } = await disputeLie()
+    await declare()
+    await w.bonds.accuseCulpable(await anchoredReport(client, network.manifest, lie.aepId as Hex)) // a hash
+    await startCommittee(w, 2n)
+    const asHearings = w.bonds.connect((await people()).admin)
+    await asHearings.keepForHearing(2, true)
+    const closesAt = Number(await w.bonds.closesAt(2))
+    await goTo(closesAt)
+    const fromBlock = await client.getBlockNumber({ cacheTime: 0 })
+    await keeper.start({
+      registry: w.registry.target,
+      termsStore: w.store.target,
+      coverPools: w.pools.target,
+      bonds: w.bonds.target,
+    })
+    expect((await keeper.settled()).skippedCount).to.equal(0)
+    expect((await keeper.spent(Number(fromBlock))).transactions).to.equal(0)
+    await asHearings.keepForHearing(2, false)
+    await time.increase(DAY)
+    await eventually('the division', async () => (await w.bonds.accountOf(2)).isDivided || undefined)
   })
 
   it('can be accused although its transaction shows other signatures first', async () => {

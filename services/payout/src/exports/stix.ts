@@ -75,8 +75,9 @@ export function toStixBundle(
   const objects: StixObject[] = []
   const services = new Set<Hex>()
   for (const reading of readings.toSorted((a, b) => a.finalAt - b.finalAt)) {
-    const { aepId, feedId, feed, value, from, to, finalAt, provedFalseAt } = reading
-    // An incident that was proved false stays in the bundle, as revoked.
+    const { aepId, feedId, feed, value, from, to, finalAt } = reading
+    // An incident that was voided or proved false stays in the bundle, as revoked.
+    const revokedAt = reading.voidedAt ?? reading.provedFalseAt
     const wasFinal = isFinal(reading.state) || finalAt <= (reading.voidedAt ?? 0)
     if (!feed || !wasFinal || reading.isProvisional || value <= 0n) continue
     if (!services.has(feedId))
@@ -90,7 +91,7 @@ export function toStixBundle(
     const measure = feed.params['operation'] === 'longest' ? 'longest' : 'total'
     objects.push(
       {
-        ...common('incident', aepId, finalAt, provedFalseAt),
+        ...common('incident', aepId, finalAt, revokedAt),
         name: `Outage of ${feed.source.dataset}`,
         description: `The ${measure} downtime between ${timestamp(from)} and ${timestamp(to)} was ${hours} h. Its cause was not measured.`,
         labels: ['outage'],
@@ -109,7 +110,7 @@ export function toStixBundle(
         x_nexus_evidence_level: reading.eql,
       },
       {
-        ...common('relationship', aepId, finalAt, provedFalseAt),
+        ...common('relationship', aepId, finalAt, revokedAt),
         relationship_type: 'related-to',
         source_ref: createId('incident', aepId),
         target_ref: createId('infrastructure', feedId),

@@ -76,7 +76,10 @@ export function createChores(deps: ChoresDeps): Chores {
   const atEachHead = [
     createSeasonWork({ chain, submit, pools: seasonPools }),
     createRoundsWork({ chain, store, submit, registry, contracts: indexRounds }),
-    ...(config.chain.hearings ? [createHearingsWork({ chain, submit, packs, hearings: config.chain.hearings })] : []),
+    // With jobs, theirs advances all hearings.
+    ...(config.chain.hearings && !deps.jobs
+      ? [createHearingsWork({ chain, submit, packs, hearings: config.chain.hearings })]
+      : []),
     ...(config.accuse
       ? [
           createAccusations({

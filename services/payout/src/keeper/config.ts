@@ -28,7 +28,7 @@ export const keeperSchema = payingServiceSchema.extend({
     termsStore: address,
     /** No event of the suite is older. */
     fromBlock: z.int().min(0).default(0),
-    /** The EvidenceHearings contract, whose panels are drawn and whose votes are counted. */
+    /** The EvidenceHearings contract, whose panels are drawn, whose votes are counted and whose findings are executed. */
     hearings: address.optional(),
     /** Pools with seasons, to pay out. */
     seasonPools: z.array(address).optional(),

@@ -8,7 +8,7 @@ const KIND = 'committee'
 const MAX_PAID = 50
 
 /**
- * Shares out the bonds that a committee has lost, once the time to report losses is over: to the covers and pools whose loss was reported,
+ * Shares out the bonds that a committee has lost, once the time to report losses is over and no more can be lost: to the covers and pools whose loss was reported,
  * and the rest to the commons. Only a proved offence causes this work, so it has no budget.
  */
 export function createCompensationJob(address: Hex): Job {
@@ -33,12 +33,14 @@ export function createCompensationJob(address: Hex): Job {
         what: `share out the lost bonds of committee ${id}`,
         command: `nexus operator claim ${cover}`,
       })
-      const [{ isDivided, lostBonds }, closesAt] = await Promise.all([
+      const [{ isDivided, lostBonds }, closesAt, freeAt] = await Promise.all([
         view.read<{ isDivided: boolean; lostBonds: number }>({ ...bonds, functionName: 'accountOf', args }),
         view.read<bigint>({ ...bonds, functionName: 'closesAt', args }),
+        view.read<bigint>({ ...bonds, functionName: 'freeAt', args }),
       ])
-      // The announcement of the next committee moves this time.
-      if (!isDivided && now < closesAt) return { lookAt: Math.min(Number(closesAt), now + DAY) }
+      // The announcement of the next committee moves this time, and so does the end of a hearing.
+      const dividesAt = Math.max(Number(closesAt), Number(freeAt))
+      if (!isDivided && now < dividesAt) return { lookAt: Math.min(dividesAt, now + DAY) }
       if (lostBonds === 0) return {}
       if (!isDivided) return { steps: [stepOf('divide', args)], lookAt: now + DAY }
       const reported = [...new Set(view.values(KIND, id))].map(value => value.split(' '))

@@ -2,6 +2,7 @@ import path from 'node:path'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
+import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
@@ -41,7 +42,7 @@ import { createFaultsJob } from './faults.ts'
 import { createFeesJob } from './fees.ts'
 import { createRoundsJob, type PostedResult } from './funding-rounds.ts'
 import { createArbitersJob, createLedgerJob } from './grievance-accounts.ts'
-import { createHearingDrawsJob } from './hearing-draws.ts'
+import { createHearingsJob } from './hearings.ts'
 import { createHoldersJob } from './holders.ts'
 import { openKnownLists } from './known-lists.ts'
 import { createListsJob, createOpenedListsJob } from './lists.ts'
@@ -85,6 +86,7 @@ export const jobErrors = [
   commonsFundAbi,
   distributionAbi,
   evidenceGatewayAbi,
+  evidenceHearingsAbi,
   facilitiesAbi,
   fiatOrdersAbi,
   grievanceLedgerAbi,
@@ -145,15 +147,14 @@ export function createJobs(deps: JobsDeps) {
     const folder = path.join(lists.folder, '..', 'orders')
     jobs.push(createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, officers }))
   }
-  if (grievance) {
-    const awaitDraw = createDraws({ panels: grievance.panels, drandUrls: config.drandUrls, transport })
+  const awaitDraw = grievance && createDraws({ panels: grievance.panels, drandUrls: config.drandUrls, transport })
+  if (grievance && awaitDraw)
     jobs.push(
       createComplaintsJob(grievance, awaitDraw, tasks),
       createLedgerJob(grievance.ledger, tokens),
       createArbitersJob(grievance.register),
     )
-    if (hearings) jobs.push(createHearingDrawsJob(hearings, awaitDraw, config.chain.registry))
-  }
+  if (hearings) jobs.push(createHearingsJob(hearings, awaitDraw))
   if (fundingRounds) {
     const rounds = { client: chain.client, factory: fundingRounds, fromBlock: BigInt(fromBlock) }
     jobs.push(
