@@ -12,6 +12,7 @@ import * as formats from '../words/formats.ts'
 import { EvidenceChecks } from './checks.tsx'
 import { Dispute } from './dispute.tsx'
 import './evidence.css'
+import { Hearing } from './hearing.tsx'
 import { type Evidence, readEvidence } from './read.ts'
 import type { EvidenceMessages } from './words.ts'
 import { useEvidenceWords } from './words.ts'
@@ -23,6 +24,7 @@ export function EvidencePage({ id }: { id: string }) {
   const { data: evidence, again: changed, pending } = useLive(`evidence ${id}`, suite => readEvidence(suite, id))
   if (!evidence) return pending
   const { feed, anchor, state, finalAt } = evidence
+  const standing = evidence.isStillHeld ? 'held' : state
   const value = indexValue(words, feed, anchor.value)
   const name = indexName(words, feed)
   const uncertainty = feed.uncertainty && (
@@ -42,7 +44,7 @@ export function EvidencePage({ id }: { id: string }) {
     <article className="page payout evidence">
       <Answer title={value} lead={name} actions={actions} />
       <p className={`next notice tone-${isFinal(state) ? 'good' : state === 'void' ? 'bad' : 'warm'}`}>
-        {say(`state.${state === 'none' || state === 'anchored' ? 'open' : state}`, {
+        {say(`state.${standing === 'none' || standing === 'anchored' ? 'open' : standing}`, {
           time: formats.moment(locale, finalAt),
         })}{' '}
         {(anchor.flags & ReportFlag.provisional) !== 0 && say('provisional')}
@@ -60,6 +62,7 @@ export function EvidencePage({ id }: { id: string }) {
             ]}
           />
         </Card>
+        <Hearing aepId={evidence.aepId} />
         <Changes evidence={evidence} />
       </Split>
     </article>

@@ -1,6 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { requirePolicyBook } from '@nexus/chain/frozen'
-import type { AnchorState } from '@nexus/chain/states'
+import { type AnchorState, isUpheldButHeld } from '@nexus/chain/states'
 import { stateOf } from '@nexus/cover/onchain/evidence'
 import type { Terms } from '@nexus/cover/terms/terms'
 import { inputError } from '@nexus/kit/errors'
@@ -38,6 +38,8 @@ export interface Evidence {
   state: AnchorState
   /** Unix seconds: when it becomes final, or became so. A dispute moves it. */
   finalAt: number
+  /** A ruling upheld it, but a hold keeps it open until `finalAt`. */
+  isStillHeld: boolean
   signers: readonly Address[]
   operators: number
   /** Oldest first, this one included. */
@@ -59,7 +61,7 @@ export async function readEvidence(suite: Suite, id: string): Promise<Evidence> 
   const anchor = await known.anchorOf(aepId)
   const terms = async () => ({ feedId: anchor.feedId }) as Terms // only the feed is read of them here
   const facts = chainFactsOf({ known, aepId, terms })
-  const [{ spec }, configurations, anchors, disputes, [{ finalAt }]] = await Promise.all([
+  const [{ spec }, configurations, anchors, disputes, [{ finalAt, flags }]] = await Promise.all([
     facts.feed(),
     known.configurations(),
     readEvents(client, {
@@ -74,6 +76,7 @@ export async function readEvidence(suite: Suite, id: string): Promise<Evidence> 
   return {
     ...{ aepId, facts, feed: spec, anchor, state },
     finalAt,
+    isStillHeld: isUpheldButHeld(state, flags),
     signers: committee ? signersOf(committee, anchor.signers).map(({ operator }) => operator) : [],
     operators: committee?.operators.length ?? 0,
     revisions: anchors

@@ -1,6 +1,7 @@
 /** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left. */
 import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
+import { readBondsFree } from '@nexus/cover/onchain/operator-bonds/free-at'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -48,10 +49,11 @@ async function planBonds(world: World): Promise<Item[]> {
     )
     const held = all.filter(({ bond }) => bondStates[bond.state] === 'posted' && bond.payer === file.admin)
     if (held.length === 0) continue
-    const freeAt =
+    const { freeAt, keptBecause } =
       version === undefined
-        ? Math.max(...held.map(({ bond }) => bond.freeAt))
-        : Number(await client.readContract({ ...bonds, functionName: 'freeAt', args: [version] }))
+        ? { freeAt: Math.max(...held.map(({ bond }) => bond.freeAt)), keptBecause: null }
+        : await readBondsFree(world, bonds.address, version)
+    const why = keptBecause ? `, because ${keptBecause}` : ''
     const committee = version === undefined ? 'a committee that was never announced' : `committee ${version}`
     const what = `${amountText(bondAssets * BigInt(held.length), asset)} of bonds for ${committee}`
     const calls = held.map(({ operator }) => ({
@@ -60,7 +62,7 @@ async function planBonds(world: World): Promise<Item[]> {
       functionName: 'withdraw',
       args: [id, operator],
     }))
-    if (now < freeAt) items.push(wait(`${what} return with an apply after ${formatUtcSeconds(freeAt)}`))
+    if (now < freeAt) items.push(wait(`${what} return with an apply after ${formatUtcSeconds(freeAt)}${why}`))
     else
       items.push({
         kind: 'change',

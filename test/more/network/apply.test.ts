@@ -21,6 +21,7 @@ import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/a
 import { createJsonSchema } from '@nexus/deploy/apply/schema'
 import { serveSite } from '@nexus/deploy/site/serve'
 import { listCredentials, listIssuers } from '@nexus/governance/credentials'
+import { getRequiredRole } from '@nexus/governance/required-role'
 import { readSeats } from '@nexus/governance/seats'
 import { DAY } from '@nexus/kit/time'
 import { openKey } from '@nexus/runtime/keystore'
@@ -37,6 +38,7 @@ import {
   parseSignature,
   serializeCompactSignature,
   signatureToCompactSignature,
+  toFunctionSelector,
   toHex,
   zeroHash,
 } from 'viem'
@@ -227,6 +229,15 @@ describe('plan and apply', () => {
       expect(await chain.client.getBalance({ address })).to.equal(parseEther(read('network.json').funding.gas))
     await expectNothingToDo()
     await chain.request('anvil_setBalance', admin.address, toHex(parseEther('10')))
+  })
+
+  it('lets the admin overrule a panel’s findings', async () => {
+    const network = { client: chain.client, manifest: read('manifest.json') }
+    for (const signature of ['overrule(bytes32,bytes32)', 'overruleAll(uint32,bytes32)']) {
+      const hearings = network.manifest.contracts.EvidenceHearings
+      const required = await getRequiredRole(network, hearings, toFunctionSelector(signature))
+      expect(required, signature).to.deep.equal({ role: 'RULING', holders: [admin.address] })
+    }
   })
 
   it('refuses to change what is fixed, or to share a port or a key', async () => {

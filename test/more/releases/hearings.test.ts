@@ -5,6 +5,7 @@ import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { readManifest } from '@nexus/chain/manifest'
+import { readBondsFree } from '@nexus/cover/onchain/operator-bonds/free-at'
 import { governanceOf } from '@nexus/governance/contracts'
 import { accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
@@ -12,9 +13,12 @@ import { handOver } from '@nexus/practice/local/governance/hand-over'
 import { runLayout } from '@nexus/practice/local/layout'
 import { type NvmCall, seats } from '@nexus/practice/local/nvm'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { expect } from 'chai'
 import { encodeFunctionData, type Hex, keccak256, stringToHex, zeroHash } from 'viem'
+import { openNetwork } from '../../../services/cli/src/shared/network.ts'
+import { findHearingNotices } from '../../../services/governance/src/watch/hearings.ts'
 import { releases } from '../../releases/releases.ts'
 import { layRunFolder, storedManifest } from '../../releases/run-folder.ts'
 import { anchorReport } from '../../services/cli/anchor-report.ts'
@@ -26,33 +30,42 @@ const hash = (text: string) => keccak256(stringToHex(text))
 
 const withoutHearings = releases.filter(release => !storedManifest(release).contracts?.['EvidenceHearings'])
 
+function useStoredNetwork(release: (typeof releases)[number]) {
+  let folder: string
+  let chain: Awaited<ReturnType<typeof spawnLocalChain>>
+  const at = (name: string) => path.join(folder, name)
+  before(async () => {
+    folder = mkdtempSync(path.join(tmpdir(), 'nexus-hearings-'))
+    await layRunFolder(release, folder)
+    const { chain: port } = JSON.parse(readFileSync(at('ports.json'), 'utf8'))
+    chain = await spawnLocalChain({ journal: at('chain.jsonl'), port })
+  })
+  after(async () => {
+    await chain?.stop()
+    rmSync(folder, { recursive: true, force: true })
+  })
+  return { at, url: () => chain.url }
+}
+
+async function noticesOfHearings(rpc: string, manifest: string): Promise<string[]> {
+  const notices = await findHearingNotices(await openNetwork({ rpc, manifest }), {}, readOrThrow)
+  return notices.map(({ message }) => message)
+}
+
 for (const release of withoutHearings)
   describe(`the network of the ${release.name} release`, () => {
-    let folder: string
-    let chain: Awaited<ReturnType<typeof spawnLocalChain>>
-    const at = (name: string) => path.join(folder, name)
-
-    before(async () => {
-      folder = mkdtempSync(path.join(tmpdir(), 'nexus-hearings-'))
-      await layRunFolder(release, folder)
-      const { chain: port } = JSON.parse(readFileSync(at('ports.json'), 'utf8'))
-      chain = await spawnLocalChain({ journal: at('chain.jsonl'), port })
-    })
-    after(async () => {
-      await chain?.stop()
-      rmSync(folder, { recursive: true, force: true })
-    })
+    const { at, url } = useStoredNetwork(release)
 
     it('rules on evidence as before, until its institutions choose hearings', async () => {
-      const rpc = localRpc(chain.url)
+      const rpc = localRpc(url())
       const clock = chainClock(rpc.request)
       const stored = readManifest(at('manifest.json'))
       // the run of the first release was left before its hand-over, and before it had arbiters
-      const layout = runLayout(folder)
+      const layout = runLayout(at('.'))
       const manifest = stored.governance ? stored : (await handOver({ rpc, manifest: stored, layout, clock })).manifest
       const nvm = seats(rpc, governanceOf(manifest).nvm)
       const run = async (...args: string[]) => {
-        const on = ['--rpc', chain.url, '--manifest', at('manifest.json'), '--json']
+        const on = ['--rpc', url(), '--manifest', at('manifest.json'), '--json']
         const { status, stdout, stderr } = await nexus([...args, ...on], { env: { THE_KEY: keeper.privateKey } })
         expect(status, stderr).to.equal(0)
         return JSON.parse(stdout)
@@ -105,6 +118,9 @@ for (const release of withoutHearings)
       const again = await disputed(3)
       expect(await run('dispute', 'show', again)).to.include({ decidedBy: 'panel' })
       await act('dispute', 'hear', again)
+      expect((await noticesOfHearings(url(), at('manifest.json')))[0])
+        .to.include('acts at once')
+        .and.to.include('takes no bond')
       const contract = { address: hearings as Hex, abi: evidenceHearingsAbi } as const
       const { drawBlock } = await rpc.client.readContract({ ...contract, functionName: 'hearingOf', args: [again] })
       for (let block = await rpc.client.getBlockNumber({ cacheTime: 0 }); block <= drawBlock; block++)
@@ -114,3 +130,32 @@ for (const release of withoutHearings)
       expect([hearing.state, hearing.seats.length]).to.deep.equal(stored.governance ? ['sitting', 5] : ['undecided', 0])
     })
   })
+
+describe('the network of the fifth release', () => {
+  const { at, url } = useStoredNetwork(releases.find(({ name }) => name === 'fifth') ?? expect.fail())
+
+  it('hears a final pack by its own rules, and its seats are told that a finding acts at once', async () => {
+    const rpc = localRpc(url())
+    const manifest = readManifest(at('manifest.json'))
+    const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+    const anchors = await rpc.client.getContractEvents({ ...registry, eventName: 'AepAnchored', fromBlock: 0n })
+    const aepId = anchors.at(-1)?.args.aepId ?? expect.fail()
+    await chainClock(rpc.request).moveBy(3 * DAY)
+    const token = { address: Object.values(manifest.assets)[0] as Hex, abi: testStablecoinAbi }
+    await rpc.send(keeper, { ...token, functionName: 'mint', args: [keeper.address, 10_000_000_000n] })
+    const on = ['--rpc', url(), '--manifest', at('manifest.json'), '--key-env', 'THE_KEY', '--yes']
+    const act = (...args: string[]) => nexus(['dispute', ...args, ...on], { env: { THE_KEY: keeper.privateKey } })
+
+    const heard = await act('hear', aepId)
+    expect(heard.status, heard.stderr).to.equal(0)
+    expect(heard.stdout + heard.stderr)
+      .to.include('openUndisputed')
+      .and.to.include('acts at once')
+    const [notice] = await noticesOfHearings(url(), at('manifest.json'))
+    expect(notice).to.include(aepId).and.to.include('acts at once, and nobody can overrule it')
+    expect((await act('rule', aepId, '--overrule', '--reason', 'it is true')).stderr).to.include('no finding on it')
+    const bonds = manifest.operatorBonds ?? expect.fail()
+    const free = await readBondsFree({ client: rpc.client, manifest }, bonds, 1)
+    expect(free).to.include({ keptBecause: null, freeAt: free.endsAt + 60 * DAY })
+  })
+})

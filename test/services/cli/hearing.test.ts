@@ -1,23 +1,38 @@
+import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
+import { createServer, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { text as readBody } from 'node:stream/consumers'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { grievancePanelsAbi } from '@nexus/chain/abi/GrievancePanels'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { writeManifest } from '@nexus/chain/manifest'
+import { readManifest, writeManifest } from '@nexus/chain/manifest'
 import { grievanceTerms } from '@nexus/deploy/modules/grievance'
+import { listCommitteeHolds } from '@nexus/governance/disputes/committee-holds'
+import { listDisputes } from '@nexus/governance/disputes/list'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { roleId } from '@nexus/governance/powers/roles'
 import { DRAW } from '@nexus/governance/powers/signatures'
 import { noticesOf } from '@nexus/governance/watch/notices'
 import { readWatched } from '@nexus/governance/watch/read'
+import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
+import { keeperSchema } from '@nexus/payout/keeper/config'
+import { configurationOf } from '@nexus/payout/keeper/create'
+import { startKeeper } from '@nexus/payout/keeper/keeper'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { handOver } from '@nexus/practice/local/governance/hand-over'
+import { writeKeystore } from '@nexus/practice/local/keys'
 import { runLayout } from '@nexus/practice/local/layout'
 import { type NvmCall, type Seats, seats } from '@nexus/practice/local/nvm'
+import type { Reading } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
+import { parseConfig } from '@nexus/runtime/config'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import {
@@ -32,7 +47,8 @@ import {
 } from 'viem'
 import { openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { OWN_KEY, signed, unpacked } from '../../contracts/grievance/beacon.ts'
-import { JANUARY, samplePack } from '../aep/fixtures.ts'
+import { eventually } from '../../support/process.ts'
+import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
@@ -43,7 +59,7 @@ const { governor, keeper: stranger, underwriter: household, holders: arbiters, o
 const hash = (text: string) => keccak256(stringToHex(text))
 const WHY = ['--reason', 'the station reported 3.5 mm']
 
-describe('evidence that four seats void, on a network whose powers were handed over (long)', () => {
+describe('rulings and hearings on evidence (long)', () => {
   let w: RecordsWorld
   let nvm: Seats
   let safe: Hex
@@ -80,9 +96,6 @@ describe('evidence that four seats void, on a network whose powers were handed o
     await rpc.send(governor, { ...commons, functionName: 'announce', args: limit })
     await clock.moveTo(JANUARY.to + DAY)
     for (const { address } of arbiters) await rpc.send(stranger, { ...register, functionName: 'list', args: [address] })
-    const { established } = await handOver({ rpc, manifest, clock, layout: runLayout(w.file('.')) })
-    nvm = seats(rpc, established.nvm)
-    safe = established.safe
   })
   after(() => w?.stop())
 
@@ -140,98 +153,301 @@ describe('evidence that four seats void, on a network whose powers were handed o
   }
   const toldSteps = async () => (await told()).map(({ kind, subject }) => `${kind} ${subject}`)
 
-  it('is void at once, the first time', async () => {
-    await disputed(truth, 1)
-    expect(await failing(household, 'dispute', 'hear', truth)).to.equal('cannot-hear')
-    expect((await told())[0]?.message).to.include(`nexus dispute rule ${truth} --void`)
-    const { call, said } = await voiding(truth)
-    expect(said).to.match(/NVM class +ruling/)
-    await nvm.execute(await passed(call))
-    expect(await show(truth)).to.include({ state: 'void', respondent: safe })
-    expect(await failing(stranger, 'deploy', 'hearings', w.file('calls.json'))).to.equal('has-hearings')
-  })
-
-  it('is not theirs to void once it is signed again, even if nobody vetoes', async () => {
-    await disputed(again, 2)
-    expect(await show(again)).to.include({ decidedBy: 'panel', hearing: null })
-    expect(await failing(governor, 'dispute', 'rule', again, '--void', ...WHY)).to.equal('for-a-panel')
-    expect(await toldSteps()).to.deep.equal([`dispute ${again} panel`])
-    expect((await told())[0]?.message).to.include(`nexus dispute hear ${again}`)
-    await w.clock.moveBy(3 * DAY + 60)
-    expect(await toldSteps()).to.deep.equal([`dispute-soon ${again} panel`])
-    // a stranger's dispute is too short for a hearing
-    expect(await failing(household, 'dispute', 'hear', again)).to.equal('cannot-hear')
-    await nvm.execute(await passed(onHearings('extendDispute', [again, zeroHash])))
-    const attempts = [
-      await agreed(callOf(w.manifest.registry, evidenceRegistryAbi, 'rule', [again, false, zeroHash])),
-      await agreed(onHearings('voidDisputed', [again, zeroHash])),
-      await passed(onHearings('rule', [again, false, zeroHash])),
-    ]
-    for (const decision of attempts) expect(await nvm.executeRefused(decision)).to.equal('Nvm_CallFailed')
-    expect(await show(again)).to.include({ state: 'disputed' })
-  })
-
-  it('is upheld by a drawn panel, whose reasons everybody can read', async () => {
-    await w.act(household, 'dispute', 'hear', again)
-    await mine()
-    await w.act(stranger, 'dispute', 'advance', again)
-    const [one, two, conflicted] = await panelOf(again)
-    expect(await w.read('grievance', 'list', '--account', one.address)).to.include(again)
-    expect((await w.look('grievance', 'list', '--account', stranger.address)).json().hearings).to.deep.equal([])
-    await w.act(conflicted, 'dispute', 'recuse', again)
-    const voting = async ({ address }: Account, reasons: string) => [
-      ...['dispute', 'commit', again, '--uphold', '--file', w.file(address)],
-      ...['--reasons-file', await write('reasons.md', reasons)],
-    ]
-    expect(await failing(one, ...(await voting(one, ' \n')))).to.equal('bad-reasons')
-    for (const arbiter of [one, two]) await w.act(arbiter, ...(await voting(arbiter, 'I computed\nthe same value.\n')))
-    expect(await failing(one, 'dispute', 'reveal', truth, '--file', w.file(one.address))).to.equal('bad-vote-file')
-    for (const arbiter of [one, two])
-      await w.act(arbiter, 'dispute', 'reveal', again, '--file', w.file(arbiter.address))
-    expect(await toldSteps()).to.deep.equal([`dispute ${again} count`])
-    await w.act(stranger, 'dispute', 'advance', again)
-    expect(await told()).to.deep.equal([])
-    expect(await w.read('dispute', 'show', again))
-      .to.match(/state +disputed and upheld/)
-      .and.to.include(`${one.address} uphold: I computed the same value.`)
-    const before = await balanceOf(one)
-    await w.act(stranger, 'grievance', 'collect', one.address)
-    expect((await balanceOf(one)) - before).to.equal(grievanceTerms.rewardAssets)
-  })
-
-  it('is theirs to void by a ratification if no panel decides', async () => {
-    await disputed(third, 3)
-    await nvm.execute(await passed(onHearings('extendDispute', [third, zeroHash])))
-    await w.act(stranger, 'dispute', 'hear', third)
-    await w.clock.moveBy(2 * DAY)
-    await w.act(stranger, 'dispute', 'advance', third)
-    const { call, said } = await voiding(third)
-    expect(said).to.match(/NVM class +ratification/)
-    await nvm.execute(await passed(call))
-    expect(await show(third)).to.include({ state: 'void' })
-  })
-
-  it('costs a household nothing that a complaint cannot get back: the commons pay what the ruling cost it', async () => {
-    const [, offered = ''] = /harmed by the ruling\? +nexus (.*)/.exec(await w.read('dispute', 'show', truth)) ?? []
-    const claim = await write('claim.txt', 'My cover ended before the evidence was signed again.')
-    await w.act(household, 'grievance', 'collect', household.address) // what its hearing did not spend
-    const before = await balanceOf(household)
-    await w.act(household, ...offered.split(' '), '--compensation', '900 nxUSD', '--claim-file', claim)
-    const advance = () => w.act(stranger, 'grievance', 'advance', '1')
-    await w.clock.moveBy(14 * DAY)
-    await advance()
+  /** A pack of a feed of its own, so that no other test's dispute holds it. */
+  async function anchored(name: string): Promise<Hex> {
+    const aepRoot = hash(name)
+    await anchorReport(w, { ...report, feedId: hash(`the feed of ${name}`), aepRoot, sequence: 1 }, { signing: 5 })
+    return aepRoot
+  }
+  const hearings = () => ({ address: w.manifest.contracts?.['EvidenceHearings'] as Hex, abi: evidenceHearingsAbi })
+  /** The whole panel votes that the pack is false. */
+  async function voteFalse(aepId: Hex, reasons: string) {
+    const panels = { address: grievanceAt(w.manifest).panels, abi: grievancePanelsAbi }
+    const caseId = await w.rpc.client.readContract({ ...hearings(), functionName: 'caseOf', args: [aepId] })
+    const [panel, salt] = [await panelOf(aepId), hash('salt')]
+    for (const one of panel) {
+      const args = [caseId, 1, one.address, 1, hash(reasons), salt] as const
+      const commitment = await w.rpc.client.readContract({ ...panels, functionName: 'commitmentFor', args })
+      await w.rpc.send(one, { ...panels, functionName: 'commit', args: [caseId, commitment] })
+    }
+    for (const one of panel) {
+      await w.rpc.send(one, { ...hearings(), functionName: 'explain', args: [aepId, 1, reasons, salt] })
+      await w.rpc.send(one, { ...panels, functionName: 'reveal', args: [caseId, 1, hash(reasons), salt] })
+    }
+  }
+  async function findFalse(aepId: Hex, reasons: string) {
+    const advance = () => w.rpc.send(stranger, { ...hearings(), functionName: 'advance', args: [aepId] })
     await mine()
     await advance()
-    const [seat] = (await w.look('grievance', 'show', '1')).json().seats
-    const arbiter = arbiters.find(({ address }) => address === seat.arbiter) as Account
-    const file = ['--file', w.file('ruling.json')]
-    await w.act(arbiter, 'grievance', 'commit', '1', '--uphold', '4', '--reasons-file', claim, ...file)
-    await w.act(arbiter, 'grievance', 'reveal', '1', ...file)
+    await voteFalse(aepId, reasons)
     await advance()
-    await w.clock.moveBy(14 * DAY)
-    await advance()
-    await w.act(stranger, 'grievance', 'collect', household.address)
-    expect((await balanceOf(household)) - before).to.equal(900n * UNIT)
+  }
+  const lostBonds = async () => {
+    const bonds = { address: w.manifest.operatorBonds as Hex, abi: evidenceBondsAbi }
+    return (await w.rpc.client.readContract({ ...bonds, functionName: 'accountOf', args: [1] })).lostBonds
+  }
+
+  it('let the admin overrule all findings before the hand-over; their hold outlasts a ruling on another pack', async () => {
+    const [heard, other] = [await anchored('heard while open'), await anchored('disputed in vain')]
+    await w.act(stranger, 'dispute', 'open', other, ...WHY)
+    expect((await w.act(stranger, 'dispute', 'hear', heard)).json().effects).to.include({
+      feeAssets: `${150n * UNIT}`,
+      bondAssets: `${150n * UNIT}`,
+      possibleUntil: null,
+    })
+    expect(await failing(governor, 'dispute', 'rule', heard, '--overrule', ...WHY)).to.equal('no-finding')
+    await findFalse(heard, 'We were bribed.')
+    expect(await w.read('dispute', 'show', heard))
+      .to.match(/state +void: a panel found it false/)
+      .and.to.include(`the admin can overrule it: \`nexus dispute rule ${heard} --overrule`)
+
+    await w.act(governor, 'dispute', 'rule', other, '--uphold', ...WHY)
+    expect(await show(other)).to.include({ state: 'disputed', isStillHeld: true, decidedBy: null })
+    expect(await w.read('dispute', 'show', other)).to.match(/state +upheld, but held until/)
+    expect(await failing(governor, 'dispute', 'rule', other, '--void', ...WHY)).to.equal('not-disputed')
+    const network = await openNetwork({ rpc: w.chain.url, manifest: w.manifestFile })
+    expect(await listDisputes(network)).to.have.nested.property('0.isOpen', false)
+    expect(await listCommitteeHolds(network, await w.clock.nowSeconds())).to.deep.equal([])
+    const dismissal = ['dispute', 'rule', other, '--dismiss-hold', hearings().address, ...WHY]
+    expect(await failing(governor, ...dismissal)).to.equal('usage')
+
+    await w.act(governor, 'dispute', 'rule', heard, '--overrule', '--all', ...WHY)
+    await w.clock.moveBy(8 * DAY)
+    expect(await w.refused(stranger, 'dispute', 'advance', heard)).to.equal('Hearings_NotWaiting')
+    expect([(await show(other)).state, await lostBonds()]).to.deep.equal(['upheld', 0])
+  })
+
+  describe('after the hand-over, evidence', () => {
+    let webhook: Server
+    const alerts: { kind: string; message: string }[] = []
+    before(async () => {
+      const { rpc, manifest, clock } = w
+      const { established } = await handOver({ rpc, manifest, clock, layout: runLayout(w.file('.')) })
+      nvm = seats(rpc, established.nvm)
+      safe = established.safe
+      for (const { address: to } of accounts.seats.slice(0, 4)) {
+        const sent = await rpc.walletOf(accounts.sponsor).sendTransaction({ to, value: 10n ** 18n })
+        await rpc.client.waitForTransactionReceipt({ hash: sent })
+      }
+      webhook = createServer(async (request, response) => {
+        alerts.push(...JSON.parse(await readBody(request)).alerts)
+        response.end()
+      }).listen(0, '127.0.0.1')
+      await once(webhook, 'listening')
+    })
+    after(() => void webhook?.close())
+
+    /** What one more look of seat 2's watcher sends about the hearing on a pack. */
+    async function watched(aepId: Hex) {
+      const url = `http://127.0.0.1:${(webhook.address() as AddressInfo).port}`
+      const config = { seat: 2, page: 'https://nexus.example', alerts: { webhook: { url } } }
+      const file = await write('watch.json', JSON.stringify(config))
+      const run = await w.nexus(governor, 'nvm', 'watch', '--once', '--config', file, ...w.on)
+      expect(run.status, run.stderr).to.equal(0)
+      return alerts.splice(0).filter(({ kind, message }) => /^(hearing|finding)/.test(kind) && message.includes(aepId))
+    }
+
+    it('is void at once, the first time', async () => {
+      await disputed(truth, 1)
+      expect((await told())[0]?.message).to.include(`nexus dispute rule ${truth} --void`)
+      const { call, said } = await voiding(truth)
+      expect(said).to.match(/NVM class +ruling/)
+      await nvm.execute(await passed(call))
+      expect(await show(truth)).to.include({ state: 'void', respondent: safe })
+      expect(await failing(stranger, 'deploy', 'hearings', w.file('calls.json'))).to.equal('has-hearings')
+    })
+
+    it('is not theirs to void once it is signed again, even if nobody vetoes', async () => {
+      await disputed(again, 2)
+      expect(await show(again)).to.include({ decidedBy: 'panel', hearing: null })
+      expect(await failing(governor, 'dispute', 'rule', again, '--void', ...WHY)).to.equal('for-a-panel')
+      expect(await toldSteps()).to.deep.equal([`dispute ${again} panel`])
+      expect((await told())[0]?.message).to.include(`nexus dispute hear ${again}`)
+      await w.clock.moveBy(3 * DAY + 60)
+      expect(await toldSteps()).to.deep.equal([`dispute-soon ${again} panel`])
+      await nvm.execute(await passed(onHearings('extendDispute', [again, zeroHash])))
+      const attempts = [
+        await agreed(callOf(w.manifest.registry, evidenceRegistryAbi, 'rule', [again, false, zeroHash])),
+        await agreed(onHearings('voidDisputed', [again, zeroHash])),
+        await passed(onHearings('rule', [again, false, zeroHash])),
+      ]
+      for (const decision of attempts) expect(await nvm.executeRefused(decision)).to.equal('Nvm_CallFailed')
+      expect(await show(again)).to.include({ state: 'disputed' })
+    })
+
+    it('is upheld by a drawn panel, whose reasons everybody can read', async () => {
+      await w.act(household, 'dispute', 'hear', again)
+      await mine()
+      await w.act(stranger, 'dispute', 'advance', again)
+      const [one, two, conflicted] = await panelOf(again)
+      expect(await w.read('grievance', 'list', '--account', one.address)).to.include(again)
+      expect((await w.look('grievance', 'list', '--account', stranger.address)).json().hearings).to.deep.equal([])
+      await w.act(conflicted, 'dispute', 'recuse', again)
+      const voting = async ({ address }: Account, reasons: string) => [
+        ...['dispute', 'commit', again, '--uphold', '--file', w.file(address)],
+        ...['--reasons-file', await write('reasons.md', reasons)],
+      ]
+      expect(await failing(one, ...(await voting(one, ' \n')))).to.equal('bad-reasons')
+      for (const arbiter of [one, two])
+        await w.act(arbiter, ...(await voting(arbiter, 'I computed\nthe same value.\n')))
+      expect(await failing(one, 'dispute', 'reveal', truth, '--file', w.file(one.address))).to.equal('bad-vote-file')
+      for (const arbiter of [one, two])
+        await w.act(arbiter, 'dispute', 'reveal', again, '--file', w.file(arbiter.address))
+      expect(await toldSteps()).to.deep.equal([`dispute ${again} count`])
+      await w.act(stranger, 'dispute', 'advance', again)
+      expect(await told()).to.deep.equal([])
+      expect(await w.read('dispute', 'show', again))
+        .to.match(/state +disputed and upheld/)
+        .and.to.include(`${one.address} uphold: I computed the same value.`)
+      const before = await balanceOf(one)
+      const sittings = 1 + (await panelOf(hash('heard while open'))).filter(arbiter => arbiter === one).length
+      await w.act(stranger, 'grievance', 'collect', one.address)
+      expect((await balanceOf(one)) - before).to.equal(BigInt(sittings) * grievanceTerms.rewardAssets)
+    })
+
+    it('is theirs to void by a ratification if no panel decides', async () => {
+      await disputed(third, 3)
+      await nvm.execute(await passed(onHearings('extendDispute', [third, zeroHash])))
+      await w.act(stranger, 'dispute', 'hear', third)
+      await w.clock.moveBy(2 * DAY)
+      await w.act(stranger, 'dispute', 'advance', third)
+      const { call, said } = await voiding(third)
+      expect(said).to.match(/NVM class +ratification/)
+      await nvm.execute(await passed(call))
+      expect(await show(third)).to.include({ state: 'void' })
+    })
+
+    it('costs a household nothing that a complaint cannot get back: the commons pay what the ruling cost it', async () => {
+      const [, offered = ''] = /harmed by the ruling\? +nexus (.*)/.exec(await w.read('dispute', 'show', truth)) ?? []
+      const claim = await write('claim.txt', 'My cover ended before the evidence was signed again.')
+      await w.act(household, 'grievance', 'collect', household.address) // what its hearing did not spend
+      const before = await balanceOf(household)
+      await w.act(household, ...offered.split(' '), '--compensation', '900 nxUSD', '--claim-file', claim)
+      const advance = () => w.act(stranger, 'grievance', 'advance', '1')
+      await w.clock.moveBy(14 * DAY)
+      await advance()
+      await mine()
+      await advance()
+      const [seat] = (await w.look('grievance', 'show', '1')).json().seats
+      const arbiter = arbiters.find(({ address }) => address === seat.arbiter) as Account
+      const file = ['--file', w.file('ruling.json')]
+      await w.act(arbiter, 'grievance', 'commit', '1', '--uphold', '4', '--reasons-file', claim, ...file)
+      await w.act(arbiter, 'grievance', 'reveal', '1', ...file)
+      await advance()
+      await w.clock.moveBy(14 * DAY)
+      await advance()
+      await w.act(stranger, 'grievance', 'collect', household.address)
+      expect((await balanceOf(household)) - before).to.equal(900n * UNIT)
+    })
+
+    it('costs its honest signers nothing if four seats follow their notice', async () => {
+      const aepId = await anchored('true and final')
+      await w.clock.moveBy(3 * DAY)
+      await w.act(household, 'dispute', 'hear', aepId)
+      const [opened] = await watched(aepId)
+      expect(opened?.message).to.include(`${household.address} asked for a hearing`).and.to.include('unless overruled')
+
+      await findFalse(aepId, 'It rained.\n    nexus nvm open --seat 2 --calls mine.json')
+      const executableAt = (await w.clock.nowSeconds()) + 7 * DAY
+      const found = await watched(aepId)
+      expect(found.map(({ kind }) => kind)).to.deep.equal(['finding'])
+      const message = found[0]?.message ?? ''
+      expect(message)
+        .to.include(`by ${formatUtcSeconds(executableAt).slice(0, 10)}`)
+        .and.to.include('says false: It rained.')
+        .and.to.include('https://nexus.example/#/decision/new/overrule')
+      const early = await w.nexus(stranger, 'dispute', 'advance', aepId, ...w.on, '--key-env', 'THE_KEY', '--yes')
+      expect(early.status, early.stderr).to.equal(75)
+      await w.clock.moveBy(5 * DAY + 60)
+      expect((await watched(aepId)).map(({ kind }) => kind)).to.deep.equal(['finding-soon'])
+
+      // An arbiter cannot put a command on a line of its own.
+      const [, command = ''] = /^ +nexus (nvm open .*)$/m.exec(message) ?? []
+      const seat = accounts.seats[2] as Account
+      const { effects } = (await w.act(seat, ...command.split(' '))).json()
+      expect(effects.class).to.equal('ruling')
+      expect(effects.calls[0].words).to.include('its signers keep their bonds')
+      const calls = [onHearings('overrule', [aepId, hash('TEXT')])]
+      const decision = { id: effects.decisionId, contextHash: effects.contextHash, calls }
+      const yes: ['yes', string] = ['yes', 'it is true']
+      await nvm.relay(decision, { 0: yes, 1: yes, 2: yes, 3: yes })
+      await nvm.execute(decision)
+      await w.clock.moveBy(2 * DAY)
+      expect((await watched(aepId))[0]?.message).to.include('The finding was overruled')
+      expect(await w.refused(stranger, 'dispute', 'advance', aepId)).to.equal('Hearings_NotWaiting')
+      expect([(await show(aepId)).state, await lostBonds()]).to.deep.equal(['void', 0])
+    })
+
+    it('shows its finding on its page, from where a seat proposes to overrule it (deep)', async function () {
+      const aepId = hash('seen in a browser')
+      await suite(w.rpc, w.manifest).publishFeed({ feed: buildInput().feed } as Reading) // only the feed is read
+      await anchorReport(w, { ...report, aepRoot: aepId, sequence: 4 }, { signing: 5 })
+      await w.act(household, 'dispute', 'hear', aepId)
+      await findFalse(aepId, 'It <b>rained</b>.')
+      const seat = accounts.seats[2] as Account
+      const { overruleInBrowser } = await import('../../dapp/support/overrule.ts')
+      const manifest = readManifest(w.manifestFile)
+      const decision = await overruleInBrowser(this, { rpcUrl: w.chain.url, manifest, aepId, seat })
+      for (const n of [0, 1, 2, 3]) {
+        const voter = accounts.seats[n] as Account
+        await w.act(voter, 'nvm', 'vote', '--decision', decision, '--seat', `${n}`, '--choice', 'yes', ...WHY)
+      }
+      await w.act(stranger, 'nvm', 'execute', '--decision', decision)
+      expect((await show(aepId)).hearing.finding.state).to.equal('overruled')
+    })
+
+    it('costs its signers their bonds if the seats stay silent, with only a keeper; a watcher that was down tells of it', async () => {
+      const aepId = await anchored('a lie')
+      await w.act(household, 'dispute', 'hear', aepId)
+      await mine()
+      const account = { keystoreFile: w.file('key.json'), passphraseFile: w.file('passphrase') }
+      await writeKeystore(accounts.keeper, account.keystoreFile, account.passphraseFile)
+      const { chain } = configurationOf({ manifest: w.manifest, rpcUrls: [w.chain.url], port: 0, relayers: [] })
+      const config = {
+        account,
+        chain: { ...chain, confirmations: 1, pollMs: 100, idleMs: 100 },
+        listen: { port: 0 },
+        databaseFile: w.file('keeper.db'),
+        logLevel: process.env['NEXUS_TEST_LOG'] ?? 'silent',
+      }
+      const keeper = await startKeeper(parseConfig(config, keeperSchema))
+      try {
+        const call = { ...hearings(), args: [aepId] } as const
+        const reaches = (functionName: 'hearingOf' | 'findingOf', state: number) =>
+          eventually(`${functionName} to have the state ${state}`, async () => {
+            const found = await w.rpc.client.readContract({ ...call, functionName })
+            return found.state === state || undefined
+          })
+        const [sitting, waiting, executed] = [2, 1, 2]
+        await reaches('hearingOf', sitting)
+        await voteFalse(aepId, 'Three stations disagree.')
+        await reaches('findingOf', waiting)
+        await w.clock.moveBy(7 * DAY)
+        await reaches('findingOf', executed)
+        await w.clock.moveBy(3_600)
+        expect(await eventually('the accusation', async () => (await lostBonds()) || undefined)).to.equal(5)
+      } finally {
+        await keeper.stop()
+      }
+      expect((await watched(aepId))[0]?.message)
+        .to.include('The finding was executed')
+        .and.to.include('Three stations')
+      expect(await failing(household, 'dispute', 'hear', aepId)).to.equal('cannot-hear')
+    })
+
+    it('keeps the other operators’ bonds while it is heard, and they are told why', async () => {
+      const leave = async () =>
+        (await w.nexus(operators[6] as Account, 'operator', 'leave', ...w.on, '--key-env', 'THE_KEY', '--json')).error()
+      const before = await leave()
+      expect(before.message).not.to.include('kept longer')
+      await w.act(household, 'dispute', 'hear', hash('disputed in vain'))
+      const during = await leave()
+      expect(parseUtcSeconds(during.details.freeAt) - parseUtcSeconds(before.details.freeAt)).to.equal(60 * DAY)
+      expect(during.message).to.include('a hearing or a finding').and.to.include(before.details.freeAt)
+      await w.clock.moveBy(2 * DAY)
+      await w.act(stranger, 'dispute', 'advance', hash('disputed in vain'))
+      expect((await leave()).message).to.equal(before.message)
+    })
   })
 })
 

@@ -1,4 +1,5 @@
 import { listDisputes } from '@nexus/governance/disputes/list'
+import { listWaitingFindings } from '@nexus/governance/grievance/hearing'
 import { caseSteps } from '@nexus/governance/nvm/actions'
 import { listComponents } from '@nexus/governance/registry/component'
 import type { ReactNode } from 'react'
@@ -28,19 +29,21 @@ function idChoice(label: string, entries: [Hex, string][] | undefined, pending: 
 }
 
 /** Evidence that cannot be read is still offered, by its ID. */
-async function readDisputed(suite: Suite) {
-  const open = (await listDisputes(suite)).filter(({ state }) => state === 'disputed')
-  return Promise.all(
-    open.map(async ({ aepId }) => ({ aepId, evidence: await readEvidence(suite, aepId).catch(() => null) })),
-  )
+const withEvidence = (suite: Suite, packs: readonly { aepId: Hex }[]) =>
+  Promise.all(packs.map(async ({ aepId }) => ({ aepId, evidence: await readEvidence(suite, aepId).catch(() => null) })))
+
+const packLists = {
+  dispute: async (suite: Suite) => (await listDisputes(suite)).filter(({ isOpen }) => isOpen),
+  finding: listWaitingFindings,
 }
 
-function useDisputeChoice() {
+/** A choice among the packs with an open dispute, or with a finding that waits. */
+function usePackChoice(kind: keyof typeof packLists) {
   const { say } = useProposeWords()
   const words = useRailWords()
-  const { data, pending } = useLive('open disputes', readDisputed)
+  const { data, pending } = useLive(`open ${kind}s`, async suite => withEvidence(suite, await packLists[kind](suite)))
   const entries = data?.map(({ aepId, evidence }): [Hex, string] => [aepId, evidenceName(words, aepId, evidence)])
-  return idChoice(words.say('subject.aepId'), entries, pending, say('none.dispute'))
+  return idChoice(words.say('subject.aepId'), entries, pending, say(`none.${kind}`))
 }
 
 function useComponentChoice() {
@@ -67,7 +70,7 @@ export function PauseForm() {
 }
 
 export function ExtendDisputeForm() {
-  const { instead, field, read } = useDisputeChoice()
+  const { instead, field, read } = usePackChoice('dispute')
   return (
     <DecisionForm
       kind="extendDispute"
@@ -81,7 +84,7 @@ export function ExtendDisputeForm() {
 
 export function RulingForm() {
   const { say } = useRailWords()
-  const { instead, field, read } = useDisputeChoice()
+  const { instead, field, read } = usePackChoice('dispute')
   return (
     <DecisionForm
       kind="rule"
@@ -94,6 +97,27 @@ export function RulingForm() {
         name="ruling"
         options={['upheld', 'void'] as const}
         textOf={one => say(`subject.${one}`)}
+      />
+    </DecisionForm>
+  )
+}
+
+export function OverruleForm() {
+  const { say } = useProposeWords()
+  const { instead, field, read } = usePackChoice('finding')
+  return (
+    <DecisionForm
+      kind="overrule"
+      instead={instead}
+      action={typed => ({ kind: 'overrule', aepId: read(typed), isAll: typed('scope') === 'all' })}
+    >
+      {field}
+      <Choices
+        label={say('overrule.scope')}
+        name="scope"
+        options={['one', 'all'] as const}
+        value="one"
+        textOf={one => say(`overrule.${one}`)}
       />
     </DecisionForm>
   )

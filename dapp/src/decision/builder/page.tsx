@@ -5,7 +5,14 @@ import { useProposeWords } from '../../rail/propose/words.ts'
 import { useRailWords } from '../../rail/words.ts'
 import { Page } from '../../ui/layout.tsx'
 import { ActionList } from './action-list.tsx'
-import { CertifyForm, ExtendDisputeForm, PauseForm, RulingForm, SuperviseForm } from './evidence-forms.tsx'
+import {
+  CertifyForm,
+  ExtendDisputeForm,
+  OverruleForm,
+  PauseForm,
+  RulingForm,
+  SuperviseForm,
+} from './evidence-forms.tsx'
 import { GrantForm, LimitForm, ListPoolForm } from './money-forms.tsx'
 import { CallsForm, OpenRailForm, SeatForm } from './network-forms.tsx'
 
@@ -18,6 +25,7 @@ const actions: Record<Kind, { group: 'money' | 'evidence' | 'network'; form: Rea
   listPool: { group: 'money', form: <ListPoolForm /> },
   rule: { group: 'evidence', form: <RulingForm /> },
   extendDispute: { group: 'evidence', form: <ExtendDisputeForm /> },
+  overrule: { group: 'evidence', form: <OverruleForm /> },
   certify: { group: 'evidence', form: <CertifyForm /> },
   supervise: { group: 'evidence', form: <SuperviseForm /> },
   pause: { group: 'evidence', form: <PauseForm /> },

@@ -15,7 +15,8 @@ import { planSettle } from './settle.ts'
 import { disputeRows } from './words.ts'
 
 const show = query({
-  description: 'Show what an evidence pack says, whether it can be disputed, until when, and what that costs',
+  description:
+    'Show what an evidence pack says, whether it can be disputed, until when, what that costs, and its hearing',
   example: EXAMPLE_PACK,
   args: packArgument,
   read: ({ aepId }, network) => viewDispute(network, aepId),
@@ -59,7 +60,7 @@ const settle = transaction({
 
 const rule = transaction({
   description:
-    'Decide a dispute, as the institutions. They can void one report for each window of a feed; a panel decides on what operators sign again.',
+    'Decide a dispute or overrule a panel’s finding, as the institutions. They can void one report for each window of a feed; a panel decides on what operators sign again.',
   example: `${EXAMPLE_PACK} --void --reason "Two other stations agree with the complaint" --as-calls --rpc $RPC_URL`,
   args: packArgument,
   options: {
@@ -69,6 +70,8 @@ const rule = transaction({
       'signing it was a fault, which costs the bonds and all open packs; with --dismiss-hold, the hold was one',
     ),
     dismissHold: optional('address', 'Lift this operator’s hold on the pack’s committee', parseAddress),
+    overrule: flag('the panel’s finding is wrong: the signers keep their bonds, and the pack stays void'),
+    all: flag('with --overrule: all findings that wait against the pack’s committee'),
     ...reasonOptions,
   },
   sender: 'role',

@@ -1,5 +1,7 @@
+import { isFinal } from '@nexus/chain/states'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { quoteHearing } from '@nexus/governance/disputes/ruling'
+import type { DisputeView } from '@nexus/governance/disputes/view'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { commitmentOf } from '@nexus/governance/grievance/draw'
 import { HEARING_INSTANCE, type HearingView, hearingVotes, viewHearing } from '@nexus/governance/grievance/hearing'
@@ -11,6 +13,7 @@ import { flag, optional, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
 import { type Network, reading } from '../shared/network.ts'
+import type { Row } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import { EXAMPLE_PACK, packArgument } from './options.ts'
 
@@ -21,33 +24,49 @@ const voteFile = z.strictObject({ aepId: hex32, vote: z.enum(['void', 'uphold'])
 
 const hear = transaction({
   description:
-    'Ask a drawn panel of arbiters to decide on disputed evidence that operators signed again, or on final evidence that nobody disputed. Anyone can do this, for a fee.',
+    'Ask a drawn panel of arbiters to decide whether evidence is false. Anyone can do this for a fee, while the bonds of its signers are liable.',
   example: EXAMPLE_PACK,
   args: packArgument,
   async plan({ aepId }, { network }): Promise<NamedPlan> {
-    const { feeAssets, bondAssets, asset, spender, call } = await reading(() => quoteHearing(network, aepId))
+    const quote = await reading(() => quoteHearing(network, aepId))
+    const { feeAssets, bondAssets, asset, spender, call, possibleUntil, findingEffect, dispute } = quote
     const fee = amountText(feeAssets, asset)
     return {
       title: 'Ask for a hearing',
       calls: [...approval(asset.address, spender, feeAssets + bondAssets), call],
-      effects: { aepId, feeAssets, bondAssets },
+      effects: { aepId, feeAssets, bondAssets, possibleUntil },
       rows: [
         ['pack', aepId],
         [
           'fee',
-          `${fee}, for the arbiters; their reserve pays it back if they find the evidence false and it has the money`,
+          `${fee}, for the arbiters; if they find the evidence false and are not overruled, their reserve pays it back as far as it can`,
         ],
-        ...(bondAssets > 0n
-          ? [['bond', `${amountText(bondAssets, asset)}, lost if they find it true; payouts do not wait`] as const]
-          : []),
+        ...(bondAssets > 0n ? [['bond', `${amountText(bondAssets, asset)}, lost if they find it true`] as const] : []),
+        [
+          'possible',
+          possibleUntil
+            ? `until ${possibleUntil}`
+            : 'as long as its committee serves, and for its liability after that',
+        ],
+        ['effect', findingEffect],
+        ...payoutRows(dispute),
       ],
       after: () => readNextStep(network, aepId),
     }
   },
 })
 
+/** Whoever asks for a hearing may believe that it stops payouts. */
+function payoutRows({ aepId, state, finalAt, canBeDisputed }: DisputeView): Row[] {
+  if (state === 'void') return []
+  const since = isFinal(state) ? 'already' : `from ${finalAt}`
+  const remedy = canBeDisputed ? `. A dispute delays them: nexus dispute open ${aepId}` : ''
+  return [['payouts', `do not wait for a hearing: the pack pays ${since}${remedy}`]]
+}
+
 const advance = transaction({
-  description: 'Draw the panel of a hearing, or have its votes counted. Anyone can do this.',
+  description:
+    'Draw the panel of a hearing, have its votes counted, or execute a finding that nobody overruled in time. Anyone can do this.',
   example: EXAMPLE_PACK,
   args: packArgument,
   options: {
@@ -57,9 +76,9 @@ const advance = transaction({
     ),
   },
   plan: ({ aepId, signature }, { network }) =>
-    planHearingStep(network, aepId, 'Advance a hearing', ({ awaited }) => [
+    planHearingStep(network, aepId, 'Advance a hearing', ({ awaited, finding }) => [
       ...(awaited ? [publishRound(awaited, signature)] : []),
-      { contract: 'EvidenceHearings', function: 'advance', args: [aepId] },
+      { contract: 'EvidenceHearings', function: finding ? 'execute' : 'advance', args: [aepId] },
     ]),
 })
 

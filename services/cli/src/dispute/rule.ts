@@ -1,6 +1,8 @@
-import { readSigningCommittee } from '@nexus/governance/disputes/committee-holds'
+import { isHoldOfFinding, readSigningCommittee } from '@nexus/governance/disputes/committee-holds'
+import { type Overruling, prepareOverruling } from '@nexus/governance/disputes/overruling'
 import { faultCall, prepareRuling } from '@nexus/governance/disputes/ruling'
 import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { type Network, reading } from '../shared/network.ts'
@@ -12,15 +14,21 @@ const FAULT: Row = [
   'the committee is closed, and a keeper or `nexus operator accuse` takes the signers’ bonds',
 ]
 
-/** @throws NexusError `usage`, `not-disputed`, `for-a-panel` */
+/** @throws NexusError `usage`, `not-disputed`, `for-a-panel`, `no-finding` */
 export async function planRuling(
   network: Network,
   aepId: Hex,
   reasonHash: Hex,
-  ruling: { void?: true; uphold?: true; fault?: true; dismissHold?: Address | undefined },
+  ruling: { void?: true; uphold?: true; fault?: true; dismissHold?: Address | undefined; overrule?: true; all?: true },
 ): Promise<NamedPlan> {
   const isVoid = ruling.void === true
   const isFault = ruling.fault === true
+  if (ruling.overrule) {
+    if (isVoid || isFault || ruling.uphold || ruling.dismissHold)
+      throw inputError('usage', '--overrule is a ruling of its own: leave out the others')
+    return planOverruling(network, { aepId, isAll: ruling.all === true, reasonHash })
+  }
+  if (ruling.all) throw inputError('usage', '--all needs --overrule')
   if (ruling.dismissHold) {
     if (isVoid || ruling.uphold)
       throw inputError('usage', '--dismiss-hold is a ruling of its own: leave out --void and --uphold')
@@ -46,11 +54,29 @@ export async function planRuling(
   }
 }
 
+async function planOverruling(network: Network, overruling: Overruling): Promise<NamedPlan> {
+  const { aepId, isAll, reasonHash } = overruling
+  const { call, finding } = await reading(() => prepareOverruling(network, overruling))
+  const { configVersion, executableAt } = finding
+  return {
+    title: isAll ? `Overrule all waiting findings against committee ${configVersion}` : 'Overrule a panel’s finding',
+    calls: [call],
+    effects: { aepId, ruling: isAll ? 'all overruled' : 'overruled', configVersion, reasonHash },
+    rows: [
+      ['pack', aepId],
+      ['effect', 'the signers keep their bonds, and findings no longer hold their committee. The pack stays void'],
+      ['possible', `until somebody executes the finding, which anyone can from ${formatUtcSeconds(executableAt)}`],
+    ],
+  }
+}
+
 async function planDismissal(
   network: Network,
   aepId: Hex,
   { operator, isFault, reasonHash }: { operator: Address; isFault: boolean; reasonHash: Hex },
 ): Promise<NamedPlan> {
+  if (isHoldOfFinding(network.manifest, operator))
+    throw inputError('usage', `${operator} is no operator: a panel’s finding placed this hold. End it with --overrule`)
   const { configVersion } = await reading(() => readSigningCommittee(network, aepId))
   return {
     title: `Lift a hold on committee ${configVersion}`,

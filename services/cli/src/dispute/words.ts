@@ -12,7 +12,9 @@ const ends: Record<DisputeView['state'], string> = {
   void: 'disputed and void: it never pays',
 }
 
-function stateText({ state, wasDisputed }: DisputeView): string {
+function stateText({ state, wasDisputed, isStillHeld, finalAt, hearing }: DisputeView): string {
+  if (isStillHeld) return `upheld, but held until ${finalAt}: it is void if its committee is proved to lie by then`
+  if (state === 'void' && hearing?.state === 'found-false') return 'void: a panel found it false, and it pays nothing'
   if (state === 'void' && !wasDisputed) return 'void, by a proof against it or its committee: it pays nothing'
   return ends[state]
 }
@@ -30,7 +32,9 @@ export function disputeRows(found: DisputeView): Row[] {
     ['window', `${from} to ${to}`],
     ['state', stateText(found)],
     ...(canBeDisputed ? ([['dispute by', finalAt] as const, ['costs', costText(found)] as const] satisfies Row[]) : []),
-    ...(state === 'disputed' ? ([['ruling by', `${finalAt}; without one it is upheld`]] satisfies Row[]) : []),
+    ...(state === 'disputed' && !found.isStillHeld
+      ? ([['ruling by', `${finalAt}; without one it is upheld`]] satisfies Row[])
+      : []),
     ...(cost && holdAssets !== null
       ? ([
           ['14 days more', `${amountText(holdAssets, cost.asset)}; nothing for operators: nexus dispute hold`],
@@ -58,8 +62,9 @@ function rulingRows({ aepId, decidedBy, hearing, respondent }: DisputeView): Row
   return all
 }
 
-export const hearingRows = ({ next, seats }: HearingView): Row[] => [
+export const hearingRows = ({ state, next, findingEffect, seats }: HearingView): Row[] => [
   ['hearing', next],
+  ...(state === 'drawing' || state === 'sitting' ? [['at stake', findingEffect] as const] : []),
   ...seats.map(({ arbiter, state, vote, reasons }): Row => {
     const said = state === 'revealed' ? `${vote ?? 'gave no reasons, so the vote does not count'}` : state
     return ['arbiter', `${arbiter} ${said}${reasons === null ? '' : `: ${reasons.trim().replace(/\s+/g, ' ')}`}`]

@@ -3,13 +3,15 @@ import { requireFilledIn } from '@nexus/governance/assessment-form'
 import type { Call } from '@nexus/governance/call'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
+import { planDecisionAction } from '@nexus/governance/nvm/actions'
 import type { OpeningPlan } from '@nexus/governance/nvm/open'
 import type { Rationale } from '@nexus/governance/nvm/rationale'
 import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { inputError } from '@nexus/kit/errors'
 import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
-import { type Input, optional, optionalList, renamed, required, withDefault } from '../shared/fields.ts'
+import { flag, type Input, optional, optionalList, renamed, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readJson } from '../shared/files.ts'
+import { type Network, reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { parseAepId } from '../shared/suite.ts'
 import { isExport } from '../shared/unsigned.ts'
@@ -31,6 +33,8 @@ const options = {
   contract: optional('name', 'Instead of --calls: contract of a single call, by its name in the manifest'),
   function: optional('name', 'With --contract: name or signature of the function'),
   args: withDefault(optional('json', 'With --contract: arguments of the function, as a JSON list'), '[]'),
+  overrule: optional('aep', 'Instead of --calls: overrule the panel’s finding on this evidence pack', parseAepId),
+  all: flag('With --overrule: all findings that wait against the pack’s committee'),
   ...rationaleOptions,
   rationaleUri: renamed('reasonUri', withDefault(optional('uri', 'Where the reason is published'), '')),
   assessment: optional(
@@ -54,7 +58,7 @@ export const open = seatTransaction({
   options,
   async plan(input, deps, keys) {
     const rationale = await readRationale(input)
-    const calls = parseCalls(await readCalls(input), contractsOf(deps.network.manifest))
+    const calls = await planCalls(deps.network, input, rationale)
     return planDecision(input, deps, keys, { ...rationale, calls })
   },
 })
@@ -120,6 +124,17 @@ async function readRationale(input: Options): Promise<Rationale> {
   const form = await readBytes(file)
   requireFilledIn(form, file)
   return { rationale, assessment: { url, hash: assessmentHash(form) } }
+}
+
+async function planCalls(network: Network, input: Options, { rationale }: Rationale) {
+  const { overrule: aepId, all, calls, contract, function: name } = input
+  if (aepId === undefined) {
+    if (all) throw inputError('usage', '--all needs --overrule')
+    return parseCalls(await readCalls(input), contractsOf(network.manifest))
+  }
+  if ((calls ?? contract ?? name) !== undefined)
+    throw inputError('usage', '--overrule makes its own call: leave out --calls, --contract and --function')
+  return reading(() => planDecisionAction(network, { kind: 'overrule', aepId, isAll: all === true }, rationale))
 }
 
 /** Reads the calls from a file, or one call from flags. */

@@ -50,7 +50,11 @@ export async function prepareCommitteeHold(chain: SmallChainReader, aepId: Hex, 
   return { call, configVersion }
 }
 
-/** The holds that wait for a ruling at this time, in unix seconds. */
+/** A panel's finding holds its committee in the name of the hearings, which have no bond. */
+export const isHoldOfFinding = ({ contracts }: SmallChainReader['manifest'], holder: Address): boolean =>
+  contracts?.['EvidenceHearings']?.toLowerCase() === holder.toLowerCase()
+
+/** The operators' holds that wait for a ruling at this time, in unix seconds. */
 export async function listCommitteeHolds(
   { client, manifest }: SmallChainReader,
   now: number,
@@ -62,6 +66,7 @@ export async function listCommitteeHolds(
   const discredited = await readEvents(client, { ...registry, eventName: 'CommitteeDiscredited' })
   const latest = new Map(held.map(({ args }) => [`${args.configVersion} ${args.operator}`, args]))
   return [...latest.values()]
+    .filter(({ operator }) => !isHoldOfFinding(manifest, operator))
     .filter(hold => now < hold.heldUntil && !discredited.some(({ args }) => args.configVersion === hold.configVersion))
     .map(({ configVersion, operator, heldUntil }) => ({ configVersion, operator, heldUntil }))
 }

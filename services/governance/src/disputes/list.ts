@@ -1,32 +1,34 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import type { AnchorState } from '@nexus/chain/states'
-import { stateOf } from '@nexus/cover/onchain/evidence'
-import type { Readable } from '@nexus/cover/onchain/reading'
+import { type AnchorState, anchorStateOf, isUpheldButHeld } from '@nexus/chain/states'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 
 export interface ListedDispute {
   aepId: Hex
-  /** The dispute is open while this is `disputed`. */
   state: AnchorState
+  /** It waits for a ruling. A pack that was upheld stays `disputed` while it is held. */
+  isOpen: boolean
   openedTx: Hex
 }
 
 /** Every dispute about evidence, oldest first. */
 export async function listDisputes(network: Readable): Promise<ListedDispute[]> {
   const { client, manifest } = network
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const opened = await readEvents(client, {
-    address: manifest.registry,
-    abi: evidenceRegistryAbi,
+    ...registry,
     eventName: 'AepDisputed',
     fromBlock: BigInt(manifest.deployedAtBlock),
     strict: true,
   })
   return Promise.all(
-    opened.map(async ({ args: { aepId }, transactionHash }) => ({
-      aepId,
-      state: await stateOf(network, aepId),
-      openedTx: transactionHash,
-    })),
+    opened.map(async ({ args: { aepId }, transactionHash }) => {
+      const [{ flags }, stateNumber] = await reading(() =>
+        client.readContract({ ...registry, functionName: 'anchorOf', args: [aepId] }),
+      )
+      const state = anchorStateOf(stateNumber)
+      return { aepId, state, isOpen: state === 'disputed' && !isUpheldButHeld(state, flags), openedTx: transactionHash }
+    }),
   )
 }

@@ -64,13 +64,13 @@ export interface PreparedHold {
 /** Extends a dispute that would end soon. @throws NexusError `no-such-evidence`, `not-brief`, `not-held` */
 export async function prepareHold(sender: Sender, aepId: Hex, reasonHash: Hex): Promise<PreparedHold> {
   const dispute = await reading(() => viewDispute(sender.network, aepId))
-  const { holdAssets, state, finalAt } = dispute
+  const { holdAssets, state, finalAt, isStillHeld } = dispute
   if (!dispute.cost || holdAssets === null)
     throw inputError(
       'not-brief',
-      state === 'disputed'
+      state === 'disputed' && !isStillHeld
         ? `the dispute about evidence pack ${aepId} cannot be made longer: it lasts until ${finalAt}`
-        : `evidence pack ${aepId} has no open dispute: it is ${state}`,
+        : `evidence pack ${aepId} has no open dispute: it is ${isStillHeld ? 'upheld' : state}`,
       { aepId, state, finalAt },
     )
   const isOperator = await isInCommittee(sender)
@@ -115,12 +115,12 @@ async function prepareBondedCalls(
   ]
 }
 
-function notDisputableError({ aepId, state, finalAt, wasDisputed }: DisputeView) {
+function notDisputableError({ aepId, state, finalAt, wasDisputed, isStillHeld }: DisputeView) {
   const why =
-    state === 'disputed'
+    state === 'disputed' && !isStillHeld
       ? `it is disputed already, and decided by ${finalAt}`
       : state === 'final'
         ? `it became final on ${finalAt}`
-        : `${wasDisputed ? 'a dispute about it ended: ' : ''}it is ${state}`
+        : `${wasDisputed ? 'a dispute about it ended: ' : ''}it is ${isStillHeld ? 'upheld' : state}`
   return inputError('not-disputable', `evidence pack ${aepId} cannot be disputed: ${why}`, { aepId, state, finalAt })
 }

@@ -34,11 +34,12 @@ export async function prepareDisputeSettlement(sender: Sender, aepId: Hex): Prom
     throw inputError('no-bond', `no bond is waiting for evidence pack ${aepId}: nobody paid one, or it was paid out`, {
       aepId,
     })
-  if (state === 'disputed')
-    throw tryAgainError('not-decided', `the dispute is not decided yet: try again after a ruling, or from ${finalAt}`, {
-      aepId,
-      tryAgainAt: finalAt,
-    })
+  if (state === 'disputed') {
+    const message = dispute.isStillHeld
+      ? `the pack is upheld, but held, so it can still be voided: try again from ${finalAt}`
+      : `the dispute is not decided yet: try again after a ruling, or from ${finalAt}`
+    throw tryAgainError('not-decided', message, { aepId, tryAgainAt: finalAt })
+  }
   if (bondOutcome?.kind === 'kept') throw bondKeptError(aepId, bondOutcome.until)
   const settle: PlannedCall = {
     label: 'settle',

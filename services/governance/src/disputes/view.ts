@@ -1,6 +1,6 @@
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
+import { type AnchorState, anchorStateOf, isUpheldButHeld } from '@nexus/chain/states'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { inputError } from '@nexus/kit/errors'
@@ -31,6 +31,8 @@ export interface DisputeView {
   state: AnchorState
   /** When it becomes final, or a dispute ends without a ruling. */
   finalAt: string
+  /** A ruling upheld it, but a hold keeps it `disputed` until `finalAt`. */
+  isStillHeld: boolean
   canBeDisputed: boolean
   wasDisputed: boolean
   /** Who paid the bond, until it is settled. */
@@ -41,7 +43,7 @@ export interface DisputeView {
   cost: DisputeCost | null
   /** The price for anyone but an operator of making an open dispute last 14 days longer. Null if it cannot be extended. */
   holdAssets: bigint | null
-  /** Who can void it. Null unless it is in dispute. */
+  /** Who can void it. Null unless its dispute waits for a ruling. */
   decidedBy: 'institutions' | 'panel' | null
   hearing: HearingView | null
   /** Whom a complaint about the ruling goes against. Null without a ruling, or without institutions. */
@@ -61,11 +63,13 @@ export async function viewDispute(network: ChainReader, aepId: Hex): Promise<Dis
     })
   const [feedId, anchor, stateNumber] = evidence.value
   const state = anchorStateOf(stateNumber)
+  const isStillHeld = isUpheldButHeld(state, anchor.flags)
+  const isOpen = state === 'disputed' && !isStillHeld
   const cost = await readCost(network)
   const disputer = cost ? await readDisputer(network, cost.contract, aepId) : zeroAddress
-  const holdAssets = cost && state === 'disputed' ? await readHoldAssets(network, cost.contract, aepId) : null
+  const holdAssets = cost && isOpen ? await readHoldAssets(network, cost.contract, aepId) : null
   const wasDisputed = (anchor.flags & DISPUTED) !== 0
-  const hearing = state === 'anchored' ? null : await viewHearing(network, aepId)
+  const hearing = await viewHearing(network, aepId)
   const wasRuled = wasDisputed && (state === 'void' || (anchor.flags & UPHELD) !== 0)
   return {
     aepId,
@@ -75,13 +79,14 @@ export async function viewDispute(network: ChainReader, aepId: Hex): Promise<Dis
     to: formatUtcSeconds(anchor.to),
     state,
     finalAt: formatUtcSeconds(anchor.finalAt),
+    isStillHeld,
     canBeDisputed: state === 'anchored' && !wasDisputed,
     wasDisputed,
     disputer: disputer === zeroAddress ? null : disputer,
     bondOutcome: cost && wasDisputed ? await readBondOutcome(network, cost.contract, { aepId, state }) : null,
     cost,
     holdAssets,
-    decidedBy: state === 'disputed' ? await deciderOf(network, aepId, hearing) : null,
+    decidedBy: isOpen ? await deciderOf(network, aepId, hearing) : null,
     hearing,
     respondent: wasRuled ? (manifest.governance?.safe ?? null) : null,
   }

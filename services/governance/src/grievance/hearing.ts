@@ -1,6 +1,7 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { timedPanelsAbi } from '@nexus/chain/abi/TimedPanels'
+import { hearingStateOf, type hearingStates } from '@nexus/chain/states'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
@@ -8,9 +9,8 @@ import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { roleId } from '../powers/roles.ts'
 import { grievanceContracts } from './contracts.ts'
+import { type FindingView, findingEffectText, findingText, readAnsweringBonds, readFinding } from './finding.ts'
 
-/** As in HearingState. */
-const hearingStates = ['none', 'drawing', 'sitting', 'found-false', 'found-true', 'undecided'] as const
 /** As in SeatState. */
 const seatStates = ['seated', 'committed', 'revealed', 'recused'] as const
 
@@ -34,11 +34,19 @@ export interface HearingView {
   caseId: bigint
   state: Exclude<(typeof hearingStates)[number], 'none'>
   opener: Address
+  /** Unix seconds. */
+  openedAt: number
+  /** An earlier hearing on the pack ended undecided. */
+  isRetry: boolean
   seats: HearingSeat[]
   /** The panel is done, and waits for somebody to have its votes counted. */
   isCountDue: boolean
   /** The random number that a draw by time waits for. Null otherwise. */
   awaited: { beacon: Address; round: bigint } | null
+  /** Null unless the panel found the pack false, and where a finding acts at once. */
+  finding: FindingView | null
+  /** What a finding of falsehood does on this network, in words. */
+  findingEffect: string
   /** The next step, its deadline and who can take it, in words. */
   next: string
 }
@@ -62,11 +70,12 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
   const hearings = await hearingsOf(chain)
   if (!hearings) return null
   const hearing = await client.readContract({ ...hearings, functionName: 'hearingOf', args: [aepId] })
-  const state = hearingStates[hearing.state] ?? 'none'
+  const state = hearingStateOf(hearing.state)
   if (state === 'none') return null
   const { panels } = grievanceContracts(chain)
   const caseId = await client.readContract({ ...hearings, functionName: 'caseOf', args: [aepId] })
   const args = [caseId, HEARING_INSTANCE] as const
+  const range = { ...hearings, args: { aepId }, fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   const [seats, panel, isOver, areCommitsOver, drawSeconds, { timestamp }, published] = await Promise.all([
     client.readContract({ ...panels, functionName: 'seatsOf', args }),
     client.readContract({ ...panels, functionName: 'panelOf', args }),
@@ -74,13 +83,12 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
     client.readContract({ ...panels, functionName: 'areCommitsOver', args }),
     client.readContract({ ...hearings, functionName: 'DRAW_SECONDS' }),
     client.getBlock(),
-    readEvents(client, {
-      ...hearings,
-      eventName: 'ReasonsPublished',
-      args: { aepId },
-      fromBlock: BigInt(manifest.deployedAtBlock),
-      strict: true,
-    }),
+    readEvents(client, { ...range, eventName: 'ReasonsPublished' }),
+  ])
+  const [openings, bonds, finding] = await Promise.all([
+    readEvents(client, { ...range, eventName: 'HearingOpened' }),
+    readAnsweringBonds(chain, hearings, aepId),
+    state === 'found-false' ? readFinding(chain, hearings, aepId) : null,
   ])
   const seatOf = ({ arbiter, state: seatState }: (typeof seats)[number], place: number): HearingSeat => {
     const hasExplained = (hearing.explained & (1 << place)) !== 0 // not in an earlier hearing
@@ -106,21 +114,35 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
         ? `Anyone can draw the panel once ${number}, until ${formatUtcSeconds(drawBy)}: ${advance}.`
         : `No panel was drawn in time. Anyone can close the hearing now: ${advance}.`,
     sitting: isOver ? `Anyone can have the votes counted now: ${advance}.` : whileSitting,
-    'found-false': 'The panel found the evidence false.',
+    'found-false': `The panel found the evidence false.${finding ? ` ${findingText(chain, aepId, finding, Number(timestamp))}` : ''}`,
     'found-true': 'The panel found the evidence true.',
-    undecided:
-      'No panel decided. The institutions can rule while the dispute lasts. Undisputed evidence can be heard again.',
+    undecided: `No panel decided. The institutions can rule while a dispute lasts.${againText(bonds)}`,
   }[state]
   return {
     aepId,
     caseId,
     state,
     opener: hearing.opener,
+    openedAt: hearing.openedAt,
+    isRetry: openings.length > 1,
     seats: seats.map(seatOf),
     isCountDue: state === 'sitting' && isOver,
     awaited,
+    finding,
+    findingEffect: findingEffectText(chain, aepId, bonds),
     next,
   }
+}
+
+function againText(bonds: Address | 'earlier' | null): string {
+  if (bonds === null) return ''
+  return bonds === 'earlier' ? ' Undisputed evidence can be heard again.' : ' The evidence can be heard again.'
+}
+
+/** Whether the institutions have voided a report of the pack's window. */
+export async function isSignedAgain(chain: SmallChainReader, aepId: Hex): Promise<boolean> {
+  const hearings = await hearingsOf(chain)
+  return hearings !== null && chain.client.readContract({ ...hearings, functionName: 'isSignedAgain', args: [aepId] })
 }
 
 /** Who can void evidence that is in dispute. */
@@ -129,10 +151,8 @@ export async function deciderOf(
   aepId: Hex,
   hearing: HearingView | null,
 ): Promise<'institutions' | 'panel'> {
-  const hearings = await hearingsOf(chain)
-  if (!hearings || hearing?.state === 'undecided') return 'institutions'
-  const isSignedAgain = await chain.client.readContract({ ...hearings, functionName: 'isSignedAgain', args: [aepId] })
-  return isSignedAgain ? 'panel' : 'institutions'
+  const hasLapsed = hearing?.state === 'undecided' || (hearing?.isRetry && hearing.state !== 'found-true')
+  return !hasLapsed && (await isSignedAgain(chain, aepId)) ? 'panel' : 'institutions'
 }
 
 /** The round of drand that a draw waits for. Null if it is published, or if panels are drawn by blocks. */
@@ -145,9 +165,11 @@ export async function awaitedRound(chain: SmallChainReader, drawAt: bigint): Pro
   return BigInt(number) === 0n ? { beacon: beacon.value, round } : null
 }
 
-/** The hearings that are not closed, oldest first. With an account, those that it opened or sits on. */
+/** The hearings that are not closed or whose finding waits, oldest first. With an account, those that it opened or sits on. */
 export async function openHearings(chain: SmallChainReader, account?: Address): Promise<HearingView[]> {
-  const views = await Promise.all((await listOpenHearings(chain)).map(aepId => viewHearing(chain, aepId)))
+  const [open, waiting] = await Promise.all([listOpenHearings(chain), listWaitingFindings(chain)])
+  const aepIds = new Set([...waiting.map(({ aepId }) => aepId), ...open])
+  const views = await Promise.all([...aepIds].map(aepId => viewHearing(chain, aepId)))
   return views.filter(view => view !== null).filter(view => !account || takesPartIn(view, account))
 }
 
@@ -163,9 +185,35 @@ export async function listOpenHearings(chain: SmallChainReader): Promise<Hex[]> 
     readEvents(chain.client, { ...range, eventName: 'HearingOpened' }),
     readEvents(chain.client, { ...range, eventName: 'HearingClosed' }),
   ])
-  // Undisputed evidence can be heard again.
+  // Evidence can be heard again.
   const closings = Map.groupBy(closed, ({ args }) => args.aepId)
   return [...Map.groupBy(opened, ({ args }) => args.aepId)]
     .filter(([aepId, openings]) => openings.length > (closings.get(aepId)?.length ?? 0))
     .map(([aepId]) => aepId)
+}
+
+/** Every pack that has had a hearing, oldest first. */
+export async function listHeardPacks(chain: SmallChainReader): Promise<Hex[]> {
+  const hearings = await hearingsOf(chain)
+  if (!hearings) return []
+  const fromBlock = BigInt(chain.manifest.deployedAtBlock)
+  const opened = await readEvents(chain.client, { ...hearings, eventName: 'HearingOpened', fromBlock, strict: true })
+  return [...new Set(opened.map(({ args }) => args.aepId))]
+}
+
+export interface WaitingFinding extends FindingView {
+  aepId: Hex
+}
+
+/** The findings that can be overruled, oldest first. */
+export async function listWaitingFindings(chain: SmallChainReader): Promise<WaitingFinding[]> {
+  const hearings = await hearingsOf(chain)
+  if (!hearings) return []
+  const fromBlock = BigInt(chain.manifest.deployedAtBlock)
+  const made = await readEvents(chain.client, { ...hearings, eventName: 'FindingMade', fromBlock, strict: true })
+  const waiting = made.map(async ({ args: { aepId } }) => {
+    const finding = await readFinding(chain, hearings, aepId)
+    return finding?.state === 'waiting' ? [{ ...finding, aepId }] : []
+  })
+  return (await Promise.all(waiting)).flat()
 }

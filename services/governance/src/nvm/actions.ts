@@ -5,6 +5,7 @@ import type { Call } from '../call.ts'
 import { type CallInput, encodeCalls, parseCalls } from '../calls-file.ts'
 import { type SettingName, settings } from '../commons/fund.ts'
 import { contractsOf } from '../contracts.ts'
+import { prepareOverruling } from '../disputes/overruling.ts'
 import { prepareRuling } from '../disputes/ruling.ts'
 import { hearingsOf } from '../grievance/hearing.ts'
 import { assembleCharter, planRailOpening, type RailFileDeps } from '../rail/rail-file.ts'
@@ -21,6 +22,8 @@ export type DecisionAction =
   | { kind: 'pause'; seconds: number }
   | { kind: 'extendDispute'; aepId: Hex }
   | { kind: 'rule'; aepId: Hex; isVoid: boolean }
+  /** A panel's finding on this pack; with `isAll`, all that wait against its committee. */
+  | { kind: 'overrule'; aepId: Hex; isAll: boolean }
   | { kind: 'certify'; componentId: Hex; conformanceLevel: number; eql: number; expiresAt: number }
   | { kind: 'supervise'; componentId: Hex; step: (typeof caseSteps)[number] }
   | { kind: 'renewSeat'; seatId: number; termEndsAt: number }
@@ -38,7 +41,7 @@ export const actionDocument = async (action: DecisionAction): Promise<Uint8Array
 
 /**
  * Where a contract records a reason, it gets the hash of the decision's rationale.
- * @throws NexusError `no-rationale`, `bad-calls`, `no-such-contract`, and those of `prepareRuling` and `planRailOpening`
+ * @throws NexusError `no-rationale`, `bad-calls`, `no-such-contract`, and those of `prepareRuling`, `prepareOverruling` and `planRailOpening`
  */
 export async function planDecisionAction(chain: ChainReader, action: DecisionAction, reason: string): Promise<Call[]> {
   const contracts = contractsOf(chain.manifest)
@@ -62,6 +65,8 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
     }
     case 'rule':
       return encode((await prepareRuling(chain, { aepId: action.aepId, isVoid: action.isVoid, reasonHash })).call)
+    case 'overrule':
+      return encode((await prepareOverruling(chain, { aepId: action.aepId, isAll: action.isAll, reasonHash })).call)
     case 'certify': {
       const { componentId, conformanceLevel, eql, expiresAt } = action
       return call('ComponentRegistry', 'certify', componentId, conformanceLevel, eql, expiresAt, reasonHash)

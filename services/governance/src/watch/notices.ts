@@ -198,6 +198,11 @@ function disputeNotice({ aepId, upheldAt, paysEarlyAt, decidedBy, hearing }: Ope
     decidedBy === 'panel'
       ? `Operators signed its window again, so only a drawn panel can void it. If it is false, ask for one now: nexus dispute hear ${aepId}`
       : `If it is false, four seats can void it: nexus dispute rule ${aepId} --void. Three can make the dispute longer, once. If it is a lie, rule --fault too: that voids its copies.`
+  // A hearing holds no payment, and leaves the dispute on a window's first report to the seats.
+  const steps =
+    hearing && decidedBy === 'institutions' && hearing.state !== 'undecided' && !hearing.isRetry
+      ? [hearing.next, unheard]
+      : [hearing?.next ?? unheard]
   const step = hearing?.isCountDue ? 'count' : (hearing?.state ?? decidedBy)
   return {
     kind: isLate ? 'dispute-soon' : 'dispute',
@@ -209,7 +214,7 @@ function disputeNotice({ aepId, upheldAt, paysEarlyAt, decidedBy, hearing }: Ope
         : [
             `    A pool that pays during disputes can pay on it from ${formatUtcSeconds(paysEarlyAt)}, and its holders keep that money.`,
           ]),
-      `    ${hearing?.next ?? unheard}`,
+      ...steps.map(text => `    ${text}`),
     ].join('\n'),
   }
 }

@@ -1,5 +1,5 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { anchorStateOf } from '@nexus/chain/states'
+import { anchorStateOf, isUpheldButHeld } from '@nexus/chain/states'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { type ReadItem, readOrThrow } from '@nexus/runtime/alerts/watcher'
@@ -83,7 +83,7 @@ async function listDisputes({ client, manifest }: Chain): Promise<Hex[]> {
 async function readDispute(chain: Chain, aepId: Hex): Promise<OpenDispute | undefined> {
   const registry = { address: chain.manifest.registry, abi: evidenceRegistryAbi } as const
   const [anchor, state] = await chain.client.readContract({ ...registry, functionName: 'anchorOf', args: [aepId] })
-  if (anchorStateOf(state) !== 'disputed') return undefined
+  if (anchorStateOf(state) !== 'disputed' || isUpheldButHeld('disputed', anchor.flags)) return undefined
   const hearing = await viewHearing(chain, aepId)
   const [decidedBy, paysEarlyAt] = await Promise.all([
     deciderOf(chain, aepId, hearing),

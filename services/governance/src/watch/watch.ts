@@ -5,13 +5,14 @@ import { keccak256, toBytes } from 'viem'
 import { governanceOf } from '../contracts.ts'
 import { findComplaintNotices } from './complaints.ts'
 import type { WatchConfig } from './config.ts'
+import { findHearingNotices } from './hearings.ts'
 import { noticesOf } from './notices.ts'
 import { findConsentNotices, findRailNotices } from './rail.ts'
 import { readWatched } from './read.ts'
 
 type Chain = Parameters<typeof readWatched>[0]
 
-/** Tells people of decisions, complaints and a rail's proposals, each thing once. @returns what looks once more, and what ends it */
+/** Tells people of decisions, hearings, complaints and a rail's proposals, each thing once. @returns what looks once more, and what ends it */
 export function openWatch(chain: Chain, config: WatchConfig) {
   const { alerts, seat, account, rail, page, databaseFile, heartbeatHours } = config
   const isForInstitutions = seat !== undefined || (account === undefined && rail === undefined)
@@ -21,10 +22,11 @@ export function openWatch(chain: Chain, config: WatchConfig) {
     : `watch-${keccak256(toBytes(`${chain.manifest.registry} ${account} ${rail}`)).slice(2, 18)}`
   return openWatcher({ databaseFile, channels, sender, heartbeatHours }, async readItem => {
     const ofInstitutions = isForInstitutions ? noticesOf(await readWatched(chain, readItem), { seat, page }) : []
+    const hearings = isForInstitutions ? await findHearingNotices(chain, { seat, page }, readItem) : []
     const consents = isForInstitutions ? await findConsentNotices(chain, readItem) : []
     const ofAccount = account ? await findComplaintNotices(chain, account, readItem) : []
     const ofRail = rail ? await readItem(`rail ${rail}`, () => findRailNotices(chain, rail, readItem)) : []
-    return [...ofInstitutions, ...consents, ...ofAccount, ...(ofRail ?? [])]
+    return [...ofInstitutions, ...hearings, ...consents, ...ofAccount, ...(ofRail ?? [])]
   })
 }
 

@@ -19,18 +19,19 @@ export const showDisputes = tool({
   answer: ({ skip }, world) =>
     world.onChain(async network => {
       const all = (await listDisputes(network)).toReversed()
-      const open = all.filter(({ state }) => state === 'disputed')
-      const ended = all.filter(({ state }) => state !== 'disputed')
+      const open = all.filter(({ isOpen }) => isOpen)
+      const ended = all.filter(({ isOpen }) => !isOpen)
       const disputes = await readPage(
         [...open, ...ended].slice(skip, skip + MAX_LISTED),
         ({ aepId, state }) => ({ aepId, state }),
         async ({ aepId, openedTx }) => {
-          const { state, finalAt, decidedBy, bondOutcome } = await viewDispute(network, aepId)
+          const { state, finalAt, decidedBy, bondOutcome, isStillHeld } = await viewDispute(network, aepId)
           return {
             aepId,
             state,
             openedIn: openedTx,
-            ...(state === 'disputed' && { decidedBy, endsWithoutRuling: markUnlessWordless(finalAt) }),
+            ...(decidedBy && { decidedBy, endsWithoutRuling: markUnlessWordless(finalAt) }),
+            ...(isStillHeld && { upheldButHeldUntil: markUnlessWordless(finalAt) }),
             ...(bondOutcome && { disputersBond: bondOutcome.kind }),
           }
         },

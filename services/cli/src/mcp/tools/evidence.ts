@@ -21,13 +21,21 @@ export const showEvidence = tool({
   input: z.object({ pack: z.string().describe('ID of the evidence pack, from another tool') }),
   answer: async ({ pack }, world) => {
     const aepId = parseAepId(pack)
-    const { state, finalAt, canBeDisputed, wasDisputed } = await world.onChain(network => viewDispute(network, aepId))
+    const { state, finalAt, canBeDisputed, wasDisputed, isStillHeld, hearing } = await world.onChain(network =>
+      viewDispute(network, aepId),
+    )
     return {
       ...(await contentOf(world, aepId)),
       state,
       finalAt: markUnlessWordless(finalAt),
       canBeDisputed,
       wasDisputed,
+      ...(isStillHeld && { isUpheldButHeld: true }),
+      ...(hearing && { hearing: hearing.state }),
+      ...(hearing?.finding && {
+        finding: hearing.finding.state,
+        findingExecutableAt: formatUtcSeconds(hearing.finding.executableAt),
+      }),
     }
   },
 })

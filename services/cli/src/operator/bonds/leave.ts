@@ -31,8 +31,10 @@ export const leave = transaction({
       throw inputError('no-bond', message, { operator, state })
     }
     const freeAt = formatUtcSeconds(release.freeAt)
-    if (release.kind === 'wait')
-      throw tryAgainError('not-free', `the bond is free from ${freeAt} on: run this again then`, { freeAt })
+    if (release.kind === 'wait') {
+      const why = release.keptBecause ? `. It is kept longer because ${release.keptBecause}` : ''
+      throw tryAgainError('not-free', `the bond is free from ${freeAt} on: run this again then${why}`, { freeAt })
+    }
     const { committeeId, terms } = release
     const isFree = release.kind === 'withdraw'
     const earlier = ', or earlier if a new committee takes over before. The operator stays liable until then'

@@ -153,10 +153,11 @@ export async function readHarmStep(
     if (lie) return report(lie)
     throw inputError('no-loss', 'none of its evidence was proved false: see `nexus operator accuse`', { policyId: id })
   }
-  const [account, closesAt, block] = await reading(() =>
+  const [account, closesAt, freeAt, block] = await reading(() =>
     Promise.all([
       client.readContract({ ...bonds, functionName: 'accountOf', args: [configVersion] }),
       client.readContract({ ...bonds, functionName: 'closesAt', args: [configVersion] }),
+      client.readContract({ ...bonds, functionName: 'freeAt', args: [configVersion] }),
       client.getBlock(),
     ]),
   )
@@ -169,6 +170,7 @@ export async function readHarmStep(
   }
   if (assets === 0n) throw inputError('no-loss', `${id} was paid what the true evidence says`, { policyId: id })
   if (block.timestamp < closesAt) throw notDividedError(id, Number(closesAt), assets)
+  if (!account.isDivided && block.timestamp < freeAt) throw stillLiableError(id, Number(freeAt), assets)
   const divide = { function: 'divide', args: [configVersion] }
   const pay = { function: 'compensate', args: [book, id] }
   return { kind: 'pay', calls: account.isDivided ? [pay] : [divide, pay], lossAssets: assets }
@@ -214,4 +216,14 @@ export function notDividedError(policyId: bigint, closesAtSeconds: number, lossA
     closesAt,
     lossAssets,
   })
+}
+
+/** More bonds can be lost until then, and all are divided at once. */
+function stillLiableError(policyId: bigint, freeAtSeconds: number, lossAssets: bigint) {
+  const closesAt = formatUtcSeconds(freeAtSeconds)
+  return tryAgainError(
+    'not-divided',
+    `the loss is reported, but a hearing or a hold keeps the committee’s bonds: run this again when that has ended, or from ${closesAt} on`,
+    { policyId, closesAt, lossAssets },
+  )
 }

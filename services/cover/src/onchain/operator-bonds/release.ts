@@ -3,6 +3,7 @@ import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { DAY } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
 import { type Readable, reading } from '../reading.ts'
+import { readBondsFree } from './free-at.ts'
 import { type BondTerms, readBondTerms, requireBonds } from './terms.ts'
 
 /** As in EvidenceBonds: after this notice, a committee without a successor can be closed. */
@@ -14,7 +15,8 @@ const bondStates = ['none', 'posted', 'slashed', 'returned'] as const
 /** The next step towards getting a bond back. Times are unix seconds. */
 export type BondRelease =
   | { kind: 'not-posted'; state: 'none' | 'slashed' | 'returned' }
-  | { kind: 'wait'; freeAt: number }
+  /** `keptBecause` says why that is later than usual. */
+  | { kind: 'wait'; freeAt: number; keptBecause?: string }
   | { kind: 'withdraw'; committeeId: Hex; freeAt: number; payer: Address; terms: BondTerms }
   | {
       kind: 'give-notice'
@@ -29,16 +31,17 @@ export type BondRelease =
 export async function readBondRelease(network: Readable, operator: Address, version?: number): Promise<BondRelease> {
   const terms = await readBondTerms(network)
   const { liabilitySeconds } = terms
-  const { committeeId, bond, endsAt, now } = await reading(() => readBond(network, operator, liabilitySeconds, version))
+  const { committeeId, bond, free, now } = await reading(() => readBond(network, operator, liabilitySeconds, version))
+  const { endsAt, keptBecause } = free
   const state = bondStates[bond.state] ?? 'none'
   if (state !== 'posted') return { kind: 'not-posted', state }
 
   // In the frozen OperatorBonds, notice frees one bond. In EvidenceBonds, it ends the whole committee.
   const endsCommittee = hasEvidenceBonds(network.manifest)
   const ownFreeAt = endsCommittee || bond.freeAt === 0 ? null : bond.freeAt
-  const freeAt = Math.min(endsAt + liabilitySeconds, ownFreeAt ?? Number.POSITIVE_INFINITY)
+  const freeAt = Math.min(free.freeAt, ownFreeAt ?? Number.POSITIVE_INFINITY)
   if (now >= freeAt) return { kind: 'withdraw', committeeId, freeAt: now, payer: bond.payer, terms }
-  if (ownFreeAt !== null || now >= endsAt) return { kind: 'wait', freeAt }
+  if (ownFreeAt !== null || now >= endsAt) return { kind: 'wait', freeAt, ...(keptBecause && { keptBecause }) }
   return {
     kind: 'give-notice',
     committeeId,
@@ -71,15 +74,12 @@ async function readBond(network: Readable, operator: Address, liabilitySeconds: 
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const configVersion = version ?? (await findBondedCommittee(network, operator))
   const committeeId = await client.readContract({ ...bonds, functionName: 'committeeOf', args: [configVersion] })
-  const [bond, [, , , activeUntil], block, freeAt] = await Promise.all([
+  const [bond, [, , , activeUntil], block, free] = await Promise.all([
     client.readContract({ ...bonds, functionName: 'bondOf', args: [committeeId, operator] }),
     client.readContract({ ...registry, functionName: 'configuration', args: [configVersion] }),
     client.getBlock(),
-    hasEvidenceBonds(manifest)
-      ? client.readContract({ ...bonds, functionName: 'freeAt', args: [configVersion] })
-      : null,
+    hasEvidenceBonds(manifest) ? readBondsFree(network, bonds.address, configVersion) : null,
   ])
-  // A committee that was closed ended earlier than the registry says.
-  const endsAt = freeAt === null ? activeUntil : Number(freeAt) - liabilitySeconds
-  return { committeeId, bond, endsAt, now: Number(block.timestamp) }
+  const frozen = { endsAt: activeUntil, freeAt: activeUntil + liabilitySeconds, keptBecause: null }
+  return { committeeId, bond, free: free ?? frozen, now: Number(block.timestamp) }
 }

@@ -1,0 +1,75 @@
+/** A panel's finding that a pack of a bonded committee is false. It waits, so that it can be overruled. */
+import type { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { findingStateOf, type findingStates } from '@nexus/chain/states'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { type Address, type Hex, zeroAddress } from 'viem'
+
+export interface Hearings {
+  address: Address
+  abi: typeof evidenceHearingsAbi
+}
+
+export interface FindingView {
+  state: Exclude<(typeof findingStates)[number], 'none'>
+  /** The committee that signed the pack. */
+  configVersion: number
+  /** From then on anyone can execute it. Unix seconds. */
+  executableAt: number
+}
+
+/** @returns null without a finding, and on contracts of earlier releases, whose findings act at once */
+export async function readFinding(
+  { client }: SmallChainReader,
+  hearings: Hearings,
+  aepId: Hex,
+): Promise<FindingView | null> {
+  const found = await unlessRefused(() =>
+    client.readContract({ ...hearings, functionName: 'findingOf', args: [aepId] }),
+  )
+  if ('refusal' in found) return null
+  const state = findingStateOf(found.value.state)
+  return state === 'none' ? null : { ...found.value, state }
+}
+
+/**
+ * The contract whose bonds a finding on this pack takes after its wait.
+ * @returns `earlier` on contracts of earlier releases; null if a panel can only decide the pack's dispute
+ */
+export async function readAnsweringBonds(
+  { client }: SmallChainReader,
+  hearings: Hearings,
+  aepId: Hex,
+): Promise<Address | 'earlier' | null> {
+  const bonds = await unlessRefused(() =>
+    client.readContract({ ...hearings, functionName: 'operatorBondsOf', args: [aepId] }),
+  )
+  if ('refusal' in bonds) return 'earlier'
+  return bonds.value === zeroAddress ? null : bonds.value
+}
+
+/** Who can overrule a finding on this network, and the command that does it. */
+export const overrulerOf = ({ manifest }: Pick<SmallChainReader, 'manifest'>, aepId: Hex) =>
+  manifest.governance
+    ? { who: 'four seats', command: `nexus nvm open --seat N --overrule ${aepId} --reason TEXT` }
+    : { who: 'the admin', command: `nexus dispute rule ${aepId} --overrule --reason TEXT` }
+
+/** What a finding of falsehood would do, for whoever asks for a hearing or is told of one. */
+export function findingEffectText(chain: SmallChainReader, aepId: Hex, bonds: Address | 'earlier' | null): string {
+  if (bonds === 'earlier')
+    return 'This network’s contracts are of an earlier release, so a finding acts at once, and nobody can overrule it. It voids a disputed pack; for a final pack, it also takes the signers’ bonds and closes their committee.'
+  if (bonds === null) return 'A finding acts at once: it voids the pack while that is in dispute, and takes no bond.'
+  return `A finding that the pack is false voids it and holds its committee. Seven days later it takes the signers’ bonds and closes the committee, unless overruled by ${overrulerOf(chain, aepId).who}.`
+}
+
+/** The finding's next step, its deadline and who can take it. */
+export function findingText(chain: SmallChainReader, aepId: Hex, finding: FindingView, now: number): string {
+  const { state, configVersion, executableAt } = finding
+  if (state === 'overruled') return 'The finding was overruled: the signers keep their bonds, and the pack stays void.'
+  if (state === 'executed')
+    return `The finding was executed. A keeper takes the signers’ bonds; anyone else can too, for at least seven days: \`nexus operator accuse ${aepId}\`.`
+  const { who, command } = overrulerOf(chain, aepId)
+  const when = now < executableAt ? `From ${formatUtcSeconds(executableAt)}` : 'Now'
+  return `${when} anyone can execute the finding, which takes the signers’ bonds and closes committee ${configVersion}: \`nexus dispute advance ${aepId}\`. Until that happens, ${who} can overrule it: \`${command}\`.`
+}
