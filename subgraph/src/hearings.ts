@@ -1,4 +1,4 @@
-import { Bytes, ethereum } from '@graphprotocol/graph-ts'
+import { Bytes, ethereum, store } from '@graphprotocol/graph-ts'
 import {
   FindingExecuted,
   FindingMade,
@@ -12,9 +12,10 @@ import { Finding, Hearing, OperatorConfiguration } from '../generated/schema'
 /** As in HearingState. A hearing closes in one of the last three. */
 const STATES = ['OPEN', 'OPEN', 'OPEN', 'FOUND_FALSE', 'FOUND_TRUE', 'UNDECIDED']
 
-/** A retry takes the place of the hearing before it. */
+/** A retry takes the place of the hearing before it, and of its overruled finding. */
 export function handleHearingOpened(event: HearingOpened): void {
   const earlier = Hearing.load(event.params.aepId)
+  if (Finding.load(event.params.aepId) != null) store.remove('Finding', event.params.aepId.toHexString())
   const hearing = new Hearing(event.params.aepId)
   hearing.aep = event.params.aepId
   hearing.state = 'OPEN'

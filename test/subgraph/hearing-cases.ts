@@ -102,8 +102,8 @@ const findings: Case = {
       timestamp: 1000,
       events: [
         announced,
-        ...[1, 2, 3, 4, 5].map(anchored),
-        ...[1, 2, 3].flatMap(foundFalse),
+        ...[1, 2, 3, 4, 5, 6].map(anchored),
+        ...[1, 2, 3, 6].flatMap(foundFalse),
         opened(5),
         closed(5, 5, 2),
       ],
@@ -126,7 +126,7 @@ const findings: Case = {
         }),
       ],
     },
-    { timestamp: 1700, events: [...foundFalse(4), opened(5)] },
+    { timestamp: 1700, events: [...foundFalse(4), opened(5), opened(6)] },
   ],
   assertions: [
     {
@@ -138,6 +138,7 @@ const findings: Case = {
           found('OVERRULED', hash(20), '1600'),
           found('OVERRULED', hash(30), '1600'),
           found('WAITING', null, null),
+          { state: 'OPEN', retries: 1, falseVotes: 0, closedAt: null, finding: null },
           { state: 'OPEN', retries: 1, falseVotes: 0, closedAt: null, finding: null },
         ].map(hearing => ({ hearing })),
       },

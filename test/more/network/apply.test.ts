@@ -232,9 +232,9 @@ describe('plan and apply', () => {
   })
 
   it('lets the admin overrule a panel’s findings', async () => {
-    const network = { client: chain.client, manifest: read('manifest.json') }
+    const network = await openNetwork({ rpc: chain.url, manifest: at('manifest.json') })
     for (const signature of ['overrule(bytes32,bytes32)', 'overruleAll(uint32,bytes32)']) {
-      const hearings = network.manifest.contracts.EvidenceHearings
+      const hearings = network.manifest.contracts?.['EvidenceHearings'] ?? expect.fail()
       const required = await getRequiredRole(network, hearings, toFunctionSelector(signature))
       expect(required, signature).to.deep.equal({ role: 'RULING', holders: [admin.address] })
     }

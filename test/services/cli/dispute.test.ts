@@ -89,6 +89,10 @@ describe('a dispute by command', () => {
     const commons = { address: w.manifest.commons ?? '0x' }
     await w.act(household, 'dispute', 'open', third, ...WHY)
     await w.act(governor, 'dispute', 'rule', third, '--uphold', ...WHY)
+    // the dispute about the first pack of their window still holds it
+    expect(await failing(household, 'settle', third)).to.deep.equal([75, 'not-decided'])
+    await w.act(governor, 'dispute', 'rule', first, '--uphold', ...WHY)
+    await w.clock.moveBy(3 * DAY)
     const before = await Promise.all([household, commons].map(balanceOf))
     await w.act(household, 'dispute', 'settle', third)
     expect(await Promise.all([household, commons].map(balanceOf))).to.deep.equal([before[0], (before[1] ?? 0n) + BOND])

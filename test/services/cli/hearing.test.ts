@@ -215,6 +215,10 @@ describe('rulings and hearings on evidence (long)', () => {
     await w.clock.moveBy(8 * DAY)
     expect(await w.refused(stranger, 'dispute', 'advance', heard)).to.equal('Hearings_NotWaiting')
     expect([(await show(other)).state, await lostBonds()]).to.deep.equal(['upheld', 0])
+    const again = await w.nexus(stranger, 'dispute', 'hear', heard, ...w.on, '--key-env', 'THE_KEY', '--dry-run')
+    expect(again.stderr)
+      .to.match(/bond +150 nxUSD/)
+      .and.to.include('unless overruled by the admin')
   })
 
   describe('after the hand-over, evidence', () => {
@@ -376,6 +380,7 @@ describe('rulings and hearings on evidence (long)', () => {
       expect((await watched(aepId))[0]?.message).to.include('The finding was overruled')
       expect(await w.refused(stranger, 'dispute', 'advance', aepId)).to.equal('Hearings_NotWaiting')
       expect([(await show(aepId)).state, await lostBonds()]).to.deep.equal(['void', 0])
+      expect(await failing(household, 'dispute', 'hear', aepId)).to.equal('cannot-hear')
     })
 
     it('shows its finding on its page, from where a seat proposes to overrule it (deep)', async function () {

@@ -39,7 +39,7 @@ const hear = transaction({
         ['pack', aepId],
         [
           'fee',
-          `${fee}, for the arbiters; if they find the evidence false and are not overruled, their reserve pays it back as far as it can`,
+          `${fee}, for the arbiters; if their finding is the first to prove the committee a liar, their reserve pays it back as far as it can`,
         ],
         ...(bondAssets > 0n ? [['bond', `${amountText(bondAssets, asset)}, lost if they find it true`] as const] : []),
         [

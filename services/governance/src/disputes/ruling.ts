@@ -90,7 +90,8 @@ export async function quoteHearing(chain: ChainReader, aepId: Hex): Promise<Hear
   const { state, hearing } = dispute
   const isUndisputed = bonds === 'earlier' && state === 'final'
   const isBonded = bonds !== 'earlier' && bonds !== null
-  if (hearing && !((isBonded || isUndisputed) && hearing.state === 'undecided'))
+  const isSpent = hearing?.state !== 'undecided' && !hearing?.finding?.wasOverruledWithAll
+  if (hearing && (isSpent || !(isBonded || isUndisputed)))
     throw cannotHear(aepId, `has a hearing already. ${hearing.next}`)
   const asked = { chain, hearings, dispute, now: Number(timestamp) }
   const quoteUnbonded = () => (isUndisputed ? quoteUndisputed(asked, feeAssets) : quoteSignedAgain(asked))

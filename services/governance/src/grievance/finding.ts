@@ -4,6 +4,7 @@ import { findingStateOf, type findingStates } from '@nexus/chain/states'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, zeroAddress } from 'viem'
 
 export interface Hearings {
@@ -17,11 +18,13 @@ export interface FindingView {
   configVersion: number
   /** From then on anyone can execute it. Unix seconds. */
   executableAt: number
+  /** It was overruled together with all others of its committee, so its pack can be heard again. */
+  wasOverruledWithAll: boolean
 }
 
 /** @returns null without a finding, and on contracts of earlier releases, whose findings act at once */
 export async function readFinding(
-  { client }: SmallChainReader,
+  { client, manifest }: SmallChainReader,
   hearings: Hearings,
   aepId: Hex,
 ): Promise<FindingView | null> {
@@ -30,7 +33,11 @@ export async function readFinding(
   )
   if ('refusal' in found) return null
   const state = findingStateOf(found.value.state)
-  return state === 'none' ? null : { ...found.value, state }
+  if (state === 'none') return null
+  const own = { ...hearings, args: { aepId }, fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  const wasOverruledWithAll =
+    state === 'overruled' && (await readEvents(client, { ...own, eventName: 'FindingOverruled' })).length === 0
+  return { ...found.value, state, wasOverruledWithAll }
 }
 
 /**
@@ -66,7 +73,12 @@ export function findingEffectText(chain: SmallChainReader, aepId: Hex, bonds: Ad
 /** The finding's next step, its deadline and who can take it. */
 export function findingText(chain: SmallChainReader, aepId: Hex, finding: FindingView, now: number): string {
   const { state, configVersion, executableAt } = finding
-  if (state === 'overruled') return 'The finding was overruled: the signers keep their bonds, and the pack stays void.'
+  if (state === 'overruled') {
+    const again = finding.wasOverruledWithAll
+      ? ' All findings against its committee were, so it can be heard again.'
+      : ''
+    return `The finding was overruled: the signers keep their bonds, and the pack stays void.${again}`
+  }
   if (state === 'executed')
     return `The finding was executed. A keeper takes the signers’ bonds; anyone else can too, for at least seven days: \`nexus operator accuse ${aepId}\`.`
   const { who, command } = overrulerOf(chain, aepId)

@@ -36,7 +36,7 @@ export interface HearingView {
   opener: Address
   /** Unix seconds. */
   openedAt: number
-  /** An earlier hearing on the pack ended undecided. */
+  /** The pack had a hearing before this one. */
   isRetry: boolean
   seats: HearingSeat[]
   /** The panel is done, and waits for somebody to have its votes counted. */
@@ -211,7 +211,7 @@ export async function listWaitingFindings(chain: SmallChainReader): Promise<Wait
   if (!hearings) return []
   const fromBlock = BigInt(chain.manifest.deployedAtBlock)
   const made = await readEvents(chain.client, { ...hearings, eventName: 'FindingMade', fromBlock, strict: true })
-  const waiting = made.map(async ({ args: { aepId } }) => {
+  const waiting = [...new Set(made.map(({ args }) => args.aepId))].map(async aepId => {
     const finding = await readFinding(chain, hearings, aepId)
     return finding?.state === 'waiting' ? [{ ...finding, aepId }] : []
   })

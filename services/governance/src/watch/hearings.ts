@@ -90,7 +90,7 @@ function findingNotice(
   const deadline = now < executableAt ? `by ${formatUtcSeconds(executableAt)}` : 'before anyone executes it'
   return {
     kind: isLate ? 'finding-soon' : 'finding',
-    subject: aepId,
+    subject: `${aepId} ${hearing.caseId}`,
     message: [
       `${isLate ? 'Last reminder: ' : ''}A panel found evidence pack ${aepId} false, so it is void. Unless four seats overrule that ${deadline}, its signers lose their bonds, and committee ${configVersion} is closed.`,
       ...reasonLines(hearing),

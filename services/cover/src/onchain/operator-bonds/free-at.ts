@@ -45,7 +45,7 @@ export async function readBondsFree(
 function explainKept(freeAt: number, liableUntil: number, plainEnd: number): string | null {
   if (freeAt >= liableUntil + MAX_KEPT_SECONDS)
     return `a hearing or a finding on one of the committee’s packs is pending (see \`nexus grievance list\`). If it ends without a fault, the bonds are free from ${formatUtcSeconds(liableUntil)}`
-  if (freeAt > liableUntil) return 'a finding was executed, and there are seven days to accuse its signers'
+  if (freeAt > liableUntil) return 'a pack was declared a fault, and there are seven days to accuse its signers'
   if (liableUntil > plainEnd)
     return 'a dispute or a hold kept one of the committee’s packs open, and there must be time to accuse after it'
   return null

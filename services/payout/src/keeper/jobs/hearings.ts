@@ -53,7 +53,7 @@ export function createHearingsJob(address: Hex, awaitDraw?: AwaitDraw): Job {
     // The event of an overruling of all findings names no pack.
     if (now < executableAt) return { overdue, lookAt: Math.min(executableAt, now + HOUR) }
     const step = {
-      key: `execute-finding:${aepId}`,
+      key: `execute-finding:${aepId}:${executableAt}`,
       call: callOf('execute', aepId),
       what: `execute the finding on ${aepId}`,
       command: commandOf(aepId),
