@@ -8,7 +8,9 @@ describe('A successor of the contract for complaints', () => {
     const w = await networkHelpers.loadFixture(world)
     const { authority } = w.registry.evidence
     const old = await file(w)
-    const rail = await ethers.deployContract('GrievanceRail', [authority, (await w.rail.suite()).toObject()])
+    const { ledger, desk, register, panels, respondents, orders, evidence } = await w.rail.suite()
+    const suite = { ledger, desk, register, panels, respondents, orders, evidence }
+    const rail = await ethers.deployContract('GrievanceRail', [authority, suite])
     await expect(rail.connect(w.stranger).startAfter(7)).to.be.revertedWithCustomError(
       rail,
       'AccessManagedUnauthorized',
