@@ -1,4 +1,5 @@
 import { isFrozen } from '@nexus/chain/contracts'
+import { contractDoors, type Key, keys, listFunctions } from '@nexus/governance/powers/keys'
 import type { Powers } from '@nexus/governance/powers/powers'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import type { Address } from 'viem'
@@ -12,6 +13,14 @@ const ADMIN = {
 
 /** Pools of one kind have the same functions. */
 const once = (lines: readonly string[]) => [...new Set(lines)]
+
+const functionsCell = (key: Pick<Key, 'functions'>) =>
+  Object.entries(key.functions ?? {})
+    .map(([contract, names]) => `\`${contract}\`: ${names.replaceAll(' ', ', ')}`)
+    .join('; ') || '–'
+
+/** `setAuthority` and the AccessManager's own functions are the ADMIN's. */
+const isOfAdmin = (title: string) => /^AccessManager\.|\.setAuthority$/.test(title)
 
 /**
  * The powers that a chain showed, as a page.
@@ -32,16 +41,26 @@ export function powersPage(
     const names = opens.map(({ contract, function: title }) => `\`${contract}.${title.replace(/\(.*$/, '')}\``)
     return `| **${name}** | ${who} | ${may} | ${mayNever} | ${once(names).join(', ') || '–'} |`
   })
-  const others = functions.flatMap(({ contract, function: title, gate }) =>
-    'only' in gate ? [`| \`${contract}.${title.replace(/\(.*$/, '')}\` | ${gate.only} |`] : [],
-  )
+  const named = new Set([...Object.values<Key>(keys), ...contractDoors].flatMap(listFunctions))
+  const others = functions.flatMap(({ contract, function: signature, gate }) => {
+    const title = `${contract}.${signature.replace(/\(.*$/, '')}`
+    return 'only' in gate && !named.has(title) && !isOfAdmin(title) ? [`| ${gate.only} | \`${title}\` |`] : []
+  })
   return [
     '# Powers',
     '',
-    'Who can do what that not everybody can, read from a chain on which the suite was deployed, the powers handed over and a rail opened: every function',
-    'that changes anything was called by a stranger, and whoever turned them away was asked whom they would let in. `npm run powers` writes this page; a test',
-    'compares it with a chain of its own. What each role may and may never do is written in [roles.ts](../../services/governance/src/powers/roles.ts).',
-    'It also has the roles and functions of the [frozen contracts](../released/README.md).',
+    "This page lists every account that can do what a stranger cannot. `nexus doctor --keys` prints a network's own accounts, from the same table.",
+    '',
+    '`npm run powers` writes the page from [keys.ts](../../services/governance/src/powers/keys.ts), from [roles.ts](../../services/governance/src/powers/roles.ts), and from a chain',
+    'on which the powers were handed over and a stranger called every function. A test fails if a function looks at its caller or checks a signature, and neither file says who may call it.',
+    'The [frozen contracts](../released/README.md#residual-risks) have further offices.',
+    '',
+    '## Keys',
+    'Accounts that anybody can make count as the same key. [The threat model](../explanation/threat-model.md) says what several keys can do together.',
+    '',
+    '| Key | Who has it | The worst that it can do alone | Functions |',
+    '|---|---|---|---|',
+    ...Object.values<Key>(keys).map(key => `| **${key.name}** | ${key.term} | ${key.worst} | ${functionsCell(key)} |`),
     '',
     '## Roles of the AccessManager',
     '| Role | Held by | May | May never | Functions |',
@@ -49,8 +68,10 @@ export function powersPage(
     ...rows,
     '',
     '## Doors of the contracts themselves',
-    '| Function | Lets in |',
+    '| Lets in only | Functions |',
     '|---|---|',
+    "| the role ADMIN | the `AccessManager`'s own functions and, through it, each `setAuthority` |",
+    ...contractDoors.map(door => `| ${door.name} | ${functionsCell(door)} |`),
     ...once(others).sort(),
     '',
     '## What no decision may break',
@@ -58,7 +79,7 @@ export function powersPage(
     '',
     ...conditions.map(({ reads }) => `- ${reads}`),
     '',
-    'Everything else is open to everyone, or to whoever owns what it moves. The Safe acts by decisions of six seats: [governance](../explanation/governance.md).',
+    'Everything else is open to everyone. The Safe acts by decisions of six seats: [governance](../explanation/governance.md).',
     '',
   ].join('\n')
 }

@@ -17,7 +17,7 @@ import { readNetworkFile } from './network-file.ts'
 import type { Item, Step } from './step.ts'
 import { planArbiters } from './steps/arbiters.ts'
 import { planCommittee } from './steps/committee.ts'
-import { planDeployment } from './steps/contracts.ts'
+import { planDeployment, planWeaknesses } from './steps/contracts.ts'
 import { planFunds } from './steps/funds.ts'
 import { planArbiterIssuers } from './steps/issuers.ts'
 import { planKeys } from './steps/keys.ts'
@@ -47,6 +47,7 @@ const steps: readonly Step[] = [
   planArbiters,
   planSite,
   planReturns,
+  planWeaknesses,
 ]
 
 export interface NetworkPlan {

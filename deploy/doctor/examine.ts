@@ -2,8 +2,8 @@ import { reading } from '@nexus/cover/onchain/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { type Finding, unknown } from '@nexus/runtime/finding'
 import type { Address } from 'viem'
-import { checkPoolRules, checkRegistryRules } from '../network/earlier-contracts.ts'
 import type { Network } from '../network/network.ts'
+import { checkBrakes } from './brakes.ts'
 import {
   checkAccredited,
   checkAppeals,
@@ -17,6 +17,7 @@ import { checkBonds, checkCommittee, checkStores } from './evidence.ts'
 import { checkHandOver } from './hand-over.ts'
 import { WAIT } from './remedy.ts'
 import { checkAttestations, checkGate } from './rounds.ts'
+import { checkWeaknesses } from './weaknesses.ts'
 
 /** In the order of the steps that mend them. */
 const checks: Readonly<Record<string, (network: Network) => Promise<Finding>>> = {
@@ -32,12 +33,12 @@ const checks: Readonly<Record<string, (network: Network) => Promise<Finding>>> =
   limit: checkLimit,
   commons: checkCommons,
   'hand-over': checkHandOver,
-  registry: checkRegistryRules,
-  pools: checkPoolRules,
+  sales: checkBrakes,
 }
 
-/** What a network still needs before a cover, a round and a complaint work. A check that fails holds up no other. */
-export const examineNetwork = (network: Network): Promise<Finding[]> => runChecks(network, checks)
+/** What a network still needs before a cover, a round and a complaint work, and the weaknesses of earlier contracts. A check that fails holds up no other. */
+export const examineNetwork = async (network: Network): Promise<Finding[]> =>
+  (await Promise.all([runChecks(network, checks), checkWeaknesses(network)])).flat()
 
 /** The findings whose remedy needs a role: after the hand-over, each takes a decision of the institutions. Released callers name the deployer. */
 export async function examineBeforeHandOver(network: Network, _deployer: Address): Promise<Finding[]> {

@@ -1,3 +1,5 @@
+import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { readAttestationService } from '@nexus/funding/chain/eas'
 import { readGate } from '@nexus/funding/chain/gate'
 import { defaultGate, requireFunding } from '@nexus/funding/chain/network'
@@ -21,6 +23,11 @@ export async function checkAttestations({ client, manifest }: Network): Promise<
 export async function checkGate(network: Network): Promise<Finding> {
   const address = defaultGate(network.manifest) ?? (await getNewestGate(network))
   if (!address) return bad('gate', 'no gate says who counts as a person in a round', ADD_GATE)
+  const clerk = await unlessRefused(() =>
+    network.client.readContract({ address, abi: residentRegisterAbi, functionName: 'clerk' }),
+  )
+  if ('value' in clerk)
+    return good('gate', `${address} accepts the residents that the clerk ${clerk.value} has enrolled`)
   const { attestations, schema, attester } = await readGate(network, address)
   const service = await readAttestationService(network.client, attestations, schema)
   if (service.kind === 'no-contract')

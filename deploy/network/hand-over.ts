@@ -1,22 +1,18 @@
 import { writeManifest } from '@nexus/chain/manifest'
-import { getUnderwrittenPools } from '@nexus/cover/legacy/pool/underwritten'
 import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
 import { createWallet } from '@nexus/cover/onchain/send-calls'
-import { fieldName, listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { foundedSafe, foundNvm } from '@nexus/governance/found'
-import { listAccredited } from '@nexus/governance/grievance/accredited'
 import { handOverTo, readPresentDisputeBond } from '@nexus/governance/hand-over'
-import { planIssuers } from '@nexus/governance/powers/issuers'
 import { holdersOf } from '@nexus/governance/powers/powers'
 import { inputError } from '@nexus/kit/errors'
 import { systemClock } from '@nexus/runtime/clock'
-import type { Address, LocalAccount, PublicClient } from 'viem'
+import type { LocalAccount, PublicClient } from 'viem'
 import { examineBeforeHandOver } from '../doctor/examine.ts'
 import { awaitEarlier } from './carry-out.ts'
 import type { Network } from './network.ts'
 import { requireDistinctHolders, requireTerm, type SeatsFile } from './seats.ts'
-import { canRemovedIssuerRevoke } from './weaknesses.ts'
+import { readSuccession } from './succession.ts'
 
 export const ADMIN = 0n
 
@@ -45,7 +41,7 @@ export async function planHandOver(network: Network, account: LocalAccount, seat
     readSuccession(network, {
       admin: account.address,
       safe,
-      named: seats.arbiterIssuers ?? [],
+      seats,
       isDone: admins.includes(safe),
     }),
   )
@@ -69,38 +65,4 @@ export async function planHandOver(network: Network, account: LocalAccount, seat
     writeManifest(manifestFile, handed.manifest)
     return handed
   }
-}
-
-interface Succession {
-  admin: Address
-  /** Left out where its address does not matter. */
-  safe?: Address
-  /** Who may go on accrediting arbiters. */
-  named: readonly Address[]
-  /** The powers have moved, so no issuer changes any more. */
-  isDone?: boolean
-}
-
-/** What a hand-over does with issuers, whom the seats must confirm as arbiters, and what stays with the admin. */
-export async function readSuccession(network: Network, { admin, safe, named, isDone }: Succession) {
-  const hasCredentials = network.manifest.rails !== undefined
-  const issuers =
-    isDone && hasCredentials
-      ? { ending: [], starting: [], staying: await listIssuers(network) }
-      : await planIssuers(network, { ofArbiters: safe ? [safe, ...named] : named, formerHolders: [admin] })
-  const issued = (hasCredentials ? await listCredentials(network) : []).filter(
-    ({ issuer, state }) => issuer === admin && state === 'valid',
-  )
-  const left = [
-    ...(await getUnderwrittenPools(network, admin)).map(
-      name => `underwriter of the pool ${name}, until the institutions remove it`,
-    ),
-    ...[...issuers.staying, ...issuers.starting]
-      .filter(({ issuer }) => issuer === admin)
-      .map(({ field }) => `issuer of ${fieldName(field)}, until the institutions remove it`),
-    ...(issued.length > 0 && (await canRemovedIssuerRevoke(network))
-      ? [`the right to revoke the ${issued.length} credentials that it issued`]
-      : []),
-  ]
-  return { issuers, arbiters: await listAccredited(network), left }
 }

@@ -143,6 +143,21 @@ describe('the pages of credentials and clauses (long)', () => {
     await isUsable()
   })
 
+  it('list the arbiters for the seats, and mark one that another issuer accredited', async () => {
+    const terms = ['--until', '2020-01-01', '--reason', 'a mediator', '--out', world.file('arbiters')]
+    await world.decide('credential', 'issue', ana.address, ...terms, '--as-calls')
+    const shown = await world.decide('credential', 'issuer', 'add', office.address, '--as-calls')
+    expect(shown).to.include('alone choose arbiters')
+    await world.act(office, 'credential', 'issue', ben.address, ...terms)
+    await open('/decisions')
+    const rows = page.getByRole('table', { name: 'Arbiters' }).getByRole('row')
+    await rows.nth(2).waitFor()
+    const [, first, second] = await rows.allInnerTexts()
+    expect(first).to.match(/cannot be drawn yet\s+Seats/)
+    expect(second).to.include('Not confirmed')
+    await isUsable()
+  })
+
   it("show a rail's charter with its settings", async () => {
     await world.save('charter.md', 'Each ward has one vote.')
     const file = await world.save('rail.json', {

@@ -2,6 +2,7 @@ import { awaitsSeat } from '@nexus/governance/awaited-votes'
 import { describeDecision } from '@nexus/governance/nvm/describe'
 import { printable } from '@nexus/kit/printable'
 import type { DecisionRow } from '@nexus/lib/directory/types'
+import { Arbiters } from '../decision/arbiters.tsx'
 import { type Dashboard, readDashboard, readRailProposals } from '../decision/dashboard-read.ts'
 import { DecisionEvents } from '../decision/events.tsx'
 import { SeatName } from '../decision/seats.tsx'
@@ -76,6 +77,7 @@ export function DecisionsPage() {
             </Listing>
           </Card>
         )}
+        {hasNvm && <Arbiters />}
       </Split>
     </Page>
   )

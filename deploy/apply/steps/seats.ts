@@ -1,18 +1,17 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { governanceOf } from '@nexus/governance/contracts'
-import { fieldName } from '@nexus/governance/credentials'
 import { type FirstSeat, layGround, termOf } from '@nexus/governance/establish'
 import { accreditedText, HOW_TO_REVOKE } from '@nexus/governance/grievance/accredited'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
-import { planHandOver, readSuccession } from '../../network/hand-over.ts'
+import { planHandOver } from '../../network/hand-over.ts'
 import { parseSeatsFile, requireDistinctHolders, requireTerm, type SeatsFile } from '../../network/seats.ts'
 import { names } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { type Item, planDecision, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
-import { compareArbiters } from './arbiters.ts'
 import { listUnbonded, readWantedCommittee } from './committee.ts'
+import { describeSuccession, listNodePowers } from './succession.ts'
 
 const HAND_OVER_GAS = 45_000_000n
 
@@ -49,33 +48,11 @@ export const planSeats: Step = async world => {
         await handOver.execute(folder.at(names.manifest), say)
         for (const one of handOver.arbiters) say(`for the seats to confirm: ${accreditedText(one)}`)
         if (handOver.arbiters.length > 0) say(HOW_TO_REVOKE)
-        for (const power of handOver.left) say(`the admin keeps: ${power}`)
+        for (const power of [...handOver.left, ...listNodePowers(world)]) say(`the admin keeps: ${power}`)
       },
     },
     { kind: 'permanent', text: 'the hand-over: afterwards, the seats decide on every change' },
-    ...(await describeSuccession(world)),
-  ]
-}
-
-/** Issuers that end, arbiters that the seats take over, and what the admin keeps. */
-async function describeSuccession(world: World): Promise<Item[]> {
-  const { file, contracts } = world
-  const { kept, missing } = await compareArbiters(world)
-  const arbiters = [
-    ...kept.map(one => accreditedText(one)),
-    ...missing.map(one => `${one}, which this apply accredits`),
-  ]
-  const read = contracts
-    ? undefined
-    : await readSuccession(world, { admin: file.admin, named: file.arbiterIssuers ?? [] })
-  const ending = read?.issuers.ending.filter(({ issuer }) => issuer !== file.admin) ?? []
-  return [
-    ...ending.map(({ issuer, field }) =>
-      warning(`the hand-over removes ${issuer} as an issuer of ${fieldName(field)}; "arbiterIssuers" would keep it`),
-    ),
-    ...arbiters.map(text => warning(`for the seats to confirm as an arbiter: ${text}`)),
-    ...(arbiters.length > 0 ? [warning(HOW_TO_REVOKE)] : []),
-    ...(read?.left ?? []).map(power => warning(`the admin keeps: ${power}`)),
+    ...(await describeSuccession(world, seats)),
   ]
 }
 

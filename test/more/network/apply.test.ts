@@ -394,6 +394,9 @@ describe('plan and apply', () => {
       .and.include(`to confirm as an arbiter: ${person(10)} has not joined`)
       .and.include(`to confirm as an arbiter: ${puppet} has not joined, and still could: credential 3, from ${stray}`)
       .and.include('nexus credential revoke NUMBER')
+      .and.include(`the admin keeps: payer of an operator's bond (the bond of 0x`)
+      .and.include('the admin keeps: the keys of 3 of 4 operators, in its node. They are a quorum')
+      .and.not.include('the admin keeps: removed issuer')
     const { left } = await apply()
     const { safe } = read('site/network/manifest.json').governance
     const readIssuers = async () =>

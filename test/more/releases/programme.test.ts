@@ -14,6 +14,7 @@ import { withProgramme } from '../../releases/programme/files.ts'
 import { openProgramme, type Programme } from '../../releases/programme/open.ts'
 import { NODE_PORT } from '../../releases/programme/ports.ts'
 import { computePayout } from '../../support/maize.ts'
+import { nexus } from '../../support/nexus.ts'
 import { WITHIN_MS } from '../../support/process.ts'
 
 const ORDER = 'fiat order --approver $MANAGER --provider $SELLER --template pawapay --rate 129'
@@ -155,12 +156,40 @@ for (const release of withProgramme)
       expect(again).to.include({ people: 0, known: 5 })
     })
 
-    it('finds that the chain is as the network file says', async () => {
-      expect(await programme.run('deploy plan', 'ADMIN')).to.deep.nested.include({
+    it('finds that the chain is as the network file says, and that its admin can still revoke the arbiters', async () => {
+      const plan = await programme.run<{ waits: string[]; warnings: string[] }>('deploy plan', 'ADMIN')
+      expect(plan.waits.map(text => text.slice(0, 40))).to.deep.equal(['the seats decide to confirm the arbiters'])
+      expect(plan.warnings.join()).to.include(
+        programme.expand('$ADMIN can revoke 8 arbiters, also as a removed issuer'),
+      )
+      expect(plan.warnings.join()).to.match(/are not today's.*EvidenceHearings/)
+      expect(plan).to.deep.nested.include({
         provider: programme.facts.ids['SELLER'],
         permanent: [],
         'cost.feesWei': '0',
       })
+    })
+
+    it('lists who has each key', async () => {
+      const { keys } = await programme.run<{ keys: { key: string; holders: { account: string }[] }[] }>('doctor --keys')
+      const holders = Object.fromEntries(keys.map(({ key, holders }) => [key, holders.map(({ account }) => account)]))
+      const named = (...names: string[]) => names.map(name => getAddress(programme.expand(`$${name}`)))
+      expect(holders).to.deep.include({
+        admin: [],
+        bondPayer: named('ADMIN'),
+        formerIssuer: named('ADMIN'),
+        provider: named('SELLER'),
+        seat: named('SEAT0', 'SEAT1', 'SEAT2', 'SEAT3', 'SEAT4', 'SEAT5'),
+        curator: named('ADMIN'),
+        sponsor: named('TREASURY'),
+        manager: named('INSURER'),
+        seller: named('CLERK'),
+        clerk: named('CLERK'),
+        council: named('MAYOR'),
+        attester: [],
+      })
+      const { stdout } = await nexus(['doctor'], { cwd: programme.folder, env: programme.env })
+      expect(stdout).to.match(/✓ gate .* accepts the residents/)
     })
 
     it('starts the node, whose bridge knows its sales', async () => {

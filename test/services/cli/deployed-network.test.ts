@@ -5,6 +5,7 @@ import path from 'node:path'
 import { readManifest, writeManifest } from '@nexus/chain/manifest'
 import { commands } from '@nexus/cli/commands'
 import { easArtifact } from '@nexus/deploy/eas'
+import { governanceOf } from '@nexus/governance/contracts'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { ownArtifact } from '@nexus/runtime/create2'
 import type { Finding } from '@nexus/runtime/finding'
@@ -262,8 +263,14 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     expect((await attempt(deployer, 'deploy', 'hand-over', 'named.json', '--dry-run')).stderr)
       .to.match(new RegExp(`issuer stays +${office.address}, of arbitration`))
       .and.include(`Warning: ${office.address} alone can choose arbiters`)
+    expect((await attempt(deployer, 'deploy', 'hand-over', 'seats.json', '--dry-run')).stderr).to.match(
+      /keeps\s+nothing/,
+    )
+    await send(deployer, 'round', 'gate', '--attester', deployer.address, '--threshold', '1', '--save')
     const { effects } = JSON.parse(await send(deployer, 'deploy', 'hand-over', 'seats.json', '--json'))
-    expect(effects.left).to.deep.equal([])
+    expect(effects.left.map((line: string) => line.split('. ')[0])).to.deep.equal([
+      `attester (the gate ${manifest().contracts?.['AttestationGate']})`,
+    ])
     const safe = manifest().governance?.safe
     expect((await look('credential', 'show')).issuers).to.deep.equal([
       { issuer: office.address, field: 'equity' },
@@ -341,6 +348,7 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
   })
 
   it('does not count an arbiter whose credential was revoked', async () => {
+    expect((await refusal(office, 'credential', 'revoke', '8', '--reason', 'spite')).message).to.include('issue')
     await send(arbiters[7] ?? office, 'credential', 'revoke', '8', '--reason', 'retired')
     // the case before took 150 from the reserve
     expect(await missing()).to.have.keys('appeals', 'reserve')
@@ -366,6 +374,21 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     const { stdout } = await attempt(deployer, 'doctor', '--manifest', 'wrong.json')
     expect(stdout).to.match(/\? commons +not checked: /)
     expect(stdout).to.match(/✓ arbiters /)
+    const contracts = { ...manifest().contracts, CoverPools: insurer.address, CoverProducts: insurer.address }
+    writeManifest(file('wrong.json'), { ...manifest(), contracts })
+    expect((await attempt(deployer, 'doctor', '--manifest', 'wrong.json')).stdout)
+      .to.match(/\? pools +not checked: /)
+      .and.match(/! brake +the code of CoverProducts.* is of no release/)
+      .and.not.include('✓ contracts')
+    writeManifest(file('wrong.json'), {
+      ...manifest(),
+      governance: { ...governanceOf(manifest()), safe: insurer.address },
+    })
+    const listed = await attempt(deployer, 'doctor', '--keys', '--manifest', 'wrong.json')
+    expect(listed.status).to.equal(75)
+    expect(listed.stdout)
+      .to.match(/^seat\n.*\n +\? not read: /m)
+      .and.match(new RegExp(`^reviewer\\n.*\\n +${office.address}: the round`, 'm'))
     const unread = await attempt(deployer, 'doctor', '--manifest', 'nowhere.json', '--json')
     expect([unread.status, JSON.parse(unread.stdout).ok]).to.deep.equal([75, false])
   })

@@ -11,7 +11,7 @@ import { suite } from '@nexus/practice/local/suite'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { keccak256, parseAbi, toHex } from 'viem'
-import { checkPoolRules } from '../../../deploy/network/earlier-contracts.ts'
+import { checkBrakes } from '../../../deploy/doctor/brakes.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
@@ -297,7 +297,7 @@ describe('pools with fixed offers', () => {
     const deposit = ['pool', 'deposit', poolId, '--amount', '100 nxUSD']
     await world.act(alice, ...deposit)
     const key = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
-    const doctor = () => checkPoolRules({ client: world.rpc.client, manifest: world.manifest })
+    const doctor = () => checkBrakes({ client: world.rpc.client, manifest: world.manifest })
     expect((await doctor()).state).to.equal('good')
 
     const pause = ['nvm', 'brake', '--pause', '2', '--reason', 'Deposits\u001b[2J count twice']
@@ -342,7 +342,7 @@ describe('pools with fixed offers', () => {
     const Facilities = (await world.rpc.client.waitForTransactionReceipt({ hash })).contractAddress ?? '0x'
     const manifest = { ...world.manifest, contracts: { ...world.manifest.contracts, Facilities } }
     writeManifest(world.file('later.json'), manifest)
-    const doctor = async () => JSON.stringify(await checkPoolRules({ client: world.rpc.client, manifest }))
+    const doctor = async () => JSON.stringify(await checkBrakes({ client: world.rpc.client, manifest }))
     expect(await doctor()).to.include('nexus nvm brake --enable --facilities')
     const on = ['--rpc', world.chain.url, '--manifest', world.file('later.json'), '--key-env', 'THE_KEY', '--yes']
     const enabled = await world.nexus(deployer, 'nvm', 'brake', '--enable', '--facilities', '--reason', 'new', ...on)

@@ -1,13 +1,14 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { addCallWords } from '@nexus/governance/call-words'
-import { contractsOf, railContracts } from '@nexus/governance/contracts'
+import { contractsOf, governanceOf, railContracts } from '@nexus/governance/contracts'
+import { competenceAt } from '@nexus/governance/credentials'
 import { asRailReads, type DecodedCall, decodeCalls } from '@nexus/governance/decode'
 import { warningLines } from '@nexus/governance/effects/read'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { explainCalls } from '@nexus/governance/sentences/explain'
 import { expect } from 'chai'
-import { encodeFunctionData } from 'viem'
+import { type Address, encodeFunctionData, keccak256, toHex } from 'viem'
 import { manifest, network, otherRail, rail, register, round, STRANGERS_TEXT, sampleOf } from './sample-network.ts'
 import { ofAnyAccount, ofContracts } from './without-sentence.ts'
 
@@ -69,6 +70,22 @@ describe('the sentences of calls', () => {
   it('give way to a warning where there is none', () => {
     for (const [name, call] of calls)
       if (lacksSentence(name)) expect(warningLines([call])[0], name).to.include('cannot explain call 1')
+  })
+
+  it('warn of an issuer of arbiters other than the Safe', async () => {
+    async function warningsOf(issuer: Address, field: string, allowed = true) {
+      const args = [issuer, keccak256(toHex(field)), allowed] as const
+      const data = encodeFunctionData({ ...competenceAt(manifest), functionName: 'setIssuer', args })
+      const decoded = await decodeCalls({ contracts: contractsOf(manifest), kindOf: async () => 'plain' }, [
+        { to: competenceAt(manifest).address, value: 0n, data },
+      ])
+      return warningLines(await explainCalls(network, decoded, {})).join()
+    }
+    const other = '0x00000000000000000000000000000000000000aa'
+    expect(await warningsOf(other, 'arbitration')).to.include('alone choose arbiters')
+    expect(await warningsOf(other, 'arbitration', false)).to.equal('')
+    expect(await warningsOf(other, 'instruments')).to.equal('')
+    expect(await warningsOf(governanceOf(manifest).safe, 'arbitration')).to.equal('')
   })
 
   it('give way to a warning if the chain does not answer', async () => {

@@ -1,16 +1,17 @@
 import type { Command } from 'commander'
 import { action, build } from '../shared/define.ts'
-import { jsonOption, optional, repeated } from '../shared/fields.ts'
+import { flag, jsonOption, optional, repeated } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { compareChains } from './chains.ts'
 import { examineJournal } from './journal.ts'
+import { showKeys } from './keys.ts'
 import { openAndExamine } from './network.ts'
 import { examineRelease } from './release.ts'
 
 const doctor = action({
   description:
-    'Say what a network still needs before covers, rounds and complaints work. It also checks that the software on this computer is what was released, and says where chains of the same institutions differ. It changes nothing; exit status 3 if something is wrong, 75 if a part of the network could not be checked. `nexus node doctor` checks your services.',
+    'Say what a network still needs before covers, rounds and complaints work, and the weaknesses of contracts of earlier releases. It also checks that the software on this computer is what was released, and says where chains of the same institutions differ. It changes nothing; exit status 3 if something is wrong, 75 if a part of the network could not be checked. `nexus node doctor` checks your services.',
   example: '--rpc $RPC_URL --manifest manifest.json',
   options: {
     ...networkOptions,
@@ -23,9 +24,11 @@ const doctor = action({
       'Manifest of a chain and its JSON-RPC URL. Give it once for each chain: all are compared with the first',
     ),
     ledger: optional('folder', 'Ledger of payments whose journal to check (default: yours, if you name nothing else)'),
+    keys: flag('Check nothing; list each account of the network that has a power, and the worst that it can do alone'),
     ...jsonOption,
   },
   async run(options, self) {
+    if (options.keys) return showKeys(options)
     const isTyped = ['rpc', 'manifest'].some(name => self.getOptionValueSource(name) === 'cli')
     // NEXUS_RPC alone does not add the network to a question about something else
     const isOnlySubject = options.rpc !== undefined && options.chain.length === 0 && options.release === undefined

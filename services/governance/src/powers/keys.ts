@@ -1,0 +1,301 @@
+/**
+ * Every kind of account that can do what a stranger cannot. `npm run powers` prints this table, and `nexus doctor --keys` adds a network's
+ * accounts. test/contracts/keys.test.ts fails for a function that asks who calls it, until a role or an entry here names it.
+ */
+import type { ContractName } from '@nexus/chain/contracts'
+
+export interface Key {
+  name: string
+  /** Who has it, and how that ends. */
+  term: string
+  /** The worst that one such key can do without any other. Accounts that anybody can make count as its own. */
+  worst: string
+  /** Names of functions, separated by spaces. Those of the AccessManager's roles are in roles.ts. */
+  functions?: Partial<Record<ContractName, string>>
+}
+
+export const keys = {
+  admin: {
+    name: 'admin, or any holder of a role',
+    term: 'Whoever deployed the network, until the hand-over. Afterwards only the Safe and contracts hold roles, unless the seats grant one',
+    worst:
+      "All that its roles allow. The admin has every role: it can appoint its own committee and so decide payouts, void true evidence, take operators' bonds, and award the commons up to their limit",
+    functions: { GrievanceRail: 'startAfter' },
+  },
+  seat: {
+    name: 'seat',
+    term: 'Each of the institutions, until its term ends or the others replace it',
+    worst:
+      'Propose, delay a decision by voting no, and stop its own replacement as a lost key. It takes two seats to pause or veto',
+    functions: {
+      NexusValidationModule: 'cast open relay relayDated withdrawBallots',
+      LostSeats: 'announce nameStandIn stop stopFor',
+    },
+  },
+  owner: {
+    name: 'owner of the Safe',
+    term: "The account of each seat's holder, as long as it holds the seat",
+    worst: 'Announce a transaction that bypasses the NVM. It takes five owners and seven days to send it',
+    functions: { NexusGuard: 'announce announceFor' },
+  },
+  standIn: {
+    name: 'stand-in',
+    term: 'Named by a seat, until it has acted once or the seat has a new holder',
+    worst: "Stop one replacement of that seat's lost key",
+    functions: { LostSeats: 'stop stopFor' },
+  },
+  operator: {
+    name: 'operator',
+    term: 'A member of a committee, until the next one starts',
+    worst:
+      "Withhold its signature, which a quorum does not need. Hold its committee's payouts once, for 14 days and a challenge window, at the risk of its bond",
+    functions: { EvidenceRegistry: 'anchor', EvidenceBonds: 'holdCommittee' },
+  },
+  bondPayer: {
+    name: "payer of an operator's bond",
+    term: 'Whoever posted the bond, until it is returned or lost. A new committee can have other payers',
+    worst:
+      'Give notice, so that anyone can close the committee half a year later unless the seats have announced the next one. It cannot take a bond back early',
+    functions: { EvidenceBonds: 'giveNotice withdraw' },
+  },
+  arbiterIssuer: {
+    name: 'issuer of arbitration',
+    term: 'The admin, or whom it appoints. After the hand-over only the Safe, and whom `arbiterIssuers` or a decision names',
+    worst:
+      "Revoke the arbiters that it accredited, and accredit its own accounts, which can be drawn a week later. Their panels can take respondents' bonds, award the commons up to the compensation limit, delist components, and void true packs until the seats revoke them. A finding takes the operators' bonds seven days later, unless four seats overrule it",
+    functions: { CompetenceCredentials: 'issue revoke' },
+  },
+  inspectorIssuer: {
+    name: 'issuer of instruments',
+    term: 'Appointed by the role COMPETENCE, until that removes it',
+    worst:
+      "Accredit two of its own accounts, and record false checks. A failed one puts any station's readings in doubt, back to its last passed check, so that they count as missing",
+    functions: { CompetenceCredentials: 'issue revoke' },
+  },
+  otherIssuer: {
+    name: 'issuer of another field',
+    term: 'Appointed by the role COMPETENCE, until that removes it',
+    worst:
+      'With `equity`, let its own accounts flood the arbiters with complaints that cost no bond. With any field, add votes in a rail that weighs it, though none to a quorum, and choose who passes a gate that asks for it',
+    functions: { CompetenceCredentials: 'issue revoke' },
+  },
+  formerIssuer: {
+    name: 'removed issuer',
+    term: 'Has a power only in the contract of the first five releases, while a credential that it issued is valid',
+    worst: 'Revoke those credentials, so that no panel can be drawn. In today’s contract: nothing',
+  },
+  arbiter: {
+    name: 'arbiter',
+    term: 'The holder of a credential of `arbitration`, until that expires or is revoked',
+    worst:
+      'Decide a complaint if the rest of its first panel stays away; anyone can appeal. An appeal and a hearing need more than half of their five seats',
+    functions: {
+      ArbiterRegister: 'declareConflict join resign',
+      GrievancePanels: 'commit recuse reveal',
+      EvidenceHearings: 'explain',
+    },
+  },
+  inspector: {
+    name: 'inspector',
+    term: 'The holder of a credential of `instruments`, until that expires or is revoked',
+    worst: 'Nothing: a check needs a second inspector as its witness',
+    functions: { DeviceRegistry: 'recordCheck' },
+  },
+  stationOwner: {
+    name: 'owner of a station',
+    term: 'Whoever announced the site, permanently',
+    worst:
+      "Install a logger that signs any reading from then on, or none. That decides the payouts of a cover that reads this station alone. The logger's own key can do the same until the owner replaces it",
+    functions: { DeviceRegistry: 'announcePart installLogger' },
+  },
+  publisher: {
+    name: 'publisher or maintainer',
+    term: 'Whoever proposed a component, permanently, and whom it names',
+    worst:
+      'Withdraw the proposal before it is certified, or answer a case badly, so that the component is suspended or delisted. It cannot change the content',
+    functions: { ComponentRegistry: 'answer nameMaintainer withdraw' },
+  },
+  manager: {
+    name: 'manager of a pool',
+    term: "Named in the pool's terms, until the pool ends",
+    worst:
+      'Withhold its consent, or end the sales at any time; sold covers stay. Where the terms reserve buying to it, it chooses all holders. It cannot change a price or move a deposit',
+    functions: { CoverPools: 'accept buy buyMany end' },
+  },
+  sponsor: {
+    name: 'sponsor of an offer',
+    term: "Named in the pool's terms, until the offer's sale ends",
+    worst: 'Take its unspent budget back or name another seller, which stops the sales of that offer',
+    functions: { CoverPools: 'fundSubsidy withdrawSubsidy' },
+  },
+  seller: {
+    name: "a sponsor's seller",
+    term: 'Named by the sponsor, until that names another',
+    worst: "Spend the sponsor's whole budget on covers for its own accounts",
+    functions: { CoverPools: 'buy buyMany' },
+  },
+  curator: {
+    name: 'curator',
+    term: "Named in a facility's terms, until its notice of the next facility has ended",
+    worst:
+      "Roll every standing order into worse pools of the same sellers, after 14 days' notice. A curator that is also the seller can underprice their covers and buy them, and so take the capital of followers who did not stop their order",
+    functions: { Facilities: 'nameNext' },
+  },
+  feedSponsor: {
+    name: 'sponsor of a feed',
+    term: 'Whoever opened the budget, until it gives notice',
+    worst: 'End its own budget after one more period. Operators keep the fees that they have earned',
+    functions: { FeedFees: 'giveNotice' },
+  },
+  underwriter: {
+    name: 'underwriter',
+    term: 'Only in frozen pools, until the role UNDERWRITING removes it',
+    worst: "Commit all of the pool's free capital to its own accounts, at any price that the pool's limits allow",
+  },
+  officer: {
+    name: 'officer',
+    term: "The initiator or the approver of a person's payments, permanently",
+    worst:
+      "Refuse to sign, or lose its key: that person's money then stays in the contract without end. So an officer should be an account whose keys can be replaced. It takes both officers to redirect a payment",
+    functions: { FiatOrders: 'open openBatch' },
+  },
+  provider: {
+    name: 'provider',
+    term: 'Named by the officers in each order',
+    worst:
+      'Take an order and not pay: the person waits up to 90 days beyond `answerBy`. Keep a payment that the bank returns after its bond is free',
+    functions: { FiatOrders: 'giveBack markSent reportPaid' },
+  },
+  reviewer: {
+    name: 'reviewer',
+    term: "Named in a round's terms, permanently",
+    worst:
+      'Accept its own project and disqualify the others, so that a few donors win it the match, unless the seats cancel the round in time. Forfeit unreleased milestones, take tokens that were sent by mistake, and take the later payments of a project that does not object within 30 days',
+    functions: {
+      QuadraticRound: 'disqualify endRecipientProposal forfeit proposeRecipient release returnPlainTransfer review',
+    },
+  },
+  attester: {
+    name: 'attester',
+    term: 'Named in a gate, permanently. Later rounds can have another gate',
+    worst:
+      'Invent donors and revoke real ones, and so steer the match to any accepted project, unless the seats cancel the round in time. Revoked donors are refunded',
+    functions: { QuadraticRound: 'contribute contributeFor contributeWithPermit register renewAttestation' },
+  },
+  clerk: {
+    name: 'clerk',
+    term: 'Named in a register of residents, until the council or the clerk names another',
+    worst:
+      "Invent residents, remove real ones, or replace their letters and vote in their place. That steers the city's credits and the match to any accepted project",
+    functions: { ResidentRegister: 'enrol offerCredits offerCreditsAt replaceLetter setClerk setLeft' },
+  },
+  council: {
+    name: 'council',
+    term: 'Named in a register of residents, permanently',
+    worst: 'Name itself the clerk, and do what a clerk can',
+    functions: { ResidentRegister: 'setClerk' },
+  },
+  resident: {
+    name: 'resident',
+    term: 'Whoever uses a letter first, until the clerk replaces it',
+    worst: "Give that resident's credits to accepted projects",
+    functions: { ResidentRegister: 'useLetter vote' },
+  },
+  guardian: {
+    name: 'guardian of a rail',
+    term: 'Named by the rail, until that replaces it',
+    worst:
+      'Cancel every proposal but its own replacement, which freezes the treasury. If it objects to that one, the freeze lasts until the seats consent',
+    functions: { RailGovernor: 'cancel', RailTimelock: 'objectTo' },
+  },
+  member: {
+    name: 'member of a rail',
+    term: 'Admitted by the rail, until it resigns or is removed; or a holder of its vote token',
+    worst:
+      "Propose, and cast its own and delegated votes. If those make a quorum and a majority, it can spend the rail's budget in every period",
+    functions: {
+      RailGovernor:
+        'castVote castVoteBySig castVoteWithReason castVoteWithReasonAndParams castVoteWithReasonAndParamsBySig propose withdrawBallot',
+      RailMembership: 'delegate delegateBySig delegateShares resign',
+      RailBook: 'confirmPresence requestRecovery',
+    },
+  },
+  party: {
+    name: 'party to a complaint',
+    term: 'Its complainant, filer or respondent, until the case closes',
+    worst: 'Withdraw its own complaint, or stay silent, which leads to the panel. A settlement needs both sides',
+    functions: {
+      GrievanceRail: 'answer citeEvidence commitEvidence settle takeOver withdraw',
+      GrievanceOrders: 'apologise',
+    },
+  },
+  holder: {
+    name: 'holder or recipient',
+    term: 'Whoever owns a cover, a deposit, an award, a project or a credential, and any account that it has approved for its tokens',
+    worst: 'Give away, redirect or give up what that one account owns',
+    functions: {
+      CoverPools: 'cancel collect safeBatchTransferFrom safeTransferFrom',
+      Facilities: 'collect',
+      CommonsFund: 'redirect redirectFor',
+      RoundFactory: 'reportProgress',
+      QuadraticRound: 'acceptRecipient collectContributed collectMatch collectOwed endRecipientProposal leaveRound',
+      CompetenceCredentials: 'revoke',
+      PasskeyAccounts: 'execute stopRecovery trust',
+    },
+  },
+  trusted: {
+    name: 'trusted person',
+    term: 'Named by the owner of a passkey account, until that names others',
+    worst: 'Nothing, unless it is the only one: then it can take the account if the owner misses the delay',
+    functions: { PasskeyAccounts: 'support' },
+  },
+  tokenIssuer: {
+    name: 'issuer of the token',
+    term: 'Outside Nexus: whoever controls the stablecoin',
+    worst: 'Whatever the token allows, such as blocking a holder or a contract without end',
+  },
+} as const satisfies Record<string, Key>
+
+export type KeyId = keyof typeof keys
+
+/** No key can call these: only the contract that is named. */
+export const contractDoors: readonly Pick<Key, 'name' | 'functions'>[] = [
+  {
+    name: 'the Safe, by a decision of the seats',
+    functions: {
+      NexusValidationModule: 'grantSeat renewSeat replaceSeat vacateSeat',
+      NexusGuard: 'checkTransaction',
+      ActionClasses: 'setClasses setTarget setTransferClass',
+      Constitution: 'add remove',
+    },
+  },
+  {
+    name: "a rail's timelock, by a vote of its members",
+    functions: {
+      RailBook:
+        'disablePack enablePack endorse setCharter setFee setLeastLevel setTrack setWeights withdrawEndorsement',
+      RailGovernor:
+        'relay setLateQuorumVoteExtension setProposalGuardian setProposalThreshold setVotingDelay setVotingPeriod updateQuorumNumerator updateSuperQuorumNumerator',
+      RailMembership: 'admit remove',
+      RailTimelock: 'setDaoURI updateDelay',
+      RailTreasury: 'deposit endSubsidy fundRound openRound pay setBudget sign spend subsidise',
+    },
+  },
+  {
+    name: 'another contract of the suite',
+    functions: {
+      NexusValidationModule: 'beginReplacement completeReplacement stopReplacement',
+      RailBook: 'noteBallot noteDeparture noteQuorum open',
+      RailTimelock: 'cancel executeBatch scheduleBatch',
+      RailTreasury: 'initialize',
+      RoundFactory: 'openRailRound',
+      QuadraticRound: 'cancel endHold hold',
+      RoundCredits: 'cast recount setOffer',
+      Distribution: 'initialize',
+    },
+  },
+]
+
+/** Such as `CoverPools.end`. */
+export const listFunctions = ({ functions = {} }: Pick<Key, 'functions'>): string[] =>
+  Object.entries(functions).flatMap(([contract, names]) => names.split(' ').map(name => `${contract}.${name}`))
