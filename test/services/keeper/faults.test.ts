@@ -5,10 +5,22 @@ import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'
 import { disputesIn } from '../../../services/payout/src/report/cases.ts'
 import { anchorLie, deploy, startCommittee } from '../../contracts/cover/bonded.ts'
-import { CHALLENGE, DAY, goTo, networkHelpers, people, roles, week } from '../../contracts/cover/world.ts'
+import {
+  anchorPack,
+  buy,
+  CHALLENGE,
+  DAY,
+  goTo,
+  networkHelpers,
+  people,
+  roles,
+  running,
+  week,
+  whole,
+} from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
 import { eventually } from '../../support/process.ts'
-import { useKeeper } from './running.ts'
+import { receives, useKeeper } from './running.ts'
 
 const { time } = networkHelpers
 const client = createPublicClient({ transport: custom(connection.provider, { retryCount: 0 }) })
@@ -48,26 +60,24 @@ describe('a lie that is disputed and declared a fault', () => {
     expect((await w.bonds.accountOf(2)).lostBonds).to.equal(3n)
   })
 
-  it('has the lost bonds divided only when no hearing keeps the others', async () => {
-    const { w, lie, declare, network } = await disputeLie()
-    await declare()
-    await w.bonds.accuseCulpable(await anchoredReport(client, network.manifest, lie.aepId as Hex)) // a hash
+  it('has its bonds divided also if a hearing kept them beyond the time for reports', async () => {
+    const { w, lie } = await disputeLie()
     await startCommittee(w, 2n)
     const asHearings = w.bonds.connect((await people()).admin)
     await asHearings.keepForHearing(2, true)
-    const closesAt = Number(await w.bonds.closesAt(2))
-    await goTo(closesAt)
-    const fromBlock = await client.getBlockNumber({ cacheTime: 0 })
+    await goTo(Number(await w.bonds.closesAt(2)))
     await keeper.start({
       registry: w.registry.target,
       termsStore: w.store.target,
       coverPools: w.pools.target,
       bonds: w.bonds.target,
     })
-    expect((await keeper.settled()).skippedCount).to.equal(0)
-    expect((await keeper.spent(Number(fromBlock))).transactions).to.equal(0)
+    await keeper.settled()
+    await asHearings.declareFalse(lie.aepId, lie.aepId)
     await asHearings.keepForHearing(2, false)
-    await time.increase(DAY)
+    await time.increase(3_600)
+    await eventually('the accusation', async () => (await w.bonds.isFalse(lie.aepId)) || undefined)
+    await goTo(Number(await w.bonds.closesAt(2)))
     await eventually('the division', async () => (await w.bonds.accountOf(2)).isDivided || undefined)
   })
 
@@ -99,5 +109,29 @@ describe('a lie that is disputed and declared a fault', () => {
     await declare()
     const disputes = await disputesIn(network, { first: 0n, last: await client.getBlock() })
     expect(disputes.map(({ outcome }) => outcome)).to.deep.equal(['evidence was false', 'voided with its committee'])
+  })
+})
+
+describe('a pack that is upheld while a finding holds its committee', () => {
+  const keeper = useKeeper()
+
+  it('is paid by a keeper when the hold ends, which no event marks', async () => {
+    const w = await networkHelpers.loadFixture(deploy)
+    const [{ disputer, adjudicator }, { admin, holder }] = [await roles(), await people()]
+    const { cover } = await running(w)
+    await buy(w, cover, 1_000)
+    await goTo(week(w).to)
+    const [lie, truth] = [await anchorPack(w, 1_000n, week(w)), await anchorPack(w, 300n, week(w))]
+    await w.bonds.connect(admin).applyFinding(lie, lie)
+    await w.registry.connect(disputer).dispute(truth, truth)
+    await w.registry.connect(adjudicator).rule(truth, true, truth)
+    const before = await w.token.balanceOf(holder)
+    await keeper.start({ registry: w.registry.target, termsStore: w.store.target, coverPools: w.pools.target })
+    const finalAt = Number((await w.registry.anchorOf(truth))[0].finalAt)
+    await goTo(finalAt - 60)
+    await keeper.settled()
+    expect(await w.token.balanceOf(holder)).to.equal(before)
+    await goTo(finalAt)
+    await receives(w.token, holder.address, before + whole(300))
   })
 })
