@@ -1,3 +1,4 @@
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { readHistory } from '@nexus/cover/onchain/history'
 import { beyondBonds } from '@nexus/cover/onchain/insured'
@@ -14,7 +15,7 @@ import { forecastOf, planFor } from '@nexus/practice/local/early-action/scenario
 import { DAY, scenario } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import type { BrowserContextOptions, Page } from 'playwright-core'
-import { erc20Abi, type Hex } from 'viem'
+import { encodeFunctionData, erc20Abi, type Hex } from 'viem'
 import { coverTexts } from '../../scripts/clear-signing/cover-texts.ts'
 import { anchorReport } from '../services/cli/anchor-report.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
@@ -371,6 +372,16 @@ describe('the pages of pools and their covers', () => {
       await open(where, key)
     }
 
+    // The seats govern the recorded chain. Their Safe makes the deployer an admin, as it is before a hand-over.
+    const from = manifest.governance?.safe
+    const data = encodeFunctionData({
+      abi: accessManagerAbi,
+      functionName: 'grantRole',
+      args: [0n, accounts.deployer.address, 0],
+    })
+    await pools.rpc.request('hardhat_impersonateAccount', from)
+    await pools.rpc.request('hardhat_setBalance', from, '0xde0b6b3a7640000')
+    await pools.rpc.request('eth_sendTransaction', { from, to: manifest.accessManager, data })
     await visit('/stop', accounts.deployer.privateKey)
     await press('Stop this')
     await page.getByRole('dialog').getByRole('textbox').fill('Deposits <b>count</b> twice')

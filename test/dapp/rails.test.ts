@@ -104,7 +104,7 @@ describe('the page of a rail, and the emergency stop', () => {
       await rpc.client.waitForTransactionReceipt({ hash })
     }
     await page.goto(`${session.run.url}/#/stop`)
-    await page.getByRole('button', { name: 'Stop this' }).nth(3).click()
+    await page.getByRole('button', { name: 'Stop this' }).nth(1).click()
     await page.getByRole('dialog').getByRole('textbox').fill('A pool pays wrong amounts')
     await confirm()
     await says('This account is neither a guardian nor an institution.')

@@ -179,20 +179,23 @@ describe('premiums by mobile money (long)', () => {
           (await shop.sales())?.find(sale => sale.person === person && sale.line.includes('sales are paused until')),
         )
 
-      await payDuring('B-1', '254712100150', maize, async () => {
-        await fork.request('hardhat_setBalance', seller.address, '0x0') // so that the next buyer is not asked yet
-        await sellTo('B-2', '254712100250', maize)
-        await pause(1)
-        await giveGas(seller.address, fork)
-      })
+      await payDuring('B-1', '254712100150', maize, () => pause(1))
       expect((await waits('B-1')).state).to.equal('paid')
       const sentBefore = await sent()
-      expect((await sellTo('B-5', '254712100550', maize)).stdout).to.include('sales are paused until')
-      expect((await waits('B-2')).state).to.equal('new')
+      expect((await sellTo('B-2', '254712100250', maize)).stdout).to.include('sales are paused until')
       expect([await sent(), shop.movesOn('254712100250')]).to.deep.equal([sentBefore, []])
       await clock.moveBy(3_600)
-      for (const person of ['B-1', 'B-2']) await reach(person, 'covered')
+      await reach('B-1', 'covered')
       expect(shop.movesOn('254712100150')).to.deep.equal([-50_000])
+
+      // She is enrolled before a pause, and not asked yet.
+      await fork.request('hardhat_setBalance', seller.address, '0x0')
+      await sellTo('B-2', '254712100250', maize)
+      await pause(1)
+      await giveGas(seller.address, fork)
+      expect([(await waits('B-2')).state, shop.movesOn('254712100250')]).to.deep.equal(['new', []])
+      await clock.moveBy(3_600)
+      await reach('B-2', 'covered')
 
       await clock.moveTo(seconds('2018-01-29'))
       await payDuring('B-3', '254712100350', maize, () => pause(72)) // the sale closes in two days
