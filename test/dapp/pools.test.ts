@@ -1,5 +1,5 @@
-import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { brakeAbi } from '@nexus/cover/onchain/brake'
 import { readHistory } from '@nexus/cover/onchain/history'
 import { beyondBonds } from '@nexus/cover/onchain/insured'
 import { settleCall } from '@nexus/cover/onchain/pools/settle'
@@ -13,9 +13,10 @@ import { openPool } from '@nexus/lib/actions/open-pool'
 import { accounts } from '@nexus/practice/local/accounts'
 import { forecastOf, planFor } from '@nexus/practice/local/early-action/scenario'
 import { DAY, scenario } from '@nexus/practice/local/scenario'
+import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import type { BrowserContextOptions, Page } from 'playwright-core'
-import { encodeFunctionData, erc20Abi, type Hex } from 'viem'
+import { erc20Abi, type Hex } from 'viem'
 import { coverTexts } from '../../scripts/clear-signing/cover-texts.ts'
 import { anchorReport } from '../services/cli/anchor-report.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
@@ -56,6 +57,10 @@ describe('the pages of pools and their covers', () => {
     if (privateKey) wallet = await installWallet(context, run.rpcUrl, privateKey)
     page = await context.newPage()
     await page.goto(`${run.url}/#${where}`)
+  }
+  async function visit(where: string, privateKey?: Hex): Promise<void> {
+    await page.context().close()
+    await open(where, privateKey)
   }
   const says = (text: string | RegExp) => page.getByText(text).first().waitFor()
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click()
@@ -336,7 +341,7 @@ describe('the pages of pools and their covers', () => {
       sources: { rain: history },
       offers: offers.map(offer => ({ ...offer, premiumPercent: 30 })),
     }
-    const { poolId, coverIds } = await openPool(curator, { manifest, pool: definition })
+    const { poolId } = await openPool(curator, { manifest, pool: definition })
     await openFacility(curator, {
       manifest,
       pools: [{ poolId }],
@@ -367,32 +372,7 @@ describe('the pages of pools and their covers', () => {
     expect(await isTooWide(page)).to.equal(false)
     expect(await barriers(page)).to.deep.equal([])
     const facilityPage = new URL(page.url()).hash.slice(1)
-    const visit = async (where: string, key?: Hex) => {
-      await page.context().close()
-      await open(where, key)
-    }
-
-    // The seats govern the recorded chain. Their Safe makes the deployer an admin, as it is before a hand-over.
-    const from = manifest.governance?.safe
-    const data = encodeFunctionData({
-      abi: accessManagerAbi,
-      functionName: 'grantRole',
-      args: [0n, accounts.deployer.address, 0],
-    })
-    await pools.rpc.request('hardhat_impersonateAccount', from)
-    await pools.rpc.request('hardhat_setBalance', from, '0xde0b6b3a7640000')
-    await pools.rpc.request('eth_sendTransaction', { from, to: manifest.accessManager, data })
-    await visit('/stop', accounts.deployer.privateKey)
-    await press('Stop this')
-    await page.getByRole('dialog').getByRole('textbox').fill('Deposits <b>count</b> twice')
-    await press('Continue with Test Wallet')
-    await says('This is stopped.')
-    for (const where of [facilityPage, `/cover/${coverIds[0]}`, `/pool/${poolId}`]) {
-      await visit(where, accounts.underwriter.privateKey)
-      await says(/Deposits and sales are paused until \d/)
-      await says('Deposits <b>count</b> twice')
-      expect(await page.getByLabel('Amount').count()).to.equal(0)
-    }
+    await visit(`/pool/${poolId}`, accounts.underwriter.privateKey)
     await press('Show it with Test Wallet')
     await press('End the sales')
     await page.getByRole('dialog').getByRole('button', { name: 'Continue with Test Wallet' }).click()
@@ -403,5 +383,36 @@ describe('the pages of pools and their covers', () => {
     await says('100 nxUSD is ready.')
     await press('Continue with Test Wallet')
     await says('100 nxUSD arrived in your account.')
+  })
+
+  it('let the admin pause deposits and sales, and say until when and why', async () => {
+    // The seats govern the recorded chain, so these pools get an access manager of their own.
+    const { deployer, underwriter } = accounts
+    async function deploy(name: string, ...args: unknown[]): Promise<Hex> {
+      const { abi, bytecode } = ownArtifact(name)
+      const hash = await pools.rpc.walletOf(deployer).deployContract({ abi, bytecode, args })
+      return (await pools.rpc.client.waitForTransactionReceipt({ hash })).contractAddress ?? '0x'
+    }
+    const accessManager = await deploy('AccessManager', deployer.address)
+    const registry = await deploy('WindowRegistry', accessManager, DAY)
+    pools = await deployCoverPools({ ...run, manifest: { ...run.manifest, accessManager, registry } })
+    const { poolId, coverId } = await pools.open()
+
+    await open('/stop', deployer.privateKey)
+    await press('Stop this')
+    await page.getByRole('dialog').getByRole('textbox').fill('Deposits <b>count</b> twice')
+    await press('Continue with Test Wallet')
+    await says('This is stopped.')
+    for (const where of [`/pool/${poolId}`, `/cover/${coverId}`]) {
+      await visit(where, underwriter.privateKey)
+      await says(/Deposits and sales are paused until \S*\d/)
+      await says('Deposits <b>count</b> twice')
+      expect(await page.getByLabel('Amount').count()).to.equal(0)
+      expect(await barriers(page)).to.deep.equal([])
+    }
+    const address = pools.manifest.contracts?.['CoverProducts'] ?? '0x'
+    await pools.rpc.send(deployer, { address, abi: brakeAbi, functionName: 'endSales', args: [] })
+    await visit(`/cover/${coverId}`)
+    await says('Deposits and sales have ended permanently.')
   })
 })
