@@ -405,7 +405,7 @@ describe('the pages of pools and their covers', () => {
     await says('This is stopped.')
     for (const where of [`/pool/${poolId}`, `/cover/${coverId}`]) {
       await visit(where, underwriter.privateKey)
-      await says(/Deposits and sales are paused until \S*\d/)
+      await says(/Deposits and sales are paused until .*\d/)
       await says('Deposits <b>count</b> twice')
       expect(await page.getByLabel('Amount').count()).to.equal(0)
       expect(await barriers(page)).to.deep.equal([])
