@@ -1,7 +1,6 @@
 /** Whether an offer can be bought now, and how much of it. */
-import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { NexusError } from '@nexus/kit/errors'
-import type { Address, Hex } from 'viem'
+import { type Address, type Hex, parseAbi } from 'viem'
 import { findPackSuspension, type PackSuspension, readCoverPacks } from '../../marketplace/sale.ts'
 import { type Readable, reading } from '../reading.ts'
 import type { FeedReader } from './describe-parts.ts'
@@ -98,10 +97,19 @@ async function findSuspension(network: Readable, offered: Offered): Promise<Stop
   return stop ?? { suspension: subsidy?.seller === null ? 'no-seller' : null }
 }
 
+/** The pages' ABIs have no errors, and these are the answer. */
+const onSaleAbi = parseAbi([
+  'function requireOnSale(bytes32 productId) view',
+  'error Products_Delisted(bytes32 formulaId, bytes32 feedId)',
+  'error Products_NoCommittee()',
+  'error Brake_Paused(uint256 until)',
+  'error Brake_Ended()',
+])
+
 async function askProducts({ client }: Readable, address: Address, productId: Hex): Promise<Stop | null> {
   try {
     await reading(() =>
-      client.readContract({ address, abi: coverProductsAbi, functionName: 'requireOnSale', args: [productId] }),
+      client.readContract({ address, abi: onSaleAbi, functionName: 'requireOnSale', args: [productId] }),
     )
     return null
   } catch (error) {
