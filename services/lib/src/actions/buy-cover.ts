@@ -51,7 +51,8 @@ export type BuyCoverErrorCode =
  * Buys a cover at the price of its offer. It approves exactly the premium, less any subsidy, first. Each call buys more, unless it resumes
  * one that ended with `unknown`. It refuses a cover that operators will not measure (`not-measured`, `feed-capped`).
  * @throws NexusError with a `BuyCoverErrorCode`. The reason of `would-revert` is `Pools_NotOnSale`, `Pools_SoldOut`, `Pools_NotManager`,
- * `Pools_NotAccepted`, `Pools_NotSeller`, `Pools_BudgetSpent`, `Products_Delisted` or `Products_NoCommittee`.
+ * `Pools_NotAccepted`, `Pools_NotSeller`, `Pools_BudgetSpent`, `Products_Delisted`, `Products_NoCommittee`,
+ * `Brake_Paused` or `Brake_Ended`.
  * @example
  * const { coverId, premiumAssets } = await buyCover(client, { manifest, poolId, sumInsuredAssets: parseUnits('1000', 6) })
  */

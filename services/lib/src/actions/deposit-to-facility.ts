@@ -37,6 +37,8 @@ export type DepositToFacilityErrorCode =
   | 'bad-layer'
   | 'bad-facility'
   | 'facility-full'
+  | 'sales-paused'
+  | 'sales-ended'
   | 'insufficient-balance'
 
 /**

@@ -33,7 +33,8 @@ export type DepositErrorCode = SendErrorCode | GetPoolErrorCode | 'bad-amount' |
 /**
  * Puts capital into a pool that has not started. It approves exactly this amount first. The deposit is final: it earns premiums and bears
  * losses until the pool ends, and `collect` then pays it out.
- * @throws NexusError with a `DepositErrorCode`. The reason of `would-revert` is `Pools_NoDeposits` or `Pools_TooMuchSenior`.
+ * @throws NexusError with a `DepositErrorCode`. The reason of `would-revert` is `Pools_NoDeposits`, `Pools_TooMuchSenior`,
+ * `Brake_Paused` or `Brake_Ended`.
  * @example
  * await deposit(client, { manifest, poolId, assets: parseUnits('5000', 6) })
  */
