@@ -311,7 +311,7 @@ export const otherKeys: Partial<Record<KeyId, string>> = {
   inspectorIssuer: BEFORE_SIGNING,
   inspector: BEFORE_SIGNING,
   stationOwner: BEFORE_SIGNING,
-  publisher: BEFORE_SIGNING,
+  publisher: 'Its power is over its own component, and this season uses none',
   underwriter: 'A new network has no frozen pool',
   officer: 'It can keep a payment waiting without end, as the table says',
   tokenIssuer: 'It is outside Nexus, and can block any contract',
@@ -324,6 +324,6 @@ export const otherKeys: Partial<Record<KeyId, string>> = {
   resident: NO_CONTRACT_HERE,
   guardian: NO_CONTRACT_HERE,
   member: NO_CONTRACT_HERE,
-  party: NO_CONTRACT_HERE,
+  party: 'It decides nothing without a panel or the other side',
   trusted: NO_CONTRACT_HERE,
 }
