@@ -110,14 +110,16 @@ async function expectBondsInPlace(game: Game, lastVersion: number): Promise<void
   const { chain, bonds, operators, ledger, credentials, token } = game.w
   const seen = await readPacks(game)
   const returns = await chain.listEvents(bonds, 'BondReturned')
-  for (const version of listVersions(lastVersion)) {
+  for (const version of listVersions(await game.w.registry.currentConfigVersion())) {
+    const safe = version <= lastVersion ? ['returned'] : ['posted', 'returned']
     const packs = seen.filter(({ configVersion }) => configVersion === version)
     const hasLied = packs.some(({ isLie }) => isLie)
     const committee = await bonds.committeeOf(version)
     for (const [n, operator] of operators.entries()) {
       const state = bondStates[(await bonds.bondOf(committee, operator.address)).state]
-      const expected = hasLied && LIARS.includes(n) ? 'slashed' : game.own.includes(operator) ? state : 'returned'
-      expect(state, `the bond of ${operator.name} in committee ${version}`).to.equal(expected)
+      const bond = `the bond of ${operator.name} in committee ${version}`
+      if (hasLied && LIARS.includes(n)) expect(state, bond).to.equal('slashed')
+      else if (!game.own.includes(operator)) expect(state, bond).to.be.oneOf(safe)
     }
     const lastFinalAt = Math.max(0, ...packs.filter(({ counts }) => counts).map(({ finalAt }) => finalAt))
     for (const { blockNumber } of returns.filter(({ args }) => args.committeeId === committee)) {
@@ -169,8 +171,8 @@ async function emptyContracts(game: Game, lastVersion: number): Promise<void> {
 /** Checks the bonds, and that the depositors bear only true payouts. @returns what each holder got, and its true amount */
 export async function payEverybody(game: Game, lastVersion: number) {
   const { token, pools, covers } = game.w
-  await emptyContracts(game, lastVersion)
   await expectBondsInPlace(game, lastVersion)
+  await emptyContracts(game, lastVersion)
   // The capital, and the premium of the holders' covers. Hostile keys may have bought more.
   let fair = whole(40_000 + 3_000)
   for (const { id, trueThousandths } of covers)
