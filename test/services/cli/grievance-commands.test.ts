@@ -53,6 +53,7 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
     statisticsOf: ['stats'],
     reserveSpentIn: [], // limits what the reserve pays when a case closes
     RESERVE_PERIOD_SECONDS: [], // a constant
+    startAfter: [], // part of deploying a successor
     caseCount: [], // cases are numbered from 1
     settlementDigest: [], // `sign-settlement` computes the digest itself
     suite: [], // fixed when the contracts are deployed
@@ -165,7 +166,7 @@ describe('the commands for grievances', () => {
     expect(known.filter(one => !named.includes(one))).to.deep.equal(['sign-settlement'])
   })
 
-  it('cover every write, except those that only another contract can call', () => {
+  it('cover every write, except those that only another contract or a deployment calls', () => {
     const amongThemselves = new Set(
       (roles as readonly Role[])
         .filter(({ heldBy }) => heldBy !== undefined && heldBy in abis)
@@ -181,7 +182,7 @@ describe('the commands for grievances', () => {
         if (item.stateMutability === 'view' || item.stateMutability === 'pure') continue
         const id = `${contract}.${item.name}`
         const commands = commandsByFunction[contract]?.[item.name] ?? []
-        expect(commands.length > 0, id).to.equal(!amongThemselves.has(id))
+        expect(commands.length > 0, id).to.equal(!amongThemselves.has(id) && id !== 'GrievanceRail.startAfter')
       }
   })
 })
