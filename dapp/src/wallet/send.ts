@@ -79,7 +79,7 @@ export const dataOf = ({ data, ...call }: Call): Hex => data ?? encodeFunctionDa
 export async function isAccepted({ client }: Suite, account: Address, call: Call, after = 0): Promise<boolean> {
   const isTaken = (at: { blockNumber?: bigint }) =>
     client.call({ account, to: call.address, data: dataOf(call), ...at }).then(
-      ({ data }) => !isFalseAnswer(dataOf(call), data),
+      answer => !isFalseAnswer(dataOf(call), answer?.data),
       error => {
         if (revertDataOf(error) !== undefined) return false
         throw error
