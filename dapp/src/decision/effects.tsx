@@ -23,6 +23,8 @@ function useSentences(effects: CallEffects) {
     if (values['account']) values['account'] = names[values['account'].toLowerCase()] ?? values['account']
     if (statement.kind === 'reverts') values['reason'] = say(`cause.${revertCause(statement.reason)}`)
     if (statement.kind === 'constitution') values['condition'] = say(`condition.${conditionTopic(statement.condition)}`)
+    if (statement.kind === 'finding-deadline')
+      values['time'] = formats.moment(locale, Date.parse(statement.time) / 1000)
     if (statement.kind === 'safeguard') values['words'] = sentenceText(railWords, statement.sentence) ?? statement.words
     return say(statement.kind, values)
   }

@@ -1,5 +1,6 @@
 import { type ChoiceName, shortId } from '@nexus/governance/decision'
 import { needsCaution } from '@nexus/governance/effects/caution'
+import { shownState } from '@nexus/governance/nvm/describe'
 import { printable } from '@nexus/kit/printable'
 import { lazy, Suspense } from 'react'
 import { titleOf } from '../rail/titles.ts'
@@ -26,14 +27,16 @@ const GivenVote = lazy(() => import('./given-vote.tsx').then(({ GivenVote }) => 
 /** Where a decision stands, and until when that can change. */
 function standing({ say, locale }: ReturnType<typeof useRailWords>, { state, next, now }: Decision): string[] {
   if (!next) return [say(state === 'executed' || state === 'killed' ? `decision.${state}` : 'decision.expired')]
-  const left = formats.duration(locale, next.endsAt - now)
+  const left = formats.duration(locale, Math.max(0, next.endsAt - now))
+  // An overruling outlives its deadline until somebody executes the finding.
+  const timeLeft = now < next.endsAt ? [say('decision.left', { left })] : []
   switch (next.kind) {
     case 'vote':
-      return [say('decision.open', { yes: next.yesNeeded }), say('decision.left', { left })]
+      return [say('decision.open', { yes: next.yesNeeded }), ...timeLeft]
     case 'wait':
       return [say('decision.passed', { left })]
     case 'execute':
-      return [say('decision.ready'), say('decision.left', { left })]
+      return [say('decision.ready'), ...timeLeft]
   }
 }
 
@@ -52,7 +55,7 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
       eyebrow={
         <>
           <a href="#/decisions">{say('board.title')}</a> {say(`class.${decision.class}`)}{' '}
-          <StateBadge state={decision.state} />
+          <StateBadge state={shownState(decision)} />
         </>
       }
       title={titleOf(words, calls)}

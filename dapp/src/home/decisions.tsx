@@ -1,5 +1,5 @@
 import { awaitsSeat } from '@nexus/governance/awaited-votes'
-import { describeDecision } from '@nexus/governance/nvm/describe'
+import { describeDecision, shownState } from '@nexus/governance/nvm/describe'
 import { printable } from '@nexus/kit/printable'
 import type { DecisionRow } from '@nexus/lib/directory/types'
 import { Arbiters } from '../decision/arbiters.tsx'
@@ -92,7 +92,7 @@ function OpenDecision({ decision, seatCount }: { decision: DecisionRow; seatCoun
       level={3}
       href={`#/decision/${decision.id}`}
       title={titleOf(words, decision.calls)}
-      side={<StateBadge state={decision.state} />}
+      side={<StateBadge state={shownState({ state: decision.state, next })} />}
     >
       {untrusted.rationale && (
         <p className="excerpt">

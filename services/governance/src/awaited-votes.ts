@@ -3,6 +3,7 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { type Address, isAddressEqual } from 'viem'
 import type { Network } from './contracts.ts'
 import type { DecisionView } from './decisions.ts'
+import { type Constraints, isMoot, restedVotesNeeded } from './nvm/constraints.ts'
 import type { SeatView } from './seats.ts'
 
 /** `ProposalState.Active` of OpenZeppelin's Governor. */
@@ -14,10 +15,14 @@ export const seatsOf = (seats: readonly SeatView[], account: Address): SeatView[
     ({ owner, key }) => isAddressEqual(owner, account) || ('address' in key && isAddressEqual(key.address, account)),
   )
 
-export const awaitsSeat = (
-  { state, tally }: Pick<DecisionView, 'state' | 'tally'>,
+export function awaitsSeat(
+  decision: Pick<DecisionView, 'state' | 'tally'> & Constraints,
   { seatId, lapsed }: SeatView,
-): boolean => state === 'open' && !lapsed && !Object.values(tally).flat().includes(seatId)
+): boolean {
+  const { state, tally } = decision
+  const needsVotes = (state === 'open' && !isMoot(decision)) || restedVotesNeeded(decision, tally.yes) > 0
+  return needsVotes && !lapsed && !Object.values(tally).flat().includes(seatId)
+}
 
 export async function awaitsMember(
   { client }: Network,

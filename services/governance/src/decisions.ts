@@ -12,6 +12,14 @@ import { type Call, type ClassName, classByTable, classNames } from './class-tab
 import { contractsOf, governanceOf, type Network } from './contracts.ts'
 import { type ChoiceName, choiceNames, type Proposal, type StateName, stateNames } from './decision.ts'
 import { asNvmReads, type DecodedCall, decodeCalls } from './decode.ts'
+import {
+  type Constraints,
+  deadlineOf,
+  isMoot,
+  readConstraints,
+  restedVotesNeeded,
+  restingSeatsText,
+} from './nvm/constraints.ts'
 import { MOST_SEATS } from './seats.ts'
 
 export { type EmergencyView, readEmergencies } from './emergencies.ts'
@@ -37,7 +45,7 @@ export interface BallotView {
   counts: boolean
 }
 
-export interface DecisionView {
+export interface DecisionView extends Constraints {
   id: Hex
   class: ClassName
   rule: Rule
@@ -191,7 +199,9 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
   const rule = await ruleOf(network, className)
   const state = stateNames[decision.state] ?? 'none'
   const isOver = state === 'executed' || state === 'killed' || state === 'expired'
+  const calls = await decodeCalls(asNvmReads(network), proposal.calls)
   const view = {
+    ...(isOver ? {} : await readConstraints(network, className, calls)),
     ...{ id, class: className, rule, state, tally, contextHash, proposal },
     ...{ openedAt: decision.openedAt, openedTx: opened.tx, expiresAt: decision.expiresAt },
     quorumAt: decision.quorumAt || null,
@@ -201,7 +211,7 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
     ...view,
     calls: await addCallWords(
       network,
-      await decodeCalls(asNvmReads(network), proposal.calls),
+      calls,
       // Without its block, no condition of today may stand for one of its time.
       isOver ? (opened.blockNumber ?? 0n) : undefined,
     ),
@@ -219,15 +229,21 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
 /** False for a ruling: the module writes 255 vetoes, more than there are seats. */
 export const canBeVetoed = ({ vetoes }: Rule): boolean => vetoes <= MOST_SEATS
 
-type Standing = Pick<DecisionView, 'state' | 'rule' | 'tally' | 'readyAt' | 'expiresAt'>
+type Standing = Pick<DecisionView, 'state' | 'rule' | 'tally' | 'readyAt' | 'expiresAt'> & Constraints
 
 /** The remaining steps, in words. */
-export function remainsOf({ state, rule, tally, readyAt, expiresAt }: Standing): string {
+export function remainsOf(standing: Standing): string {
+  const { state, rule, tally, readyAt, expiresAt } = standing
+  if (isMoot(standing)) return 'no vote: the finding was executed or overruled already'
   const vetoes = rule.vetoes - tally.veto.length
   const killed = canBeVetoed(rule)
     ? `${vetoes} more ${vetoes === 1 ? 'veto kills' : 'vetoes kill'} it`
     : 'no veto stops it'
-  const until = formatUtcSeconds(expiresAt)
+  const deadline = deadlineOf(standing)
+  const until = `${formatUtcSeconds(deadline)}${deadline < expiresAt ? ', from when anyone can execute the finding' : ''}`
+  const rested = restedVotesNeeded(standing, tally.yes)
+  if (rested > 0)
+    return `${rested} more yes before ${until}: a pause needs 2 seats that are not resting, or 4 in all (resting: ${restingSeatsText(standing)}); ${killed}`
   switch (state) {
     case 'open':
       return `${rule.yes - tally.yes.length} more yes before ${until}; ${killed}`

@@ -5,6 +5,12 @@ import { contractsOf, governanceOf, type Network } from './contracts.ts'
 import { lostSeatsOf } from './lost-seats.ts'
 import { MOST_SEATS } from './seats.ts'
 
+export interface RestingSeat {
+  seatId: number
+  /** Unix seconds. */
+  until: number
+}
+
 export interface EmergencyView {
   decisionId: Hex
   target: Address
@@ -15,7 +21,7 @@ export interface EmergencyView {
   pausedUntil: number
   state: 'paused' | 'lapsed'
   /** Seats that voted for a pause of the target and cannot do so again before a time; null if the module is older than that rule. */
-  resting: { seatId: number; until: number }[] | null
+  resting: RestingSeat[] | null
 }
 
 const pauseAbi = parseAbi(['function pausedUntil() view returns (uint40)'])
@@ -51,6 +57,12 @@ export async function readEmergencies(network: Network): Promise<EmergencyView[]
       }
     }),
   )
+}
+
+/** The seats that rest after a pause of the target. Empty if the module is older than that rule. */
+export async function readRestingSeats(network: Network, target: Address): Promise<RestingSeat[]> {
+  if ((await lostSeatsOf(network)) === null) return []
+  return restingFor(network, target, Number((await network.client.getBlock()).timestamp))
 }
 
 async function restingFor({ client, manifest }: Network, target: Address, now: number) {

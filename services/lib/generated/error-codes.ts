@@ -227,6 +227,7 @@ export type NexusErrorCode =
   | 'no-ether'
   | 'no-facilities'
   | 'no-fees'
+  | 'no-finding'
   | 'no-fork'
   | 'no-funding'
   | 'no-governance'

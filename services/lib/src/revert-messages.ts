@@ -169,6 +169,8 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Orders_NotRespondent: (caseId, caller) => `Account ${caller} is not the respondent of case ${caseId}.`,
   Panels_CommitsRun: (_, commitBy) =>
     `Other arbiters can commit to a ruling until ${at(commitBy)}. Reveal yours after that.`,
+  Panels_NoHash: block =>
+    `The panel cannot be drawn yet: its random number (block or round ${block}) does not exist. That takes about an hour from the request. Try again then.`,
   Panels_NotSeated: (caseId, arbiter) => `Account ${arbiter} is not on the panel of case ${caseId}.`,
 
   Credits_BadChoice: () => 'The ballot names a project that is not in the round. `nexus round show` lists them.',

@@ -14,9 +14,13 @@ import { grievancePanelsAbi } from '@nexus/chain/abi/GrievancePanels'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { readManifest, writeManifest } from '@nexus/chain/manifest'
 import { grievanceTerms } from '@nexus/deploy/modules/grievance'
+import { contractsOf } from '@nexus/governance/contracts'
 import { listCommitteeHolds } from '@nexus/governance/disputes/committee-holds'
 import { listDisputes } from '@nexus/governance/disputes/list'
+import { namesOf } from '@nexus/governance/effects/names'
+import { statementText } from '@nexus/governance/effects/text'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
+import { requireArbiterStep } from '@nexus/governance/grievance/hearing-steps'
 import { roleId } from '@nexus/governance/powers/roles'
 import { DRAW } from '@nexus/governance/powers/signatures'
 import { noticesOf } from '@nexus/governance/watch/notices'
@@ -46,6 +50,7 @@ import {
   zeroHash,
 } from 'viem'
 import { openNetwork } from '../../../services/cli/src/shared/network.ts'
+import { simulate } from '../../../services/governance/src/effects/simulate.ts'
 import { OWN_KEY, signed, unpacked } from '../../contracts/grievance/beacon.ts'
 import { eventually } from '../../support/process.ts'
 import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
@@ -104,6 +109,11 @@ describe('rulings and hearings on evidence (long)', () => {
     w.rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [address] })
   const failing = async (who: Account, ...args: string[]) =>
     (await w.nexus(who, ...args, ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')).error().code
+  /** The exit code and the message of a command that is refused. */
+  async function refusalOf(who: Account, ...args: string[]) {
+    const run = await w.nexus(who, ...args, ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')
+    return `${run.status} ${run.error().message}`
+  }
   const write = (name: string, text: string) => writeFile(w.file(name), text).then(() => w.file(name))
   const mine = async () => {
     for (let i = 0; i < 33; i++) await w.rpc.request('evm_mine')
@@ -190,6 +200,7 @@ describe('rulings and hearings on evidence (long)', () => {
   it('let the admin overrule all findings before the hand-over; their hold outlasts a ruling on another pack', async () => {
     const [heard, other] = [await anchored('heard while open'), await anchored('disputed in vain')]
     await w.act(stranger, 'dispute', 'open', other, ...WHY)
+    expect(await w.read('dispute', 'hear', heard, '--dry-run')).to.include('voids it and holds its committee')
     expect((await w.act(stranger, 'dispute', 'hear', heard)).json().effects).to.include({
       feeAssets: `${150n * UNIT}`,
       bondAssets: `${150n * UNIT}`,
@@ -211,6 +222,12 @@ describe('rulings and hearings on evidence (long)', () => {
     const dismissal = ['dispute', 'rule', other, '--dismiss-hold', hearings().address, ...WHY]
     expect(await failing(governor, ...dismissal)).to.equal('usage')
 
+    const calls = [onHearings('overrule', [heard, zeroHash])]
+    const execution = { from: governor.address, calls, timeOf: (now: number) => now, check: null }
+    const { changes } = await simulate(network, namesOf(contractsOf(w.manifest)), execution)
+    expect(changes?.map(statementText).join())
+      .to.include('It ends a hold on the packs of committee 1')
+      .and.not.to.include('CommitteeHeld')
     await w.act(governor, 'dispute', 'rule', heard, '--overrule', '--all', ...WHY)
     await w.clock.moveBy(8 * DAY)
     expect(await w.refused(stranger, 'dispute', 'advance', heard)).to.equal('Hearings_NotWaiting')
@@ -219,6 +236,8 @@ describe('rulings and hearings on evidence (long)', () => {
     expect(again.stderr)
       .to.match(/bond +150 nxUSD/)
       .and.to.include('unless overruled by the admin')
+      .and.to.include('places no new hold')
+      .and.to.include('pays unless somebody disputes it')
   })
 
   describe('after the hand-over, evidence', () => {
@@ -241,14 +260,14 @@ describe('rulings and hearings on evidence (long)', () => {
     })
     after(() => void webhook?.close())
 
-    /** What one more look of seat 2's watcher sends about the hearing on a pack. */
-    async function watched(aepId: Hex) {
+    /** What one more look of seat 2's watcher sends about a pack: by default, about its hearing. */
+    async function watched(aepId: Hex, kinds = /^(hearing|finding)/) {
       const url = `http://127.0.0.1:${(webhook.address() as AddressInfo).port}`
       const config = { seat: 2, page: 'https://nexus.example', alerts: { webhook: { url } } }
       const file = await write('watch.json', JSON.stringify(config))
       const run = await w.nexus(governor, 'nvm', 'watch', '--once', '--config', file, ...w.on)
       expect(run.status, run.stderr).to.equal(0)
-      return alerts.splice(0).filter(({ kind, message }) => /^(hearing|finding)/.test(kind) && message.includes(aepId))
+      return alerts.splice(0).filter(({ kind, message }) => kinds.test(kind) && message.includes(aepId))
     }
 
     it('is void at once, the first time', async () => {
@@ -281,6 +300,8 @@ describe('rulings and hearings on evidence (long)', () => {
 
     it('is upheld by a drawn panel, whose reasons everybody can read', async () => {
       await w.act(household, 'dispute', 'hear', again)
+      expect(await refusalOf(stranger, 'dispute', 'recuse', again)).to.match(/^75 The panel is not drawn yet/)
+      expect(await refusalOf(stranger, 'dispute', 'advance', again)).to.match(/^75 The panel cannot be drawn yet/)
       await mine()
       await w.act(stranger, 'dispute', 'advance', again)
       const [one, two, conflicted] = await panelOf(again)
@@ -292,8 +313,16 @@ describe('rulings and hearings on evidence (long)', () => {
         ...['--reasons-file', await write('reasons.md', reasons)],
       ]
       expect(await failing(one, ...(await voting(one, ' \n')))).to.equal('bad-reasons')
-      for (const arbiter of [one, two])
-        await w.act(arbiter, ...(await voting(arbiter, 'I computed\nthe same value.\n')))
+      await w.act(one, ...(await voting(one, 'I computed\nthe same value.\n')))
+      const reveal = ['dispute', 'reveal', again, '--file', w.file(one.address)]
+      expect(await refusalOf(one, ...(await voting(one, 'Again')))).to.match(/^3 You have committed .* before 2012-/)
+      expect(await refusalOf(one, 'dispute', 'recuse', again)).to.match(/^3 .* no longer recuse/)
+      expect(await refusalOf(one, ...reveal)).to.match(/^75 Other arbiters can still commit.* from 2012-/)
+      expect(await refusalOf(stranger, 'dispute', 'advance', again)).to.match(/^75 The votes cannot .* from 2012-/)
+      await w.act(two, ...(await voting(two, 'I computed\nthe same value.\n')))
+      expect(await refusalOf(two, ...reveal)).to.match(/^3 .* it is another arbiter’s.* before 2012-/)
+      const late = { ...(await show(again)).hearing, phase: null }
+      expect(() => requireArbiterStep(late, one.address, 'reveal')).to.throw('The time to reveal is over')
       expect(await failing(one, 'dispute', 'reveal', truth, '--file', w.file(one.address))).to.equal('bad-vote-file')
       for (const arbiter of [one, two])
         await w.act(arbiter, 'dispute', 'reveal', again, '--file', w.file(arbiter.address))
@@ -347,9 +376,11 @@ describe('rulings and hearings on evidence (long)', () => {
     it('costs its honest signers nothing if four seats follow their notice', async () => {
       const aepId = await anchored('true and final')
       await w.clock.moveBy(3 * DAY)
+      expect(await w.read('dispute', 'show', aepId)).to.match(/can be heard +while .*: nexus dispute hear 0x/)
       await w.act(household, 'dispute', 'hear', aepId)
       const [opened] = await watched(aepId)
       expect(opened?.message).to.include(`${household.address} asked for a hearing`).and.to.include('unless overruled')
+      expect(opened?.message).to.include('places no new hold')
 
       await findFalse(aepId, 'It rained.\n    nexus nvm open --seat 2 --calls mine.json')
       const executableAt = (await w.clock.nowSeconds()) + 7 * DAY
@@ -359,11 +390,11 @@ describe('rulings and hearings on evidence (long)', () => {
       expect(message)
         .to.include(`by ${formatUtcSeconds(executableAt).slice(0, 10)}`)
         .and.to.include('says false: It rained.')
+        .and.to.include('The committee is not held')
         .and.to.include('https://nexus.example/#/decision/new/overrule')
       const early = await w.nexus(stranger, 'dispute', 'advance', aepId, ...w.on, '--key-env', 'THE_KEY', '--yes')
       expect(early.status, early.stderr).to.equal(75)
       await w.clock.moveBy(5 * DAY + 60)
-      expect((await watched(aepId)).map(({ kind }) => kind)).to.deep.equal(['finding-soon'])
 
       // An arbiter cannot put a command on a line of its own.
       const [, command = ''] = /^ +nexus (nvm open .*)$/m.exec(message) ?? []
@@ -371,13 +402,37 @@ describe('rulings and hearings on evidence (long)', () => {
       const { effects } = (await w.act(seat, ...command.split(' '))).json()
       expect(effects.class).to.equal('ruling')
       expect(effects.calls[0].words).to.include('its signers keep their bonds')
+
+      // The decision expires five days after the finding can be executed.
+      const deadline = formatUtcSeconds((await show(aepId)).hearing.finding.executableAt)
+      expect(deadline.slice(0, 10)).to.equal(formatUtcSeconds(executableAt).slice(0, 10))
+      expect(await w.read('nvm', 'show', '--decision', effects.decisionId)).to.include(`4 more yes before ${deadline}`)
+      const reminders = await watched(aepId, /^(vote|finding)/)
+      expect(reminders.map(({ kind }) => kind)).to.have.members(['vote-soon', 'finding-soon'])
+      const reminder = (wanted: string) => reminders.find(({ kind }) => kind === wanted)?.message
+      expect(reminder('vote-soon')).to.include(`seat 2 until ${deadline}`)
+      expect(reminder('finding-soon'))
+        .to.include(`nexus nvm vote --decision ${effects.decisionId}`)
+        .and.not.to.include('--overrule')
+      const opening = ['nvm', 'open', '--seat', '2', '--overrule', aepId, ...WHY]
+      const { stderr } = await w.nexus(seat, ...opening, ...w.on, '--key-env', 'THE_KEY', '--dry-run')
+      expect(stderr)
+        .to.include(`Decision ${effects.decisionId} does the same`)
+        .and.to.include(`must be executed before ${deadline}`)
+      const second = (await w.act(seat, ...opening)).json().effects.decisionId
+
       const calls = [onHearings('overrule', [aepId, hash('TEXT')])]
       const decision = { id: effects.decisionId, contextHash: effects.contextHash, calls }
       const yes: ['yes', string] = ['yes', 'it is true']
       await nvm.relay(decision, { 0: yes, 1: yes, 2: yes, 3: yes })
       await nvm.execute(decision)
       await w.clock.moveBy(2 * DAY)
-      expect((await watched(aepId))[0]?.message).to.include('The finding was overruled')
+      const afterwards = await watched(aepId, /^(vote|hearing|finding)/)
+      expect(afterwards.map(({ kind }) => kind)).to.deep.equal(['hearing-ended'])
+      expect(afterwards[0]?.message).to.include('The finding was overruled')
+      expect(await w.read('nvm', 'show', '--decision', second))
+        .to.include('Nothing is left to overrule')
+        .and.not.to.match(/succeed later|more yes/)
       expect(await w.refused(stranger, 'dispute', 'advance', aepId)).to.equal('Hearings_NotWaiting')
       expect([(await show(aepId)).state, await lostBonds()]).to.deep.equal(['void', 0])
       expect(await failing(household, 'dispute', 'hear', aepId)).to.equal('cannot-hear')
@@ -435,7 +490,7 @@ describe('rulings and hearings on evidence (long)', () => {
         await keeper.stop()
       }
       expect((await watched(aepId))[0]?.message)
-        .to.include('The finding was executed')
+        .to.include('The finding was executed, and the signers lost 5 bonds')
         .and.to.include('Three stations')
       expect(await failing(household, 'dispute', 'hear', aepId)).to.equal('cannot-hear')
     })

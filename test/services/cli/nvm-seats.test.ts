@@ -120,6 +120,15 @@ describe('nexus nvm, for whoever holds a seat', () => {
       { seatId: 2, until: week },
     ])
     expect(await nvm.read('show')).to.include(`Resting: seat 1 until ${week}, seat 2 until ${week}`)
+
+    const again = await opened('EvidenceRegistry', 'pause', HOUR)
+    for (const seat of [1, 2]) await nvm.act(holder(seat), ...saying(again, seat))
+    expect(await nvm.read('show', '--decision', again))
+      .to.match(/still needs +2 more yes .* needs 2 seats that are not resting, or 4 in all \(resting: 1, 2\)/)
+      .and.to.match(/state +open/)
+      .and.not.to.include('the calls succeed')
+    await nvm.act(holder(0), ...saying(again, 0))
+    expect((await nvm.look('show', '--decision', again)).next).to.include({ step: 'vote', yesNeeded: 1 })
   })
 
   describe('a lost key', () => {

@@ -1,3 +1,5 @@
+import { isFinal } from '@nexus/chain/states'
+import { findHearingQuote } from '@nexus/governance/disputes/ruling'
 import { viewDispute } from '@nexus/governance/disputes/view'
 import type { Command } from 'commander'
 import { build, group } from '../shared/define.ts'
@@ -12,15 +14,19 @@ import { planCommitteeHold, planHold, planOpen } from './open.ts'
 import { EXAMPLE_PACK, packArgument } from './options.ts'
 import { planRuling } from './rule.ts'
 import { planSettle } from './settle.ts'
-import { disputeRows } from './words.ts'
+import { disputeRows, hearableRows } from './words.ts'
 
 const show = query({
   description:
     'Show what an evidence pack says, whether it can be disputed, until when, what that costs, and its hearing',
   example: EXAMPLE_PACK,
   args: packArgument,
-  read: ({ aepId }, network) => viewDispute(network, aepId),
-  text: dispute => rows(`Evidence pack ${dispute.aepId}`, disputeRows(dispute)),
+  async read({ aepId }, network) {
+    const dispute = await viewDispute(network, aepId)
+    const quote = isFinal(dispute.state) ? await findHearingQuote(network, aepId) : null
+    return { ...dispute, ...(quote && { hearable: { until: quote.possibleUntil } }) }
+  },
+  text: dispute => rows(`Evidence pack ${dispute.aepId}`, [...disputeRows(dispute), ...hearableRows(dispute)]),
 })
 
 const open = transaction({

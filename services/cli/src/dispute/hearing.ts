@@ -5,6 +5,7 @@ import type { DisputeView } from '@nexus/governance/disputes/view'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { commitmentOf } from '@nexus/governance/grievance/draw'
 import { HEARING_INSTANCE, type HearingView, hearingVotes, viewHearing } from '@nexus/governance/grievance/hearing'
+import { requireAdvance, requireArbiterStep, requireOwnVote } from '@nexus/governance/grievance/hearing-steps'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, keccak256, stringToBytes } from 'viem'
 import { z } from 'zod'
@@ -13,8 +14,10 @@ import { flag, optional, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
 import { type Network, reading } from '../shared/network.ts'
-import type { Row } from '../shared/output.ts'
+import { type Row, rows } from '../shared/output.ts'
+import { namesKey } from '../shared/signer.ts'
 import { transaction } from '../shared/transaction.ts'
+import type { Plan } from '../shared/write.ts'
 import { EXAMPLE_PACK, packArgument } from './options.ts'
 
 /** Reasons go on chain. This many bytes cost less than a million gas. */
@@ -27,11 +30,13 @@ const hear = transaction({
     'Ask a drawn panel of arbiters to decide whether evidence is false. Anyone can do this for a fee, while the bonds of its signers are liable.',
   example: EXAMPLE_PACK,
   args: packArgument,
-  async plan({ aepId }, { network }): Promise<NamedPlan> {
+  sender: 'anyone',
+  async plan(input, { network }): Promise<NamedPlan | Plan> {
+    const { aepId } = input
     const quote = await reading(() => quoteHearing(network, aepId))
     const { feeAssets, bondAssets, asset, spender, call, possibleUntil, findingEffect, dispute } = quote
     const fee = amountText(feeAssets, asset)
-    return {
+    const plan: NamedPlan = {
       title: 'Ask for a hearing',
       calls: [...approval(asset.address, spender, feeAssets + bondAssets), call],
       effects: { aepId, feeAssets, bondAssets, possibleUntil },
@@ -53,6 +58,9 @@ const hear = transaction({
       ],
       after: () => readNextStep(network, aepId),
     }
+    if (!input.dryRun || namesKey(input)) return plan
+    // Without a key there is no account whose payment could be simulated.
+    return { calls: [], effects: plan.effects, text: rows(plan.title, plan.rows) }
   },
 })
 
@@ -76,10 +84,14 @@ const advance = transaction({
     ),
   },
   plan: ({ aepId, signature }, { network }) =>
-    planHearingStep(network, aepId, 'Advance a hearing', ({ awaited, finding }) => [
-      ...(awaited ? [publishRound(awaited, signature)] : []),
-      { contract: 'EvidenceHearings', function: finding ? 'execute' : 'advance', args: [aepId] },
-    ]),
+    planHearingStep(network, aepId, 'Advance a hearing', hearing => {
+      requireAdvance(hearing)
+      const { awaited, finding } = hearing
+      return [
+        ...(awaited ? [publishRound(awaited, signature)] : []),
+        { contract: 'EvidenceHearings', function: finding ? 'execute' : 'advance', args: [aepId] },
+      ]
+    }),
 })
 
 const commit = transaction({
@@ -94,13 +106,11 @@ const commit = transaction({
   },
   async plan(input, deps): Promise<NamedPlan> {
     const { aepId, file } = input
-    const { manifest } = deps.network
     if (input.void === input.uphold) throw inputError('usage', 'the vote is missing: give either --void or --uphold')
     const vote = input.void ? 'void' : 'uphold'
     const reasons = await readReasons(input.reasonsFile)
-    requireNew(file)
     const salt = newSalt()
-    const court = { chainId: manifest.chainId, panels: grievanceAt(manifest).panels }
+    const court = courtOf(deps.network)
     const ballot = {
       instance: HEARING_INSTANCE,
       arbiter: deps.account.address,
@@ -108,9 +118,14 @@ const commit = transaction({
       reasonsHash: keccak256(stringToBytes(reasons)),
       salt,
     }
-    const plan = await planHearingStep(deps.network, aepId, 'Commit to a vote', ({ caseId }) => [
-      { contract: 'GrievancePanels', function: 'commit', args: [caseId, commitmentOf(court, { ...ballot, caseId })] },
-    ])
+    const plan = await planHearingStep(deps.network, aepId, 'Commit to a vote', hearing => {
+      requireArbiterStep(hearing, ballot.arbiter, 'commit')
+      const { caseId } = hearing
+      return [
+        { contract: 'GrievancePanels', function: 'commit', args: [caseId, commitmentOf(court, { ...ballot, caseId })] },
+      ]
+    })
+    requireNew(file)
     return {
       ...plan,
       rows: [...plan.rows, ['vote', vote], ['saved in', `${file}; keep it, you need it to reveal the vote`]],
@@ -125,7 +140,8 @@ const reveal = transaction({
   example: `${EXAMPLE_PACK} --file vote.json`,
   args: packArgument,
   options: { file: required('file', 'File that `nexus dispute commit` wrote') },
-  async plan({ aepId, file }, { network }): Promise<NamedPlan> {
+  async plan({ aepId, file }, deps): Promise<NamedPlan> {
+    const { network } = deps
     const parsed = voteFile.safeParse(await readJson(file))
     if (!parsed.success || parsed.data.aepId !== aepId)
       throw inputError(
@@ -134,11 +150,18 @@ const reveal = transaction({
       )
     const { vote, reasons, salt } = parsed.data
     const [ruling, reasonsHash] = [hearingVotes[vote], keccak256(stringToBytes(reasons))]
-    // The reasons go first: after the last reveal, anyone can close the hearing.
-    const plan = await planHearingStep(network, aepId, 'Publish a vote and its reasons', ({ caseId }) => [
-      { contract: 'EvidenceHearings', function: 'explain', args: [aepId, ruling, reasons, salt] },
-      { contract: 'GrievancePanels', function: 'reveal', args: [caseId, ruling, reasonsHash, salt] },
-    ])
+    const plan = await planHearingStep(network, aepId, 'Publish a vote and its reasons', async hearing => {
+      const [{ caseId }, arbiter] = [hearing, deps.account.address]
+      requireArbiterStep(hearing, arbiter, 'reveal')
+      const ballot = { caseId, instance: HEARING_INSTANCE, arbiter, ruling, reasonsHash, salt }
+      const commitment = commitmentOf(courtOf(network), ballot)
+      await reading(() => requireOwnVote(network, hearing, { arbiter, commitment, file }))
+      // The reasons go first: after the last reveal, anyone can close the hearing.
+      return [
+        { contract: 'EvidenceHearings', function: 'explain', args: [aepId, ruling, reasons, salt] },
+        { contract: 'GrievancePanels', function: 'reveal', args: [caseId, ruling, reasonsHash, salt] },
+      ]
+    })
     return { ...plan, rows: [...plan.rows, ['vote', vote]] }
   },
 })
@@ -147,13 +170,16 @@ const recuse = transaction({
   description: 'Leave your seat in a hearing, before you vote. Only arbiters of the panel can do this.',
   example: EXAMPLE_PACK,
   args: packArgument,
-  plan: ({ aepId }, { network }) =>
-    planHearingStep(network, aepId, 'Leave your seat on the panel', ({ caseId }) => [
-      { contract: 'GrievancePanels', function: 'recuse', args: [caseId] },
-    ]),
+  plan: ({ aepId }, deps) =>
+    planHearingStep(deps.network, aepId, 'Leave your seat on the panel', hearing => {
+      requireArbiterStep(hearing, deps.account.address, 'recuse')
+      return [{ contract: 'GrievancePanels', function: 'recuse', args: [hearing.caseId] }]
+    }),
 })
 
 export const hearingSteps = { hear, advance, commit, reveal, recuse }
+
+const courtOf = ({ manifest }: Network) => ({ chainId: manifest.chainId, panels: grievanceAt(manifest).panels })
 
 const readNextStep = async (network: Network, aepId: Hex) => (await viewHearing(network, aepId))?.next ?? ''
 
@@ -162,14 +188,14 @@ async function planHearingStep(
   network: Network,
   aepId: Hex,
   title: string,
-  toCalls: (hearing: HearingView) => NamedCall[],
+  toCalls: (hearing: HearingView) => NamedCall[] | Promise<NamedCall[]>,
 ): Promise<NamedPlan> {
   const hearing = await reading(() => viewHearing(network, aepId))
   if (!hearing)
     throw inputError('no-hearing', `evidence pack ${aepId} has no hearing: see \`nexus dispute show\``, { aepId })
   return {
     title,
-    calls: toCalls(hearing),
+    calls: await toCalls(hearing),
     effects: { aepId, state: hearing.state },
     rows: [
       ['pack', aepId],

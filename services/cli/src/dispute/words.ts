@@ -46,6 +46,13 @@ export function disputeRows(found: DisputeView): Row[] {
   ]
 }
 
+/** A final pack cannot be disputed, but a panel can still find it false. */
+export function hearableRows({ aepId, hearable }: DisputeView & { hearable?: { until: string | null } }): Row[] {
+  if (!hearable) return []
+  const when = hearable.until ? `until ${hearable.until}` : 'while its signers’ bonds are liable'
+  return [['can be heard', `${when}: nexus dispute hear ${aepId}`]]
+}
+
 function keptRows({ bondOutcome }: DisputeView): Row[] {
   if (bondOutcome?.kind !== 'kept') return []
   const until = bondOutcome.until ?? 'the bonds of the committee are free'

@@ -3,7 +3,7 @@ import { MISSING_ASSESSMENT } from '@nexus/governance/assessment'
 import { shortId } from '@nexus/governance/decision'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
 import { effectLines } from '@nexus/governance/effects/text'
-import type { DecisionDescription } from '@nexus/governance/nvm/describe'
+import { type DecisionDescription, shownState } from '@nexus/governance/nvm/describe'
 import { listed, type Row } from '../shared/output.ts'
 
 export const citedRows = (cited: DecisionDescription['cited']): Row[] =>
@@ -29,7 +29,7 @@ export const assessmentRows = ({ isAssessmentMissing, untrusted: { assessment } 
 /** The facts that a user confirms before a transaction about a decision. */
 export const decisionRows = (decision: DecisionDescription): Row[] => [
   ...warningRows(decision),
-  ['decision', `${decision.decisionId}, ${decision.class}, ${decision.state}`],
+  ['decision', `${decision.decisionId}, ${decision.class}, ${shownState(decision)}`],
   ['number', `${shortId(decision.decisionId)}, as the page and your wallet show it`],
   ...assessmentRows(decision),
   ...changeRows(decision),

@@ -8,7 +8,7 @@ import {
 } from '@nexus/governance/decisions'
 import { warningLines } from '@nexus/governance/effects/read'
 import { readReplacement } from '@nexus/governance/lost-seats'
-import type { DecisionDescription, DecisionStep } from '@nexus/governance/nvm/describe'
+import { type DecisionDescription, type DecisionStep, shownState } from '@nexus/governance/nvm/describe'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
 import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -87,7 +87,7 @@ export function decisionText(decision: DecisionDescription, words: Rationales): 
     ...assessmentRows(decision),
     ['number', `${shortId(decision.decisionId)}, as the page and your wallet show it`],
     ['class', decision.class],
-    ['state', decision.state],
+    ['state', shownState(decision)],
     ...changeRows(decision),
     ...callRows(decision.calls),
     ['requires', ruleText(decision.rule)],

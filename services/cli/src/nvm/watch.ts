@@ -8,7 +8,7 @@ import { networkOptions } from '../shared/network-options.ts'
 
 export const watch = action({
   description:
-    'Send e-mails about decisions: what they do, reminders to vote or veto, what your own vote counts for, hearings on evidence, and complaints that the commons pay. Also tells arbiters of their cases, and members of their rail’s proposals. Runs until it is stopped.',
+    'Send e-mails about decisions: what they do, reminders to vote or veto, what your own vote counts for, hearings on evidence, and complaints that the commons pay. Also tells arbiters of their cases, and members of their rail’s proposals. Runs until it is stopped, and looks every five minutes unless "lookSeconds" says otherwise.',
   example: '--config watch.json --rpc $RPC_URL --manifest nexus.json',
   options: {
     config: required('file', 'Who is told, and how (JSON, described in docs/how-to/seats.md)'),

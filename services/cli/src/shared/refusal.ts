@@ -19,7 +19,7 @@ function innerError(bytes: string): Inner | null {
   }
 }
 
-const PASSES = /^(Guard_TooEarly|Hearings_StillWaiting|Lost_NotNow|Lost_OtherUnderway|Nvm_SeatMustWait)$/
+const PASSES = /^(Guard_TooEarly|Hearings_StillWaiting|Lost_NotNow|Lost_OtherUnderway|Nvm_SeatMustWait|Panels_NoHash)$/
 
 /** Such as a decision that has its votes and not its delay yet, or an announcement that is not old enough. */
 const passes = (reason: string | null | undefined, args: readonly string[]): boolean =>

@@ -2,12 +2,12 @@
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Address, Hex } from 'viem'
 import { grievanceAssets } from '../grievance/accounts.ts'
-import { findingEffectText, type Hearings, readAnsweringBonds } from '../grievance/finding.ts'
+import { findingEffectText, type Hearings, readAnsweringBonds, readFindingHoldEnd } from '../grievance/finding.ts'
 import { hearingsOf, isSignedAgain } from '../grievance/hearing.ts'
 import { readSigningCommittee } from './committee-holds.ts'
 import { type DisputeView, viewDispute } from './view.ts'
@@ -102,11 +102,19 @@ export async function quoteHearing(chain: ChainReader, aepId: Hex): Promise<Hear
     spender,
     bondAssets,
     possibleUntil: until >= NO_END ? null : formatUtcSeconds(until),
-    findingEffect: findingEffectText(chain, aepId, bonds),
+    findingEffect: findingEffectText(chain, aepId, bonds, await readFindingHoldEnd(chain, hearings, aepId, bonds)),
     dispute,
     call,
   }
 }
+
+/** @returns null if no hearing can be opened on the pack */
+export const findHearingQuote = (chain: ChainReader, aepId: Hex): Promise<HearingQuote | null> =>
+  quoteHearing(chain, aepId).catch(error => {
+    if (error instanceof NexusError && ['no-hearings', 'cannot-hear', 'earlier-registry'].includes(error.code))
+      return null
+    throw error
+  })
 
 interface Asked {
   chain: ChainReader

@@ -36,7 +36,8 @@ const hasWarning = ({ warning, carries = [], consentsTo = [] }: DecodedCall): bo
 
 export function needsCaution({ calls, effects }: { calls: readonly DecodedCall[]; effects: CallEffects }): boolean {
   const { warnings, changes } = statementsOf(effects)
-  return warnings.length > 0 || changes.some(isDangerous) || calls.some(hasWarning)
+  // A deadline is no reason to vote against.
+  return warnings.some(({ kind }) => kind !== 'finding-deadline') || changes.some(isDangerous) || calls.some(hasWarning)
 }
 
 /** By the name of the error. The first match counts. */

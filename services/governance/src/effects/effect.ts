@@ -1,5 +1,5 @@
 import type { Unit } from '@nexus/cover/onchain/asset'
-import type { Address } from 'viem'
+import type { Address, Hex } from 'viem'
 import type { DecodedCall } from '../decode.ts'
 
 /** An account. Only the manifest and a rail's own addresses give a name. */
@@ -26,11 +26,15 @@ export type Change =
   | { kind: 'allowance'; account: Party; amount: Amount; owner: Party }
   | { kind: 'allowance-all' | 'allowance-removed'; account: Party; contract: Party; owner: Party }
   | { kind: 'promised-allowance' | 'payment' | 'gain' | 'loss'; account: Party; amount: Amount }
+  | { kind: 'hold-ended'; committee: number }
   | { kind: 'events'; contract: Party; events: string }
 
 /** Calls count from 1. */
 export type Warning =
-  | { kind: 'not-simulated' | 'seats-differ' | 'commitment' }
+  | { kind: 'not-simulated' | 'seats-differ' | 'commitment' | 'finding-ended' }
+  | { kind: 'finding-deadline'; time: string }
+  | { kind: 'resting'; seats: string }
+  | { kind: 'duplicate'; decision: Hex }
   | { kind: 'reverts'; call: number; reason: string }
   | { kind: 'constitution'; condition: string }
   | { kind: 'unexplained'; call: number; contract: Party }

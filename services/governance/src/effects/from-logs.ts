@@ -47,6 +47,10 @@ const powerEvents = /* @__PURE__ */ parseAbi([
   'event ChangedThreshold(uint256 threshold)',
 ])
 
+const holdEvents = /* @__PURE__ */ parseAbi([
+  'event CommitteeHeld(uint32 indexed configVersion, address indexed operator, uint40 heldFrom, uint40 heldUntil)',
+])
+
 export interface Allowance {
   token: Address
   owner: Address
@@ -58,6 +62,9 @@ export interface LogContext {
   names: Names
   accessManager: Address
   safe: Address | undefined
+  registry?: Address
+  /** Of the simulated block, in Unix seconds. */
+  time?: number
   /** The contracts that had no code before. */
   created: ReadonlySet<Address>
   /** @param token null for the chain's own currency */
@@ -95,7 +102,7 @@ export async function changesInLogs(
     }
     // A new contract only sets itself up.
     if (event || created.has(getAddress(log.address))) continue
-    const change = powerIn(context, log)
+    const change = powerIn(context, log) ?? liftedHoldIn(context, log)
     if (change) changes.push(change)
     else others.push(log)
   }
@@ -204,6 +211,12 @@ function powerIn({ names, accessManager, safe }: LogContext, log: Log): Change |
     case 'ChangedThreshold':
       return { kind: 'threshold', contract, count: Number(event.args.threshold) }
   }
+}
+
+/** The registry lifts a hold with the event that placed it, and an end that has come. */
+function liftedHoldIn({ registry, time = 0 }: LogContext, log: Log): Change | null {
+  const [event] = getAddress(log.address) === registry ? parseEventLogs({ abi: holdEvents, logs: [log] }) : []
+  return event && event.args.heldUntil <= time ? { kind: 'hold-ended', committee: event.args.configVersion } : null
 }
 
 /** Names only: the arguments of an event can hold a stranger's text. */

@@ -100,6 +100,8 @@ export async function simulate(network: Network, names: Names, execution: Execut
   const context = {
     names,
     accessManager: getAddress(manifest.accessManager),
+    registry: getAddress(manifest.registry),
+    time: Number(time),
     safe: manifest.governance && getAddress(manifest.governance.safe),
     created: await findCreated(network, names, logs),
     unitOf: unitReader(network),

@@ -38,6 +38,7 @@ export const effectTexts = {
   loss: 'The balance of {account} falls by {amount}.',
   gain: 'The balance of {account} rises by {amount}.',
   'allowance-removed': 'It stops {account} from taking tokens of {contract} from {owner}.',
+  'hold-ended': 'It ends a hold on the packs of committee {committee}.',
   created: 'It creates the contract {contract}.',
   events: '{contract} records: {events}.',
   'unread-events': '{contract} records events that Nexus cannot read: {count}.',
@@ -51,6 +52,13 @@ export const effectTexts = {
   commitment: 'The timelock would refuse this. The effects differ from those that the proposal declares.',
   unexplained: 'Nexus cannot explain call {call}, to {contract}. It can do more than is shown. Ask before you vote.',
   safeguard: 'Call {call} changes a safeguard: {words}.',
+  'finding-deadline':
+    'This must be executed before {time}. From then on anyone can execute the finding, and its signers lose their bonds.',
+  'finding-ended': 'The finding was executed or overruled already. Nothing is left to overrule.',
+  resting:
+    'This pause needs 2 seats that are not resting, or 4 in all. These seats rest after an earlier pause: {seats}.',
+  duplicate:
+    'Decision {decision} does the same, and is still open. Vote on it instead: votes on two decisions do not add up.',
   'too-many': 'More changes are not shown: {count}.',
 
   simulated: 'Simulated on the latest block: the calls succeed.',

@@ -9,7 +9,17 @@ import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { roleId } from '../powers/roles.ts'
 import { grievanceContracts } from './contracts.ts'
-import { type FindingView, findingEffectText, findingText, readAnsweringBonds, readFinding } from './finding.ts'
+import {
+  countLostBonds,
+  type FindingReader,
+  type FindingView,
+  findingEffectText,
+  findingText,
+  readAnsweringBonds,
+  readFinding,
+  readFindingHoldEnd,
+  usedHoldText,
+} from './finding.ts'
 
 /** As in SeatState. */
 const seatStates = ['seated', 'committed', 'revealed', 'recused'] as const
@@ -41,18 +51,22 @@ export interface HearingView {
   seats: HearingSeat[]
   /** The panel is done, and waits for somebody to have its votes counted. */
   isCountDue: boolean
+  /** What the arbiters do now, and until when, in Unix seconds. Null unless the panel sits and has work left. */
+  phase: { kind: 'commit' | 'reveal'; commitBy: number; revealBy: number } | null
   /** The random number that a draw by time waits for. Null otherwise. */
   awaited: { beacon: Address; round: bigint } | null
   /** Null unless the panel found the pack false, and where a finding acts at once. */
   finding: FindingView | null
   /** What a finding of falsehood does on this network, in words. */
   findingEffect: string
+  /** Null unless a finding waits while no hold of findings is on its committee. */
+  holdWarning: string | null
   /** The next step, its deadline and who can take it, in words. */
   next: string
 }
 
 /** The contract for hearings, or null where the network has none or has not given it the power to rule yet. */
-export async function hearingsOf({ client, manifest }: SmallChainReader) {
+export async function hearingsOf({ client, manifest }: FindingReader) {
   const address = manifest.contracts?.['EvidenceHearings']
   if (!address) return null
   const [canRule] = await client.readContract({
@@ -90,6 +104,11 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
     readAnsweringBonds(chain, hearings, aepId),
     state === 'found-false' ? readFinding(chain, hearings, aepId) : null,
   ])
+  const holdEnd = await readFindingHoldEnd(chain, hearings, aepId, bonds)
+  const isUnheld = finding?.state === 'waiting' && holdEnd !== null && holdEnd <= timestamp
+  const holdWarning = isUnheld ? `The committee is not held. ${usedHoldText(holdEnd)}` : null
+  const isExecuted = finding?.state === 'executed' && bonds !== null && bonds !== 'earlier'
+  const lostBonds = isExecuted ? await countLostBonds(chain, bonds, aepId) : 0
   const seatOf = ({ arbiter, state: seatState }: (typeof seats)[number], place: number): HearingSeat => {
     const hasExplained = (hearing.explained & (1 << place)) !== 0 // not in an earlier hearing
     const said = published.findLast(event => hasExplained && isAddressEqual(event.args.arbiter, arbiter))?.args
@@ -114,7 +133,13 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
         ? `Anyone can draw the panel once ${number}, until ${formatUtcSeconds(drawBy)}: ${advance}.`
         : `No panel was drawn in time. Anyone can close the hearing now: ${advance}.`,
     sitting: isOver ? `Anyone can have the votes counted now: ${advance}.` : whileSitting,
-    'found-false': `The panel found the evidence false.${finding ? ` ${findingText(chain, aepId, finding, Number(timestamp))}` : ''}`,
+    'found-false': [
+      'The panel found the evidence false.',
+      finding && findingText(chain, aepId, finding, Number(timestamp), lostBonds),
+      holdWarning,
+    ]
+      .filter(Boolean)
+      .join(' '),
     'found-true': 'The panel found the evidence true.',
     undecided: `No panel decided. The institutions can rule while a dispute lasts.${againText(bonds)}`,
   }[state]
@@ -127,9 +152,14 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
     isRetry: openings.length > 1,
     seats: seats.map(seatOf),
     isCountDue: state === 'sitting' && isOver,
+    phase:
+      state === 'sitting' && !isOver
+        ? { kind: areCommitsOver ? 'reveal' : 'commit', commitBy: panel.commitBy, revealBy: panel.revealBy }
+        : null,
     awaited,
     finding,
-    findingEffect: findingEffectText(chain, aepId, bonds),
+    findingEffect: findingEffectText(chain, aepId, bonds, holdEnd),
+    holdWarning,
     next,
   }
 }
@@ -206,14 +236,18 @@ export interface WaitingFinding extends FindingView {
 }
 
 /** The findings that can be overruled, oldest first. */
-export async function listWaitingFindings(chain: SmallChainReader): Promise<WaitingFinding[]> {
+export const listWaitingFindings = async (chain: FindingReader): Promise<WaitingFinding[]> =>
+  (await listFindings(chain)).filter(({ state }) => state === 'waiting')
+
+/** The latest finding on each pack, oldest first. */
+export async function listFindings(chain: FindingReader): Promise<(FindingView & { aepId: Hex })[]> {
   const hearings = await hearingsOf(chain)
   if (!hearings) return []
   const fromBlock = BigInt(chain.manifest.deployedAtBlock)
   const made = await readEvents(chain.client, { ...hearings, eventName: 'FindingMade', fromBlock, strict: true })
-  const waiting = [...new Set(made.map(({ args }) => args.aepId))].map(async aepId => {
+  const findings = [...new Set(made.map(({ args }) => args.aepId))].map(async aepId => {
     const finding = await readFinding(chain, hearings, aepId)
-    return finding?.state === 'waiting' ? [{ ...finding, aepId }] : []
+    return finding ? [{ ...finding, aepId }] : []
   })
-  return (await Promise.all(waiting)).flat()
+  return (await Promise.all(findings)).flat()
 }

@@ -20,12 +20,13 @@ import { effectsInArguments } from '../effects/read.ts'
 import { readMoney, type Transfer } from '../money.ts'
 import { textIn } from '../published-text.ts'
 import { readEach } from '../read-each.ts'
+import { deadlineOf, isMoot, restedVotesNeeded } from './constraints.ts'
 import { isOpenDecision, readDecisionEffects } from './effects.ts'
 
 export interface DecisionStep {
   /** Seats `vote`; then all `wait` for the delay; then anyone can `execute`. */
   kind: 'vote' | 'wait' | 'execute'
-  /** Unix seconds, exclusive. Dissent makes a wait longer. */
+  /** Unix seconds, exclusive. Dissent makes a wait longer. An overruling ends when its finding can be executed, and works until that happens. */
   endsAt: number
   yesNeeded: number
   /** How many more vetoes kill the decision; null if it cannot be vetoed. */
@@ -37,7 +38,7 @@ export interface DecisionDescription {
   class: ClassName
   rule: Rule
   state: StateName
-  /** Null once the decision is executed, killed or expired. */
+  /** Null once the decision is executed, killed or expired, or the finding that it overrules has ended. */
   next: DecisionStep | null
   /** The next step in English. */
   nextText: string
@@ -79,12 +80,23 @@ export interface DecisionDescription {
   }
 }
 
-function nextStep({ state, rule, tally, readyAt, expiresAt }: DecisionView): DecisionStep | null {
+function nextStep(view: DecisionView): DecisionStep | null {
+  const { state, rule, tally, readyAt, expiresAt } = view
+  if (isMoot(view)) return null
+  const endsAt = deadlineOf(view)
   const vetoesToKill = canBeVetoed(rule) ? rule.vetoes - tally.veto.length : null
-  if (state === 'open') return { kind: 'vote', endsAt: expiresAt, yesNeeded: rule.yes - tally.yes.length, vetoesToKill }
+  const rested = restedVotesNeeded(view, tally.yes)
+  if (rested > 0) return { kind: 'vote', endsAt, yesNeeded: rested, vetoesToKill }
+  if (state === 'open') return { kind: 'vote', endsAt, yesNeeded: rule.yes - tally.yes.length, vetoesToKill }
   if (state === 'passed') return { kind: 'wait', endsAt: readyAt ?? expiresAt, yesNeeded: 0, vetoesToKill }
-  if (state === 'ready') return { kind: 'execute', endsAt: expiresAt, yesNeeded: 0, vetoesToKill }
+  if (state === 'ready') return { kind: 'execute', endsAt, yesNeeded: 0, vetoesToKill }
   return null
+}
+
+/** The state to show people. The module calls a pause of resting seats ready, and keeps a moot overruling open. */
+export function shownState({ state, next }: Pick<DecisionDescription, 'state' | 'next'>): StateName {
+  if (next?.kind === 'vote') return 'open'
+  return !next && isOpenDecision(state) ? 'expired' : state
 }
 
 export function describeDecision(

@@ -1,6 +1,7 @@
 /** The effects of a decision: its calls run as the Safe, followed by the checks of the module's `execute`. */
 import { constitutionAbi } from '@nexus/chain/abi/Constitution'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, decodeErrorResult, encodeFunctionData, type Hex, hexToBigInt, isAddressEqual } from 'viem'
 import type { Call } from '../call.ts'
 import { addCallWords } from '../call-words.ts'
@@ -17,12 +18,14 @@ import { answerOf, type Check } from '../effects/simulate.ts'
 import { readMoney } from '../money.ts'
 import { safeAbi } from '../safe-abi.ts'
 import { withConsents } from './consent-effects.ts'
+import { type Constraints, isMoot, readConstraints, restedVotesNeeded, restingSeatsText } from './constraints.ts'
 
-export interface ProposedDecision extends Proposed {
+export interface ProposedDecision extends Proposed, Constraints {
   class: ClassName
   rule: Rule
   state: StateName
   readyAt: number | null
+  tally?: { yes: readonly number[] }
 }
 
 export const isOpenDecision = (state: StateName): boolean => state === 'open' || state === 'passed' || state === 'ready'
@@ -31,6 +34,8 @@ export async function readDecisionEffects(network: Network, decision: ProposedDe
   const { calls, rule, readyAt } = decision
   const contracts = contractsOf(network.manifest)
   if (!isOpenDecision(decision.state)) return effectsInArguments(contracts, decision, 'closed')
+  if (isMoot(decision))
+    return { simulation: 'fails', constitution: null, warnings: [{ kind: 'finding-ended' }], changes: [] }
   // The module checks nothing after an emergency.
   const check = decision.class === 'emergency' ? null : moduleCheck(network, decision.class)
   const simulated = await readEffects(network, contracts, decision, async () => ({
@@ -39,10 +44,20 @@ export async function readDecisionEffects(network: Network, decision: ProposedDe
     timeOf: now => readyAt ?? now + rule.delaySeconds,
     check,
   }))
-  const effects = await withConsents(network, calls, simulated)
+  const effects = withConstraints(decision, await withConsents(network, calls, simulated))
   const has = (...kinds: Warning['kind'][]) => effects.warnings.some(({ kind }) => kinds.includes(kind))
   if (!check || has('reverts', 'not-simulated')) return effects
   return { ...effects, constitution: has('constitution') ? 'refuses' : 'allows' }
+}
+
+/** The simulation sees neither who voted nor what others can do first. */
+function withConstraints(decision: ProposedDecision, effects: CallEffects): CallEffects {
+  const warn = (warning: Warning): CallEffects => ({ ...effects, warnings: [warning, ...effects.warnings] })
+  const executableAt = decision.overrules?.executableAt
+  if (executableAt) return warn({ kind: 'finding-deadline', time: formatUtcSeconds(executableAt) })
+  if (restedVotesNeeded(decision, decision.tally?.yes ?? []) === 0) return effects
+  const warned = warn({ kind: 'resting', seats: restingSeatsText(decision) })
+  return decision.state === 'ready' ? { ...warned, simulation: 'fails' } : warned
 }
 
 /** Decodes calls that nobody has proposed yet, and simulates them as a new decision. */
@@ -51,7 +66,8 @@ export async function readDraft(network: Network, encoded: readonly Call[], read
   const calls = await addCallWords(network, await decodeCalls(asNvmReads(network), encoded))
   const [rule, money] = await Promise.all([ruleOf(network, className), readMoney(network, calls)])
   const draft = { class: className, rule, calls, money }
-  return { ...draft, effects: await readDecisionEffects(network, { ...draft, state: 'open', readyAt }) }
+  const constraints = await readConstraints(network, className, calls)
+  return { ...draft, effects: await readDecisionEffects(network, { ...draft, ...constraints, state: 'open', readyAt }) }
 }
 
 const view = (to: Address, data: Hex): Call => ({ to, value: 0n, data })

@@ -3,12 +3,13 @@ import { bytesToBigInt, type Hex } from 'viem'
 import type { ClassName } from '../class-table.ts'
 import type { Network } from '../contracts.ts'
 import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
-import { citedStates, type DecisionView, type Rule } from '../decisions.ts'
+import { citedStates, type DecisionView, type Rule, readDecision, readOpened } from '../decisions.ts'
 import type { DecodedCall } from '../decode.ts'
-import type { CallEffects } from '../effects/effect.ts'
+import type { CallEffects, Warning } from '../effects/effect.ts'
 import type { Transfer } from '../money.ts'
 import type { SeatView } from '../seats.ts'
-import { readDraft } from './effects.ts'
+import { areSameCalls } from './constraints.ts'
+import { isOpenDecision, readDraft } from './effects.ts'
 import { type SeatHolder, signForSeat } from './holder.ts'
 import { moduleAt, moduleCall } from './module.ts'
 
@@ -39,6 +40,13 @@ export function openingCall(
   return moduleCall(network, 'open', 'open', [proposal, signature])
 }
 
+/** Votes that are split between two decisions pass neither. */
+async function warnOfDuplicates(network: Network, id: Hex, calls: readonly DecodedCall[]): Promise<Warning[]> {
+  const same = (await readOpened(network)).filter(one => one.id !== id && areSameCalls(calls, one.proposal.calls))
+  const others = await Promise.all(same.map(one => readDecision(network, one.id)))
+  return others.filter(({ state }) => isOpenDecision(state)).map(one => ({ kind: 'duplicate', decision: one.id }))
+}
+
 /** @throws NexusError `not-the-seats-key` */
 export async function planOpening(
   network: Network,
@@ -52,6 +60,7 @@ export async function planOpening(
     readDraft(network, proposal.calls),
     citedStates(network, proposal.citedAeps),
   ])
+  const duplicates = await warnOfDuplicates(network, decisionId, decoded)
   const typedData = openTypedData(at, { decisionId, seatId: seat.seatId, seatEpoch: seat.epoch })
   return {
     calls: [openingCall(network, proposal, await signForSeat(seat, holder, typedData))],
@@ -63,7 +72,7 @@ export async function planOpening(
     proposal,
     decoded,
     money,
-    effects,
+    effects: { ...effects, warnings: [...duplicates, ...effects.warnings] },
     cited,
   }
 }

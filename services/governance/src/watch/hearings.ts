@@ -3,8 +3,11 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding as Notice } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { shortId } from '../decision.ts'
+import type { DecisionView } from '../decisions.ts'
 import type { FindingView } from '../grievance/finding.ts'
 import { type HearingView, listHeardPacks, viewHearing } from '../grievance/hearing.ts'
+import { isOverruling } from '../nvm/constraints.ts'
 import { indented } from './lines.ts'
 import type { Reader } from './notices.ts'
 
@@ -18,6 +21,7 @@ export async function findHearingNotices(
   chain: SmallChainReader,
   reader: Reader,
   readItem: ReadItem,
+  decisions: readonly DecisionView[] = [],
 ): Promise<Notice[]> {
   const hearings: HearingView[] = []
   for (const aepId of (await readItem('the list of hearings', () => listHeardPacks(chain))) ?? []) {
@@ -25,18 +29,27 @@ export async function findHearingNotices(
     if (hearing) hearings.push(hearing)
   }
   if (hearings.length === 0) return []
-  return hearingNotices(hearings, Number((await chain.client.getBlock()).timestamp), reader)
+  return hearingNotices(hearings, Number((await chain.client.getBlock()).timestamp), reader, decisions)
 }
 
 /** One notice when a hearing opens, one for its outcome, and for a finding a reminder and its end. */
-export function hearingNotices(hearings: readonly HearingView[], now: number, reader: Reader): Notice[] {
+export function hearingNotices(
+  hearings: readonly HearingView[],
+  now: number,
+  reader: Reader,
+  decisions: readonly DecisionView[] = [],
+): Notice[] {
   const waiting = hearings.flatMap(({ finding }) => (finding?.state === 'waiting' ? finding : []))
   return hearings.flatMap(hearing => {
     const { state, finding, openedAt } = hearing
     if (state === 'drawing' || state === 'sitting') return openedNotice(hearing, reader)
     if (finding?.state !== 'waiting') return now < openedAt + REPORTED_SECONDS ? endedNotice(hearing, reader) : []
     const count = waiting.filter(({ configVersion }) => configVersion === finding.configVersion).length
-    return findingNotice(hearing, finding, { count, now }, reader)
+    // A seat must not be led to vote for other calls that ride along.
+    const overrulings = decisions.filter(
+      ({ overrules, calls }) => overrules?.aepIds.includes(hearing.aepId) && calls.every(isOverruling),
+    )
+    return findingNotice(hearing, finding, { count, now, overrulings }, reader)
   })
 }
 
@@ -81,11 +94,10 @@ function endedNotice(hearing: HearingView, reader: Reader): Notice {
 function findingNotice(
   hearing: HearingView,
   { configVersion, executableAt }: FindingView,
-  { count, now }: { count: number; now: number },
+  { count, now, overrulings }: { count: number; now: number; overrulings: readonly DecisionView[] },
   reader: Reader,
 ): Notice {
-  const { aepId } = hearing
-  const { seat = 'N', page } = reader
+  const { aepId, holdWarning } = hearing
   const isLate = executableAt - now < REMINDER_SECONDS
   const deadline = now < executableAt ? `by ${formatUtcSeconds(executableAt)}` : 'before anyone executes it'
   return {
@@ -93,14 +105,30 @@ function findingNotice(
     subject: `${aepId} ${hearing.caseId}`,
     message: [
       `${isLate ? 'Last reminder: ' : ''}A panel found evidence pack ${aepId} false, so it is void. Unless four seats overrule that ${deadline}, its signers lose their bonds, and committee ${configVersion} is closed.`,
+      ...(holdWarning ? [`    ${holdWarning}`] : []),
       ...reasonLines(hearing),
       packLine(hearing, reader),
-      '    If the pack is false, do nothing. If it is true, one seat opens the decision, and four must vote for it in time:',
-      `    nexus nvm open --seat ${seat} --overrule ${aepId} --reason TEXT`,
-      ...(page ? [`    ${page}/#/decision/new/overrule`] : []),
+      ...(overrulings.length > 0 ? voteLines(overrulings, reader) : openingLines(hearing, reader)),
       ...(count > 1
         ? [`    ${count} findings wait against this committee. Add --all to overrule them all at once.`]
         : []),
     ].join('\n'),
   }
 }
+
+const openingLines = ({ aepId }: HearingView, { seat, page }: Reader): string[] => [
+  '    If the pack is false, do nothing. If it is true, one seat opens the decision, and four must vote for it in time:',
+  `    nexus nvm open --seat ${seat ?? 'N'} --overrule ${aepId} --reason TEXT`,
+  ...(page ? [`    ${page}/#/decision/new/overrule`] : []),
+]
+
+const voteLines = (overrulings: readonly DecisionView[], { seat, page }: Reader): string[] => [
+  '    If the pack is false, do nothing. If it is true, open no other decision: one that overrules the finding is open.',
+  ...overrulings.flatMap(({ id, state, remains }) => [
+    `    Decision ${shortId(id)} still needs: ${remains}.`,
+    state === 'open'
+      ? `    nexus nvm vote --decision ${id} --seat ${seat ?? 'N'} --choice yes --reason TEXT`
+      : `    nexus nvm execute --decision ${id}`,
+    ...(page ? [`    ${page}/#/decision/${id}`] : []),
+  ]),
+]

@@ -122,7 +122,7 @@ function openNotices(decision: DecisionDescription, now: number, reader: Reader)
   const leftSeconds = next.endsAt - now
   if (next.kind === 'vote') {
     if (seat === undefined || answerOf(decision, seat)) return []
-    const text = `${name} needs the answer of seat ${seat} until ${end}:`
+    const text = `${name} needs the answer of seat ${seat} ${leftSeconds > 0 ? `until ${end}` : 'at once'}:`
     const isLate = leftSeconds < rule.voteSeconds * LAST_PART
     return [isLate ? notice('vote-soon', `Last reminder: ${text}`) : notice('vote', text)]
   }

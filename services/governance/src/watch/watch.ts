@@ -21,8 +21,9 @@ export function openWatch(chain: Chain, config: WatchConfig) {
     ? `nvm-${governanceOf(chain.manifest).nvm}-${seat ?? 'all'}`
     : `watch-${keccak256(toBytes(`${chain.manifest.registry} ${account} ${rail}`)).slice(2, 18)}`
   return openWatcher({ databaseFile, channels, sender, heartbeatHours }, async readItem => {
-    const ofInstitutions = isForInstitutions ? noticesOf(await readWatched(chain, readItem), { seat, page }) : []
-    const hearings = isForInstitutions ? await findHearingNotices(chain, { seat, page }, readItem) : []
+    const watched = isForInstitutions ? await readWatched(chain, readItem) : null
+    const ofInstitutions = watched ? noticesOf(watched, { seat, page }) : []
+    const hearings = watched ? await findHearingNotices(chain, { seat, page }, readItem, watched.decisions) : []
     const consents = isForInstitutions ? await findConsentNotices(chain, readItem) : []
     const ofAccount = account ? await findComplaintNotices(chain, account, readItem) : []
     const ofRail = rail ? await readItem(`rail ${rail}`, () => findRailNotices(chain, rail, readItem)) : []

@@ -1,0 +1,71 @@
+/** What decides whether a decision works, beyond its votes and its own deadline. The module's state shows none of it. */
+import { type Hex, isAddressEqual } from 'viem'
+import type { ClassName } from '../class-table.ts'
+import type { Network } from '../contracts.ts'
+import type { DecodedCall } from '../decode.ts'
+import type { OverruledFindings } from '../disputes/overruling.ts'
+import { type RestingSeat, readRestingSeats } from '../emergencies.ts'
+
+export interface Constraints {
+  /** Only while a decision that overrules findings is open. */
+  overrules?: OverruledFindings
+  /** For each contract that an open emergency pauses, the seats in their cooldown. Only if there are any. */
+  resting?: RestingSeat[][]
+}
+
+export const isOverruling = ({ contract, function: signature }: DecodedCall): boolean =>
+  contract === 'EvidenceHearings' && /^overrule(All)?\(/.test(signature ?? '')
+
+export async function readConstraints(
+  network: Network,
+  className: ClassName,
+  calls: readonly DecodedCall[],
+): Promise<Constraints> {
+  if (className === 'emergency') {
+    const pauses = calls.filter(call => call.function?.startsWith('pause('))
+    const resting = await Promise.all(pauses.map(({ to }) => readRestingSeats(network, to)))
+    return resting.flat().length > 0 ? { resting } : {}
+  }
+  if (!calls.some(isOverruling)) return {}
+  // Few decisions overrule, and pages should not load the hearings for the others.
+  const { readOverruledFindings } = await import('../disputes/overruling.ts')
+  const overrules = await readOverruledFindings(network, calls.filter(isOverruling))
+  // A later finding can revive the decision, so one with other calls must stay in sight.
+  return overrules && (overrules.executableAt !== null || calls.every(isOverruling)) ? { overrules } : {}
+}
+
+/** The findings that the decision would overrule have been executed or overruled. */
+export const isMoot = ({ overrules }: Constraints): boolean => overrules?.executableAt === null
+
+/** When the decision must be executed: before it expires, and before anyone can execute a finding that it overrules. */
+export const deadlineOf = ({ overrules, expiresAt }: Constraints & { expiresAt: number }): number =>
+  Math.min(expiresAt, overrules?.executableAt ?? expiresAt)
+
+/** As in the module: a pause needs two seats that are not resting, or any four. */
+const [RESTED_SEATS, ANY_SEATS] = [2, 4]
+
+/** How many more seats that are not resting must vote yes. */
+export function restedVotesNeeded({ resting = [] }: Constraints, yes: readonly number[]): number {
+  const missing = resting.map(seats => RESTED_SEATS - yes.filter(n => !seats.some(({ seatId }) => seatId === n)).length)
+  return Math.max(0, Math.min(ANY_SEATS - yes.length, Math.max(0, ...missing)))
+}
+
+export const restingSeatsText = ({ resting = [] }: Constraints): string =>
+  [...new Set(resting.flat().map(({ seatId }) => seatId))].toSorted((a, b) => a - b).join(', ')
+
+/** The selector and the first argument, in hex digits. The reason follows them. */
+const OVERRULING_LENGTH = 2 + 8 + 64
+
+/** Whether other calls do the same. Two overrulings do, whatever their reasons. */
+export const areSameCalls = (
+  calls: readonly DecodedCall[],
+  others: readonly Pick<DecodedCall, 'to' | 'value' | 'data'>[],
+): boolean =>
+  calls.length === others.length &&
+  calls.every((call, n) => {
+    const other = others[n]
+    const actOf = (data: Hex) => data.slice(0, isOverruling(call) ? OVERRULING_LENGTH : undefined).toLowerCase()
+    return (
+      other && isAddressEqual(call.to, other.to) && call.value === other.value && actOf(call.data) === actOf(other.data)
+    )
+  })
