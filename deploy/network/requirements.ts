@@ -1,4 +1,4 @@
-import { headOf, readChain } from '@nexus/runtime/chain'
+import { headOf, isDevelopmentChain, readChain } from '@nexus/runtime/chain'
 import { formatNative } from '@nexus/runtime/chain-profiles'
 import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { isAnswer, isMissingBlock } from '@nexus/runtime/failures'
@@ -181,6 +181,7 @@ async function checkPasskeys(client: PublicClient): Promise<Finding> {
 
 /** How many blocks the time between two is measured over. */
 const MEASURED_BLOCKS = 100n
+const HOUR = 3_600
 
 /** So many blocks before the head, or fewer where the chain is shorter or the node has dropped them. */
 async function blockBefore(
@@ -210,6 +211,9 @@ async function checkDraws({ client, draws }: RequirementsOptions): Promise<Findi
       { name: 'BLS12-381', found: has ? 'yes' : 'no', ...(has ? {} : { problem }) },
     ]
   }
+  // No chain is that slow. On a development chain, `nexus clock` mines the blocks that a draw waits for.
+  if (draws.blockSeconds >= HOUR && isDevelopmentChain(await readChain(() => client.getChainId())))
+    return [{ name: 'blocks', found }]
   const isRegular = seconds > draws.blockSeconds * 0.75 && seconds < draws.blockSeconds * 1.5
   const problem = `arbiters are to be drawn by blocks of ${draws.blockSeconds} s: set "draws" to "time" in the parameters, or "blockTime" to what the chain has`
   return [{ name: 'blocks', found, ...(isRegular ? {} : { problem }) }]

@@ -27,11 +27,16 @@ export const planDeployment: Step = async world => {
     `the token of bonds: ${asset.symbol} ${file.token === 'test token' ? '(anyone can mint it)' : asset.address}`,
     `the challenge window: ${durationText(rules.challengeWindow)} between evidence and its payout`,
     `each operator's bond: ${rules.operatorBond}, of which an accuser gets ${rules.accuserReward}`,
+    `the draws of arbiters: ${rules.draws === 'time' ? 'by time, from the random beacon drand' : `by blocks, each counted as ${durationText(rules.blockTime)}`}`,
   ]
+  const missing = contracts.plan.contracts.length - contracts.there.size
   return [
     {
       kind: 'change',
-      text: `deploy ${contracts.plan.contracts.length - contracts.there.size} contracts`,
+      text:
+        missing > 0
+          ? `deploy ${missing} ${missing === 1 ? 'contract' : 'contracts'}`
+          : 'finish setting up the deployed contracts',
       async run({ account, say }) {
         await record()
         await contracts.execute(account, say)

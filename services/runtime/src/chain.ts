@@ -42,8 +42,11 @@ export function connectChain(config: ChainConfig, transport?: Transport, options
 const DEVELOPMENT_CHAINS = new Set([31_337, 1_337])
 const STILL_MS = 300_000
 
+/** Such a chain usually makes a block only for a transaction. */
+export const isDevelopmentChain = (chainId: number): boolean => DEVELOPMENT_CHAINS.has(chainId)
+
 export const maxStillMsOf = ({ maxStillMs, chainId }: ChainConfig): number =>
-  maxStillMs ?? (DEVELOPMENT_CHAINS.has(chainId) ? Number.POSITIVE_INFINITY : STILL_MS)
+  maxStillMs ?? (isDevelopmentChain(chainId) ? Number.POSITIVE_INFINITY : STILL_MS)
 
 /** Whether the head has not moved for longer than the configuration allows, at any endpoint that works. */
 export function standsStill({ endpoints, config }: Chain): boolean {

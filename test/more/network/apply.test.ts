@@ -86,8 +86,9 @@ describe('plan and apply', () => {
       .sort(),
   ]
 
-  async function run(line: string, signer = 0): Promise<string> {
+  async function run(line: string, signer = 0, more = {}): Promise<string> {
     const env = {
+      ...more,
       HOME: root,
       NEXUS_EVENT_CACHE: 'off',
       NEXUS_RPC: chain.url,
@@ -203,6 +204,15 @@ describe('plan and apply', () => {
     }
   })
 
+  it('draws arbiters by blocks in the practice world, and asks no beacon', async () => {
+    const init = `deploy init practice/network.json --organisation Mutual --token test --site http://127.0.0.1:7410`
+    await run(`${init} --admin ${admin.address}`, 0, { NEXUS_PRACTICE: 'on' })
+    expect(read('practice/network.json').settings.keeper.drandUrls).to.deep.equal([])
+    const { permanent } = await planNetwork(deps, at('practice/network.json'))
+    expect(permanent.join()).to.include('arbiters: by blocks')
+    rmSync(at('practice'), { recursive: true })
+  })
+
   it('warns of a mirror under a misspelt name', async () => {
     const mirror = { kind: 'http', baseUrl: chain.url, licence: 'CC-BY-4.0' }
     edit({ sources: { openmeteo: mirror, 'nasa-power': mirror } })
@@ -215,7 +225,7 @@ describe('plan and apply', () => {
   it('needs only the funding that it names, and pays nobody twice when it is cut off', async () => {
     const { shortfall, cost, permanent } = await plan()
     expect(cost.assets).to.equal((4n * 10_000n + 4n * 500n) * USD)
-    expect(permanent.join()).to.include('2 days').and.include('10000 nxUSD')
+    expect(permanent.join()).to.include('2 days').and.include('10000 nxUSD').and.include('arbiters: by time')
     await chain.request('anvil_setBalance', admin.address, toHex(shortfall?.wei ?? 0n))
     for (const label of ['CoverPools', 'fund operator-2', 'post the bond of operator-3', 'announce the committee']) {
       const stop = (line: string) => line.startsWith(label) && expect.fail('cut off')

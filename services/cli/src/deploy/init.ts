@@ -5,6 +5,7 @@ import { draftNetworkFile } from '@nexus/deploy/apply/draft'
 import { names } from '@nexus/deploy/apply/folder'
 import { parseNetworkFile } from '@nexus/deploy/apply/network-file'
 import { createJsonSchema, runners } from '@nexus/deploy/apply/schema'
+import { isDevelopmentChain } from '@nexus/runtime/chain'
 import { addressIn } from '@nexus/runtime/keystore'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
 import { getAddress } from 'viem'
@@ -16,7 +17,7 @@ import { requireAbsent, writeJson } from '../shared/files.ts'
 import { openChain, reading, requireRpc } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
-import { draftPracticeFields } from '../shared/practice.ts'
+import { draftPracticeFields, draftPracticeRules } from '../shared/practice.ts'
 import { terminalQuestions } from '../shared/questions.ts'
 import { readSources, sourceOptions } from '../shared/source.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -61,7 +62,8 @@ export const init = action({
     const draft = await reading(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))
     parseNetworkFile(draft, file)
     await writeJson(beside(names.schema), createJsonSchema())
-    await writeJson(file, { ...draft, ...draftPracticeFields() })
+    const rules = { ...draft.rules, ...(isDevelopmentChain(client.chain.id) && draftPracticeRules()) }
+    await writeJson(file, { ...draft, rules, ...draftPracticeFields() })
     const key = input.admin ? '' : ` Its key is in ${beside('admin')}: back it up, and keep it away from the node.`
     emit(
       input.json === true,

@@ -22,10 +22,13 @@ const SHORT_WAITS = {
     packs: { pullMs: 10_000, freshMs: 1_000, sourceRetryMs: 2_000 },
   },
   observatory: { chain, sourceRetryMs: 4_000, delivery: { retryMs: 1_000 } },
-  keeper: { chain, network, retryMs: 2_000 },
+  keeper: { chain, network, retryMs: 2_000, drandUrls: [] },
   payments: { chain, retryMs: 2_000, premiums: { confirmMs: 500 } },
   'payment-member': { chain },
 }
 
 /** Fields for a new network file. */
 export const draftPracticeFields = () => (isPractice() ? { settings: SHORT_WAITS } : {})
+
+/** Its rules on the world's chain. That clock runs ahead of drand, so blocks draw the arbiters; `nexus clock` mines them. */
+export const draftPracticeRules = () => (isPractice() ? { draws: 'blocks', blockTime: '1 hour' } : {})
