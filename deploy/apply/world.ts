@@ -3,6 +3,7 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Manifest } from '@nexus/chain/manifest'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { tryAgainError } from '@nexus/kit/errors'
+import { readClosedVersions } from '@nexus/payout/reconstruct/committees'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { Network } from '../network/network.ts'
@@ -79,14 +80,14 @@ async function readCommittees(client: Network['client'], manifest: Manifest) {
   const current = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
   const range = { ...registry, strict: true, fromBlock: BigInt(manifest.deployedAtBlock) } as const
   const events = await readEvents(client, { ...range, eventName: 'ConfigurationAnnounced' })
-  const closings = await readEvents(client, { ...range, eventName: 'ConfigurationClosed' })
+  const closed = await readClosedVersions({ client, manifest })
   const all = events.map(
     ({ args }): Committee => ({
       version: args.configVersion,
       operators: args.operators.map(one => one.toLowerCase() as Hex), // still hex
       pqKeyHashes: args.pqKeyHashes,
       activeFrom: args.activeFrom,
-      isClosed: closings.findLast(one => one.args.configVersion === args.configVersion)?.args.closed ?? false,
+      isClosed: closed.has(args.configVersion),
     }),
   )
   const inForce = all.find(({ version }) => version === current)

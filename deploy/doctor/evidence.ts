@@ -1,19 +1,38 @@
+import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { bondSize, currentCommittees } from '@nexus/payout/reconstruct/committees'
+import {
+  bondSize,
+  type CommitteeView,
+  currentCommittees,
+  readClosedVersions,
+} from '@nexus/payout/reconstruct/committees'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
 import type { Network } from '../network/network.ts'
 import { byRole, WAIT } from './remedy.ts'
 
 const FILES = 'operator-*/operator.json'
+const REPLACE =
+  'replace the committee, without those who lost a bond: change "operators" in the network file and run `nexus deploy apply`, or follow docs/how-to/operate.md'
+
+const awaitOrReplace = (successor: CommitteeView | undefined): string =>
+  successor
+    ? `${WAIT} ${formatUtcSeconds(successor.activeFrom)}, when committee ${successor.configVersion} takes over`
+    : REPLACE
 
 export async function checkCommittee(network: Network): Promise<Finding> {
-  const [committee] = await currentCommittees(network)
+  const [committee, successor] = await currentCommittees(network)
   if (!committee)
     return bad(
       'committee',
       'no operators sign evidence, so no cover can pay',
       `each of at least four runs \`nexus operator init\`; then ${byRole(network, `nexus deploy operators ${FILES}`)}`,
+    )
+  if ((await readClosedVersions(network)).has(committee.configVersion))
+    return bad(
+      'committee',
+      `committee ${committee.configVersion} is closed, so no evidence is anchored`,
+      awaitOrReplace(successor),
     )
   const size = `${committee.quorum} of ${committee.members.length} operators`
   if (committee.isInForce) return good('committee', `${size} sign evidence`)
@@ -24,7 +43,7 @@ export async function checkBonds(network: Network): Promise<Finding> {
   const bond = await bondSize(network)
   if (!bond || bond.assets === 0n) return good('bonds', 'operators need no bond here')
   const amount = amountText(bond.assets, await assetAt(network, bond.asset))
-  const [committee] = await currentCommittees(network)
+  const [committee, successor] = await currentCommittees(network)
   if (!committee)
     return bad(
       'bonds',
@@ -33,10 +52,14 @@ export async function checkBonds(network: Network): Promise<Finding> {
     )
   const missing = committee.members.filter(member => member.bond !== 'posted')
   if (missing.length === 0) return good('bonds', `each operator has posted ${amount}`)
+  // Only the frozen OperatorBonds takes a bond for an announced committee. A key that lost one may be stolen, and would lose the next.
+  const canPostAgain = !hasEvidenceBonds(network.manifest) && missing.every(member => member.bond !== 'slashed')
   return bad(
     'bonds',
     `no bond of ${amount}: ${missing.map(member => `${member.operator} (${member.bond})`).join(', ')}`,
-    `each runs \`nexus operator bond ${FILES} --active-from ${formatUtcSeconds(committee.activeFrom)}\`, or replace them with \`nexus operator committee\``,
+    canPostAgain
+      ? `each runs \`nexus operator bond ${FILES} --active-from ${formatUtcSeconds(committee.activeFrom)}\`, or replace them with \`nexus operator committee\``
+      : awaitOrReplace(successor),
   )
 }
 

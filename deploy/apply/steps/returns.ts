@@ -2,12 +2,11 @@
 import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { readBondsFree } from '@nexus/cover/onchain/operator-bonds/free-at'
+import { listHeldBonds } from '@nexus/cover/onchain/operator-bonds/held'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { bondStates } from '@nexus/payout/reconstruct/committees'
 import { mined } from '@nexus/runtime/create2'
-import { readEvents } from '@nexus/runtime/events'
 import { openKey } from '@nexus/runtime/keystore'
 import { parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
@@ -25,33 +24,19 @@ export const planReturns: Step = async world =>
   world.contracts ? [] : [...(await planBonds(world)), ...(await planLeavers(world)), ...(await planGas(world))]
 
 async function planBonds(world: World): Promise<Item[]> {
-  const { client, manifest, file, now, latest, asset, bondAssets } = world
+  const { file, now, latest, asset, bondAssets } = world
   const bonds = requireBonds(world)
-  const range = { ...bonds, fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-  const [posted, announced, wanted] = await Promise.all([
-    readEvents(client, { ...range, eventName: 'BondPosted' }),
-    readEvents(client, { ...range, eventName: 'CommitteeBonded' }),
-    readWantedCommittee(world),
-  ])
-  const ours = posted.map(({ args }) => args).filter(({ payer }) => payer === file.admin)
+  const [ours, wanted] = await Promise.all([listHeldBonds(world, 'payer', file.admin), readWantedCommittee(world)])
   const items: Item[] = []
-  for (const [id, posts] of Map.groupBy(ours, ({ committeeId }) => committeeId)) {
-    const version = announced.find(({ args }) => args.committeeId === id)?.args.configVersion
+  for (const [id, held] of Map.groupBy(ours, ({ committeeId }) => committeeId)) {
+    const version = held[0]?.version
     if (
       version === undefined ? id === wanted?.id && !wanted.isAnnounced : version === latest?.version && !latest.isClosed
     )
       continue
-    const all = await Promise.all(
-      [...new Set(posts.map(({ operator }) => operator))].map(async operator => ({
-        operator,
-        bond: await client.readContract({ ...bonds, functionName: 'bondOf', args: [id, operator] }),
-      })),
-    )
-    const held = all.filter(({ bond }) => bondStates[bond.state] === 'posted' && bond.payer === file.admin)
-    if (held.length === 0) continue
     const { freeAt, keptBecause } =
       version === undefined
-        ? { freeAt: Math.max(...held.map(({ bond }) => bond.freeAt)), keptBecause: null }
+        ? { freeAt: Math.max(...held.map(bond => bond.freeAt)), keptBecause: null }
         : await readBondsFree(world, bonds.address, version)
     const why = keptBecause ? `, because ${keptBecause}` : ''
     const committee = version === undefined ? 'a committee that was never announced' : `committee ${version}`

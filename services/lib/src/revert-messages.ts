@@ -312,6 +312,8 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `This pool took deposits until ${at(startsAt)}. Put your money into one that has not started: nexus pool audit lists them.`,
   Pools_TooMuchSenior: (assets, max) =>
     `With this deposit, the pool would have ${assets} base units of senior capital. Its junior capital allows ${max}: deposit less, or as junior capital. For that, add --layer junior.`,
+  Pools_NotListed: (_, listedAt) =>
+    `Operators' bonds do not compensate this cover: the institutions ${Number(listedAt) === 0 ? 'have not listed its pool' : `listed its pool only on ${at(listedAt)}`}. \`nexus pool guarantee\` must come before the window of the false evidence ends.`,
   Pools_NotOnSale: (_, from, until) => `This cover is sold from ${at(from)} to ${at(until)}.`,
   Pools_SoldOut: (_, assets, max) =>
     `This would take ${assets} base units, and the pool can insure ${max} at most. Insure a smaller sum.`,

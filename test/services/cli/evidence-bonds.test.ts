@@ -5,8 +5,11 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
+import { pqKeyHashOf } from '@nexus/evidence/aep/receipt'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { feedIdOf } from '@nexus/kit/feed'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { refusalText } from '@nexus/lib/revert-messages'
 import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { packSource } from '@nexus/payout/reconstruct/store'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
@@ -16,6 +19,7 @@ import type { Cover } from '@nexus/practice/local/scenario'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { getAddress, type Hex, keccak256, stringToHex, toHex, zeroAddress, zeroHash } from 'viem'
+import { checkBonds, checkCommittee } from '../../../deploy/doctor/evidence.ts'
 import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
 import { auditJson } from '../reconstruct/auditor.ts'
 import { anchorReport } from './anchor-report.ts'
@@ -39,6 +43,21 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
   const pack = samplePack()
   const anchor = (aepRoot: Hex, value: bigint, sequence: number, configVersion: number) =>
     anchorReport(w, { ...pack.report, aepRoot, value, sequence }, { signing: 5, configVersion })
+  const liar = operators[0] as Account
+  const failing = async (from: Account, ...args: string[]) =>
+    (await w.nexus(from, ...args, ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')).error().code
+  async function expectReturned(...options: string[]): Promise<void> {
+    const balance = () =>
+      w.rpc.client.readContract({
+        address: suite.asset,
+        abi: testStablecoinAbi,
+        functionName: 'balanceOf',
+        args: [keeper.address],
+      })
+    const before = await balance()
+    await w.act(keeper, 'operator', 'leave', '--operator', liar.address, ...options)
+    expect((await balance()) - before).to.equal(BOND)
+  }
   const claim = (id = policyId) =>
     w.nexus(household, 'operator', 'claim', `${id}`, ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')
   const bonds = () => ({ address: manifest.operatorBonds as Hex, abi: evidenceBondsAbi }) as const
@@ -175,6 +194,42 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
     expect(lostBonds).to.equal(5)
     const waiting = await claim()
     expect([waiting.status, waiting.error().details.reason]).to.deep.equal([75, 'Corrected_NotSettled'])
+
+    const network = { client: w.rpc.client, manifest: w.manifest }
+    for (const { state, remedy } of [await checkCommittee(network), await checkBonds(network)]) {
+      expect(state).to.equal('bad')
+      expect(remedy)
+        .to.match(/^replace the committee/)
+        .and.not.include('operator bond')
+    }
+    expect(await w.read('operator', 'list'))
+      .to.match(/in office +no \(its committee is closed\)/)
+      .and.not.match(/in office +yes/)
+    expect(refusalText('Pools_NotListed', [`${coverId}`, '0'])).to.include('have not listed its pool')
+
+    const files = operators.slice(0, 4).map(({ address }, n) => {
+      const key = Buffer.alloc(1952, n)
+      const keys = { pqPublicKey: key.toString('base64'), pqPublicKeyHash: pqKeyHashOf(key), certificate: null }
+      const registration = { version: 1, operator: address.toLowerCase(), url: `https://o${n}.example.org`, ...keys }
+      writeFileSync(w.file(`operator-${n}.json`), JSON.stringify(registration))
+      return w.file(`operator-${n}.json`)
+    })
+    const now = await w.clock.nowSeconds()
+    const post = (days: number) => ['operator', 'bond', ...files, '--active-from', formatUtcSeconds(now + days * DAY)]
+    await w.rpc.send(keeper, {
+      address: suite.asset,
+      abi: testStablecoinAbi,
+      functionName: 'mint',
+      args: [keeper.address, 2n * BOND],
+    })
+    expect(await failing(keeper, ...post(3))).to.equal('not-a-member')
+    expect(await failing(keeper, ...post(1), '--operator', liar.address)).to.equal('start-too-soon')
+    // Nobody announces these two. One stays until its operator serves again.
+    for (const days of [3, 4]) await w.act(keeper, ...post(days), '--operator', liar.address)
+    expect(await failing(liar, 'operator', 'leave')).to.equal('not-payer')
+    expect(await failing(keeper, 'operator', 'leave', '--operator', liar.address)).to.equal('not-free')
+    await w.clock.moveBy(30 * DAY)
+    await expectReturned()
   })
 
   it('is paid from their bonds once the next committee has anchored the truth, without a dispute', async () => {
@@ -219,5 +274,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
     const notice = (await w.act(honest, 'operator', 'leave')).json()
     const days = (Date.parse(notice.effects.freeAt) / 1_000 - (await w.clock.nowSeconds())) / DAY
     expect(days).to.be.closeTo(180 + 60, 1)
+    await expectReturned('--unannounced')
+    expect(await failing(keeper, 'operator', 'leave', '--operator', liar.address, '--unannounced')).to.equal('no-bond')
   })
 })

@@ -1,23 +1,35 @@
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { currentCommittees, readClosedVersions } from '@nexus/payout/reconstruct/committees'
 import { type OperatorRecord, operatorRecords } from '@nexus/payout/reconstruct/operator-records'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
+
+/** `isClosed`: its committee is closed, and no successor has started. */
+type Listed = OperatorRecord & { isClosed?: boolean }
 
 export const list = query({
   description:
     'List the operators of this chain: what each signed and missed, how much of it was disputed or ruled void, and bonds it lost. All of it is read from the chain.',
   example: '--rpc $RPC_URL --manifest manifest.json',
-  read: (_, network) => operatorRecords(network),
+  async read(_, network): Promise<Listed[]> {
+    const [records, [committee], closed] = await Promise.all([
+      operatorRecords(network),
+      currentCommittees(network),
+      readClosedVersions(network),
+    ])
+    const isClosed = committee !== undefined && closed.has(committee.configVersion)
+    return records.map(record => (isClosed && record.isInForce ? { ...record, isInForce: false, isClosed } : record))
+  },
   json: operators => ({ operators }),
   text: operators => operators.map(recordText).join('\n\n') || 'no committee has started yet',
 })
 
-function recordText({ operator, isInForce, since, servedSeconds, ...counts }: OperatorRecord): string {
+function recordText({ operator, isInForce, isClosed, since, servedSeconds, ...counts }: Listed): string {
   const { signed, missed, takenOver, disputed, voided, slashedBonds } = counts
   return rows(operator, [
     [
       'in office',
-      `${isInForce ? 'yes' : 'no'}, ${Math.floor(servedSeconds / DAY)} days since ${formatUtcSeconds(since)}`,
+      `${isInForce ? 'yes' : isClosed ? 'no (its committee is closed)' : 'no'}, ${Math.floor(servedSeconds / DAY)} days since ${formatUtcSeconds(since)}`,
     ],
     ['signed', `${signed}, of which ${disputed} disputed and ${voided} void`],
     ['missed', `${missed}: others signed; this does no harm while a quorum signs`],

@@ -63,6 +63,23 @@ export async function currentCommittees({ client, manifest }: SmallChainReader):
   }
 }
 
+/** The versions of the committees that are closed, by a proof or after notice. One stays in force until its successor starts, but anchors nothing. */
+export async function readClosedVersions({ client, manifest }: SmallChainReader): Promise<ReadonlySet<number>> {
+  const events = await readEvents(client, {
+    address: manifest.registry,
+    abi: evidenceRegistryAbi,
+    eventName: 'ConfigurationClosed',
+    strict: true,
+    fromBlock: BigInt(manifest.deployedAtBlock),
+  } as const)
+  const closed = new Set<number>()
+  for (const { args } of events) {
+    if (args.closed) closed.add(args.configVersion)
+    else closed.delete(args.configVersion)
+  }
+  return closed
+}
+
 /** The bond of each operator of a committee; null where operators have no bonds. */
 export async function bondSize({
   client,

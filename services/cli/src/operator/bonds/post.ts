@@ -1,4 +1,5 @@
 import { amountText } from '@nexus/cover/onchain/asset'
+import { requireUsefulBond } from '@nexus/cover/onchain/operator-bonds/post'
 import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { committeeOf, readRegistrations } from '@nexus/evidence/relayer/operator/registration'
 import { inputError } from '@nexus/kit/errors'
@@ -6,7 +7,12 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { optional, requiredList } from '../../shared/fields.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
-import { parseWholeNumber } from '../options.ts'
+
+/** The number can be a time in unix seconds. */
+function parseNumber(text: string, name: string): number {
+  if (/^\d{1,10}$/.test(text)) return Number(text)
+  throw inputError('usage', `invalid ${name} "${text}": expected a whole number`)
+}
 
 export const operatorField = optional('address', 'Operator whose bond it is (default: your own account)', parseAddress)
 
@@ -19,7 +25,11 @@ export const bond = transaction({
   },
   options: {
     number: {
-      ...optional('number', 'Number of the committee, as `nexus deploy plan` shows it', parseWholeNumber),
+      ...optional(
+        'number',
+        'Number of the committee, as `nexus deploy plan` shows it, or as your own call of `announce` has it',
+        parseNumber,
+      ),
       conflicts: 'activeFrom',
     },
     activeFrom: optional('time', 'When the committee takes over, the same as for `nexus operator committee`'),
@@ -33,6 +43,8 @@ export const bond = transaction({
     const { asset, bondAssets } = await readBondTerms(network)
     const member = operator ?? deps.account.address
     const committeeId = await readCommitteeId(network, committee)
+    const start = activeFrom === undefined ? undefined : chosen
+    await requireUsefulBond(network, { committeeId, members: committee[0], operator: member, activeFrom: start })
     const spender = requireBonds(network).address
     return {
       title: 'Post the bond of an operator',

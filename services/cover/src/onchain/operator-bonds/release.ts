@@ -1,9 +1,11 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
+import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import type { Address, Hex } from 'viem'
+import { type Address, type Hex, isAddressEqual } from 'viem'
 import { type Readable, reading } from '../reading.ts'
 import { readBondsFree } from './free-at.ts'
+import type { HeldBond } from './held.ts'
 import { type BondTerms, readBondTerms, requireBonds } from './terms.ts'
 
 /** As in EvidenceBonds: after this notice, a committee without a successor can be closed. */
@@ -49,6 +51,28 @@ export async function readBondRelease(network: Readable, operator: Address, vers
     canEndEarlier: endsCommittee,
     terms,
   }
+}
+
+/**
+ * The next step for the oldest of an operator's bonds that back no announced committee.
+ * @throws NexusError `not-payer`
+ */
+export async function readUnusedRelease(
+  network: Readable,
+  unused: readonly HeldBond[],
+  sender: Address,
+): Promise<BondRelease> {
+  const [first] = unused
+  if (!first) return { kind: 'not-posted', state: 'none' }
+  const bond = unused.find(({ payer }) => isAddressEqual(payer, sender))
+  if (!bond)
+    throw inputError('not-payer', `only ${first.payer}, which paid this bond, can take it back: use that account`, {
+      payer: first.payer,
+    })
+  const { committeeId, payer, freeAt } = bond
+  const now = Number((await reading(() => network.client.getBlock())).timestamp)
+  if (now < freeAt) return { kind: 'wait', freeAt }
+  return { kind: 'withdraw', committeeId, freeAt: now, payer, terms: await readBondTerms(network) }
 }
 
 async function findBondedCommittee(network: Readable, operator: Address): Promise<number> {
