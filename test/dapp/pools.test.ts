@@ -410,6 +410,9 @@ describe('the pages of pools and their covers', () => {
       expect(await page.getByLabel('Amount').count()).to.equal(0)
       expect(await barriers(page)).to.deep.equal([])
     }
+    await visit('/pools?all')
+    await page.locator('.pool-table').getByText('Suspended').first().waitFor()
+    expect(await page.locator('.pool-table').getByText('Takes deposits').count()).to.equal(0)
     const address = pools.manifest.contracts?.['CoverProducts'] ?? '0x'
     await pools.rpc.send(deployer, { address, abi: brakeAbi, functionName: 'endSales', args: [] })
     await visit(`/cover/${coverId}`)

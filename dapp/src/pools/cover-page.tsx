@@ -131,6 +131,7 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
       actions={cover.payoutWad !== null && <PayoutLink coverId={coverId} />}
     >
       <Disputes cover={cover} />
+      <Voided cover={cover} />
       {isClosed && <Stats items={[resultStat(words, cover), price, past]} />}
       {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}
       <UnknownToken pool={pool} />
@@ -190,6 +191,16 @@ function Disputes({ cover: { partReadings, pool } }: { cover: CoverDescription }
       <strong>{say('dispute.title')}</strong>{' '}
       {isResult && say(pool.paysDuringDispute ? 'dispute.pays' : 'dispute.waits')}{' '}
       <a href={`#/evidence/${aepId}`}>{say('dispute.see')}</a>
+    </p>
+  ))
+}
+
+function Voided({ cover: { partReadings } }: { cover: CoverDescription }) {
+  const { say } = usePoolsWords()
+  const aepIds = new Set(partReadings.flatMap(reading => (reading?.isVoid ? reading.aepId : [])))
+  return [...aepIds].map(aepId => (
+    <p key={aepId} role="note">
+      <a href={`#/evidence/${aepId}`}>{say('dispute.voided-later')}</a>
     </p>
   ))
 }

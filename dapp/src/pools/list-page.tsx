@@ -4,6 +4,7 @@ import { SearchField } from '../lists/listing.tsx'
 import { useSearch } from '../lists/use-listing.ts'
 import { Page } from '../ui/layout.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { BrakeNote, useBrake } from './brake.tsx'
 import { PoolTable } from './pool-table.tsx'
 import { usePoolsWords } from './words.ts'
 
@@ -13,9 +14,11 @@ export function PoolsPage() {
   const money = useMoneyWords()
   const suite = useSuite()
   const [search, setSearch] = useSearch()
+  const { data: brake } = useBrake('pools')
   const earlier = Object.entries(suite.manifest.pools)
   return (
     <Page title={say('pools.title')} lead={say('pools.intro')}>
+      {brake && <BrakeNote brake={brake} />}
       <SearchField search={search} changed={setSearch} />
       <PoolTable search={search} isFunding />
       <PoolTable search={search} isFunding={false} />

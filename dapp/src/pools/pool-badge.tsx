@@ -1,12 +1,14 @@
-import type { Brake } from '@nexus/cover/onchain/brake'
 import type { PoolSummary } from '@nexus/lib/directory/types'
 import { Badge } from '../ui/badge.tsx'
+import { useBrake } from './brake.tsx'
 import { usePoolsWords } from './words.ts'
 
 const TONES = { funding: 'good', selling: 'accent', ended: 'neutral' } as const
 
-export function PoolBadge({ pool: { state }, brake }: { pool: PoolSummary; brake?: Brake | null | undefined }) {
+export function PoolBadge({ pool: { state } }: { pool: PoolSummary }) {
   const { say } = usePoolsWords()
-  if (brake) return <Badge tone="neutral">{say(brake.until === null ? 'badge.closed' : 'badge.suspended')}</Badge>
+  const { data: brake } = useBrake('pools')
+  if (brake && state !== 'ended')
+    return <Badge tone="neutral">{say(brake.until === null ? 'badge.closed' : 'badge.suspended')}</Badge>
   return <Badge tone={TONES[state]}>{say(`badge.${state === 'ended' ? 'closed' : state}`)}</Badge>
 }

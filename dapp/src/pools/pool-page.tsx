@@ -62,7 +62,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
       banner={<Standing pool={pool} />}
       eyebrow={
         <>
-          <a href="#/pools">{say('pools.all')}</a> <PoolBadge pool={pool} brake={brake} />
+          <a href="#/pools">{say('pools.all')}</a> <PoolBadge pool={pool} />
         </>
       }
       title={<bdi>{name || say('pool.unnamed')}</bdi>}

@@ -5,6 +5,7 @@ import { linkQuery, useListing } from '../lists/use-listing.ts'
 import { Card } from '../ui/layout.tsx'
 import { type Column, Table } from '../ui/table.tsx'
 import * as formats from '../words/formats.ts'
+import { useBrake } from './brake.tsx'
 import { roundPercent } from './percent.ts'
 import { PoolBadge } from './pool-badge.tsx'
 import { Seller } from './seller.tsx'
@@ -48,6 +49,12 @@ export function PoolTable({ search, isFunding }: { search: string; isFunding: bo
   )
 }
 
+function DepositsUntil({ pool }: { pool: PoolRow }) {
+  const { locale } = usePoolsWords()
+  const { data: brake } = useBrake('pools')
+  return brake ? <PoolBadge pool={pool} /> : formats.moment(locale, pool.startsAt)
+}
+
 function columnsOf({ say, locale }: ReturnType<typeof usePoolsWords>, isFunding: boolean): Column<PoolRow, Order>[] {
   const money = (title: string, orderBy: Order, assetsOf: (pool: PoolRow) => bigint) => ({
     title,
@@ -85,7 +92,7 @@ function columnsOf({ say, locale }: ReturnType<typeof usePoolsWords>, isFunding:
         title: say('stat.deposits'),
         orderBy: 'startsAt',
         isNumeric: true,
-        cell: pool => formats.moment(locale, pool.startsAt),
+        cell: pool => <DepositsUntil pool={pool} />,
       },
     ]
   return [

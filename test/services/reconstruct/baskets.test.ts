@@ -7,6 +7,7 @@ import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
 import { auditPools } from '@nexus/cover/onchain/pools/audit'
+import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { readAudit } from '@nexus/cover/onchain/pools/read-audit'
 import { encodeOfferDocument, renderCurve } from '@nexus/cover/terms/offer-document'
 import { openProofSource } from '@nexus/evidence/relayer/publish/proof-jobs'
@@ -36,6 +37,7 @@ import {
   zeroAddress,
   zeroHash,
 } from 'viem'
+import { partReadingText } from '../../../services/cli/src/pool/text.ts'
 import { nexus } from '../../support/nexus.ts'
 import { memoryState } from '../relayer/support/parts.ts'
 import { audit, auditJson } from './auditor.ts'
@@ -399,6 +401,11 @@ describe('a pool with a basket, a sponsor and premium shares', () => {
   it('pays during a dispute after a challenge window, and closes after the deadline that the void pack extended (long)', async () => {
     const found = await derive(tx.voided)
     expect(failing(found)).to.deep.equal([])
+    const cover = await describeCover(
+      { client: world.rpc.client, manifest },
+      `0x${(poolId + 4n).toString(16).padStart(64, '0')}`,
+    )
+    expect(partReadingText(cover.parts[0], cover.partReadings[0] ?? null)).to.match(/; voided after it had counted$/)
     expect(actuals(found, 'history').map(actual => actual?.['isDisputed'])).to.deep.equal([true, false])
     expect(actuals(found, 'amount').at(-1)).to.deep.equal({
       status: 'paid',

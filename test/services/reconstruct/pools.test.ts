@@ -400,6 +400,8 @@ describe('a cover of the first version that was paid during a brief dispute', ()
   it('is re-derived by both programs, also after its evidence became void (long)', async () => {
     expect(await failingSteps(collected)).to.deep.equal({ failing: [], histories: 1 })
     expect(await failingSteps(closed)).to.deep.equal({ failing: [], histories: 2 })
+    const { stdout } = await nexus(['reconstruct', collected, '--rpc', world.url, '--store', world.store])
+    expect(stdout).to.match(/\nevery step holds\nPack 0x\w+ was voided after it had counted/)
   })
 
   it('has a proof file that both programs accept (long)', async () => {

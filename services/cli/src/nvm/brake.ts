@@ -14,10 +14,17 @@ import { transact } from '../shared/transact.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { actAsSeat, seatOptions } from './as-seat.ts'
 import { planDecision } from './open.ts'
-import { parseSeatId, parseWhole, rationaleOf, rationaleOptions } from './options.ts'
+import { parseSeatId, rationaleOf, rationaleOptions } from './options.ts'
 
 const HOUR = 3_600
-const parseHours = (text: string, name: string): number => Number(parseWhole(text, name, 72n)) * HOUR
+
+function parseHours(text: string, what: string): number {
+  if (/^[1-9]\d?$/.test(text) && Number(text) <= 72) return Number(text) * HOUR
+  throw inputError('bad-number', `invalid ${what} "${text}": expected a whole number of hours from 1 to 72`, {
+    what,
+    text,
+  })
+}
 
 interface Choice {
   pause?: number | undefined

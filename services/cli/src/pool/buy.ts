@@ -1,5 +1,6 @@
 /** What `nexus pool buy` shows before it sends. As released, it only warns of a cover that will not be measured. */
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { readEarlyEnd } from '@nexus/cover/onchain/pools/end'
 import type { Member, MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { ONLY_PHONES, sellByPhoneCommand } from '@nexus/cover/onchain/pools/phone-members'
@@ -7,8 +8,9 @@ import { assetOfPool, coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareGroupPurchase, preparePurchase } from '@nexus/lib/purchase'
 import type { Address, Hex } from 'viem'
 import { openList } from '../distribution/claims.ts'
@@ -40,8 +42,9 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
   const { members } = purchase
   if (purchase.onlyMissing && members === undefined)
     throw inputError('usage', '--only-missing needs a table: add --members')
-  const { insured, prepared, warnings, json } =
-    members === undefined ? await forHolder(deps, poolId, purchase) : await forMembers(deps, poolId, purchase, members)
+  const { insured, prepared, warnings, json } = await withEarlyEnd(deps, poolId, async () =>
+    members === undefined ? forHolder(deps, poolId, purchase) : forMembers(deps, poolId, purchase, members),
+  )
   const { calls, coverId, asset, sumInsuredAssets, priceAssets, subsidyAssets, sellerBond, findings } = prepared
   const seller = sellerBond?.seller ?? (await readSeller(network, poolId))
   const measurements = [prepared.measurement]
@@ -56,6 +59,20 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
   const effects = { assets: priceAssets, subsidyAssets, sumInsuredAssets, coverId, measurements, findings, sellerBond }
   const nothing = ['Every member holds its sum already: nothing to buy', ...warnings].join('\n')
   return { calls, effects: { ...effects, ...json }, text: calls.length > 0 ? text : nothing }
+}
+
+/** The contract's refusal names only the times of the sale, which the manager's end has moved. */
+async function withEarlyEnd<T>({ network }: Deps, poolId: Hex, run: () => Promise<T>): Promise<T> {
+  try {
+    return await run()
+  } catch (cause) {
+    if (!(cause instanceof NexusError && cause.details['reason'] === 'Pools_NotOnSale')) throw cause
+    const endedAt = await readEarlyEnd(network, poolId)
+    if (endedAt === null) throw cause
+    const { exitCode, code, message, details } = cause
+    const explanation = `The manager ended the sales of this pool on ${formatUtcSeconds(endedAt)}. \`nexus list offers\` shows other covers.`
+    throw new NexusError(exitCode, code, message, { details: { ...details, explanation }, cause })
+  }
 }
 
 async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list, beyondBonds }: Purchase) {

@@ -1,6 +1,7 @@
 /** The two commands that open a pool. `create` refuses one that fails its rehearsal. `offer` was released without that, and only warns. */
 
 import { implausibleText } from '@nexus/cover/backtest/implausible'
+import { brakeText, readBrake } from '@nexus/cover/onchain/brake'
 import { combineModes } from '@nexus/cover/onchain/pools/basket'
 import { canListPools, listingAdvice } from '@nexus/cover/onchain/pools/listing'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
@@ -110,15 +111,17 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
   return toPlan(deps, file, opening, rehearsals, notes)
 }
 
-function toPlan(
+async function toPlan(
   deps: Deps,
   file: string,
   opening: Opening,
   rehearsals: readonly Rehearsal[],
   notes: readonly string[],
-): Plan {
+): Promise<Plan> {
   const { calls, poolId, startsAt, manager, seller, offers, parsed, findings } = opening
-  const warnings = [...findingWarnings(findings, file), ...notes]
+  const brake = await readBrake(deps.network, 'pools')
+  const braked = brake ? [`Warning: ${brakeText(brake)}. That holds for this pool too, and its dates do not move.`] : []
+  const warnings = [...braked, ...findingWarnings(findings, file), ...notes]
   const measurements = offers.map(({ measurement }) => measurement)
   const table = rows(calls.length > 0 ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
     ['pool', poolId],

@@ -1,7 +1,9 @@
 /** What each command that writes to a pool shows before it sends. The SDK prepares the calls. */
 
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { readBrake } from '@nexus/cover/onchain/brake'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
+import { describePool, readDeposits } from '@nexus/cover/onchain/pools/describe-pool'
 import { planPoolEnd } from '@nexus/cover/onchain/pools/end'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
@@ -15,12 +17,12 @@ import { getPool } from '@nexus/lib/actions/get-pool'
 import { prepareSettleCover } from '@nexus/lib/actions/settle-cover'
 import type { Address, Hex } from 'viem'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import { rows } from '../shared/output.ts'
+import { type Row, rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints, withPoolHints } from './hints.ts'
 import { outlookRows } from './outlook-text.ts'
 import { bondLimitRows, depositorRows, SUSPENSIONS } from './terms-text.ts'
-import { poolText, windowText } from './text.ts'
+import { lockedCapitalRows, poolText, windowText } from './text.ts'
 
 export const sending = ({ network, account }: Deps) => ({ manifest: network.manifest, account })
 
@@ -120,8 +122,18 @@ function afterwardsText({ status, outcome, refundAssets, usesFallback, isStep }:
 export async function planCollect(deps: Deps, poolId: Hex, owner: Address = deps.account.address): Promise<Plan> {
   const { calls, asset, assets } = await prepareCollect(deps.network.client, { ...sending(deps), poolId, owner })
   const title = calls.length > 0 ? `Collect from pool ${poolId}` : `Pool ${poolId} has nothing for ${owner} now`
-  const text = rows(title, [[owner === deps.account.address ? 'you get' : `${owner} gets`, amountText(assets, asset)]])
+  const text = rows(title, [
+    [owner === deps.account.address ? 'you get' : `${owner} gets`, amountText(assets, asset)],
+    ...(await readLockedRows(deps, poolId, owner)),
+  ])
   return { calls, effects: { assets }, text }
+}
+
+async function readLockedRows({ network }: Deps, poolId: Hex, owner: Address): Promise<Row[]> {
+  const brake = await readBrake(network, 'pools')
+  if (!brake) return []
+  const { juniorAssets, seniorAssets } = await readDeposits(network, poolId, owner)
+  return juniorAssets + seniorAssets > 0n ? lockedCapitalRows(await describePool(network, poolId), brake) : []
 }
 
 export async function planListing({ network }: Deps, poolId: Hex, beyondBonds: boolean): Promise<NamedPlan> {

@@ -1,4 +1,4 @@
-import type { BrakeScope } from '@nexus/cover/onchain/brake'
+import { type BrakeScope, readBrake } from '@nexus/cover/onchain/brake'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { readEndorsers } from '@nexus/governance/rail/dealings'
@@ -42,7 +42,8 @@ export async function show(network: Network, name: string | undefined, account: 
   const endorsedBy = await reading(() => readEndorsers(network, pool.poolId))
   const endorsements = endorsedBy.map(({ id, name }) => printable(`Rail ${id}, "${name}", endorses this pool.`))
   const document = endorsedBy.length > 0 ? { ...pool, endorsedBy } : pool
-  return withBrake(network, 'pools', { document, text: [poolText(pool), ...endorsements].join('\n') })
+  const text = [poolText(pool, await readBrake(network, 'pools')), ...endorsements].join('\n')
+  return withBrake(network, 'pools', { document, text })
 }
 
 /** A brake that is on comes first. */
@@ -59,9 +60,10 @@ export async function showCover({ client, manifest }: Network, coverId: Hex, hol
 async function showPools({ client, manifest }: Network): Promise<Shown> {
   const { pools, total } = await getPools(client, { manifest })
   const { facilities } = await getFacilities(client, { manifest })
+  const brake = await readBrake({ client, manifest }, 'pools')
   const earlierPools = Object.keys(manifest.pools)
   const lines = [
-    ...pools.map(poolLine),
+    ...pools.map(pool => poolLine(pool, brake)),
     ...(total === 0 ? ['No pool was opened yet: nexus pool create opens one.'] : []),
     ...(total > pools.length
       ? [`These are the newest ${pools.length} of ${total} pools: nexus list pools searches all.`]

@@ -1,6 +1,7 @@
 /** Renders the descriptions of pools and covers for the terminal. */
 
 import { amountText } from '@nexus/cover/onchain/asset'
+import type { Brake } from '@nexus/cover/onchain/brake'
 import type { CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PartDescription, ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
@@ -14,6 +15,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds as at } from '@nexus/kit/time'
 import type { GetCoverReturnType } from '@nexus/lib/actions/get-cover'
 import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'
+import { zeroAddress } from 'viem'
 import { type Row, rows } from '../shared/output.ts'
 import { wordingRows } from '../shared/wording.ts'
 import { outlookRows } from './outlook-text.ts'
@@ -67,6 +69,27 @@ export const poolStateText = ({ state, startsAt, endsAt }: PoolDescription): str
     selling: `sells covers until ${at(endsAt)}; then depositors collect`,
     ended: `ended on ${at(endsAt)}; depositors collect whatever is not paid out or locked for an open cover`,
   })[state]
+
+/** @param brake that of the pools, if it is on */
+function brakedStateText(pool: PoolDescription, brake: Brake | null): string {
+  if (!brake || pool.state === 'ended') return poolStateText(pool)
+  return brake.until === null
+    ? 'takes no deposits, and sells no covers'
+    : `paused until ${at(brake.until)}; otherwise it ${poolStateText(pool)}`
+}
+
+function capacityText({ capacityAssets, asset, state }: PoolDescription, brake: Brake | null): string {
+  const capacity = `${amountText(capacityAssets, asset)} for new covers`
+  if (!brake || state === 'ended') return capacity
+  return brake.until === null ? 'none: sales have ended' : `${capacity}, after the pause`
+}
+
+/** A brake frees no capital, so depositors must learn who can. */
+export function lockedCapitalRows({ state, endsAt, manager, poolId }: PoolDescription, brake: Brake | null): Row[] {
+  if (!brake || state === 'ended') return []
+  const earlier = manager === zeroAddress ? '' : `, or until its manager ${manager} frees it: nexus pool end ${poolId}`
+  return [['locked', `capital stays until ${at(endsAt)}${earlier}`]]
+}
 
 export const saleText = ({ sale, suspension, saleEndsAt, capacityAssets, pool }: OfferDescription): string =>
   ({
@@ -132,8 +155,12 @@ export function partReadingText(part: PartDescription, reading: CoverReading | n
   const value = unscaleDecimal(reading.value, product.formula.xDecimals)
   const index = [value, hasUnit && safeUnit(product), product !== part && 'by the fallback'].filter(Boolean).join(' ')
   if (reading.payoutWad === null) return `${index} so far, until ${at(reading.measuredUntilAt)}; this is no result`
-  const standing = reading.isFinal ? 'final' : reading.isDisputed ? 'disputed' : 'not final yet'
-  return `${index}, which pays ${percentOf(reading.payoutWad)}; ${standing}`
+  return `${index}, which pays ${percentOf(reading.payoutWad)}; ${standingText(reading)}`
+}
+
+function standingText({ isVoid, isFinal, isDisputed }: CoverReading): string {
+  if (isVoid) return 'voided after it had counted'
+  return isFinal ? 'final' : isDisputed ? 'disputed' : 'not final yet'
 }
 
 /** What the seller says about an offer. Only its terms were checked, so each text stays in quotes. */
@@ -166,18 +193,19 @@ function evidenceDueText({ parts }: OfferDescription): string {
 
 const warningRows = (pool: PoolDescription): Row[] => (pool.isAssetListed ? [] : [['WARNING', unlistedAssetText(pool)]])
 
-export const poolLine = (pool: PoolDescription): string =>
-  `${pool.poolId}  ${amountText(pool.capitalAssets, pool.asset)}, ${poolStateText(pool)}`
+export const poolLine = (pool: PoolDescription, brake: Brake | null = null): string =>
+  `${pool.poolId}  ${amountText(pool.capitalAssets, pool.asset)}, ${brakedStateText(pool, brake)}`
 
-export function poolText(pool: GetPoolReturnType): string {
+export function poolText(pool: GetPoolReturnType, brake: Brake | null = null): string {
   const money = (assets: bigint) => amountText(assets, pool.asset)
   const { offers, deposits, shareHolding } = pool
   const summary = rows(`Pool ${pool.poolId}`, [
     ...warningRows(pool),
     ...bondLimitRows(pool),
-    ['now', poolStateText(pool)],
+    ['now', brakedStateText(pool, brake)],
     ['capital', `${money(pool.capitalAssets)}: ${money(pool.juniorAssets)} junior, ${money(pool.seniorAssets)} senior`],
-    ['capacity', `${money(pool.capacityAssets)} for new covers`],
+    ...lockedCapitalRows(pool, brake),
+    ['capacity', capacityText(pool, brake)],
     ['seller', sellerText(pool)],
     ...(pool.awaitsConsent ? [['awaits', `nexus pool accept, by ${pool.manager}`] as const] : []),
     ...depositorRows(pool),

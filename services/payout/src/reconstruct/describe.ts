@@ -1,5 +1,7 @@
 /** The one description of a payout. The command, the page and the MCP tool only render it. */
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Manifest } from '@nexus/chain/manifest'
+import { anchorStateOf } from '@nexus/chain/states'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { CoverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { payoutAt } from '@nexus/cover/terms/formula'
@@ -68,6 +70,8 @@ export interface PaidReading {
   payoutWad: bigint
   /** The formula at this value, in an English sentence. */
   explanation: string
+  /** True if the pack is void now, and null if that could not be read. The verdict is about the time of the settlement. */
+  isVoid?: true | null
 }
 
 /** A cover in a transaction, whichever contract settled it. Its functions read the chain once. */
@@ -130,6 +134,7 @@ async function describeReading(
   asset: Asset | null,
 ): Promise<PaidReading> {
   const [{ value, from, to }, formula, terms] = [await facts.anchor(), await facts.formula(), await facts.terms()]
+  const isVoid = await readIsVoid(facts).catch(nullIfFailed)
   return {
     aepId: facts.aepId,
     ...(part && { part: part.index }),
@@ -140,5 +145,14 @@ async function describeReading(
     explanation: part
       ? explainPart(formula, value, part)
       : explainPayout(formula, value, terms.coverAssets, asset ?? undefined),
+    ...(isVoid !== false && { isVoid }),
   }
+}
+
+async function readIsVoid({ chain, aepId, registry }: ChainFacts): Promise<boolean> {
+  const address = await registry()
+  const state = await chain.ask('the state of the pack', () =>
+    chain.client.readContract({ address, abi: evidenceRegistryAbi, functionName: 'stateOf', args: [aepId] }),
+  )
+  return anchorStateOf(state) === 'void'
 }

@@ -84,6 +84,15 @@ function summary(cover: PaidCover): string[] {
   ]
 }
 
+/** What has become of the evidence since. A settlement that was right stays right. */
+const laterNotes = ({ readings, verdict }: PaidCover): string[] =>
+  readings.flatMap(({ aepId, isVoid }) => {
+    if (isVoid === undefined) return []
+    if (isVoid === null) return `Not checked: whether pack ${aepId} is void now.`
+    const when = verdict === 'holds' ? 'was voided after it had counted for this payout' : 'is void now'
+    return `Pack ${aepId} ${when}: see \`nexus dispute show\`.`
+  })
+
 /** For people: each policy, each step, what was derived and, where it differs, both. */
 export function renderReconstruction(
   { payoutTx, chainId, ok, steps, byProof }: Reconstruction,
@@ -100,6 +109,7 @@ export function renderReconstruction(
     ]),
     '',
     ok ? 'every step holds' : 'NOT every step holds',
+    ...new Set(payout?.covers.flatMap(laterNotes)),
     ...(byProof && !ok ? ['A wrong proof file also causes this. To rule that out, check again with --scan.'] : []),
   ].join('\n')
 }

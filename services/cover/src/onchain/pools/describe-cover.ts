@@ -30,6 +30,8 @@ export interface CoverReading {
   isFinal: boolean
   /** A dispute about it is open. */
   isDisputed: boolean
+  /** Only if the pack was voided after it had counted. */
+  isVoid?: true
 }
 
 /** What happens next to a cover, and when. */
@@ -81,6 +83,7 @@ async function describeReading({ client }: Readable, shown: ShownReading): Promi
     anchoredAt: Number(timestamp),
     isFinal: isFinal(shown.state),
     isDisputed: shown.state === 'disputed',
+    ...(shown.state === 'void' && { isVoid: true }),
   }
 }
 

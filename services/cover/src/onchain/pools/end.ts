@@ -1,9 +1,25 @@
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import type { PlannedCall } from '../planned-call.ts'
-import type { Readable } from '../reading.ts'
+import { type Readable, reading } from '../reading.ts'
 import { endCall } from './calls.ts'
 import { describePool, type PoolDescription } from './describe-pool.ts'
+import { coverPoolsOf } from './read.ts'
+
+/** When the manager ended a pool early, in unix seconds. Null if it did not. */
+export async function readEarlyEnd({ client, manifest }: Readable, poolId: Hex): Promise<number | null> {
+  const [ended] = await reading(() =>
+    readEvents(client, {
+      ...coverPoolsOf(manifest),
+      eventName: 'PoolEnded',
+      args: { poolId: BigInt(poolId) },
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      strict: true,
+    } as const),
+  )
+  return ended ? Number(ended.args.endsAt) : null
+}
 
 /**
  * Plans the manager's end of a pool's deposits and sales. There is no call if they have ended already.
