@@ -1,5 +1,5 @@
 import { amountText } from '@nexus/cover/onchain/asset'
-import { requireUsefulBond } from '@nexus/cover/onchain/operator-bonds/post'
+import { checkBondPost } from '@nexus/cover/onchain/operator-bonds/post'
 import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { committeeOf, readRegistrations } from '@nexus/evidence/relayer/operator/registration'
 import { inputError } from '@nexus/kit/errors'
@@ -44,7 +44,12 @@ export const bond = transaction({
     const member = operator ?? deps.account.address
     const committeeId = await readCommitteeId(network, committee)
     const start = activeFrom === undefined ? undefined : chosen
-    await requireUsefulBond(network, { committeeId, members: committee[0], operator: member, activeFrom: start })
+    const warning = await checkBondPost(network, {
+      committeeId,
+      members: committee[0],
+      operator: member,
+      activeFrom: start,
+    })
     const spender = requireBonds(network).address
     return {
       title: 'Post the bond of an operator',
@@ -52,7 +57,7 @@ export const bond = transaction({
         { contract: 'Asset', address: asset.address, function: 'approve', args: [spender, bondAssets] },
         { contract: 'OperatorBonds', function: 'post', args: [committeeId, member] },
       ],
-      effects: { operator: member, committeeId, bondAssets: `${bondAssets}` },
+      effects: { operator: member, committeeId, bondAssets: `${bondAssets}`, ...(warning ? { warning } : {}) },
       rows: [
         ['operator', member],
         [
@@ -60,6 +65,7 @@ export const bond = transaction({
           `${committee[0].length} operators ${activeFrom ? `from ${activeFrom} on` : `with the number ${number}`}`,
         ],
         ['bond', amountText(bondAssets, asset)],
+        ...(warning ? [['warning', warning] as const] : []),
       ],
     }
   },

@@ -14,8 +14,11 @@ export interface BondPost {
   activeFrom: number | undefined
 }
 
-/** @throws NexusError `not-a-member`, `start-too-soon` */
-export async function requireUsefulBond(network: Readable, post: BondPost): Promise<void> {
+/**
+ * @returns a warning, or null
+ * @throws NexusError `not-a-member`
+ */
+export async function checkBondPost(network: Readable, post: BondPost): Promise<string | null> {
   const { committeeId, members, operator, activeFrom } = post
   if (!members.some(member => isAddressEqual(member, operator)))
     throw inputError(
@@ -23,7 +26,7 @@ export async function requireUsefulBond(network: Readable, post: BondPost): Prom
       `${operator} is in none of the files, so its bond would back nothing: name a member with --operator`,
       { operator, members },
     )
-  if (activeFrom === undefined) return
+  if (activeFrom === undefined) return null
   const { client, manifest } = network
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const [current, noticeSeconds, { timestamp }] = await reading(() =>
@@ -35,13 +38,9 @@ export async function requireUsefulBond(network: Readable, post: BondPost): Prom
   )
   const earliestAt = Number(timestamp) + noticeSeconds
   // The registry starts a first committee at once, whatever time it names.
-  if (current === 0 || activeFrom >= earliestAt) return
+  if (current === 0 || activeFrom >= earliestAt) return null
   // The frozen OperatorBonds lets a member post again for an announced committee. EvidenceBonds refuses that itself.
-  if ((await readCommitteeVersions(network)).has(committeeId)) return
-  const earliest = formatUtcSeconds(earliestAt)
-  throw inputError(
-    'start-too-soon',
-    `a committee from ${formatUtcSeconds(activeFrom)} cannot be announced any more: agree on an --active-from after ${earliest}, with time for the decision. \`nexus operator leave\` returns bonds that were posted for the old time`,
-    { earliest },
-  )
+  if ((await readCommitteeVersions(network)).has(committeeId)) return null
+  // Only a warning: a call of `announce` by hand can take that time as the number, with a later start.
+  return `a committee can no longer start at ${formatUtcSeconds(activeFrom)}, so this bond would back nothing: agree on an --active-from after ${formatUtcSeconds(earliestAt)}, with time for the decision. \`nexus operator leave\` returns an unused bond after 30 days`
 }
