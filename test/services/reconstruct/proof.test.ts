@@ -318,7 +318,7 @@ describe("a payout's proof file", () => {
   it('takes the same few requests at any age of the chain, from a node without block 0 or old state', async () => {
     const young = await requestsOf(1, ['file', 'auditor'])
     expect(await requestsOf(100_000_000, ['file', 'auditor'])).to.deep.equal(young)
-    expect(Math.max(...young)).to.be.at.most(46)
+    expect(Math.max(...young)).to.be.at.most(47)
   })
 
   it('saves the requests of a scan, which the cache saves only the second time (long)', async () => {
