@@ -26,7 +26,7 @@ export type Change =
   | { kind: 'allowance'; account: Party; amount: Amount; owner: Party }
   | { kind: 'allowance-all' | 'allowance-removed'; account: Party; contract: Party; owner: Party }
   | { kind: 'promised-allowance' | 'payment' | 'gain' | 'loss'; account: Party; amount: Amount }
-  | { kind: 'hold-ended'; committee: number }
+  | { kind: 'hold-ended'; committee: number; contract: Party; events: string }
   | { kind: 'events'; contract: Party; events: string }
 
 /** Calls count from 1. */

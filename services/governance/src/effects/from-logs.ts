@@ -214,9 +214,12 @@ function powerIn({ names, accessManager, safe }: LogContext, log: Log): Change |
 }
 
 /** The registry lifts a hold with the event that placed it, and an end that has come. */
-function liftedHoldIn({ registry, time = 0 }: LogContext, log: Log): Change | null {
+function liftedHoldIn({ names, registry, time = 0 }: LogContext, log: Log): Change | null {
   const [event] = getAddress(log.address) === registry ? parseEventLogs({ abi: holdEvents, logs: [log] }) : []
-  return event && event.args.heldUntil <= time ? { kind: 'hold-ended', committee: event.args.configVersion } : null
+  if (!event || event.args.heldUntil > time) return null
+  // with the fields of `events`, as which earlier releases showed it
+  const contract = names.party(getAddress(log.address))
+  return { kind: 'hold-ended', committee: event.args.configVersion, contract, events: event.eventName }
 }
 
 /** Names only: the arguments of an event can hold a stranger's text. */
