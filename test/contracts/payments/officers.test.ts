@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect } from 'chai'
-import { Contract, concat, TypedDataEncoder, Wallet, ZeroAddress } from 'ethers'
+import { Contract, ContractFactory, concat, TypedDataEncoder, Wallet, ZeroAddress } from 'ethers'
 import { ethers, hash, networkHelpers } from '../evidence/world.ts'
 import { deployOrders, idOf, OWED, State } from './world.ts'
 
@@ -8,7 +8,8 @@ import { deployOrders, idOf, OWED, State } from './world.ts'
 async function deploySafePart(name: string): Promise<Contract> {
   const url = import.meta.resolve(`@safe-global/safe-smart-account/build/artifacts/contracts/${name}.json`)
   const { abi, bytecode } = JSON.parse(readFileSync(new URL(url), 'utf8'))
-  return (await (await ethers.getContractFactory(abi, bytecode)).deploy()) as Contract
+  const [deployer] = await ethers.getSigners()
+  return (await new ContractFactory(abi, bytecode, deployer).deploy()) as Contract
 }
 
 const keyOf = (name: string) => new Wallet(hash(`officer ${name}`))
