@@ -1,3 +1,5 @@
+import { globSync } from 'node:fs'
+import path from 'node:path'
 import {
   isLiteralElement,
   isPluralElement,
@@ -22,8 +24,10 @@ const flatten = (elements: MessageFormatElement[]): MessageFormatElement[] =>
   )
 const parseAll = (text: string) => flatten(parse(text, { ignoreTag: true }))
 
-function listPlaceholders(folder: string, language: string): string[] {
-  return Object.entries(readMessages(folder, language))
+const listPlaceholders = (folder: string, language: string) => placeholdersOf(readMessages(folder, language))
+
+function placeholdersOf(texts: Record<string, string>): string[] {
+  return Object.entries(texts)
     .map(([key, text]) => {
       const names = parseAll(text).flatMap(one => (isLiteralElement(one) || isPoundElement(one) ? [] : one.value))
       return `${key}: ${[...new Set(names)].sort()}`
@@ -41,6 +45,20 @@ describe('the texts of the web pages', () => {
       it(`say as much in "${language}" as in English: ${folder}`, () => {
         expect(listPlaceholders(folder, language)).to.deep.equal(listPlaceholders(folder, 'en'))
       })
+
+  it('translate every message of the declared actions and duties', async () => {
+    const areas: string[] = []
+    for (const file of globSync('services/*/src/**/messages.ts')) {
+      const { say: declared } = await import(path.resolve(file))
+      if (!declared?.area) continue
+      areas.push(declared.area)
+      for (const language of ['ar', 'es', 'fr', 'sw'])
+        expect(listPlaceholders(`actions/words/${declared.area}`, language), `${file}: ${language}`).to.deep.equal(
+          placeholdersOf(declared.texts),
+        )
+    }
+    expect(areas).to.have.members(globSync('*', { cwd: 'dapp/src/actions/words' }))
+  })
 
   it('have the Arabic plural forms for two and for a few', () => {
     const incomplete = messageFolders

@@ -11,9 +11,9 @@ import { expect } from 'chai'
 import type { Browser, Page } from 'playwright-core'
 import { getAddress, type Hex, keccak256, stringToHex, toFunctionSelector, zeroAddress } from 'viem'
 import { launchChromium } from '../dapp/support/chromium.ts'
+import { type GovernedSite, SEAT_NAMES, startGovernedSite } from '../dapp/support/governed-site.ts'
 import { type Reader, readerOf } from '../dapp/support/keyboard.ts'
 import { anchorCall } from '../services/cli/anchor-report.ts'
-import { type GovernedSite, SEAT_NAMES, startGovernedSite } from './support/governed-site.ts'
 
 const HOUR = 3_600
 const DAY = 86_400

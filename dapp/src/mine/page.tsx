@@ -6,6 +6,7 @@ import { PASSKEY, useOwnAccount, useWalletState } from '../wallet/account.ts'
 import { ChooseAccount } from '../wallet/choose-account.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { Complaints } from './complaints.tsx'
+import { Duties } from './duties.tsx'
 import { Holdings } from './holdings.tsx'
 import { EarlierHoldings, Facilities } from './other-holdings.tsx'
 import { SoldPools } from './sold-pools.tsx'
@@ -56,6 +57,7 @@ function Sections({ account }: { account: Address }) {
   const { manifest } = useSuite()
   return (
     <>
+      <Duties account={account} />
       <Votes account={account} />
       <Holdings account={account} />
       <SoldPools account={account} />

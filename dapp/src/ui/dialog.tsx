@@ -8,20 +8,24 @@ export interface DialogProps {
   title?: string
   /** Whether it is what most people come for. */
   isMain?: boolean
+  /** False hides the button, and leaves the dialog open. */
+  isOffered?: boolean
   closed?(): void
   children: ReactNode
 }
 
 /** A button that opens a dialog. The heading gets the focus, so that people begin to read at the top. */
-export function Dialog({ button, title = button, isMain = false, closed, children }: DialogProps) {
+export function Dialog({ button, title = button, isMain = false, isOffered = true, closed, children }: DialogProps) {
   const { say } = useWords()
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
   return (
     <>
-      <button type="button" className={isMain ? 'main' : ''} onClick={() => dialog.current?.showModal()}>
-        {button}
-      </button>
+      {isOffered && (
+        <button type="button" className={isMain ? 'main' : ''} onClick={() => dialog.current?.showModal()}>
+          {button}
+        </button>
+      )}
       <dialog ref={dialog} aria-labelledby={id} onClose={closed}>
         <h2 id={id} tabIndex={-1} ref={heading => heading?.setAttribute('autofocus', '')}>
           {title}

@@ -41,6 +41,7 @@ function holderFact(holders: readonly Address[]): Fact {
 }
 
 export async function describeCall(suite: Suite, call: Call): Promise<CallSummary> {
+  if (call.sentence) return { action: 'other', sentence: call.sentence, facts: [] }
   const data = dataOf(call)
   return (await describeKnownCall(suite, call.address, data)) ?? describeAnyCall(suite, call, data)
 }

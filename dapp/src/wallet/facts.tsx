@@ -1,3 +1,4 @@
+import { lazy, Suspense } from 'react'
 import type { Address, Log } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useRead } from '../ui/read.ts'
@@ -5,6 +6,8 @@ import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import type { Fact, Summary } from './summary.ts'
 import './wallet.css'
+
+const Said = lazy(async () => ({ default: (await import('../actions/said.tsx')).Said }))
 
 /** An account by its name on this site or in the manifest, or else in full. */
 export function AccountValue({ address }: { address: Address }) {
@@ -47,9 +50,15 @@ export function Confirmation({ summary: { account, calls } }: { summary: Summary
     <div className="call-summary" ref={reveal}>
       <strong>{say('confirm.title')}</strong>
       <ol>
-        {steps.map(({ step, action, facts, details }) => (
+        {steps.map(({ step, action, sentence, facts, details }) => (
           <li key={step}>
-            {say(`confirm.${action}`)}
+            {sentence ? (
+              <Suspense>
+                <Said message={sentence} />
+              </Suspense>
+            ) : (
+              say(`confirm.${action}`)
+            )}
             {facts.length > 0 && <Facts facts={facts} />}
             {details && (
               <details>

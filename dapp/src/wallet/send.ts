@@ -1,4 +1,5 @@
 import { isFalseAnswer } from '@nexus/chain/token'
+import type { Message } from '@nexus/cover/onchain/actions/message'
 import { revertDataOf } from '@nexus/runtime/failures'
 import type { Abi, Address, EIP1193Provider, Hex, TransactionReceipt } from 'viem'
 import { encodeFunctionData, numberToHex } from 'viem'
@@ -67,6 +68,10 @@ export interface Call {
   data?: Hex
   /** For a call that others can make much dearer before it is mined. Left out, the wallet estimates it. */
   gas?: bigint
+  /** What the confirmation says, for a call of a declared action. */
+  sentence?: Message
+  /** The action counts without it. Such calls come last. */
+  isOptional?: true
 }
 
 export const dataOf = ({ data, ...call }: Call): Hex => data ?? encodeFunctionData(call)

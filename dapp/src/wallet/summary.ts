@@ -1,3 +1,4 @@
+import type { Message } from '@nexus/cover/onchain/actions/message'
 import type { Unit } from '@nexus/cover/onchain/asset'
 import type { Address } from 'viem'
 
@@ -31,6 +32,8 @@ export interface CallSummary {
     | 'document'
     | 'pool'
     | 'other'
+  /** Of a declared action. It stands in place of `action`. */
+  sentence?: Message
   facts: Fact[]
   /** The arguments of a call whose facts do not say them. */
   details?: string

@@ -9,7 +9,7 @@ import { failureOf, failureText, WalletChainError } from './failure.ts'
 import { outcomeOf, POLL_MS, traceOf } from './follow.ts'
 import { Impossible } from './impossible.ts'
 import type { Pending } from './pending.tsx'
-import { type Call, connect, dataOf, isAccepted, send, sendBatch, switchTo, type Wallet } from './send.ts'
+import { type Call, connect, dataOf, isAccepted, mined, send, sendBatch, switchTo, type Wallet } from './send.ts'
 import { forget, isResult, remember, type Sent, type SentOrder, sentBefore } from './sent.ts'
 import type { Summary } from './summary.ts'
 
@@ -176,7 +176,8 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     if (!account) return setProblem(say('send.refused'))
     await switchTo(suite, wallet)
     // The bytes are fixed here. The confirmation is decoded from them, and the wallet gets them.
-    const calls = (await plan(account, typed, wallet)).map(call => ({ ...call, data: dataOf(call) }))
+    const planned = (await plan(account, typed, wallet)).filter(call => !(wallet.order && call.isOptional))
+    const calls = planned.map(call => ({ ...call, data: dataOf(call) }))
     const frozen = { account, calls: await Promise.all(calls.map(call => describeCall(suite, call))) }
     setSummary(frozen)
     if (!isMounted.current || !(await isAgreed(account))) return
@@ -186,7 +187,9 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
       remember(suite, name, sent)
       return void (await follow(sent))
     }
-    const steps = toSteps(wallet, calls)
+    const all = toSteps(wallet, calls)
+    const optional = all.filter((step, n) => n > 0 && step.every(call => call.isOptional))
+    const steps = all.filter(step => !optional.includes(step))
     for (const [n, step] of steps.entries()) {
       const isLast = n === steps.length - 1
       setStage({
@@ -197,6 +200,18 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
       })
       if (!(await sendStep(wallet, frozen, step, isLast))) return
     }
+    for (const call of optional.flat()) await sendOptional(wallet, account, call)
+  }
+
+  /** The result is shown already, and stays if this fails. */
+  async function sendOptional(wallet: Wallet, account: Address, call: Call): Promise<void> {
+    try {
+      await switchTo(suite, wallet)
+      if (await mined(suite, await send(wallet, account, call))) return changed?.()
+    } catch {
+      // the wallet has refused, or cannot say
+    }
+    setProblem(say('send.unpublished'))
   }
 
   function explain(error: unknown): string {

@@ -1,4 +1,4 @@
-/** A network of `nexus deploy` with four bonded operators and six seats, its pages, and a phone with a wallet. */
+/** A network of `nexus deploy` with four bonded operators and six seats. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -7,19 +7,12 @@ import { readManifest } from '@nexus/chain/manifest'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
-import { localRpc } from '@nexus/practice/local/rpc'
-import { serveWebApplication } from '@nexus/practice/local/web-application'
+import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { unlockKeystore } from '@nexus/runtime/keystore'
-import { createLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
-import type { Browser } from 'playwright-core'
 import { type Address, erc20Abi } from 'viem'
-import { barriers, isTooWide } from '../../dapp/support/barriers.ts'
-import { builtPages } from '../../dapp/support/recorded-run.ts'
-import { desktop, phone } from '../../dapp/support/screens.ts'
-import { installWallet } from '../../dapp/support/wallet.ts'
-import { nexus } from '../../support/nexus.ts'
-import { startPlainNode } from '../../support/plain-node.ts'
+import { nexus } from './nexus.ts'
+import { startPlainNode } from './plain-node.ts'
 
 export const SEAT_NAMES = [
   'Insurance regulator',
@@ -32,10 +25,15 @@ export const SEAT_NAMES = [
 const OPERATOR_NAMES = ['Weather service', 'Water authority', 'Research station', 'Survey office']
 const { sponsor: deployer, underwriter, keeper, holders, seats } = accounts
 
-export type GovernedSite = Awaited<ReturnType<typeof startGovernedSite>>
+export type GovernedNetwork = Awaited<ReturnType<typeof startGovernedNetwork>>
+
+export interface GovernedOptions {
+  /** Runs before the hand-over. It returns the owners of those seats that the test accounts shall not hold, by the seat's number. */
+  seatOwners?(rpc: LocalRpc): Promise<Readonly<Record<number, Address>>>
+}
 
 /** Its clock starts on 1 January 2024. */
-export async function startGovernedSite(browser: Browser) {
+export async function startGovernedNetwork(options: GovernedOptions = {}) {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-governed-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
   const at = (...names: string[]) => path.join(folder, ...names)
@@ -71,9 +69,10 @@ export async function startGovernedSite(browser: Browser) {
   const committee = [...operators.map(({ file }) => file), '--active-from', formatUtcSeconds(activeFrom), '--yes']
   for (const { address } of operators) await run(deployer, 'operator', 'bond', ...committee, '--operator', address)
   await run(deployer, 'deploy', 'operators', ...committee)
+  const owners = (await options.seatOwners?.(rpc)) ?? {}
   const institutions = SEAT_NAMES.map((name, n) => ({
     name,
-    owner: `${seats[n]?.address}`,
+    owner: `${owners[n] ?? seats[n]?.address}`,
     until: `2025-0${n + 1}-15`,
   }))
   await run(
@@ -93,52 +92,22 @@ export async function startGovernedSite(browser: Browser) {
     [holders[0].address, 'North ward'],
     [holders[1].address, 'South ward'],
   ])
-  const web = await serveWebApplication({
-    log: createLog('web pages', 'silent'),
-    folder: await builtPages(),
-    config: {
-      rpcUrls: [chain.url],
-      manifest,
-      relayers: [],
-      names,
-      localCurrency: { currency: 'KES', rates: { nxUSD: '130' } },
-    },
-    listen: { host: '127.0.0.1', port: 0 },
-  })
-  const context = await browser.newContext({ viewport: phone.viewport, locale: 'en-KE', timezoneId: 'UTC' })
-  const wallet = await installWallet(context, chain.url, deployer.privateKey)
-  const page = await context.newPage()
   const token = manifest.assets['nxUSD'] ?? '0x'
   return {
+    url: chain.url,
     rpc,
     clock,
     manifest,
+    names,
     operators,
-    page,
-    wallet,
     run,
     save,
     mint: (to: Address, assets: bigint) =>
       rpc.send(deployer, { address: token, abi: testStablecoinAbi, functionName: 'mint', args: [to, assets] }),
+    /** Gives an account ether for its fees. */
+    fund: (to: Address) => chain.request('anvil_setBalance', to, `0x${(10n ** 20n).toString(16)}`),
     balance: (account: Address) =>
       rpc.client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] }),
-    /** Loads a page anew, on this person's own device. */
-    async open(place: string, who: Account = deployer): Promise<void> {
-      if (page.url() !== 'about:blank') await page.evaluate('localStorage.clear()')
-      wallet.privateKey = who.privateKey
-      await page.goto('about:blank')
-      await page.goto(`${web.url}/#${place}`)
-    },
-    /** Checks the page with axe on a desktop and a phone. It saves both pictures into the folder NEXUS_SCREENSHOTS, if that is set. */
-    async inspect(name: string): Promise<void> {
-      await page.locator('main:has(h1):not(:has(.loading))').waitFor()
-      const pictures = process.env['NEXUS_SCREENSHOTS']
-      for (const [screen, { viewport }] of Object.entries({ desktop, phone })) {
-        await page.setViewportSize(viewport)
-        if (pictures) await page.screenshot({ path: path.join(pictures, `${name}-${screen}.png`), fullPage: true })
-        expect([await isTooWide(page), await barriers(page)], `${name} on a ${screen}`).to.deep.equal([false, []])
-      }
-    },
-    stop: () => Promise.all([web.stop(), chain.stop()]),
+    stop: chain.stop,
   }
 }

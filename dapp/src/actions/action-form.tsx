@@ -1,0 +1,69 @@
+/** The form of a declared action. */
+import type { DeclaredAction } from '@nexus/cover/onchain/actions/action'
+import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
+import { Fragment, type ReactNode, useRef } from 'react'
+import { Dialog } from '../ui/dialog.tsx'
+import { Sending, type SendingProps } from '../wallet/sending.tsx'
+import { usePlanner } from './calls.ts'
+import { Control } from './controls.tsx'
+import { useSay } from './say.ts'
+
+interface ActionFormProps extends Pick<SendingProps, 'changed' | 'done' | 'only'> {
+  action: DeclaredAction
+  /** The fields that the page knows. The form asks for the others; an empty text hides an optional one. */
+  given?: FieldTexts
+  /** Inputs of the page's own for some fields, such as a choice among its items. Each has its field's name. */
+  controls?: Readonly<Record<string, ReactNode>>
+  /** Stands above the fields. */
+  children?: ReactNode
+}
+
+export function ActionForm({ action, given = {}, controls = {}, children, ...sending }: ActionFormProps) {
+  const say = useSay()
+  const plan = usePlanner()
+  const warning = useRef<string | null>(null)
+  const asked = Object.entries(action.fields).filter(([name]) => given[name] === undefined)
+  const about = `${say(action.about)} ${say(action.who)}`
+  return (
+    <>
+      <p key={about}>{about}</p>
+      {children}
+      <Sending
+        {...sending}
+        name={`${action.name} ${JSON.stringify(given)}`}
+        result={say(action.done)}
+        warning={() => warning.current}
+        plan={async (account, typed) => {
+          const texts = { ...given, ...Object.fromEntries(asked.map(([name]) => [name, typed(name)])) }
+          const planned = await plan(account, action, texts)
+          warning.current = planned.warning
+          return planned.calls
+        }}
+      >
+        {asked.map(([name, field]) => (
+          <Fragment key={name}>
+            {controls[name] ?? <Control action={action.name} name={name} field={field} given={given} />}
+          </Fragment>
+        ))}
+      </Sending>
+    </>
+  )
+}
+
+interface ActionButtonProps extends ActionFormProps {
+  /** The action's title, if there is none. */
+  button?: string
+  isMain?: boolean
+  /** False hides the button. Use it in place of leaving this out: an open dialog then still shows its result. */
+  isOffered?: boolean
+}
+
+/** A button that opens the form in a dialog. */
+export function ActionButton({ button, isMain = false, isOffered = true, ...form }: ActionButtonProps) {
+  const title = useSay()(form.action.title)
+  return (
+    <Dialog button={button ?? title} title={title} isMain={isMain} isOffered={isOffered}>
+      <ActionForm {...form} />
+    </Dialog>
+  )
+}

@@ -1,0 +1,47 @@
+/** Turns the plan of a declared action into calls for a wallet. */
+import { type ActionPlan, type DeclaredAction, planDeclared } from '@nexus/cover/onchain/actions/action'
+import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
+import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
+import { hashReason } from '@nexus/cover/onchain/actions/reasons'
+import { isApproval } from '@nexus/cover/onchain/approval'
+import { connect } from '@nexus/lib/connect'
+import { type Address, type Hex, hexToString } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { storage } from '../ui/storage.ts'
+import { approvalCalls } from '../wallet/approval.ts'
+import { Impossible } from '../wallet/impossible.ts'
+import type { Call } from '../wallet/send.ts'
+import { useSay } from './say.ts'
+
+const reasonKey = (hash: Hex) => `nexus.reason.${hash}`
+
+/** A reason that was written in this browser. It is kept, so that it can be published after a reload or a refusal. */
+export const findOwnReason = (hash: Hex): string | null => storage.get(reasonKey(hash))
+
+export const keepOwnReason = (text: string): void => storage.set(reasonKey(hashReason(text)), text)
+
+/** For `Sending`'s `plan`, also in hand-made forms. Its refusals are in the reader's language. */
+export function usePlanner() {
+  const suite = useSuite()
+  const say = useSay()
+
+  async function toWalletCalls(account: Address, { calls }: ActionPlan): Promise<Call[]> {
+    const steps = calls.map(call => {
+      if (call.functionName === 'publishDocument' && call.isOptional) keepOwnReason(hexToString(call.args[0] as Hex))
+      if (!isApproval(call)) return [call]
+      const [spender, assets] = call.args as [Address, bigint] // as `approve` has them
+      return approvalCalls(suite, account, { token: call.address, spender, assets })
+    })
+    return (await Promise.all(steps)).flat()
+  }
+
+  return async function plan(account: Address, action: DeclaredAction, texts: FieldTexts) {
+    try {
+      const planned = await planDeclared({ chain: await connect(suite.base, suite.manifest), account }, action, texts)
+      const warnings: readonly Message[] = planned.warnings ?? []
+      return { calls: await toWalletCalls(account, planned), warning: warnings.map(say).join(' ') || null }
+    } catch (error) {
+      throw error instanceof Refusal ? new Impossible(say(error.reason)) : error
+    }
+  }
+}

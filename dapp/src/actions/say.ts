@@ -1,0 +1,44 @@
+/** Renders the messages of declared actions and duties in the reader's language. English comes with each message. */
+import type { Message, MessageValue } from '@nexus/cover/onchain/actions/message'
+import { useSuite } from '../chain/suite.tsx'
+import { exactDuration } from '../words/exact-duration.ts'
+import { formatMessage } from '../words/format-message.ts'
+import * as formats from '../words/formats.ts'
+import { textsIn, usePageWords } from '../words/page-words.ts'
+
+const files = import.meta.glob<Record<string, string>>('./words/*/*.json', { import: 'default' })
+
+const load = textsIn<string>(async language => {
+  const own = Object.entries(files).filter(([file]) => file.endsWith(`/${language}.json`))
+  const areas = own.map(async ([file, read]) =>
+    Object.entries(await read()).map(([name, text]) => [`${file.split('/')[2]}.${name}`, text]),
+  )
+  return { default: Object.fromEntries((await Promise.all(areas)).flat()) }
+})
+
+/** Keeps a value's own direction inside a sentence of another. */
+const isolate = (text: string) => `\u2068${text}\u2069`
+
+export function useSay(): (message: Message) => string {
+  const { say, locale } = usePageWords(load)
+  const { config, manifest } = useSuite()
+  function accountText(address: string): string {
+    const key = address.toLowerCase()
+    const [contract] = Object.entries(manifest.contracts ?? {}).find(([, at]) => at.toLowerCase() === key) ?? []
+    const name = config.names[key] ?? contract
+    return name ? `${isolate(name)} (${formats.short(address)})` : isolate(address)
+  }
+  function valueText(value: MessageValue): string | number {
+    if (typeof value === 'number') return value
+    if (typeof value === 'string') return /^0x[\da-f]{64}$/i.test(value) ? formats.short(value) : value
+    if ('assets' in value) return formats.amount(locale, BigInt(value.assets), value.unit)
+    if ('at' in value) return formats.moment(locale, value.at)
+    if ('seconds' in value) return exactDuration(locale, value.seconds)
+    return 'account' in value ? accountText(value.account) : render(value)
+  }
+  function render({ key, template, values }: Message): string {
+    const shown = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, valueText(value)]))
+    return say(key, shown) || formatMessage(locale, template, shown)
+  }
+  return render
+}

@@ -1,0 +1,53 @@
+/** Commands that come from declared actions. */
+import { type ActionPlan, type DeclaredAction, planDeclared } from '@nexus/cover/onchain/actions/action'
+import type { ActionField, ActionFields } from '@nexus/cover/onchain/actions/fields'
+import { type Message, messageText } from '@nexus/cover/onchain/actions/message'
+import type { Definition } from './define.ts'
+import { type Field, flag, oneOf, optional, optionalList, required, requiredList } from './fields.ts'
+import { type Row, rows } from './output.ts'
+import type { TransactSettings } from './transact.ts'
+import { transaction } from './transaction.ts'
+import type { Plan } from './write.ts'
+
+interface DeclaredSpec<Fields extends ActionFields> extends TransactSettings {
+  example: string
+  /** The fields that are arguments, in their order. The others are options. */
+  args?: readonly (keyof Fields & string)[]
+}
+
+function toCommandField(name: string, field: ActionField): Field {
+  const notes = [field.hint && messageText(field.hint), field.type === 'reason' && 'It becomes public for ever.']
+  const help = [messageText(field.label), notes.filter(Boolean).join(' ')].filter(Boolean).join('. ')
+  if (field.type === 'flag') return flag(help)
+  if (field.type === 'addresses') return (field.isOptional ? optionalList : requiredList)('address', help)
+  const parse = field.type === 'choice' ? oneOf(Object.keys(field.choices)) : undefined
+  return (field.isOptional ? optional : required)(field.type === 'code' ? name : field.type, help, parse)
+}
+
+/** What a command shows and sends. Released commands with options of their own plan their action, and call this. */
+export function toCommandPlan(title: Message, { calls, warnings = [], effects = {} }: ActionPlan): Plan {
+  const lines = [
+    ...calls.map(({ sentence }, n): Row => [`call ${n + 1}`, messageText(sentence)]),
+    ...warnings.map((warning): Row => ['warning', messageText(warning)]),
+  ]
+  return { calls, effects, text: rows(messageText(title), lines) }
+}
+
+export function declaredCommand<Fields extends ActionFields>(
+  action: DeclaredAction<Fields>,
+  { args = [], ...spec }: DeclaredSpec<Fields>,
+): Definition {
+  const fields = Object.entries(action.fields).map(([name, field]) => [name, toCommandField(name, field)] as const)
+  return transaction({
+    ...spec,
+    description: `${messageText(action.about)} ${messageText(action.who)}`,
+    args: Object.fromEntries(args.flatMap(arg => fields.filter(([name]) => name === arg))),
+    options: Object.fromEntries(fields.filter(([name]) => !args.includes(name))),
+    async plan(input, deps) {
+      const given: Record<string, unknown> = input
+      const texts = Object.fromEntries(fields.map(([name]) => [name, `${given[name] ?? ''}`]))
+      const plan = await planDeclared({ chain: deps.network, account: deps.account.address }, action, texts)
+      return { ...toCommandPlan(action.title, plan), after: async () => messageText(action.done) }
+    },
+  })
+}

@@ -1,0 +1,78 @@
+/** What waits for an account. Each domain finds its own duties, and the SDK joins them into one list. */
+import type { ReadItem } from '@nexus/runtime/alerts/watcher'
+import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { Address } from 'viem'
+import type { DeclaredAction } from './action.ts'
+import type { Message } from './message.ts'
+
+export type DutyRole =
+  | 'seat'
+  | 'member'
+  | 'operator'
+  | 'arbiter'
+  | 'party'
+  | 'reviewer'
+  | 'clerk'
+  | 'officer'
+  | 'holder'
+
+export interface DutyKind {
+  /** The area, a dot and a verb, such as `nvm.vote`. */
+  name: string
+  role: DutyRole
+  /** The declared action that does it. */
+  action: DeclaredAction
+  /** Its page has a form of its own, because the action needs more than its fields, or the reader must see more first. */
+  hasOwnForm?: true
+}
+
+export interface Duty {
+  /** The same for as long as the duty lasts. A new deadline keeps it. */
+  id: string
+  kind: string
+  role: DutyRole
+  /** What waits. */
+  task: Message
+  /** What happens if the account stays silent. */
+  ifSilent: Message
+  /** Unix seconds. Null if waiting loses nothing. */
+  deadline: number | null
+  /** Where the web app shows it, such as `#/decision/0x…`. */
+  page: string
+  /** The declared action, and those of its fields that are known. */
+  action: { name: string; input: Readonly<Record<string, string>> }
+  /** The title or the objection of the other side. It is a stranger's text. */
+  untrusted?: string | undefined
+}
+
+export interface DutyContext {
+  chain: ChainReader
+  account: Address
+  /** The time of the newest block. */
+  now: number
+  /** Reads one item. If that fails, the list names the item as unread, and goes on. */
+  readItem: ReadItem
+}
+
+/** The duties and the actions of one area. */
+export interface DutyArea {
+  /** Names it if it cannot be read, such as "the decisions of the NVM". */
+  title: Message
+  kinds: readonly DutyKind[]
+  /** Those of `kinds`, and those that no duty asks for. */
+  actions: readonly DeclaredAction[]
+  findDuties(context: DutyContext): Promise<Duty[]>
+}
+
+type DutyFacts = Pick<Duty, 'task' | 'ifSilent' | 'deadline' | 'page' | 'untrusted'> & {
+  input: Duty['action']['input']
+}
+
+/** @param subject tells it from the account's other duties of this kind */
+export const toDuty = ({ name, role, action }: DutyKind, subject: string, { input, ...facts }: DutyFacts): Duty => ({
+  id: `${name}:${subject}`,
+  kind: name,
+  role,
+  ...facts,
+  action: { name: action.name, input },
+})

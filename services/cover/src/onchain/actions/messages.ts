@@ -1,0 +1,16 @@
+import { defineMessages } from './message.ts'
+
+export const say = defineMessages('common', {
+  missing: '{field}: this is required.',
+  badAddress: '{field}: expected an account, with 0x, 40 hex digits and the right checksum.',
+  badHash: '{field}: expected 0x and 64 hex digits.',
+  badNumber: '{field}: expected a whole number from {min} to {max}.',
+  badId: '{field}: expected a whole number.',
+  badChoice: '{field}: expected one of {choices}.',
+  zero: '{field}: the amount must be above 0.',
+  tooLong: '{field}: the text is longer than {max} characters. Shorten it, and link to the rest.',
+  approve: 'Allow {spender} to take {amount}.',
+  lacksMoney: 'This needs {amount}, and the account has {balance}.',
+  publishReason: 'Publish your reason. It stays public for ever.',
+  cannotPublish: 'This network has the contracts of an earlier release. It keeps only the hash of your reason.',
+})

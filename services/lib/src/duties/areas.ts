@@ -1,0 +1,3 @@
+import type { DutyArea } from '@nexus/cover/onchain/actions/duty'
+
+export const areas: readonly DutyArea[] = []

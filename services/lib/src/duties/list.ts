@@ -1,0 +1,47 @@
+import type { Duty, DutyArea } from '@nexus/cover/onchain/actions/duty'
+import { type Message, messageText } from '@nexus/cover/onchain/actions/message'
+import { reading } from '@nexus/cover/onchain/reading'
+import { NexusError } from '@nexus/kit/errors'
+import type { ChainReader } from '@nexus/runtime/chain-reader'
+import { explainFailure } from '@nexus/runtime/failures'
+import type { Address } from 'viem'
+import { areas } from './areas.ts'
+
+/** Something that could not be read, and may hide a duty. */
+export interface UnreadItem {
+  area: Message
+  item: string
+  /** Only the code: an error's text can hold an endpoint's key. */
+  code: string
+}
+
+export interface DutyList {
+  /** The earliest deadline first. */
+  duties: Duty[]
+  /** Nothing waits only if this is empty too. */
+  unread: UnreadItem[]
+  /** The time of the block that was read. */
+  now: number
+}
+
+const byDeadline = (a: Duty, b: Duty) =>
+  (a.deadline ?? Number.MAX_SAFE_INTEGER) - (b.deadline ?? Number.MAX_SAFE_INTEGER) || a.id.localeCompare(b.id)
+
+export async function listDuties(chain: ChainReader, account: Address): Promise<DutyList> {
+  const now = Number((await reading(() => chain.client.getBlock())).timestamp)
+  const unread: UnreadItem[] = []
+  async function readArea({ title, findDuties }: DutyArea): Promise<Duty[]> {
+    async function readItem<T>(item: string, read: () => Promise<T>): Promise<T | undefined> {
+      try {
+        return await read()
+      } catch (error) {
+        const known = explainFailure(error)
+        unread.push({ area: title, item, code: known instanceof NexusError ? known.code : 'unexpected' })
+        return undefined
+      }
+    }
+    return (await readItem(messageText(title), () => findDuties({ chain, account, now, readItem }))) ?? []
+  }
+  const found = await Promise.all(areas.map(readArea))
+  return { duties: found.flat().sort(byDeadline), unread, now }
+}
