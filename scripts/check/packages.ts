@@ -33,7 +33,7 @@ export const PACKAGES: Record<string, Package> = {
   ...service('funding'),
   ...service('governance', 'commons', 'grievance', 'nvm'),
   ...service('kit'),
-  ...service('lib', 'sending'),
+  ...service('lib', 'duties', 'sending'),
   ...service('payments', 'fiat-bridge', 'passkeys', 'premiums', 'sms'),
   ...service('payout', 'formats', 'keeper', 'reconstruct'),
   ...service('practice', 'indexer', 'local', 'sandbox'),
