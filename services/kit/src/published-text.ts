@@ -22,3 +22,18 @@ export const publishText = (text: string): { hash: Hex; uri: string } => ({
   hash: keccak256(toBytes(text)),
   uri: `data:,${encodeURIComponent(text)}`,
 })
+
+/** Whether a text can be the link to a discussion: one HTTPS address, without white space. */
+export const isDiscussionUrl = (url: string): boolean => /^https:\/\/[^\s/?#]\S*$/.test(url)
+
+/** Ends a text with the link to its discussion elsewhere. Without a link, the text stays as it is. */
+export const withDiscussion = (text: string, url: string | undefined): string =>
+  url?.trim() ? `${text.trimEnd()}\n\nDiscussion: ${url.trim()}`.replace(/^\n+/, '') : text
+
+/** Takes the link of `withDiscussion` off a text. `url` is undefined if its last line has no HTTPS link. */
+export function splitDiscussion(text: string): { text: string; url: string | undefined } {
+  const body = text.trimEnd()
+  const start = body.lastIndexOf('\n') + 1
+  const [, url] = /^Discussion: (\S+)$/.exec(body.slice(start)) ?? []
+  return url && isDiscussionUrl(url) ? { text: body.slice(0, start).trimEnd(), url } : { text, url: undefined }
+}
