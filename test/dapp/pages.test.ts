@@ -121,7 +121,7 @@ describe('the web pages', () => {
       await open('/')
       await page.getByRole('link', { name: /^4\.4 m .* Highest level of the river/ }).waitFor()
       const menu = page.getByRole('navigation', { name: 'Main menu' })
-      for (const name of ['Insurance', 'Invest', 'Insurers', 'Governance', 'Audit']) {
+      for (const name of ['Audit', 'Governance', 'Rails', 'Cover', 'Funding', 'Staking']) {
         await menu.getByRole('link', { name }).click()
         await menu.locator('[aria-current]', { hasText: name }).waitFor()
       }

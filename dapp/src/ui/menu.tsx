@@ -13,57 +13,57 @@ interface Section {
   links: readonly { href: string; label: MessageKey; isDeployed?(config: Config): unknown }[]
 }
 
+/** The five systems stand between what is the reader's own and what checks them all. */
 const SECTIONS: readonly Section[] = [
   { title: 'nav.mine', icon: 'person', routes: ['mine', 'me'], links: [{ href: '#/mine', label: 'nav.mine' }] },
   {
-    title: 'nav.insurance',
+    title: 'nav.governance',
+    icon: 'institution',
+    routes: ['decisions', 'decision', 'propose', 'stop', 'passkey', 'commons', 'nips', 'nip', 'roles'],
+    links: [{ href: '#/decisions', label: 'nav.governance', isDeployed: ({ manifest }) => manifest.governance }],
+  },
+  {
+    title: 'nav.rails',
+    icon: 'people',
+    routes: ['rails', 'rail', 'proposal'],
+    links: [{ href: '#/rails', label: 'nav.rails', isDeployed: ({ manifest }) => manifest.rails }],
+  },
+  {
+    title: 'nav.cover',
     icon: 'umbrella',
-    routes: ['offers', 'cover', 'payout', 'r', 'claim', 'account', 'complaint'],
+    routes: 'offers cover payout r claim account complaint pools pool facility studio packs payments'.split(' '),
     links: [
       { href: '#/offers', label: 'nav.offers' },
       { href: '#/r/', label: 'nav.receipt', isDeployed: ({ manifest }) => manifest.fiatOrders },
       { href: '#/claim', label: 'nav.claim' },
-    ],
-  },
-  {
-    title: 'nav.invest',
-    icon: 'growth',
-    routes: ['pools', 'pool', 'rounds', 'round', 'resident'],
-    links: [
       { href: '#/pools', label: 'nav.pools' },
-      { href: '#/rounds', label: 'nav.rounds', isDeployed: ({ manifest }) => manifest.funding },
-    ],
-  },
-  {
-    title: 'nav.insurers',
-    icon: 'sliders',
-    routes: ['studio', 'packs', 'payments'],
-    links: [
       { href: '#/studio', label: 'nav.studio' },
       { href: '#/packs', label: 'nav.packs' },
       { href: '#/payments', label: 'nav.payments', isDeployed: ({ manifest }) => manifest.fiatOrders },
     ],
   },
   {
-    title: 'nav.governance',
-    icon: 'institution',
-    routes: ['decisions', 'decision', 'rail', 'proposal', 'propose', 'stop', 'passkey'],
+    title: 'nav.rounds',
+    icon: 'growth',
+    routes: ['rounds', 'round', 'resident'],
+    links: [{ href: '#/rounds', label: 'nav.rounds', isDeployed: ({ manifest }) => manifest.funding }],
+  },
+  {
+    title: 'nav.staking',
+    icon: 'lock',
+    routes: ['staking', 'operators', 'evidence'],
     links: [
-      {
-        href: '#/decisions',
-        label: 'nav.governance',
-        isDeployed: ({ manifest }) => manifest.governance ?? manifest.rails,
-      },
+      { href: '#/staking', label: 'nav.staking', isDeployed: ({ manifest }) => manifest.operatorBonds },
+      { href: '#/operators', label: 'nav.operators' },
     ],
   },
   {
     title: 'nav.audit',
     icon: 'shield',
-    routes: ['supervision', 'payouts', 'operators', 'evidence', 'credential'],
+    routes: ['supervision', 'payouts', 'credential'],
     links: [
       { href: '#/supervision', label: 'nav.supervision' },
       { href: '#/payouts', label: 'nav.payouts' },
-      { href: '#/operators', label: 'nav.operators' },
       { href: '#/credential', label: 'nav.credential' },
     ],
   },
