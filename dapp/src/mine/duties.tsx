@@ -1,25 +1,131 @@
-import { connect } from '@nexus/lib/connect'
-import { listDuties } from '@nexus/lib/duties/list'
+import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import { kindOf } from '@nexus/lib/duties/kinds'
+import type { UnreadItem } from '@nexus/lib/duties/list'
+import { useEffect, useRef, useState } from 'react'
 import type { Address } from 'viem'
+import { ActionButton } from '../actions/action-form.tsx'
+import { Markdown } from '../actions/markdown.tsx'
 import { useSay } from '../actions/say.ts'
+import { Badge } from '../ui/badge.tsx'
 import { Card } from '../ui/layout.tsx'
-import { Links } from '../ui/lists.tsx'
-import { useLive } from '../ui/live.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
+import * as formats from '../words/formats.ts'
+import { useDuties } from './use-duties.ts'
 import { useMineWords } from './words.ts'
+import './duties.css'
 
-export function Duties({ account }: { account: Address }) {
+const URGENT_SECONDS = 86_400
+/** The duty's own page has the whole text. */
+const MAX_QUOTED_LENGTH = 400
+
+/** While a dialog is open, the rows stay as they were: it must still show its result when its duty is gone. */
+function useSteadyRows(duties: readonly Duty[]) {
+  const box = useRef<HTMLDivElement>(null)
+  const [held, setHeld] = useState<readonly Duty[] | null>(null)
+  useEffect(() => {
+    const element = box.current
+    const look = () => setHeld(before => (element?.querySelector('dialog[open]') ? (before ?? duties) : null))
+    element?.addEventListener('click', look)
+    element?.addEventListener('close', look, true)
+    return () => {
+      element?.removeEventListener('click', look)
+      element?.removeEventListener('close', look, true)
+    }
+  }, [duties])
+  return { box, rows: held ?? duties }
+}
+
+function DutyFacts({ duty, now }: { duty: Duty; now: number }) {
   const words = useMineWords()
   const say = useSay()
-  const { data, pending } = useLive(`duties of ${account}`, async ({ base, manifest }) =>
-    listDuties(await connect(base, manifest), account),
-  )
-  if (!data) return pending
-  const links = data.duties.map(({ page, task }) => ({ href: page, main: say(task) }))
+  const { deadline, untrusted } = duty
+  const left = (deadline ?? now) - now
+  const silence = say(duty.ifSilent)
   return (
-    links.length > 0 && (
-      <Card title={words.say('own.votes')}>
-        <Links links={links} />
-      </Card>
-    )
+    <div className="said">
+      <p className="eyebrow">
+        <Badge>{words.say(`duties.role.${duty.role}`)}</Badge>
+        {deadline !== null && (
+          <Badge tone={left < URGENT_SECONDS ? 'bad' : 'warm'}>
+            {left > 0
+              ? words.say('duties.left', { time: formats.duration(words.locale, Math.max(left, 60)) })
+              : words.say('duties.late')}
+          </Badge>
+        )}
+        {deadline !== null && (
+          <span key={deadline}>{words.say('duties.until', { time: formats.moment(words.locale, deadline) })}</span>
+        )}
+      </p>
+      <a className="task" href={duty.page}>
+        {say(duty.task)}
+      </a>
+      {untrusted && (
+        <figure className="reason">
+          <figcaption>{words.say('duties.quoted')}</figcaption>
+          <Markdown
+            text={untrusted.length > MAX_QUOTED_LENGTH ? `${untrusted.slice(0, MAX_QUOTED_LENGTH)}…` : untrusted}
+          />
+        </figure>
+      )}
+      <p key={silence}>
+        <strong>{words.say('duties.silent')}</strong> {silence}
+      </p>
+    </div>
+  )
+}
+
+function Unread({ items, retry }: { items: readonly UnreadItem[]; retry(): void }) {
+  const words = useMineWords()
+  const say = useSay()
+  const areas = Map.groupBy(items, ({ area }) => say(area))
+  return (
+    <div role="alert" className="warning">
+      {[...areas.keys()].map(area => (
+        <p key={area}>{words.say('duties.unread', { area })}</p>
+      ))}
+      <details>
+        <summary>{words.say('problem.details')}</summary>
+        <pre>{items.map(({ item, code }) => `${item}: ${code}`).join('\n')}</pre>
+      </details>
+      <button type="button" onClick={retry}>
+        {words.say('problem.retry')}
+      </button>
+    </div>
+  )
+}
+
+const NONE: readonly Duty[] = []
+
+/** What waits for an account, in any of its roles. */
+export function Duties({ account }: { account: Address }) {
+  const { say } = useMineWords()
+  const isOwn = useOwnAccount()?.toLowerCase() === account.toLowerCase()
+  const { data, pending, again } = useDuties(account)
+  const { box, rows } = useSteadyRows(data?.duties ?? NONE)
+  if (!data) return pending
+  const title = say(isOwn ? 'duties.title' : 'duties.title-other')
+  return (
+    <Card title={title} className="duties">
+      {data.unread.length > 0 && <Unread items={data.unread} retry={again} />}
+      {data.duties.length + data.unread.length === 0 && <p>{say('duties.none')}</p>}
+      <div ref={box}>
+        {rows.length > 0 && (
+          <ul className="rows" aria-label={title}>
+            {rows.map(duty => {
+              const kind = kindOf(duty)
+              const isOpen = data.duties.some(({ id }) => id === duty.id)
+              return (
+                <li key={duty.id}>
+                  {isOpen && <DutyFacts duty={duty} now={data.now} />}
+                  {isOwn && !kind.hasOwnForm && (
+                    <ActionButton action={kind.action} given={duty.action.input} changed={again} isOffered={isOpen} />
+                  )}
+                </li>
+              )
+            })}
+          </ul>
+        )}
+      </div>
+    </Card>
   )
 }

@@ -10,7 +10,6 @@ import { Duties } from './duties.tsx'
 import { Holdings } from './holdings.tsx'
 import { EarlierHoldings, Facilities } from './other-holdings.tsx'
 import { SoldPools } from './sold-pools.tsx'
-import { Votes } from './votes.tsx'
 
 /** All that the reader holds, can collect, or has to answer. */
 export function MinePage() {
@@ -58,7 +57,6 @@ function Sections({ account }: { account: Address }) {
   return (
     <>
       <Duties account={account} />
-      <Votes account={account} />
       <Holdings account={account} />
       <SoldPools account={account} />
       <Facilities account={account} />
