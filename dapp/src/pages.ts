@@ -46,6 +46,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   proposal: page(async () => (await import('./decision/proposal-page.tsx')).ProposalPage),
   newProposal: page(async () => (await import('./rail/propose/page.tsx')).NewProposalPage),
   rail: page(async () => (await import('./rail/page.tsx')).RailPage),
+  rails: page(async () => (await import('./rail/list.tsx')).RailsPage),
   studio: page(async () => (await import('./studio/page.tsx')).StudioPage),
   stop: page(async () => (await import('./stop/page.tsx')).StopPage),
   passkey: page(async () => (await import('./wallet/passkey-page.tsx')).PasskeyPage),

@@ -6,6 +6,7 @@ export type Route =
       screen: 'home' | 'passkey' | 'operators' | 'stop' | 'payments' | 'pools' | 'supervision' | 'openRound'
     }
   | { screen: 'decisions' | 'rounds' | 'payouts' | 'mine' }
+  | { screen: 'rails' }
   /** `holder`: the account whose amount comes first. */
   | { screen: 'payout'; tx: string; holder?: Address }
   /** Of pools and covers of earlier versions. */
@@ -58,6 +59,7 @@ export function routeOf(hash: string): Route {
   if (screen === 'offers' || screen === 'claim' || screen === 'credential') return { screen, code: id }
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
   if (screen === 'studio') return { screen, task: id, id: rest }
+  if (screen === 'rails') return { screen }
   if (screen === 'packs') return { screen, id }
   if (screen === 'resident' && isAddress(id, { strict: false })) return { screen, address: getAddress(id), code: rest }
   if (screen === 'me') return { screen, task: id, code: rest }

@@ -3,7 +3,7 @@ import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, getAddress } from 'viem'
+import { type Address, getAddress, type Hex } from 'viem'
 import type { Call } from '../call.ts'
 import type { Network, Rail } from '../contracts.ts'
 import type { Content } from './proposal.ts'
@@ -36,6 +36,20 @@ export interface Created extends Content {
   proposer: Address
 }
 
+interface CreatedArgs extends Omit<Created, 'calls'> {
+  targets: readonly Address[]
+  values: readonly bigint[]
+  calldatas: readonly Hex[]
+}
+
+/** From the arguments of `ProposalCreated`. */
+export const toCreated = ({ proposalId, proposer, description, targets, values, calldatas }: CreatedArgs): Created => ({
+  proposalId,
+  proposer,
+  description,
+  calls: targets.map((to, n): Call => ({ to: getAddress(to), value: values[n] ?? 0n, data: calldatas[n] ?? '0x' })),
+})
+
 /** All proposals of a rail, or the one with an id, from what the governor said when they were made. */
 export async function createdProposals(
   { client, manifest }: Network,
@@ -47,13 +61,6 @@ export async function createdProposals(
     fromBlock: BigInt(manifest.deployedAtBlock),
   })
   return events
-    .map(({ args }) => ({
-      ...{ proposalId: args.proposalId, proposer: args.proposer, description: args.description },
-      calls: args.targets.map(
-        (to, n): Call => ({
-          ...{ to: getAddress(to), value: args.values[n] ?? 0n, data: args.calldatas[n] ?? '0x' },
-        }),
-      ),
-    }))
+    .map(({ args }) => toCreated(args))
     .filter(created => proposalId === undefined || created.proposalId === proposalId)
 }

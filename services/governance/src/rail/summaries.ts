@@ -1,0 +1,31 @@
+import type { Address } from 'viem'
+import type { Network, Rail } from '../contracts.ts'
+import { readLoggedProposals, readMemberships } from './activity.ts'
+import { listRails } from './list.ts'
+
+export interface RailSummary extends Rail {
+  members: Address[]
+  proposalCount: number
+  /** The proposals that are not queued, and whose voting period has not ended. */
+  votingCount: number
+}
+
+/** All rails, oldest first, in four requests. */
+export async function readRailSummaries(network: Network): Promise<RailSummary[]> {
+  const rails = await listRails(network)
+  if (rails.length === 0) return []
+  const [memberships, proposals, { timestamp }] = await Promise.all([
+    readMemberships(network, rails),
+    readLoggedProposals(network, rails),
+    network.client.getBlock(),
+  ])
+  return rails.map(rail => {
+    const own = proposals.filter(one => one.rail === rail)
+    return {
+      ...rail,
+      members: memberships.filter(one => one.rail === rail && one.isMember).map(({ account }) => account),
+      proposalCount: own.length,
+      votingCount: own.filter(one => !one.isClosed && one.readyAt === null && timestamp <= one.votingEndsAt).length,
+    }
+  })
+}
