@@ -1,6 +1,7 @@
-import { manifestSchema } from '@nexus/chain/manifest'
+import { type Manifest, manifestSchema } from '@nexus/chain/manifest'
 import { CARDS_FILE } from '@nexus/runtime/network/card'
 import { version } from '@nexus/runtime/version'
+import { getAddress } from 'viem'
 import { copyPages } from '../../site/pages.ts'
 import { listCards } from '../cards.ts'
 import { names, toJson } from '../folder.ts'
@@ -8,13 +9,21 @@ import { mergeSettings } from '../overlay.ts'
 import { isTemplateFile } from '../payments/member.ts'
 import { storeUrl } from '../services.ts'
 import { type Item, planFile, planSettings, type Step, warning } from '../step.ts'
+import type { World } from '../world.ts'
+
+function nameOfficers({ file, provider }: World): Pick<Manifest, 'officers'> {
+  const premiums = file.payments?.premiums
+  if (!premiums || !provider) return {}
+  const [initiator, approver] = [getAddress(premiums.initiator), getAddress(premiums.approver)]
+  return { officers: { provider: getAddress(provider), initiator, approver } }
+}
 
 export const planSite: Step = async world => {
   const { file, folder, own, partners, deps } = world
   const stores = [...own.map(one => storeUrl(file, one)), ...partners.flatMap(({ card }) => card.publicUrl ?? [])]
   // Earlier stores stay, because they hold the packs of earlier payouts.
   const publicStores = [...new Set([...stores, ...(world.manifest.publicStores ?? [])])]
-  const manifest = manifestSchema.parse({ ...world.manifest, publicStores })
+  const manifest = manifestSchema.parse({ ...world.manifest, publicStores, ...nameOfficers(world) })
   const cards = toJson(await listCards(world))
   const seats = (file.seats ?? []).flatMap(({ owner, name }) => (owner ? [[owner, name]] : []))
   const config = {

@@ -1,6 +1,9 @@
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
 import type { Ask } from './counterpart.ts'
+import { inTurns } from './in-turns.ts'
+
+export { inTurns }
 
 /**
  * A bank's answer about the name that belongs to an account.
@@ -25,7 +28,6 @@ export interface Named {
 
 /** Banks may take 20 seconds. */
 export const NAME_TIMEOUT_MS = 30_000
-const AT_ONCE = 16
 export const UNKNOWN_NAME: NameCheck = { result: 'unknown', name: '' }
 const answer = z.object({ result: z.enum(NAME_RESULTS), name: z.string().max(140).default('') })
 
@@ -36,15 +38,6 @@ export async function checkName(ask: Ask, { name, to, bank }: Named): Promise<Na
   const read = answer.safeParse(reply && jsonOf(reply))
   if (reply?.status !== 200 || !read.success) return UNKNOWN_NAME
   return read.data.result === 'close' ? read.data : { ...read.data, name: '' }
-}
-
-/** Does something for many, some at a time. */
-export async function inTurns<T>(all: readonly T[], work: (one: T) => Promise<void>): Promise<void> {
-  const left = all.values()
-  const worker = async () => {
-    for (const one of left) await work(one)
-  }
-  await Promise.all(Array.from({ length: AT_ONCE }, worker))
 }
 
 /** Asks a bank about each payee who has no clear answer yet, and closes the link. */

@@ -7,7 +7,7 @@ import { getFacility } from '@nexus/lib/actions/get-facility'
 import { openFacility, prepareOpenFacility } from '@nexus/lib/actions/open-facility'
 import { setStandingOrder } from '@nexus/lib/actions/set-standing-order'
 import { expect } from 'chai'
-import { createWalletClient, custom, getAddress, toHex } from 'viem'
+import { createPublicClient, createWalletClient, custom, getAddress, toHex } from 'viem'
 import { hardhat } from 'viem/chains'
 import {
   deployFacilities,
@@ -19,6 +19,7 @@ import {
 } from '../../contracts/cover/facility-world.ts'
 import { buy, DAY, ethers, goTo, measure, networkHelpers, people, whole } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
+import { dutiesIn } from '../../support/duties.ts'
 import { eventually } from '../../support/process.ts'
 import { useKeeper } from './running.ts'
 
@@ -84,8 +85,15 @@ describe('facilities', () => {
     expect((await prepareOpenFacility(as(manager), juniorOnly)).warnings.join()).to.include('from 200 % to 0 %')
     expect((await getFacilities(as(alice), { manifest })).facilities).to.have.length(1)
     const { facility: next } = await openFacility(as(manager), { ...terms(c), after: facility })
+    const reader = { client: createPublicClient({ transport, cacheTime: 0 }), manifest }
+    const dutiesOf = async (who: typeof bob) =>
+      (await dutiesIn(reader, getAddress(who.address), /^holder\./)).map(({ text, deadline }) => [text, deadline])
+    const rollsFrom = Number((await w.facilities.getFacility(facility))[1].rollsFrom)
+    expect(await dutiesOf(bob)).to.deep.equal([['Check the next season of your 3000 USD', rollsFrom]])
+    expect((await dutiesOf(carol)).join()).to.match(/^Collect (900|899\.9+) USD,$/)
     await startKeeper()
     await gains(carol, -100)
+    expect(await dutiesOf(carol)).to.deep.equal([])
     await keeper.shows('the refused payment', ({ skipped }) =>
       skipped.find(({ why }) => why === 'the token refuses it'),
     )

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import type { Manifest } from '@nexus/chain/manifest'
 import { type Limits, settingsSchema } from '@nexus/payments/passkeys/config'
 import { accountsAddress } from '@nexus/payments/passkeys/deploy'
 import { type RunningGasPayer, startGasPayer } from '@nexus/payments/passkeys/gas-payer'
@@ -14,6 +15,7 @@ import { openSimulated, type SimulatedChain } from '@nexus/runtime/localchain/si
 import { expect } from 'chai'
 import { createPublicClient, createWalletClient, custom, encodeFunctionData, type Hex, toHex } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
+import { findRecovery } from '../../../services/payments/src/duties/passkeys.ts'
 import { newPasskey, type TestPasskey } from '../../support/passkey.ts'
 import { eventually } from '../../support/process.ts'
 
@@ -195,10 +197,14 @@ describe('a gas payer', () => {
     expect(JSON.stringify((await status()).alarms)).to.contain('raise limits.strangersPerDay')
     const args = [accountOf(ana), newPasskey().keyHash] as const
     await wallet.writeContract({ ...accounts, functionName: 'support', args, chain: null })
+    const reader = { client, manifest: {} as Manifest } // a recovery is found without one
+    expect((await findRecovery(reader, accountOf(ana)))?.readyAt).to.equal((await stateOf(ana)).readyAt)
+    for (const other of [friend.address, token]) expect(await findRecovery(reader, other)).to.equal(null)
     await start({ strangersPerDay: 1, accountPerDay: 1 })
     expect(await offer(await signed(ana, [own('stopRecovery'), mint(friend.address)]))).to.equal('account-limit')
     await pays(ana, [own('stopRecovery')])
     expect((await stateOf(ana)).readyAt).to.equal(0)
+    expect(await findRecovery(reader, accountOf(ana))).to.equal(null)
   })
 
   it('INV-KEY-5: gives an order that became dearer no more gas than it booked', async () => {

@@ -1,3 +1,9 @@
 import type { DutyArea } from '@nexus/cover/onchain/actions/duty'
+import { holderArea } from '@nexus/cover/onchain/holders/duties'
+import { paymentsArea } from '@nexus/payments/duties/duties'
 
-export const areas: readonly DutyArea[] = []
+export const areas: readonly DutyArea[] = [
+  // One on each line.
+  holderArea,
+  paymentsArea,
+]

@@ -9,12 +9,12 @@ import type { Vault } from './vault.ts'
 /**
  * Plans the calls that open the orders of a file. It leaves out those that were opened before.
  * @param approval.name names the file in errors
- * @param approval.vault the approver's own copy, which must know every payee
+ * @param approval.vault the approver's own copy, which must know every payee. A browser has none, and shows the payees instead
  * @throws NexusError `wrong-chain`, `not-approver`, `unknown-payee`
  */
 export async function planApproval(
   { client, manifest }: Readable,
-  { name, file, approver, vault }: { name: string; file: OrderFile; approver: Address; vault: Vault },
+  { name, file, approver, vault }: { name: string; file: OrderFile; approver: Address; vault?: Vault },
 ): Promise<{ calls: PlannedCall[]; orders: OrderFile['orders'] }> {
   const at = ordersAt(manifest)
   if (file.chainId !== manifest.chainId || file.contract !== at.address)
@@ -30,7 +30,7 @@ export async function planApproval(
     throw inputError('not-approver', `these orders must be approved by ${other.recipient.approver}`, {
       ...other.recipient,
     })
-  const unknown = orders.filter(({ order }) => vault.get(order.payee) === null).length
+  const unknown = orders.filter(({ order }) => vault?.get(order.payee) === null).length
   if (unknown > 0)
     throw inputError('unknown-payee', `the vault does not know ${unknown} of the payees: ask who signed this file`, {
       unknown,

@@ -8,42 +8,13 @@ import { httpTransport } from '@nexus/runtime/transport'
 import { decodeFunctionData, encodeFunctionData, type Hex } from 'viem'
 import { type Answers, proverOf } from './answers.ts'
 import { anchorData, askMembers } from './committee.ts'
-import { ordersAt, readProviderDeposit, toMulticalls } from './contract.ts'
+import { ordersAt } from './contract.ts'
 import { type KnownOrder, knownOrders, type Network } from './known-orders.ts'
 import { feedOf, railName } from './order.ts'
 
+export { planRecovery } from './late-orders.ts'
+
 const TIMEOUT_MS = 30_000
-
-/** Ends orders that no provider took in time or whose provider vanished, takes the bonds of silent providers, and collects debts. */
-export async function planRecovery(
-  network: Network,
-): Promise<{ calls: PlannedCall[]; returned: number; bonds: number; debts: number }> {
-  const { abi } = ordersAt(network.manifest)
-  const orders = await reading(() => knownOrders(network))
-  const left = orders.filter(({ isLeft }) => isLeft)
-  const silent = orders.filter(({ isSilent }) => isSilent)
-  const debts = await findPayableDebts(network, orders)
-  const data = [
-    ...debts.map(({ order }) => encodeFunctionData({ abi, functionName: 'repay', args: [order] })),
-    ...left.map(({ order }) => encodeFunctionData({ abi, functionName: 'giveBack', args: [order] })),
-    ...silent.map(({ order }) => encodeFunctionData({ abi, functionName: 'takeBond', args: [order] })),
-  ]
-  const calls = toMulticalls(network.manifest, data, count => `end ${count} ${count === 1 ? 'order' : 'orders'}`)
-  return { calls, returned: left.length, bonds: silent.length, debts: debts.length }
-}
-
-/** The debts that the balances of their providers reach, oldest order first. */
-async function findPayableDebts(network: Network, orders: readonly KnownOrder[]): Promise<KnownOrder[]> {
-  const balances = new Map<string, bigint>()
-  const payable: KnownOrder[] = []
-  for (const known of orders.filter(({ unpaidAssets }) => unpaidAssets > 0n)) {
-    const { asset, provider } = known.order
-    const balance = balances.get(`${asset} ${provider}`) ?? (await readProviderDeposit(network, asset, provider))
-    if (balance > 0n) payable.push(known)
-    balances.set(`${asset} ${provider}`, balance - known.unpaidAssets)
-  }
-  return payable
-}
 
 /** "Not paid" can answer an order that a provider took, and correct one that was answered "paid". */
 const canBeUnpaid = ({ state, order }: KnownOrder): boolean =>

@@ -74,7 +74,7 @@ export async function planFacilityDeposit(
 }
 
 /** What has returned, and waits for a standing order that can still roll it. */
-function countWaiting({ facility: { next, curator, readAt, brake }, holding }: Season): bigint {
+export function countWaiting({ facility: { next, curator, readAt, brake }, holding }: Season): bigint {
   const opensAt = brake ? (brake.until ?? Number.POSITIVE_INFINITY) : readAt
   const waits = holding.hasStandingOrder && canRoll(opensAt, next?.rollsUntil ?? null, curator !== null)
   return waits ? holding.positions.reduce((sum, one) => sum + one.collectableAssets, 0n) : 0n

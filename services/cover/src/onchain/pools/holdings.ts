@@ -29,7 +29,7 @@ export interface HeldCovers {
 /** The covers that an account holds or can collect from, whether it bought them or was given them. */
 export async function describeHeldCovers(network: Readable, holder: Address): Promise<HeldCovers> {
   const held: HeldCovers = { covers: [], unreadable: [] }
-  for (const coverId of await readReceivedCovers(network, holder)) {
+  for (const coverId of (await readReceivedTokens(network, holder)).filter(id => isCoverId(BigInt(id)))) {
     const holding = await readCoverHolding(network, coverId, holder)
     if (holding.sumInsuredAssets === 0n && holding.collectableAssets === 0n) continue
     try {
@@ -42,7 +42,8 @@ export async function describeHeldCovers(network: Readable, holder: Address): Pr
   return held
 }
 
-async function readReceivedCovers({ client, manifest }: Readable, to: Address): Promise<Hex[]> {
+/** Covers, capital and premium shares that an account ever got, the newest first. */
+export async function readReceivedTokens({ client, manifest }: Readable, to: Address): Promise<Hex[]> {
   const range = {
     ...coverPoolsOf(manifest),
     args: { to },
@@ -59,5 +60,5 @@ async function readReceivedCovers({ client, manifest }: Readable, to: Address): 
     .flat()
     .sort((a, b) => Number(b.blockNumber - a.blockNumber) || b.logIndex - a.logIndex)
     .flatMap(({ args }) => ('ids' in args ? args.ids : [args.id]))
-  return [...new Set(ids)].filter(isCoverId).map(tokenIdText)
+  return [...new Set(ids)].map(tokenIdText)
 }

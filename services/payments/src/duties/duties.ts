@@ -1,0 +1,90 @@
+import { type Duty, type DutyArea, type DutyContext, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
+import { toSender } from '@nexus/cover/onchain/actions/sender'
+import { assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
+import { DAY } from '@nexus/kit/time'
+import { isAddressEqual } from 'viem'
+import { knownOrders } from '../fiat-bridge/known-orders.ts'
+import { say } from './messages.ts'
+import { answerOrder, approveOrders, listUnanswered, recoverOrders } from './orders.ts'
+import { readUnordered } from './owed.ts'
+import { findRecovery, stopRecovery } from './passkeys.ts'
+
+const order: DutyKind = { name: 'payments.order', role: 'officer', action: approveOrders, hasOwnForm: true }
+const recover: DutyKind = { name: 'payments.recover', role: 'officer', action: recoverOrders }
+const answer: DutyKind = { name: 'payments.answer', role: 'officer', action: answerOrder }
+const keepAccount: DutyKind = { name: 'payments.stopRecovery', role: 'holder', action: stopRecovery }
+
+const page = '#/payments'
+
+async function findOfOfficer(context: DutyContext): Promise<Duty[]> {
+  const { chain, account } = context
+  const { officers } = chain.manifest
+  if (!officers || ![officers.initiator, officers.approver].some(one => isAddressEqual(one, account))) return []
+  const all = await knownOrders(toSender(context).network)
+  const task = isAddressEqual(officers.initiator, account) ? 'signTask' : 'approveTask'
+  const duties = (await readUnordered(chain, officers.provider, all)).map(({ asset, assets, people, newestCoverId }) =>
+    toDuty(order, newestCoverId, {
+      task: say(task, { amount: amountValue(assets, asset), count: people }),
+      ifSilent: say('ordersSilent'),
+      deadline: null,
+      page,
+      input: {},
+    }),
+  )
+  const left = all.filter(one => one.isLeft && isAddressEqual(one.order.provider, officers.provider))
+  if (!left[0]) return duties
+  const facts = { task: say('recoverTask', { count: left.length }), ifSilent: say('recoverSilent') }
+  return [...duties, toDuty(recover, left[0].orderId, { ...facts, deadline: null, page, input: {} })]
+}
+
+/** A bridge answers within minutes. People must step in only when the time is nearly up. */
+async function findOfProvider({ chain, account, now }: DutyContext): Promise<Duty[]> {
+  if (!chain.manifest.fiatOrders) return []
+  const unanswered = await listUnanswered(chain, account, now, now + DAY)
+  const [first] = unanswered.filter(one => isListedAsset(chain.manifest, one.order.asset))
+  if (!first) return []
+  const { assets, asset, answerBy } = first.order
+  return [
+    toDuty(answer, first.orderId, {
+      task: say('answerTask', { order: first.orderId, count: unanswered.length }),
+      ifSilent: say('answerSilent', { amount: amountValue(assets, await assetAt(chain, asset)) }),
+      deadline: answerBy,
+      page,
+      input: { order: first.orderId },
+    }),
+  ]
+}
+
+/** It can still be stopped after its delay, until the new passkey signs. */
+async function findOfPasskey({ chain, account }: DutyContext): Promise<Duty[]> {
+  const recovery = await findRecovery(chain, account)
+  if (!recovery) return []
+  return [
+    toDuty(keepAccount, `${recovery.newKeyHash}:${recovery.readyAt}`, {
+      task: say('recoveryTask'),
+      ifSilent: say('recoverySilent'),
+      deadline: recovery.readyAt,
+      page: '#/me',
+      input: {},
+    }),
+  ]
+}
+
+async function findDuties(context: DutyContext): Promise<Duty[]> {
+  const found = await Promise.all([
+    context.readItem('what people are owed', () => findOfOfficer(context)),
+    context.readItem('unanswered orders', () => findOfProvider(context)),
+    context.readItem('the recovery of this account', () => findOfPasskey(context)),
+  ])
+  return found.flatMap(duties => duties ?? [])
+}
+
+const kinds = [order, recover, answer, keepAccount]
+
+export const paymentsArea: DutyArea = {
+  title: say('title'),
+  kinds,
+  actions: kinds.map(kind => kind.action),
+  findDuties,
+}

@@ -1,0 +1,63 @@
+/** What the buyers of a provider are owed and have no order for, from public events alone. */
+import type { Asset } from '@nexus/cover/onchain/asset'
+import { assetOfPool, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import type { Readable } from '@nexus/cover/onchain/reading'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, concat, getContractAddress, type Hex } from 'viem'
+import { ordersAt } from '../fiat-bridge/contract.ts'
+import type { KnownOrder } from '../fiat-bridge/known-orders.ts'
+import { dustAssets } from '../payouts/chain.ts'
+
+export interface Unordered {
+  asset: Asset
+  assets: bigint
+  people: number
+  /** The last cover that has paid one of them. */
+  newestCoverId: Hex
+}
+
+/** As `FiatAccounts.accountOf`: a clone (EIP-1167) of the first contract that it created. */
+function inboxesAt(contract: Address): (recipientId: Hex) => Address {
+  const original = getContractAddress({ from: contract, nonce: 1n })
+  const bytecode = concat(['0x3d602d80600a3d3981f3363d3d373d3d3d363d73', original, '0x5af43d82803e903d91602b57fd5bf3'])
+  return salt => getContractAddress({ opcode: 'CREATE2', from: contract, salt, bytecode })
+}
+
+async function readPayouts({ client, manifest }: Readable, provider: Address) {
+  const range = { ...coverPoolsOf(manifest), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  const bought = await readEvents(client, { ...range, eventName: 'CoverBought', args: { payer: provider } })
+  if (bought.length === 0) return []
+  const sold = new Set(bought.map(({ args }) => `${args.coverId} ${args.holder}`))
+  const collected = await readEvents(client, { ...range, eventName: 'Collected' })
+  return collected.map(({ args }) => args).filter(({ id, to }) => to !== provider && sold.has(`${id} ${to}`))
+}
+
+/** One entry for each token in which somebody is owed more than rounding leaves. */
+export async function readUnordered(
+  network: Readable,
+  provider: Address,
+  orders: readonly KnownOrder[],
+): Promise<Unordered[]> {
+  const payouts = await readPayouts(network, provider)
+  const poolOf = (coverId: bigint) => poolIdOf(tokenIdText(coverId))
+  const pools = [...new Set(payouts.map(({ id }) => poolOf(id)))]
+  const assets = new Map(await Promise.all(pools.map(async id => [id, await assetOfPool(network, id)] as const)))
+  const inboxOf = inboxesAt(ordersAt(network.manifest).address)
+  const tokens = new Map([...assets.values()].map(asset => [asset.address, asset]))
+
+  return [...tokens.values()].flatMap(asset => {
+    const owed = new Map<Address, bigint>()
+    const add = (inbox: Address, amount: bigint) => owed.set(inbox, (owed.get(inbox) ?? 0n) + amount)
+    const own = payouts.filter(({ id }) => assets.get(poolOf(id))?.address === asset.address)
+    for (const payout of own) add(payout.to, payout.assets)
+    // A returned order is owed again, but for the part that its provider has not repaid.
+    for (const { order, state, unpaidAssets } of orders)
+      if (order.asset === asset.address)
+        add(inboxOf(order.recipientId), state === 'returned' ? -unpaidAssets : -order.assets)
+    const waiting = new Map([...owed].filter(([, amount]) => amount > dustAssets(asset)))
+    const newest = own.findLast(({ to }) => waiting.has(to))
+    if (!newest) return []
+    const total = [...waiting.values()].reduce((sum, amount) => sum + amount, 0n)
+    return { asset, assets: total, people: waiting.size, newestCoverId: tokenIdText(newest.id) }
+  })
+}

@@ -1,0 +1,50 @@
+/** A recovery gives a passkey account away if its owner stays silent. */
+import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
+import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
+import { refusal } from '@nexus/cover/onchain/actions/message'
+import type { Readable } from '@nexus/cover/onchain/reading'
+import { type Address, BaseError, ContractFunctionExecutionError, parseAbi, zeroHash } from 'viem'
+import { say } from './messages.ts'
+
+const safeAbi = parseAbi(['function getOwners() view returns (address[])'])
+
+/** Such an account is a Safe, and its owner keeps the passkey. So no manifest needs to name that contract. */
+export async function findRecovery({ client }: Readable, account: Address) {
+  if (!(await client.getCode({ address: account }))) return null
+  const owners = await unlessUnknown(client.readContract({ address: account, abi: safeAbi, functionName: 'getOwners' }))
+  const found = await Promise.all(
+    (owners ?? []).map(async address => {
+      const contract = { address, abi: passkeyAccountsAbi } as const
+      const state = await unlessUnknown(
+        client.readContract({ ...contract, functionName: 'accountOf', args: [account] }),
+      )
+      return state && state.newKeyHash !== zeroHash ? { contract, ...state } : null
+    }),
+  )
+  return found.find(Boolean) ?? null
+}
+
+const NO_SUCH_FUNCTION = /^(ContractFunction(Reverted|ZeroData)|AbiDecoding\w+|PositionOutOfBounds)Error$/
+
+/** Undefined if the contract has no such function. A failed request still throws. */
+const unlessUnknown = <T>(answer: Promise<T>): Promise<T | undefined> =>
+  answer.catch(error => {
+    const isAnswer = (cause: unknown) => cause instanceof BaseError && NO_SUCH_FUNCTION.test(cause.name)
+    if (error instanceof ContractFunctionExecutionError && error.walk(isAnswer)) return undefined
+    throw error
+  })
+
+export const stopRecovery = defineAction({
+  name: 'payments.stopRecovery',
+  title: say('stopRecovery'),
+  about: say('stopRecoveryAbout'),
+  who: say('owner'),
+  done: say('recoveryStopped'),
+  fields: {},
+  async plan({ chain, account }) {
+    const recovery = await findRecovery(chain, account)
+    if (!recovery) throw refusal('no-recovery', say('noRecovery'))
+    const call = { ...recovery.contract, functionName: 'stopRecovery', args: [] }
+    return { calls: [actionCall(say('stopRecoveryCall'), call)] }
+  },
+})

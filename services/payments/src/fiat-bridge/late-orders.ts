@@ -1,0 +1,36 @@
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { reading } from '@nexus/cover/onchain/reading'
+import { encodeFunctionData } from 'viem'
+import { ordersAt, readProviderDeposit, toMulticalls } from './contract.ts'
+import { type KnownOrder, knownOrders, type Network } from './known-orders.ts'
+
+/** Ends orders that no provider took in time or whose provider vanished, takes the bonds of silent providers, and collects debts. */
+export async function planRecovery(
+  network: Network,
+): Promise<{ calls: PlannedCall[]; returned: number; bonds: number; debts: number }> {
+  const { abi } = ordersAt(network.manifest)
+  const orders = await reading(() => knownOrders(network))
+  const left = orders.filter(({ isLeft }) => isLeft)
+  const silent = orders.filter(({ isSilent }) => isSilent)
+  const debts = await findPayableDebts(network, orders)
+  const data = [
+    ...debts.map(({ order }) => encodeFunctionData({ abi, functionName: 'repay', args: [order] })),
+    ...left.map(({ order }) => encodeFunctionData({ abi, functionName: 'giveBack', args: [order] })),
+    ...silent.map(({ order }) => encodeFunctionData({ abi, functionName: 'takeBond', args: [order] })),
+  ]
+  const calls = toMulticalls(network.manifest, data, count => `end ${count} ${count === 1 ? 'order' : 'orders'}`)
+  return { calls, returned: left.length, bonds: silent.length, debts: debts.length }
+}
+
+/** The debts that the balances of their providers reach, oldest order first. */
+async function findPayableDebts(network: Network, orders: readonly KnownOrder[]): Promise<KnownOrder[]> {
+  const balances = new Map<string, bigint>()
+  const payable: KnownOrder[] = []
+  for (const known of orders.filter(({ unpaidAssets }) => unpaidAssets > 0n)) {
+    const { asset, provider } = known.order
+    const balance = balances.get(`${asset} ${provider}`) ?? (await readProviderDeposit(network, asset, provider))
+    if (balance > 0n) payable.push(known)
+    balances.set(`${asset} ${provider}`, balance - known.unpaidAssets)
+  }
+  return payable
+}

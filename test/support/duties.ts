@@ -1,0 +1,24 @@
+import { planDeclared } from '@nexus/cover/onchain/actions/action'
+import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import { messageText } from '@nexus/cover/onchain/actions/message'
+import type { ChainReader } from '@nexus/runtime/chain-reader'
+import { expect } from 'chai'
+import type { Address } from 'viem'
+import { areas } from '../../services/lib/src/duties/areas.ts'
+import { listDuties } from '../../services/lib/src/duties/list.ts'
+
+/** An account's duties of some kinds, each with its task in English. All must be readable. */
+export async function dutiesIn(chain: ChainReader, account: Address, kinds: RegExp) {
+  const { duties, unread } = await listDuties(chain, account)
+  expect(unread).to.deep.equal([])
+  return duties.filter(({ kind }) => kinds.test(kind)).map(duty => ({ ...duty, text: messageText(duty.task) }))
+}
+
+/** @param typed the fields that the duty leaves open */
+export function planDuty(chain: ChainReader, account: Address, duty: Duty, typed: Record<string, string> = {}) {
+  const action = areas.flatMap(({ actions }) => actions).find(({ name }) => name === duty.action.name)
+  return planDeclared({ chain, account }, action ?? expect.fail(`no action ${duty.action.name}`), {
+    ...duty.action.input,
+    ...typed,
+  })
+}
