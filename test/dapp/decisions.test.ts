@@ -70,11 +70,14 @@ describe('the page of a decision', () => {
     await mobile?.close()
   })
 
-  const says = (text: string | RegExp) => page.getByText(text).first().waitFor()
-  const voteYes = async () => {
-    await page.getByRole('button', { name: 'Yes', exact: true }).click()
+  const says = (text: string | RegExp) => page.getByText(text).filter({ visible: true }).first().waitFor()
+  const voteYes = () => vote('Yes')
+  const vote = async (name: string) => {
+    await page.getByRole('button', { name, exact: true }).click()
     await page.getByRole('textbox').first().fill('Water comes first')
-    await page.getByRole('button', { name: 'Sign with Test Wallet' }).click()
+    const sign = page.getByRole('button', { name: 'Sign with Test Wallet' })
+    if (!(await sign.isVisible())) await page.getByRole('dialog').getByText('Sign only').click()
+    await sign.click()
   }
 
   it('tells what would change, what it costs, and why, with the text of others as text', async () => {
@@ -122,9 +125,10 @@ describe('the page of a decision', () => {
     await voteYes()
     await says('Signed, and not sent yet.')
     expect((await nvm.decisionOf(decision.id)).yes).to.equal(0)
-    const send = page.getByRole('button', { name: 'Send with Test Wallet' })
+    await page.reload()
+    const send = page.getByRole('button', { name: 'Continue with Test Wallet' })
     await send.click()
-    await says('This account has too little money for the fee.')
+    await says('This account has too little money for the network fee')
     wallet.privateKey = accounts.sponsor.privateKey
     await send.click()
     await says('Your vote is on the chain and counts.')
@@ -137,8 +141,10 @@ describe('the page of a decision', () => {
     const sent = wallet.asked.filter(method => method === 'eth_sendTransaction').length
     wallet.privateKey = accounts.seats[2]?.privateKey ?? '0x'
     await page.reload()
-    await voteYes()
-    await says('The chain did not accept the vote.')
+    await vote('No')
+    await says('Seat 2 has voted already.')
+    await page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
+    await says('the NVM of this network keeps the first vote')
     expect(wallet.asked.filter(method => method === 'eth_sendTransaction')).to.have.length(sent)
     wallet.privateKey = accounts.sponsor.privateKey
   })
@@ -152,7 +158,7 @@ describe('the page of a decision', () => {
     await voteYes()
     await says('Signed, and not sent yet.')
     wallet.privateKey = accounts.sponsor.privateKey
-    await page.getByRole('button', { name: 'Send with Test Wallet' }).click()
+    await page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
     await says('Yes votes still needed: 2')
     expect((await nvm.decisionOf(decision.id)).yes).to.equal((1 << 2) | (1 << 3))
   })
@@ -199,13 +205,13 @@ describe('the page of a decision', () => {
       await own.getByRole('button', { name: 'Veto' }).click()
       await own.getByRole('textbox').first().fill('We have paid for this well before')
       await own.getByRole('button', { name: 'Sign with the passkey of seat 5' }).click()
-      await own.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click()
+      await own.locator('section:has(> .sending)').getByRole('button', { name: 'Copy link' }).click()
       await own.getByText('Copied').waitFor()
       await page.setViewportSize(screen.viewport)
       await page.goto(await own.evaluate<string>('navigator.clipboard.readText()'))
       await says('Seat 5 has signed a vote on this: veto.')
       await says('We have paid for this well before')
-      await page.getByRole('button', { name: 'Send with Test Wallet' }).click()
+      await page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
       await says('Your vote is on the chain and counts.')
       expect((await nvm.decisionOf(again.id)).veto).to.equal(1 << 5)
     }
@@ -222,7 +228,9 @@ describe('the page of a decision', () => {
     await page.getByText('Other answers').click()
     await page.getByRole('button', { name: 'Abstain' }).click()
     await page.getByRole('textbox').first().fill('I am not sure')
-    await page.getByRole('button', { name: 'Sign with Test Wallet' }).click()
+    await page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
+    await says('It keeps only the hash of your reason.')
+    await page.getByRole('button', { name: 'Continue', exact: true }).click()
     await says('Your vote is on the chain and counts.')
     expect((await nvm.decisionOf(third.id)).abstain).to.equal(1 << 5)
   })
@@ -236,9 +244,8 @@ describe('the page of a decision', () => {
       await voteYes()
       await says('Signed, and not sent yet.')
       wallet.privateKey = accounts.sponsor.privateKey
-      await page.getByRole('button', { name: 'Send with Test Wallet' }).click()
-      await says('Your vote is on the chain and counts.')
-      await page.getByRole('button', { name: 'Close' }).click()
+      await page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
+      await page.getByText('Signed, and not sent yet.').waitFor({ state: 'detached' })
     }
     expect((await nvm.decisionOf(id)).yes).to.equal(0b111)
   })
@@ -257,7 +264,7 @@ describe('the page of a decision', () => {
       `It lets ${spender} take 5\u00a0nxUSD from Safe, at any time.`,
       'Simulated on the latest block: the calls succeed, and the constitution allows them.',
     ])
-    expect(await seen.locator('blockquote').textContent()).to.equal('Größe \\u{202e}001')
+    expect(await seen.locator('.reason').textContent()).to.equal('Größe \\u{202e}001')
     await seen.close()
   })
 

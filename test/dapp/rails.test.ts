@@ -118,9 +118,10 @@ describe('the page of a rail, and the emergency stop', () => {
     wallet.privateKey = second.privateKey
     await press('Yes')
     await page.getByRole('dialog').getByRole('textbox').fill('I see it too')
-    await press('Sign with Test Wallet')
-    await press('Send with Test Wallet')
-    await press('Carry it out') // once the vote counts, its dialog is gone
+    await press('Continue with Test Wallet')
+    await says('Your vote is on the chain and counts.')
+    await press('Close')
+    await press('Carry it out')
     await confirm()
     await says('This was decided and carried out.')
     const { timestamp } = await rpc.client.getBlock()

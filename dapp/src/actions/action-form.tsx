@@ -8,7 +8,7 @@ import { usePlanner } from './calls.ts'
 import { Control } from './controls.tsx'
 import { useSay } from './say.ts'
 
-interface ActionFormProps extends Pick<SendingProps, 'changed' | 'done' | 'only'> {
+interface ActionFormProps extends Pick<SendingProps, 'changed' | 'done' | 'only' | 'idle'> {
   action: DeclaredAction
   /** The fields that the page knows. The form asks for the others; an empty text hides an optional one. */
   given?: FieldTexts
@@ -33,9 +33,9 @@ export function ActionForm({ action, given = {}, controls = {}, children, ...sen
         name={`${action.name} ${JSON.stringify(given)}`}
         result={say(action.done)}
         warning={() => warning.current}
-        plan={async (account, typed) => {
+        plan={async (account, typed, wallet) => {
           const texts = { ...given, ...Object.fromEntries(asked.map(([name]) => [name, typed(name)])) }
-          const planned = await plan(account, action, texts)
+          const planned = await plan(account, action, texts, wallet)
           warning.current = planned.warning
           return planned.calls
         }}

@@ -1,16 +1,21 @@
 /** Turns the plan of a declared action into calls for a wallet. */
-import { type ActionPlan, type DeclaredAction, planDeclared } from '@nexus/cover/onchain/actions/action'
+import {
+  type ActionPlan,
+  type ActionSigner,
+  type DeclaredAction,
+  planDeclared,
+} from '@nexus/cover/onchain/actions/action'
 import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
 import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
 import { hashReason } from '@nexus/cover/onchain/actions/reasons'
 import { isApproval } from '@nexus/cover/onchain/approval'
 import { connect } from '@nexus/lib/connect'
-import { type Address, type Hex, hexToString } from 'viem'
+import { type Address, type Hex, hexToString, stringToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { storage } from '../ui/storage.ts'
 import { approvalCalls } from '../wallet/approval.ts'
 import { Impossible } from '../wallet/impossible.ts'
-import type { Call } from '../wallet/send.ts'
+import { type Call, signTyped, type Wallet } from '../wallet/send.ts'
 import { useSay } from './say.ts'
 
 const reasonKey = (hash: Hex) => `nexus.reason.${hash}`
@@ -19,6 +24,17 @@ const reasonKey = (hash: Hex) => `nexus.reason.${hash}`
 export const findOwnReason = (hash: Hex): string | null => storage.get(reasonKey(hash))
 
 export const keepOwnReason = (text: string): void => storage.set(reasonKey(hashReason(text)), text)
+
+/** A passkey account signs only its orders. */
+function signerOf(wallet: Wallet, account: Address): ActionSigner | undefined {
+  if (wallet.order) return undefined
+  return {
+    signMessage: ({ message }) =>
+      wallet.provider.request({ method: 'personal_sign', params: [stringToHex(message), account] }),
+    signTypedData: ({ domain = {}, types, primaryType, message }) =>
+      signTyped(wallet, account, { domain, types, primaryType, message }),
+  }
+}
 
 /** For `Sending`'s `plan`, also in hand-made forms. Its refusals are in the reader's language. */
 export function usePlanner() {
@@ -35,9 +51,10 @@ export function usePlanner() {
     return (await Promise.all(steps)).flat()
   }
 
-  return async function plan(account: Address, action: DeclaredAction, texts: FieldTexts) {
+  return async function plan(account: Address, action: DeclaredAction, texts: FieldTexts, wallet?: Wallet) {
     try {
-      const planned = await planDeclared({ chain: await connect(suite.base, suite.manifest), account }, action, texts)
+      const chain = await connect(suite.base, suite.manifest)
+      const planned = await planDeclared({ chain, account, signer: wallet && signerOf(wallet, account) }, action, texts)
       const warnings: readonly Message[] = planned.warnings ?? []
       return { calls: await toWalletCalls(account, planned), warning: warnings.map(say).join(' ') || null }
     } catch (error) {

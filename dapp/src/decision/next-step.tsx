@@ -6,7 +6,6 @@ import { Action } from '../wallet/action.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { preparedCalls } from './prepared.ts'
 import type { Proposal } from './proposal-read.ts'
-import type { Decision } from './read.ts'
 
 interface NextStepProps {
   /** Of what is decided. */
@@ -32,15 +31,6 @@ function NextStep({ name, step, prepare, changed }: NextStepProps) {
       result={say('step.done')}
     />
   )
-}
-
-export function ExecuteDecision({ decision, changed }: { decision: Decision; changed: () => void }) {
-  const { base, manifest } = useSuite()
-  async function prepare(account: Address) {
-    const { prepareExecuteDecision } = await import('@nexus/lib/actions/execute-decision')
-    return prepareExecuteDecision(base, { manifest, account, decisionId: decision.decisionId })
-  }
-  return <NextStep name={decision.decisionId} step="execute" prepare={prepare} changed={changed} />
 }
 
 /** The next step of a rail's proposal, and the button to stop it. */

@@ -1,10 +1,8 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { decisionIdOf, type Proposal } from '@nexus/governance/decision'
-import { moduleAt } from '@nexus/governance/nvm/module'
-import { openingCall, randomNonce } from '@nexus/governance/nvm/open'
-import { encodeRationale } from '@nexus/governance/nvm/rationale'
-import { castCall } from '@nexus/governance/nvm/vote'
+import type { Proposal } from '@nexus/governance/decision'
+import { planProposal } from '@nexus/governance/nvm/propose'
 import { readSeats } from '@nexus/governance/seats'
+import { connect } from '@nexus/lib/connect'
 import { type Address, isAddressEqual, type Log, parseEventLogs } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import type { Call } from '../wallet/send.ts'
@@ -17,23 +15,18 @@ export async function proposeCalls(
   suite: Suite,
   account: Address,
   calls: Proposal['calls'],
-  reason: string,
+  rationale: string,
   words: Pick<Words, 'say' | 'locale'>,
 ): Promise<Call[] | null> {
   const seat = suite.manifest.governance && (await readSeats(suite)).find(({ owner }) => isAddressEqual(owner, account))
   if (!seat) return null
   const over = termOver(words, seat)
   if (over) throw new Impossible(over)
-  const { seatId, epoch } = seat
-  const rationale = encodeRationale({ rationale: reason })
-  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...rationale, citedAeps: [] }
-  const { id: decisionId } = decisionIdOf(moduleAt(suite), proposal, epoch)
-  return [
-    openingCall(suite, proposal),
-    castCall(suite, { decisionId, seatId, choice: 'yes', rationaleHash: rationale.rationaleHash }),
-  ]
+  const chain = await connect(suite.base, suite.manifest)
+  return (await planProposal({ chain, account }, { calls, rationale, votesYes: true })).calls
 }
 
-/** The decision that was voted on; none where nobody had to. */
+/** The decision that was opened or voted on; none where nobody had to. */
 export const decisionIn = (logs: readonly Log[]): string | undefined =>
-  parseEventLogs({ abi: nexusValidationModuleAbi, eventName: 'BallotCast', logs: [...logs] })[0]?.args.id
+  parseEventLogs({ abi: nexusValidationModuleAbi, eventName: ['DecisionOpened', 'BallotCast'], logs: [...logs] })[0]
+    ?.args.id

@@ -1,166 +1,133 @@
+import { Refusal } from '@nexus/cover/onchain/actions/message'
 import type { BallotFile } from '@nexus/governance/ballot-file'
 import type { ChoiceName } from '@nexus/governance/decision'
+import { readEndOfSignedVote, voteAction } from '@nexus/governance/nvm/ballot-actions'
 import type { SeatView } from '@nexus/governance/seats'
-import { useEffect, useRef, useState } from 'react'
+import { connect as connectChain } from '@nexus/lib/connect'
+import { useRef, useState } from 'react'
+import { ActionForm } from '../actions/action-form.tsx'
+import { useSay } from '../actions/say.ts'
 import { useSuite } from '../chain/suite.tsx'
-import type { RailMessages } from '../rail/words.ts'
 import { useRailWords } from '../rail/words.ts'
 import { Dialog } from '../ui/dialog.tsx'
-import { discardDraft, useDraft } from '../ui/draft.ts'
-import { Field, Form, typedIn } from '../ui/form.tsx'
-import { Share } from '../ui/share.tsx'
+import { typedIn } from '../ui/form.tsx'
 import { WalletButtons } from '../wallet/buttons.tsx'
 import { failureText } from '../wallet/failure.ts'
 import { connect } from '../wallet/send.ts'
 import { useWallets, type Wallet } from '../wallet/wallets.ts'
-import {
-  type Answer,
-  ballotFile,
-  ballotLink,
-  carry,
-  castAsOwner,
-  heldBy,
-  signBallotWithPasskey,
-  signWithWallet,
-} from './ballot.ts'
 import { Warnings } from './changes.tsx'
 import { EffectWarnings } from './effects.tsx'
 import type { Decision } from './read.ts'
-import { termOver } from './term-over.ts'
+import { type Answer, seatOf, signBallotWithPasskey, signWithWallet } from './signed-ballot.ts'
 
-type Step =
-  | { kind: 'write' }
-  | { kind: 'busy'; says: keyof RailMessages; ballot?: BallotFile }
-  | { kind: 'signed'; ballot: BallotFile }
-  | { kind: 'done' }
-
-interface VoteProps {
+interface SignOnlyProps {
   decision: Decision
   choice: ChoiceName
+  signed(ballot: BallotFile): void
+}
+
+/** Signs the vote in the form above it, and sends nothing: for a passkey, or a key without money for the fee. */
+function SignOnly({ decision, choice, signed }: SignOnlyProps) {
+  const { say } = useRailWords()
+  const sayMessage = useSay()
+  const suite = useSuite()
+  const wallets = useWallets().filter(({ isSafeApp }) => !isSafeApp)
+  const box = useRef<HTMLDivElement>(null)
+  const [isSigning, setSigning] = useState(false)
+  const [problem, setProblem] = useState('')
+  const passkeys = decision.seats.filter(({ key }) => key.kind === 'verifier' && key.algorithm === 'P-256')
+
+  async function answerFor(seat: SeatView, reason: string): Promise<Answer> {
+    const { decisionId } = decision
+    const chain = await connectChain(suite.base, suite.manifest)
+    return { decisionId, choice, reason, end: await readEndOfSignedVote(chain, decisionId, seat) }
+  }
+  /** @param sign returns the ballot, or why there is none */
+  async function start(sign: (reason: string) => Promise<BallotFile | string>): Promise<void> {
+    const dialog = box.current?.closest('dialog')
+    const typed = typedIn(dialog?.querySelector('.sending form') ?? null)
+    if (!typed || isSigning) return
+    setProblem('')
+    setSigning(true)
+    try {
+      const ballot = await sign(typed('reason'))
+      if (typeof ballot === 'string') setProblem(ballot)
+      else {
+        dialog?.close()
+        signed(ballot)
+      }
+    } catch (error) {
+      setProblem(error instanceof Refusal ? sayMessage(error.reason) : failureText(say, error))
+    }
+    setSigning(false)
+  }
+  const withPasskey = (seat: SeatView) =>
+    start(async reason => {
+      const ballot = await signBallotWithPasskey(suite, seat, await answerFor(seat, reason))
+      return ballot ?? say('vote.another-passkey')
+    })
+  const withWallet = (wallet: Wallet) =>
+    start(async reason => {
+      const account = await connect(wallet)
+      const seat = account && seatOf(decision.seats, account)
+      const ballot = seat && (await signWithWallet(suite, wallet, [seat], await answerFor(seat, reason)))
+      return ballot ?? say('vote.no-seat')
+    })
+
+  return (
+    <div ref={box}>
+      {passkeys.length > 0 && (
+        <div className="actions">
+          {passkeys.map(seat => (
+            <button key={seat.seatId} type="button" onClick={() => withPasskey(seat)}>
+              {say('vote.passkey', { seat: seat.seatId })}
+            </button>
+          ))}
+        </div>
+      )}
+      {wallets.length > 0 && (
+        <details>
+          <summary>{say('vote.sign-only')}</summary>
+          <div className="actions">
+            <WalletButtons wallets={wallets} label={wallet => say('vote.sign-with', { wallet })} chosen={withWallet} />
+          </div>
+        </details>
+      )}
+      {isSigning && <p role="status">{say('vote.signing')}</p>}
+      {problem && <p role="alert">{problem}</p>}
+    </div>
+  )
+}
+
+interface VoteProps extends SignOnlyProps {
+  isOffered: boolean
   /** The decision has a warning. */
   isCautious: boolean
   /** The decision has changed. */
-  voted: () => void
+  voted(): void
 }
 
-/** Signs a vote with whatever key the seat has, then has a wallet carry it. A vote is signed once and sent once. */
-export function Vote({ decision, choice, isCautious, voted }: VoteProps) {
-  const words = useRailWords()
-  const { say } = words
-  const suite = useSuite()
-  const wallets = useWallets()
-  const form = useRef<HTMLFormElement>(null)
-  const [step, setStep] = useState<Step>({ kind: 'write' })
-  const [problem, setProblem] = useState<string>()
-  const fields = useRef<HTMLDivElement>(null)
-  useDraft(fields, choice)
-  useEffect(() => {
-    if (step.kind === 'done') discardDraft(choice)
-  }, [step.kind, choice])
-  const passkeys = decision.seats.filter(({ key }) => key.kind === 'verifier' && key.algorithm === 'P-256')
-
-  /**
-   * Says what is being waited for, and goes back where somebody says no or something fails.
-   * @param work returns the next step, or why there is none
-   */
-  async function during(says: keyof RailMessages, before: Step, work: () => Promise<Step | string>) {
-    setProblem(undefined)
-    setStep({ kind: 'busy', says, ...('ballot' in before && before.ballot ? { ballot: before.ballot } : {}) })
-    try {
-      const next = await work()
-      if (typeof next === 'string') setProblem(next)
-      setStep(typeof next === 'string' ? before : next)
-    } catch (error) {
-      setProblem(failureText(say, error))
-      setStep(before)
-    }
-  }
-
-  function start(work: (said: Answer) => Promise<Step | string>): void {
-    const typed = typedIn(form.current)
-    if (typed)
-      during('vote.signing', { kind: 'write' }, () =>
-        work({ decisionId: decision.decisionId, choice, reason: typed('reason') }),
-      )
-  }
-  const withPasskey = (seat: SeatView) =>
-    start(async said => {
-      const over = termOver(words, seat)
-      if (over) return over
-      const ballot = await signBallotWithPasskey(suite, seat, said)
-      return ballot ? { kind: 'signed', ballot } : say('vote.another-passkey')
-    })
-  const withWallet = (wallet: Wallet) =>
-    start(async said => {
-      const over = termOver(words, heldBy(decision.seats, await connect(wallet)))
-      if (over) return over
-      // a signed vote never replaces one that counts, so that nobody can bring an old one back: the owner's own does
-      const first = decision.seats.filter(
-        ({ seatId }) => !decision.ballots.some(one => one.seatId === seatId && one.counts),
-      )
-      const ballot = await signWithWallet(suite, wallet, first, said)
-      if (ballot) return { kind: 'signed', ballot }
-      const counts = await castAsOwner(suite, wallet, decision.seats, said)
-      if (!counts) return say(counts === null ? 'vote.no-seat' : 'vote.not-counted')
-      voted()
-      return { kind: 'done' }
-    })
-  const sendWith = (wallet: Wallet, ballot: BallotFile) =>
-    during('vote.sending', { kind: 'signed', ballot }, async () => {
-      if (!(await carry(suite, wallet, ballot))) return say('vote.not-counted')
-      voted()
-      return { kind: 'done' }
-    })
-
+export function Vote({ isOffered, isCautious, voted, ...ballot }: VoteProps) {
+  const { say } = useRailWords()
+  const { decision, choice } = ballot
   return (
     <Dialog
       button={say(`vote.${choice}`)}
       title={say(`vote.${choice}-title`)}
       isMain={isCautious && choice === 'veto'}
-      closed={() => setStep(now => (now.kind === 'done' ? { kind: 'write' } : now))}
+      isOffered={isOffered}
     >
-      <div ref={fields} className={isCautious && choice === 'yes' ? 'cautious' : ''}>
-        {choice === 'yes' && <Warnings effects={decision.effects} />}
-        {choice === 'yes' && <EffectWarnings effects={decision.effects} />}
-        {step.kind === 'write' && (
-          <Form form={form}>
-            <Field label={say('vote.reason')} name="reason" required rows={3} />
-            <div className="actions">
-              <WalletButtons
-                wallets={wallets}
-                label={wallet => say('vote.sign-with', { wallet })}
-                chosen={withWallet}
-              />
-              {passkeys.map(seat => (
-                <button key={seat.seatId} type="button" onClick={() => withPasskey(seat)}>
-                  {say('vote.passkey', { seat: seat.seatId })}
-                </button>
-              ))}
-            </div>
-            {wallets.length + passkeys.length === 0 && <p>{say('vote.no-wallet')}</p>}
-          </Form>
-        )}
-        {step.kind === 'signed' && (
-          <>
-            <p>{say('vote.signed')}</p>
-            <div className="actions">
-              <WalletButtons
-                wallets={wallets}
-                label={wallet => say('vote.send-with', { wallet })}
-                chosen={wallet => sendWith(wallet, step.ballot)}
-              />
-              <Share url={ballotLink(step.ballot)} />
-              <a
-                download={`ballot-seat-${step.ballot.seatId}.json`}
-                href={`data:application/json,${encodeURIComponent(ballotFile(step.ballot))}`}
-              >
-                {say('vote.save')}
-              </a>
-            </div>
-          </>
-        )}
-        <p role="status">{step.kind === 'busy' ? say(step.says) : step.kind === 'done' && say('vote.counted')}</p>
-        {problem && <p role="alert">{problem}</p>}
+      <div className={isCautious && choice === 'yes' ? 'cautious' : ''}>
+        <ActionForm
+          action={voteAction}
+          given={{ decision: decision.decisionId, choice }}
+          only="wallets"
+          changed={voted}
+          idle={<SignOnly {...ballot} />}
+        >
+          {choice === 'yes' && <Warnings effects={decision.effects} />}
+          {choice === 'yes' && <EffectWarnings effects={decision.effects} />}
+        </ActionForm>
       </div>
     </Dialog>
   )

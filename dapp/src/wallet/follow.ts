@@ -1,14 +1,10 @@
-import { mayHaveArrived } from '@nexus/runtime/transactions/broadcast'
 import { findOutcome } from '@nexus/runtime/transactions/outcome'
 import { type Address, type Hex, isAddressEqual, keccak256, type TransactionReceipt } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { messageOf } from '../ui/message.ts'
-import { type Call, dataOf, send, type Wallet } from './send.ts'
+import { type Call, dataOf, type Wallet } from './send.ts'
 import type { Outcome, Sent, SentCall } from './sent.ts'
 
 export const POLL_MS = 2_000
-/** A minute. */
-const MAX_POLLS_WITHOUT_HASH = 30
 
 /** The data by which a call is found later. @param seen a block that it builds on; the endpoint can be behind that */
 export async function traceOf(suite: Suite, from: Address, call: Call, seen = 0): Promise<SentCall> {
@@ -32,25 +28,6 @@ async function ownPart(receipt: TransactionReceipt, { call, result, hash }: Sent
   if (!account || isAddressEqual(receipt.from, account)) return receipt
   const { findExecution } = await import('./contract-wallet.ts')
   return findExecution(receipt, account, result?.requestHash ?? hash) ?? receipt
-}
-
-/** Sends a call that does no harm twice, such as a vote, and waits for it under whatever hash. @returns whether it succeeded */
-export async function sendAndFollow(suite: Suite, wallet: Wallet, from: Address, call: Call): Promise<boolean> {
-  const trace = await traceOf(suite, from, call)
-  let failure: unknown
-  const hash = await send(wallet, from, call).catch(error => {
-    if (!mayHaveArrived(messageOf(error))) throw error
-    failure = error
-    return null
-  })
-  let sent: Sent = { call: trace, hash, isLast: true }
-  for (let polls = 0; ; polls++) {
-    if (!hash && polls === MAX_POLLS_WITHOUT_HASH) throw failure
-    const outcome = await outcomeOf(suite, sent, wallet).catch(() => null)
-    if (outcome && outcome.kind !== 'waiting') return outcome.kind === 'mined' && outcome.receipt.status === 'success'
-    sent = outcome?.sent ?? sent
-    await new Promise(resolve => setTimeout(resolve, POLL_MS))
-  }
 }
 
 /** The state of a transaction so far, under whatever hash. */

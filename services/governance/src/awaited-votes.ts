@@ -1,6 +1,6 @@
 /** Whose vote a decision or a proposal still waits for. */
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { type Address, isAddressEqual } from 'viem'
+import type { Address } from 'viem'
 import type { Network } from './contracts.ts'
 import type { DecisionView } from './decisions.ts'
 import { type Constraints, isMoot, restedVotesNeeded } from './nvm/constraints.ts'
@@ -9,11 +9,7 @@ import type { SeatView } from './seats.ts'
 /** `ProposalState.Active` of OpenZeppelin's Governor. */
 const ACTIVE = 1
 
-/** The seats for which an account votes, as their owner or their signer. */
-export const seatsOf = (seats: readonly SeatView[], account: Address): SeatView[] =>
-  seats.filter(
-    ({ owner, key }) => isAddressEqual(owner, account) || ('address' in key && isAddressEqual(key.address, account)),
-  )
+export { seatsOf } from './nvm/own-seat.ts'
 
 export function awaitsSeat(
   decision: Pick<DecisionView, 'state' | 'tally'> & Constraints,

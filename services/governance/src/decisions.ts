@@ -127,6 +127,17 @@ export const citedStates = async ({ client, manifest }: Network, aepIds: readonl
 
 const seatsIn = (bitmap: number): number[] => [0, 1, 2, 3, 4, 5, 6].filter(seat => bitmap & (1 << seat))
 
+/** From the bitmaps of the module's `decisionOf`. */
+export const tallyOf = (
+  bitmaps: Record<'yes' | 'no' | 'abstain' | 'veto' | 'recused', number>,
+): DecisionView['tally'] => ({
+  yes: seatsIn(bitmaps.yes),
+  no: seatsIn(bitmaps.no),
+  abstain: seatsIn(bitmaps.abstain),
+  veto: seatsIn(bitmaps.veto),
+  recuse: seatsIn(bitmaps.recused),
+})
+
 /** How often a seat has withdrawn its ballots of a decision. */
 export async function readWithdrawals(network: Network, id: Hex, seatId: number): Promise<number> {
   const logs = await eventsOf(network, (fromBlock, toBlock) =>
@@ -190,11 +201,7 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
   const decision = await network.client.readContract({
     ...{ ...moduleOf(network), functionName: 'decisionOf', args: [id] },
   } as const)
-  const { yes, no, abstain, veto, recused } = decision
-  const tally = {
-    ...{ yes: seatsIn(yes), no: seatsIn(no), abstain: seatsIn(abstain) },
-    ...{ veto: seatsIn(veto), recuse: seatsIn(recused) },
-  }
+  const tally = tallyOf(decision)
   const className = classNames[decision.actionClass] ?? 'constitutional'
   const rule = await ruleOf(network, className)
   const state = stateNames[decision.state] ?? 'none'

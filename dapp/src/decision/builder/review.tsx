@@ -1,44 +1,37 @@
-import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { planDocument } from '@nexus/cover/onchain/documents'
 import { canBeVetoed } from '@nexus/governance/decisions'
 import { needsCaution } from '@nexus/governance/effects/caution'
-import { readSeats } from '@nexus/governance/seats'
-import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
-import { type Address, isAddressEqual, type Log, parseEventLogs } from 'viem'
-import { useSuite } from '../../chain/suite.tsx'
+import { proposing } from '@nexus/governance/nvm/propose'
+import type { Address, Log } from 'viem'
+import { usePlanner } from '../../actions/calls.ts'
 import { useProposeWords } from '../../rail/propose/words.ts'
 import { titleOf } from '../../rail/titles.ts'
 import { useRailWords } from '../../rail/words.ts'
 import { discardDraft } from '../../ui/draft.ts'
+import type { Typed } from '../../ui/form.tsx'
 import { Stats } from '../../ui/stats.tsx'
-import { printableLines } from '../../ui/untrusted.ts'
-import { Impossible, Sending } from '../../wallet/sending.tsx'
+import type { Wallet } from '../../wallet/send.ts'
+import { Sending } from '../../wallet/sending.tsx'
 import { exactDuration } from '../../words/exact-duration.ts'
 import * as formats from '../../words/formats.ts'
 import { AssessmentView } from '../assessment.tsx'
 import { Changes, Exact } from '../changes.tsx'
-import { preparedCalls } from '../prepared.ts'
-import { termOver } from '../term-over.ts'
+import { decisionIn } from '../propose.ts'
+import { RationaleText } from '../rationale.tsx'
 import type { DecisionDraft } from './draft.ts'
 
 /** Shows a draft as the seats will see it, and sends exactly its calls. */
 export function Review({ draft, edit }: { draft: DecisionDraft; edit: () => void }) {
   const { say, locale } = useProposeWords()
   const words = useRailWords()
-  const suite = useSuite()
+  const planner = usePlanner()
   const { calls, rule, proposal, isAssessmentMissing } = draft
 
-  async function plan(account: Address) {
-    const seat = (await readSeats(suite)).find(({ owner }) => isAddressEqual(owner, account))
-    const refusal = seat ? termOver(words, seat) : words.say('vote.no-seat')
-    if (refusal) throw new Impossible(refusal)
-    const publishing = draft.document ? await planDocument(suite, 'the charter', draft.document) : []
-    const preparing = prepareProposeDecision(suite.base, { manifest: suite.manifest, account, ...proposal })
-    return [...publishing, ...(await preparedCalls(preparing, say('confirm.not-opened')))]
+  async function plan(account: Address, _: Typed, wallet: Wallet) {
+    return (await planner(account, proposing(proposal, draft.document), {}, wallet)).calls
   }
   function result(logs: readonly Log[]) {
-    const [opened] = parseEventLogs({ abi: nexusValidationModuleAbi, eventName: 'DecisionOpened', logs: [...logs] })
-    return <p>{opened && <a href={`#/decision/${opened.args.id}`}>{say('confirm.done')}</a>}</p>
+    const id = decisionIn(logs)
+    return <p>{id && <a href={`#/decision/${id}`}>{say('confirm.done')}</a>}</p>
   }
   return (
     <div className={needsCaution(draft) || isAssessmentMissing ? 'cautious' : ''}>
@@ -59,7 +52,7 @@ export function Review({ draft, edit }: { draft: DecisionDraft; edit: () => void
         ]}
       />
       <h2>{words.say('decision.why')}</h2>
-      <blockquote dir="auto">{printableLines(proposal.rationale)}</blockquote>
+      <RationaleText text={proposal.rationale} />
       <Exact calls={calls} cited={[]} effects={draft.effects} />
       <p>{say('confirm.no-vote')}</p>
       <Sending

@@ -1,7 +1,9 @@
+import { messageText } from '@nexus/cover/onchain/actions/message'
 import { readBallot } from '@nexus/governance/ballot-file'
+import { planBallotReason } from '@nexus/governance/nvm/ballot-actions'
 import { hasVoted, type NamedBallot, planRelays, type RelayPlan } from '@nexus/governance/nvm/relay'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { requiredList } from '../shared/fields.ts'
+import { flag, requiredList } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -14,8 +16,21 @@ export const relay = transaction({
     'Send signed ballots to the chain. For each decision, this takes one transaction for ballots with an end (--until) and one for the others. Anyone can do this.',
   example: 'ballot-seat2.json ballot-seat4.json',
   args: { files: requiredList('ballots', 'Signed ballot files, as `nexus nvm vote --export` writes them') },
+  options: { publishReason: flag('Also publish the reasons that the ballots carry, for ever, after the votes') },
   ...byAnyone,
-  plan: async ({ files }, deps) => planRelay(deps, await readBallots(files)),
+  async plan({ files, publishReason }, deps) {
+    const ballots = await readBallots(files)
+    const plan = await planRelay(deps, ballots)
+    if (!publishReason) return plan
+    const distinct = new Map(ballots.map(({ ballot }) => [ballot.rationaleHash, ballot]))
+    const reasons = await Promise.all([...distinct.values()].map(ballot => planBallotReason(deps.network, ballot)))
+    const [warning] = reasons.flatMap(({ warnings }) => warnings)
+    return {
+      ...plan,
+      calls: [...plan.calls, ...reasons.flatMap(({ calls }) => calls)],
+      text: `${plan.text}\n${warning ? messageText(warning) : 'The reasons become public for ever.'}`,
+    }
+  },
 })
 
 export async function readBallots(files: readonly string[]): Promise<NamedBallot[]> {

@@ -27,7 +27,7 @@ import { assessmentRows, callRows, changeRows, citedRows, warningRows } from './
 
 export const show = query({
   description:
-    'Show one decision with its votes and what it still needs. Without --decision, list all decisions, emergency pauses, announced break-glass transactions and the replacement of a lost holder.',
+    'Show one decision with its votes, their published reasons and what it still needs. Without --decision, list all decisions, emergency pauses, announced break-glass transactions and the replacement of a lost holder.',
   example: `--decision ${DECISION}`,
   options: {
     decision: optional('id', 'ID of the decision', parseDecisionId),
@@ -55,6 +55,9 @@ const timeOrNull = (seconds: number | null) => (seconds === null ? null : format
 /** Texts from the user's files, by their hashes. */
 export type Rationales = ReadonlyMap<Hex, string>
 
+const findText = ({ untrusted }: Pick<DecisionDescription, 'untrusted'>, words: Rationales, hash: Hex) =>
+  words.get(hash) ?? untrusted.reasons?.[hash]
+
 const stepDocument = ({ kind, ...rest }: DecisionStep) => ({
   step: kind,
   ...rest,
@@ -67,8 +70,11 @@ export const decisionDocument = ({ decisionId, nextText, ...decision }: Decision
   ...decision,
   next: decision.next && stepDocument(decision.next),
   remains: nextText,
-  ballots: decision.ballots.map(ballot => ({ ...ballot, rationale: words.get(ballot.rationaleHash) ?? null })),
-  rationale: words.get(decision.rationaleHash) ?? decision.untrusted.rationale,
+  ballots: decision.ballots.map(ballot => ({
+    ...ballot,
+    rationale: findText(decision, words, ballot.rationaleHash) ?? null,
+  })),
+  rationale: findText(decision, words, decision.rationaleHash) ?? decision.untrusted.rationale,
   rationaleURI: decision.untrusted.rationaleUri,
   openedAt: formatUtcSeconds(decision.openedAt),
   quorumAt: timeOrNull(decision.quorumAt),
@@ -92,12 +98,12 @@ export function decisionText(decision: DecisionDescription, words: Rationales): 
     ...callRows(decision.calls),
     ['requires', ruleText(decision.rule)],
     ['opened', `${formatUtcSeconds(decision.openedAt)} by seat ${decision.openedBy}`],
-    ['rationale', `${hashAndUrl}${quoted(rationale ?? words.get(decision.rationaleHash))}`],
+    ['rationale', `${hashAndUrl}${quoted(rationale ?? findText(decision, words, decision.rationaleHash))}`],
     ...citedRows(decision.cited),
     ...decision.ballots.map(
       ({ seatId, choice, rationaleHash, counts }): Row => [
         `seat ${seatId}`,
-        `${choice}${counts ? '' : ' (void: the seat changed its vote, or has a new holder or key)'}, rationale ${rationaleHash}${quoted(words.get(rationaleHash))}`,
+        `${choice}${counts ? '' : ' (void: the seat changed its vote, or has a new holder or key)'}, rationale ${rationaleHash}${quoted(findText(decision, words, rationaleHash))}`,
       ],
     ),
     ...(decision.readyAt === null ? [] : [['ready at', formatUtcSeconds(decision.readyAt)] as const]),

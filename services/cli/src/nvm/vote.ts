@@ -29,6 +29,7 @@ export const voteCommand = action({
     seat: optional('n', 'Number of the seat that votes, as listed by `nexus nvm seats`'),
     choice: optional('choice', 'yes, no, abstain, veto or recuse'),
     ...rationaleOptions,
+    publishReason: flag('Also publish the text of the reason, for ever, in a second transaction after the vote'),
     export: optional(
       'file',
       'Write a signed ballot to this new file and send nothing. Works offline with --chain-id, --module and --epoch',
@@ -54,6 +55,7 @@ export const voteCommand = action({
 })
 
 export interface VoteOptions extends WriteOptions, Partial<BallotOptions> {
+  publishReason?: true
   export?: string
   forSafe?: string
   digestOnly?: true
@@ -62,6 +64,11 @@ export interface VoteOptions extends WriteOptions, Partial<BallotOptions> {
 }
 
 export async function vote(options: VoteOptions): Promise<void> {
+  if (options.publishReason && !isExport(options) && (options.export ?? options.digestOnly ?? options.ballot))
+    throw inputError(
+      'usage',
+      'a ballot file sends nothing: leave out --publish-reason, and give it to `nexus nvm relay`',
+    )
   if (options.ballot !== undefined && options.signature === undefined)
     throw inputError('usage', '--ballot and --signature belong together: give both to complete a ballot')
   if (options.ballot !== undefined && options.signature !== undefined) {
@@ -110,12 +117,14 @@ async function planVote(
       'your vote counts as soon as you send it, so it takes no end: leave out --until, or add --export FILE',
     )
   const deadlineAt = !holder || options.until === undefined ? undefined : parseUtcSeconds(options.until)
+  const { publishReason } = options
   const prepared = await hinted(() =>
-    prepareVoteOnDecision(client, { manifest, account, ...toVote(unsigned), holder, deadlineAt }),
+    prepareVoteOnDecision(client, { manifest, account, ...toVote(unsigned), holder, deadlineAt, publishReason }),
   )
   const { calls, decision, ballot } = prepared
   const plan = holder ? showRelays([{ calls, decision, ballots: [ballot] }]) : showCast(prepared)
-  return { ...plan, text: await withProjectNames(network, decision.calls, plan.text) }
+  const notes = publishReason ? (prepared.warnings ?? ['The reason becomes public for ever.']) : []
+  return { ...plan, text: [await withProjectNames(network, decision.calls, plan.text), ...notes].join('\n') }
 }
 
 type Cast = Omit<PrepareVoteOnDecisionReturnType, 'ballot'> & { ballot: Pick<BallotFile, 'choice' | 'rationaleHash'> }

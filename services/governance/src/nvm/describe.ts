@@ -20,7 +20,7 @@ import { effectsInArguments } from '../effects/read.ts'
 import { readMoney, type Transfer } from '../money.ts'
 import { textIn } from '../published-text.ts'
 import { readEach } from '../read-each.ts'
-import { deadlineOf, isMoot, restedVotesNeeded } from './constraints.ts'
+import { type Constraints, deadlineOf, isMoot, restedVotesNeeded } from './constraints.ts'
 import { isOpenDecision, readDecisionEffects } from './effects.ts'
 
 export interface DecisionStep {
@@ -77,10 +77,14 @@ export interface DecisionDescription {
     assessment: Assessment | null
     /** The texts among the arguments of `calls`, such as the name of a new rail. */
     callTexts: string[]
+    /** The published reasons of the seats, by `rationaleHash`. `getDecision` and `getDecisions` add it, if there are any. */
+    reasons?: Record<Hex, string>
   }
 }
 
-function nextStep(view: DecisionView): DecisionStep | null {
+export function nextStep(
+  view: Pick<DecisionView, 'state' | 'rule' | 'tally' | 'readyAt' | 'expiresAt'> & Constraints,
+): DecisionStep | null {
   const { state, rule, tally, readyAt, expiresAt } = view
   if (isMoot(view)) return null
   const endsAt = deadlineOf(view)

@@ -12,6 +12,9 @@ export interface DecisionEvent {
   seat: { seatId: number; owner: Hex | null } | null
   /** Unix seconds. */
   at: number
+  tx: Hex
+  /** Of a vote. */
+  reasonHash?: Hex
 }
 
 const KINDS: Readonly<Record<string, DecisionEvent['kind']>> = {
@@ -33,12 +36,13 @@ export async function readTimeline(network: Network, max: number, decisionId?: H
   })
   const owners = new Map<number, Hex>()
   const events: (Omit<DecisionEvent, 'at'> & { blockNumber: bigint })[] = []
-  for (const { eventName, args, blockNumber } of logs) {
+  for (const { eventName, args, blockNumber, transactionHash: tx } of logs) {
     if (eventName === 'SeatGranted') owners.set(args.seatId, args.owner)
     const kind = eventName === 'BallotCast' ? choiceNames[args.choice] : KINDS[eventName]
     if (!kind || !args || !('id' in args) || (decisionId && args.id !== decisionId)) continue
     const seat = 'seatId' in args ? { seatId: args.seatId, owner: owners.get(args.seatId) ?? null } : null
-    events.push({ decisionId: args.id, kind, seat, blockNumber })
+    const reason = 'rationaleHash' in args && { reasonHash: args.rationaleHash }
+    events.push({ decisionId: args.id, kind, seat, blockNumber, tx, ...reason })
   }
   const timeOf = blockTimes(network)
   return Promise.all(

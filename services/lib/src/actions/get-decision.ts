@@ -1,5 +1,6 @@
 import { reading } from '@nexus/cover/onchain/reading'
 import { type DecisionDescription, readDecisionDescription } from '@nexus/governance/nvm/describe'
+import { withPublishedReasons } from '@nexus/governance/nvm/history'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
 import type { Client, Hex } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
@@ -16,7 +17,7 @@ export type GetDecisionErrorCode = DecisionErrorCode
 
 /**
  * Describes a decision of the NVM: its calls, the money and powers that they give, the votes, and the next step. The proposer's text
- * is under `untrusted`.
+ * and the published reasons of votes are under `untrusted`.
  * @throws NexusError with a `GetDecisionErrorCode`
  * @example
  * const { state, next, money } = await getDecision(client, { manifest, decisionId })
@@ -25,5 +26,7 @@ export async function getDecision(client: Client, parameters: GetDecisionParamet
   requireNetwork(client, parameters, '{ manifest, decisionId }')
   const decisionId = parseDecisionId(parameters.decisionId)
   const network = await connect(client, parameters.manifest)
-  return reading(() => readDecisionDescription(network, decisionId))
+  const decision = await reading(() => readDecisionDescription(network, decisionId))
+  const [withReasons] = await withPublishedReasons(network, [decision])
+  return withReasons ?? decision
 }

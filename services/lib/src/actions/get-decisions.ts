@@ -1,5 +1,6 @@
 import { reading } from '@nexus/cover/onchain/reading'
 import { type DecisionDescription, readDecisionDescriptions } from '@nexus/governance/nvm/describe'
+import { withPublishedReasons } from '@nexus/governance/nvm/history'
 import type { Client, Hex } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
@@ -32,5 +33,6 @@ export async function getDecisions(
   requireParameters(parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
   const aepId = parameters.aepId?.toLowerCase() as Hex | undefined // still hex
-  return reading(() => readDecisionDescriptions(network, aepId))
+  const { decisions, unreadable } = await reading(() => readDecisionDescriptions(network, aepId))
+  return { decisions: await withPublishedReasons(network, decisions), unreadable }
 }

@@ -1,13 +1,13 @@
+import { messageText } from '@nexus/cover/onchain/actions/message'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { reading } from '@nexus/cover/onchain/reading'
 import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
 import type { BallotFile } from '@nexus/governance/ballot-file'
 import type { ChoiceName } from '@nexus/governance/decision'
+import { planBallot } from '@nexus/governance/nvm/ballot-actions'
 import { type DecisionDescription, readDecisionDescription } from '@nexus/governance/nvm/describe'
 import type { SeatHolder } from '@nexus/governance/nvm/holder'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
-import { planRelays } from '@nexus/governance/nvm/relay'
-import { castCall, signBallot, unsignedBallot, withCheckedDeadline } from '@nexus/governance/nvm/vote'
 import { findSeat, type SeatView } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import type { Client, Hex } from 'viem'
@@ -19,8 +19,10 @@ import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 export interface VoteOnDecisionParameters extends WriteParameters {
   decisionId: Hex
   choice: ChoiceName
-  /** The reason for the vote. Only its hash goes on chain. */
+  /** The reason for the vote. Its hash goes on chain. */
   rationale: string
+  /** Also publishes the text of the reason, for ever, in a second transaction after the vote. */
+  publishReason?: boolean | undefined
   /** The seat that votes. By default, the one that the account owns. */
   seatId?: number | undefined
   /** The key of the seat, if the account does not own it. The vote is then a signed ballot, which cannot replace an earlier vote. */
@@ -36,6 +38,8 @@ export interface PrepareVoteOnDecisionReturnType {
   seat: SeatView
   /** Its signature is null if the owner of the seat votes. */
   ballot: BallotFile
+  /** Only if the network cannot publish the reason. */
+  warnings?: string[]
 }
 
 export interface VoteOnDecisionReturnType {
@@ -77,11 +81,10 @@ export async function prepareVoteOnDecision(
   const prepared = await reading(async () => {
     const seat = await findSeat(network, seatId, account.address)
     const decision = await readDecisionDescription(network, decisionId)
-    const unsigned = unsignedBallot(network, seat, { decisionId, choice, rationale })
-    if (!holder) return { calls: [castCall(network, unsigned)], decision, seat, ballot: unsigned }
-    const ballot = await signBallot(await withCheckedDeadline(network, unsigned, deadlineAt), holder)
-    const plans = await planRelays(network, [{ ballot, where: 'the ballot' }])
-    return { calls: plans.flatMap(({ calls }) => calls), decision, seat, ballot }
+    const options = { publishesReason: parameters.publishReason === true, deadlineAt }
+    const vote = { decisionId, choice, rationale }
+    const { calls, ballot, warnings } = await planBallot(network, { seat, holder: holder ?? null }, vote, options)
+    return { calls, decision, seat, ballot, ...(warnings.length > 0 && { warnings: warnings.map(messageText) }) }
   })
   for (const call of prepared.calls) await simulateCall(sender, call)
   return prepared

@@ -1,9 +1,11 @@
 import type { DutyArea } from '@nexus/cover/onchain/actions/duty'
 import { holderArea } from '@nexus/cover/onchain/holders/duties'
+import { nvmDuties } from '@nexus/governance/nvm/duties'
 import { paymentsArea } from '@nexus/payments/duties/duties'
 
 export const areas: readonly DutyArea[] = [
   // One on each line.
+  nvmDuties,
   holderArea,
   paymentsArea,
 ]

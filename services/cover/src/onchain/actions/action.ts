@@ -1,6 +1,6 @@
 /** An action that a person takes, declared once. Its command, its form and its confirmation come from the declaration. */
 import type { ChainReader } from '@nexus/runtime/chain-reader'
-import type { Address } from 'viem'
+import type { Address, Hex, TypedDataDefinition } from 'viem'
 import { type Payment, paymentOf } from '../approval.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import { reading } from '../reading.ts'
@@ -29,6 +29,13 @@ export interface ActionContext {
   chain: ChainReader
   /** Who acts. */
   account: Address
+  /** For an action that needs the account's signature beside its transactions. Not every account has one. */
+  signer?: ActionSigner | undefined
+}
+
+export interface ActionSigner {
+  signMessage(parameters: { message: string }): Promise<Hex>
+  signTypedData(typedData: TypedDataDefinition<Record<string, unknown>, string>): Promise<Hex>
 }
 
 export interface DeclaredAction<Fields extends ActionFields = ActionFields, Plan extends ActionPlan = ActionPlan> {

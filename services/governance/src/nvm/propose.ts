@@ -1,0 +1,94 @@
+/** Opens a decision for the seat of the account that acts. Every form that leads to a decision ends here. */
+import { type ActionContext, actionCall, defineAction, inOrder } from '@nexus/cover/onchain/actions/action'
+import { type ActionField, optionalField, reasonField, textField } from '@nexus/cover/onchain/actions/fields'
+import { refusal } from '@nexus/cover/onchain/actions/message'
+import { planDocument } from '@nexus/cover/onchain/documents'
+import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
+import type { Hex } from 'viem'
+import type { Call } from '../call.ts'
+import { parseCalls } from '../calls-file.ts'
+import { contractsOf } from '../contracts.ts'
+import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
+import { asNvmReads, decodeCalls } from '../decode.ts'
+import { describeAct } from './acts.ts'
+import { parseJson, voteCall } from './ballot-actions.ts'
+import { signForSeat } from './holder.ts'
+import { say } from './messages.ts'
+import { moduleAt } from './module.ts'
+import { openingCall, randomNonce } from './open.ts'
+import { requireOwnSeat } from './own-seat.ts'
+import { encodeRationale, type Rationale } from './rationale.ts'
+import { relayCall } from './relay.ts'
+import { castCall, signBallot, unsignedBallot } from './vote.ts'
+
+const MAX_URL_LENGTH = 200
+const MAX_CALLS_LENGTH = 200_000
+
+export interface ProposalContent extends Rationale {
+  calls: readonly Call[]
+  citedAeps?: readonly Hex[] | undefined
+  /** The seat votes yes in a second call. */
+  votesYes?: boolean | undefined
+}
+
+/** @throws Refusal `no-seat`, `seat-lapsed`; NexusError `no-rationale`, `bad-assessment` */
+export async function planProposal(context: ActionContext, content: ProposalContent) {
+  const { chain } = context
+  const { calls, citedAeps = [], votesYes } = content
+  const { seat, holder } = await requireOwnSeat(context)
+  const { seatId, epoch: seatEpoch } = seat
+  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...encodeRationale(content), citedAeps }
+  const { id: decisionId } = decisionIdOf(moduleAt(chain), proposal, seatEpoch)
+  const act = describeAct(await decodeCalls(asNvmReads(chain), calls))
+  const signature = await signForSeat(seat, holder, openTypedData(moduleAt(chain), { decisionId, seatId, seatEpoch }))
+  const sentence = say('openCall', { decision: decisionId, seat: seatId, act })
+  const planned = [actionCall(sentence, openingCall(chain, proposal, signature))]
+  if (votesYes) {
+    const vote = { decisionId, choice: 'yes', rationale: content.rationale } as const
+    const ballot = { ...unsignedBallot(chain, seat, vote), rationaleHash: proposal.rationaleHash }
+    const call = holder ? relayCall(chain, decisionId, [await signBallot(ballot, holder)]) : castCall(chain, ballot)
+    planned.push(voteCall(call, ballot))
+  }
+  return { calls: inOrder(planned), decisionId, effects: { decisionId, seatId } }
+}
+
+export const discussionField: ActionField<string | undefined> = optionalField({
+  ...textField(say('discussion'), MAX_URL_LENGTH),
+  parse(text) {
+    if (isDiscussionUrl(text.trim())) return text.trim()
+    throw refusal('usage', say('badDiscussion'), { text })
+  },
+})
+
+export const openAction = defineAction({
+  name: 'nvm.open',
+  title: say('open'),
+  about: say('openAbout'),
+  who: say('bySeat'),
+  done: say('openDone'),
+  fields: {
+    calls: textField(say('calls'), MAX_CALLS_LENGTH),
+    reason: reasonField(say('reason')),
+    discussion: discussionField,
+  },
+  plan: (context, { calls, reason, discussion }) =>
+    planProposal(context, {
+      calls: parseCalls(parseJson(say('calls'), calls), contractsOf(context.chain.manifest)),
+      rationale: withDiscussion(reason, discussion),
+    }),
+})
+
+/** `openAction` for content that a form has built and shown. @param charter is published first */
+export const proposing = (content: ProposalContent, charter: Uint8Array | null = null) =>
+  defineAction({
+    ...openAction,
+    fields: {},
+    async plan(context) {
+      const opening = await planProposal(context, content)
+      const publishing = charter ? await planDocument(context.chain, 'the charter', charter) : []
+      return {
+        ...opening,
+        calls: [...publishing.map(call => actionCall(say('publishCharter'), call)), ...opening.calls],
+      }
+    },
+  })
