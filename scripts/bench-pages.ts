@@ -43,7 +43,7 @@ async function onSlowPhone(browser: Browser, run: RecordedRun): Promise<[string,
   for (let turn = 0; turn < SLOW_RUNS; turn++) {
     const checked = '.payout:has(.chart) .checks ol:not(:has(.checking))'
     payouts.push(await visit(`/payout/${run.outcome.policies[0]?.settleTx}`, PAYOUT, checked))
-    firstPages.push(await visit('/', FIRST_PAGE, '.columns:not(:has(.loading))'))
+    firstPages.push(await visit('/', FIRST_PAGE, '.first:has(.systems):not(:has(.loading))'))
   }
   await site.stop()
   const until = (visits: typeof payouts, selector: string) =>
@@ -56,7 +56,10 @@ async function onSlowPhone(browser: Browser, run: RecordedRun): Promise<[string,
       'See that payout as the chain has it',
       `${until(payouts, PAYOUT)} and ${kB(payout?.bytes)}; ${kB(payout?.allBytes)} with its picture and checks`,
     ],
-    ['Open the first page on that phone', `${until(firstPages, FIRST_PAGE)}; ${kB(first?.allBytes)} with its lists`],
+    [
+      'Open the first page on that phone',
+      `${until(firstPages, FIRST_PAGE)} and ${kB(first?.bytes)}; ${kB(first?.allBytes)} with its lists and figures`,
+    ],
   ]
 }
 

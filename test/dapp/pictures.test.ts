@@ -123,7 +123,12 @@ describe('the pictures of the pages', () => {
     expect(paid).to.contain('Seattle').and.not.to.contain('Japan')
     expect(measured).to.contain('Taiwan')
     await page.getByRole('link', { name: /^Last payout: .* nxUSD, on / }).waitFor()
-    expect(await page.locator('.doors h2').count()).to.equal(4)
+    await page.locator('.world .label').first().waitFor()
+    // Seattle was paid twice: 142,000 and 75,000.
+    expect(await page.locator('.world .label').allTextContents()).to.have.members([
+      '217,000\u00a0nxUSD',
+      '271,000\u00a0nxUSD',
+    ])
     await isForEverybody()
   })
 

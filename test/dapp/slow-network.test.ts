@@ -12,6 +12,7 @@ import { loadedBytes, noteWhenShown, publishSite, type Site } from './support/si
 
 const PAYOUT = '.payout h1'
 const FIRST_PAGE = '.columns section + section .list'
+const LAST_PAYOUT = '.hero .last a'
 
 describe('the pages on a slow network, or without any', () => {
   let session: Session
@@ -30,19 +31,20 @@ describe('the pages on a slow network, or without any', () => {
 
   async function newPage(options: BrowserContextOptions = {}): Promise<void> {
     const context = await session.browser.newContext({ locale: 'en-KE', timezoneId: 'UTC', ...phone, ...options })
-    await context.addInitScript(noteWhenShown([PAYOUT, FIRST_PAGE]))
+    await context.addInitScript(noteWhenShown([PAYOUT, LAST_PAYOUT]))
     page = await context.newPage()
   }
   const says = (text: string) => page.getByText(text).first().waitFor()
   const summaryOf = (tx: string) => JSON.parse(readFileSync(path.join(site.folder, `payouts/${tx}.json`), 'utf8'))
   const isChecked = () => page.locator('.checks ol:not(:has(.checking))').waitFor()
 
-  it('load about 150 kB for the first page', async () => {
+  it('load about 150 kB for the first page, and at most 270 kB with its figures', async () => {
     await newPage()
     await page.goto(site.url)
     await page.locator(FIRST_PAGE).waitFor()
-    await says('Last payout')
-    expect(await loadedBytes(page)).to.be.within(50_000, 158_000)
+    await page.locator('.first:has(.systems):not(:has(.loading))').waitFor()
+    expect(await loadedBytes(page, LAST_PAYOUT)).to.be.within(50_000, 158_000)
+    expect(await loadedBytes(page)).to.be.at.most(270_000)
   })
 
   it('load about 150 kB to show a payout from the chain, and about 270 kB with its picture and checks', async () => {

@@ -1,13 +1,13 @@
 import { useSuite } from '../chain/suite.tsx'
 import { Icon } from '../ui/icon.tsx'
 import { Card } from '../ui/layout.tsx'
-import { useWords } from '../words/words.tsx'
+import { useHomeWords } from './words.ts'
 
 /** The ways in, for four kinds of readers. A link is left out where the deployment lacks its contracts. */
 export function Doors() {
-  const { say } = useWords()
+  const { say } = useHomeWords()
   const { config, manifest } = useSuite()
-  const { fiatOrders, governance, rails, funding } = manifest
+  const { fiatOrders, governance, funding } = manifest
   const doors = [
     [
       'home.households',
@@ -33,7 +33,7 @@ export function Doors() {
       'shield',
       [
         ['#/operators', 'home.operators', true],
-        ['#/decisions', 'home.decisions', governance ?? rails],
+        ['#/decisions', 'home.decisions', governance],
         ['#/supervision', 'home.supervision', true],
       ],
     ],

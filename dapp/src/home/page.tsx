@@ -1,10 +1,11 @@
+import { lazy, Suspense } from 'react'
 import { indexTitle, indexValue } from '../index/phrases.ts'
 import { Card } from '../ui/layout.tsx'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
+import { Loading } from '../ui/loading.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
-import { Doors } from './doors.tsx'
 import { recentMeasurements } from './measurements.ts'
 import { payoutItems } from './recent.ts'
 import { Search } from './search.tsx'
@@ -13,11 +14,18 @@ import './home.css'
 
 const MAX_LISTED = 5
 
+const Systems = lazy(async () => ({ default: (await import('./systems.tsx')).Systems }))
+
 export function HomePage() {
   const words = useWords()
   const { say, locale } = words
   const payouts = useLive('recent payouts', payoutItems)
   const measurements = useLive('recent measurements', recentMeasurements)
+  // Sums need larger code and longer scans, which must not delay the lists on a slow network.
+  const isListed = Boolean(payouts.data ?? payouts.error)
+  const totals = useLive(`paid totals ${isListed}`, async suite =>
+    isListed ? (await import('./paid.ts')).readPaid(suite) : null,
+  )
   const paid = payouts.data?.map(({ href, assets, asset, feed, at }) => ({
     href,
     main: formats.about(locale, assets, asset),
@@ -48,15 +56,18 @@ export function HomePage() {
             )}
           </p>
         </div>
-        <World payouts={payouts.data ?? []} measurements={measurements.data ?? []} />
+        <World
+          payouts={totals.data ?? payouts.data ?? []}
+          isAll={Boolean(totals.data)}
+          measurements={measurements.data ?? []}
+        />
         <Search />
       </div>
-      <ol className="how">
-        <li>{say('home.buy')}</li>
-        <li>{say('home.measure')}</li>
-        <li>{say('home.pay')}</li>
-      </ol>
-      <Doors />
+      <div className="overview">
+        <Suspense fallback={<Loading />}>
+          <Systems mayRead={isListed} />
+        </Suspense>
+      </div>
       <div className="columns cards">
         <Card title={say('home.payouts')} side={<a href="#/payouts">{say('list.all')}</a>}>
           {paid ? <Links links={paid} none={say('home.no-payouts')} /> : payouts.pending}

@@ -63,6 +63,19 @@ export async function recentPayouts(suite: Suite): Promise<PayoutItem[]> {
   )
 }
 
+/** Every payout since the deployment. */
+export async function allPayouts(suite: Suite): Promise<(Described & { paidAssets: bigint })[]> {
+  const paid = (await settlementsIn(suite, { fromBlock: suite.chain.firstBlock })).filter(
+    one => one.args.paidAssets > 0n,
+  )
+  return Promise.all(
+    paid.map(async ({ args: { policyId, paidAssets }, blockNumber }) => ({
+      paidAssets,
+      ...(await described(suite, policyId, blockNumber)),
+    })),
+  )
+}
+
 /**
  * Covers, newest first.
  * @param holder only those that were sold to this account, however long ago

@@ -18,7 +18,7 @@ export interface Item {
 const MOST_LISTED = 5
 
 /** A network without the released policy books never loads their code. */
-const hasPolicyBooks = ({ manifest }: Suite) => Boolean(manifest.policyBook ?? manifest.covers)
+export const hasPolicyBooks = ({ manifest }: Suite) => Boolean(manifest.policyBook ?? manifest.covers)
 
 const newest = (items: readonly Item[], count?: number): Item[] =>
   [...items].sort((a, b) => b.at - a.at).slice(0, count)

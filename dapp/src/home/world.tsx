@@ -5,10 +5,9 @@ import { indexTitle } from '../index/phrases.ts'
 import { pointOf } from '../index/places.ts'
 import { Key } from '../pictures/key.tsx'
 import { onWorld, percent, WORLD } from '../pictures/projection.ts'
-import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
 import type { Measurement } from './measurements.ts'
-import type { Item } from './recent.ts'
+import { groupByPlace, type Paid, totalText } from './totals.ts'
 
 function placed<T extends { feed: FeedSpec | null }>(items: readonly T[]) {
   return items.flatMap(item => {
@@ -17,8 +16,15 @@ function placed<T extends { feed: FeedSpec | null }>(items: readonly T[]) {
   })
 }
 
-/** Where Nexus measured and paid. The lists of the first page have the same as links. */
-export function World({ payouts, measurements }: { payouts: readonly Item[]; measurements: readonly Measurement[] }) {
+interface WorldProps {
+  payouts: readonly Paid[]
+  /** Whether these are all payouts. A place has no label before its total is known. */
+  isAll: boolean
+  measurements: readonly Measurement[]
+}
+
+/** Where Nexus measured and paid. The lists of the first page have the newest as links. */
+export function World({ payouts, isAll, measurements }: WorldProps) {
   const words = useWords()
   const { say, locale } = words
   const paid = placed(payouts)
@@ -26,9 +32,10 @@ export function World({ payouts, measurements }: { payouts: readonly Item[]; mea
   const missing = payouts.length + measurements.length - paid.length - measured.length
   const titles = (items: readonly { feed: FeedSpec | null }[]) =>
     [...new Set(items.map(({ feed }) => indexTitle(words, feed)))].join('; ') || '–'
-  // Of payouts that lie close together, the newest has its amount beside it.
-  const labelled = paid.filter((one, n) =>
-    paid.slice(0, n).every(({ x, y }) => Math.abs(x - one.x) > 0.35 || Math.abs(y - one.y) > 0.12),
+  const places = groupByPlace(paid)
+  // Of places that lie close together, the one that was paid last has its total beside it.
+  const labelled = places.filter((one, n) =>
+    places.slice(0, n).every(({ x, y }) => Math.abs(x - one.x) > 0.35 || Math.abs(y - one.y) > 0.12),
   )
   return (
     <figure className="world">
@@ -39,13 +46,13 @@ export function World({ payouts, measurements }: { payouts: readonly Item[]; mea
         {measured.map(({ aepId, x, y }) => (
           <circle key={aepId} className="ring" cx={percent(x)} cy={percent(y)} r="5" />
         ))}
-        {paid.map(one => (
-          <svg key={one.href} x={percent(one.x)} y={percent(one.y)} aria-hidden="true">
+        {places.map(one => (
+          <svg key={`${one.x} ${one.y}`} x={percent(one.x)} y={percent(one.y)} aria-hidden="true">
             <circle className="halo" r="14" />
             <circle className="dot warm" r="7" />
-            {labelled.includes(one) && (
+            {isAll && labelled.includes(one) && (
               <text className="label" x={one.x > 0.5 ? -18 : 18} dy="0.35em" textAnchor={one.x > 0.5 ? 'end' : 'start'}>
-                {formats.about(locale, one.assets, one.asset)}
+                {totalText(locale, one.payouts)}
               </text>
             )}
           </svg>

@@ -1,0 +1,9 @@
+import { textsIn, usePageWords } from '../words/page-words.ts'
+import type en from './words/en.json'
+
+export type HomeKey = keyof typeof en
+
+const load = textsIn<HomeKey>(language => import(`./words/${language}.json`))
+
+/** Of the first page, below its map. */
+export const useHomeWords = () => usePageWords(load)
