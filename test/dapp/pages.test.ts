@@ -131,6 +131,58 @@ describe('the web pages', () => {
       expect(await page.getByRole('navigation').count()).to.equal(0)
     })
 
+    it('show the five systems with their figures, and say so of those that cannot be read', async () => {
+      await newPage()
+      const bonds = `${run.manifest.operatorBonds}`.slice(2).toLowerCase()
+      let isDown = true
+      await changeAnswers(page, run.rpcUrl, (request, answer) =>
+        isDown && JSON.stringify(request).toLowerCase().includes(bonds) && request.method === 'eth_getLogs'
+          ? 'not a list'
+          : answer,
+      )
+      await page.goto(`${run.url}/#/`)
+      const staking = page.locator('.systems .card', { hasText: 'Staking' })
+      await staking.getByText('These figures could not be read').waitFor()
+      await page.locator('.systems:not(:has(.loading))').waitFor()
+      const figures = async () =>
+        (await page.locator('.systems dl > div').allInnerTexts()).map(text => text.replace(/\s+/g, ' '))
+      // As the story has them: four households in one rail, five payouts, and five liars with 10,000 each.
+      expect(await figures()).to.include.members([
+        'Open decisions 0',
+        'Rails 1',
+        'Members 4',
+        'Payouts 558,000 nxUSD',
+        'Rounds 1',
+      ])
+      expect(await staking.locator('dd').count()).to.equal(0)
+      isDown = false
+      await staking.getByText('Slashed').waitFor()
+      expect(await figures()).to.include.members(['Bonded 90,000 nxUSD', 'Slashed 50,000 nxUSD'])
+      const links = await page.locator('.systems h2 a').evaluateAll(all => all.map(one => one.getAttribute('href')))
+      expect(links).to.deep.equal(['#/decisions', '#/rails', '#/offers', '#/rounds', '#/staking'])
+    })
+
+    it("lead from a phone's own browser into a wallet app, and keep a receipt's code from its maker", async () => {
+      await open('/rounds')
+      const opened = async () => {
+        await page.getByRole('button', { name: 'Sign in' }).click()
+        const href = await page
+          .getByRole('dialog')
+          .getByRole('link', { name: 'Open in Trust Wallet' })
+          .getAttribute('href')
+        return new URL(`${href}`).searchParams.get('url')
+      }
+      expect(await opened()).to.equal(`${run.url}/#/rounds`)
+      await page
+        .getByRole('dialog')
+        .getByRole('link', { name: /Safe app/ })
+        .waitFor()
+      expect([await isTooWide(page), await barriers(page)]).to.deep.equal([false, []])
+      await page.goto(`${run.url}/#/r/${run.outcome.payments.household.receipt}`)
+      expect(await opened()).to.equal(`${run.url}/`)
+      await page.getByText('can hold private data').waitFor()
+    })
+
     it('do not report a failed search as one without results', async () => {
       await open('/')
       await page.getByRole('textbox').fill('Seattle')

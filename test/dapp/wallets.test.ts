@@ -2,6 +2,7 @@ import { expect } from 'chai'
 import { type Address, type Hex, parseAbi } from 'viem'
 import type { Suite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
+import { safeAppLink, walletAppLinks } from '../../dapp/src/wallet/app-links.ts'
 import { failureOf, WalletChainError } from '../../dapp/src/wallet/failure.ts'
 import { isAccepted, switchTo, type Wallet } from '../../dapp/src/wallet/send.ts'
 
@@ -10,6 +11,39 @@ const config = readConfig({
   rpcUrls: ['https://rpc.example'],
   manifest: { chainId: 8453, policyBook: account, genesis: '0x00' },
   chain: { name: 'Example Chain' },
+})
+
+describe('links into wallet apps', () => {
+  const site = 'https://nexus.example/app/'
+  const hrefs = (href: string) => walletAppLinks(href).links.map(link => link.href)
+
+  it('open the same page, in the form that each wallet documents', () => {
+    expect(hrefs(`${site}#/proposal/1/42`)).to.deep.equal([
+      'https://link.metamask.io/dapp/nexus.example/app/#/proposal/1/42',
+      'https://link.trustwallet.com/open_url?coin_id=60&url=https%3A%2F%2Fnexus.example%2Fapp%2F%23%2Fproposal%2F1%2F42',
+      'https://go.cb-w.com/dapp?cb_url=https%3A%2F%2Fnexus.example%2Fapp%2F%23%2Fproposal%2F1%2F42',
+      'https://web3.okx.com/download?deeplink=okx%3A%2F%2Fwallet%2Fdapp%2Furl%3FdappUrl%3Dhttps%253A%252F%252Fnexus.example%252Fapp%252F%2523%252Fproposal%252F1%252F42',
+    ])
+    expect(walletAppLinks(`${site}#/cover/0x${'ab'.repeat(32)}?amount=10.5&for=${account}`).isSamePage).to.equal(true)
+    expect(safeAppLink('https://safe.example', `${site}index.html?a=b#/claim/secret`)).to.equal(
+      'https://safe.example/share/safe-app?appUrl=https%3A%2F%2Fnexus.example%2Fapp%2F',
+    )
+  })
+
+  for (const place of [
+    '#/complaint/7?claim=secret',
+    '#/complaint/new?amount=1&words=secret',
+    `#/decision/0x${'ab'.repeat(32)}?ballot=secret`,
+    `#/resident/${account}/secret`,
+    ...['claim', 'r', 'offers', 'credential', 'agent', 'propose', 'me/help'].map(screen => `#/${screen}/secret`),
+    '#/rail/1?name=secret',
+    '#/a-later-page/Secret_123',
+    '?secret=1#/claim/secret',
+  ])
+    it(`give no wallet's server the secret of ${place}`, () => {
+      expect(walletAppLinks(site + place)).to.deep.equal({ isSamePage: false, links: walletAppLinks(site).links })
+      expect(hrefs(site + place).join()).not.to.match(/secret/i)
+    })
 })
 
 describe('a failure in a wallet', () => {

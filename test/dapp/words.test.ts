@@ -48,8 +48,8 @@ describe('the texts of the web pages', () => {
 
   it('translate every message of the declared actions and duties', async () => {
     const areas: string[] = []
-    for (const file of globSync('services/*/src/**/messages.ts')) {
-      const { say: declared } = await import(path.resolve(file))
+    for (const file of globSync('{services/*,dapp}/src/**/messages.ts')) {
+      const { say, sentenceOf: declared = say } = await import(path.resolve(file))
       if (!declared?.area) continue
       areas.push(declared.area)
       for (const language of ['ar', 'es', 'fr', 'sw'])

@@ -1,3 +1,4 @@
+import { amountValue } from '@nexus/cover/onchain/actions/message'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { delegationTypedData, managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
@@ -11,6 +12,7 @@ import { usePoolsWords } from '../pools/words.ts'
 import type { Typed } from '../ui/form.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { Action } from '../wallet/action.tsx'
+import { sentenceOf } from '../wallet/messages.ts'
 import { type Call, signTyped } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import type { Wallet } from '../wallet/wallets.ts'
@@ -49,7 +51,11 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
       ? yesCalls(market, wanted, { premium, allowance, held: { purse: mandate.purse, balance } })
       : []
     const args = redeemArgs(right, signature, calls)
-    return [{ address: manager, abi: managerAbi, functionName: 'redeemDelegations', args }] satisfies Call[]
+    const [price, sum] = [amountValue(premium, pool.asset), amountValue(coverAssets, pool.asset)]
+    const sentence = answer
+      ? sentenceOf('agreeToAgent', { price, sum, holder: { account: holder } })
+      : sentenceOf('refuseAgent')
+    return [{ address: manager, abi: managerAbi, functionName: 'redeemDelegations', args, sentence }] satisfies Call[]
   }
   const form = (answer: boolean) => (
     <Action

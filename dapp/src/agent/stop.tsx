@@ -3,6 +3,7 @@ import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
 import type { AgentLink } from '@nexus/governance/agents/link'
 import { endRight } from '@nexus/governance/agents/rights'
+import { sentenceOf } from '../wallet/messages.ts'
 import { Sending } from '../wallet/sending.tsx'
 import { useAgentWords } from './words.ts'
 
@@ -17,13 +18,14 @@ export function Stop({ link: { mandate, end }, isStopped, changed }: StopProps) 
   const { say } = useAgentWords()
   if (isStopped) return <p className="next">{say('agent.stopped')}</p>
   const args = redeemArgs(endRight(mandate), end, [forgetEarlier])
+  const sentence = sentenceOf('stopAgent')
   return (
     <section>
       <h2>{say('agent.stop')}</h2>
       <p>{say('agent.stop-text')}</p>
       <Sending
         name={`agent.stop.${mandate.content}`}
-        plan={async () => [{ address: manager, abi: managerAbi, functionName: 'redeemDelegations', args }]}
+        plan={async () => [{ address: manager, abi: managerAbi, functionName: 'redeemDelegations', args, sentence }]}
         changed={changed}
         result={say('agent.stopped')}
       />

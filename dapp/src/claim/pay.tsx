@@ -8,7 +8,8 @@ import type { Address, Log } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { useRead } from '../ui/read.ts'
-import { type Call, isAccepted } from '../wallet/send.ts'
+import { sentenceOf } from '../wallet/messages.ts'
+import { isAccepted } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
@@ -36,13 +37,16 @@ export function Pay({ claims, ...rest }: PayProps) {
   const { data: asset } = useRead(`asset ${terms.asset}`, () => assetAt(suite, terms.asset))
 
   /** The calls before a claim, unless somebody made them already, and the claims that pay somebody. */
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address) {
     const at = await findDistribution(suite, terms)
     const money = await moneyOf(suite, terms, at)
     if ((await readClaimWindow(suite, terms, at, money)).isOver) throw new Impossible(say('claim.over'))
     if (money.waiting === 0n && money.collected === 0n) throw new Impossible(say('claim.not-yet'))
-    const before = preparation(suite, terms, at, money)
-    const calls = claims.map(claim => claimCall(at.distribution, claim))
+    const before = preparation(suite, terms, at, money).map(call => ({
+      ...call,
+      sentence: sentenceOf(call.functionName === 'open' ? 'openDistribution' : 'collectDistribution'),
+    }))
+    const calls = claims.map(claim => ({ ...claimCall(at.distribution, claim), sentence: claimSentence(claim) }))
     if (before.length > 0) return [...before, ...calls]
     const pays = await Promise.all(calls.map(call => isAccepted(suite, account, call)))
     const paying = calls.filter((_, n) => pays[n])
@@ -59,4 +63,11 @@ export function Pay({ claims, ...rest }: PayProps) {
   }
 
   return <Sending name={payName(claims)} plan={plan} result={result} {...rest} />
+}
+
+function claimSentence({ entries }: Claim) {
+  const [only, another] = entries
+  return only && !another
+    ? sentenceOf('payHousehold', { account: { account: only.account } })
+    : sentenceOf('payHouseholds', { count: entries.length })
 }

@@ -23,6 +23,7 @@ import { Name } from '../ui/name.tsx'
 import { useRead } from '../ui/read.ts'
 import { storage } from '../ui/storage.ts'
 import { Action } from '../wallet/action.tsx'
+import { sentenceOf } from '../wallet/messages.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import { useFieldName } from './field-name.ts'
 import { useCredentialWords } from './words.ts'
@@ -106,7 +107,8 @@ function IssueForm({ fields, changed }: { fields: readonly string[]; changed(): 
     }
     const credential = createCredential(claims, createSigningKey())
     storage.set(storageKey(credential.hash), toCredentialLink('', credential))
-    return [{ ...contract, functionName: 'issue', args: toIssueArguments(credential) }]
+    const sentence = sentenceOf('issueCredential', { holder: { account: holder }, until: { at: validUntil } })
+    return [{ ...contract, functionName: 'issue', args: toIssueArguments(credential), sentence }]
   }
 
   return (

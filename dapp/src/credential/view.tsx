@@ -14,6 +14,7 @@ import { Loading } from '../ui/loading.tsx'
 import { Problem } from '../ui/problem.tsx'
 import { useRead } from '../ui/read.ts'
 import { Action } from '../wallet/action.tsx'
+import { sentenceOf } from '../wallet/messages.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { useFieldName } from './field-name.ts'
@@ -107,6 +108,7 @@ function Revoke({ credential: { claims }, id, changed }: Recorded & { changed():
               ...competenceAt(manifest),
               functionName: 'revoke',
               args: [id, keccak256(stringToBytes(typed('reason')))],
+              sentence: sentenceOf('revokeCredential', { holder: { account: claims.holder } }),
             },
           ]
         }}

@@ -2,6 +2,7 @@ import { Buffer } from '@nexus/lib/browser/buffer'
 import { decodeOrder, encodeOrder, type SignedOrder } from '@nexus/payments/passkeys/order'
 import { bytesToHex, keccak256 } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { sentenceOf } from '../wallet/messages.ts'
 import { Sending } from '../wallet/sending.tsx'
 import { contractOf } from './state.ts'
 import { usePasskeyWords } from './words.ts'
@@ -30,7 +31,15 @@ export function Carry({ code }: { code: string }) {
           <Sending
             only="wallets"
             name={`carry.${keccak256(data)}`}
-            plan={async () => [{ ...contractOf(suite), functionName: 'execute', args: [], data }]}
+            plan={async () => [
+              {
+                ...contractOf(suite),
+                functionName: 'execute',
+                args: [],
+                data,
+                sentence: sentenceOf('carryOrder', { account: { account: signed.order.account } }),
+              },
+            ]}
             result={say('carry.done')}
           />
         </>

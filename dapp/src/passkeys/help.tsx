@@ -3,6 +3,7 @@ import { useSuite } from '../chain/suite.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
 import { Action } from '../wallet/action.tsx'
+import { sentenceOf } from '../wallet/messages.ts'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { codeOf, contractOf, supportersOf, useAccount } from './state.ts'
@@ -45,8 +46,15 @@ function Support({ account, keyHash }: { account: Address; keyHash: Hex }) {
     // This page does not show the code, so a forwarded link alone is not enough.
     if (supported === keyHash && digitsIn(typed('code')) !== digitsIn(codeOf(keyHash)))
       throw new Impossible(say('help.other-code'))
+    const sentence = sentenceOf(supported === keyHash ? 'supportRecovery' : 'withdrawSupport', { account: { account } })
     return [
-      { ...contractOf(suite), functionName: 'support', args: [account, supported], gas: SUPPORT_GAS } satisfies Call,
+      {
+        ...contractOf(suite),
+        functionName: 'support',
+        args: [account, supported],
+        gas: SUPPORT_GAS,
+        sentence,
+      } satisfies Call,
     ]
   }
 

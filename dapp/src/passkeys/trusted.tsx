@@ -4,7 +4,7 @@ import { useSuite } from '../chain/suite.tsx'
 import { Field, Select } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
 import { Action } from '../wallet/action.tsx'
-import type { Call } from '../wallet/send.ts'
+import { sentenceOf } from '../wallet/messages.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { isClerkOf } from './clerk.ts'
@@ -62,7 +62,7 @@ function Choose({ account, state, changed }: Props) {
   const delays = [...new Set([3 * DAY, 7 * DAY, 14 * DAY, 30 * DAY, delaySeconds])]
   const rule = { threshold, count, delay: formats.duration(locale, delaySeconds) }
 
-  async function plan(): Promise<Call[]> {
+  async function plan() {
     const people = typed.map(one => {
       if (isAddress(one) && one !== zeroAddress && !isAddressEqual(one, account)) return getAddress(one)
       throw new Impossible(say('trust.bad-account', { text: one }))
@@ -72,7 +72,11 @@ function Choose({ account, state, changed }: Props) {
     const [first, second] = people
     if (first && !second && (await isClerkOf(suite, account, first))) throw new Impossible(say('trust.clerk-alone'))
     people.sort((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1))
-    return [{ ...contractOf(suite), functionName: 'trust', args: [people, threshold, delaySeconds] }]
+    const sentence =
+      count > 0
+        ? sentenceOf('trust', { threshold, count, delay: { seconds: delaySeconds } })
+        : sentenceOf('trustNobody')
+    return [{ ...contractOf(suite), functionName: 'trust', args: [people, threshold, delaySeconds], sentence }]
   }
 
   return (
@@ -125,7 +129,9 @@ export function Stop({ account, state, changed }: Props) {
         name={`stop.${account}.${state.readyAt}`}
         plan={async () => {
           setAsked(true)
-          return [{ ...contractOf(suite), functionName: 'stopRecovery', args: [] }]
+          return [
+            { ...contractOf(suite), functionName: 'stopRecovery', args: [], sentence: sentenceOf('stopRecovery') },
+          ]
         }}
         changed={changed}
       />

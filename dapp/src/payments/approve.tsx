@@ -9,7 +9,7 @@ import { contractOf } from '../receipt/orders.ts'
 import { Facts } from '../ui/lists.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
 import { useRead } from '../ui/read.ts'
-import type { Call } from '../wallet/send.ts'
+import { sentenceOf } from '../wallet/messages.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { NameOf } from './names.ts'
@@ -71,7 +71,7 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
   const unknown = nameOf ? orders.filter(one => !nameOf(one)).length : 0
   const who = (account: Address) => names[account.toLowerCase()] ?? account
 
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address) {
     const contract = contractOf(suite)
     if (!contract) throw new Impossible(say('payments.none'))
     const states = await Promise.all(
@@ -91,6 +91,7 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
       abi: fiatOrdersAbi as Abi,
       functionName: 'multicall',
       args: [data.slice(n * MAX_BATCH, (n + 1) * MAX_BATCH)],
+      sentence: sentenceOf('approvePayments', { count: Math.min(MAX_BATCH, data.length - n * MAX_BATCH) }),
     }))
   }
   return (

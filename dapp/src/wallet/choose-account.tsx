@@ -6,6 +6,7 @@ import { signInWith, useOwnAccount, useWalletState } from './account.ts'
 import { WalletButtons } from './buttons.tsx'
 import { hasPasskeys, PasskeyChoice } from './passkey-choice.tsx'
 import { connect } from './send.ts'
+import { WalletApps } from './wallet-apps.tsx'
 import { useWallets, type Wallet } from './wallets.ts'
 
 /** Signs in where a page needs the account, as the header's button does. A wallet is asked for nothing else here. */
@@ -19,15 +20,16 @@ export function ChooseAccount() {
       () => {},
     )
   if (useWalletState().wallets === null) return null
-  if (wallets.length === 0 && !isPasskeyOffered) return <p>{say('pool.no-wallet')}</p>
   return (
     <>
+      {wallets.length === 0 && !isPasskeyOffered && <p>{say('pool.no-wallet')}</p>}
       {wallets.length > 0 && (
         <div className="actions">
           <WalletButtons wallets={wallets} label={wallet => say('pool.show-mine', { wallet })} chosen={choose} />
         </div>
       )}
       {isPasskeyOffered && <PasskeyChoice purpose="show" chosen={choose} />}
+      {wallets.length === 0 && <WalletApps isFolded={isPasskeyOffered} />}
     </>
   )
 }

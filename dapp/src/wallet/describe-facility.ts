@@ -10,6 +10,7 @@ export async function describeFacilityCall(suite: Suite, data: Hex): Promise<Cal
   if (functionName === 'collect') return { action: 'collect', facts: [{ label: 'to', account: args[2] }] }
   if (functionName === 'setOrder')
     return { action: args[1] ? 'order' : 'stop-order', facts: [{ label: 'contract', account: args[0] }] }
+  if (functionName === 'roll') return { action: 'roll', facts: [{ label: 'owner', account: args[1] }] }
   if (functionName !== 'deposit') return null
   const [id, assets, account] = args
   const target = decodeLayerId(id)

@@ -6,6 +6,7 @@ import { assetAt } from '@nexus/cover/onchain/asset'
 import { assetOfPool, capitalIdsOf, coverAt, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import { readSubsidy } from '@nexus/cover/onchain/pools/subsidy'
+import { MULTICALL3 } from '@nexus/runtime/chain-profiles'
 import {
   type Address,
   decodeFunctionData,
@@ -109,6 +110,11 @@ async function describePoolCall(suite: Suite, data: Hex): Promise<CallSummary | 
     }
     case 'collect':
       return { action: 'collect', facts: [{ label: 'to', account: args[2] }] }
+    case 'withdrawSubsidy':
+      return { action: 'unsubsidise', facts: [{ label: 'to', account: args[1] }] }
+    case 'accept':
+    case 'end':
+      return { action: functionName, facts: [], details: `poolId: ${toId(args[0])}` }
     default:
       return null
   }
@@ -140,12 +146,18 @@ async function describePurchase(
 /** A function of the same name in another contract gets no words. */
 function publishingStep({ manifest }: Suite, address: Address, functionName: string) {
   const products = manifest.contracts?.['CoverProducts']
+  const pools = manifest.contracts?.['CoverPools']
   const steps = [
     ['feed', manifest.termsStore, 'publishFeed'],
     ['formula', manifest.termsStore, 'publishFormula'],
     ['product', products, 'publish'],
+    ['product', products, 'publishWithWindows'],
+    ['basket', products, 'publishBasket'],
+    ['terms', MULTICALL3, 'aggregate'],
     ['document', products, 'publishDocument'],
-    ['pool', manifest.contracts?.['CoverPools'], 'openPool'],
+    ['pool', pools, 'open'],
+    ['pool', pools, 'openWithin'],
+    ['pool', pools, 'openPool'],
   ] as const
   return steps.find(([, at, name]) => name === functionName && at && isAddressEqual(at, address))?.[0]
 }

@@ -11,6 +11,7 @@ import { Confirmation, ResultFacts } from './facts.tsx'
 import { hasPasskeys, PasskeyChoice } from './passkey-choice.tsx'
 import { PendingHelp, PendingStatus } from './pending.tsx'
 import { type SendingOptions, useSending } from './use-sending.ts'
+import { WalletApps } from './wallet-apps.tsx'
 import { useWallets, type Wallet } from './wallets.ts'
 
 export { Impossible } from './impossible.ts'
@@ -113,10 +114,13 @@ export function Sending(props: SendingProps) {
           chosen={chosen}
         />
       )}
-      {stage.kind === 'ready' &&
-        isLoaded &&
-        wallets.length === 0 &&
-        (without === undefined ? !isPasskeyOffered && <p>{say('send.no-wallet')}</p> : without)}
+      {stage.kind === 'ready' && isLoaded && wallets.length === 0 && (
+        <>
+          {only === 'wallets' && hasPasskeys(suite) && <p>{say('send.no-passkey')}</p>}
+          {without === undefined ? !isPasskeyOffered && <p>{say('send.no-wallet')}</p> : without}
+          {only !== 'passkey' && <WalletApps isFolded={isPasskeyOffered || (!only && without !== undefined)} />}
+        </>
+      )}
       {stage.kind === 'ready' && idle}
       {stage.kind === 'warned' && (
         <div role="alert" className="warning" tabIndex={-1} ref={focus}>

@@ -31,6 +31,12 @@ export interface CallSummary {
     | 'product'
     | 'document'
     | 'pool'
+    | 'terms'
+    | 'basket'
+    | 'accept'
+    | 'end'
+    | 'unsubsidise'
+    | 'roll'
     | 'other'
   /** Of a declared action. It stands in place of `action`. */
   sentence?: Message

@@ -4,7 +4,7 @@ import { type Address, isAddressEqual } from 'viem'
 import { sumOf, transfersIn } from '../../chain/moved.ts'
 import { useSuite } from '../../chain/suite.tsx'
 import { Action } from '../../wallet/action.tsx'
-import type { Call } from '../../wallet/send.ts'
+import { sentenceOf } from '../../wallet/messages.ts'
 import { Impossible } from '../../wallet/sending.tsx'
 import { sentBefore } from '../../wallet/sent.ts'
 import * as formats from '../../words/formats.ts'
@@ -20,10 +20,10 @@ export function Cancel({ cover, changed }: { cover: Cover; changed: () => void }
   const book = { address: suite.manifest.covers?.book ?? '0x', abi: coverBookAbi } as const
   if (refundAssets === 0n && !sentBefore(suite, name)) return null
 
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address) {
     const holder = await suite.client.readContract({ ...book, functionName: 'ownerOf', args: [policyId] })
     if (!isAddressEqual(holder, account)) throw new Impossible(say('cancel.not-yours'))
-    return [cancelCall(book.address, policyId)]
+    return [{ ...cancelCall(book.address, policyId), sentence: sentenceOf('cancelCover', { id: `${policyId}` }) }]
   }
   return (
     <Action

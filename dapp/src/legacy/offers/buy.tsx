@@ -1,10 +1,12 @@
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { premiumOf } from '@nexus/cover/legacy/premium'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
 import { approvalSteps } from '@nexus/cover/onchain/approval'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { NexusError } from '@nexus/kit/errors'
 import { type Abi, type Address, isAddressEqual } from 'viem'
 import { useSuite } from '../../chain/suite.tsx'
+import { sentenceOf } from '../../wallet/messages.ts'
 import { type Call, isAccepted } from '../../wallet/send.ts'
 import { Impossible, Sending } from '../../wallet/sending.tsx'
 import * as formats from '../../words/formats.ts'
@@ -32,9 +34,13 @@ export function Buy({ offer }: { offer: Quoted }) {
     const tried = await unlessRefused(() => suite.client.readContract({ ...bind, abi, account }))
     if ('refusal' in tried && (!approval || OF_POOL.test(tried.refusal ?? '')))
       throw new Impossible(say(tried.refusal === 'Pools_Insolvent' ? 'buy.no-capital' : 'buy.not-now'))
-    if (!approval) return [bind]
+    const buy = {
+      ...bind,
+      sentence: sentenceOf('buyOffer', { holder: { account: holder }, price: amountValue(premium, asset) }),
+    }
+    if (!approval) return [buy]
     const isRefused = async (call: Call) => !(await isAccepted(suite, account, call))
-    return [...(await approvalSteps(suite, account, approval, isRefused)), bind]
+    return [...(await approvalSteps(suite, account, approval, isRefused)), buy]
   }
 
   const seeCover = <a href={`#/cover/${policyId}`}>{say('buy.see')}</a>

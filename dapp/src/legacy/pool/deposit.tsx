@@ -1,6 +1,8 @@
 import { depositCall } from '@nexus/cover/legacy/pool/calls'
 import type { PoolView } from '@nexus/cover/legacy/pool/read'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
 import { DepositForm } from '../../pools/deposit-form.tsx'
+import { sentenceOf } from '../../wallet/messages.ts'
 import { usePaying } from '../../wallet/paying.ts'
 import * as formats from '../../words/formats.ts'
 import { useMoneyWords } from '../../words/money/texts.ts'
@@ -26,12 +28,10 @@ export function Deposit({ pool, changed }: { pool: PoolView; changed: () => void
         layer="senior"
         hasLayers={pool.kind === 'seasons'}
         plan={(layer, assets, account) =>
-          pay(
-            account,
-            pool.asset,
-            assets,
-            depositCall(pool.kind === 'seasons' ? pool.layers[layer].shares : pool.address, assets, account),
-          )
+          pay(account, pool.asset, assets, {
+            ...depositCall(pool.kind === 'seasons' ? pool.layers[layer].shares : pool.address, assets, account),
+            sentence: sentenceOf('deposit', { amount: amountValue(assets, pool.asset) }),
+          })
         }
         changed={changed}
       />

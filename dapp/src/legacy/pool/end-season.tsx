@@ -1,6 +1,7 @@
 import { payOutCall } from '@nexus/cover/legacy/pool/calls'
 import type { PoolView } from '@nexus/cover/legacy/pool/read'
 import { useSuite } from '../../chain/suite.tsx'
+import { sentenceOf } from '../../wallet/messages.ts'
 import { Sending } from '../../wallet/sending.tsx'
 import { sentBefore } from '../../wallet/sent.ts'
 import { useMoneyWords } from '../../words/money/texts.ts'
@@ -16,7 +17,12 @@ export function EndSeason({ pool, changed }: { pool: PoolView; changed: () => vo
     <section>
       <h2>{say('pool.end')}</h2>
       {isOver && <p>{say('pool.end-text')}</p>}
-      <Sending name={name} plan={async () => [payOutCall(pool.address)]} result={say('pool.ended')} changed={changed} />
+      <Sending
+        name={name}
+        plan={async () => [{ ...payOutCall(pool.address), sentence: sentenceOf('endSeason') }]}
+        result={say('pool.ended')}
+        changed={changed}
+      />
     </section>
   )
 }

@@ -1,5 +1,6 @@
 import { leaveCalls, sharesFor, withdrawCalls } from '@nexus/cover/legacy/pool/calls'
 import { type Holding, holdingsOf, type PoolView, readyAssets } from '@nexus/cover/legacy/pool/read'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
 import { useState } from 'react'
 import type { Address } from 'viem'
 import { sumOf, transfersIn } from '../../chain/moved.ts'
@@ -7,6 +8,7 @@ import { useSuite } from '../../chain/suite.tsx'
 import { AmountField, assetsIn } from '../../ui/amount.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { Own } from '../../wallet/choose-account.tsx'
+import { sentenceOf } from '../../wallet/messages.ts'
 import { Impossible, Sending } from '../../wallet/sending.tsx'
 import { sentBefore } from '../../wallet/sent.ts'
 import * as formats from '../../words/formats.ts'
@@ -57,7 +59,10 @@ function Holdings({ pool, changed, account }: MineProps & { account: Address }) 
             plan={async who => {
               const calls = withdrawCalls(await holdingsOf(suite, pool, who), who)
               if (calls.length === 0) throw new Impossible(say('pool.nothing'))
-              return calls
+              return calls.map(call => ({
+                ...call,
+                sentence: sentenceOf(call.functionName === 'redeem' ? 'withdraw' : 'collectHeldBack'),
+              }))
             }}
             changed={moved}
             result={logs => say('pool.collected', { amount: arrived(logs) })}
@@ -103,7 +108,11 @@ function Leave({ pool, holding, changed, arrived }: LeaveProps) {
           if (!wanted) throw new Impossible(say('pool.no-amount'))
           if (!its || wanted > its.assets) throw new Impossible(say('pool.not-so-much'))
           const shares = wanted === its.assets ? its.shares : await sharesFor(suite, its, wanted)
-          return leaveCalls(pool, its, shares, who)
+          const asking = sentenceOf('askToLeave', { amount: amountValue(wanted, asset) })
+          return leaveCalls(pool, its, shares, who).map(call => ({
+            ...call,
+            sentence: call.functionName === 'redeem' ? sentenceOf('withdraw') : asking,
+          }))
         }}
         changed={changed}
         result={logs =>

@@ -1,4 +1,5 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import type { RoundOnChain } from '@nexus/funding/chain/round'
 import { isRight, knowRound } from '@nexus/funding/legacy/known-round'
@@ -12,6 +13,7 @@ import { onRound } from '../../round/review.tsx'
 import { useRoundWords } from '../../round/words.ts'
 import { useLive } from '../../ui/live.tsx'
 import { Action } from '../../wallet/action.tsx'
+import { sentenceOf } from '../../wallet/messages.ts'
 import { usePaying } from '../../wallet/paying.ts'
 import * as formats from '../../words/formats.ts'
 
@@ -73,7 +75,12 @@ export function Posts({ round, changed }: { round: RoundOnChain; changed: () => 
   }
 
   const post = (account: Address) =>
-    pay(account, bond.asset, bond.assets, { ...postsAt(suite), functionName: 'post', args: [address, posting, ''] })
+    pay(account, bond.asset, bond.assets, {
+      ...postsAt(suite),
+      functionName: 'post',
+      args: [address, posting, ''],
+      sentence: sentenceOf('postResult', { bond: amountValue(bond.assets, bond.asset) }),
+    })
   return (
     <>
       {live.length === 0 && !right && <p>{say('posts.none')}</p>}
@@ -103,9 +110,16 @@ export function Posts({ round, changed }: { round: RoundOnChain; changed: () => 
             text={say('posts.apply-text')}
             plan={async () => [
               ...(right.status === 'live'
-                ? [{ ...postsAt(suite), functionName: 'conclude', args: [right.postId] }]
+                ? [
+                    {
+                      ...postsAt(suite),
+                      functionName: 'conclude',
+                      args: [right.postId],
+                      sentence: sentenceOf('concludeResult'),
+                    },
+                  ]
                 : []),
-              onRound(round, 'adoptResult'),
+              { ...onRound(round, 'adoptResult'), sentence: sentenceOf('adoptResult') },
             ]}
             result={say('run.pushed')}
           />
