@@ -1,6 +1,7 @@
 // Written by scripts/error-codes.ts.
 export type NexusErrorCode =
   | 'address'
+  | 'already-member'
   | 'ambiguous-column'
   | 'ambiguous-component'
   | 'ambiguous-date'
@@ -183,6 +184,7 @@ export type NexusErrorCode =
   | 'input-too-large'
   | 'insecure-source'
   | 'insufficient-balance'
+  | 'last-member'
   | 'letter-used'
   | 'limit-too-large'
   | 'line-too-long'

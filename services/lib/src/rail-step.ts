@@ -1,7 +1,7 @@
 /** Queueing, executing and cancelling a rail's proposal differ only in the governor's function. */
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
-import { stepCall } from '@nexus/governance/rail/calls'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import { planProposalStep } from '@nexus/governance/rail/declared/proposal-steps'
 import type { RailProposalDescription } from '@nexus/governance/rail/describe'
 import type { Client } from 'viem'
 import {
@@ -33,7 +33,5 @@ export async function prepareRailStep(
 ): Promise<PreparedRailStep> {
   const sender = await connectSender(client, parameters)
   const proposal = await getRailProposal(client, parameters)
-  const call = stepCall(proposal, step)
-  await simulateCall(sender, call)
-  return { calls: [call], proposal }
+  return { calls: [await planProposalStep(sender, proposal, step)], proposal }
 }

@@ -21,6 +21,7 @@ import { requireFrom, signatureOption } from '../shared/unsigned.ts'
 import { actions } from './actions.ts'
 import { charter } from './charter.ts'
 import { consent } from './consent.ts'
+import { memberCommands } from './members.ts'
 import { objectCommand } from './object.ts'
 import { open } from './open.ts'
 import {
@@ -158,6 +159,7 @@ export function command(): Command {
       propose,
       ...actions,
       join,
+      ...memberCommands,
       vote,
       queue: step(
         'queue',

@@ -1,6 +1,7 @@
 import { encodeCall } from '@nexus/governance/call'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { planObjection } from '@nexus/governance/rail/calls'
+import { planObjecting } from '@nexus/governance/rail/declared/proposal-steps'
 import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
 import { toAccount } from 'viem/accounts'
 import { action } from '../shared/define.ts'
@@ -45,10 +46,8 @@ export async function object(text: string, options: WriteOptions & RailOptions &
   }
   async function plan(deps: Deps): Promise<Plan> {
     const proposal = await read(deps.network)
-    const { call } = planObjection(proposal)
-    await simulate(deps, call)
     return {
-      calls: [call],
+      calls: [await planObjecting(deps, proposal)],
       effects: { proposal: describedDocument(proposal) },
       text: `Object to this proposal\n${proposalText(proposal)}`,
     }

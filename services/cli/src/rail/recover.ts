@@ -1,27 +1,21 @@
 import { writeFile } from 'node:fs/promises'
 import { encodeCall } from '@nexus/governance/call'
-import {
-  planRecoveryConsent,
-  planRecoveryStep,
-  type RecoveryStep,
-  readRecovery,
-  recoveryText,
-} from '@nexus/governance/rail/recovery'
+import { planRecovering } from '@nexus/governance/rail/declared/recovery'
+import { planRecoveryConsent, type RecoveryStep, readRecovery, recoveryText } from '@nexus/governance/rail/recovery'
 import { group } from '../shared/define.ts'
 import { flag, optional, required } from '../shared/fields.ts'
 import { reading } from '../shared/network.ts'
 import { query } from '../shared/query.ts'
 import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
 import { transaction } from '../shared/transaction.ts'
-import { type Deps, type Plan, simulate } from '../shared/write.ts'
+import type { Deps, Plan } from '../shared/write.ts'
 import { byAnyone, byMember, railIn, railOptions } from './options.ts'
 import { rawCalls } from './text.ts'
 
 async function planStep(deps: Deps, reference: string | undefined, step: RecoveryStep, title: string): Promise<Plan> {
   const { network } = deps
   const rail = await railIn(network, reference)
-  const call = await reading(() => planRecoveryStep(network, rail, step))
-  await simulate(deps, call)
+  const call = await reading(() => planRecovering(deps, rail, step))
   return {
     calls: [call],
     effects: { rail: rail.id, ...step },

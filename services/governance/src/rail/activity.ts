@@ -54,8 +54,8 @@ export interface LoggedProposal {
   votingEndsAt: number
   /** The end of the timelock's delay; null until it is queued. */
   readyAt: number | null
-  /** Executed or cancelled. A defeat has no event. */
-  isClosed: boolean
+  /** A defeat and an expiry have no event. */
+  closedAs: 'executed' | 'canceled' | null
 }
 
 const STEPS = ['ProposalCreated', 'ProposalExtended', 'ProposalQueued', 'ProposalExecuted', 'ProposalCanceled'] as const
@@ -90,12 +90,12 @@ export async function readLoggedProposals(
         votingStartsAt: Number(event.args.voteStart),
         votingEndsAt: Number(event.args.voteEnd),
         readyAt: null,
-        isClosed: false,
+        closedAs: null,
       })
     else if (!known) continue
     else if (event.eventName === 'ProposalExtended') known.votingEndsAt = Number(event.args.extendedDeadline)
     else if (event.eventName === 'ProposalQueued') known.readyAt = Number(event.args.etaSeconds)
-    else known.isClosed = true
+    else known.closedAs = event.eventName === 'ProposalExecuted' ? 'executed' : 'canceled'
   }
   return [...proposals.values()]
 }
@@ -106,4 +106,4 @@ export const expiryOf = ({ readyAt, votingEndsAt }: Pick<LoggedProposal, 'readyA
 
 /** False only for a proposal that is surely over. */
 export const mayBeOpen = (proposal: LoggedProposal, now: number): boolean =>
-  !proposal.isClosed && now < expiryOf(proposal)
+  !proposal.closedAs && now < expiryOf(proposal)

@@ -6,7 +6,7 @@ import type { CallEffects } from '../effects/effect.ts'
 import { effectsInArguments } from '../effects/read.ts'
 import { readMoney, type Transfer } from '../money.ts'
 import { readEach } from '../read-each.ts'
-import type { ProposalState } from './proposal.ts'
+import { type ProposalState, rationaleOf } from './proposal.ts'
 import { readProposalEffects } from './proposal-effects.ts'
 import {
   type Created,
@@ -113,7 +113,7 @@ export function describeRailProposal(
     readyAt: view.eta || null,
     describedAt: now,
     untrusted: {
-      rationale: description.replace(/\n?#proposer=0x[0-9a-fA-F]{40}$/, ''),
+      rationale: rationaleOf(view),
       description,
       railName,
       callTexts: listTexts(calls),

@@ -43,6 +43,10 @@ export interface Content {
   description: string
 }
 
+/** Its text, without the tag that names the proposer. */
+export const rationaleOf = ({ description }: Pick<Content, 'description'>): string =>
+  description.replace(/\n?#proposer=0x[0-9a-fA-F]{40}$/, '')
+
 const descriptionHashOf = ({ description }: Content): Hex => keccak256(stringToHex(description))
 
 /** The arguments by which a governor queues, executes and cancels. */

@@ -81,16 +81,15 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
   const admitted = await readEvents(client, { ...onMembership, ...since, eventName: 'MemberAdmitted' })
   const reasons = new Map(admitted.map(({ args }) => [args.account, args.reasonHash]))
   const railIds = new Map((await listRails({ client, manifest })).map(one => [one.timelock, one.id]))
-  const members = []
-  for (const [account, reasonHash] of reasons) {
-    if (!(await client.readContract({ ...onMembership, functionName: 'isMember', args: [account] }))) continue
+  const everMembers = [...reasons].map(async ([account, reasonHash]) => {
     const [admittedAt, keptVotes, votes, shares] = await Promise.all([
       client.readContract({ ...onMembership, functionName: 'admittedAtOf', args: [account] }),
       client.readContract({ ...onMembership, functionName: 'keptVotesOf', args: [account] }),
       client.readContract({ ...onMembership, functionName: 'getVotes', args: [account] }),
       client.readContract({ ...onMembership, functionName: 'sharesOf', args: [account] }),
     ])
-    members.push({
+    if (admittedAt === 0) return []
+    return {
       account,
       admittedAt: formatUtcSeconds(admittedAt),
       votes,
@@ -98,8 +97,9 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
       delegated: shares,
       reasonHash,
       railId: railIds.get(account) ?? null,
-    })
-  }
+    }
+  })
+  const members = (await Promise.all(everMembers)).flat()
 
   const number = async (read: Promise<bigint | number>) => Number(await read)
   const settings = {
@@ -249,15 +249,20 @@ export interface GuardianReplacement {
 const OBJECTION_SECONDS = 14 * 86_400
 const REPLACE_GUARDIAN = toFunctionSelector('setProposalGuardian(address)')
 
+/** Whether it does nothing else. The guardian cannot cancel such a proposal. */
+export const isGuardianReplacement = (
+  { governor }: Pick<Rail, 'governor'>,
+  { calls: [call, ...others] }: Pick<Content, 'calls'>,
+): boolean => others.length === 0 && call?.to === governor && call.data.startsWith(REPLACE_GUARDIAN)
+
 /** null if the proposal does anything else, if there is no guardian, or if the rail is older than this rule: then the NVM must consent. */
-async function readGuardianReplacement(
+export async function readGuardianReplacement(
   { client }: Network,
   { governor, timelock }: Rail,
   content: Content,
   eta: number,
 ): Promise<GuardianReplacement | null> {
-  const [call, ...others] = content.calls
-  if (others.length > 0 || call?.to !== governor || !call.data.startsWith(REPLACE_GUARDIAN)) return null
+  if (!isGuardianReplacement({ governor }, content)) return null
   const guardian = await client.readContract({
     ...{ address: governor, abi: railGovernorAbi, functionName: 'proposalGuardian' },
   } as const)

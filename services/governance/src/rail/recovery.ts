@@ -25,17 +25,23 @@ type OfRail = Pick<Rail, 'id' | 'governor'>
 const bookOf = ({ manifest }: Network) => ({ address: railsOf(manifest).book, abi: railBookAbi }) as const
 
 /** Rails of the first four releases have none. */
-const hasRecoveries = (network: Network) => hasFunction(network, bookOf(network).address, 'recoveriesOf(address)')
+export const hasRecoveries = (network: Network): Promise<boolean> =>
+  hasFunction(network, bookOf(network).address, 'recoveriesOf(address)')
 
 export const isOpenRecovery = ({ state }: RecoveryView): boolean => state === 'requested' || state === 'running'
 
-async function readById(network: Network, recoveryId: Hex): Promise<RecoveryView & { governor: Address }> {
-  const [{ state: index, governor, deadline, presentVotes, silentVotes }, { timestamp }] = await Promise.all([
-    network.client.readContract({ ...bookOf(network), functionName: 'recoveryOf', args: [recoveryId] }),
-    network.client.getBlock(),
-  ])
+/** @param now unix seconds */
+export async function readStoredRecovery(network: Network, recoveryId: Hex, now: number) {
+  const call = { ...bookOf(network), functionName: 'recoveryOf', args: [recoveryId] } as const
+  const { state: index, ...recovery } = await network.client.readContract(call)
   const stored = STATES[index] ?? 'none'
-  const state = stored === 'requested' && timestamp >= deadline ? 'expired' : stored
+  const state: RecoveryView['state'] = stored === 'requested' && now >= recovery.deadline ? 'expired' : stored
+  return { ...recovery, state }
+}
+
+async function readById(network: Network, recoveryId: Hex): Promise<RecoveryView & { governor: Address }> {
+  const now = Number((await network.client.getBlock()).timestamp)
+  const { governor, state, deadline, presentVotes, silentVotes } = await readStoredRecovery(network, recoveryId, now)
   return { recoveryId, governor, state, deadline, presentVotes, silentVotes }
 }
 

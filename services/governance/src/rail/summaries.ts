@@ -25,7 +25,7 @@ export async function readRailSummaries(network: Network): Promise<RailSummary[]
       ...rail,
       members: memberships.filter(one => one.rail === rail && one.isMember).map(({ account }) => account),
       proposalCount: own.length,
-      votingCount: own.filter(one => !one.isClosed && one.readyAt === null && timestamp <= one.votingEndsAt).length,
+      votingCount: own.filter(one => !one.closedAs && one.readyAt === null && timestamp <= one.votingEndsAt).length,
     }
   })
 }

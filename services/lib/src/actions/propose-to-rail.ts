@@ -1,11 +1,12 @@
 import { reading } from '@nexus/cover/onchain/reading'
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { parseCitations } from '@nexus/governance/citations'
 import { contractsOf } from '@nexus/governance/contracts'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { planAction, type RailActionErrorCode } from '@nexus/governance/rail/actions/plan'
-import { type ProposalPlan, planProposal } from '@nexus/governance/rail/calls'
+import type { ProposalPlan } from '@nexus/governance/rail/calls'
+import { planProposing } from '@nexus/governance/rail/declared/propose'
 import type { Effects } from '@nexus/governance/rail/effects'
 import { resolveRail } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
@@ -59,18 +60,14 @@ export async function prepareProposeToRail(
   const { manifest, description, effects = null } = parameters
   const aepIds = parseCitations(parameters.citedAeps)
   const sender = await connectSender(client, parameters)
-  const { network, account } = sender
+  const { network } = sender
   const rail = await reading(() => resolveRail(network, parameters.rail))
   const { action } = parameters
   if (action && parameters.calls) throw inputError('usage', 'give either `calls` or `action`')
   const calls = action
     ? await reading(() => planAction(network, rail, action, description))
     : encodeCalls(parameters.calls ?? [], contractsOf(manifest, rail))
-  const plan = await reading(() =>
-    planProposal(network, rail, account.address, { calls, description, aepIds, effects }),
-  )
-  await simulateCall(sender, plan.calls[0])
-  return plan
+  return reading(() => planProposing(sender, rail, { calls, description, aepIds, effects }))
 }
 
 /**

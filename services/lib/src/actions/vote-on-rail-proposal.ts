@@ -1,11 +1,11 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { reading } from '@nexus/cover/onchain/reading'
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
-import { readVotingPower, type Support, voteCall } from '@nexus/governance/rail/calls'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { Support } from '@nexus/governance/rail/calls'
+import { planBallot } from '@nexus/governance/rail/declared/proposal-steps'
 import type { RailProposalDescription } from '@nexus/governance/rail/describe'
-import { inputError } from '@nexus/kit/errors'
 import type { Client } from 'viem'
-import { isRevert, type SendErrorCode } from '../errors.ts'
+import type { SendErrorCode } from '../errors.ts'
 import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 import { type GetRailProposalErrorCode, type GetRailProposalParameters, getRailProposal } from './get-rail-proposal.ts'
 
@@ -42,17 +42,8 @@ export async function prepareVoteOnRailProposal(
 ): Promise<PrepareVoteOnRailProposalReturnType> {
   const sender = await connectSender(client, parameters)
   const proposal = await getRailProposal(client, parameters)
-  const call = voteCall(proposal, parameters.support, parameters.reason)
-  const { address } = sender.account
-  const readVotes = () => reading(() => readVotingPower(sender.network, proposal, address))
-  await simulateCall(sender, call).catch(async error => {
-    // The governor tells an account without votes that it has already voted.
-    if (!isRevert(error, 'GovernorAlreadyCastVote') || (await readVotes()) > 0n) throw error
-    const message = `${address} had no votes when voting started: vote with the account of a member`
-    throw inputError('would-revert', message, error.details, error)
-  })
-  const votes = await readVotes()
-  return { calls: [call], proposal, votes }
+  const { calls, votes } = await reading(() => planBallot(sender, proposal, parameters.support, parameters.reason))
+  return { calls, proposal, votes }
 }
 
 /**

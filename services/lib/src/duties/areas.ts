@@ -1,6 +1,7 @@
 import type { DutyArea } from '@nexus/cover/onchain/actions/duty'
 import { holderArea } from '@nexus/cover/onchain/holders/duties'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
+import { railArea } from '@nexus/governance/rail/duties/area'
 import { paymentsArea } from '@nexus/payments/duties/duties'
 
 export const areas: readonly DutyArea[] = [
@@ -8,4 +9,5 @@ export const areas: readonly DutyArea[] = [
   nvmDuties,
   holderArea,
   paymentsArea,
+  railArea,
 ]

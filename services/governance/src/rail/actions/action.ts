@@ -14,13 +14,16 @@ export interface Budget {
   periodSeconds: number
 }
 
-/** The members decide each of these alone, except `setBudget` and their first action in another rail. */
+/** The members decide each of these alone, except `setBudget`, `setGuardian` and their first action in another rail. */
 export type RailAction =
   | { kind: 'spend'; to: Address; assets: bigint }
   | { kind: 'setBudget'; budget: Budget }
   /** In a rail of which this one is a member. Null recalls the envoy. */
   | { kind: 'nameEnvoy'; railId: bigint; envoy: Address | null }
   | { kind: 'voteInRail'; railId: bigint; proposalId: bigint; support: 'for' | 'against' | 'abstain' }
+  | { kind: 'admit' | 'remove'; accounts: readonly Address[] }
+  /** Null leaves the rail without one. It needs the NVM's consent, unless a present guardian does not object. */
+  | { kind: 'setGuardian'; guardian: Address | null }
   | { kind: 'setFee'; bps: number }
   | { kind: 'enable' | 'disable'; componentIds: readonly Hex[] }
   | { kind: 'endorse' | 'withdrawEndorsement'; poolId: Hex }

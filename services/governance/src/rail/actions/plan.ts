@@ -3,11 +3,12 @@
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
-import { type Abi, decodeFunctionData, encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
+import { type Abi, decodeFunctionData, encodeFunctionData, type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
 import type { Call } from '../../call.ts'
 import type { Rail } from '../../contracts.ts'
@@ -17,12 +18,15 @@ import type { RailAction } from './action.ts'
 import { planJoining, planNextFacility } from './facilities.ts'
 import { planEnvoy, planVoteThere } from './federation.ts'
 import { requireBudget } from './limits.ts'
+import { planMembers } from './members.ts'
 import { planDeposit, planEndorsement, planEndorsementWithdrawal, planSubsidy, planSubsidyEnd } from './pools.ts'
 import { planRelease, planReview, planRound, planRoundFunding } from './rounds.ts'
 
 export type RailActionErrorCode =
   | 'earlier-rail'
   | 'not-a-member'
+  | 'already-member'
+  | 'last-member'
   | 'no-votes'
   | 'no-such-proposal'
   | 'bad-choice'
@@ -57,6 +61,9 @@ type Network = Sender['network']
 
 /** A rail of an earlier release can propose these. Its reviews need the NVM's consent. */
 const OF_EVERY_RAIL: readonly RailAction['kind'][] = [
+  'admit',
+  'remove',
+  'setGuardian',
   'nameEnvoy',
   'voteInRail',
   'enable',
@@ -104,6 +111,14 @@ export async function planAction(network: Network, rail: Rail, action: RailActio
         railBookAbi,
         ids.map(id => onBook(encodeFunctionData({ abi: railBookAbi, functionName, args: [id] }))),
       )
+    }
+    case 'admit':
+    case 'remove':
+      return planMembers(network, rail, action, reasonHash)
+    case 'setGuardian': {
+      const args = [action.guardian ?? zeroAddress] as const
+      const data = encodeFunctionData({ abi: railGovernorAbi, functionName: 'setProposalGuardian', args })
+      return [{ to: rail.governor, value: 0n, data }]
     }
     case 'nameEnvoy':
       return planEnvoy(network, rail, action)

@@ -1,0 +1,48 @@
+/** What the declared actions of rails share. */
+import type { ActionCall, ActionContext } from '@nexus/cover/onchain/actions/action'
+import { type ActionField, optionalField } from '@nexus/cover/onchain/actions/fields'
+import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
+import { toSender } from '@nexus/cover/onchain/actions/sender'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { NexusError } from '@nexus/kit/errors'
+import { eventsAndErrorsAbi, type Rail } from '../../contracts.ts'
+import { say } from '../messages.ts'
+
+/** For `resolveRail`. */
+export const railField: ActionField<string | undefined> = optionalField({
+  type: 'code',
+  label: say('rail'),
+  hint: say('railHint'),
+  parse: text => text.trim(),
+})
+
+/** Messages name a rail by its number, because its name is a stranger's text. */
+export const numberOf = ({ id }: Pick<Rail, 'id'>) => ({ rail: `${id}` })
+
+export const senderOf = (context: ActionContext): Sender => ({ ...toSender(context), abi: eventsAndErrorsAbi })
+
+/** Gives an error a reason that pages translate. It keeps its code, text and details, on which callers of released commands rely. */
+export function withReason({ exitCode, code, message, details, cause }: NexusError, reason: Message): Refusal {
+  return Object.assign(new Refusal(exitCode, code, reason, details), { message, cause })
+}
+
+/**
+ * Simulates a call.
+ * @param explain gets the name of the contract's error. Pages know only those of the book, the timelock and the treasury
+ * @throws Refusal `would-revert`
+ */
+export async function checkCall(
+  sender: Sender,
+  call: PlannedCall,
+  sentence: Message,
+  explain: (errorName: unknown) => Message = () => say('notAccepted'),
+): Promise<ActionCall> {
+  try {
+    await simulateCall(sender, call)
+    return { ...call, sentence }
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.code !== 'would-revert') throw error
+    throw withReason(error, explain(error.details['reason']))
+  }
+}

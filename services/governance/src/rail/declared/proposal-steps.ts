@@ -1,0 +1,110 @@
+/** What members, the guardian and anybody else do with a proposal. */
+import { type ActionCall, type ActionContext, defineAction } from '@nexus/cover/onchain/actions/action'
+import { choiceField, idField, optionalField, reasonField } from '@nexus/cover/onchain/actions/fields'
+import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
+import type { Sender } from '@nexus/cover/onchain/send-calls'
+import { inputError } from '@nexus/kit/errors'
+import { planObjection, readVotingPower, type Support, stepCall, voteCall } from '../calls.ts'
+import { describeRailProposal, type RailProposalDescription } from '../describe.ts'
+import { say } from '../messages.ts'
+import { findProposal, readProposalAndTime, resolveRail } from '../read.ts'
+import { checkCall, numberOf, railField, senderOf, withReason } from './common.ts'
+
+const fields = { rail: railField, proposal: idField(say('proposal')) }
+
+/** Without its money and its simulated effects, which no step needs. */
+async function readNamed({ chain }: ActionContext, input: { rail: string | undefined; proposal: bigint }) {
+  const rail = await resolveRail(chain, input.rail)
+  const { view, now } = await readProposalAndTime(chain, rail, await findProposal(chain, rail, input.proposal))
+  return describeRailProposal(view, rail, [], now)
+}
+
+/** @returns the call, and the votes that the account had when voting began @throws Refusal `would-revert`; NexusError `bad-choice` */
+export async function planBallot(
+  sender: Sender,
+  proposal: RailProposalDescription,
+  support: Support,
+  reason: string | undefined,
+): Promise<{ calls: ActionCall[]; votes: bigint }> {
+  const { address } = sender.account
+  const call = voteCall(proposal, support, reason)
+  const sentence = say(reason ? 'voteReasonCall' : 'voteCall', { ...numberOf(proposal.rail), support: say(support) })
+  const readVotes = () => readVotingPower(sender.network, proposal, address)
+  const isOpen = proposal.state === 'active'
+  try {
+    const checked = await checkCall(sender, call, sentence, () => say(isOpen ? 'hasVoted' : 'notVoting'))
+    return { calls: [checked], votes: await readVotes() }
+  } catch (error) {
+    // The governor tells an account without votes that it has already voted.
+    if (!(error instanceof Refusal) || !isOpen || (await readVotes()) > 0n) throw error
+    const message = `${address} had no votes when voting started: vote with the account of a member`
+    throw withReason(inputError('would-revert', message, error.details, error), say('noVotes'))
+  }
+}
+
+export const vote = defineAction({
+  name: 'rail.vote',
+  title: say('vote'),
+  about: say('voteAbout'),
+  who: say('voteWho'),
+  done: say('voted'),
+  fields: {
+    ...fields,
+    support: choiceField(say('support'), { for: say('for'), against: say('against'), abstain: say('abstain') }),
+    reason: optionalField(reasonField(say('reason'))),
+  },
+  plan: async (context, input) =>
+    planBallot(senderOf(context), await readNamed(context, input), input.support, input.reason),
+})
+
+type Step = 'queue' | 'execute' | 'cancel'
+
+function findObstacle(proposal: RailProposalDescription, step: Step): Message {
+  const { state, steps, readyAt, describedAt, needsConsent } = proposal
+  if (step === 'cancel') return say(steps.includes(step) ? 'cancelWho' : 'wrongState')
+  if (state !== (step === 'queue' ? 'succeeded' : 'queued')) return say('wrongState')
+  if (steps.includes(step)) return say('wouldFail')
+  if (readyAt !== null && describedAt < readyAt) return say('notReady', { time: { at: readyAt } })
+  return say(step === 'execute' && needsConsent ? 'noConsent' : 'notFinal')
+}
+
+/** @throws Refusal `would-revert` */
+export const planProposalStep = (sender: Sender, proposal: RailProposalDescription, step: Step): Promise<ActionCall> =>
+  checkCall(sender, stepCall(proposal, step), say(`${step}Call`, numberOf(proposal.rail)), () =>
+    findObstacle(proposal, step),
+  )
+
+const defineStep = (step: Step) =>
+  defineAction({
+    name: `rail.${step}`,
+    title: say(step),
+    about: say(`${step}About`),
+    who: say(step === 'cancel' ? 'cancelWho' : 'anyone'),
+    done: say('done'),
+    fields,
+    plan: async (context, input) => ({
+      calls: [await planProposalStep(senderOf(context), await readNamed(context, input), step)],
+    }),
+  })
+
+export const queue = defineStep('queue')
+export const execute = defineStep('execute')
+export const cancel = defineStep('cancel')
+
+/** @throws Refusal `would-revert`; NexusError `no-objection` */
+export const planObjecting = async (sender: Sender, proposal: RailProposalDescription): Promise<ActionCall> =>
+  checkCall(sender, planObjection(proposal).call, say('objectCall', numberOf(proposal.rail)), name =>
+    say(name === 'Rails_NotGuardian' ? 'objectWho' : 'wrongState'),
+  )
+
+export const object = defineAction({
+  name: 'rail.object',
+  title: say('object'),
+  about: say('objectAbout'),
+  who: say('objectWho'),
+  done: say('done'),
+  fields,
+  plan: async (context, input) => ({
+    calls: [await planObjecting(senderOf(context), await readNamed(context, input))],
+  }),
+})

@@ -1,0 +1,90 @@
+/** Making a proposal. */
+import { type ActionCall, type ActionContext, defineAction } from '@nexus/cover/onchain/actions/action'
+import { type ActionField, addressesField, optionalField, reasonField } from '@nexus/cover/onchain/actions/fields'
+import { refusal } from '@nexus/cover/onchain/actions/message'
+import type { Sender } from '@nexus/cover/onchain/send-calls'
+import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
+import type { Call } from '../../call.ts'
+import { parseCalls } from '../../calls-file.ts'
+import { contractsOf, type Rail } from '../../contracts.ts'
+import { planAction } from '../actions/plan.ts'
+import { type ProposalDraft, type ProposalPlan, planProposal } from '../calls.ts'
+import { say } from '../messages.ts'
+import { resolveRail } from '../read.ts'
+import { checkCall, numberOf, railField, senderOf } from './common.ts'
+
+/** @throws Refusal `would-revert`, and the errors of `planProposal` */
+export async function planProposing(
+  sender: Sender,
+  rail: Rail,
+  draft: ProposalDraft,
+): Promise<ProposalPlan & { calls: [ActionCall] }> {
+  const plan = await planProposal(sender.network, rail, sender.account.address, draft)
+  const call = await checkCall(sender, plan.calls[0], say('proposeCall', numberOf(rail)), () => say('notProposed'))
+  return { ...plan, calls: [call] }
+}
+
+const discussionField: ActionField<string> = {
+  type: 'code',
+  label: say('discussion'),
+  parse(text) {
+    if (isDiscussionUrl(text.trim())) return text.trim()
+    throw refusal('usage', say('badDiscussion'), { text })
+  },
+}
+
+const textFields = { description: reasonField(say('description')), discussion: optionalField(discussionField) }
+
+async function planWith(
+  context: ActionContext,
+  input: { rail: string | undefined; description: string; discussion: string | undefined },
+  planCalls: (sender: Sender, rail: Rail, description: string) => Call[] | Promise<Call[]>,
+) {
+  const sender = senderOf(context)
+  const rail = await resolveRail(context.chain, input.rail)
+  const description = withDiscussion(input.description, input.discussion)
+  const draft = { calls: await planCalls(sender, rail, description), description, aepIds: [], effects: null }
+  const { calls, proposalId } = await planProposing(sender, rail, draft)
+  return { calls, effects: { rail: rail.id, proposalId } }
+}
+
+const callsField: ActionField = {
+  type: 'text',
+  label: say('calls'),
+  maxLength: 100_000,
+  parse(text) {
+    try {
+      return JSON.parse(text)
+    } catch {
+      throw refusal('bad-calls', say('badCalls'))
+    }
+  },
+}
+
+export const propose = defineAction({
+  name: 'rail.propose',
+  title: say('propose'),
+  about: say('proposeAbout'),
+  who: say('voters'),
+  done: say('proposed'),
+  fields: { rail: railField, calls: callsField, ...textFields },
+  plan: (context, input) =>
+    planWith(context, input, ({ network }, rail) => parseCalls(input.calls, contractsOf(network.manifest, rail))),
+})
+
+const defineChange = (kind: 'admit' | 'remove') =>
+  defineAction({
+    name: `rail.${kind}`,
+    title: say(kind),
+    about: say(`${kind}About`),
+    who: say('voters'),
+    done: say('proposed'),
+    fields: { rail: railField, accounts: addressesField(say('accounts')), ...textFields },
+    plan: (context, input) =>
+      planWith(context, input, ({ network }, rail, description) =>
+        planAction(network, rail, { kind, accounts: input.accounts }, description),
+      ),
+  })
+
+export const admit = defineChange('admit')
+export const remove = defineChange('remove')

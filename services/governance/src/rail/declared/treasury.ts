@@ -1,0 +1,80 @@
+/** How money gets into a treasury. */
+import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
+import { type ActionField, amountField, optionalField } from '@nexus/cover/onchain/actions/fields'
+import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
+import { type Asset, findAsset, isListedAsset, readBalance } from '@nexus/cover/onchain/asset'
+import { erc20Abi, isAddress } from 'viem'
+import type { Network, Rail } from '../../contracts.ts'
+import { readLoggedProposals } from '../activity.ts'
+import { readBudget } from '../budget.ts'
+import { say } from '../messages.ts'
+import { findDebtors, planFetching } from '../owed.ts'
+import { resolveRail } from '../read.ts'
+import { checkCall, numberOf, railField, senderOf } from './common.ts'
+
+/** That of its budget, or else the network's first. */
+const readOwnAsset = async (network: Network, rail: Rail): Promise<Asset> =>
+  (await readBudget(network, rail))?.asset ?? findAsset(network, Object.keys(network.manifest.assets)[0] ?? '')
+
+export const fund = defineAction({
+  name: 'rail.fund',
+  title: say('fund'),
+  about: say('fundAbout'),
+  who: say('anyone'),
+  done: say('funded'),
+  fields: {
+    rail: railField,
+    amount: amountField(say('amount'), async (chain, texts) =>
+      readOwnAsset(chain, await resolveRail(chain, texts['rail']?.trim() || undefined)),
+    ),
+  },
+  async plan(context, { rail: reference, amount: assets }) {
+    const { chain, account } = context
+    const rail = await resolveRail(chain, reference)
+    const { treasury } = rail
+    const asset = await readOwnAsset(chain, rail)
+    const balance = await readBalance(chain, asset.address, account)
+    if (balance < assets) throw refusal('not-enough', say('lacksMoney', { balance: amountValue(balance, asset) }))
+    const values = { ...numberOf(rail), amount: amountValue(assets, asset), treasury: { account: treasury } }
+    const call = actionCall(say('fundCall', values), {
+      address: asset.address,
+      abi: erc20Abi,
+      functionName: 'transfer',
+      args: [treasury, assets],
+    })
+    const checked = await checkCall(senderOf(context), call, call.sentence)
+    return { calls: [checked], effects: { rail: rail.id, treasury, asset: asset.address, assets } }
+  },
+})
+
+const sourceField: ActionField<string> = {
+  type: 'code',
+  label: say('source'),
+  parse: text => text.trim().toLowerCase(),
+}
+
+export const collect = defineAction({
+  name: 'rail.collect',
+  title: say('fetch'),
+  about: say('fetchAbout'),
+  who: say('anyone'),
+  done: say('funded'),
+  fields: { rail: railField, source: optionalField(sourceField) },
+  async plan({ chain }, input) {
+    const rail = await resolveRail(chain, input.rail)
+    const debtors = await findDebtors(chain, [rail], await readLoggedProposals(chain, [rail]))
+    const planned = debtors
+      .filter(({ source }) => input.source === undefined || source.toLowerCase() === input.source)
+      .map(async ({ source }) => {
+        const due = await planFetching(chain, { rail, source })
+        // Anybody can open a pool in a false token, so such a pool must be named.
+        if (!due || (input.source === undefined && !isListedAsset(chain.manifest, due.asset.address))) return []
+        const amount = amountValue(due.assets, due.asset)
+        const values = { ...numberOf(rail), amount, source: isAddress(source) ? { account: source } : source }
+        return due.calls.map(call => ({ ...call, sentence: say('fetchCall', values) }))
+      })
+    const calls = (await Promise.all(planned)).flat()
+    if (calls.length === 0) throw refusal('nothing-due', say('nothingDue'))
+    return { calls, effects: { rail: rail.id, treasury: rail.treasury } }
+  },
+})

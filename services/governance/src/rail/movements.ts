@@ -1,0 +1,58 @@
+/** The history of a treasury. */
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { blockTimes } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
+import type { Network, Rail } from '../contracts.ts'
+
+export interface Movement {
+  /** Unix seconds. */
+  at: number
+  tx: Hex
+  logIndex: number
+  /** Who paid, or was paid. */
+  account: Address
+  asset: Asset
+  /** Negative if they left the treasury. */
+  assets: bigint
+  /** The proposal that made the payment. */
+  proposalId: bigint | null
+}
+
+/** The newest transfers of some tokens, newest first. Those of nothing are left out: anybody can make one to plant an address. */
+export async function readMovements(
+  network: Network,
+  { governor, treasury }: Pick<Rail, 'governor' | 'treasury'>,
+  tokens: readonly Address[],
+  limit: number,
+): Promise<{ movements: Movement[]; total: number }> {
+  if (tokens.length === 0) return { movements: [], total: 0 }
+  const { client, manifest } = network
+  const since = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  const transfers = { ...since, address: [...tokens], abi: erc20Abi, eventName: 'Transfer' as const }
+  const [received, paid, executed] = await Promise.all([
+    readEvents(client, { ...transfers, args: { to: treasury } }),
+    readEvents(client, { ...transfers, args: { from: treasury } }),
+    readEvents(client, { ...since, address: governor, abi: railGovernorAbi, eventName: 'ProposalExecuted' }),
+  ])
+  const all = [...received, ...paid]
+    .filter(({ args }) => args.value > 0n && args.from !== args.to)
+    .sort((a, b) => Number(b.blockNumber - a.blockNumber) || b.logIndex - a.logIndex)
+  const timeOf = blockTimes(network)
+  const movements = all.slice(0, limit).map(async ({ address, args, blockNumber, transactionHash: tx, logIndex }) => {
+    const isPaid = isAddressEqual(args.from, treasury)
+    const [at, asset] = await Promise.all([timeOf(blockNumber), assetAt(network, address)])
+    const execution = isPaid ? executed.find(one => one.transactionHash === tx && one.logIndex > logIndex) : undefined
+    return {
+      at,
+      tx,
+      logIndex,
+      account: isPaid ? args.to : args.from,
+      asset,
+      assets: isPaid ? -args.value : args.value,
+      proposalId: execution?.args.proposalId ?? null,
+    }
+  })
+  return { movements: await Promise.all(movements), total: all.length }
+}
