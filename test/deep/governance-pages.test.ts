@@ -235,7 +235,7 @@ describe('the pages of a network of `nexus deploy`', () => {
   it('rule on the dispute, after which each layer gets what its page showed for such a year', async () => {
     await site.open('/decision/new/rule', seat(0))
     await page.getByLabel('190 mm').check()
-    await page.getByLabel('The measurement counts').check()
+    await page.getByLabel('Uphold: the measurement counts').check()
     await preview()
     await ratify(await submit())
     await site.run(keeper, 'pool', 'settle', coverId, '--yes')

@@ -1,8 +1,8 @@
-import { readEarlyPayoutAt } from '@nexus/governance/watch/early-payout'
 import { noticesOf } from '@nexus/governance/watch/notices'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'
+import { readEarlyPayoutAt } from '../../../services/governance/src/disputes/covers.ts'
 import {
   anchorPack,
   CHALLENGE,

@@ -1,9 +1,14 @@
+import { listCommitteeHolds } from '@nexus/governance/disputes/committee-holds'
 import { listDisputes } from '@nexus/governance/disputes/list'
+import { say as disputeSay } from '@nexus/governance/disputes/messages'
+import { listPacksToRule } from '@nexus/governance/disputes/report'
+import { findings } from '@nexus/governance/disputes/ruling-calls'
 import { listWaitingFindings } from '@nexus/governance/grievance/hearing'
-import { caseSteps } from '@nexus/governance/nvm/actions'
+import { caseSteps, type DecisionAction } from '@nexus/governance/nvm/actions'
 import { listComponents } from '@nexus/governance/registry/component'
 import type { ReactNode } from 'react'
 import type { Hex } from 'viem'
+import { useSay } from '../../actions/say.ts'
 import type { Suite } from '../../chain/open.ts'
 import { readEvidence } from '../../evidence/read.ts'
 import { useProposeWords } from '../../rail/propose/words.ts'
@@ -11,6 +16,7 @@ import { useRailWords } from '../../rail/words.ts'
 import { Choices, Field, type Typed } from '../../ui/form.tsx'
 import { Empty } from '../../ui/layout.tsx'
 import { useLive } from '../../ui/live.tsx'
+import { Impossible } from '../../wallet/impossible.ts'
 import * as formats from '../../words/formats.ts'
 import { componentName, evidenceName } from '../subjects.tsx'
 import { DecisionForm } from './decision-form.tsx'
@@ -23,7 +29,15 @@ function idChoice(label: string, entries: [Hex, string][] | undefined, pending: 
   const names = new Map(entries)
   return {
     instead: entries ? names.size === 0 && <Empty>{none}</Empty> : pending,
-    field: <Choices label={label} name="id" options={[...names.keys()]} textOf={id => names.get(id) ?? id} />,
+    field: (
+      <Choices
+        label={label}
+        name="id"
+        options={[...names.keys()]}
+        value={(names.size === 1 && entries?.[0]?.[0]) || null}
+        textOf={id => names.get(id) ?? id}
+      />
+    ),
     read: (typed: Typed) => chosenOf(names.keys(), typed('id')),
   }
 }
@@ -34,16 +48,22 @@ const withEvidence = (suite: Suite, packs: readonly { aepId: Hex }[]) =>
 
 const packLists = {
   dispute: async (suite: Suite) => (await listDisputes(suite)).filter(({ isOpen }) => isOpen),
+  ruling: listPacksToRule,
   finding: listWaitingFindings,
 }
 
-/** A choice among the packs with an open dispute, or with a finding that waits. */
+/** A choice among the packs with an open dispute, those whose signers can be slashed too, or those with a finding that waits. */
 function usePackChoice(kind: keyof typeof packLists) {
   const { say } = useProposeWords()
   const words = useRailWords()
   const { data, pending } = useLive(`open ${kind}s`, async suite => withEvidence(suite, await packLists[kind](suite)))
   const entries = data?.map(({ aepId, evidence }): [Hex, string] => [aepId, evidenceName(words, aepId, evidence)])
-  return idChoice(words.say('subject.aepId'), entries, pending, say(`none.${kind}`))
+  return idChoice(
+    words.say('subject.aepId'),
+    entries,
+    pending,
+    say(kind === 'finding' ? 'none.finding' : 'none.dispute'),
+  )
 }
 
 function useComponentChoice() {
@@ -83,21 +103,66 @@ export function ExtendDisputeForm() {
 }
 
 export function RulingForm() {
-  const { say } = useRailWords()
-  const { instead, field, read } = usePackChoice('dispute')
+  const words = useProposeWords()
+  const say = useSay()
+  const { instead, field, read } = usePackChoice('ruling')
+  function action(typed: Typed): DecisionAction {
+    const finding = chosenOf(findings, typed('ruling'))
+    const [isVoid, isFault] = [
+      finding === 'void' || finding === 'voidAndSlash',
+      finding === 'voidAndSlash' || finding === 'slash',
+    ]
+    return { kind: 'rule', aepId: read(typed), isVoid, isFault }
+  }
   return (
-    <DecisionForm
-      kind="rule"
-      instead={instead}
-      action={typed => ({ kind: 'rule', aepId: read(typed), isVoid: typed('ruling') === 'void' })}
-    >
+    <DecisionForm kind="rule" instead={instead} action={action}>
       {field}
       <Choices
-        label={say('subject.ruling')}
+        label={say(disputeSay('finding'))}
         name="ruling"
-        options={['upheld', 'void'] as const}
-        textOf={one => say(`subject.${one}`)}
+        options={findings}
+        textOf={one => words.say(`ruling.${one}`)}
       />
+      <p>{words.say('ruling.delay')}</p>
+    </DecisionForm>
+  )
+}
+
+export function LiftHoldForm() {
+  const words = useProposeWords()
+  const say = useSay()
+  const { data, pending } = useLive('committee holds', async suite =>
+    listCommitteeHolds(suite, Number((await suite.client.getBlock()).timestamp)),
+  )
+  const holds = new Map(data?.map(hold => [`${hold.configVersion} ${hold.operator}`, hold]))
+  function textOf(key: string): string {
+    const hold = holds.get(key)
+    return hold
+      ? say(disputeSay('liftHoldCall', { operator: { account: hold.operator }, committee: hold.configVersion }))
+      : key
+  }
+  function action(typed: Typed): DecisionAction {
+    const hold = holds.get(typed('hold'))
+    if (!hold) throw new Impossible(say(disputeSay('noHold')))
+    return {
+      kind: 'liftHold',
+      configVersion: hold.configVersion,
+      operator: hold.operator,
+      isFault: typed('isFault') !== '',
+    }
+  }
+  return (
+    <DecisionForm
+      kind="liftHold"
+      instead={data ? holds.size === 0 && <Empty>{words.say('none.hold')}</Empty> : pending}
+      action={action}
+    >
+      <Choices label={say(disputeSay('operator'))} name="hold" options={[...holds.keys()]} textOf={textOf} />
+      <p>
+        <label>
+          <input type="checkbox" name="isFault" value="true" /> {say(disputeSay('groundless'))}
+        </label>
+      </p>
     </DecisionForm>
   )
 }

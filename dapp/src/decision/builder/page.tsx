@@ -8,6 +8,7 @@ import { ActionList } from './action-list.tsx'
 import {
   CertifyForm,
   ExtendDisputeForm,
+  LiftHoldForm,
   OverruleForm,
   PauseForm,
   RulingForm,
@@ -24,6 +25,7 @@ const actions: Record<Kind, { group: 'money' | 'evidence' | 'network'; form: Rea
   setLimit: { group: 'money', form: <LimitForm /> },
   listPool: { group: 'money', form: <ListPoolForm /> },
   rule: { group: 'evidence', form: <RulingForm /> },
+  liftHold: { group: 'evidence', form: <LiftHoldForm /> },
   extendDispute: { group: 'evidence', form: <ExtendDisputeForm /> },
   overrule: { group: 'evidence', form: <OverruleForm /> },
   certify: { group: 'evidence', form: <CertifyForm /> },

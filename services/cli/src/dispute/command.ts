@@ -6,12 +6,12 @@ import { build, group } from '../shared/define.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
-import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { hearingSteps } from './hearing.ts'
 import { planCommitteeHold, planHold, planOpen } from './open.ts'
 import { EXAMPLE_PACK, packArgument } from './options.ts'
+import { planWithReason, publicReasonOptions } from './reason.ts'
 import { planRuling } from './rule.ts'
 import { planSettle } from './settle.ts'
 import { disputeRows, hearableRows } from './words.ts'
@@ -32,11 +32,11 @@ const show = query({
 const open = transaction({
   description:
     'Dispute evidence. Anyone can do this for a bond. You get the bond back if the evidence is ruled void or proved false, and lose it otherwise.',
-  example: `${EXAMPLE_PACK} --reason "The station reported 64 mm, not 0"`,
+  example: `${EXAMPLE_PACK} --reason "The station reported 64 mm, not 0" --publish-reason`,
   args: packArgument,
-  options: reasonOptions,
+  options: publicReasonOptions,
   sender: 'anyone',
-  plan: async (input, deps) => planOpen(deps, input.aepId, await reasonHashOf(input)),
+  plan: (input, deps) => planWithReason(deps.network, input, hash => planOpen(deps, input.aepId, hash)),
 })
 
 const hold = transaction({
@@ -48,11 +48,13 @@ const hold = transaction({
     committee: flag(
       'as an operator, hold all open packs of this pack’s committee instead: once, at the risk of your bond',
     ),
-    ...reasonOptions,
+    ...publicReasonOptions,
   },
   sender: 'anyone',
-  plan: async (input, deps) =>
-    (input.committee ? planCommitteeHold : planHold)(deps, input.aepId, await reasonHashOf(input)),
+  plan: (input, deps) =>
+    planWithReason(deps.network, input, hash =>
+      (input.committee ? planCommitteeHold : planHold)(deps, input.aepId, hash),
+    ),
 })
 
 const settle = transaction({
@@ -78,10 +80,10 @@ const rule = transaction({
     dismissHold: optional('address', 'Lift this operator’s hold on the pack’s committee', parseAddress),
     overrule: flag('the panel’s finding is wrong: the signers keep their bonds, and the pack stays void'),
     all: flag('with --overrule: all findings that wait against the pack’s committee'),
-    ...reasonOptions,
+    ...publicReasonOptions,
   },
   sender: 'role',
-  plan: async (input, { network }) => planRuling(network, input.aepId, await reasonHashOf(input), input),
+  plan: (input, { network }) => planWithReason(network, input, hash => planRuling(network, input.aepId, hash, input)),
 })
 
 export const command = (): Command =>

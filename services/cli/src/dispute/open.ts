@@ -18,7 +18,7 @@ export async function planOpen(deps: Deps, aepId: Hex, reasonHash: Hex): Promise
     ['bond', costText(dispute)],
     ['effect', 'payouts wait for a ruling, or until the time for one is over, unless their pool pays during a dispute'],
     ['possible', `until ${finalAt}`],
-    ['reason', `${reasonHash} (hash): publish the text, so that those who rule can read it`],
+    ['reason', `${reasonHash} (hash): with --publish-reason, those who rule can read the text`],
   ])
   const effects = { aepId, state, reasonHash, bondAssets: cost?.bondAssets ?? 0n, disputableUntil: finalAt }
   return { calls, effects, text }

@@ -1,6 +1,6 @@
-import { isHoldOfFinding, readSigningCommittee } from '@nexus/governance/disputes/committee-holds'
+import { readSigningCommittee } from '@nexus/governance/disputes/committee-holds'
 import { type Overruling, prepareOverruling } from '@nexus/governance/disputes/overruling'
-import { faultCall, prepareRuling } from '@nexus/governance/disputes/ruling'
+import { prepareFinding, prepareHoldDismissal, toFinding } from '@nexus/governance/disputes/ruling-calls'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
@@ -13,6 +13,13 @@ const FAULT: Row = [
   'fault',
   'the committee is closed, and a keeper or `nexus operator accuse` takes the signers’ bonds',
 ]
+
+const headings = {
+  uphold: ['Rule that evidence is upheld', 'upheld'],
+  void: ['Rule that evidence is void', 'void'],
+  voidAndSlash: ['Rule that evidence is void', 'void'],
+  slash: ['Rule that signing evidence was a fault', 'fault'],
+} as const
 
 /** @throws NexusError `usage`, `not-disputed`, `for-a-panel`, `no-finding` */
 export async function planRuling(
@@ -36,22 +43,13 @@ export async function planRuling(
   }
   if (isFault && ruling.uphold)
     throw inputError('usage', 'evidence that is upheld is no fault: give --fault or --uphold')
-  if (isFault && !isVoid)
-    return {
-      title: 'Rule that signing evidence was a fault',
-      calls: [faultCall(aepId, reasonHash)],
-      effects: { aepId, ruling: 'fault', reasonHash },
-      rows: [['pack', aepId], FAULT],
-    }
-  if (isVoid === (ruling.uphold === true))
+  if (!isFault && isVoid === (ruling.uphold === true))
     throw inputError('usage', 'say how the dispute is decided: give either --void or --uphold')
-  const { call, dispute } = await reading(() => prepareRuling(network, { aepId, isVoid, reasonHash }))
-  return {
-    title: isVoid ? 'Rule that evidence is void' : 'Rule that evidence is upheld',
-    calls: isFault ? [call, faultCall(aepId, reasonHash)] : [call],
-    effects: { aepId, ruling: isVoid ? 'void' : 'upheld', reasonHash },
-    rows: isFault ? [...disputeRows(dispute), FAULT] : disputeRows(dispute),
-  }
+  const finding = toFinding({ isVoid, isFault })
+  const { calls, dispute } = await reading(() => prepareFinding(network, { aepId, finding, reasonHash }))
+  const [title, name] = headings[finding]
+  const lines: Row[] = dispute ? disputeRows(dispute) : [['pack', aepId]]
+  return { title, calls, effects: { aepId, ruling: name, reasonHash }, rows: isFault ? [...lines, FAULT] : lines }
 }
 
 async function planOverruling(network: Network, overruling: Overruling): Promise<NamedPlan> {
@@ -75,14 +73,10 @@ async function planDismissal(
   aepId: Hex,
   { operator, isFault, reasonHash }: { operator: Address; isFault: boolean; reasonHash: Hex },
 ): Promise<NamedPlan> {
-  if (isHoldOfFinding(network.manifest, operator))
-    throw inputError('usage', `${operator} is no operator: a panel’s finding placed this hold. End it with --overrule`)
   const { configVersion } = await reading(() => readSigningCommittee(network, aepId))
   return {
     title: `Lift a hold on committee ${configVersion}`,
-    calls: [
-      { contract: 'OperatorBonds', function: 'dismissHold', args: [configVersion, operator, isFault, reasonHash] },
-    ],
+    calls: [prepareHoldDismissal(network, { configVersion, operator, isFault }, reasonHash)],
     effects: { aepId, ruling: 'hold dismissed', configVersion, operator, isFault, reasonHash },
     rows: [['operator', `${operator} ${isFault ? 'loses' : 'keeps'} its bond`]],
   }

@@ -38,6 +38,8 @@ export interface NamedCall {
 export interface NamedPlan {
   title: string
   calls: readonly NamedCall[]
+  /** They follow the others, and need no role. */
+  lastCalls?: readonly PlannedCall[]
   /** Decoded, for machines. */
   effects: Record<string, unknown>
   /** The same for people. */
@@ -124,7 +126,11 @@ export async function resolveNamedPlan(
     printCallsFile(network, named.calls)
     return { deps }
   }
-  const plan: Plan = { calls, text, effects: { ...named.effects, ...result?.effects, ...(needs && { needs }) } }
+  const plan: Plan = {
+    calls: [...calls, ...(named.lastCalls ?? [])],
+    text,
+    effects: { ...named.effects, ...result?.effects, ...(needs && { needs }) },
+  }
   if (before) plan.before = before
   if (after && !options.json) plan.after = sent => reading(() => after(sent))
   return { plan, deps }

@@ -6,8 +6,13 @@ import { type CallInput, encodeCalls, parseCalls } from '../calls-file.ts'
 import { type SettingName, settings } from '../commons/fund.ts'
 import { contractsOf } from '../contracts.ts'
 import { prepareOverruling } from '../disputes/overruling.ts'
-import { prepareRuling } from '../disputes/ruling.ts'
-import { hearingsOf } from '../grievance/hearing.ts'
+import {
+  type HoldDismissal,
+  prepareExtension,
+  prepareFinding,
+  prepareHoldDismissal,
+  toFinding,
+} from '../disputes/ruling-calls.ts'
 import { assembleCharter, planRailOpening, type RailFileDeps } from '../rail/rail-file.ts'
 import { hashRationale } from './rationale.ts'
 
@@ -21,7 +26,9 @@ export type DecisionAction =
   | { kind: 'listPool'; poolId: Hex }
   | { kind: 'pause'; seconds: number }
   | { kind: 'extendDispute'; aepId: Hex }
-  | { kind: 'rule'; aepId: Hex; isVoid: boolean }
+  /** With `isFault`, its signers lose their bonds; without `isVoid`, that is for a pack that is no longer in dispute. */
+  | { kind: 'rule'; aepId: Hex; isVoid: boolean; isFault?: boolean | undefined }
+  | ({ kind: 'liftHold' } & HoldDismissal)
   /** A panel's finding on this pack; with `isAll`, all that wait against its committee. */
   | { kind: 'overrule'; aepId: Hex; isAll: boolean }
   | { kind: 'certify'; componentId: Hex; conformanceLevel: number; eql: number; expiresAt: number }
@@ -59,12 +66,14 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
       return call('PoolCompensation', 'listPool', BigInt(action.poolId))
     case 'pause':
       return call('EvidenceRegistry', 'pause', action.seconds)
-    case 'extendDispute': {
-      const contract = (await hearingsOf(chain)) ? 'EvidenceHearings' : 'EvidenceRegistry'
-      return call(contract, 'extendDispute', action.aepId, reasonHash)
+    case 'extendDispute':
+      return encode(await prepareExtension(chain, action.aepId, reasonHash))
+    case 'rule': {
+      const { calls } = await prepareFinding(chain, { aepId: action.aepId, finding: toFinding(action), reasonHash })
+      return calls.flatMap(encode)
     }
-    case 'rule':
-      return encode((await prepareRuling(chain, { aepId: action.aepId, isVoid: action.isVoid, reasonHash })).call)
+    case 'liftHold':
+      return encode(prepareHoldDismissal(chain, action, reasonHash))
     case 'overrule':
       return encode((await prepareOverruling(chain, { aepId: action.aepId, isAll: action.isAll, reasonHash })).call)
     case 'certify': {

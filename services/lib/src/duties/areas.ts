@@ -1,5 +1,6 @@
 import type { DutyArea } from '@nexus/cover/onchain/actions/duty'
 import { holderArea } from '@nexus/cover/onchain/holders/duties'
+import { disputeDuties } from '@nexus/governance/disputes/duties/area'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { paymentsArea } from '@nexus/payments/duties/duties'
@@ -7,6 +8,7 @@ import { paymentsArea } from '@nexus/payments/duties/duties'
 export const areas: readonly DutyArea[] = [
   // One on each line.
   nvmDuties,
+  disputeDuties,
   holderArea,
   paymentsArea,
   railArea,

@@ -1,0 +1,159 @@
+/** What anyone can do about evidence. The released commands run the same checks, and send the same calls. */
+import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import {
+  type ActionCall,
+  type ActionContext,
+  type ActionPlan,
+  actionCall,
+  defineAction,
+  inOrder,
+  planApprovalOf,
+} from '@nexus/cover/onchain/actions/action'
+import { hashField, reasonField } from '@nexus/cover/onchain/actions/fields'
+import { amountValue, type Message, refusal, tooEarly } from '@nexus/cover/onchain/actions/message'
+import { hashReason, planReason } from '@nexus/cover/onchain/actions/reasons'
+import { isApproval } from '@nexus/cover/onchain/approval'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { toAccount } from 'viem/accounts'
+import { readFinding } from '../grievance/finding.ts'
+import { hearingsOf } from '../grievance/hearing.ts'
+import { prepareCommitteeHold } from './committee-holds.ts'
+import { say } from './messages.ts'
+import { prepareDispute, prepareHold } from './open.ts'
+import { refusing } from './refusing.ts'
+import { quoteHearing } from './ruling.ts'
+import { prepareDisputeSettlement } from './settle.ts'
+import type { DisputeCost } from './view.ts'
+
+/** It only simulates, which needs neither a key nor the client's `chain`. */
+const toSender = ({ chain, account }: ActionContext): Sender => ({
+  network: chain as Sender['network'],
+  account: toAccount(account),
+  abi: [],
+})
+
+/** Gives each call of a bonded step its sentence, and adds the reason. */
+async function planBonded(
+  { chain }: ActionContext,
+  { calls, cost }: { calls: readonly PlannedCall[]; cost: DisputeCost | null },
+  sentence: Message,
+  reason: string,
+): Promise<ActionPlan> {
+  function sentenceOf(call: PlannedCall): Message {
+    if (cost && isApproval(call)) return say('approveCall', { amount: amountValue(cost.bondAssets, cost.asset) })
+    return call.functionName === 'addOperatorBonds' ? say('protectCall') : sentence
+  }
+  const { calls: publishing, warnings } = await planReason(chain, reason)
+  return { calls: inOrder([...calls.map(call => actionCall(sentenceOf(call), call)), ...publishing]), warnings }
+}
+
+const aepId = hashField(say('pack'))
+const reason = reasonField(say('objection'))
+const lacksBond = { 'not-held': say('lacksBond') }
+
+export const open = defineAction({
+  name: 'dispute.open',
+  title: say('open'),
+  about: say('openAbout'),
+  who: say('anyone'),
+  done: say('opened'),
+  fields: { aepId, reason },
+  async plan(context, { aepId, reason }) {
+    const { calls, dispute } = await refusing(
+      () => prepareDispute(toSender(context), aepId, hashReason(reason)),
+      lacksBond,
+    )
+    return planBonded(context, { calls, cost: dispute.cost }, say('openCall', { pack: aepId }), reason)
+  },
+})
+
+export const hold = defineAction({
+  name: 'dispute.hold',
+  title: say('hold'),
+  about: say('holdAbout'),
+  who: say('anyone'),
+  done: say('held'),
+  fields: { aepId, reason },
+  async plan(context, { aepId, reason }) {
+    const prepared = await refusing(() => prepareHold(toSender(context), aepId, hashReason(reason)), lacksBond)
+    return planBonded(context, prepared, say('extendCall', { pack: aepId }), reason)
+  },
+})
+
+export const holdCommittee = defineAction({
+  name: 'dispute.holdCommittee',
+  title: say('holdCommittee'),
+  about: say('holdCommitteeAbout'),
+  who: say('operators'),
+  done: say('held'),
+  fields: { aepId, reason },
+  async plan(context, { aepId, reason }) {
+    const { call, configVersion } = await refusing(() => prepareCommitteeHold(context.chain, aepId, hashReason(reason)))
+    await refusing(() => simulateCall(toSender(context), call), { 'would-revert': say('cannotHold') })
+    const sentence = say('holdCommitteeCall', { committee: configVersion })
+    return planBonded(context, { calls: [call], cost: null }, sentence, reason)
+  },
+})
+
+export const hear = defineAction({
+  name: 'dispute.hear',
+  title: say('hear'),
+  about: say('hearAbout'),
+  who: say('anyone'),
+  done: say('heard'),
+  fields: { aepId },
+  async plan(context, { aepId }) {
+    const { chain } = context
+    const { feeAssets, bondAssets, asset, spender, call } = await refusing(() => quoteHearing(chain, aepId))
+    const address = chain.manifest.contracts?.['EvidenceHearings']
+    if (!address) throw refusal('no-hearings', say('cannotHear'))
+    const approval = await planApprovalOf(context, { asset, spender, assets: feeAssets + bondAssets })
+    const opening = { address, abi: evidenceHearingsAbi, functionName: call.function, args: call.args }
+    const price = { fee: amountValue(feeAssets, asset), bond: amountValue(bondAssets, asset) }
+    return {
+      calls: inOrder([...approval, actionCall(say('hearCall', { pack: aepId }), opening)]),
+      warnings: [say('hearPrice', price)],
+      effects: { aepId, feeAssets, bondAssets },
+    }
+  },
+})
+
+export const execute = defineAction({
+  name: 'dispute.execute',
+  title: say('execute'),
+  about: say('executeAbout'),
+  who: say('anyone'),
+  done: say('executed'),
+  fields: { aepId },
+  async plan({ chain }, { aepId }) {
+    const hearings = await hearingsOf(chain)
+    const finding = hearings && (await readFinding(chain, hearings, aepId))
+    if (!hearings || finding?.state !== 'waiting') throw refusal('no-finding', say('noFinding'), { aepId })
+    if ((await chain.client.getBlock()).timestamp < finding.executableAt)
+      throw tooEarly('too-early', say('findingWaits', { end: { at: finding.executableAt } }), { aepId })
+    return {
+      calls: [actionCall(say('slashCall', { pack: aepId }), { ...hearings, functionName: 'execute', args: [aepId] })],
+    }
+  },
+})
+
+export const collect = defineAction({
+  name: 'dispute.collect',
+  title: say('collect'),
+  about: say('collectAbout'),
+  who: say('anyone'),
+  done: say('collected'),
+  fields: { aepId },
+  async plan(context, { aepId }) {
+    const { calls, cost, isReturned, rewardAssets } = await refusing(() =>
+      prepareDisputeSettlement(toSender(context), aepId),
+    )
+    function toActionCall(call: PlannedCall): ActionCall {
+      if (call.functionName !== 'rewardDisputer')
+        return actionCall(say(isReturned ? 'returnCall' : 'forfeitCall'), call)
+      return actionCall(say('rewardCall', { amount: amountValue(rewardAssets ?? 0n, cost.asset) }), call)
+    }
+    return { calls: calls.map(toActionCall), effects: { aepId, isReturned, rewardAssets: rewardAssets ?? 0n } }
+  },
+})

@@ -1,0 +1,195 @@
+/** The duties of those who rule. A lie pays if nobody acts, and a bribed panel takes honest bonds. */
+import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { type Duty, toDuty } from '@nexus/cover/onchain/actions/duty'
+import type { Message } from '@nexus/cover/onchain/actions/message'
+import { readReasons } from '@nexus/cover/onchain/actions/reasons'
+import type { Hex } from 'viem'
+import { readAnsweringBonds, readFindingHoldEnd } from '../../grievance/finding.ts'
+import { deciderOf, type HearingView } from '../../grievance/hearing.ts'
+import { listCommitteeHolds } from '../committee-holds.ts'
+import { readEarlyPayoutAt } from '../covers.ts'
+import { holdSubject, type OpenRuling, type Ruling, type RulingDecision, readOpenRulings } from '../decisions.ts'
+import { eventsNamed } from '../log.ts'
+import { say } from '../messages.ts'
+import { findings } from '../ruling-calls.ts'
+import { isSuspect, readLiability } from '../standing.ts'
+import { type Case, type CaseContext, isRunning, REPORTED_SECONDS, readHearingEnd } from './case.ts'
+import { kinds } from './kinds.ts'
+
+export interface SeatContext extends CaseContext {
+  decisions: readonly RulingDecision[]
+}
+
+const both = (first: Message, second: Message | false | null | undefined): Message =>
+  second ? say('both', { first, second }) : first
+
+/** Votes that are split between two decisions pass neither. So the one that has passed comes first, and then the oldest. */
+async function findOpenRuling(
+  { chain, decisions }: SeatContext,
+  isWanted: (ruling: Ruling) => boolean,
+): Promise<OpenRuling | undefined> {
+  const open = await readOpenRulings(chain, decisions.filter(isWanted))
+  return open.find(({ hasPassed }) => hasPassed) ?? open[0]
+}
+
+/** A duty that leads to the open decision, if there is one. */
+function leadTo(decision: OpenRuling | undefined, task: Message, page: string) {
+  if (!decision) return { task, page }
+  const state = say(decision.hasPassed ? 'decisionPassed' : 'decisionOpen', { decision: decision.id })
+  return { task: both(task, state), page: `#/decision/${decision.id}` }
+}
+
+const readReason = async ({ chain }: CaseContext, hash: Hex | undefined) =>
+  hash && (await readReasons(chain, [hash])).get(hash)
+
+const arbitersReasons = ({ seats }: HearingView): string | undefined =>
+  seats
+    .flatMap(({ arbiter, state, vote, reasons }) =>
+      state === 'revealed' && reasons !== null
+        ? `${arbiter} (${vote === 'void' ? 'false' : 'true'}): ${reasons.trim().replace(/\s+/g, ' ')}`
+        : [],
+    )
+    .join('\n\n') || undefined
+
+async function findDisputeDuty(context: SeatContext, one: Case): Promise<Duty> {
+  const { chain, log, now } = context
+  const { aepId, finalAt, hearing, canBeExtended, page } = one
+  const disputed = eventsNamed(log, 'AepDisputed').find(({ args }) => args.aepId === aepId)
+  const [decidedBy, paysEarlyAt, untrusted] = await Promise.all([
+    deciderOf(chain, aepId, hearing),
+    readEarlyPayoutAt(chain, aepId),
+    readReason(context, disputed?.args.reasonHash),
+  ])
+  const early = paysEarlyAt !== undefined && say('paysEarly', { time: { at: paysEarlyAt } })
+  const facts = {
+    ifSilent: both(say('upheldBySilence', { time: { at: finalAt } }), early),
+    deadline: paysEarlyAt !== undefined && now < paysEarlyAt ? Math.min(paysEarlyAt, finalAt) : finalAt,
+    untrusted,
+    input: { aepId },
+  }
+  const pack = { pack: aepId }
+  if (decidedBy === 'institutions') {
+    const isFinding = (kind: string) => kind !== 'slash' && findings.some(finding => finding === kind)
+    const decision = await findOpenRuling(context, ({ kind, subject }) => subject === aepId && isFinding(kind))
+    const input = { aepId, ...(decision && { finding: decision.kind }) }
+    const task = decision ? say('isDisputed', pack) : both(say('isDisputed', pack), say('ruleTask'))
+    return toDuty(kinds.rule, aepId, { ...facts, input, ...leadTo(decision, task, page) })
+  }
+  if (hearing) {
+    const decision = await findOpenRuling(context, ({ kind, subject }) => subject === aepId && kind === 'extend')
+    const task = both(say('panelDecides', pack), canBeExtended && !decision && say('extendTask'))
+    return toDuty(kinds.extend, aepId, { ...facts, ...leadTo(decision, task, page) })
+  }
+  const address = chain.manifest.contracts?.['EvidenceHearings']
+  const seconds = address
+    ? await chain.client.readContract({ address, abi: evidenceHearingsAbi, functionName: 'HEARING_SECONDS' })
+    : 0
+  const deadline = now < finalAt - seconds ? Math.min(facts.deadline, finalAt - seconds) : facts.deadline
+  const task = both(say('panelDecides', pack), say('hearTask', { length: { seconds } }))
+  return toDuty(kinds.hear, aepId, { ...facts, deadline, task, page })
+}
+
+async function findSlashDuty(context: SeatContext, one: Case): Promise<Duty[]> {
+  const { aepId, pack, hearing, finalAt, state, page } = one
+  // A panel's finding takes the bonds by itself, or was overruled.
+  if (!isSuspect(context.log, one, pack) || hearing?.finding || context.now >= finalAt + REPORTED_SECONDS) return []
+  const liability = await readLiability(context.chain, pack.configVersion, context.now)
+  if (!liability) return []
+  const decision = await findOpenRuling(context, ({ kind, subject }) => subject === aepId && kind === 'slash')
+  const task = say(state === 'void' ? 'slashVoidTask' : 'slashUpheldTask', { pack: aepId })
+  const facts = { ifSilent: say('keepBonds'), deadline: liability.until, input: { aepId, finding: 'slash' } }
+  return [toDuty(kinds.slash, aepId, { ...facts, ...leadTo(decision, task, page) })]
+}
+
+/** What a finding of falsehood does on this network. */
+export async function readFindingEffect({ chain }: Pick<CaseContext, 'chain'>, aepId: Hex): Promise<Message> {
+  const address = chain.manifest.contracts?.['EvidenceHearings']
+  if (!address) return say('findingVoids')
+  const hearings = { address, abi: evidenceHearingsAbi } as const
+  const bonds = await readAnsweringBonds(chain, hearings, aepId)
+  if (bonds === 'earlier' || bonds === null) return say(bonds ? 'findingAtOnce' : 'findingVoids')
+  const isHoldUsed = (await readFindingHoldEnd(chain, hearings, aepId, bonds)) !== null
+  return both(say('findingSlashes'), isHoldUsed && say('holdUsed'))
+}
+
+async function findHearingDuty(context: SeatContext, { aepId, hearing, page }: Case, all: readonly Case[]) {
+  if (!hearing) return []
+  const { caseId, finding } = hearing
+  const [pack, input, subject] = [{ pack: aepId }, { aepId }, `${aepId} ${caseId}`]
+  if (isRunning(hearing)) {
+    const [ifSilent, deadline] = await Promise.all([
+      readFindingEffect(context, aepId),
+      readHearingEnd(context, hearing),
+    ])
+    const task = say('hearingTask', { ...pack, opener: { account: hearing.opener } })
+    return [toDuty(kinds.hearing, subject, { task, ifSilent, deadline, page, input })]
+  }
+  const untrusted = arbitersReasons(hearing)
+  if (finding?.state !== 'waiting') {
+    const outcomes = { 'found-false': 'foundFalse', 'found-true': 'foundTrue', undecided: 'undecided' } as const
+    const outcome = finding?.state ?? outcomes[hearing.state as keyof typeof outcomes] // it is not running
+    const ended = say('hearingEnded', { ...pack, outcome: say(`step.${outcome}`) })
+    const task = both(ended, outcome === 'foundFalse' && (await readFindingEffect(context, aepId)))
+    return [
+      toDuty(kinds.outcome, `${subject} ${outcome}`, {
+        task,
+        ifSilent: say('stands'),
+        deadline: null,
+        page,
+        input,
+        untrusted,
+      }),
+    ]
+  }
+  const { configVersion: committee, executableAt } = finding
+  const count = all.filter(
+    ({ hearing }) => hearing?.finding?.state === 'waiting' && hearing.finding.configVersion === committee,
+  ).length
+  const decision = await findOpenRuling(
+    context,
+    ({ kind, subject }) =>
+      (kind === 'overrule' && subject === aepId) || (kind === 'overruleAll' && subject === `${committee}`),
+  )
+  const task = both(say('overruleTask', pack), count > 1 && say('manyFindings', { count }))
+  const lost = say('bondsLost', { time: { at: executableAt }, committee })
+  return [
+    toDuty(kinds.overrule, subject, {
+      ...leadTo(decision, task, page),
+      ifSilent: both(lost, hearing.holdWarning !== null && say('holdUsed')),
+      deadline: executableAt,
+      input: decision?.kind === 'overruleAll' ? { aepId, isAll: 'true' } : input,
+      untrusted,
+    }),
+  ]
+}
+
+/** @param all every case that was read */
+export async function findSeatDuties(context: SeatContext, one: Case, all: readonly Case[]): Promise<Duty[]> {
+  const found = await Promise.all([
+    one.isOpen ? findDisputeDuty(context, one) : findSlashDuty(context, one),
+    findHearingDuty(context, one, all),
+  ])
+  return found.flat()
+}
+
+export async function findHoldDuties(context: SeatContext): Promise<Duty[]> {
+  const placed = eventsNamed(context.log, 'HoldPlaced')
+  if (placed.length === 0) return []
+  const duties = (await listCommitteeHolds(context.chain, context.now)).map(async hold => {
+    const { configVersion: committee, operator, heldUntil } = hold
+    const subject = holdSubject(committee, operator)
+    const event = placed.find(({ args }) => holdSubject(args.configVersion, args.operator) === subject)
+    const [decision, untrusted] = await Promise.all([
+      findOpenRuling(context, ruling => ruling.subject === subject),
+      readReason(context, event?.args.reasonHash),
+    ])
+    return toDuty(kinds.liftHold, subject, {
+      ...leadTo(decision, say('holdTask', { operator: { account: operator }, committee }), '#/readings'),
+      ifSilent: say('holdEnds', { time: { at: heldUntil } }),
+      deadline: heldUntil,
+      input: { committee: `${committee}`, operator, ...(decision && { isFault: `${decision.kind === 'punishHold'}` }) },
+      untrusted,
+    })
+  })
+  return Promise.all(duties)
+}

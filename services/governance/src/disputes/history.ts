@@ -1,0 +1,143 @@
+/** Who objected to a pack and who ruled on it, when, and why. */
+import { hearingStateOf } from '@nexus/chain/states'
+import type { Message } from '@nexus/cover/onchain/actions/message'
+import { type HistoryEntry, hashReason, withReasons } from '@nexus/cover/onchain/actions/reasons'
+import type { Readable } from '@nexus/cover/onchain/reading'
+import { blockTimes } from '@nexus/runtime/chain-reader'
+import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
+import { hearingVotes } from '../grievance/hearing.ts'
+import type { Ruling, RulingDecision } from './decisions.ts'
+import { type DisputeEvent, type DisputeLog, eventsNamed, type SignedPack } from './log.ts'
+import { say } from './messages.ts'
+import type { Standing } from './standing.ts'
+
+type Step = Pick<HistoryEntry, 'what' | 'reason' | 'reasonHash'> & { account?: Address }
+
+export const rulingTitle = (kind: Ruling['kind']): Message =>
+  say(kind === 'overruleAll' ? 'overrule' : kind === 'punishHold' ? 'liftHold' : kind)
+
+/** @param beside the events of its transaction */
+function toStep({ manifest }: Readable, event: DisputeEvent, beside: DisputeLog): Step | undefined {
+  const has = (...names: DisputeEvent['eventName'][]) => eventsNamed(beside, ...names).length > 0
+  // Panels and proofs give a number in place of a reason's hash.
+  const isAutomatic = has('HearingClosed', 'FindingExecuted', 'EvidenceProvedFalse')
+  switch (event.eventName) {
+    case 'AepDisputed': {
+      const { disputer, reasonHash } = eventsNamed(beside, 'DisputeBonded')[0]?.args ?? event.args
+      return { what: say('step.disputed'), account: disputer, reasonHash }
+    }
+    case 'DisputeExtended': {
+      const account = eventsNamed(beside, 'DisputeHeld')[0]?.args.by
+      return { what: say('step.extended'), reasonHash: event.args.reasonHash, ...(account && { account }) }
+    }
+    case 'AepUpheld':
+    case 'AepVoided': {
+      const isProof = isAddressEqual(event.args.adjudicator, manifest.operatorBonds ?? zeroAddress)
+      const what = say(event.eventName === 'AepUpheld' ? 'step.upheld' : 'step.voided')
+      return { what, reasonHash: isAutomatic || isProof ? undefined : event.args.reasonHash }
+    }
+    case 'DeclaredCulpable':
+      return { what: say('step.atFault'), reasonHash: isAutomatic ? undefined : event.args.reasonHash }
+    case 'HearingOpened':
+      return { what: say('step.heard'), account: event.args.opener }
+    case 'ReasonsPublished': {
+      const { arbiter, ruling, reasons } = event.args
+      return {
+        what: say(ruling === hearingVotes.void ? 'step.saysFalse' : 'step.saysTrue'),
+        account: arbiter,
+        reason: reasons,
+      }
+    }
+    case 'HearingClosed': {
+      const state = hearingStateOf(event.args.state)
+      return {
+        what: say(
+          state === 'found-false' ? 'step.foundFalse' : state === 'found-true' ? 'step.foundTrue' : 'step.undecided',
+        ),
+      }
+    }
+    case 'FindingExecuted':
+      return { what: say('step.executed') }
+    case 'FindingOverruled':
+    case 'FindingsOverruled':
+      return { what: say('step.overruled'), reasonHash: event.args.reasonHash }
+    case 'BondSlashed':
+      return { what: say('step.slashed'), account: event.args.operator }
+    case 'BondReturned':
+    case 'BondForfeited':
+      return {
+        what: say(event.eventName === 'BondReturned' ? 'step.returned' : 'step.forfeited'),
+        account: event.args.disputer,
+      }
+    case 'DisputerRewarded':
+      return { what: say('step.rewarded'), account: event.args.disputer }
+    case 'HoldPlaced':
+      return { what: say('step.held'), account: event.args.operator, reasonHash: event.args.reasonHash }
+    case 'HoldDismissed':
+      return { what: say('step.lifted'), reasonHash: event.args.reasonHash }
+    case 'CommitteeDiscredited':
+      return { what: say('step.discredited') }
+    default:
+      return undefined
+  }
+}
+
+const packOf = ({ args }: DisputeEvent) => ('aepId' in args ? args.aepId : 'offence' in args ? args.offence : undefined)
+
+export interface HistorySources {
+  log: DisputeLog
+  pack: SignedPack
+  standing: Standing
+  /** Those about this pack. */
+  decisions: readonly RulingDecision[]
+}
+
+/** Oldest first. */
+export async function readPackHistory(
+  network: Readable,
+  { log, pack, standing, decisions }: HistorySources,
+): Promise<HistoryEntry[]> {
+  const timeOf = blockTimes(network)
+  const own = log.filter(event => packOf(event) === pack.aepId)
+  const heardAt = eventsNamed(own, 'HearingClosed')[0]?.blockNumber
+  async function isRelevant(event: DisputeEvent): Promise<boolean> {
+    if (own.includes(event)) return true
+    const { args, blockNumber, eventName } = event
+    if (packOf(event) || !('configVersion' in args) || args.configVersion !== pack.configVersion) return false
+    if (eventName === 'FindingsOverruled') return heardAt !== undefined && heardAt <= blockNumber
+    if (eventName === 'CommitteeDiscredited') return standing.state === 'void'
+    return pack.blockNumber <= blockNumber && (await timeOf(blockNumber)) < standing.finalAt
+  }
+  const happened = await Promise.all(
+    log.map(async event => {
+      const { blockNumber, transactionHash: tx } = event
+      const beside = () => own.filter(({ transactionHash }) => transactionHash === tx)
+      const step = (await isRelevant(event)) && toStep(network, event, beside())
+      return step ? [{ ...step, blockNumber, tx }] : []
+    }),
+  )
+  const proposed = decisions.map(({ seatId, kind, reason, blockNumber, tx }) => ({
+    what: say('step.proposed', { seat: seatId, ruling: rulingTitle(kind) }),
+    reason,
+    blockNumber,
+    tx,
+  }))
+  const signed = { what: say('step.signed'), blockNumber: pack.blockNumber, tx: pack.tx }
+  const steps: (Step & { blockNumber: bigint; tx: Hex })[] = [signed, ...proposed, ...happened.flat()]
+  const texts = new Map(decisions.flatMap(({ reason }) => (reason === undefined ? [] : [[hashReason(reason), reason]])))
+  const entries = steps
+    .sort((a, b) => Number(a.blockNumber - b.blockNumber))
+    .map(async ({ blockNumber, account = null, reasonHash, reason, ...step }, n) => {
+      // A ruling that voids and slashes gives one reason for both.
+      const isRepeated = steps.slice(0, n).some(other => other.tx === step.tx && other.reasonHash === reasonHash)
+      const hash = isRepeated ? undefined : reasonHash
+      return {
+        ...step,
+        account,
+        at: await timeOf(blockNumber),
+        reasonHash: hash,
+        reason: reason ?? (hash && texts.get(hash)),
+      }
+    })
+  return withReasons(network, await Promise.all(entries))
+}

@@ -1,0 +1,147 @@
+/** All that those who rule, sign or object need to know about one pack. */
+import type { HistoryEntry } from '@nexus/cover/onchain/actions/reasons'
+import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
+import { inputError } from '@nexus/kit/errors'
+import type { ChainReader, SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { Address, Hex } from 'viem'
+import { type CoverAtStake, listCoversAtStake, readEarlyPayoutAt } from './covers.ts'
+import { listRulingDecisions, type OpenRuling, readOpenRulings } from './decisions.ts'
+import { readPackHistory } from './history.ts'
+import { eventsNamed, readDisputeLog, readSignedPacks, type SignedPack } from './log.ts'
+import { say } from './messages.ts'
+import {
+  findClosing,
+  hasSuccessor,
+  isAtFault,
+  isSuspect,
+  readLiability,
+  readStanding,
+  type Standing,
+} from './standing.ts'
+import { type DisputeView, viewDispute } from './view.ts'
+
+export interface Stakes {
+  covers: (CoverAtStake & { unit: Asset })[]
+  /** Unix seconds. */
+  paysEarlyAt: number | undefined
+  /** Of each signer. Null if no bond answers for the pack. */
+  signerBond: { assets: bigint; asset: Asset } | null
+  /** What the disputer paid. 0 for the holder of the role. */
+  disputerAssets: bigint
+}
+
+export interface DisputeReport {
+  now: number
+  pack: SignedPack
+  standing: Standing
+  view: DisputeView
+  history: HistoryEntry[]
+  /** The step of the history that opened the dispute. */
+  objection: HistoryEntry | undefined
+  /** Null unless the pack was disputed, heard or voided. */
+  stakes: Stakes | null
+  /** The open decisions that can still be carried out. */
+  decisions: OpenRuling[]
+  /** The signers' bonds answer for it, and no ruling or proof has found them at fault. */
+  isLiable: boolean
+  /** Its state allows a slashing without a voiding. */
+  isSuspect: boolean
+  isAtFault: boolean
+  slashed: Address[]
+  /** Its committee is closed, and has no successor. */
+  needsCommittee: boolean
+  /** A bond or a reward of its dispute can be paid out. */
+  canBeCollected: boolean
+}
+
+/** The packs with an open dispute first. Then those that were contested, and whose signers can be slashed. */
+export async function listPacksToRule(chain: SmallChainReader): Promise<Standing[]> {
+  const [log, { timestamp }] = await Promise.all([readDisputeLog(chain), chain.client.getBlock()])
+  const aepIds = new Set(eventsNamed(log, 'AepDisputed', 'AepVoided').map(({ args }) => args.aepId))
+  const read = (await readSignedPacks(chain, log, [...aepIds])).map(async pack => {
+    const standing = await readStanding(chain, pack.aepId)
+    const isSlashable =
+      isSuspect(log, standing, pack) && (await readLiability(chain, pack.configVersion, Number(timestamp)))
+    return standing.isOpen || isSlashable ? [standing] : []
+  })
+  return (await Promise.all(read)).flat().sort((a, b) => Number(b.isOpen) - Number(a.isOpen))
+}
+
+/** @throws NexusError `no-such-evidence` */
+export async function readDisputeReport(chain: ChainReader, aepId: Hex): Promise<DisputeReport> {
+  const [log, view, { timestamp }] = await Promise.all([
+    readDisputeLog(chain),
+    viewDispute(chain, aepId),
+    chain.client.getBlock(),
+  ])
+  const now = Number(timestamp)
+  const [[pack], standing] = await Promise.all([readSignedPacks(chain, log, [aepId]), readStanding(chain, aepId)])
+  if (!pack)
+    throw inputError('no-such-evidence', `this chain has no evidence pack ${aepId}: check the ID and the chain`, {
+      aepId,
+    })
+  const isContested = view.wasDisputed || view.hearing !== null || view.state === 'void'
+  const suspect = isSuspect(log, standing, pack)
+  const [all, liability] = await Promise.all([
+    isContested || suspect ? listRulingDecisions(chain) : [],
+    readLiability(chain, pack.configVersion, now),
+  ])
+  const isWaiting = view.hearing?.finding?.state === 'waiting'
+  const decisions = all.filter(({ kind, subject }) =>
+    kind === 'overruleAll' ? isWaiting && subject === `${pack.configVersion}` : subject === aepId,
+  )
+  const isPossible = ({ kind }: OpenRuling) =>
+    kind === 'slash'
+      ? suspect
+      : kind === 'extend'
+        ? standing.canBeExtended
+        : kind.startsWith('overrule')
+          ? isWaiting
+          : standing.isOpen
+  const bonds = eventsNamed(log, 'DisputeBonded', 'DisputeHeld').filter(
+    ({ args }) => args.aepId === aepId && args.bondAssets > 0n,
+  )
+  const slashed = eventsNamed(log, 'BondSlashed').flatMap(({ args }) => (args.offence === aepId ? args.operator : []))
+
+  async function readStakes(): Promise<Stakes> {
+    const [covers, terms] = await Promise.all([
+      listCoversAtStake(chain, aepId),
+      liability || slashed.length > 0 ? readBondTerms(chain) : null,
+    ])
+    const paysEarly = standing.isOpen && covers.some(({ paysDuringDispute }) => paysDuringDispute)
+    return {
+      covers: await Promise.all(covers.map(async cover => ({ ...cover, unit: await assetAt(chain, cover.asset) }))),
+      paysEarlyAt: paysEarly ? await readEarlyPayoutAt(chain, aepId) : undefined,
+      signerBond: terms && terms.bondAssets > 0n ? { assets: terms.bondAssets, asset: terms.asset } : null,
+      disputerAssets: bonds[0]?.eventName === 'DisputeBonded' ? bonds[0].args.bondAssets : 0n,
+    }
+  }
+
+  const [history, stakes, open] = await Promise.all([
+    readPackHistory(chain, { log, pack, standing, decisions }),
+    isContested ? readStakes() : null,
+    readOpenRulings(chain, decisions),
+  ])
+  const count = (...names: ('BondReturned' | 'BondForfeited' | 'DisputerRewarded')[]) =>
+    eventsNamed(log, ...names).filter(({ args }) => args.aepId === aepId).length
+  const isBondDue = view.bondOutcome?.kind === 'returned' && count('BondReturned', 'BondForfeited') < bonds.length
+  const isRewardDue = bonds.length > 0 && slashed.length > 0 && count('DisputerRewarded') === 0
+  const atFault = isAtFault(log, aepId)
+  return {
+    now,
+    pack,
+    standing,
+    view,
+    history,
+    objection: history.find(({ what }) => what.key === say('step.disputed').key),
+    stakes,
+    decisions: open.filter(isPossible),
+    isLiable: liability !== null && !atFault,
+    isSuspect: suspect,
+    isAtFault: atFault,
+    slashed,
+    needsCommittee: isContested && !!findClosing(log, pack.configVersion) && !hasSuccessor(log, pack.configVersion),
+    canBeCollected: isBondDue || isRewardDue,
+  }
+}

@@ -1,0 +1,209 @@
+/** Rulings. The holder of the role gives one at once. A seat proposes it and votes yes, or joins the decision that is open. */
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import {
+  type ActionContext,
+  type ActionPlan,
+  actionCall,
+  defineAction,
+  inOrder,
+} from '@nexus/cover/onchain/actions/action'
+import {
+  addressField,
+  choiceField,
+  flagField,
+  hashField,
+  numberField,
+  reasonField,
+} from '@nexus/cover/onchain/actions/fields'
+import { type Message, refusal } from '@nexus/cover/onchain/actions/message'
+import { hashReason, planReason } from '@nexus/cover/onchain/actions/reasons'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { ChainReader } from '@nexus/runtime/chain-reader'
+import { type Hex, isAddressEqual, slice } from 'viem'
+import { type Call, encodeCall } from '../call.ts'
+import { contractNamed, contractsOf } from '../contracts.ts'
+import { decisionIdOf, type Proposal } from '../decision.ts'
+import { classOf, ruleOf } from '../decisions.ts'
+import { moduleAt } from '../nvm/module.ts'
+import { openingCall, randomNonce } from '../nvm/open.ts'
+import { encodeRationale } from '../nvm/rationale.ts'
+import { castCall } from '../nvm/vote.ts'
+import { readSeats } from '../seats.ts'
+import { listCommitteeHolds } from './committee-holds.ts'
+import { listRulingDecisions, readOpenRulings, toRuling } from './decisions.ts'
+import { readDisputeLog, readSignedPacks } from './log.ts'
+import { say } from './messages.ts'
+import { prepareOverruling } from './overruling.ts'
+import { refusing } from './refusing.ts'
+import { prepareExtension, prepareFinding, prepareHoldDismissal, type RulingCall } from './ruling-calls.ts'
+import { isSuspect, readLiability, readStanding } from './standing.ts'
+
+const readNow = async ({ client }: ChainReader) => Number((await client.getBlock()).timestamp)
+
+function toPlannedCall({ manifest }: ChainReader, call: RulingCall): PlannedCall {
+  const contract = contractNamed(contractsOf(manifest), call.contract)
+  if (typeof contract === 'string') throw refusal('no-such-contract', say('noBonds'))
+  const { address, abi } = contract
+  return { label: call.function, address, abi, functionName: call.function, args: call.args }
+}
+
+async function mayCall({ chain: { client, manifest }, account }: ActionContext, { to, data }: Call): Promise<boolean> {
+  const [may] = await client.readContract({
+    address: manifest.accessManager,
+    abi: accessManagerAbi,
+    functionName: 'canCall',
+    args: [account, to, slice(data, 0, 4)],
+  })
+  return may
+}
+
+interface RulingRequest {
+  calls: readonly RulingCall[]
+  /** What all of them do. */
+  sentence: Message
+  /** What each does, if there are several. */
+  sentences?: readonly Message[]
+  reason: string
+  /** The calls revert from then on. Unix seconds. */
+  endsAt?: number | undefined
+}
+
+async function planForSeat(
+  { chain, account }: ActionContext,
+  calls: readonly Call[],
+  { sentence: ruling, reason, endsAt }: RulingRequest,
+): Promise<ActionPlan> {
+  const { manifest } = chain
+  const seat = manifest.governance && (await readSeats(chain)).find(({ owner }) => isAddressEqual(owner, account))
+  if (!seat || seat.lapsed) throw refusal('no-seat', say('notRuler'), { account })
+  const { seatId, epoch } = seat
+  const wanted = toRuling(manifest, calls)
+  const same = (await listRulingDecisions(chain)).filter(
+    one => one.kind === wanted?.kind && one.subject === wanted.subject,
+  )
+  const [open] = await readOpenRulings(chain, same)
+  const rationale = encodeRationale({ rationale: reason })
+  const vote = (decisionId: Hex) =>
+    actionCall(
+      say('voteCall', { seat: seatId, ruling }),
+      castCall(chain, { decisionId, seatId, choice: 'yes', rationaleHash: rationale.rationaleHash }),
+    )
+  if (open && (open.hasPassed || open.yes & (1 << seatId)))
+    throw refusal('already-proposed', say('alreadyProposed', { decision: open.id }), { decisionId: open.id })
+  if (open) return { calls: [vote(open.id)], effects: { decisionId: open.id } }
+
+  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...rationale, citedAeps: [] }
+  const { id: decisionId } = decisionIdOf(moduleAt(chain), proposal, epoch)
+  const [{ delaySeconds }, now] = await Promise.all([ruleOf(chain, await classOf(chain, calls)), readNow(chain)])
+  if (endsAt !== undefined && now + delaySeconds >= endsAt)
+    throw refusal('too-late', say('tooSlow', { delay: { seconds: delaySeconds }, end: { at: endsAt } }))
+  const opening = actionCall(say('proposeCall', { ruling }), openingCall(chain, proposal))
+  return { calls: [opening, vote(decisionId)], effects: { decisionId } }
+}
+
+async function planRuling(context: ActionContext, request: RulingRequest): Promise<ActionPlan> {
+  const { chain } = context
+  const direct = request.calls.map((call, n) =>
+    actionCall(request.sentences?.[n] ?? request.sentence, toPlannedCall(chain, call)),
+  )
+  const encoded = direct.map(encodeCall)
+  const hasRole = (await Promise.all(encoded.map(call => mayCall(context, call)))).every(Boolean)
+  const plan: ActionPlan = hasRole ? { calls: direct } : await planForSeat(context, encoded, request)
+  const { calls: publishing, warnings } = await planReason(chain, request.reason)
+  return { ...plan, calls: inOrder([...plan.calls, ...publishing]), warnings }
+}
+
+async function requireSlashable(chain: ChainReader, aepId: Hex, isVoidedFirst: boolean): Promise<void> {
+  const [log, now] = await Promise.all([readDisputeLog(chain), readNow(chain)])
+  const [pack] = await readSignedPacks(chain, log, [aepId])
+  if (!pack) throw refusal('no-such-evidence', say('noPack'), { aepId })
+  if (!(await readLiability(chain, pack.configVersion, now))) throw refusal('no-bonds', say('noBonds'), { aepId })
+  if (!isVoidedFirst && !isSuspect(log, await readStanding(chain, aepId), pack))
+    throw refusal('not-suspect', say('notSuspect'), { aepId })
+}
+
+const ruling = { who: say('rulers'), done: say('ruled') }
+const aepId = hashField(say('pack'))
+const reason = reasonField(say('reason'))
+
+export const rule = defineAction({
+  name: 'dispute.rule',
+  title: say('rule'),
+  about: say('ruleAbout'),
+  ...ruling,
+  fields: {
+    aepId,
+    finding: choiceField(say('finding'), {
+      uphold: say('uphold'),
+      void: say('void'),
+      voidAndSlash: say('voidAndSlash'),
+      slash: say('slash'),
+    }),
+    reason,
+  },
+  async plan(context, { aepId, finding, reason }) {
+    const { chain } = context
+    const { calls, dispute } = await refusing(() =>
+      prepareFinding(chain, { aepId, finding, reasonHash: hashReason(reason) }),
+    )
+    const isBoth = finding === 'voidAndSlash'
+    if (isBoth || finding === 'slash') await requireSlashable(chain, aepId, isBoth)
+    const sentence = say(`${finding}Call`, { pack: aepId })
+    const sentences = isBoth ? [say('voidCall', { pack: aepId }), say('slashCall', { pack: aepId })] : []
+    const endsAt = dispute && (await readStanding(chain, aepId)).finalAt
+    return planRuling(context, { calls, sentence, sentences, reason, endsAt })
+  },
+})
+
+export const extend = defineAction({
+  name: 'dispute.extend',
+  title: say('extend'),
+  about: say('extendAbout'),
+  ...ruling,
+  fields: { aepId, reason },
+  async plan(context, { aepId, reason }) {
+    const { chain } = context
+    const { canBeExtended } = await refusing(() => readStanding(chain, aepId), { 'would-revert': say('noPack') })
+    if (!canBeExtended) throw refusal('not-extendable', say('notBrief'), { aepId })
+    const call = await prepareExtension(chain, aepId, hashReason(reason))
+    return planRuling(context, { calls: [call], sentence: say('extendCall', { pack: aepId }), reason })
+  },
+})
+
+export const overrule = defineAction({
+  name: 'dispute.overrule',
+  title: say('overrule'),
+  about: say('overruleAbout'),
+  ...ruling,
+  fields: { aepId, isAll: flagField(say('all')), reason },
+  async plan(context, { aepId, isAll = false, reason }) {
+    const reasonHash = hashReason(reason)
+    const { call, finding } = await refusing(() => prepareOverruling(context.chain, { aepId, isAll, reasonHash }))
+    const sentence = isAll
+      ? say('overruleAllCall', { committee: finding.configVersion })
+      : say('overruleCall', { pack: aepId })
+    return planRuling(context, { calls: [call], sentence, reason })
+  },
+})
+
+export const liftHold = defineAction({
+  name: 'dispute.liftHold',
+  title: say('liftHold'),
+  about: say('liftHoldAbout'),
+  ...ruling,
+  fields: {
+    committee: numberField(say('committee'), 1, 2 ** 32 - 1),
+    operator: addressField(say('operator')),
+    isFault: flagField(say('groundless')),
+    reason,
+  },
+  async plan(context, { committee, operator, isFault = false, reason }) {
+    const { chain } = context
+    const holds = await listCommitteeHolds(chain, await readNow(chain))
+    if (!holds.some(hold => hold.configVersion === committee && isAddressEqual(hold.operator, operator)))
+      throw refusal('no-hold', say('noHold'), { committee, operator })
+    const call = prepareHoldDismissal(chain, { configVersion: committee, operator, isFault }, hashReason(reason))
+    const sentence = say(isFault ? 'punishHoldCall' : 'liftHoldCall', { operator: { account: operator }, committee })
+    return planRuling(context, { calls: [call], sentence, reason })
+  },
+})
