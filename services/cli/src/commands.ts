@@ -116,6 +116,16 @@ export const commands: Record<string, Entry> = {
     summary: 'Diagnose a network, a release or the rules of several chains',
     load: () => import('./doctor/command.ts'),
   },
+  duties: {
+    job: 'govern',
+    summary: 'List what waits for an account, and what happens if it stays silent',
+    load: () => import('./duties/command.ts'),
+  },
+  duty: {
+    job: 'govern',
+    summary: 'Do one of these duties',
+    load: () => import('./duty/command.ts'),
+  },
   nvm: {
     job: 'govern',
     summary: 'Propose, vote on and execute decisions of the six seats',

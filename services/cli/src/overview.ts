@@ -5,7 +5,7 @@ export const DESCRIPTION = 'Nexus: evidence moves money, under governed conditio
 
 const SECTIONS: Record<string, readonly string[]> = {
   'Try it, and run a network': ['up', 'clock', 'deploy', 'node'],
-  'NVM multisig governance': ['nvm'],
+  'NVM multisig governance': ['nvm', 'duties'],
   'Rail DAOs': ['rail'],
   'Parametric payouts': ['cover', 'pool', 'fiat', 'pay'],
   'Quadratic funding': ['round'],

@@ -186,6 +186,13 @@ export {
   getDonor,
 } from './actions/get-donor.ts'
 export {
+  type DutyDescription,
+  type GetDutiesErrorCode,
+  type GetDutiesParameters,
+  type GetDutiesReturnType,
+  getDuties,
+} from './actions/get-duties.ts'
+export {
   type GetFacilitiesErrorCode,
   type GetFacilitiesParameters,
   type GetFacilitiesReturnType,
@@ -251,6 +258,12 @@ export {
   prepareOpenPool,
 } from './actions/open-pool.ts'
 export { parseManifest } from './actions/parse-manifest.ts'
+export {
+  type PrepareDutyErrorCode,
+  type PrepareDutyParameters,
+  type PrepareDutyReturnType,
+  prepareDuty,
+} from './actions/prepare-duty.ts'
 export * from './actions/propose-decision.ts'
 export * from './actions/propose-to-rail.ts'
 export * from './actions/queue-rail-proposal.ts'

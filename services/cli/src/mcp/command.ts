@@ -13,6 +13,7 @@ import { backtestCover } from './tools/backtest.ts'
 import { openComplaints } from './tools/complaints.ts'
 import { listCovers, showCover } from './tools/covers.ts'
 import { lostBonds, showDisputes } from './tools/disputes.ts'
+import { listDutiesTool } from './tools/duties.ts'
 import { showEvidence } from './tools/evidence.ts'
 import { gaugesToVisit } from './tools/gauges.ts'
 import { heldCovers, showRails, showSeats } from './tools/members.ts'
@@ -46,6 +47,7 @@ const tools: readonly Tool[] = [
   showRails,
   showSeats,
   heldCovers,
+  listDutiesTool,
 ]
 
 /** Only with a mandate. */

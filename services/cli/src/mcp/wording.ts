@@ -6,6 +6,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import type { describeBacktest } from '@nexus/cover/backtest/documents/json'
 import * as backtestMoney from '@nexus/cover/backtest/money'
 import type { PoolView } from '@nexus/cover/legacy/pool/read'
+import { type Message, type MessageValue, messageText } from '@nexus/cover/onchain/actions/message'
 import * as assets from '@nexus/cover/onchain/asset'
 import type { CoverReading } from '@nexus/cover/onchain/pools/describe-cover'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
@@ -31,6 +32,8 @@ import type { RailProposalDescription } from '@nexus/governance/rail/describe'
 import * as recovery from '@nexus/governance/rail/recovery'
 import * as decimal from '@nexus/kit/decimal'
 import * as time from '@nexus/kit/time'
+import type { DutyDescription } from '@nexus/lib/duties/describe'
+import { commandOf } from '@nexus/lib/duties/text'
 import * as currency from '@nexus/payments/currency'
 import * as reasons from '@nexus/payments/iso20022/reasons'
 import type { PaidCover } from '@nexus/payout/reconstruct/describe'
@@ -186,6 +189,24 @@ export const missingAssessmentText = vouch(MISSING_ASSESSMENT)
 export const decisionWaitsFor = ({ nextText }: DecisionDescription): Own => vouch(nextText)
 export const proposalWaitsFor = ({ waits }: RailProposalDescription): Own[] => waits.map(vouch)
 export const caseStepText = ({ text }: NextStep): Own => vouch(text)
+
+/** They consist of our names, IDs and addresses. */
+export const dutyWords = (duty: DutyDescription) => ({
+  id: vouch(duty.id),
+  kind: vouch(duty.kind),
+  page: vouch(duty.page),
+  command: vouch(commandOf(duty)),
+})
+
+/** The symbol of a token is the only text of a stranger that a message can hold. */
+export function markMessage(manifest: Manifest, message: Message): Own | OthersWords {
+  function isOwn(value: MessageValue): boolean {
+    if (typeof value !== 'object') return true
+    if ('unit' in value) return Object.hasOwn(manifest.assets, value.unit.symbol)
+    return !('values' in value) || Object.values(value.values).every(isOwn)
+  }
+  return isOwn(message) ? vouch(messageText(message)) : othersName(messageText(message))
+}
 
 /** The proposer wrote the texts in the calls. A line has `<text 1>` for the first that `listTexts` gives. */
 export async function changeLines(network: Network, calls: readonly DecodedCall[]): Promise<Own[]> {

@@ -1,11 +1,11 @@
 import type { Duty, DutyArea } from '@nexus/cover/onchain/actions/duty'
 import { type Message, messageText } from '@nexus/cover/onchain/actions/message'
-import { reading } from '@nexus/cover/onchain/reading'
 import { NexusError } from '@nexus/kit/errors'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { explainFailure } from '@nexus/runtime/failures'
-import type { Address } from 'viem'
+import { type Address, getAddress } from 'viem'
 import { areas } from './areas.ts'
+import { type Snapshot, takeSnapshot } from './snapshot/snapshot.ts'
 
 /** Something that could not be read, and may hide a duty. */
 export interface UnreadItem {
@@ -27,8 +27,12 @@ export interface DutyList {
 const byDeadline = (a: Duty, b: Duty) =>
   (a.deadline ?? Number.MAX_SAFE_INTEGER) - (b.deadline ?? Number.MAX_SAFE_INTEGER) || a.id.localeCompare(b.id)
 
-export async function listDuties(chain: ChainReader, account: Address): Promise<DutyList> {
-  const now = Number((await reading(() => chain.client.getBlock())).timestamp)
+export const listDuties = async (chain: ChainReader, account: Address): Promise<DutyList> =>
+  listDutiesIn(await takeSnapshot(chain), account)
+
+/** Lists that are read from one snapshot at the same time share their requests. */
+export async function listDutiesIn({ now, ...chain }: Snapshot, holder: Address): Promise<DutyList> {
+  const account = getAddress(holder)
   const unread: UnreadItem[] = []
   async function readArea({ title, findDuties }: DutyArea): Promise<Duty[]> {
     async function readItem<T>(item: string, read: () => Promise<T>): Promise<T | undefined> {

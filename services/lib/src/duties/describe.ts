@@ -1,0 +1,62 @@
+/** Duties in English, for the SDK, commands and messages. */
+import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import type { ActionField } from '@nexus/cover/onchain/actions/fields'
+import { type Message, messageText } from '@nexus/cover/onchain/actions/message'
+import { kindOf } from './kinds.ts'
+import type { DutyList, UnreadItem } from './list.ts'
+
+/** A field of a duty's action that the account must or may fill in. */
+export interface OpenField {
+  name: string
+  type: ActionField['type']
+  label: string
+  isOptional: boolean
+  /** Of a `choice`. */
+  choices?: string[]
+}
+
+export interface DutyDescription extends Omit<Duty, 'task' | 'ifSilent' | 'action'> {
+  /** What waits. */
+  task: string
+  /** What happens if the account stays silent. */
+  ifSilent: string
+  action: Duty['action'] & { title: string; fields: OpenField[] }
+  /** Both sentences as keys and values, for translation. */
+  messages: { task: Message; ifSilent: Message }
+}
+
+export interface DutyListDescription {
+  /** The earliest deadline first. */
+  duties: DutyDescription[]
+  /** What could not be read, and may hide a duty. Nothing waits only if this is empty too. */
+  unread: (Omit<UnreadItem, 'area'> & { area: string })[]
+  /** The time of the block that was read, in Unix seconds. */
+  now: number
+}
+
+export function describeDuty(duty: Duty): DutyDescription {
+  const { task, ifSilent } = duty
+  const { action } = kindOf(duty)
+  const fields = Object.entries(action.fields)
+    .filter(([name]) => duty.action.input[name] === undefined)
+    .map(([name, field]) => ({
+      name,
+      type: field.type,
+      label: messageText(field.label),
+      isOptional: field.isOptional === true,
+      ...(field.type === 'choice' && { choices: Object.keys(field.choices) }),
+    }))
+  return {
+    ...duty,
+    task: messageText(task),
+    ifSilent: messageText(ifSilent),
+    action: { ...duty.action, title: messageText(action.title), fields },
+    messages: { task, ifSilent },
+  }
+}
+
+export const describeDuties = ({ duties, unread, now }: DutyList): DutyListDescription => ({
+  duties: duties.map(describeDuty),
+  unread: unread.map(one => ({ ...one, area: messageText(one.area) })),
+  now,
+})

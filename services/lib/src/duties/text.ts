@@ -1,0 +1,40 @@
+/** A duty as lines of text, for the command and for e-mails. */
+import { printable } from '@nexus/kit/printable'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import type { DutyDescription, OpenField } from './describe.ts'
+
+const MAX_QUOTED_LENGTH = 300
+
+function placeholderOf({ name, type, choices }: OpenField): string {
+  const value = choices ? `'${choices.join('|')}'` : type === 'text' || type === 'reason' ? 'TEXT' : name.toUpperCase()
+  return ` --set ${name}=${value}`
+}
+
+const quoted = (word: string) => (/^[\w.:/@=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
+
+export const commandOf = ({ id, action }: DutyDescription): string =>
+  `nexus duty ${quoted(id)}${action.fields
+    .filter(({ isOptional }) => !isOptional)
+    .map(placeholderOf)
+    .join('')}`
+
+/** Rounded down, so that nobody counts on time that is not there. */
+function timeLeftText(seconds: number): string {
+  if (seconds <= 0) return 'the time is up'
+  const unit = seconds >= 2 * 86_400 ? 86_400 : seconds >= 7_200 ? 3_600 : seconds >= 60 ? 60 : 1
+  return `${durationText(seconds - (seconds % unit))} left`
+}
+
+/** The lines below the task. A stranger's text is marked, and stays on its line. @param site the URL of the web app */
+export function detailLines(duty: DutyDescription, now: number, site = ''): string[] {
+  const { deadline, untrusted, page } = duty
+  const words = untrusted?.replace(/\s+/g, ' ').trim() ?? ''
+  const excerpt = words.length > MAX_QUOTED_LENGTH ? `${words.slice(0, MAX_QUOTED_LENGTH)}…` : words
+  return [
+    deadline === null ? 'No deadline.' : `Deadline: ${formatUtcSeconds(deadline)} (${timeLeftText(deadline - now)})`,
+    `If you do nothing: ${duty.ifSilent}`,
+    ...(excerpt ? [`Written by others, and not checked: ${JSON.stringify(excerpt)}`] : []),
+    `Page: ${site ? `${site.replace(/\/+$/, '')}/` : ''}${page}`,
+    `Command: ${commandOf(duty)}`,
+  ].map(printable)
+}
