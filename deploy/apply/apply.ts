@@ -17,6 +17,7 @@ import { readNetworkFile } from './network-file.ts'
 import type { Item, Step } from './step.ts'
 import { planArbiters } from './steps/arbiters.ts'
 import { planCommittee } from './steps/committee.ts'
+import { planContacts } from './steps/contacts.ts'
 import { planDeployment, planWeaknesses } from './steps/contracts.ts'
 import { planFunds } from './steps/funds.ts'
 import { planArbiterIssuers } from './steps/issuers.ts'
@@ -31,7 +32,7 @@ import { type ApplyDeps, readWorld, type World } from './world.ts'
 
 export type { ApplyDeps }
 
-/** Cards are public before their committee is announced. Site and arbiters come twice, because the hand-over changes both. */
+/** Cards are public before their committee is announced. Site, contacts and arbiters come twice, because the hand-over changes them. */
 const steps: readonly Step[] = [
   planDeployment,
   planKeys,
@@ -39,11 +40,13 @@ const steps: readonly Step[] = [
   planPayments,
   planSite,
   planCommittee,
+  planContacts,
   planNode,
   planRunner,
   planArbiterIssuers,
   planArbiters,
   planSeats,
+  planContacts,
   planArbiters,
   planSite,
   planReturns,

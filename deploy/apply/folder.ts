@@ -15,6 +15,9 @@ export const names = {
   published: 'network',
   keeper: 'keeper',
   payments: 'payments',
+  watcher: 'watcher',
+  /** In the watcher's folder: what apply read from the contacts file. */
+  contacts: 'contacts.json',
   /** Among what is published: whose payments the operators confirm. */
   provider: 'payments.json',
 } as const

@@ -1,6 +1,7 @@
 /** Reads the network file, and refuses what is wrong in it on any chain. */
 import { observatorySchema } from '@nexus/evidence/observatory/config'
 import { relayerSchema } from '@nexus/evidence/relayer/config'
+import { watchSchema } from '@nexus/governance/watch/config'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { readJsonFile } from '@nexus/kit/read-file'
@@ -8,6 +9,7 @@ import { DAY } from '@nexus/kit/time'
 import { bridgeSchema, memberSchema } from '@nexus/payments/fiat-bridge/config'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { z } from 'zod'
+import { names } from './folder.ts'
 import { isObject, listLeaves, readPath } from './overlay.ts'
 import { listOwnOperators, type NetworkFile, networkSchema, ownOperatorSchema, partnerSchema } from './schema.ts'
 
@@ -46,6 +48,9 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
     ...own
       .filter(({ name }) => /^payments$|-member$/.test(name))
       .map(({ name }) => `an operator cannot be named ${name}: that name is for payments`),
+    ...(file.contacts && own.some(({ name }) => name === names.watcher)
+      ? [`an operator cannot be named ${names.watcher}: that service tells the contacts`]
+      : []),
     ...findRepeats(file.arbiters?.accounts ?? []).map(account => `arbiters.accounts has ${account} twice`),
     ...Object.entries(file.settings).flatMap(([name, settings]) => checkSettings(file, name, settings)),
     ...['manifest', 'rpcUrls']
@@ -94,12 +99,13 @@ function findSecrets(value: unknown, place: readonly string[]): string[] {
 }
 
 const MANAGED =
-  /^(operator|account|sources|publish|tls|relayerConfig|providers|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|rpcUrls))(\.|$)/
+  /^(operator|account|sources|publish|tls|relayerConfig|providers|contactsFile|manifestFile|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|rpcUrls))(\.|$)/
 
 /** Checks a part of a configuration with the service's own schema. */
 function checkSettings(file: NetworkFile, name: string, settings: Record<string, unknown>): string[] {
   const schemas = new Map<string, z.ZodType>([
     ['keeper', keeperSchema],
+    ['watcher', watchSchema],
     ['relayer', relayerSchema],
     ['observatory', observatorySchema],
     ['payments', bridgeSchema],

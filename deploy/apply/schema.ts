@@ -97,6 +97,9 @@ export const networkSchema = z.strictObject({
     .describe('By address: how to tell an officer that payments wait'),
   payments: paymentsSchema.optional().describe('Makes you the provider that pays phones or bank accounts'),
   alerts: channels.optional().describe('Who is told of alarms'),
+  contacts: fileName
+    .optional()
+    .describe('A CSV or JSON file, outside version control: where each seat, arbiter and operator is told of its duties'),
   run: z.enum(runners).default('node'),
   port: z
     .int()

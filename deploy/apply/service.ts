@@ -1,5 +1,6 @@
 /** One service of your node. */
 import { createHash } from 'node:crypto'
+import { watcher } from '@nexus/governance/watch/role'
 import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
 import { allNamedFiles, namedFiles, readSettings } from '@nexus/runtime/backup/named-files'
 import type { Role } from '@nexus/runtime/node/role'
@@ -9,7 +10,7 @@ import type { NetworkFile } from './schema.ts'
 
 export interface Service {
   name: string
-  role: 'relayer' | 'observatory' | 'keeper' | 'payments' | 'payment-member'
+  role: 'relayer' | 'observatory' | 'keeper' | 'payments' | 'payment-member' | 'watcher'
   /** The relayer that an observatory belongs to. */
   operator?: string
   settings: Settings
@@ -22,6 +23,7 @@ const roles: Record<Service['role'], Pick<Role, 'command' | 'file' | 'files'>> =
   keeper: { command: ['keeper'], file: 'keeper.json' },
   payments,
   'payment-member': paymentMember,
+  watcher: { command: watcher.command, file: watcher.file },
 }
 
 export const configName = ({ name, role }: Named): string => `${name}/${roles[role].file}`

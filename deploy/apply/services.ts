@@ -135,7 +135,17 @@ export function describeNode(world: World) {
   for (const name of payments.flatMap(one => listStartFiles(folder, one)))
     if (!isInside(folder.at(names.node), name)) outside.add(name)
 
-  const services: Service[] = [...relayers, ...observatories, keeper, ...payments]
+  const watchers = (file.contacts ? [names.watcher] : []).map(name =>
+    service(name, 'watcher', {
+      contactsFile: names.contacts,
+      manifestFile: names.manifest,
+      chain: { chainId: file.chain.id },
+      page: file.site.url,
+      alerts: file.alerts && toChannels(file.alerts, '../..'),
+    }),
+  )
+
+  const services: Service[] = [...relayers, ...observatories, keeper, ...payments, ...watchers]
   const roles = Object.fromEntries(services.map(one => [one.name, getCommand(one)]))
   const node = {
     listen: { port: file.port },

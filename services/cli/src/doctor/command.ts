@@ -23,6 +23,10 @@ const doctor = action({
       'manifest=url',
       'Manifest of a chain and its JSON-RPC URL. Give it once for each chain: all are compared with the first',
     ),
+    contacts: optional(
+      'file',
+      'Contacts of a watcher, to find whom nobody tells of their duties (default: those of the node beside the manifest)',
+    ),
     ledger: optional('folder', 'Ledger of payments whose journal to check (default: yours, if you name nothing else)'),
     keys: flag('Check nothing; list each account of the network that has a power, and the worst that it can do alone'),
     ...jsonOption,

@@ -1,6 +1,20 @@
+import path from 'node:path'
+import { checkContacts, findNodeContacts } from '@nexus/deploy/doctor/contacts'
 import { examineNetwork, notChecked } from '@nexus/deploy/doctor/examine'
+import { readContacts } from '@nexus/governance/watch/contacts'
 import type { Finding } from '@nexus/runtime/finding'
-import { type NetworkOptions, openNetwork } from '../shared/network.ts'
+import { type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
 
-export const openAndExamine = (options: NetworkOptions): Promise<Finding[]> =>
-  openNetwork(options).then(examineNetwork, (error: unknown) => [notChecked('network', error)])
+type Options = NetworkOptions & { contacts?: string }
+
+async function examineContacts(network: Network, { contacts: file, manifest }: Options): Promise<Finding[]> {
+  const contacts = file ? readContacts(file) : manifest && findNodeContacts(path.dirname(manifest))
+  if (!contacts) return []
+  return [await reading(() => checkContacts(network, contacts)).catch(error => notChecked('contacts', error))]
+}
+
+export const openAndExamine = (options: Options): Promise<Finding[]> =>
+  openNetwork(options).then(
+    async network => (await Promise.all([examineNetwork(network), examineContacts(network, options)])).flat(),
+    (error: unknown) => [notChecked('network', error)],
+  )

@@ -1,6 +1,5 @@
 import path from 'node:path'
 import { gateway } from '@nexus/edge-bridge/role'
-import { watcher } from '@nexus/governance/watch/role'
 import { inputError } from '@nexus/kit/errors'
 import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
 import { gasPayer } from '@nexus/payments/passkeys/role'
@@ -10,6 +9,7 @@ import { readSettings } from '@nexus/runtime/backup/named-files'
 import type { NodeConfig } from '@nexus/runtime/node/config'
 import type { Role } from '@nexus/runtime/node/role'
 import { observatory, relayer } from './measuring.ts'
+import { watcher } from './watcher.ts'
 
 /** The services that a node can run. */
 export const roles: Readonly<Record<string, Role>> = {
@@ -29,6 +29,7 @@ const SIGNS: readonly (readonly [setting: string, role: Role])[] = [
   ['operator', relayer],
   ['storeDir', observatory],
   ['devices', gateway],
+  ['contactsFile', watcher],
   ['manifestFile', indexer],
   ['vault', payments],
   ['providers', paymentMember],

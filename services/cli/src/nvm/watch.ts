@@ -1,27 +1,59 @@
-import { readWatchConfig } from '@nexus/governance/watch/config'
+import { readFile } from "node:fs/promises"
+import { readWatchConfig, type WatchConfig } from '@nexus/governance/watch/config'
 import { watcher } from '@nexus/governance/watch/role'
+import { tryAgainError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import { action } from '../shared/define.ts'
-import { flag, required } from '../shared/fields.ts'
-import { openNetwork, reading } from '../shared/network.ts'
+import { flag, optional, required } from '../shared/fields.ts'
+import { type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
+
+async function sendTest(settings: WatchConfig, who: string): Promise<void> {
+  const { sendTestMessages } = await import('@nexus/lib/duties/watch/test-message')
+  const results = await sendTestMessages(settings, who)
+  for (const { to, problem } of results) process.stdout.write(`${printable(`${to}: ${problem ?? 'sent'}`)}\n`)
+  const failed = results.filter(({ problem }) => problem !== null).map(({ to }) => to)
+  if (failed.length > 0) throw tryAgainError('not-told', `the test did not reach ${failed.join(', ')}`, { failed })
+}
+
+/** Opens the network again when its manifest has changed, as at the hand-over. */
+function followManifest(options: NetworkOptions): () => Promise<Network> {
+  let last: { text: string | undefined; network: Network } | undefined
+  const readText = async () => options.manifest && readFile(options.manifest, "utf8")
+  return async () => {
+    const text = await readText().catch(() => last?.text) // `openNetwork` says what is wrong with it
+    if (!last || last.text !== text) last = { text, network: await openNetwork(options) }
+    return last.network
+  }
+}
 
 export const watch = action({
   description:
-    'Send e-mails about decisions: what they do, reminders to vote or veto, what your own vote counts for, hearings on evidence, and complaints that the commons pay. Also tells arbiters of their cases, and members of their rail’s proposals. Runs until it is stopped, and looks every five minutes unless "lookSeconds" says otherwise.',
+    'Tell people of their duties by e-mail and webhook: when one begins, and before it ends. Seats also hear what their votes count for, and what was executed. Runs until it is stopped, and looks every minute unless "lookSeconds" says otherwise.',
   example: '--config watch.json --rpc $RPC_URL --manifest nexus.json',
   options: {
-    config: required('file', 'Who is told, and how (JSON, described in docs/how-to/seats.md)'),
-    once: flag('Look once, send what is new and exit, for example every hour by cron'),
+    config: required('file', 'Who is told, and how (JSON, described in docs/how-to/duties.md)'),
+    once: flag('Look once, send what is new and exit, for example from cron'),
+    test: optional('who', 'Send a test message and exit: to all, to the seat with this number, or to this account'),
     ...networkOptions,
   },
-  async run({ config, once, ...options }) {
+  async run({ config, once, test, ...options }) {
     await requireRestored(watcher, config)
     const settings = readWatchConfig(config)
-    const network = await openNetwork(options)
-    const { openWatch, runWatch } = await import('@nexus/governance/watch/watch')
-    if (!once) return runWatch(network, settings)
-    const watching = openWatch(network, settings)
+    if (test !== undefined) return sendTest(settings, test)
+    const { chain, manifestFile } = settings
+    const open = followManifest({
+      ...options,
+      ...(chain && { rpc: chain.rpcUrls.join() }),
+      ...(manifestFile && { manifest: manifestFile }),
+    })
+    const { openDutyWatch } = await import('@nexus/lib/duties/watch/watch')
+    const watching = openDutyWatch(await open(), settings, open)
+    if (!once) {
+      const { lookUntilStopped } = await import('@nexus/runtime/alerts/telling')
+      return lookUntilStopped('nvm-watch', settings.lookSeconds, watching)
+    }
     try {
       await reading(() => watching.look())
     } finally {

@@ -9,7 +9,7 @@ import type { FindingView } from '../grievance/finding.ts'
 import { type HearingView, listHeardPacks, viewHearing } from '../grievance/hearing.ts'
 import { isOverruling } from '../nvm/constraints.ts'
 import { indented } from './lines.ts'
-import type { Reader } from './notices.ts'
+import type { Reader } from './news.ts'
 
 const DAY = 86_400
 /** Four seats need time to read and to vote. */

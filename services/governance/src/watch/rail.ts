@@ -5,8 +5,6 @@ import type { Finding } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
 import type { Network, Rail } from '../contracts.ts'
 import { isOpenState, type RailProposalDescription, readProposalDescription } from '../rail/describe.ts'
-import { listRails } from '../rail/list.ts'
-import { readOpenProposals } from '../rail/open-proposals.ts'
 import { proposalStates } from '../rail/proposal.ts'
 import { createdProposals, resolveRail } from '../rail/read.ts'
 import { isOpenRecovery, readRecovery, recoveryText } from '../rail/recovery.ts'
@@ -37,7 +35,7 @@ export async function findRailNotices(
 }
 
 /** One notice when a recovery is requested, and one when its 90 days begin. */
-async function findRecoveryNotices(network: Network, rail: Rail, readItem: ReadItem): Promise<Finding[]> {
+export async function findRecoveryNotices(network: Network, rail: Rail, readItem: ReadItem): Promise<Finding[]> {
   const recovery = await readItem(`the recovery of rail ${rail.id}`, () => readRecovery(network, rail))
   if (!recovery || !isOpenRecovery(recovery)) return []
   const { recoveryId, state } = recovery
@@ -45,32 +43,6 @@ async function findRecoveryNotices(network: Network, rail: Rail, readItem: ReadI
   const lines = [recoveryText(rail, recovery), ...(state === 'requested' ? [consent] : [])]
   const message = [`Rail ${rail.id} is recovering its quorum:`, ...lines.map(indented)].join('\n')
   return [{ kind: 'recovery', subject: `${recoveryId} ${state}`, message }]
-}
-
-/** For the institutions: one notice for each proposal that has passed, and waits for their consent. */
-export async function findConsentNotices(network: Network, readItem: ReadItem): Promise<Finding[]> {
-  const notices: Finding[] = []
-  for (const { rail, created } of (await readItem('the proposals of rails', () => readOpenProposals(network))) ?? []) {
-    const { proposalId } = created
-    const proposal = await readItem(`proposal ${proposalId} of rail ${rail.id}`, () =>
-      readProposalDescription(network, rail, created),
-    )
-    if (proposal?.state !== 'queued' || !proposal.needsConsent) continue
-    const lines = [
-      ...changeLines(proposal),
-      `The proposer says why: ${proposal.untrusted.rationale}`,
-      `nexus rail consent ${proposalId} --rail ${rail.id} --reason "…" --out calls.json`,
-    ]
-    const first = `The members of rail ${rail.id} have passed a proposal that needs the consent of the NVM:`
-    notices.push({
-      kind: 'consent',
-      subject: `${rail.id} ${proposalId}`,
-      message: [first, ...lines.map(indented)].join('\n'),
-    })
-  }
-  for (const rail of (await readItem('the rails', () => listRails(network))) ?? [])
-    notices.push(...(await findRecoveryNotices(network, rail, readItem)))
-  return notices
 }
 
 function standingText({ state, votingStartsAt, votingEndsAt, readyAt }: RailProposalDescription): string {

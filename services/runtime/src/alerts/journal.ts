@@ -30,7 +30,7 @@ export interface Notice extends Finding {
 }
 
 /** A problem that comes and goes within this time is one alert. */
-const CALM_SECONDS = 1_800
+export const CALM_SECONDS = 1_800
 
 /** Remembers what was told, so that each alert is told once when it begins and once when it ends, also after a restart. */
 export interface Journal {

@@ -28,9 +28,12 @@ export interface WatcherOptions {
 }
 
 /** Only the code: an error's text can hold an endpoint's key, or a stranger's words. */
-function unreadableNotice(item: string, error: unknown): Finding {
+export function failureCodeOf(error: unknown): string {
   const known = explainFailure(error)
-  const code = known instanceof NexusError ? known.code : 'unexpected error'
+  return known instanceof NexusError ? known.code : 'unexpected error'
+}
+
+export function unreadableNotice(item: string, code: string): Finding {
   return {
     kind: 'unreadable',
     subject: item,
@@ -38,7 +41,7 @@ function unreadableNotice(item: string, error: unknown): Finding {
   }
 }
 
-function heartbeatNotice(hours: number, unreadable: number): Finding {
+export function heartbeatNotice(hours: number, unreadable: number): Finding {
   const seconds = hours * 3_600
   const period = Math.floor(Date.now() / 1_000 / seconds)
   const state = unreadable === 0 ? 'has read everything' : `cannot read ${unreadable} of its items`
@@ -68,7 +71,7 @@ export function openWatcher(options: WatcherOptions, find: (readItem: ReadItem) 
       const findings = (await readItem('the chain', () => find(readItem))) ?? []
       await telling.tell([
         ...findings,
-        ...failures.map(({ item, error }) => unreadableNotice(item, error)),
+        ...failures.map(({ item, error }) => unreadableNotice(item, failureCodeOf(error))),
         ...(heartbeatHours > 0 ? [heartbeatNotice(heartbeatHours, failures.length)] : []),
       ])
       if (failures[0]) throw failures[0].error

@@ -6,18 +6,19 @@ import { type ReadItem, readOrThrow } from '@nexus/runtime/alerts/watcher'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
-import type { Network } from '../contracts.ts'
-import { type DecisionView, listAnnouncements, listDecisions } from '../decisions.ts'
-import { listCommitteeHolds } from '../disputes/committee-holds.ts'
-import { readEarlyPayoutAt } from '../disputes/covers.ts'
-import { grievanceAssets, viewBond, viewReserved } from '../grievance/accounts.ts'
-import { caseStanding } from '../grievance/case.ts'
-import { listCases } from '../grievance/case-list.ts'
-import { deciderOf, viewHearing } from '../grievance/hearing.ts'
-import { nextStep } from '../grievance/next.ts'
-import { readReplacement } from '../lost-seats.ts'
-import { readMoney } from '../money.ts'
-import { readDecisionEffects } from '../nvm/effects.ts'
+import type { Network } from '../../contracts.ts'
+import { listAnnouncements, listDecisions } from '../../decisions.ts'
+import { listCommitteeHolds } from '../../disputes/committee-holds.ts'
+import { readEarlyPayoutAt } from '../../disputes/covers.ts'
+import { grievanceAssets, viewBond, viewReserved } from '../../grievance/accounts.ts'
+import { caseStanding } from '../../grievance/case.ts'
+import { listCases } from '../../grievance/case-list.ts'
+import { deciderOf, viewHearing } from '../../grievance/hearing.ts'
+import { nextStep } from '../../grievance/next.ts'
+import { readReplacement } from '../../lost-seats.ts'
+import { readMoney } from '../../money.ts'
+import { readDecisionEffects } from '../../nvm/effects.ts'
+import { isRecent } from '../../watch/read-news.ts'
 import type { CostlyRuling, OpenAppeal, OpenDispute, Watched, WatchedDecision } from './notices.ts'
 
 type Chain = Network & SmallChainReader
@@ -61,12 +62,6 @@ export async function readWatched(chain: Chain, readItem: ReadItem = readOrThrow
     now,
   }
 }
-
-/** An executed decision is reported until this long after it would have expired. */
-const EXECUTED_SECONDS = 7 * 86_400
-
-const isRecent = ({ state, expiresAt }: DecisionView, now: number): boolean =>
-  ['open', 'passed', 'ready'].includes(state) || (state === 'executed' && now < expiresAt + EXECUTED_SECONDS)
 
 /** All of them: a hold can keep a dispute open beyond the time in its event. */
 async function listDisputes({ client, manifest }: Chain): Promise<Hex[]> {

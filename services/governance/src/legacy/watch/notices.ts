@@ -1,17 +1,16 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
-import { MISSING_ASSESSMENT } from '../assessment.ts'
-import { type ChoiceName, choiceNames, shortId } from '../decision.ts'
-import type { AnnouncementView, DecisionView } from '../decisions.ts'
-import { callLines } from '../decode.ts'
-import type { CommitteeHold } from '../disputes/committee-holds.ts'
-import type { CallEffects } from '../effects/effect.ts'
-import { warningLines } from '../effects/read.ts'
-import type { HearingView } from '../grievance/hearing.ts'
-import type { ReplacementView } from '../lost-seats.ts'
-import type { Transfer } from '../money.ts'
-import { type DecisionDescription, describeDecision } from '../nvm/describe.ts'
-import { changeLines, indented } from './lines.ts'
+import { shortId } from '../../decision.ts'
+import type { AnnouncementView, DecisionView } from '../../decisions.ts'
+import type { CommitteeHold } from '../../disputes/committee-holds.ts'
+import type { CallEffects } from '../../effects/effect.ts'
+import type { HearingView } from '../../grievance/hearing.ts'
+import type { ReplacementView } from '../../lost-seats.ts'
+import type { Transfer } from '../../money.ts'
+import { type DecisionDescription, describeDecision } from '../../nvm/describe.ts'
+import { announcementNotices, answerNotice, answerOf, contentLines, executedNotice, type Reader, replacementNotice } from '../../watch/news.ts'
+
+export type { Reader }
 
 export interface WatchedDecision extends DecisionView {
   money: readonly Transfer[]
@@ -61,13 +60,6 @@ export interface Watched {
   now: number
 }
 
-export interface Reader {
-  /** Without a seat, nobody is reminded to vote. */
-  seat?: number | undefined
-  /** Of the web pages. */
-  page?: string | undefined
-}
-
 /** The last part of a time in which people are reminded. */
 const LAST_PART = 1 / 4
 /** Of a dispute, whose length varies. */
@@ -80,7 +72,7 @@ export function noticesOf(watched: Watched, reader: Reader): Finding[] {
     ...decisions
       .map(one => describeDecision(one, one.money, one.effects))
       .flatMap(one => [...openNotices(one, now, reader), ...answerNotice(one, reader), ...executedNotice(one, reader)]),
-    ...announcements.filter(({ state }) => state === 'waiting' || state === 'usable').map(announcementNotice),
+    ...announcementNotices(announcements),
     ...(replacement ? [replacementNotice(replacement)] : []),
     ...rulings.map(ruling => rulingNotice(ruling, rulings.length)),
     ...appeals.map(appealNotice),
@@ -88,25 +80,6 @@ export function noticesOf(watched: Watched, reader: Reader): Finding[] {
     ...holds.map(hold => holdNotice(hold, now)),
   ]
 }
-
-/** The effects of a decision. The proposer's text stays on its line. */
-function contentLines(decision: DecisionDescription, { page }: Reader): string[] {
-  const { decisionId, isAssessmentMissing, openedBy } = decision
-  const { assessment, rationale, rationaleUrl } = decision.untrusted
-  return [
-    ...(isAssessmentMissing ? [`Warning: ${MISSING_ASSESSMENT}.`] : []),
-    ...(assessment
-      ? [`Read first who could be harmed: ${assessment.url}`, `Its hash must be ${assessment.hash}.`]
-      : []),
-    ...changeLines(decision),
-    ...(rationale ? [`Seat ${openedBy} says why: ${rationale}`] : []),
-    ...(rationaleUrl ? [`Seat ${openedBy} says why at: ${rationaleUrl}`] : []),
-    page ? `${page}/#/decision/${decisionId}` : `nexus nvm show --decision ${decisionId}`,
-  ].map(indented)
-}
-
-const answerOf = ({ tally }: DecisionDescription, seat: number): ChoiceName | undefined =>
-  choiceNames.find(choice => tally[choice].includes(seat))
 
 function openNotices(decision: DecisionDescription, now: number, reader: Reader): Finding[] {
   const { decisionId, rule, next } = decision
@@ -133,49 +106,10 @@ function openNotices(decision: DecisionDescription, now: number, reader: Reader)
   return [isLate ? notice('veto-soon', `Last reminder: ${text}`) : notice('veto', text)]
 }
 
-/** Shows a seat on another screen what its vote counts for, so that a false page cannot hide it. */
-function answerNotice(decision: DecisionDescription, reader: Reader): Finding[] {
-  const { seat } = reader
-  const choice = seat === undefined ? undefined : answerOf(decision, seat)
-  if (!choice || !decision.next) return []
-  const first = `Seat ${seat} answered "${choice}" to decision ${shortId(decision.decisionId)}. Is this what you saw? If not, change your vote at once:`
-  return [
-    {
-      kind: 'answered',
-      subject: `${decision.decisionId} ${choice}`,
-      message: [first, ...contentLines(decision, reader)].join('\n'),
-    },
-  ]
-}
-
-/** A decision can pass and be executed between two looks. */
-function executedNotice(decision: DecisionDescription, reader: Reader): Finding[] {
-  if (decision.state !== 'executed') return []
-  const { seat } = reader
-  const choice = seat === undefined ? undefined : answerOf(decision, seat)
-  const first = `Decision ${shortId(decision.decisionId)} was carried out${choice ? `. Seat ${seat} had answered "${choice}"` : ''}:`
-  const message = [first, ...contentLines(decision, reader)].join('\n')
-  return [{ kind: 'executed', subject: decision.decisionId, message }]
-}
-
 const appealNotice = ({ caseId, state, next }: OpenAppeal): Finding => ({
   kind: 'appeal',
   subject: `${caseId} ${state}`,
   message: `Complaint ${caseId}, which the commons were to pay for, is on appeal. ${next}`,
-})
-
-const announcementNotice = ({ id, by, usableFrom, call }: AnnouncementView): Finding => ({
-  ...{ kind: 'announcement', subject: id },
-  message: [
-    `${by} announced a transaction that five owners of the Safe can send without a vote, from ${formatUtcSeconds(usableFrom)}. If you do not know it, sign nothing in the Safe's own app:`,
-    ...warningLines([call]).map(line => indented(`Warning: ${line}`)),
-    ...callLines([call]).map(indented),
-  ].join('\n'),
-})
-
-const replacementNotice = ({ successor, owner, from }: ReplacementView): Finding => ({
-  ...{ kind: 'replacement', subject: `${successor.seatId} ${successor.owner} ${from}` },
-  message: `Seat ${successor.seatId} of ${owner} goes to ${successor.owner} on ${formatUtcSeconds(from)}, because its key is called lost. Its holder stops this with \`nexus nvm still-here --seat ${successor.seatId}\`.`,
 })
 
 const rulingNotice = ({ caseId, claimed, ruling, bonded, appealBy }: CostlyRuling, count: number): Finding => ({

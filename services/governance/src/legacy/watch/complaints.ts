@@ -3,10 +3,10 @@ import type { Finding } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, isAddressEqual } from 'viem'
-import { caseStanding } from '../grievance/case.ts'
-import { listCases } from '../grievance/case-list.ts'
-import { listOpenHearings, takesPartIn, viewHearing } from '../grievance/hearing.ts'
-import { nextStep } from '../grievance/next.ts'
+import { caseStanding } from '../../grievance/case.ts'
+import { listCases } from '../../grievance/case-list.ts'
+import { listOpenHearings, takesPartIn, viewHearing } from '../../grievance/hearing.ts'
+import { nextStep } from '../../grievance/next.ts'
 
 /** One notice for each step of a case or hearing in which the account has a part. */
 export async function findComplaintNotices(
