@@ -99,7 +99,9 @@ export const networkSchema = z.strictObject({
   alerts: channels.optional().describe('Who is told of alarms'),
   contacts: fileName
     .optional()
-    .describe('A CSV or JSON file, outside version control: where each seat, arbiter and operator is told of its duties'),
+    .describe(
+      'A CSV or JSON file, outside version control: where each seat, arbiter and operator is told of its duties',
+    ),
   run: z.enum(runners).default('node'),
   port: z
     .int()

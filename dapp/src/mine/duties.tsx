@@ -10,6 +10,7 @@ import { Badge } from '../ui/badge.tsx'
 import { Card } from '../ui/layout.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
+import { toCalendar } from './calendar.ts'
 import { useDuties } from './use-duties.ts'
 import { useMineWords } from './words.ts'
 import './duties.css'
@@ -94,6 +95,29 @@ function Unread({ items, retry }: { items: readonly UnreadItem[]; retry(): void 
   )
 }
 
+function CalendarLink({ account, duties, now }: { account: Address; duties: readonly Duty[]; now: number }) {
+  const words = useMineWords()
+  const say = useSay()
+  const deadlines = duties.flatMap(({ id, deadline, task, ifSilent, page }) => {
+    if (deadline === null || deadline <= now) return []
+    const text = `${words.say('duties.silent')} ${say(ifSilent)}`
+    return {
+      id: `${id}@${account}`,
+      at: deadline,
+      title: say(task),
+      text,
+      url: new URL(page, window.location.href).href,
+    }
+  })
+  if (deadlines.length === 0) return null
+  const file = `data:text/calendar;charset=utf-8,${encodeURIComponent(toCalendar(deadlines, now))}`
+  return (
+    <a href={file} download="nexus-deadlines.ics">
+      {words.say('duties.calendar')}
+    </a>
+  )
+}
+
 const NONE: readonly Duty[] = []
 
 /** What waits for an account, in any of its roles. */
@@ -105,7 +129,11 @@ export function Duties({ account }: { account: Address }) {
   if (!data) return pending
   const title = say(isOwn ? 'duties.title' : 'duties.title-other')
   return (
-    <Card title={title} className="duties">
+    <Card
+      title={title}
+      className="duties"
+      side={<CalendarLink account={account} duties={data.duties} now={data.now} />}
+    >
       {data.unread.length > 0 && <Unread items={data.unread} retry={again} />}
       {data.duties.length + data.unread.length === 0 && <p>{say('duties.none')}</p>}
       <div ref={box}>

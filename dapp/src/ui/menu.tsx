@@ -1,5 +1,6 @@
 import { useOpenedSuite } from '../chain/suite.tsx'
 import type { Config } from '../config.ts'
+import { LateDutyCount } from '../mine/late-count.tsx'
 import { routeOf } from '../route.ts'
 import { type MessageKey, useWords } from '../words/words.tsx'
 import { Icon, type IconName } from './icon.tsx'
@@ -90,6 +91,7 @@ export function SiteNavigation() {
             <a key={title} href={first.href} aria-current={isCurrent || undefined}>
               <Icon name={icon} />
               {say(title)}
+              {title === 'nav.mine' && <LateDutyCount />}
             </a>
           ),
       )}

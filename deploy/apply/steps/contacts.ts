@@ -16,7 +16,10 @@ const COPY = `${HOME}/${names.contacts}`
 
 function readNamed({ file, fileName, folder, own }: World, name: string): Contact[] {
   if (!folder.has(name))
-    throw badNetwork(fileName, `it names the file ${name}, which does not exist. It is not in version control: restore it from ${COPY}, or write it (docs/how-to/duties.md)`)
+    throw badNetwork(
+      fileName,
+      `it names the file ${name}, which does not exist. It is not in version control: restore it from ${COPY}, or write it (docs/how-to/duties.md)`,
+    )
   const known: ContactNames = {
     seats: (file.seats ?? []).map(seat => seat.name),
     accounts: new Map(own.map(one => [one.name, one.registration && getAddress(one.registration.operator)])),

@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises"
+import { readFile } from 'node:fs/promises'
 import { readWatchConfig, type WatchConfig } from '@nexus/governance/watch/config'
 import { watcher } from '@nexus/governance/watch/role'
 import { tryAgainError } from '@nexus/kit/errors'
@@ -20,7 +20,7 @@ async function sendTest(settings: WatchConfig, who: string): Promise<void> {
 /** Opens the network again when its manifest has changed, as at the hand-over. */
 function followManifest(options: NetworkOptions): () => Promise<Network> {
   let last: { text: string | undefined; network: Network } | undefined
-  const readText = async () => options.manifest && readFile(options.manifest, "utf8")
+  const readText = async () => options.manifest && readFile(options.manifest, 'utf8')
   return async () => {
     const text = await readText().catch(() => last?.text) // `openNetwork` says what is wrong with it
     if (!last || last.text !== text) last = { text, network: await openNetwork(options) }

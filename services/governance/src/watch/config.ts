@@ -4,34 +4,36 @@ import { address, readConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { z } from 'zod'
 import { MOST_SEATS } from '../seats.ts'
 
-export const watchSchema = z.strictObject({
-  /** Who is told of their duties, and where. `alerts` then has the mail server, and gets the watcher's own problems. */
-  contactsFile: z.string().optional(),
-  /** `alerts` is told of this seat's duties and votes. */
-  seat: z
-    .int()
-    .min(0)
-    .max(MOST_SEATS - 1)
-    .optional(),
-  /** `alerts` is told of this account's duties, complaints and hearings. */
-  account: address.optional(),
-  /** The number, or the governor's address, of a rail whose proposals are reported. */
-  rail: z.union([z.int().min(1), z.string().min(1)]).optional(),
-  /** Of the web pages, for links. */
-  page: url.optional(),
-  /** Remembers what was told. */
-  databaseFile: z.string().default('told.sqlite'),
-  /** In place of `--rpc` and `--manifest`. In a node's folder, the endpoints are the node's. */
-  chain: z.strictObject({ chainId: z.int().positive(), rpcUrls: z.array(url).min(1).max(8) }).optional(),
-  manifestFile: z.string().optional(),
-  alerts: channelsSchema.prefault({}),
-  heartbeatHours: heartbeatHoursSchema.optional(),
-  lookSeconds: z.int().min(1).max(86_400).default(60),
-}).refine(
-  ({ contactsFile, seat, account, rail, alerts: { mail, webhook } }) =>
-    mail || webhook || (contactsFile && [seat, account, rail].every(one => one === undefined)),
-  { path: ['alerts'], error: 'needs "mail" or "webhook"' },
-)
+export const watchSchema = z
+  .strictObject({
+    /** Who is told of their duties, and where. `alerts` then has the mail server, and gets the watcher's own problems. */
+    contactsFile: z.string().optional(),
+    /** `alerts` is told of this seat's duties and votes. */
+    seat: z
+      .int()
+      .min(0)
+      .max(MOST_SEATS - 1)
+      .optional(),
+    /** `alerts` is told of this account's duties, complaints and hearings. */
+    account: address.optional(),
+    /** The number, or the governor's address, of a rail whose proposals are reported. */
+    rail: z.union([z.int().min(1), z.string().min(1)]).optional(),
+    /** Of the web pages, for links. */
+    page: url.optional(),
+    /** Remembers what was told. */
+    databaseFile: z.string().default('told.sqlite'),
+    /** In place of `--rpc` and `--manifest`. In a node's folder, the endpoints are the node's. */
+    chain: z.strictObject({ chainId: z.int().positive(), rpcUrls: z.array(url).min(1).max(8) }).optional(),
+    manifestFile: z.string().optional(),
+    alerts: channelsSchema.prefault({}),
+    heartbeatHours: heartbeatHoursSchema.optional(),
+    lookSeconds: z.int().min(1).max(86_400).default(60),
+  })
+  .refine(
+    ({ contactsFile, seat, account, rail, alerts: { mail, webhook } }) =>
+      mail || webhook || (contactsFile && [seat, account, rail].every(one => one === undefined)),
+    { path: ['alerts'], error: 'needs "mail" or "webhook"' },
+  )
 export type WatchConfig = z.infer<typeof watchSchema>
 
 /** @throws NexusError `bad-config` */

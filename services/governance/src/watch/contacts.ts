@@ -120,7 +120,10 @@ function visitJson(json: string, names: ContactNames, take: Take): void {
   for (const [n, entry] of entries.entries())
     take(() => {
       const { data } = entrySchema.safeParse(entry)
-      if (!data) throw refuse(`entry ${n + 1}: expected texts in ${Object.keys(entrySchema.shape).join(', ')}, and no other field`)
+      if (!data)
+        throw refuse(
+          `entry ${n + 1}: expected texts in ${Object.keys(entrySchema.shape).join(', ')}, and no other field`,
+        )
       return parseRow(field => tidy(`${data[field] ?? ''}`), names, `entry ${n + 1}`)
     })
 }

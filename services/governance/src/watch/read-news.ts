@@ -11,7 +11,14 @@ import { readProposalDescription } from '../rail/describe.ts'
 import { createdProposals, resolveRail } from '../rail/read.ts'
 import { findHearingNotices } from './hearings.ts'
 import { changeLines, indented } from './lines.ts'
-import { announcementNotices, answerNotice, contentLines, executedNotice, type Reader, replacementNotice } from './news.ts'
+import {
+  announcementNotices,
+  answerNotice,
+  contentLines,
+  executedNotice,
+  type Reader,
+  replacementNotice,
+} from './news.ts'
 
 type Chain = Network & SmallChainReader
 

@@ -11,7 +11,9 @@ export const watcher = {
       alerts.mail || alerts.webhook
         ? good('alerts', `it tells by ${alerts.mail ? 'mail' : 'webhook'}`)
         : warning('alerts', 'nobody hears when a contact cannot be reached', 'Add "alerts" with "mail" or "webhook".'),
-      ...(chain && manifestFile ? [] : [unknown('chain', 'its command names the network: check that with `nexus doctor`')]),
+      ...(chain && manifestFile
+        ? []
+        : [unknown('chain', 'its command names the network: check that with `nexus doctor`')]),
     ]
   },
   files: { databaseFile: { kind: 'database', default: 'told.sqlite' }, contactsFile: 'input', manifestFile: 'fixed' },

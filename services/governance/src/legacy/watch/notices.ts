@@ -8,7 +8,15 @@ import type { HearingView } from '../../grievance/hearing.ts'
 import type { ReplacementView } from '../../lost-seats.ts'
 import type { Transfer } from '../../money.ts'
 import { type DecisionDescription, describeDecision } from '../../nvm/describe.ts'
-import { announcementNotices, answerNotice, answerOf, contentLines, executedNotice, type Reader, replacementNotice } from '../../watch/news.ts'
+import {
+  announcementNotices,
+  answerNotice,
+  answerOf,
+  contentLines,
+  executedNotice,
+  type Reader,
+  replacementNotice,
+} from '../../watch/news.ts'
 
 export type { Reader }
 

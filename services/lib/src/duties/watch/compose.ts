@@ -26,7 +26,9 @@ const REMINDS = /^(vote|veto|dispute|finding)(-soon)?$/
 function isAbout({ kind, subject }: News, { id, page }: Duty): boolean {
   if (ABOUT_CASE.test(kind)) return page.split('?')[0] === `#/complaint/${subject.split(' ')[0]}`
   const longestWord = subject.split(' ').reduce((a, b) => (b.length > a.length ? b : a))
-  return ABOUT_ID.test(kind) && longestWord.length >= 40 && `${id} ${page}`.toLowerCase().includes(longestWord.toLowerCase())
+  return (
+    ABOUT_ID.test(kind) && longestWord.length >= 40 && `${id} ${page}`.toLowerCase().includes(longestWord.toLowerCase())
+  )
 }
 
 interface ComposeDeps {
@@ -39,7 +41,11 @@ interface ComposeDeps {
 
 const NOT_READ = '    Warning: what it would do could not be read. Look at its page.'
 
-export async function compose({ journal, snapshot, site }: ComposeDeps, to: Recipient, gathered: Gathered): Promise<Entry> {
+export async function compose(
+  { journal, snapshot, site }: ComposeDeps,
+  to: Recipient,
+  gathered: Gathered,
+): Promise<Entry> {
   const news = [...new Map(gathered.news.map(one => [`${one.kind} ${one.subject}`, one])).values()]
   const unclaimed = new Set(news)
   const duties = new Map<string, Told>()
@@ -57,7 +63,12 @@ export async function compose({ journal, snapshot, site }: ComposeDeps, to: Reci
     }
     const { kind, lead } = occasions[occasion]
     const effects = await readEffectLines(chain, duty.page, { page: site }).catch(() => [NOT_READ])
-    return { kind, subject: duty.id, message: [printable(`${lead}${duty.task}`), ...details, ...effects].join('\n'), duty }
+    return {
+      kind,
+      subject: duty.id,
+      message: [printable(`${lead}${duty.task}`), ...details, ...effects].join('\n'),
+      duty,
+    }
   }
 
   if (snapshot)
@@ -67,7 +78,8 @@ export async function compose({ journal, snapshot, site }: ComposeDeps, to: Reci
       const about = [...unclaimed].find(one => isAbout(one, duty))
       if (about) unclaimed.delete(about)
       // An earlier release told it as news, or the news reminds by itself.
-      const isCovered = about && ((occasion === 'began' && !isKnown) || (occasion === 'soon' && REMINDS.test(about.kind)))
+      const isCovered =
+        about && ((occasion === 'began' && !isKnown) || (occasion === 'soon' && REMINDS.test(about.kind)))
       if (about && !journal.isTold(to, about)) notices.push(write(snapshot, duty, 'began', about))
       else if (occasion && !isCovered) notices.push(write(snapshot, duty, occasion))
     }

@@ -62,7 +62,8 @@ export function openDutyJournal(file: string) {
     isTold: (to: Addressee, { kind, subject }: Finding): boolean =>
       store.get('SELECT 1 FROM alerts WHERE kind = ? AND subject = ?', kindFor(to, kind), subject) !== undefined,
     /** False until one look has read all of the recipient's duties. */
-    knows: ({ key }: Addressee): boolean => store.get('SELECT 1 FROM recipients WHERE recipient = ?', key) !== undefined,
+    knows: ({ key }: Addressee): boolean =>
+      store.get('SELECT 1 FROM recipients WHERE recipient = ?', key) !== undefined,
     toldOf: ({ key }: Addressee, id: string) =>
       store.get<Told>('SELECT since, deadline, reminders FROM duties WHERE recipient = ? AND id = ?', key, id),
     record: (entries: readonly (readonly [Addressee, Entry])[]) =>
@@ -72,7 +73,11 @@ export function openDutyJournal(file: string) {
     /** Forgets news that is over, so that it is told if it comes again. What could not be read may not be over. */
     forget(isComplete: boolean): void {
       const ownKinds = "kind LIKE 'unreadable%' OR kind LIKE 'heartbeat%' OR kind = 'not-told'"
-      store.run(`DELETE FROM alerts WHERE seenAt <= ? AND (? OR ${ownKinds})`, wallSeconds() - CALM_SECONDS, Number(isComplete))
+      store.run(
+        `DELETE FROM alerts WHERE seenAt <= ? AND (? OR ${ownKinds})`,
+        wallSeconds() - CALM_SECONDS,
+        Number(isComplete),
+      )
     },
     waiting: (channel: string): (Notice & DutyNotice)[] =>
       store

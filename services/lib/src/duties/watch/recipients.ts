@@ -21,7 +21,8 @@ export interface Recipient {
 
 const MAX_SUBJECT_LENGTH = 120
 
-export const targetOf = ({ seat, account }: Contact): string => (seat === undefined ? `account ${account}` : `seat ${seat}`)
+export const targetOf = ({ seat, account }: Contact): string =>
+  seat === undefined ? `account ${account}` : `seat ${seat}`
 
 function subjectOf(notices: readonly DutyNotice[]): string {
   const { message = '' } = notices.find(({ duty }) => duty) ?? notices[0] ?? {}

@@ -28,7 +28,11 @@ function hasMoved(told: Told, deadline: number | null, now: number): boolean {
 }
 
 /** @returns what to tell now, if anything, and what is told then */
-export function nextNotice(told: Told | undefined, deadline: number | null, now: number): { occasion?: Occasion; told: Told } {
+export function nextNotice(
+  told: Told | undefined,
+  deadline: number | null,
+  now: number,
+): { occasion?: Occasion; told: Told } {
   const fresh = { since: now, deadline, reminders: 0 }
   if (!told) return { occasion: 'began', told: fresh }
   if (hasMoved(told, deadline, now)) return { occasion: 'moved', told: fresh }

@@ -19,13 +19,19 @@ export function sendTestMessages(config: WatchConfig, who: string): Promise<{ to
       const id = `test-${randomUUID()}`
       const message = `This is a test. ${contact ? `The duties of ${targetOf(contact)}` : "The watcher's messages"} will arrive here.`
       const to = contact ? label : `${label} by ${name}`
-      return send([{ id: 0, kind: 'test', subject: id, message, state: 'began', at: Math.floor(Date.now() / 1_000) }], id).then(
+      return send(
+        [{ id: 0, kind: 'test', subject: id, message, state: 'began', at: Math.floor(Date.now() / 1_000) }],
+        id,
+      ).then(
         () => ({ to, problem: null }),
         (error: Error) => ({ to, problem: error.message }),
       )
     }),
   )
   if (sendings.length === 0)
-    throw inputError('no-such-contact', `the watcher has no contact for "${who}": use all, the number of a seat, or an account`)
+    throw inputError(
+      'no-such-contact',
+      `the watcher has no contact for "${who}": use all, the number of a seat, or an account`,
+    )
   return Promise.all(sendings)
 }

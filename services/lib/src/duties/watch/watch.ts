@@ -68,7 +68,9 @@ export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = as
       const snapshot = await takeSnapshot(await open())
       const once = memoized<Gathered>()
       const gather = ({ contact }: Recipient) =>
-        contact ? once(targetOf(contact), () => gatherForContact(snapshot, contact, site)) : gatherForAlerts(snapshot, config)
+        contact
+          ? once(targetOf(contact), () => gatherForContact(snapshot, contact, site))
+          : gatherForAlerts(snapshot, config)
       return [snapshot, await Promise.all(recipients.map(gather))]
     } catch (error) {
       const unread = [{ item: 'the chain', code: failureCodeOf(error), error }]
@@ -104,12 +106,17 @@ export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = as
       const channels = [...ownSilent, ...silent.map(({ label }) => label)]
       if (channels.length > 0) {
         const ways = [...ownSilent.map(name => `by ${name}`), ...silent.map(({ label }) => `for ${label}`)]
-        throw tryAgainError('not-told', `a message did not leave ${ways.join(' and ')}: check its settings`, { channels })
+        throw tryAgainError('not-told', `a message did not leave ${ways.join(' and ')}: check its settings`, {
+          channels,
+        })
       }
       if (problems.length > 0) throw badContacts(`${contactsFile}`, problems)
       const [first] = unread
       if (first)
-        throw unread.find(one => one.error)?.error ?? tryAgainError('read-failed', `cannot read ${first.item} (${first.code})`)
+        throw (
+          unread.find(one => one.error)?.error ??
+          tryAgainError('read-failed', `cannot read ${first.item} (${first.code})`)
+        )
     },
     close: journal.close,
   }
