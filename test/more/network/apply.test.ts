@@ -43,6 +43,7 @@ import {
   zeroHash,
 } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { type Inbox, startInbox } from '../../support/inbox.ts'
 import { deployMock } from '../../support/mocks.ts'
 import { nexus } from '../../support/nexus.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
@@ -59,6 +60,7 @@ describe('plan and apply', () => {
   let chain: PlainNode
   let root: string
   let deps: ApplyDeps
+  let inbox: Inbox
   let site: Awaited<ReturnType<typeof serveSite>>
 
   const at = (name: string) => path.join(root, name)
@@ -132,6 +134,7 @@ describe('plan and apply', () => {
       startsAt: Date.parse('2027-02-01') / 1_000,
     })
     await chain.request('evm_setAutomine', true)
+    inbox = await startInbox()
     deps = {
       client: await openChain({ rpc: chain.url }),
       rpcUrls: [`${chain.url}/?key=${RPC_KEY}`],
@@ -154,7 +157,7 @@ describe('plan and apply', () => {
     })
   })
   after(async () => {
-    await Promise.all([chain?.stop(), site?.stop()])
+    await Promise.all([chain?.stop(), site?.stop(), inbox?.stop()])
     rmSync(root, { recursive: true, force: true })
   })
 
@@ -392,6 +395,33 @@ describe('plan and apply', () => {
     expect(await tokens(admin.address)).to.equal((928_500n + 40_000n) * USD)
   })
 
+  it('adds a watcher for the contacts, and keeps their addresses out of all that is published', async () => {
+    await expectRefusal({ contacts: 'people.csv' }, 'people.csv, which does not exist')
+    writeFileSync(at('people.csv'), 'seat,account,email\n0,,chair@union.example\n')
+    await expectRefusal({ contacts: 'people.csv' }, 'there is no mail server')
+    const rows = [`0,,${inbox.alerts.webhook.url}/chair`, `,operator-2,${inbox.alerts.webhook.url}/chair`]
+    writeFileSync(at('people.csv'), ['seat,account,webhook', ...rows].join('\n'))
+    edit({ contacts: 'people.csv', alerts: inbox.alerts, settings: { watcher: { heartbeatHours: 1 } } })
+    const { changes, warnings } = await plan()
+    expect(changes).to.include.members([
+      'add people.csv to .gitignore',
+      'tell 2 seats and accounts of their duties, as people.csv says',
+    ])
+    expect(warnings.find(text => text.includes('nobody tells')))
+      .to.include(`arbiter ${person(10)}`)
+      .and.include(`operator ${accountAt('node/operator-3')}`)
+      .and.not.include(accountAt('node/operator-2'))
+    await apply()
+    await expectNothingToDo()
+    const holders = listFiles().filter(name => readFileSync(at(name)).includes('/chair'))
+    expect(holders).to.have.members(['people.csv', 'node/watcher/contacts.json'])
+    const { files } = createValues({ dir: at('node'), secrets: true }, () => {}).services['watcher'] ?? {}
+    expect(files).to.have.keys('watch.json', 'contacts.json', 'manifest.json')
+    const command = read('node/node.json').roles.watcher
+    expect(await nexus([...command, '--once'], { cwd: at('node'), env: { HOME: root } })).to.include({ status: 0 })
+    expect(inbox.take().filter(({ kind }) => kind === 'heartbeat')).to.have.length(3)
+  })
+
   it('hands over, and then writes decisions that the seats can execute', async () => {
     const [named, stray, puppet] = [person(20), person(21), person(22)]
     await chain.request('anvil_setBalance', stray, toHex(parseEther('1')))
@@ -412,6 +442,13 @@ describe('plan and apply', () => {
     const readIssuers = async () =>
       (await listIssuers(await deps.openNetwork(at('manifest.json')))).map(one => one.issuer)
     expect(await readIssuers()).to.deep.equal([named, safe])
+    expect(read('node/watcher/manifest.json').governance.safe).to.equal(safe)
+    for (const doctor of ['doctor --manifest manifest.json', 'node doctor --config node/watcher/watch.json']) {
+      const { stdout } = await nexus(doctor.split(' '), { cwd: root, env: { HOME: root, NEXUS_RPC: chain.url } })
+      expect(stdout, doctor).to.include(
+        'nobody tells these of their duties: seat 1, seat 2, seat 3, seat 4, seat 5, op',
+      )
+    }
     expect(left.waits.join()).to.include(`confirm the arbiters ${person(10)}, ${person(11)} with`)
     expect(left.warnings.join()).to.include(`the seats have not confirmed an arbiter: ${puppet}`)
     await expectNothingToDo()
