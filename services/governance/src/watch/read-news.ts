@@ -1,24 +1,17 @@
-/** Reads the news for seats, and the effects that a notice of a vote shows. */
+/** Reads the news for seats. */
+import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import type { Finding } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
-import type { Network } from '../contracts.ts'
+import { governanceOf, type Network } from '../contracts.ts'
 import { type DecisionView, listAnnouncements, listDecisions } from '../decisions.ts'
 import { readReplacement } from '../lost-seats.ts'
 import { describeDecision, readDecisionDescription } from '../nvm/describe.ts'
-import { readProposalDescription } from '../rail/describe.ts'
-import { createdProposals, resolveRail } from '../rail/read.ts'
+import { readQueue, readStanding } from '../nvm/standing.ts'
 import { findHearingNotices } from './hearings.ts'
-import { changeLines, indented } from './lines.ts'
-import {
-  announcementNotices,
-  answerNotice,
-  contentLines,
-  executedNotice,
-  type Reader,
-  replacementNotice,
-} from './news.ts'
+import { announcementNotices, answerNotice, executedNotice, type Reader, replacementNotice } from './news.ts'
 
 type Chain = Network & SmallChainReader
 
@@ -43,6 +36,36 @@ async function readEach<Item>(
   return items.filter(item => item !== undefined)
 }
 
+const DECISIONS_PER_STEP = 16
+
+/** From the newest back, until a whole step is old. */
+async function listExecuted(chain: Chain, now: number): Promise<Hex[]> {
+  const events = await readEvents(chain.client, {
+    address: governanceOf(chain.manifest).nvm,
+    abi: nexusValidationModuleAbi,
+    eventName: 'DecisionExecuted',
+    fromBlock: BigInt(chain.manifest.deployedAtBlock),
+    strict: true,
+  })
+  const ids: Hex[] = []
+  while (events.length > 0) {
+    const step = await Promise.all(events.splice(-DECISIONS_PER_STEP).map(({ args }) => readStanding(chain, args.id)))
+    const recent = step.filter(one => isRecent(one, now))
+    if (recent.length === 0) break
+    ids.push(...recent.map(({ id }) => id))
+  }
+  return ids
+}
+
+async function listRecent(chain: Chain, now: number, readItem: ReadItem) {
+  const [all, { live }, executed] = await Promise.all([
+    listDecisions(chain),
+    readQueue(chain, now, readItem),
+    listExecuted(chain, now),
+  ])
+  return all.filter(({ id }) => executed.includes(id) || live.some(one => one.id === id))
+}
+
 function decisionNews(chain: Chain, view: DecisionView, reader: Reader): News[] {
   const noticesOf = (decision: Parameters<typeof answerNotice>[0]) => [
     ...answerNotice(decision, reader),
@@ -58,28 +81,15 @@ function decisionNews(chain: Chain, view: DecisionView, reader: Reader): News[] 
 }
 
 export async function readSeatNews(chain: Chain, now: number, reader: Reader, readItem: ReadItem): Promise<News[]> {
-  const [all, announcements, replacement] = await Promise.all([
-    readEach(readItem, 'decision', () => listDecisions(chain)),
+  const [decisions, announcements, replacement] = await Promise.all([
+    readEach(readItem, 'decision', () => listRecent(chain, now, readItem)),
     readEach(readItem, 'announcement', () => listAnnouncements(chain)),
     readItem('the replacement of seats', () => readReplacement(chain)),
   ])
-  const decisions = all.filter(one => isRecent(one, now))
   return [
     ...decisions.flatMap(view => decisionNews(chain, view, reader)),
     ...announcementNotices(announcements),
     ...(replacement ? [replacementNotice(replacement)] : []),
     ...(await findHearingNotices(chain, reader, readItem, decisions)),
   ]
-}
-
-/** What the decision or the proposal on a page would do. Other pages have no such lines. */
-export async function readEffectLines(chain: Chain, page: string, reader: Reader): Promise<string[]> {
-  const [, decisionId] = /^#\/decision\/(0x[\da-f]{64})/.exec(page) ?? []
-  // Its last line is the link, which a duty has already.
-  if (decisionId) return contentLines(await readDecisionDescription(chain, decisionId as Hex), reader).slice(0, -1)
-  const [, railId, proposalId] = /^#\/proposal\/(\d+)\/(\w+)/.exec(page) ?? []
-  if (!railId || !proposalId) return []
-  const rail = await resolveRail(chain, Number(railId))
-  const created = (await createdProposals(chain, rail)).find(one => one.proposalId === BigInt(proposalId))
-  return created ? changeLines(await readProposalDescription(chain, rail, created)).map(indented) : []
 }

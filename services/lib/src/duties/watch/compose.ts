@@ -1,8 +1,10 @@
 /** Turns what was gathered into the notices that a recipient has not had yet. */
 import type { Duty } from '@nexus/cover/onchain/actions/duty'
-import { type News, readEffectLines } from '@nexus/governance/watch/read-news'
+import { indented } from '@nexus/governance/watch/lines'
+import type { News } from '@nexus/governance/watch/read-news'
 import { printable } from '@nexus/kit/printable'
 import { describeDuty } from '../describe.ts'
+import { kindOf } from '../kinds.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { detailLines } from '../text.ts'
 import type { Gathered } from './gather.ts'
@@ -41,6 +43,16 @@ interface ComposeDeps {
 
 const NOT_READ = '    Warning: what it would do could not be read. Look at its page.'
 
+async function explain(chain: Snapshot, duty: Duty): Promise<string[]> {
+  const lines = await kindOf(duty)
+    .explain?.(chain, duty)
+    .catch(() => null)
+  if (lines === null) return [NOT_READ]
+  return lines?.length
+    ? ['    In detail, where names and texts can be written by others:', ...lines.map(line => `  ${indented(line)}`)]
+    : []
+}
+
 export async function compose(
   { journal, snapshot, site }: ComposeDeps,
   to: Recipient,
@@ -62,7 +74,7 @@ export async function compose(
       return { kind: about.kind, subject: about.subject, message, duty }
     }
     const { kind, lead } = occasions[occasion]
-    const effects = await readEffectLines(chain, duty.page, { page: site }).catch(() => [NOT_READ])
+    const effects = await explain(chain, open)
     return {
       kind,
       subject: duty.id,
