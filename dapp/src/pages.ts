@@ -39,6 +39,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   evidence: page(async () => (await import('./evidence/page.tsx')).EvidencePage),
   packs: page(async () => (await import('./packs/page.tsx')).PacksPage),
   operators: page(async () => (await import('./operators/page.tsx')).OperatorsPage),
+  staking: page(async () => (await import('./staking/page.tsx')).StakingPage),
   supervision: page(async () => (await import('./supervision/page.tsx')).SupervisionPage),
   decision: page(async () => (await import('./decision/page.tsx')).DecisionPage),
   decisions: page(async () => (await import('./home/decisions.tsx')).DecisionsPage),

@@ -9,6 +9,8 @@ export type Route =
   | { screen: 'rails' }
   /** `holder`: the account whose amount comes first. */
   | { screen: 'payout'; tx: string; holder?: Address }
+  /** `address`: one operator, or one payer of bonds. */
+  | { screen: 'staking'; address?: Address }
   /** Of pools and covers of earlier versions. */
   | { screen: 'cover'; id: string }
   | { screen: 'offerPool'; id: Hex }
@@ -60,6 +62,7 @@ export function routeOf(hash: string): Route {
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
   if (screen === 'studio') return { screen, task: id, id: rest }
   if (screen === 'rails') return { screen }
+  if (screen === 'staking') return isAddress(id, { strict: false }) ? { screen, address: getAddress(id) } : { screen }
   if (screen === 'packs') return { screen, id }
   if (screen === 'resident' && isAddress(id, { strict: false })) return { screen, address: getAddress(id), code: rest }
   if (screen === 'me') return { screen, task: id, code: rest }

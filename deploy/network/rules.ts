@@ -3,6 +3,7 @@ import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
+import { readNoticeSeconds } from '@nexus/governance/committee/start'
 import type { Network } from '@nexus/governance/contracts'
 import type { FirstSeat } from '@nexus/governance/establish'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
@@ -83,12 +84,10 @@ async function readCommittee({ client, manifest }: Network): Promise<Committee |
 const SPARE_SECONDS = 3_600
 
 /** The earliest start of a new committee, in unix seconds. The first one begins immediately, later ones after a challenge window. */
-export async function getEarliestCommitteeStart({ client, manifest }: Network): Promise<number> {
-  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const current = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
-  const notice = await client.readContract({ ...registry, functionName: 'challengeSeconds' })
-  const { timestamp } = await client.getBlock()
-  return Number(timestamp) + (current === 0 ? 0 : notice + SPARE_SECONDS)
+export async function getEarliestCommitteeStart(network: Network): Promise<number> {
+  const notice = await readNoticeSeconds(network)
+  const { timestamp } = await network.client.getBlock()
+  return Number(timestamp) + (notice === 0 ? 0 : notice + SPARE_SECONDS)
 }
 
 /** The same holder on another chain. The owner that stands for a key is a contract, which is put there too. */

@@ -125,7 +125,6 @@ describe('the web pages', () => {
         await menu.getByRole('link', { name }).click()
         await menu.locator('[aria-current]', { hasText: name }).waitFor()
       }
-      await page.locator('.section-nav').getByRole('link', { name: 'Operators' }).click()
       await page.getByText('Example Operator 1').first().waitFor()
       await page.emulateMedia({ media: 'print' })
       expect(await page.getByRole('navigation').count()).to.equal(0)

@@ -26,6 +26,7 @@ const SCREENS: Record<string, [address: (run: RecordedRun) => string, shows: str
   evidence: [({ outcome }) => `/evidence/${outcome.flood.aepId}`, '4.3 m'],
   packs: [() => '/packs', 'No pack is published'],
   operators: [() => '/operators', 'Example Operator 1'],
+  staking: [() => '/staking', 'Example Operator 1'],
   supervision: [() => '/supervision', '200,600 nxUSD'],
   decision: [({ outcome }) => `/decision/${outcome.governance.decision.id}`, 'Open a new rail'],
   decisions: [() => '/decisions', 'No decision is open'],

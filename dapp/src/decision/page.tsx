@@ -18,6 +18,11 @@ import { Voting } from './voting.tsx'
 /** Apart, because few decisions have one. */
 const AssessmentView = lazy(() => import('./assessment.tsx').then(one => ({ default: one.AssessmentView })))
 
+/** Apart, because few decisions name a committee. */
+const ProposedCommittees = lazy(() =>
+  import('../staking/proposed.tsx').then(one => ({ default: one.ProposedCommittees })),
+)
+
 export function DecisionPage({ id, query }: { id: string; query: string }) {
   const words = useRailWords()
   const { say } = words
@@ -46,6 +51,11 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
           </>
         }
       >
+        {next && calls.some(({ sentence }) => sentence?.key === 'committee') && (
+          <Suspense>
+            <ProposedCommittees decisionId={decision.decisionId} changed={voted} />
+          </Suspense>
+        )}
         <Card title={say('decision.effects')}>
           <Changes calls={calls} money={money} effects={effects} />
           {decision.isAssessmentMissing && (

@@ -1,5 +1,6 @@
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { OwnStake } from '../staking/own.tsx'
 import { Account } from '../ui/account.tsx'
 import { Card, Page } from '../ui/layout.tsx'
 import { PASSKEY, useOwnAccount, useWalletState } from '../wallet/account.ts'
@@ -57,6 +58,7 @@ function Sections({ account }: { account: Address }) {
   return (
     <>
       <Duties account={account} />
+      <OwnStake account={account} />
       <Holdings account={account} />
       <SoldPools account={account} />
       <Facilities account={account} />

@@ -55,7 +55,7 @@ const SECTIONS: readonly Section[] = [
     routes: ['staking', 'operators', 'evidence'],
     links: [
       { href: '#/staking', label: 'nav.staking', isDeployed: ({ manifest }) => manifest.operatorBonds },
-      { href: '#/operators', label: 'nav.operators' },
+      { href: '#/operators', label: 'nav.operators', isDeployed: ({ manifest }) => !manifest.operatorBonds },
     ],
   },
   {

@@ -5,6 +5,7 @@ import { useProposeWords } from '../../rail/propose/words.ts'
 import { useRailWords } from '../../rail/words.ts'
 import { Page } from '../../ui/layout.tsx'
 import { ActionList } from './action-list.tsx'
+import { CommitteeForm } from './committee-form.tsx'
 import {
   CertifyForm,
   ExtendDisputeForm,
@@ -28,6 +29,7 @@ const actions: Record<Kind, { group: 'money' | 'evidence' | 'network'; form: Rea
   liftHold: { group: 'evidence', form: <LiftHoldForm /> },
   extendDispute: { group: 'evidence', form: <ExtendDisputeForm /> },
   overrule: { group: 'evidence', form: <OverruleForm /> },
+  committee: { group: 'evidence', form: <CommitteeForm /> },
   certify: { group: 'evidence', form: <CertifyForm /> },
   supervise: { group: 'evidence', form: <SuperviseForm /> },
   pause: { group: 'evidence', form: <PauseForm /> },

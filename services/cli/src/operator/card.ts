@@ -13,6 +13,11 @@ export const card = action({
   async run({ organisation, config, json }) {
     const signed = await issueCard(config, { organisation })
     const file = path.join(path.dirname(config), operatorFiles.card)
-    emit(json === true, signed, () => `Send ${file} to the network's admin. Nothing in it is secret.`)
+    emit(
+      json === true,
+      signed,
+      () =>
+        `Send ${file} to the network's admin. Nothing in it is secret. To join a committee, publish it on the staking page too.`,
+    )
   },
 })

@@ -1,4 +1,6 @@
+import { closeCommittee, divideBonds } from '@nexus/cover/onchain/operator-bonds/slashing-actions'
 import type { Command } from 'commander'
+import { declaredCommand } from '../shared/declared.ts'
 import { build, group } from '../shared/define.ts'
 import { allow } from './allow.ts'
 import { backup, restore } from './backup.ts'
@@ -36,6 +38,8 @@ export const command = (): Command =>
         stakes,
         accuse,
         claim,
+        close: declaredCommand(closeCommittee, { example: '3', args: ['committee'] }),
+        divide: declaredCommand(divideBonds, { example: '3', args: ['committee'] }),
       },
     ),
   )

@@ -1,16 +1,16 @@
 /** What the modules under `@nexus/cli/operator/` exported in earlier releases. */
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import type { Asset } from '@nexus/cover/onchain/asset'
-import { type Harmed, readHarmStep } from '@nexus/cover/onchain/operator-bonds/harm'
+import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type ClaimStep, type Harmed, readHarmStep } from '@nexus/cover/onchain/operator-bonds/harm'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import type { Command } from 'commander'
-import { toClaimPlan } from '../../../cli/src/operator/bonds/claim.ts'
 import { command } from '../../../cli/src/operator/command.ts'
 import { configOptions } from '../../../cli/src/operator/options.ts'
 import { addOptions } from '../../../cli/src/shared/define.ts'
 import type { Input } from '../../../cli/src/shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../../../cli/src/shared/named-calls.ts'
 import type { Network } from '../../../cli/src/shared/network.ts'
+import type { Row } from '../../../cli/src/shared/output.ts'
 import { detachSubcommand } from './subcommands.ts'
 
 export { harmedPolicy, requireOperatorBonds as bondsOf } from '@nexus/cover/legacy/operator-bonds'
@@ -40,6 +40,19 @@ export const withConfig = (to: Command): Command => addOptions(to, configOptions
 
 export function evidenceBondsOf({ manifest }: Pick<Network, 'manifest'>) {
   return hasEvidenceBonds(manifest) ? { ...requireBonds({ manifest }), compensation: manifest.compensation } : null
+}
+
+function toClaimPlan(id: bigint, step: ClaimStep, asset: Asset): NamedPlan {
+  const rows: Row[] = [['policy', `${id}`]]
+  if (step.kind === 'pay') rows.push(['loss', amountText(step.lossAssets, asset)])
+  if (step.kind === 'checkpoint') rows.push(['afterwards', 'run this again: the evidence needs several transactions'])
+  const contract = step.kind === 'checkpoint' ? 'CoverProducts' : 'OperatorBonds'
+  return {
+    title: step.kind === 'pay' ? 'Pay what false evidence cost' : 'Report what false evidence cost',
+    calls: step.calls.map(call => ({ contract, ...call })),
+    effects: Object.fromEntries(rows),
+    rows,
+  }
 }
 
 export const planHarm = async (

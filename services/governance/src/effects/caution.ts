@@ -36,13 +36,20 @@ const hasWarning = ({ warning, carries = [], consentsTo = [] }: DecodedCall): bo
 
 export function needsCaution({ calls, effects }: { calls: readonly DecodedCall[]; effects: CallEffects }): boolean {
   const { warnings, changes } = statementsOf(effects)
-  // A deadline is no reason to vote against.
-  return warnings.some(({ kind }) => kind !== 'finding-deadline') || changes.some(isDangerous) || calls.some(hasWarning)
+  // A deadline is no reason to vote against. Nor are bonds that members post while the seats vote, unless they hide other calls.
+  const awaitsBonds = (one: Statement) =>
+    calls.length === 1 && one.kind === 'reverts' && revertCause(one.reason) === 'bonds'
+  return (
+    warnings.some(one => one.kind !== 'finding-deadline' && !awaitsBonds(one)) ||
+    changes.some(isDangerous) ||
+    calls.some(hasWarning)
+  )
 }
 
 /** By the name of the error. The first match counts. */
 const REVERT_CAUSES = [
   ['funds', /InsufficientBalance$|_NotFree$/],
+  ['bonds', /^Bonds_NotPosted$/],
   ['limit', /_Over(Limit|Budget)$/],
   ['permission', /Unauthorized|_Not(Safe|Owner|Manager|Sponsor|Publisher)$/],
   ['repeated', /_Already|Taken$/],

@@ -1,8 +1,10 @@
 /** The ready-made decisions of the NVM, as calls. */
+
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Address, Hex } from 'viem'
 import type { Call } from '../call.ts'
 import { type CallInput, encodeCalls, parseCalls } from '../calls-file.ts'
+import { type NextCommittee, planNextCommittee } from '../committee/next.ts'
 import { type SettingName, settings } from '../commons/fund.ts'
 import { contractsOf } from '../contracts.ts'
 import { prepareOverruling } from '../disputes/overruling.ts'
@@ -33,6 +35,7 @@ export type DecisionAction =
   | { kind: 'overrule'; aepId: Hex; isAll: boolean }
   | { kind: 'certify'; componentId: Hex; conformanceLevel: number; eql: number; expiresAt: number }
   | { kind: 'supervise'; componentId: Hex; step: (typeof caseSteps)[number] }
+  | ({ kind: 'committee' } & NextCommittee)
   | { kind: 'renewSeat'; seatId: number; termEndsAt: number }
   | { kind: 'replaceSeat'; seatId: number; owner: Address; termEndsAt: number }
   /** `terms` has the fields of a rail file (docs/how-to/rails.md), with the charter's text in place of its file name, and no packs. */
@@ -82,6 +85,8 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
     }
     case 'supervise':
       return call('ComponentRegistry', action.step, action.componentId, reasonHash)
+    case 'committee':
+      return [await planNextCommittee(chain, action)]
     case 'renewSeat':
       return call('NexusValidationModule', 'renewSeat', action.seatId, action.termEndsAt)
     case 'replaceSeat':

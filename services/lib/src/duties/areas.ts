@@ -4,10 +4,12 @@ import { disputeDuties } from '@nexus/governance/disputes/duties/area'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { paymentsArea } from '@nexus/payments/duties/duties'
+import { stakingArea } from '../staking/area.ts'
 
 export const areas: readonly DutyArea[] = [
   // One on each line.
   nvmDuties,
+  stakingArea,
   disputeDuties,
   holderArea,
   paymentsArea,

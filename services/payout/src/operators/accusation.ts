@@ -1,40 +1,16 @@
-/** Proofs that operators signed false evidence. They cost the signers their bonds. */
-import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import type { Manifest } from '@nexus/chain/manifest'
-import { readOffence } from '@nexus/cover/legacy/operator-bonds'
-import { type BondCall, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
-import { reading } from '@nexus/cover/onchain/reading'
-import { INDEX_CLAIM } from '@nexus/evidence/aep/leaves'
-import type { Files } from '@nexus/evidence/aep/pack'
-import { proveClaim } from '@nexus/evidence/aep/prove'
+/** Accusations with a proof that a relayer holds. */
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { httpTransport } from '@nexus/runtime/transport'
-import { type Hex, size } from 'viem'
-import type { SignedReport } from '../reconstruct/anchor-call.ts'
-import { anchoredReport } from '../reconstruct/anchored-report.ts'
-import { askContradictions, contradict } from '../reconstruct/contradictions.ts'
-import { signedBoth } from '../reconstruct/signed-both.ts'
+import type { Hex } from 'viem'
+import { askContradictions } from '../reconstruct/contradictions.ts'
+import { type Accusation, chooseAccusation, type Proof } from './proofs.ts'
 
-const SIGNATURE_BYTES = 64
+export { type Accusation, proveIndexClaim } from './proofs.ts'
 
-/** The Merkle proof of what a pack says about its index, as the contract takes it. */
-export function proveIndexClaim(files: Files) {
-  const { root, index, size: leaves, ...claim } = proveClaim(files, INDEX_CLAIM)
-  return { aepId: root, claim: { ...claim, index: BigInt(index), size: BigInt(leaves) } }
-}
-
-export interface AccusationSources {
-  /** From `proveIndexClaim`: the pack contradicts its anchored report. */
-  claim?: ReturnType<typeof proveIndexClaim>['claim'] | undefined
+export interface AccusationSources extends Pick<Proof, 'claim'> {
   /** The URL of a relayer that holds a second report for the same sequence. */
   relayer?: string | undefined
-}
-
-export interface Accusation {
-  call: BondCall
-  /** How many operators the proof names. */
-  signers: number
 }
 
 /**
@@ -47,31 +23,12 @@ export async function findAccusation(
   aepId: Hex,
   { claim, relayer }: AccusationSources,
 ): Promise<Accusation | null> {
-  const [report, isCulpable] = await reading(() =>
-    Promise.all([anchoredReport(chain.client, chain.manifest, aepId), isDeclaredCulpable(chain, aepId)]),
-  )
-  if (isCulpable) return toAccusation('accuseCulpable', [report])
-  if (relayer !== undefined)
-    return toAccusation('accuseEquivocation', await fetchEquivocation(chain.manifest, report, relayer))
-  return claim ? toAccusation('accuseMisstatement', [report, claim]) : null
-}
-
-const toAccusation = (name: string, args: readonly [SignedReport, ...unknown[]]): Accusation => ({
-  call: { function: name, args },
-  signers: size(args[0].signatures) / SIGNATURE_BYTES,
-})
-
-async function isDeclaredCulpable(chain: ChainReader, aepId: Hex): Promise<boolean> {
-  if (!hasEvidenceBonds(chain.manifest)) return (await readOffence(chain, aepId)).isCulpable
-  return chain.client.readContract({ ...requireBonds(chain), functionName: 'isCulpable', args: [aepId] })
-}
-
-/** The anchored report and the relayer's other one, with the signatures of the operators who signed both. */
-async function fetchEquivocation(manifest: Manifest, anchored: SignedReport, relayer: string) {
+  if (relayer === undefined) return chooseAccusation(chain, aepId, { claim })
+  const declared = await chooseAccusation(chain, aepId, {})
+  if (declared) return declared
   const transport = httpTransport()
-  const known = await askContradictions(transport, relayer).finally(() => transport.close())
-  const other = known.find(one => contradict(anchored, one))
-  if (!other)
-    throw inputError('no-other-report', `${relayer} has no second report for the sequence of this pack`, { relayer })
-  return signedBoth(manifest, [anchored, other])
+  const others = await askContradictions(transport, relayer).finally(() => transport.close())
+  const accusation = await chooseAccusation(chain, aepId, { others })
+  if (accusation) return accusation
+  throw inputError('no-other-report', `${relayer} has no second report for the sequence of this pack`, { relayer })
 }

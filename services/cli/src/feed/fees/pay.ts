@@ -1,9 +1,11 @@
+import { planDeclared } from '@nexus/cover/onchain/actions/action'
 import { amountText } from '@nexus/cover/onchain/asset'
-import { findPayingBudgets, readDueFees } from '@nexus/cover/onchain/fees/payments'
+import { collectFees } from '@nexus/cover/onchain/fees/actions'
+import { findPayingBudgets } from '@nexus/cover/onchain/fees/payments'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { inputError } from '@nexus/kit/errors'
 import { readCoverFeeCall } from '@nexus/payout/operators/cover-fees'
 import { anchoredReport } from '@nexus/payout/reconstruct/anchored-report'
+import { toCommandPlan } from '../../shared/declared.ts'
 import { flag, optional, required } from '../../shared/fields.ts'
 import type { NamedPlan } from '../../shared/named-calls.ts'
 import { reading } from '../../shared/network.ts'
@@ -44,15 +46,8 @@ export const collect = transaction({
   description: 'Send an operator the fees that were paid and not collected yet, in all tokens. Anyone can do this.',
   example: '',
   options: { operator: optional('address', 'the operator (default: your own account)', parseAddress) },
-  async plan(input, deps): Promise<NamedPlan> {
-    const operator = input.operator ?? deps.account.address
-    const due = await readDueFees(deps.network, operator)
-    if (due.length === 0) throw inputError('nothing-due', `no fees wait for ${operator}`, { operator })
-    return {
-      title: 'Collect the fees of an operator',
-      calls: due.map(({ asset }) => ({ contract: 'FeedFees', function: 'withdraw', args: [asset.address, operator] })),
-      effects: { operator, due: due.map(({ asset, assets }) => ({ asset: asset.address, assets: `${assets}` })) },
-      rows: [['operator', operator], ...due.map(({ asset, assets }) => ['fees', amountText(assets, asset)] as const)],
-    }
+  async plan({ operator }, { network, account }) {
+    const plan = await planDeclared({ chain: network, account: account.address }, collectFees, { operator })
+    return toCommandPlan(collectFees.title, plan)
   },
 })

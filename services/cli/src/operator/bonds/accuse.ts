@@ -1,9 +1,10 @@
-import { amountText } from '@nexus/cover/onchain/asset'
-import { readAccusationReward, readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
+import { planDeclared } from '@nexus/cover/onchain/actions/action'
 import { readPack } from '@nexus/evidence/aep/folder'
-import { inputError, verificationError } from '@nexus/kit/errors'
+import { verificationError } from '@nexus/kit/errors'
 import { findAccusation, proveIndexClaim } from '@nexus/payout/operators/accusation'
+import { accuse as action, planAccusation } from '@nexus/payout/operators/accuse'
 import type { Hex } from 'viem'
+import { toCommandPlan } from '../../shared/declared.ts'
 import { optional, required } from '../../shared/fields.ts'
 import { parseAepId } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
@@ -20,28 +21,12 @@ export const accuse = transaction({
       'Operator who has signatures for another pack of the same sequence, to prove that both were signed',
     ),
   },
-  async plan({ aepId, pack, relayer }, { network }) {
+  async plan({ aepId, pack, relayer }, { network, account }) {
+    const context = { chain: network, account: account.address }
     const claim = pack === undefined ? undefined : await readClaim(pack, aepId)
-    const { asset } = await readBondTerms(network)
-    const accusation = await findAccusation(network, aepId, { claim, relayer })
-    if (!accusation)
-      throw inputError(
-        'no-proof',
-        'no decision says that signing this pack was a fault: give the pack with --pack, or a relayer that has a second report with --relayer',
-        { aepId },
-      )
-    const { call, signers } = accusation
-    const reward = await readAccusationReward(network)
-    return {
-      title: 'Accuse the signers of false evidence',
-      calls: [{ contract: 'OperatorBonds', ...call }],
-      effects: { aepId, signers, rewardAssets: `${reward}` },
-      rows: [
-        ['pack', aepId],
-        ['signed by', `${signers} operators`],
-        ['reward', `${amountText(reward, asset)} for each bond`],
-      ],
-    }
+    const given = (claim ?? relayer) && (await findAccusation(network, aepId, { claim, relayer }))
+    const plan = given ? planAccusation(context, aepId, given) : planDeclared(context, action, { reading: aepId })
+    return toCommandPlan(action.title, await plan)
   },
 })
 

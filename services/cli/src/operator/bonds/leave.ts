@@ -1,8 +1,6 @@
-import { amountText } from '@nexus/cover/onchain/asset'
-import { listHeldBonds } from '@nexus/cover/onchain/operator-bonds/held'
-import { readBondRelease, readUnusedRelease } from '@nexus/cover/onchain/operator-bonds/release'
-import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { formatUtcSeconds } from '@nexus/kit/time'
+import { planDeclared } from '@nexus/cover/onchain/actions/action'
+import { leave as action } from '@nexus/cover/onchain/operator-bonds/leave'
+import { toCommandPlan } from '../../shared/declared.ts'
 import { flag, optional } from '../../shared/fields.ts'
 import { transaction } from '../../shared/transaction.ts'
 import { parseWholeNumber } from '../options.ts'
@@ -24,50 +22,8 @@ export const leave = transaction({
       conflicts: 'committee',
     },
   },
-  async plan(input, deps) {
-    const operator = input.operator ?? deps.account.address
-    const held = input.committee === undefined ? await listHeldBonds(deps.network, 'operator', operator) : []
-    const unused = held.filter(({ isSeated }) => !isSeated)
-    const isUnused = input.unannounced || (unused.length > 0 && unused.length === held.length)
-    const release = isUnused
-      ? await readUnusedRelease(deps.network, unused, deps.account.address)
-      : await readBondRelease(deps.network, operator, input.committee)
-    const other =
-      !isUnused && unused.length > 0 ? 'for its bond for a committee that was never announced, add --unannounced' : null
-    const also = other ? `; ${other}` : ''
-    if (release.kind === 'not-posted') {
-      const { state } = release
-      const message =
-        state === 'none'
-          ? `${operator} has no bond ${isUnused ? 'for a committee that was never announced: check --operator' : 'in this committee: check --operator and --committee'}`
-          : `the bond of ${operator} was ${state} already`
-      throw inputError('no-bond', `${message}${also}`, { operator, state })
-    }
-    const freeAt = formatUtcSeconds(release.freeAt)
-    if (release.kind === 'wait') {
-      const why = release.keptBecause ? `. It is kept longer because ${release.keptBecause}` : ''
-      throw tryAgainError('not-free', `the bond is free from ${freeAt} on: run this again then${why}${also}`, {
-        freeAt,
-      })
-    }
-    const { committeeId, terms } = release
-    const isFree = release.kind === 'withdraw'
-    const earlier = ', or earlier if a new committee takes over before. The operator stays liable until then'
-    return {
-      title: isFree ? 'Take the bond back' : 'Give notice for the bond',
-      calls: [
-        { contract: 'OperatorBonds', function: isFree ? 'withdraw' : 'giveNotice', args: [committeeId, operator] },
-      ],
-      effects: { operator, bondAssets: `${terms.bondAssets}`, freeAt },
-      rows: [
-        ['operator', operator],
-        ['bond', amountText(terms.bondAssets, terms.asset)],
-        [
-          'free',
-          isFree ? `now; it goes to ${release.payer}` : `from ${freeAt} on${release.canEndEarlier ? earlier : ''}`,
-        ],
-        ...(other ? [['note', other] as const] : []),
-      ],
-    }
+  async plan({ operator, committee, unannounced }, { network, account }) {
+    const texts = { operator, committee: committee?.toString(), unannounced: unannounced?.toString() }
+    return toCommandPlan(action.title, await planDeclared({ chain: network, account: account.address }, action, texts))
   },
 })

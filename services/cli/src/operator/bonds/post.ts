@@ -1,10 +1,13 @@
+import { planDeclared } from '@nexus/cover/onchain/actions/action'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { checkBondPost } from '@nexus/cover/onchain/operator-bonds/post'
 import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { committeeOf, readRegistrations } from '@nexus/evidence/relayer/operator/registration'
+import { postBond } from '@nexus/governance/committee/actions'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { optional, requiredList } from '../../shared/fields.ts'
+import { toCommandPlan } from '../../shared/declared.ts'
+import { optional, optionalList } from '../../shared/fields.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
 
@@ -21,7 +24,7 @@ export const bond = transaction({
     'Post the bond of one operator of a committee. The committee can be announced once all its bonds are posted. You pay, and get the bond back after the committee has ended, unless the operator signs false evidence.',
   example: 'operators/*.json --active-from 2027-03-01T00:00:00Z',
   args: {
-    files: requiredList('file', 'operator.json of each member, the same files as for `nexus operator committee`'),
+    files: optionalList('file', 'operator.json of each member, the same files as for `nexus operator committee`'),
   },
   options: {
     number: {
@@ -33,10 +36,17 @@ export const bond = transaction({
       conflicts: 'activeFrom',
     },
     activeFrom: optional('time', 'When the committee takes over, the same as for `nexus operator committee`'),
+    decision: optional('id', 'Open decision that names the committee, in place of the files'),
     operator: operatorField,
   },
-  async plan({ files, activeFrom, number, operator }, deps) {
+  async plan({ files = [], activeFrom, number, decision, operator }, deps) {
     const { network } = deps
+    if ((decision === undefined) === (files.length === 0))
+      throw inputError('usage', 'say which committee it is: give either --decision or the files of its members')
+    if (decision !== undefined) {
+      const context = { chain: network, account: deps.account.address }
+      return toCommandPlan(postBond.title, await planDeclared(context, postBond, { decision, operator }))
+    }
     const chosen = activeFrom === undefined ? number : parseUtcSeconds(activeFrom)
     if (chosen === undefined) throw inputError('usage', 'say which committee it is: give --active-from or --number')
     const committee = committeeOf(readRegistrations(files), chosen)

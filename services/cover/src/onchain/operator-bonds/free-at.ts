@@ -1,9 +1,11 @@
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { DAY } from '@nexus/kit/time'
 import type { Address } from 'viem'
+import { type Message, messageText } from '../actions/message.ts'
 import { type Readable, reading } from '../reading.ts'
 import { unlessRefused } from '../unless-refused.ts'
+import { say } from './messages.ts'
 
 /** As in EvidenceBonds: what a pending hearing or finding adds. */
 const MAX_KEPT_SECONDS = 60 * DAY
@@ -14,6 +16,8 @@ export interface BondsFree {
   endsAt: number
   freeAt: number
   /** Why that is later than one liability after the end, as a clause. Null if it is not. */
+  kept: Message | null
+  /** The same in English. */
   keptBecause: string | null
 }
 
@@ -39,14 +43,12 @@ export async function readBondsFree(
   const endsAt = closedAt === 0 ? activeUntil : Math.min(activeUntil, closedAt)
   const liableUntil = 'value' in liable ? Number(liable.value) : freeAt
   const hasEnd = endsAt < 2 ** 40 - 1
-  return { endsAt, freeAt, keptBecause: hasEnd ? explainKept(freeAt, liableUntil, endsAt + liabilitySeconds) : null }
+  const kept = hasEnd ? explainKept(freeAt, liableUntil, endsAt + liabilitySeconds) : null
+  return { endsAt, freeAt, kept, keptBecause: kept && messageText(kept) }
 }
 
-function explainKept(freeAt: number, liableUntil: number, plainEnd: number): string | null {
-  if (freeAt >= liableUntil + MAX_KEPT_SECONDS)
-    return `a hearing or a finding on one of the committee’s packs is pending (see \`nexus grievance list\`). If it ends without a fault, the bonds are free from ${formatUtcSeconds(liableUntil)}`
-  if (freeAt > liableUntil) return 'a pack was declared a fault, and there are seven days to accuse its signers'
-  if (liableUntil > plainEnd)
-    return 'a dispute or a hold kept one of the committee’s packs open, and there must be time to accuse after it'
-  return null
+function explainKept(freeAt: number, liableUntil: number, plainEnd: number): Message | null {
+  if (freeAt >= liableUntil + MAX_KEPT_SECONDS) return say('keptForHearing', { time: { at: liableUntil } })
+  if (freeAt > liableUntil) return say('keptForFault')
+  return liableUntil > plainEnd ? say('keptForDispute') : null
 }

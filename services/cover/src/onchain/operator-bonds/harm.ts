@@ -1,8 +1,8 @@
 /** Compensation from the bonds of operators, for a cover that false evidence has harmed. */
+
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
 import { addressAt } from '@nexus/chain/contracts'
-import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import {
   type CheckpointCall,
@@ -12,6 +12,7 @@ import {
 } from '@nexus/runtime/pools/checkpoints'
 import { type Address, encodeAbiParameters, type Hex } from 'viem'
 import type { AnchoredPack } from '../../terms/covers/expected.ts'
+import { refusal, tooEarly } from '../actions/message.ts'
 import { createClientReader } from '../client-reader.ts'
 import { readingsWithin } from '../evidence.ts'
 import { readHistory } from '../history.ts'
@@ -22,6 +23,7 @@ import type { ContractReader } from '../pools/version.ts'
 import { type Readable, reading } from '../reading.ts'
 import { unlessRefused } from '../unless-refused.ts'
 import { chooseReport } from './loss.ts'
+import { say } from './messages.ts'
 import { type BondCall, requireBonds } from './terms.ts'
 
 type Bonds = ReturnType<typeof requireBonds>
@@ -138,7 +140,7 @@ export async function readHarmStep(
 ): Promise<ClaimStep> {
   const { id, book } = cover
   const harm = await reading(() => client.readContract({ ...bonds, functionName: 'harmOf', args: [book, id] }))
-  if (harm.isPaid) throw inputError('already-paid', `${id} was compensated already`, { policyId: id })
+  if (harm.isPaid) throw refusal('already-paid', say('alreadyCompensated'), { policyId: id })
   const { configVersion, assets } = harm
   const report = ({ falseAep, evidence }: Lie): ClaimStep => ({
     kind: 'report',
@@ -151,7 +153,7 @@ export async function readHarmStep(
     // Without a loss to choose, the contract's refusal of the first report says why.
     const lie = chooseReport(harm, await readLosses(client, bonds, cover, lies)) ?? lies[0]
     if (lie) return report(lie)
-    throw inputError('no-loss', 'none of its evidence was proved false: see `nexus operator accuse`', { policyId: id })
+    throw refusal('no-loss', say('noLie'), { policyId: id })
   }
   const [account, closesAt, freeAt, block] = await reading(() =>
     Promise.all([
@@ -168,12 +170,26 @@ export async function readHarmStep(
     const renewal = chooseReport(harm, await readLosses(client, bonds, cover, lies))
     if (renewal) return report(renewal)
   }
-  if (assets === 0n) throw inputError('no-loss', `${id} was paid what the true evidence says`, { policyId: id })
+  if (assets === 0n) throw refusal('no-loss', say('noLoss'), { policyId: id })
   if (block.timestamp < closesAt) throw notDividedError(id, Number(closesAt), assets)
   if (!account.isDivided && block.timestamp < freeAt) throw stillLiableError(id, Number(freeAt), assets)
   const divide = { function: 'divide', args: [configVersion] }
   const pay = { function: 'compensate', args: [book, id] }
   return { kind: 'pay', calls: account.isDivided ? [pay] : [divide, pay], lossAssets: assets }
+}
+
+/** The report that would change a cover's record, or null. `isUnknown`: its evidence needs a checkpoint before a loss can be computed. */
+export async function findLossToReport({ client }: Pick<Readable, 'client'>, bonds: Bonds, cover: Harmed) {
+  const [harm, lies] = await Promise.all([
+    reading(() => client.readContract({ ...bonds, functionName: 'harmOf', args: [cover.book, cover.id] })),
+    readLies(client, bonds, cover),
+  ])
+  const [first] = lies
+  if (!first || harm.isPaid) return null
+  if (await findCheckpoint(cover, lies))
+    return harm.configVersion === 0 ? { ...first, dueAssets: 0n, paidAssets: 0n, isUnknown: true } : null
+  const loss = chooseReport(harm, await readLosses(client, bonds, cover, lies))
+  return loss && { ...loss, isUnknown: false }
 }
 
 async function findCheckpoint({ stepBefore }: Harmed, lies: readonly Lie[]): Promise<ClaimStep | undefined> {
@@ -211,7 +227,7 @@ async function readLosses(client: Readable['client'], bonds: Bonds, { id, book }
 
 export function notDividedError(policyId: bigint, closesAtSeconds: number, lossAssets: bigint) {
   const closesAt = formatUtcSeconds(closesAtSeconds)
-  return tryAgainError('not-divided', `the loss is reported: run this again from ${closesAt} on to have it paid`, {
+  return tooEarly('not-divided', say('lossWaits', { time: { at: closesAtSeconds } }), {
     policyId,
     closesAt,
     lossAssets,
@@ -221,9 +237,5 @@ export function notDividedError(policyId: bigint, closesAtSeconds: number, lossA
 /** More bonds can be lost until then, and all are divided at once. */
 function stillLiableError(policyId: bigint, freeAtSeconds: number, lossAssets: bigint) {
   const closesAt = formatUtcSeconds(freeAtSeconds)
-  return tryAgainError(
-    'not-divided',
-    `the loss is reported, but a hearing or a hold keeps the committee’s bonds: run this again when that has ended, or from ${closesAt} on`,
-    { policyId, closesAt, lossAssets },
-  )
+  return tooEarly('not-divided', say('lossIsHeld', { time: { at: freeAtSeconds } }), { policyId, closesAt, lossAssets })
 }

@@ -3,8 +3,12 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
+import { type ActionContext, type ActionPlan, actionCall, inOrder, planApprovalOf } from '../actions/action.ts'
+import { amountValue } from '../actions/message.ts'
 import { type Readable, reading } from '../reading.ts'
 import { readCommitteeVersions } from './held.ts'
+import { say } from './messages.ts'
+import { readBondTerms, requireBonds } from './terms.ts'
 
 export interface BondPost {
   committeeId: Hex
@@ -43,4 +47,14 @@ export async function checkBondPost(network: Readable, post: BondPost): Promise<
   if ((await readCommitteeVersions(network)).has(committeeId)) return null
   // Only a warning: a call of `announce` by hand can take that time as the number, with a later start.
   return `a committee can no longer start at ${formatUtcSeconds(activeFrom)}, so this bond would back nothing: agree on an --active-from after ${formatUtcSeconds(earliestAt)}, with time for the decision. \`nexus operator leave\` returns an unused bond after 30 days`
+}
+
+/** The calls that post a bond whose committee was checked. @throws Refusal `not-enough` */
+export async function planBondPost(context: ActionContext, committeeId: Hex, operator: Address): Promise<ActionPlan> {
+  const bonds = requireBonds(context.chain)
+  const { asset, bondAssets } = await readBondTerms(context.chain)
+  const approval = await planApprovalOf(context, { asset, spender: bonds.address, assets: bondAssets })
+  const sentence = say('bondCall', { amount: amountValue(bondAssets, asset), operator: { account: operator } })
+  const post = actionCall(sentence, { ...bonds, functionName: 'post', args: [committeeId, operator] })
+  return { calls: inOrder([...approval, post]), effects: { operator, committeeId, bondAssets: `${bondAssets}` } }
 }

@@ -1,11 +1,12 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
+import { type Message, messageText, refusal } from '../actions/message.ts'
 import { type Readable, reading } from '../reading.ts'
 import { readBondsFree } from './free-at.ts'
 import type { HeldBond } from './held.ts'
+import { say } from './messages.ts'
 import { type BondTerms, readBondTerms, requireBonds } from './terms.ts'
 
 /** As in EvidenceBonds: after this notice, a committee without a successor can be closed. */
@@ -18,7 +19,7 @@ const bondStates = ['none', 'posted', 'slashed', 'returned'] as const
 export type BondRelease =
   | { kind: 'not-posted'; state: 'none' | 'slashed' | 'returned' }
   /** `keptBecause` says why that is later than usual. */
-  | { kind: 'wait'; freeAt: number; keptBecause?: string }
+  | { kind: 'wait'; freeAt: number; keptBecause?: string; kept?: Message }
   | { kind: 'withdraw'; committeeId: Hex; freeAt: number; payer: Address; terms: BondTerms }
   | {
       kind: 'give-notice'
@@ -26,6 +27,7 @@ export type BondRelease =
       freeAt: number
       /** The bond is free earlier if a new committee takes over during the notice. */
       canEndEarlier: boolean
+      payer: Address
       terms: BondTerms
     }
 
@@ -33,8 +35,10 @@ export type BondRelease =
 export async function readBondRelease(network: Readable, operator: Address, version?: number): Promise<BondRelease> {
   const terms = await readBondTerms(network)
   const { liabilitySeconds } = terms
-  const { committeeId, bond, free, now } = await reading(() => readBond(network, operator, liabilitySeconds, version))
-  const { endsAt, keptBecause } = free
+  const { committeeId, configVersion, bond, free, now } = await reading(() =>
+    readBond(network, operator, liabilitySeconds, version),
+  )
+  const { endsAt, kept } = free
   const state = bondStates[bond.state] ?? 'none'
   if (state !== 'posted') return { kind: 'not-posted', state }
 
@@ -43,11 +47,15 @@ export async function readBondRelease(network: Readable, operator: Address, vers
   const ownFreeAt = endsCommittee || bond.freeAt === 0 ? null : bond.freeAt
   const freeAt = Math.min(free.freeAt, ownFreeAt ?? Number.POSITIVE_INFINITY)
   if (now >= freeAt) return { kind: 'withdraw', committeeId, freeAt: now, payer: bond.payer, terms }
-  if (ownFreeAt !== null || now >= endsAt) return { kind: 'wait', freeAt, ...(keptBecause && { keptBecause }) }
+  if (ownFreeAt !== null || now >= endsAt)
+    return { kind: 'wait', freeAt, ...(kept && { kept, keptBecause: messageText(kept) }) }
+  // The first notice of any member counts for all.
+  const endsBy = endsCommittee ? (await readEndsBy(network, configVersion)) || now + NOTICE_SECONDS : now
   return {
     kind: 'give-notice',
     committeeId,
-    freeAt: now + (endsCommittee ? NOTICE_SECONDS : 0) + liabilitySeconds,
+    freeAt: Math.max(now, endsBy) + liabilitySeconds,
+    payer: bond.payer,
     canEndEarlier: endsCommittee,
     terms,
   }
@@ -65,14 +73,16 @@ export async function readUnusedRelease(
   const [first] = unused
   if (!first) return { kind: 'not-posted', state: 'none' }
   const bond = unused.find(({ payer }) => isAddressEqual(payer, sender))
-  if (!bond)
-    throw inputError('not-payer', `only ${first.payer}, which paid this bond, can take it back: use that account`, {
-      payer: first.payer,
-    })
+  if (!bond) throw refusal('not-payer', say('notPayer', { payer: { account: first.payer } }), { payer: first.payer })
   const { committeeId, payer, freeAt } = bond
   const now = Number((await reading(() => network.client.getBlock())).timestamp)
   if (now < freeAt) return { kind: 'wait', freeAt }
   return { kind: 'withdraw', committeeId, freeAt: now, payer, terms: await readBondTerms(network) }
+}
+
+async function readEndsBy(network: Readable, version: number): Promise<number> {
+  const call = { ...requireBonds(network), functionName: 'accountOf', args: [version] } as const
+  return (await reading(() => network.client.readContract(call))).endsBy
 }
 
 async function findBondedCommittee(network: Readable, operator: Address): Promise<number> {
@@ -104,6 +114,6 @@ async function readBond(network: Readable, operator: Address, liabilitySeconds: 
     client.getBlock(),
     hasEvidenceBonds(manifest) ? readBondsFree(network, bonds.address, configVersion) : null,
   ])
-  const frozen = { endsAt: activeUntil, freeAt: activeUntil + liabilitySeconds, keptBecause: null }
-  return { committeeId, bond, free: free ?? frozen, now: Number(block.timestamp) }
+  const frozen = { endsAt: activeUntil, freeAt: activeUntil + liabilitySeconds, kept: null }
+  return { committeeId, configVersion, bond, free: free ?? frozen, now: Number(block.timestamp) }
 }

@@ -1,10 +1,9 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { leastQuorum } from '@nexus/kit/report'
 import { address, hash, parseConfig, readConfig, url } from '@nexus/runtime/config'
 import { cardSchema } from '@nexus/runtime/network/card'
+import { committeeOf } from '@nexus/runtime/network/committee'
 import { z } from 'zod'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
 import { publicUrlSchema } from '../publish/config.ts'
@@ -67,24 +66,7 @@ export const publicStoresOf = (members: readonly Registration[]): string[] =>
     return publicUrl ?? (isOpen ? url : [])
   })
 
-const [MIN_OPERATORS, MAX_OPERATORS] = [4, 31]
-
-/** As `OperatorBonds.committeeIdOf` takes a committee. Its number is when it takes over, in unix seconds. */
-export function committeeOf(members: readonly Registration[], activeFrom: number): [Hex[], Hex[], number, bigint] {
-  const { length } = members
-  if (length < MIN_OPERATORS || length > MAX_OPERATORS)
-    throw inputError(
-      'committee-size',
-      `a committee has ${MIN_OPERATORS} to ${MAX_OPERATORS} operators, not ${length}: give the operator.json of each member`,
-      { operators: length },
-    )
-  return [
-    members.map(({ operator }) => operator),
-    members.map(({ pqPublicKeyHash }) => pqPublicKeyHash),
-    leastQuorum(length),
-    BigInt(activeFrom),
-  ]
-}
+export { committeeOf }
 
 /**
  * The call that announces a committee, as `nexus nvm open --calls` takes it.

@@ -1,0 +1,114 @@
+/** The money beside the bonds: what slashings pay, and the budgets for fees. */
+import { endBudget, fundBudget } from '@nexus/cover/onchain/fees/actions'
+import { listBudgets } from '@nexus/cover/onchain/fees/budgets'
+import { readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
+import { claimLoss, divideBonds } from '@nexus/cover/onchain/operator-bonds/slashing-actions'
+import { isDivisionDue, listSlashings, type Slashing } from '@nexus/cover/onchain/operator-bonds/slashings'
+import { readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
+import { ActionButton } from '../actions/action-form.tsx'
+import type { Suite } from '../chain/open.ts'
+import { Card } from '../ui/layout.tsx'
+import { useLive } from '../ui/live.tsx'
+import { Name } from '../ui/name.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
+import * as formats from '../words/formats.ts'
+import { useStakingWords } from './words.ts'
+import './staking.css'
+
+async function readSlashings(suite: Suite) {
+  const [ledger, terms, block] = await Promise.all([
+    readBondLedger(suite),
+    readBondTerms(suite),
+    suite.client.getBlock(),
+  ])
+  return { slashings: await listSlashings(suite, ledger), terms, now: Number(block.timestamp) }
+}
+
+/** @param lost changes with the sum of lost bonds, so that a new slashing is read at once */
+export function Slashings({ lost }: { lost: bigint }) {
+  const { say, locale } = useStakingWords()
+  const { data, error, pending, again } = useLive(`slashings ${lost}`, readSlashings)
+  if (!data) return error ? pending : null
+  const { slashings, terms, now } = data
+  if (slashings.length === 0) return null
+  const amount = (assets: bigint) => formats.amount(locale, assets, terms.asset)
+  function standing({ parts, closesAt, dividesAt }: Slashing): string {
+    if (parts) {
+      const { coverAssets, poolAssets, commonsAssets } = parts
+      return say('slashing.divided', {
+        covers: amount(coverAssets),
+        pools: amount(poolAssets),
+        commons: amount(commonsAssets),
+      })
+    }
+    if (closesAt === null || dividesAt === null) return say('slashing.serving')
+    if (now < closesAt) return say('slashing.open', { time: formats.moment(locale, closesAt) })
+    return say('slashing.closed', { time: formats.moment(locale, dividesAt) })
+  }
+  return (
+    <Card title={say('slashing.title')}>
+      <ul className="stakes">
+        {slashings.toReversed().map(slashing => {
+          const { version, lostBonds } = slashing
+          return (
+            <li key={version}>
+              <p key={standing(slashing)}>
+                <strong>
+                  {say('slashing.lost', { version, amount: amount(BigInt(lostBonds) * terms.bondAssets) })}
+                </strong>
+                <small>{standing(slashing)}</small>
+              </p>
+              <ActionButton
+                action={divideBonds}
+                given={{ committee: `${version}` }}
+                isOffered={isDivisionDue(slashing, now)}
+                changed={again}
+              />
+            </li>
+          )
+        })}
+      </ul>
+      <ActionButton action={claimLoss} changed={again} />
+    </Card>
+  )
+}
+
+export function Budgets() {
+  const { say, locale } = useStakingWords()
+  const own = useOwnAccount()?.toLowerCase()
+  const { data, error, pending, again } = useLive('fee budgets', suite => listBudgets(suite))
+  if (!data) return error ? pending : null
+  const budgets = data.filter(({ endsAt, assets }) => endsAt === null || assets > 0n)
+  if (budgets.length === 0) return null
+  return (
+    <Card title={say('budgets.title')}>
+      <ul className="stakes">
+        {budgets.map(({ id, assets, feeAssets, asset, sponsor, endsAt }) => {
+          const given = { budget: `${id}` }
+          const text = say('budgets.left', {
+            ...given,
+            amount: formats.amount(locale, assets, asset),
+            fee: formats.amount(locale, feeAssets, asset),
+          })
+          return (
+            <li key={`${id}`}>
+              <p key={`${text} ${endsAt}`}>
+                {text} {endsAt && say('budgets.ends', { time: formats.moment(locale, endsAt) })}
+                <small>
+                  {say('bond.paid-by')} <Name address={sponsor} />
+                </small>
+              </p>
+              <ActionButton action={fundBudget} given={given} isOffered={endsAt === null} changed={again} />
+              <ActionButton
+                action={endBudget}
+                given={given}
+                isOffered={endsAt === null && sponsor.toLowerCase() === own}
+                changed={again}
+              />
+            </li>
+          )
+        })}
+      </ul>
+    </Card>
+  )
+}

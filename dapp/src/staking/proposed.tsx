@@ -1,0 +1,91 @@
+import { readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
+import { postBond } from '@nexus/governance/committee/actions'
+import { listProposedCommittees, type ProposedCommittee } from '@nexus/governance/committee/proposed'
+import type { Address, Hex } from 'viem'
+import { ActionButton } from '../actions/action-form.tsx'
+import type { Suite } from '../chain/open.ts'
+import { Badge } from '../ui/badge.tsx'
+import { Card } from '../ui/layout.tsx'
+import { useLive } from '../ui/live.tsx'
+import { Name } from '../ui/name.tsx'
+import * as formats from '../words/formats.ts'
+import { useStakingWords } from './words.ts'
+import './staking.css'
+
+async function readProposed(suite: Suite, decisionId?: Hex) {
+  const [ledger, { timestamp }] = await Promise.all([readBondLedger(suite), suite.client.getBlock()])
+  return listProposedCommittees(suite, ledger, Number(timestamp), decisionId)
+}
+
+interface ProposedProps {
+  /** Only that of this decision, for its page. */
+  decisionId?: Hex
+  /** Only committees with this member. */
+  member?: Address
+  changed?: () => void
+}
+
+/** Who has bonded for the committees that the seats are deciding on, and until when the others can. */
+export function ProposedCommittees({ decisionId, member, changed }: ProposedProps) {
+  const key = `proposed committees ${decisionId}`
+  const { data, error, pending, again } = useLive(key, suite => readProposed(suite, decisionId))
+  if (!data) return error ? pending : null
+  return data
+    .filter(({ members }) => !member || members.some(({ operator }) => operator === member))
+    .map(committee => (
+      <Proposed
+        key={committee.decision.id}
+        committee={committee}
+        isOnDecision={decisionId !== undefined}
+        changed={() => {
+          again()
+          changed?.()
+        }}
+      />
+    ))
+}
+
+function Proposed(props: { committee: ProposedCommittee; isOnDecision: boolean; changed: () => void }) {
+  const { say, locale } = useStakingWords()
+  const { committee, isOnDecision, changed } = props
+  const { members, quorum, readyAt, isTooLate, committeeId } = committee
+  const decision = committee.decision.id
+  const missing = members.filter(({ needsBond }) => needsBond).length
+  const [start, deadline] = [formats.moment(locale, committee.activeFrom), formats.moment(locale, committee.executeBy)]
+  const sentences = [
+    say('proposed.terms', { quorum, operators: members.length, start }),
+    committeeId && say('proposed.bonded', { bonded: members.length - missing, operators: members.length }),
+    readyAt
+      ? say('proposed.between', { from: formats.moment(locale, readyAt), deadline })
+      : say('proposed.by', { deadline }),
+  ]
+  const text = isTooLate ? say('proposed.late') : sentences.filter(Boolean).join(' ')
+  return (
+    <Card
+      title={say('proposed.title')}
+      side={!isOnDecision && <a href={`#/decision/${decision}`}>{say('proposed.decision')}</a>}
+    >
+      <p key={text}>{text}</p>
+      <ul className="stakes">
+        {members.map(({ operator, needsBond }) => (
+          <li key={operator}>
+            <a href={`#/staking/${operator}`}>
+              <Name address={operator} />
+            </a>
+            {committeeId && (
+              <Badge tone={needsBond ? 'warm' : 'good'}>
+                {say(needsBond ? 'proposed.missing' : 'proposed.posted')}
+              </Badge>
+            )}
+            <ActionButton
+              action={postBond}
+              given={{ decision, operator }}
+              isOffered={needsBond && !isTooLate}
+              changed={changed}
+            />
+          </li>
+        ))}
+      </ul>
+    </Card>
+  )
+}

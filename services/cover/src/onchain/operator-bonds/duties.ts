@@ -1,0 +1,106 @@
+/** What waits for those who have a bond, and for those whom lost bonds pay. */
+import type { Hex } from 'viem'
+import { type Duty, type DutyContext, type DutyKind, toDuty } from '../actions/duty.ts'
+import { amountValue } from '../actions/message.ts'
+import { leave } from './leave.ts'
+import type { BondLedger } from './ledger.ts'
+import { listOwnLosses } from './losses.ts'
+import { say } from './messages.ts'
+import { claimLoss, closeCommittee, rewardDisputer } from './slashing-actions.ts'
+import { listDisputeRewards, type Slashing } from './slashings.ts'
+import { listStakes, toLeaveInput } from './stake.ts'
+import { readBondTerms } from './terms.ts'
+
+export const bondDutyKinds = {
+  withdraw: { name: 'staking.withdraw', role: 'operator', action: leave },
+  notice: { name: 'staking.notice', role: 'operator', action: closeCommittee, hasOwnForm: true },
+  close: { name: 'staking.close', role: 'operator', action: closeCommittee },
+  reward: { name: 'staking.reward', role: 'party', action: rewardDisputer },
+  report: { name: 'staking.report', role: 'holder', action: claimLoss },
+  claim: { name: 'staking.claim', role: 'holder', action: claimLoss },
+} as const satisfies Record<string, DutyKind>
+
+/** For the payer, to whom a bond returns. @param awaited the committees that open decisions would announce */
+export async function findFreeBonds(
+  { chain, account, now }: DutyContext,
+  ledger: BondLedger,
+  awaited: readonly (Hex | null)[],
+): Promise<Duty[]> {
+  const bonds = ledger.bonds.filter(
+    ({ state, payer, committeeId }) => state === 'posted' && payer === account && !awaited.includes(committeeId),
+  )
+  const free = (await listStakes(chain, { ...ledger, bonds }, account)).filter(
+    ({ freeAt }) => freeAt !== null && now >= freeAt,
+  )
+  if (free.length === 0) return []
+  const { asset, bondAssets } = await readBondTerms(chain)
+  return free.map(stake =>
+    toDuty(bondDutyKinds.withdraw, `${stake.committeeId}:${stake.operator}`, {
+      task: say('withdrawTask', { amount: amountValue(bondAssets, asset), operator: { account: stake.operator } }),
+      ifSilent: say('moneyWaits'),
+      deadline: null,
+      page: `#/staking/${account}`,
+      input: toLeaveInput(stake),
+    }),
+  )
+}
+
+/** For the members and payers of a committee that has notice and no successor. */
+export function findNoticeDuties(
+  { account, now }: DutyContext,
+  { bonds }: BondLedger,
+  { version, endsBy }: { version: number; endsBy: number },
+): Duty[] {
+  const own = bonds.filter(({ operator, payer }) => operator === account || payer === account)
+  if (!own.some(bond => bond.version === version && bond.state === 'posted')) return []
+  const isDue = now >= endsBy
+  return [
+    toDuty(isDue ? bondDutyKinds.close : bondDutyKinds.notice, `${version}`, {
+      task: say(isDue ? 'closeTask' : 'noticeTask', { version }),
+      ifSilent: say(isDue ? 'closeSilent' : 'noticeSilent'),
+      deadline: isDue ? null : endsBy,
+      page: '#/staking',
+      input: { committee: `${version}` },
+    }),
+  ]
+}
+
+export async function findRewardDuties(
+  { chain, account }: DutyContext,
+  ledger: BondLedger,
+  slashings: readonly Slashing[],
+): Promise<Duty[]> {
+  const own = (await listDisputeRewards(chain, ledger, slashings)).filter(({ disputer }) => disputer === account)
+  if (own.length === 0) return []
+  const { asset } = await readBondTerms(chain)
+  return own.map(({ aepId, assets, dividesAt }) =>
+    toDuty(bondDutyKinds.reward, aepId, {
+      task: say('rewardTask', { amount: amountValue(assets, asset) }),
+      ifSilent: say('rewardSilent'),
+      deadline: dividesAt,
+      page: `#/evidence/${aepId}`,
+      input: { reading: aepId },
+    }),
+  )
+}
+
+export async function findLossDuties(
+  context: DutyContext,
+  ledger: BondLedger,
+  slashings: readonly Slashing[],
+): Promise<Duty[]> {
+  const losses = await listOwnLosses(context, ledger, slashings)
+  if (losses.length === 0) return []
+  const { asset } = await readBondTerms(context.chain)
+  return losses.map(({ step, coverId, assets, slashing }) => {
+    const values = { amount: amountValue(assets, asset), cover: coverId }
+    const isReport = step === 'report'
+    return toDuty(bondDutyKinds[step], coverId, {
+      task: assets === 0n ? say('reportUnknownTask', { cover: coverId }) : say(`${step}Task`, values),
+      ifSilent: say(isReport ? 'reportSilent' : 'moneyWaits'),
+      deadline: isReport ? slashing.closesAt : null,
+      page: `#/cover/${coverId}`,
+      input: { cover: coverId },
+    })
+  })
+}

@@ -1,0 +1,88 @@
+/** The steps to the next committee: a seat proposes it, its members bond, and anybody announces it. */
+
+import { type ActionContext, actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
+import { addressesField, hashField, reasonField, timeField } from '@nexus/cover/onchain/actions/fields'
+import { refusal, tooEarly } from '@nexus/cover/onchain/actions/message'
+import { readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
+import { say } from '@nexus/cover/onchain/operator-bonds/messages'
+import { operatorField } from '@nexus/cover/onchain/operator-bonds/operator-field'
+import { planBondPost } from '@nexus/cover/onchain/operator-bonds/post'
+import { type Hex, isAddressEqual } from 'viem'
+import { moduleCall } from '../nvm/module.ts'
+import { openingCall, randomNonce } from '../nvm/open.ts'
+import { encodeRationale } from '../nvm/rationale.ts'
+import { readSeats } from '../seats.ts'
+import { planNextCommittee } from './next.ts'
+import { listProposedCommittees, type ProposedCommittee } from './proposed.ts'
+
+async function requireProposed({ chain }: ActionContext, decisionId: Hex): Promise<ProposedCommittee> {
+  const [ledger, { timestamp }] = await Promise.all([readBondLedger(chain), chain.client.getBlock()])
+  const [proposed] = await listProposedCommittees(chain, ledger, Number(timestamp), decisionId)
+  if (!proposed) throw refusal('no-such-decision', say('notProposed'), { decisionId })
+  if (proposed.isTooLate) throw refusal('too-late', say('tooLate'), { decisionId })
+  return proposed
+}
+
+export const proposeCommittee = defineAction({
+  name: 'staking.propose',
+  title: say('proposeTitle'),
+  about: say('proposeAbout'),
+  who: say('proposeWho'),
+  done: say('proposeDone'),
+  fields: {
+    members: addressesField(say('membersField')),
+    start: timeField(say('startField')),
+    reason: reasonField(say('reasonField')),
+  },
+  async plan({ chain, account }, { members, start, reason }) {
+    const seat = (await readSeats(chain)).find(({ owner }) => isAddressEqual(owner, account))
+    if (!seat || seat.lapsed) throw refusal('no-seat', say('proposeWho'), { account })
+    const calls = [await planNextCommittee(chain, { operators: members, activeFrom: start })]
+    const rationale = encodeRationale({ rationale: reason })
+    const proposal = { seatId: seat.seatId, nonce: randomNonce(), calls, ...rationale, citedAeps: [] }
+    const sentence = say('proposeCall', { count: members.length, start: { at: start } })
+    return { calls: [actionCall(sentence, openingCall(chain, proposal))], effects: { members, activeFrom: start } }
+  },
+})
+
+export const postBond = defineAction({
+  name: 'staking.bond',
+  title: say('bondTitle'),
+  about: say('bondAbout'),
+  who: say('bondWho'),
+  done: say('bondDone'),
+  fields: {
+    decision: hashField(say('decisionField')),
+    operator: operatorField,
+  },
+  async plan(context, { decision, operator = context.account }) {
+    const { committeeId, members } = await requireProposed(context, decision)
+    const member = members.find(one => isAddressEqual(one.operator, operator))
+    const named = { operator: { account: operator } }
+    if (!member) throw refusal('not-a-member', say('notMember', named), { operator })
+    if (!committeeId || !member.needsBond) throw refusal('already-posted', say('needsNoBond', named), { operator })
+    return planBondPost(context, committeeId, operator)
+  },
+})
+
+export const announceCommittee = defineAction({
+  name: 'staking.announce',
+  title: say('announceTitle'),
+  about: say('announceAbout'),
+  who: say('anyone'),
+  done: say('announceDone'),
+  fields: { decision: hashField(say('decisionField')) },
+  async plan(context, input) {
+    const { decision, state, members, readyAt, activeFrom } = await requireProposed(context, input.decision)
+    const count = members.filter(({ needsBond }) => needsBond).length
+    if (count > 0) throw tooEarly('bonds-missing', say('bondsMissing', { count }))
+    if (state !== 'ready')
+      throw tooEarly('not-ready', readyAt ? say('notBefore', { time: { at: readyAt } }) : say('notPassed'))
+    const call = moduleCall(context.chain, 'execute', 'execute', [
+      decision.id,
+      decision.proposal.calls,
+      decision.contextHash,
+    ])
+    return { calls: [actionCall(say('announceCall', { start: { at: activeFrom } }), call)], effects: { activeFrom } }
+  },
+})

@@ -1,0 +1,114 @@
+/** What waits until a committee has its successor. */
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
+import {
+  type BondLedger,
+  findCommittees,
+  listNotices,
+  readCurrentVersion,
+  sinceDeployment,
+} from '@nexus/cover/onchain/operator-bonds/ledger'
+import { say } from '@nexus/cover/onchain/operator-bonds/messages'
+import { readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
+import { readEvents } from '@nexus/runtime/events'
+import type { Address } from 'viem'
+import { readSeats } from '../seats.ts'
+import { announceCommittee, postBond, proposeCommittee } from './actions.ts'
+import type { ProposedCommittee } from './proposed.ts'
+
+export const committeeDutyKinds = {
+  bond: { name: 'staking.bond', role: 'operator', action: postBond },
+  announce: { name: 'staking.announce', role: 'seat', action: announceCommittee },
+  succeed: { name: 'staking.succeed', role: 'seat', action: proposeCommittee, hasOwnForm: true },
+} as const satisfies Record<string, DutyKind>
+
+export const holdsSeat = async ({ chain, account }: DutyContext): Promise<boolean> =>
+  chain.manifest.governance !== undefined &&
+  (await readSeats(chain)).some(({ owner, lapsed }) => owner === account && !lapsed)
+
+/** For each member, and for whoever paid its last bond. */
+export async function findBondDuties(
+  { chain, account }: DutyContext,
+  { bonds }: BondLedger,
+  proposed: readonly ProposedCommittee[],
+): Promise<Duty[]> {
+  const isOwn = (operator: Address) =>
+    operator === account ||
+    bonds.findLast(bond => bond.operator === operator && bond.version !== undefined)?.payer === account
+  const missing = proposed.flatMap(committee =>
+    committee.members.filter(one => one.needsBond && isOwn(one.operator)).map(one => ({ ...committee, ...one })),
+  )
+  if (missing.length === 0) return []
+  const { asset, bondAssets } = await readBondTerms(chain)
+  // Two decisions can name one committee. The later deadline counts.
+  const distinct = new Map(
+    missing.sort((a, b) => a.executeBy - b.executeBy).map(one => [`${one.committeeId}:${one.operator}`, one]),
+  )
+  return [...distinct].map(([subject, { decision, operator, executeBy }]) =>
+    toDuty(committeeDutyKinds.bond, subject, {
+      task: say('bondTask', { amount: amountValue(bondAssets, asset), operator: { account: operator } }),
+      ifSilent: say('bondSilent'),
+      deadline: executeBy,
+      page: `#/staking/${operator}`,
+      input: { decision: decision.id, operator },
+    }),
+  )
+}
+
+/** The start that a decision names can end it before the NVM's own deadline. */
+export async function findAnnounceDuties(
+  context: DutyContext,
+  proposed: readonly ProposedCommittee[],
+): Promise<Duty[]> {
+  const due = proposed.filter(({ state, members }) => state === 'ready' && !members.some(one => one.needsBond))
+  const isSeat = due.length > 0 && (await holdsSeat(context))
+  return due
+    .filter(({ members }) => isSeat || members.some(({ operator }) => operator === context.account))
+    .map(({ decision, executeBy }) =>
+      toDuty({ ...committeeDutyKinds.announce, role: isSeat ? 'seat' : 'operator' }, decision.id, {
+        task: say('announceTask'),
+        ifSilent: say('announceSilent'),
+        deadline: executeBy,
+        page: `#/decision/${decision.id}`,
+        input: { decision: decision.id },
+      }),
+    )
+}
+
+/** The committee in force, if it is closed or has notice, and no successor is announced. */
+export async function findEndingCommittee({ chain, now }: DutyContext, ledger: BondLedger) {
+  const notices = listNotices(chain, ledger)
+  const hasFault = ledger.events.some(
+    ({ eventName }) => eventName === 'BondSlashed' || eventName === 'DeclaredCulpable',
+  )
+  if (notices.length === 0 && !hasFault) return undefined
+  const registry = { address: chain.manifest.registry, abi: evidenceRegistryAbi } as const
+  const [version, closings] = await Promise.all([
+    readCurrentVersion(chain),
+    readEvents(chain.client, { ...registry, ...sinceDeployment(chain), eventName: 'ConfigurationClosed' }),
+  ])
+  if (findCommittees(ledger, now, version).next) return undefined
+  const isClosed = closings.findLast(({ args }) => args.configVersion === version)?.args.closed ?? false
+  const committeeId = ledger.bonds.find(bond => bond.version === version)?.committeeId
+  const endsBy = notices.find(notice => notice.committeeId === committeeId)?.endsBy
+  if (isClosed) return { version, isClosed: true } as const
+  return endsBy === undefined ? undefined : ({ version, isClosed: false, endsBy } as const)
+}
+
+export type EndingCommittee = NonNullable<Awaited<ReturnType<typeof findEndingCommittee>>>
+
+/** It ends when a successor is proposed, and comes back if that decision fails. */
+export async function findSuccessionDuties(context: DutyContext, ending: EndingCommittee): Promise<Duty[]> {
+  if (!(await holdsSeat(context))) return []
+  const { version } = ending
+  return [
+    toDuty(committeeDutyKinds.succeed, `${version}`, {
+      task: say(ending.isClosed ? 'succeedClosedTask' : 'succeedNoticeTask', { version }),
+      ifSilent: say(ending.isClosed ? 'succeedClosedSilent' : 'noticeSilent'),
+      deadline: ending.isClosed ? null : ending.endsBy,
+      page: '#/decision/new/committee',
+      input: {},
+    }),
+  ]
+}
