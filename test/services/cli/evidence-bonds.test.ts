@@ -20,6 +20,7 @@ import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { getAddress, type Hex, keccak256, stringToHex, toHex, zeroAddress, zeroHash } from 'viem'
 import { checkBonds, checkCommittee } from '../../../deploy/doctor/evidence.ts'
+import { listStakingDuties } from '../../support/staking-duties.ts'
 import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
 import { auditJson } from '../reconstruct/auditor.ts'
 import { anchorReport } from './anchor-report.ts'
@@ -251,20 +252,28 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
     await anchor(keccak256(stringToHex('the truth')), 35n, 2, 2)
     await w.clock.moveBy(5 * DAY)
 
+    const owed = async () =>
+      (await listStakingDuties({ client: w.rpc.client, manifest }, household.address))
+        .filter(({ role }) => role === 'holder')
+        .map(({ kind, action }) => `${kind} ${BigInt(action.input['cover'] ?? 0)}`)
+    expect(await owed()).to.deep.equal([`staking.report ${coverId}`])
     const reported = await claim()
     expect([reported.status, reported.json?.().sent], reported.stderr).to.deep.equal([0, true])
     expect((await claim(coverId)).json().sent).to.equal(true)
+    expect(await owed()).to.deep.equal([])
     const early = await claim()
     expect([early.status, early.error().code]).to.deep.equal([75, 'not-divided'])
     await w.clock.moveTo(Date.parse(early.error().details.closesAt) / 1_000)
     const balance = () => w.rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [household.address] })
     const before = await balance()
+    expect(await owed()).to.have.members([`staking.claim ${policyId}`, `staking.claim ${coverId}`])
     const paid = await claim()
     expect(paid.status, paid.stderr).to.equal(0)
     expect((await balance()) - before).to.equal(COVER)
     expect((await claim(coverId)).json().sent).to.equal(true)
     await w.act(household, 'pool', 'withdraw', toHex(poolId, { size: 32 }))
     expect((await balance()) - before).to.equal(COVER + OFFERED)
+    expect(await owed()).to.deep.equal([])
     const again = await claim()
     expect([again.status, again.error().code]).to.deep.equal([2, 'already-paid'])
   })

@@ -13,6 +13,7 @@ import type { Cover } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import { getAddress, type Hex, keccak256, stringToHex, toHex } from 'viem'
 import { firstArtifact, withFirstPools } from '../../support/first-pools.ts'
+import { listStakingDuties } from '../../support/staking-duties.ts'
 import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
@@ -77,7 +78,18 @@ describe('bonds and disputes by command, with the contracts of the third release
     await w.clock.moveBy(3 * DAY)
     writeFileSync(w.file('pack.zip'), zipPack(files))
     await w.act(household, 'operator', 'accuse', aepId, '--pack', w.file('pack.zip'))
+    const reports = async ({ address }: { address: Hex }) =>
+      (await listStakingDuties({ client: w.rpc.client, manifest }, address))
+        .filter(({ kind }) => kind === 'staking.report')
+        .map(({ deadline, action }) => [deadline, action.input])
+    const bonds = { address: manifest.operatorBonds as Hex, abi: evidenceBondsAbi } as const
+    const closesAt = await w.rpc.client.readContract({ ...bonds, functionName: 'closesAt', args: [1] })
+    expect(await reports(depositors[1]), 'the pool paid too much').to.deep.equal([
+      [Number(closesAt), { cover: toHex(coverId, { size: 32 }) }],
+    ])
+    expect(await reports(household)).to.deep.equal([])
     await w.act(household, 'operator', 'claim', `${coverId}`)
+    expect(await reports(depositors[1])).to.deep.equal([])
     const harm = await w.rpc.client.readContract({
       address: manifest.operatorBonds as Hex,
       abi: evidenceBondsAbi,
