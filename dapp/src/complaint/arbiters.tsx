@@ -1,93 +1,68 @@
-import { grievanceContracts } from '@nexus/governance/grievance/contracts'
 import { packRuling } from '@nexus/governance/grievance/ruling'
-import { useState } from 'react'
-import { type Address, bytesToHex, isAddressEqual, keccak256, toBytes } from 'viem'
-import { useSuite } from '../chain/suite.tsx'
-import type { Typed } from '../ui/form.tsx'
-import { Choices, Field } from '../ui/form.tsx'
-import { useLive } from '../ui/live.tsx'
-import { Action } from '../wallet/action.tsx'
-import type { Call } from '../wallet/send.ts'
-import { Impossible } from '../wallet/sending.tsx'
-import { useWallets } from '../wallet/wallets.ts'
+import { type Address, isAddressEqual } from 'viem'
+import { Account } from '../ui/account.tsx'
+import { Choices, Field, type Typed } from '../ui/form.tsx'
+import { Card } from '../ui/layout.tsx'
 import * as formats from '../words/formats.ts'
-import { commitmentTo, committedRuling, keepRuling, type RulingFile } from './kept-ruling.ts'
-import type { Complaint } from './read.ts'
+import type { ComplaintInFull } from './read.ts'
+import { SeatSteps } from './seat-steps.tsx'
 import { useComplaintWords } from './words.ts'
 
-interface ArbitersProps {
-  complaint: Complaint
-  changed: () => void
-}
+const sittingIn = ({ view }: ComplaintInFull) =>
+  view.state === 'hearing' ? view.seats.filter(({ instance }) => instance === view.instance) : []
 
-/** The steps of the arbiters of a complaint: each decides alone, and opens the decision once all have decided. */
-export function Arbiters({ complaint, changed }: ArbitersProps) {
+/** The account's seat on the panel that sits now. */
+export const findSeat = (complaint: ComplaintInFull, account: Address | null) =>
+  sittingIn(complaint).find(({ arbiter }) => account && isAddressEqual(arbiter, account))
+
+export function Panel({ complaint }: { complaint: ComplaintInFull }) {
   const { say } = useComplaintWords()
-  const suite = useSuite()
-  const wallets = useWallets()
-  const { caseId, instance } = complaint.view
-  const { panels } = grievanceContracts(suite)
-  const { data: isDecided } = useLive(`decided ${caseId} ${instance}`, ({ client }) =>
-    client.readContract({ ...panels, functionName: 'areCommitsOver', args: [caseId, instance] }),
-  )
-  if (wallets.length === 0 || isDecided === undefined) return null
+  const seats = sittingIn(complaint)
+  if (seats.length === 0) return null
   return (
-    <section>
-      <h2>{say('arbiter.title')}</h2>
-      <p>{say('arbiter.text')}</p>
-      <div className="actions">
-        {isDecided ? (
-          <Open complaint={complaint} changed={changed} />
-        ) : (
-          <>
-            <Decide complaint={complaint} changed={changed} />
-            <Leave complaint={complaint} changed={changed} />
-          </>
-        )}
-      </div>
-    </section>
+    <Card title={say('panel.title')}>
+      <ul className="rows">
+        {seats.map(({ arbiter, state }) => (
+          <li key={`${arbiter} ${state}`}>
+            <div>
+              <strong>{say(`panel.${state}`)}</strong>
+              <br />
+              <Account address={arbiter} />
+            </div>
+          </li>
+        ))}
+      </ul>
+    </Card>
   )
 }
 
-/** Whether an account has a seat in the panel and has not used it. */
-const isSeated = ({ view }: Complaint, account: Address): boolean =>
-  view.seats.some(
-    ({ instance, arbiter, state }) =>
-      instance === view.instance && state === 'seated' && isAddressEqual(arbiter, account),
-  )
+interface ArbiterProps {
+  complaint: ComplaintInFull
+  account: Address | null
+  lacksWords: boolean
+  changed(): void
+}
 
-function Decide({ complaint, changed }: ArbitersProps) {
+/** The steps of an arbiter of the complaint. Nothing for anybody else. */
+export function Arbiter({ complaint, account, lacksWords, changed }: ArbiterProps) {
   const { say, locale } = useComplaintWords()
-  const suite = useSuite()
-  const { view, asset } = complaint
-  const [kept, setKept] = useState<RulingFile>()
-
-  async function plan(account: Address, typed: Typed): Promise<Call[]> {
-    if (!isSeated(complaint, account)) throw new Impossible(say('arbiter.other'))
-    const quarters = typed('quarters')
+  const seat = findSeat(complaint, account)
+  if (!seat) return null
+  const { view, asset, phase, penaltyAssets } = complaint
+  function rulingOf(typed: Typed): number {
+    if (typed('quarters') === 'none') return packRuling({ upheld: false, quarters: 0, remedies: [] })
     const ticked = typed('remedies').split(',')
-    const ruling: RulingFile = {
-      ...{ caseId: `${view.caseId}`, instance: view.instance, arbiter: account },
-      ruling: packRuling({
-        upheld: quarters !== 'none',
-        quarters: quarters === 'none' ? 0 : Number(quarters),
-        remedies: quarters === 'none' ? [] : view.requested.filter(remedy => ticked.includes(remedy)),
-      }),
-      reasonsHash: keccak256(toBytes(typed('reasons'))),
-      salt: bytesToHex(crypto.getRandomValues(new Uint8Array(32))),
-    }
-    keepRuling(suite, ruling) // before the wallet can send it
-    setKept(ruling)
-    const args = [view.caseId, commitmentTo(suite, ruling)]
-    return [{ ...grievanceContracts(suite).panels, functionName: 'commit', args }]
+    const remedies = view.requested.filter(remedy => ticked.includes(remedy))
+    return packRuling({ upheld: true, quarters: Number(typed('quarters')), remedies })
   }
   return (
-    <Action
-      button={say('arbiter.decide')}
-      isMain
-      name={`complaint.${view.caseId}.decide.${view.instance}`}
-      plan={plan}
-      result={say('arbiter.decided')}
+    <SeatSteps
+      seat={{ caseId: view.caseId, instance: seat.instance, arbiter: seat.arbiter }}
+      state={seat.state}
+      phase={phase}
+      penalty={formats.amount(locale, penaltyAssets, asset)}
+      lacksWords={lacksWords}
+      rulingOf={rulingOf}
       changed={changed}
     >
       <Choices
@@ -112,58 +87,6 @@ function Decide({ complaint, changed }: ArbitersProps) {
         />
       )}
       <Field label={say('arbiter.reasons')} name="reasons" required rows={4} />
-      <p>{say('arbiter.keep')}</p>
-      {kept && (
-        <p>
-          <a
-            download={`ruling-${kept.caseId}.json`}
-            href={`data:application/json,${encodeURIComponent(JSON.stringify(kept))}`}
-          >
-            {say('arbiter.copy')}
-          </a>
-        </p>
-      )}
-    </Action>
-  )
-}
-
-function Open({ complaint: { view }, changed }: ArbitersProps) {
-  const { say, locale } = useComplaintWords()
-  const suite = useSuite()
-  async function plan(account: Address): Promise<Call[]> {
-    const ruling = await committedRuling(suite, { ...view, arbiter: account })
-    if (!ruling) throw new Impossible(say('arbiter.no-copy'))
-    const args = [view.caseId, ruling.ruling, ruling.reasonsHash, ruling.salt]
-    return [{ ...grievanceContracts(suite).panels, functionName: 'reveal', args }]
-  }
-  return (
-    <Action
-      button={say('arbiter.open')}
-      isMain
-      text={say('arbiter.open-text', { time: formats.moment(locale, view.deadline) })}
-      name={`complaint.${view.caseId}.open.${view.instance}`}
-      plan={plan}
-      result={say('arbiter.opened')}
-      changed={changed}
-    />
-  )
-}
-
-function Leave({ complaint, changed }: ArbitersProps) {
-  const { say } = useComplaintWords()
-  const suite = useSuite()
-  const { caseId, instance } = complaint.view
-  return (
-    <Action
-      button={say('arbiter.leave')}
-      text={say('arbiter.leave-text')}
-      name={`complaint.${caseId}.leave.${instance}`}
-      plan={async account => {
-        if (!isSeated(complaint, account)) throw new Impossible(say('arbiter.other'))
-        return [{ ...grievanceContracts(suite).panels, functionName: 'recuse', args: [caseId] }]
-      }}
-      result={say('arbiter.left')}
-      changed={changed}
-    />
+    </SeatSteps>
   )
 }

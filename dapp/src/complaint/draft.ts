@@ -39,7 +39,10 @@ export function linkOf({ cover, reason, amount, payout, claim }: Partial<Draft>)
 }
 
 /** The address of a complaint, from the `#` on, with what it shows of words that are not on the chain. */
-export function complaintLink(id: bigint | 'new', given: Readonly<Record<string, string | null | undefined>>): string {
+export function complaintLink(
+  id: bigint | 'new' | 'arbiters',
+  given: Readonly<Record<string, string | null | undefined>>,
+): string {
   const query = new URLSearchParams(Object.entries(given).flatMap(([name, value]) => (value ? [[name, value]] : [])))
   return `#/complaint/${id}${query.size > 0 ? `?${query}` : ''}`
 }

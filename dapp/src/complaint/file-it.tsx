@@ -1,14 +1,16 @@
-import { useState } from 'react'
-import { type Address, isAddressEqual } from 'viem'
+import { fileCase } from '@nexus/governance/grievance/actions/parties'
+import { useRef, useState } from 'react'
+import type { Address } from 'viem'
+import { usePlanner } from '../actions/calls.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { useKept } from '../passkeys/kept.ts'
 import { AddressField, addressIn } from '../ui/address.tsx'
 import { Choices } from '../ui/form.tsx'
 import { hasPasskeys } from '../wallet/passkey-choice.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
-import * as formats from '../words/formats.ts'
 import type { Draft } from './draft.ts'
-import { type Desk, filedWith, filingCalls, type Parties } from './file.ts'
+import { type Desk, filedWith, filingTexts, type Parties } from './file.ts'
+import { keepWords } from './kept-words.ts'
 import { hashOf, type Sealed } from './sealed.ts'
 import { useComplaintWords } from './words.ts'
 
@@ -21,7 +23,9 @@ interface FileItProps {
 
 /** For who has a wallet: files the complaint, for whoever wrote it. */
 export function FileIt({ draft, desk, parties, filed }: FileItProps) {
-  const { say, locale } = useComplaintWords()
+  const { say } = useComplaintWords()
+  const planAction = usePlanner()
+  const warning = useRef<string | null>(null)
   const suite = useSuite()
   const own = useKept(suite)?.account ?? null
   const [other, setOther] = useState<string | null>(parties.holder ? null : own)
@@ -35,12 +39,10 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
       filed()
       throw new Impossible() // somebody else filed it meanwhile: the page shows what became of it
     }
-    if (isAddressEqual(account, respondent) || isAddressEqual(to, respondent))
-      throw new Impossible(say('draft.same-party'))
-    const calls = await filingCalls(suite, account, draft, { complainant: to, respondent })
-    if (calls) return calls
-    const amount = formats.amount(locale, desk.depositAssets, desk.asset)
-    throw new Impossible(say('draft.poor', { symbol: desk.asset.symbol, amount }))
+    const planned = await planAction(account, fileCase, filingTexts(draft, desk.asset, { complainant: to, respondent }))
+    keepWords(draft.claim) // each panel will need them
+    warning.current = planned.warning
+    return planned.calls
   }
   const command = `nexus grievance open --about policy:${draft.cover} --compensation "${draft.amount} ${desk.asset.symbol}" --claim-file claim.txt`
   return (
@@ -63,6 +65,7 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
         <Sending
           name={`complaint.${hashOf(draft.claim)}`}
           plan={plan(seller, complainant)}
+          warning={() => warning.current}
           result={say('event.CaseOpened')}
           changed={filed}
           without={

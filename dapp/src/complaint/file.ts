@@ -1,9 +1,10 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { findSold } from '@nexus/cover/legacy/sold'
+import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { poolIdOf, tokenIdText, viewOfferPool } from '@nexus/cover/onchain/pools/read'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
-import { filingCost, subjectKinds } from '@nexus/governance/grievance/case'
+import { subjectKinds } from '@nexus/governance/grievance/case'
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'
 import { sellerOf } from '@nexus/governance/grievance/seller'
 import { deskTerms } from '@nexus/governance/grievance/terms'
@@ -13,8 +14,6 @@ import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, toHex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { isList } from '../cover/is-list.ts'
-import { approvalCalls, balanceOf } from '../wallet/approval.ts'
-import type { Call } from '../wallet/send.ts'
 import type { Draft } from './draft.ts'
 import { hashOf, type Sealed } from './sealed.ts'
 
@@ -95,32 +94,18 @@ export async function findComplaints(suite: Suite): Promise<Found[]> {
 export const filedWith = async (suite: Suite, claim: Sealed): Promise<bigint | null> =>
   (await findComplaints(suite)).find(({ claimHash }) => claimHash === hashOf(claim))?.caseId ?? null
 
-/** The calls that file a complaint, in order. @returns null when the account has too little money for the deposit */
-export async function filingCalls(
-  suite: Suite,
-  account: Address,
-  draft: Draft & { claim: Sealed },
+/** The fields of the action that files a draft. */
+export function filingTexts(
+  { cover, amount, claim }: Draft & { claim: Sealed },
+  { decimals }: Pick<Asset, 'decimals'>,
   parties: { complainant: Address; respondent: Address },
-): Promise<Call[] | null> {
-  const { bondAssets, asset } = await filingCost(suite, account)
-  const deposit = await depositCalls(suite, account, bondAssets)
-  const { decimals } = await assetAt(suite, asset)
-  const filing = {
+): FieldTexts {
+  const assets = scaleDecimal(amount, decimals)
+  return {
     ...parties,
-    railId: 0n,
-    subjectKind: subjectKinds.indexOf('policy'),
-    subjectId: toHex(BigInt(draft.cover), { size: 32 }),
-    claimHash: hashOf(draft.claim),
-    claimedAssets: scaleDecimal(draft.amount, decimals),
-    remedies: 0,
+    claimHash: hashOf(claim),
+    compensation: assets > 0n ? `${assets}` : '',
+    subjectKind: 'policy',
+    subjectId: toHex(BigInt(cover), { size: 32 }),
   }
-  return deposit && [...deposit, { ...grievanceContracts(suite).rail, functionName: 'open', args: [filing] }]
-}
-
-/** The calls that let the ledger take a deposit, if it may not yet. @returns null when the account does not have the money */
-export async function depositCalls(suite: Suite, account: Address, assets: bigint): Promise<Call[] | null> {
-  if (assets === 0n) return []
-  const { asset, spender } = await grievanceAssets(suite)
-  if ((await balanceOf(suite, asset, account)) < assets) return null
-  return approvalCalls(suite, account, { token: asset, spender, assets })
 }

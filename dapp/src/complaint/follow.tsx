@@ -1,28 +1,52 @@
-import type { Hex } from 'viem'
+import { caseHistory } from '@nexus/governance/grievance/history'
+import { type Address, isAddressEqual } from 'viem'
+import { History } from '../actions/history.tsx'
 import { Account } from '../ui/account.tsx'
 import { Card, Page, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
-import { Timeline } from '../ui/timeline.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
+import { Arbiter, findSeat, Panel } from './arbiters.tsx'
+import { useCaseWords, WordsCard } from './case-words.tsx'
+import './complaint.css'
+import { complaintLink, urlOf } from './draft.ts'
+import { HandOver } from './hand-over.tsx'
 import { Money } from './money.tsx'
-import { type Complaint, readComplaint } from './read.ts'
-import { hashOf, unpackSealed } from './sealed.ts'
+import { type ComplaintInFull, readComplaintInFull } from './read.ts'
+import { Settle } from './settle.tsx'
 import { standing } from './standing.ts'
 import { Steps } from './steps.tsx'
 import { useComplaintWords } from './words.ts'
 
 /** The state of a complaint, who has to act until when, and what each side can do. */
 export function Follow({ id, query }: { id: string; query: string }) {
+  const { data, again, pending } = useLive(`complaint ${id}`, suite => readComplaintInFull(suite, id))
+  return data ? <Complaint complaint={data} given={new URLSearchParams(query)} changed={again} /> : pending
+}
+
+interface ComplaintProps {
+  complaint: ComplaintInFull
+  given: URLSearchParams
+  changed(): void
+}
+
+function Complaint({ complaint, given, changed }: ComplaintProps) {
   const words = useComplaintWords()
   const { say, locale } = words
-  const { data: complaint, again: changed, pending } = useLive(`complaint ${id}`, suite => readComplaint(suite, id))
-  if (!complaint) return pending
-  const given = new URLSearchParams(query)
-  const { view, asset, claimHash, answerHash } = complaint
+  const account = useOwnAccount()
+  const { view, asset, isDue } = complaint
+  const { caseId, state, complainant, filer, respondent } = view
+  const claim = useCaseWords(complaint.claimHash, given.get('claim'))
+  const answer = useCaseWords(complaint.answerHash, given.get('answer'))
   const { title, lead } = standing(words, complaint)
-  const name = say('case.title', { id: `${view.caseId}` })
+  const name = say('case.title', { id: `${caseId}` })
+  const is = (party: Address) => account !== null && isAddressEqual(account, party)
+  const isComplaining = is(filer) || is(complainant)
+  const needsWords = isComplaining || is(respondent) || findSeat(complaint, account) !== undefined
+  const askable = (author: Address) => (needsWords && state !== 'closed' && !is(author) ? author : null)
+  const own = isComplaining ? claim : is(respondent) ? answer : null
   const cover = view.subject?.kind === 'policy' ? `${BigInt(view.subject.id)}` : null
   const about = cover ? (
     <a href={`#/cover/${cover}`}>{say('case.about-cover', { cover: formats.short(cover) })}</a>
@@ -36,74 +60,45 @@ export function Follow({ id, query }: { id: string; query: string }) {
           rows={[
             [say('case.asks'), formats.amount(locale, view.claimedAssets, asset)],
             [say('case.about'), about],
-            [say('case.against'), <Account key="respondent" address={view.respondent} />],
+            [say('case.against'), <Account key="respondent" address={respondent} />],
           ]}
         />
+        <p>
+          <a href={complaintLink('arbiters', {})}>{say('register.link')}</a>
+        </p>
       </Card>
-      <Card title={say('case.history')}>
-        <History complaint={complaint} />
-      </Card>
+      <Panel complaint={complaint} />
+      <History entries={caseHistory(view, asset)} />
     </>
   )
+  const share = <Share title={`${name}: ${title}`} url={urlOf(complaintLink(caseId, {}))} /> // without the words
   return (
-    <Page eyebrow={name} title={title} lead={lead} actions={<Share title={`${name}: ${title}`} />}>
+    <Page eyebrow={name} title={title} lead={lead} actions={share}>
       <Split aside={aside}>
-        <Card>
+        <Card className="complaint-steps">
           <Money complaint={complaint} changed={changed} />
-          <Steps complaint={complaint} given={given} changed={changed} />
+          <Arbiter
+            complaint={complaint}
+            account={account}
+            lacksWords={[claim, answer].some(one => one && !one.sealed)}
+            changed={changed}
+          />
+          {account && own && !isDue && (
+            <HandOver
+              complaint={complaint}
+              account={account}
+              part={isComplaining ? 'claim' : 'answer'}
+              sealed={own.sealed}
+            />
+          )}
+          {(state === 'answering' || state === 'mediating') && !isDue && (
+            <Settle complaint={complaint} account={account} packed={given.get('offer')} changed={changed} />
+          )}
+          <Steps complaint={complaint} account={account} changed={changed} />
         </Card>
-        <Card title={say('case.words')}>
-          <Words packed={given.get('claim')} hash={claimHash} />
-        </Card>
-        {answerHash && (
-          <Card title={say('case.answer')}>
-            <Words packed={given.get('answer')} hash={answerHash} />
-          </Card>
-        )}
+        {claim && <WordsCard title={say('case.words')} caseId={caseId} words={claim} author={askable(filer)} />}
+        {answer && <WordsCard title={say('case.answer')} caseId={caseId} words={answer} author={askable(respondent)} />}
       </Split>
     </Page>
-  )
-}
-
-/** Words from the link, if they are those whose hash is on the chain. */
-function Words({ packed, hash }: { packed: string | null; hash: Hex }) {
-  const { say } = useComplaintWords()
-  if (packed === null) return <p>{say('case.no-words')}</p>
-  const sealed = unpackSealed(packed)
-  if (!sealed || hashOf(sealed) !== hash) return <p role="alert">{say('case.not-genuine')}</p>
-  return (
-    <>
-      <blockquote dir="auto">{sealed.text}</blockquote>
-      <p className="source">✓ {say('case.genuine')}</p>
-    </>
-  )
-}
-
-/** The events that people want to see in the history. */
-const told = [
-  'CaseOpened',
-  'CaseAnswered',
-  'ExhibitFiled',
-  'PanelDrawn',
-  'PanelRuled',
-  'CaseAppealed',
-  'CaseSettled',
-  'CaseClosed',
-  'Apologised',
-] as const
-
-function History({ complaint: { view } }: { complaint: Complaint }) {
-  const { say, locale } = useComplaintWords()
-  const events = view.timeline.flatMap(({ at, event }) =>
-    told.filter(name => name === event).map(name => ({ at, name })),
-  )
-  return (
-    <Timeline
-      steps={events.map(({ at, name }) => ({
-        title: say(`event.${name}`),
-        time: formats.day(locale, at),
-        state: 'done',
-      }))}
-    />
   )
 }

@@ -7,6 +7,8 @@ import { storage } from '../ui/storage.ts'
 /** The ruling that an arbiter committed to, as `nexus grievance commit` writes it: `nexus grievance reveal` reads it too. */
 export interface RulingFile extends Omit<CommittedRuling, 'caseId'> {
   caseId: string
+  /** Earlier pages kept only their hash. */
+  reasons?: string | undefined
 }
 
 const keyOf = ({ manifest }: Suite, caseId: string) => `nexus.ruling.${manifest.genesis.slice(2, 10)}.${caseId}`

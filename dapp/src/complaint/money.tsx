@@ -1,32 +1,19 @@
-import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
-import { grievanceContracts } from '@nexus/governance/grievance/contracts'
-import type { PaymentCall } from '@nexus/governance/grievance/payments'
-import type { Suite } from '../chain/open.ts'
-import { useSuite } from '../chain/suite.tsx'
-import type { Call } from '../wallet/send.ts'
+import { collectOwed } from '@nexus/governance/grievance/actions/orders'
+import { usePlanner } from '../actions/calls.ts'
 import { Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { Complaint } from './read.ts'
 import { useComplaintWords } from './words.ts'
 
-function callOf(suite: Suite, { contract, function: functionName, args }: PaymentCall): Call {
-  const { ledger, orders } = grievanceContracts(suite)
-  const at = {
-    GrievanceLedger: ledger,
-    GrievanceOrders: orders,
-    CommonsFund: { address: suite.manifest.commons ?? '0x', abi: commonsFundAbi },
-  }[contract]
-  return { ...at, functionName, args }
-}
-
-/** The money that a closed complaint gave, and whether it has arrived. Nothing is said to be sent before it was. */
+/** The money that a closed complaint gave or returned, and whether it has arrived. Nothing is said to be sent before it was. */
 export function Money({ complaint, changed }: { complaint: Complaint; changed: () => void }) {
   const { say, locale } = useComplaintWords()
-  const suite = useSuite()
+  const plan = usePlanner()
   const { payments, awardedAssets, asset, view } = complaint
-  if (!payments || awardedAssets === 0n) return null
-  const { bondAssets, commonsAssets, missingAssets, calls } = payments
+  if (!payments) return null
+  const { bondAssets, commonsAssets, missingAssets } = payments
   const ready = bondAssets + commonsAssets
+  if (awardedAssets + ready === 0n) return null
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const order = view.orders.find(({ kind }) => kind === 'compensation')
   const isSent = ready + missingAssets === 0n
@@ -40,7 +27,7 @@ export function Money({ complaint, changed }: { complaint: Complaint; changed: (
           <p>{say('money.waits', { amount: amount(ready) })}</p>
           <Sending
             name={`complaint.${view.caseId}.money`}
-            plan={async () => calls.map(call => callOf(suite, call))}
+            plan={async account => (await plan(account, collectOwed, { owner: view.complainant })).calls}
             changed={changed}
             without={<p>{say('yours.waits')}</p>}
           />

@@ -8,7 +8,7 @@ import { Choices, Field, Form } from '../ui/form.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
-import { type Draft, draftOf, isEdited, linkOf, type Reason, reasons } from './draft.ts'
+import { complaintLink, type Draft, draftOf, isEdited, linkOf, type Reason, reasons } from './draft.ts'
 import { type Desk, readDesk } from './file.ts'
 import { seal } from './sealed.ts'
 import { WithoutArbiters } from './without-arbiters.tsx'
@@ -70,6 +70,7 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
       {!draft.cover && (
         <Field
           label={say('new.cover')}
+          hint={say('new.find-cover')}
           name="cover"
           required
           isCode
@@ -105,6 +106,7 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
         <button type="submit" className="main">
           {say('new.next')}
         </button>
+        <a href={complaintLink('arbiters', {})}>{say('register.link')}</a>
       </div>
     </Form>
   )

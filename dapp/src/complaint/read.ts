@@ -3,6 +3,7 @@ import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import { type CaseView, caseTerms, viewCase } from '@nexus/governance/grievance/case'
 import { type Progress, progressOf } from '@nexus/governance/grievance/next'
 import { type Payments, paymentsTo } from '@nexus/governance/grievance/payments'
+import { type CaseProgress, readCaseProgress } from '@nexus/governance/grievance/progress'
 import { type Ruling, unpackRuling } from '@nexus/governance/grievance/ruling'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
@@ -50,4 +51,23 @@ export async function readComplaint(suite: Suite, id: string): Promise<Complaint
     claimHash: last('CaseClaim')['claimHash'] as Hex, // every complaint has one
     answerHash: (last('CaseAnswered')['answerHash'] ?? null) as Hex | null,
   }
+}
+
+export interface ComplaintInFull extends Complaint, CaseProgress {
+  /** What an arbiter loses by silence. */
+  penaltyAssets: bigint
+  /** The time of the newest block. */
+  now: number
+}
+
+/** With what its own page needs. @throws NexusError `no-such-case` */
+export async function readComplaintInFull(suite: Suite, id: string): Promise<ComplaintInFull> {
+  const [complaint, { timestamp }] = await Promise.all([readComplaint(suite, id), suite.client.getBlock()])
+  const { view } = complaint
+  const now = Number(timestamp)
+  const [{ penaltyAssets }, progress] = await Promise.all([
+    caseTerms(suite, view.caseId),
+    readCaseProgress(suite, view, now),
+  ])
+  return { ...complaint, ...progress, penaltyAssets, now }
 }

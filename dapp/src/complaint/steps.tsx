@@ -1,42 +1,51 @@
-import { grievanceContracts } from '@nexus/governance/grievance/contracts'
+/** The steps that each side can take now. */
+import { advanceCase, caseStepOf } from '@nexus/governance/grievance/actions/advance'
+import { apologise, proceedAgainstComponent, proveCorrection } from '@nexus/governance/grievance/actions/orders'
+import { answerCase, appealCase, takeOverCase, withdrawCase } from '@nexus/governance/grievance/actions/parties'
 import { type Address, isAddressEqual } from 'viem'
-import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
-import type { Typed } from '../ui/form.tsx'
-import { Field } from '../ui/form.tsx'
+import { ActionButton } from '../actions/action-form.tsx'
+import { usePlanner } from '../actions/calls.ts'
+import { useSay } from '../actions/say.ts'
+import { Field, type Typed } from '../ui/form.tsx'
 import { Action } from '../wallet/action.tsx'
-import type { Call } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
 import { useCanSend } from '../wallet/wallets.ts'
 import * as formats from '../words/formats.ts'
-import { Arbiters } from './arbiters.tsx'
-import { complaintLink } from './draft.ts'
-import { depositCalls } from './file.ts'
-import type { Complaint } from './read.ts'
-import { hashOf, packSealed, seal } from './sealed.ts'
+import { Advance } from './advance.tsx'
+import { keepWords } from './kept-words.ts'
+import type { ComplaintInFull } from './read.ts'
+import { hashOf, seal } from './sealed.ts'
 import { useComplaintWords } from './words.ts'
 
 interface StepsProps {
-  complaint: Complaint
-  given: URLSearchParams
-  changed: () => void
+  complaint: ComplaintInFull
+  /** Null for a reader who has not signed in. */
+  account: Address | null
+  changed(): void
 }
 
-/** The steps that each side can take now. */
-export function Steps({ complaint, given, changed }: StepsProps) {
+export function Steps({ complaint, account, changed }: StepsProps) {
   const { say, locale } = useComplaintWords()
   const canSend = useCanSend()
-  const { view, progress, appealAssets, asset } = complaint
-  const { state, deadline } = view
-  if (state === 'closed' || state === 'none') return null
+  const { view, isDue, progress, round, appealAssets, asset } = complaint
+  const { caseId, state, instance, deadline, complainant, filer, respondent } = view
+  const given = { caseId: `${caseId}` }
+  if (state === 'closed' || state === 'none')
+    return <Orders complaint={complaint} account={account} changed={changed} />
+  if (isDue)
+    return (
+      <Advance
+        action={advanceCase}
+        given={given}
+        step={caseStepOf(view, progress.isLate)}
+        name={`complaint.${caseId}.advance.${state}.${instance}`}
+        round={round}
+        changed={changed}
+      />
+    )
+  const is = (party: Address) => account !== null && isAddressEqual(account, party)
+  const isEarly = state === 'answering' || state === 'mediating'
   const time = formats.moment(locale, deadline)
   const amount = formats.amount(locale, appealAssets, asset)
-  if (progress.isLate || progress.isReady)
-    return (
-      <section>
-        <Send complaint={complaint} changed={changed} name="advance" />
-      </section>
-    )
   const yours = {
     answering: say('yours.answering', { time }),
     mediating: say('yours.mediating'),
@@ -45,72 +54,83 @@ export function Steps({ complaint, given, changed }: StepsProps) {
     appealable: say('yours.appeal', { time, amount }),
   }[state]
   return (
-    <section>
-      <h2>{say('yours.title')}</h2>
-      <p>{yours}</p>
+    <>
+      {!account && (
+        <section>
+          <h2>{say('yours.title')}</h2>
+          <p key={yours}>{yours}</p>
+          <p>{say('step.sign-in')}</p>
+        </section>
+      )}
+      {state === 'answering' && (!account || is(respondent)) && <Answer complaint={complaint} changed={changed} />}
       {state === 'appealable' && canSend && (
-        <Dialog button={say('appeal.open')}>
+        <section>
           <p>{say('appeal.text', { amount })}</p>
-          <Send complaint={complaint} changed={changed} name="appeal" />
-        </Dialog>
+          <ActionButton action={appealCase} given={given} changed={changed} />
+        </section>
       )}
-      {state === 'hearing' && <Arbiters complaint={complaint} changed={changed} />}
-      {state === 'answering' && (
-        <>
-          <h2>{say('answer.title')}</h2>
-          <p>{say('answer.text', { time })}</p>
-          <Answer complaint={complaint} given={given} changed={changed} />
-        </>
+      {isEarly && (is(complainant) || (is(filer) && !view.takenOver)) && (
+        <div className="actions">
+          <ActionButton action={withdrawCase} given={given} changed={changed} />
+          <ActionButton
+            action={takeOverCase}
+            given={given}
+            isOffered={!is(filer) && !view.takenOver}
+            changed={changed}
+          />
+        </div>
       )}
+    </>
+  )
+}
+
+function Answer({ complaint: { view }, changed }: Omit<StepsProps, 'account'>) {
+  const words = useComplaintWords()
+  const say = useSay()
+  const plan = usePlanner()
+  async function planAnswer(account: Address, typed: Typed) {
+    const sealed = seal(typed('answer'))
+    const { calls } = await plan(account, answerCase, { caseId: `${view.caseId}`, answerHash: hashOf(sealed) })
+    keepWords(sealed) // before their hash can be on chain
+    return calls
+  }
+  return (
+    <section>
+      <h2>{words.say('answer.title')}</h2>
+      <p>{words.say('answer.text', { time: formats.moment(words.locale, view.deadline) })}</p>
+      <Action
+        button={say(answerCase.title)}
+        text={say(answerCase.about)}
+        name={`complaint.${view.caseId}.answer`}
+        plan={planAnswer}
+        result={say(answerCase.done)}
+        changed={changed}
+      >
+        <Field label={words.say('answer.label')} name="answer" required rows={6} maxLength={2_000} />
+      </Action>
     </section>
   )
 }
 
-/** The respondent's words. They go into the address of the page before their hash goes to the chain: so they cannot be lost. */
-function Answer({ complaint: { view }, given, changed }: StepsProps) {
-  const { say } = useComplaintWords()
-  const suite = useSuite()
+const orderActions = { apology: apologise, correction: proveCorrection, component: proceedAgainstComponent }
+const orderRemedies = { apology: 'apology', correction: 'correction', component: 'suspension' } as const
 
-  async function plan(account: Address, typed: Typed): Promise<Call[]> {
-    if (!isAddressEqual(account, view.respondent))
-      throw new Impossible(say('answer.other', { account: view.respondent }))
-    const sealed = seal(typed('answer'))
-    window.location.replace(complaintLink(view.caseId, { ...Object.fromEntries(given), answer: packSealed(sealed) }))
-    return [{ ...grievanceContracts(suite).rail, functionName: 'answer', args: [view.caseId, hashOf(sealed)] }]
-  }
-  return (
-    <Action
-      button={say('answer.open')}
-      name={`complaint.${view.caseId}.answer`}
-      plan={plan}
-      result={say('event.CaseAnswered')}
-      changed={changed}
-    >
-      <Field label={say('answer.words')} name="answer" required rows={6} maxLength={2_000} />
-    </Action>
-  )
-}
-
-/** A step that needs no words: anybody moves a complaint on, each side can appeal. */
-function Send({ complaint, changed, name }: Omit<StepsProps, 'given'> & { name: 'advance' | 'appeal' }) {
+function Orders({ complaint: { view, now }, changed }: StepsProps) {
   const { say, locale } = useComplaintWords()
-  const suite = useSuite()
-  const { view, appealAssets, asset } = complaint
-
-  async function plan(account: Address): Promise<Call[]> {
-    const deposit = name === 'appeal' ? await depositCalls(suite, account, appealAssets) : []
-    const amount = formats.amount(locale, appealAssets, asset)
-    if (!deposit) throw new Impossible(say('draft.poor', { symbol: asset.symbol, amount }))
-    return [...deposit, { ...grievanceContracts(suite).rail, functionName: name, args: [view.caseId] }]
-  }
-  const step = `${name}.${view.state}.${view.instance}`
-  return (
-    <Sending
-      key={step}
-      name={`complaint.${view.caseId}.${step}`}
-      plan={plan}
-      changed={changed}
-      without={<p>{say('yours.waits')}</p>}
-    />
-  )
+  return view.orders.map(({ kind, state, until }) => {
+    if (kind === 'compensation') return null
+    const isOpen = state === 'open' && now < until
+    const values = { order: say(`remedy.${orderRemedies[kind]}`), time: formats.moment(locale, until) }
+    return (
+      <section key={kind}>
+        <p key={state}>{say(isOpen ? 'order.open' : state === 'done' ? 'order.done' : 'order.missed', values)}</p>
+        <ActionButton
+          action={orderActions[kind]}
+          given={{ caseId: `${view.caseId}` }}
+          isOffered={isOpen}
+          changed={changed}
+        />
+      </section>
+    )
+  })
 }

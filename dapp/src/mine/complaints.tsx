@@ -10,9 +10,9 @@ import { useMineWords } from './words.ts'
 /** The complaints in which the account takes part, newest first. */
 export function Complaints({ account }: { account: Address }) {
   const { say } = useMineWords()
+  const words = useComplaintWords()
   const { data, pending } = useLive(`complaints of ${account}`, suite => listCases(suite, account))
   if (!data) return pending
-  if (data.length === 0) return null
   return (
     <>
       <h2>{say('own.complaints')}</h2>
@@ -29,6 +29,13 @@ export function Complaints({ account }: { account: Address }) {
           </Card>
         ))}
       </Grid>
+      <div className="actions">
+        <a className="button" href="#/complaint/new">
+          {words.say('new.title')}
+        </a>
+        <a href="#/complaint/arbiters">{words.say('register.link')}</a>
+        <a href="#/complaint/bond">{words.say('bond.title')}</a>
+      </div>
     </>
   )
 }

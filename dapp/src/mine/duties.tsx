@@ -6,6 +6,8 @@ import type { Address } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'
 import { Markdown } from '../actions/markdown.tsx'
 import { useSay } from '../actions/say.ts'
+import { useSuite } from '../chain/suite.tsx'
+import { findHandedOver } from '../complaint/handed-over.ts'
 import { Badge } from '../ui/badge.tsx'
 import { Card } from '../ui/layout.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
@@ -36,7 +38,8 @@ function useSteadyRows(duties: readonly Duty[]) {
   return { box, rows: held ?? duties }
 }
 
-function DutyFacts({ duty, now }: { duty: Duty; now: number }) {
+function DutyFacts({ duty, now, account }: { duty: Duty; now: number; account: Address }) {
+  const isHandedOver = findHandedOver(useSuite().manifest, account, duty.id) !== null
   const words = useMineWords()
   const say = useSay()
   const { deadline, untrusted } = duty
@@ -46,6 +49,7 @@ function DutyFacts({ duty, now }: { duty: Duty; now: number }) {
     <div className="said">
       <p className="eyebrow">
         <Badge>{words.say(`duties.role.${duty.role}`)}</Badge>
+        {isHandedOver && <Badge tone="good">{words.say('duties.handed')}</Badge>}
         {deadline !== null && (
           <Badge tone={left < URGENT_SECONDS ? 'bad' : 'warm'}>
             {left > 0
@@ -144,7 +148,7 @@ export function Duties({ account }: { account: Address }) {
               const isOpen = data.duties.some(({ id }) => id === duty.id)
               return (
                 <li key={duty.id}>
-                  {isOpen && <DutyFacts duty={duty} now={data.now} />}
+                  {isOpen && <DutyFacts duty={duty} now={data.now} account={account} />}
                   {isOwn && !kind.hasOwnForm && (
                     <ActionButton action={kind.action} given={duty.action.input} changed={again} isOffered={isOpen} />
                   )}

@@ -2,6 +2,14 @@ import { isFinal } from '@nexus/chain/states'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { quoteHearing } from '@nexus/governance/disputes/ruling'
 import type { DisputeView } from '@nexus/governance/disputes/view'
+import {
+  advanceHearing,
+  commitVote,
+  recuseFromHearing,
+  requireHearing,
+  requireReasons,
+  revealVote,
+} from '@nexus/governance/grievance/actions/hearing'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { commitmentOf } from '@nexus/governance/grievance/draw'
 import { HEARING_INSTANCE, type HearingView, hearingVotes, viewHearing } from '@nexus/governance/grievance/hearing'
@@ -9,19 +17,17 @@ import { requireAdvance, requireArbiterStep, requireOwnVote } from '@nexus/gover
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, keccak256, stringToBytes } from 'viem'
 import { z } from 'zod'
+import { planAction } from '../grievance/declared.ts'
 import { approval, hex32, keep, newSalt, requireNew } from '../grievance/options.ts'
 import { flag, optional, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
-import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
+import type { NamedPlan } from '../shared/named-calls.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { namesKey } from '../shared/signer.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { Plan } from '../shared/write.ts'
 import { EXAMPLE_PACK, packArgument } from './options.ts'
-
-/** Reasons go on chain. This many bytes cost less than a million gas. */
-const MAX_REASONS_BYTES = 16_000
 
 const voteFile = z.strictObject({ aepId: hex32, vote: z.enum(['void', 'uphold']), reasons: z.string(), salt: hex32 })
 
@@ -83,14 +89,10 @@ const advance = transaction({
       'Where panels are drawn by time: the signature of the round of drand that the draw waits for',
     ),
   },
-  plan: ({ aepId, signature }, { network }) =>
-    planHearingStep(network, aepId, 'Advance a hearing', hearing => {
+  plan: (input, deps) =>
+    planHearingStep(deps.network, input.aepId, 'Advance a hearing', hearing => {
       requireAdvance(hearing)
-      const { awaited, finding } = hearing
-      return [
-        ...(awaited ? [publishRound(awaited, signature)] : []),
-        { contract: 'EvidenceHearings', function: finding ? 'execute' : 'advance', args: [aepId] },
-      ]
+      return planAction(deps, input, advanceHearing, { aepId: input.aepId, signature: input.signature })
     }),
 })
 
@@ -108,22 +110,11 @@ const commit = transaction({
     const { aepId, file } = input
     if (input.void === input.uphold) throw inputError('usage', 'the vote is missing: give either --void or --uphold')
     const vote = input.void ? 'void' : 'uphold'
-    const reasons = await readReasons(input.reasonsFile)
+    const reasons = requireReasons(await readText(input.reasonsFile))
     const salt = newSalt()
-    const court = courtOf(deps.network)
-    const ballot = {
-      instance: HEARING_INSTANCE,
-      arbiter: deps.account.address,
-      ruling: hearingVotes[vote],
-      reasonsHash: keccak256(stringToBytes(reasons)),
-      salt,
-    }
     const plan = await planHearingStep(deps.network, aepId, 'Commit to a vote', hearing => {
-      requireArbiterStep(hearing, ballot.arbiter, 'commit')
-      const { caseId } = hearing
-      return [
-        { contract: 'GrievancePanels', function: 'commit', args: [caseId, commitmentOf(court, { ...ballot, caseId })] },
-      ]
+      requireArbiterStep(hearing, deps.account.address, 'commit')
+      return planAction(deps, input, commitVote, { aepId, vote, reasons, salt })
     })
     requireNew(file)
     return {
@@ -140,7 +131,8 @@ const reveal = transaction({
   example: `${EXAMPLE_PACK} --file vote.json`,
   args: packArgument,
   options: { file: required('file', 'File that `nexus dispute commit` wrote') },
-  async plan({ aepId, file }, deps): Promise<NamedPlan> {
+  async plan(input, deps): Promise<NamedPlan> {
+    const { aepId, file } = input
     const { network } = deps
     const parsed = voteFile.safeParse(await readJson(file))
     if (!parsed.success || parsed.data.aepId !== aepId)
@@ -156,11 +148,7 @@ const reveal = transaction({
       const ballot = { caseId, instance: HEARING_INSTANCE, arbiter, ruling, reasonsHash, salt }
       const commitment = commitmentOf(courtOf(network), ballot)
       await reading(() => requireOwnVote(network, hearing, { arbiter, commitment, file }))
-      // The reasons go first: after the last reveal, anyone can close the hearing.
-      return [
-        { contract: 'EvidenceHearings', function: 'explain', args: [aepId, ruling, reasons, salt] },
-        { contract: 'GrievancePanels', function: 'reveal', args: [caseId, ruling, reasonsHash, salt] },
-      ]
+      return planAction(deps, input, revealVote, { aepId, vote, reasons, salt })
     })
     return { ...plan, rows: [...plan.rows, ['vote', vote]] }
   },
@@ -170,10 +158,10 @@ const recuse = transaction({
   description: 'Leave your seat in a hearing, before you vote. Only arbiters of the panel can do this.',
   example: EXAMPLE_PACK,
   args: packArgument,
-  plan: ({ aepId }, deps) =>
-    planHearingStep(deps.network, aepId, 'Leave your seat on the panel', hearing => {
+  plan: (input, deps) =>
+    planHearingStep(deps.network, input.aepId, 'Leave your seat on the panel', hearing => {
       requireArbiterStep(hearing, deps.account.address, 'recuse')
-      return [{ contract: 'GrievancePanels', function: 'recuse', args: [hearing.caseId] }]
+      return planAction(deps, input, recuseFromHearing, input)
     }),
 })
 
@@ -188,14 +176,12 @@ async function planHearingStep(
   network: Network,
   aepId: Hex,
   title: string,
-  toCalls: (hearing: HearingView) => NamedCall[] | Promise<NamedCall[]>,
+  plan: (hearing: HearingView) => Promise<Pick<NamedPlan, 'calls'>>,
 ): Promise<NamedPlan> {
-  const hearing = await reading(() => viewHearing(network, aepId))
-  if (!hearing)
-    throw inputError('no-hearing', `evidence pack ${aepId} has no hearing: see \`nexus dispute show\``, { aepId })
+  const { hearing } = await reading(() => requireHearing(network, aepId))
   return {
     title,
-    calls: await toCalls(hearing),
+    calls: (await plan(hearing)).calls,
     effects: { aepId, state: hearing.state },
     rows: [
       ['pack', aepId],
@@ -203,25 +189,4 @@ async function planHearingStep(
     ],
     after: () => readNextStep(network, aepId),
   }
-}
-
-function publishRound({ beacon, round }: NonNullable<HearingView['awaited']>, signature = ''): NamedCall {
-  const digits = /^(?:0x)?([0-9a-f]{96})$/i.exec(signature)?.[1]
-  if (!digits)
-    throw inputError(
-      'no-signature',
-      `the draw needs the signature of round ${round} of drand: give its 96 hex digits with --signature (see docs/reference/chains.md)`,
-      { round: `${round}` },
-    )
-  return { contract: 'RandomBeacon', address: beacon, function: 'publish', args: [round, `0x${digits}`] }
-}
-
-async function readReasons(file: string): Promise<string> {
-  const reasons = await readText(file)
-  const { length } = stringToBytes(reasons)
-  if (reasons.trim() !== '' && length <= MAX_REASONS_BYTES) return reasons
-  throw inputError(
-    'bad-reasons',
-    `${file} has ${length} bytes: expected a text of at most ${MAX_REASONS_BYTES}, and at least one word`,
-  )
 }

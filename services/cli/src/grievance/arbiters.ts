@@ -1,5 +1,13 @@
 /** Commands for the register of arbiters. */
+
 import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import {
+  declareConflict,
+  enlistArbiter,
+  joinRegister,
+  leaveRegister,
+  releaseStake,
+} from '@nexus/governance/grievance/actions/register'
 import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
 import { type Hex, isHash, pad } from 'viem'
 import { flag, required } from '../shared/fields.ts'
@@ -9,7 +17,8 @@ import type { Row } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { ADDRESS, AMOUNT, approval } from './options.ts'
+import { planAction } from './declared.ts'
+import { ADDRESS, AMOUNT } from './options.ts'
 
 const list = query({
   description: 'List the arbiters, and whether each can be drawn for a panel',
@@ -29,22 +38,21 @@ const list = query({
 const join = transaction({
   description: 'Join as an arbiter and pay the bond. Needs a competence credential for arbitration.',
   example: '',
-  async plan(_, { network }) {
-    const { bondAssets, asset, spender } = await reading(() => arbiterBond(network))
-    const token = await assetAt(network, asset)
+  async plan(input, deps) {
+    const { calls, bondAssets, token } = await planAction(deps, input, joinRegister, {})
     return {
       title: 'Join as an arbiter',
-      calls: [...approval(asset, spender, bondAssets), { contract: 'ArbiterRegister', function: 'join', args: [] }],
+      calls,
       effects: { bondAssets: `${bondAssets}` },
       rows: [['bond', `${amountText(bondAssets, token)}, held as long as a case can draw you`]],
     }
   },
 })
 
-const planOnRegister = async (title: string, name: string, args: unknown[], ...rows: Row[]): Promise<NamedPlan> => ({
+const toRegisterPlan = (title: string, { calls }: Pick<NamedPlan, 'calls'>, ...rows: Row[]): NamedPlan => ({
   title,
-  calls: [{ contract: 'ArbiterRegister', function: name, args }],
-  effects: { args },
+  calls,
+  effects: { args: calls[0]?.args },
   rows,
 })
 
@@ -55,13 +63,17 @@ const enlist = transaction({
     'Add an arbiter who joined at least a week ago to the list that panels are drawn from. Anyone can do this.',
   example: ADDRESS,
   args: arbiterArgument,
-  plan: ({ arbiter }) => planOnRegister('Add an arbiter to the list', 'list', [arbiter], ['arbiter', arbiter]),
+  plan: async (input, deps) =>
+    toRegisterPlan('Add an arbiter to the list', await planAction(deps, input, enlistArbiter, input), [
+      'arbiter',
+      input.arbiter,
+    ]),
 })
 
 const resign = transaction({
   description: 'Resign as an arbiter. Your bond stays until no open case can draw you any more.',
   example: '',
-  plan: () => planOnRegister('Resign as an arbiter', 'resign', []),
+  plan: async (input, deps) => toRegisterPlan('Resign as an arbiter', await planAction(deps, input, leaveRegister, {})),
 })
 
 const parseTopic = (text: string): Hex => (isHash(text) ? text : pad(parseAddress(text).toLowerCase() as Hex)) // still hex
@@ -74,9 +86,10 @@ const conflict = transaction({
     topic: required('topic', 'Address of an account, or ID of a component, feed, policy or evidence pack', parseTopic),
   },
   options: { end: flag('The conflict is over') },
-  plan({ topic, end }) {
+  async plan(input, deps) {
+    const { topic, end } = input
     const title = end ? 'End a conflict of interest' : 'Declare a conflict of interest'
-    return planOnRegister(title, 'declareConflict', [topic, !end], ['topic', topic])
+    return toRegisterPlan(title, await planAction(deps, input, declareConflict, { topic, end }), ['topic', topic])
   },
 })
 
@@ -85,7 +98,11 @@ const release = transaction({
     'Release the bond of an arbiter who resigned, once no case can draw them. `nexus grievance collect` then pays it out. Anyone can do this.',
   example: ADDRESS,
   args: arbiterArgument,
-  plan: ({ arbiter }) => planOnRegister('Release the bond of an arbiter', 'release', [arbiter], ['arbiter', arbiter]),
+  plan: async (input, deps) =>
+    toRegisterPlan('Release the bond of an arbiter', await planAction(deps, input, releaseStake, input), [
+      'arbiter',
+      input.arbiter,
+    ]),
 })
 
 const setBond = transaction({

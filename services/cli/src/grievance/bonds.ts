@@ -1,8 +1,9 @@
 /** Commands for the bonds from which respondents pay compensation. */
+
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { readGrievanceToken, viewBond } from '@nexus/governance/grievance/accounts'
-import { canCommit, describeBond } from '@nexus/governance/grievance/bonds'
-import { inputError } from '@nexus/kit/errors'
+import { commitBond, giveNotice, keepBond, postBond, releaseBond } from '@nexus/governance/grievance/actions/bond'
+import { describeBond } from '@nexus/governance/grievance/bonds'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { optional, required } from '../shared/fields.ts'
@@ -11,7 +12,8 @@ import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { ADDRESS, AMOUNT, approval } from './options.ts'
+import { planAction } from './declared.ts'
+import { ADDRESS, AMOUNT } from './options.ts'
 
 const respondentArgument = { respondent: required('address', 'Account of the respondent', parseAddress) }
 
@@ -57,14 +59,11 @@ const post = transaction({
   options: { for: optional('address', 'Account that the bond belongs to (default: your own)', parseAddress) },
   async plan(input, deps) {
     const respondent = input.for ?? deps.account.address
-    const { bondAssets, token, spender } = await readBond(deps.network, respondent)
+    const { bondAssets, token } = await readBond(deps.network, respondent)
     const assets = parseAmount(input.amount, token)
     return {
       title: 'Add to a bond',
-      calls: [
-        ...approval(token.address, spender, assets),
-        { contract: 'RespondentBonds', function: 'bondFor', args: [respondent, assets] },
-      ],
+      calls: (await planAction(deps, input, postBond, { amount: assets, respondent })).calls,
       effects: { respondent, assets: `${assets}`, bondAssets: `${bondAssets + assets}` },
       rows: [
         ['respondent', respondent],
@@ -79,16 +78,13 @@ const commit = transaction({
     'Commit your bond until a date, so that buyers can rely on it. Until then you cannot withdraw it or pay settlements from it.',
   example: '2029-01-01T00:00:00Z',
   args: { until: required('time', 'End of the commitment (UTC), at most ten years ahead', parseUtcSeconds) },
-  async plan({ until }, { network, account: { address: respondent } }) {
-    if (!(await canCommit(network)))
-      throw inputError(
-        'no-commitments',
-        'the contracts of this network are of an earlier release: a bond cannot be committed',
-      )
-    const { bondAssets, token } = await readBond(network, respondent)
+  async plan(input, deps) {
+    const [{ until }, respondent] = [input, deps.account.address]
+    const { calls } = await planAction(deps, input, commitBond, { until })
+    const { bondAssets, token } = await readBond(deps.network, respondent)
     return {
       title: 'Commit your bond; this cannot be undone',
-      calls: [{ contract: 'RespondentBonds', function: 'commit', args: [until] }],
+      calls,
       effects: { respondent, bondAssets: `${bondAssets}`, until: formatUtcSeconds(until) },
       rows: [
         ['bond', amountText(bondAssets, token)],
@@ -98,15 +94,16 @@ const commit = transaction({
   },
 })
 
-const notice = (name: 'giveNotice' | 'takeNoticeBack', title: string, description: string) =>
+const notice = (action: typeof giveNotice, title: string, description: string) =>
   transaction({
     description,
     example: '',
-    async plan(_, { network, account: { address: respondent } }) {
-      const { bondAssets, token } = await readBond(network, respondent)
+    async plan(input, deps) {
+      const respondent = deps.account.address
+      const { bondAssets, token } = await readBond(deps.network, respondent)
       return {
         title,
-        calls: [{ contract: 'RespondentBonds', function: name, args: [] }],
+        calls: (await planAction(deps, input, action, {})).calls,
         effects: { respondent, bondAssets: `${bondAssets}` },
         rows: [['bond', amountText(bondAssets, token)]],
       }
@@ -118,11 +115,12 @@ const release = transaction({
     'Release a bond whose notice period is over, except what open cases claim. `nexus grievance collect` then pays it out. Anyone can do this.',
   example: ADDRESS,
   args: respondentArgument,
-  async plan({ respondent }, { network }) {
-    const { bondAssets, token } = await readBond(network, respondent)
+  async plan(input, deps) {
+    const { respondent } = input
+    const { bondAssets, token } = await readBond(deps.network, respondent)
     return {
       title: 'Release the bond of a respondent',
-      calls: [{ contract: 'RespondentBonds', function: 'release', args: [respondent] }],
+      calls: (await planAction(deps, input, releaseBond, { respondent })).calls,
       effects: { respondent, bondAssets: `${bondAssets}` },
       rows: [
         ['respondent', respondent],
@@ -141,10 +139,10 @@ export const bonds = {
   post,
   commit,
   announce: notice(
-    'giveNotice',
+    giveNotice,
     'Give notice to take your bond back',
     'Give notice to take your present bond back. The notice period is longer than any open case can last.',
   ),
-  keep: notice('takeNoticeBack', 'Cancel the notice', 'Cancel the notice and keep your bond in place'),
+  keep: notice(keepBond, 'Cancel the notice', 'Cancel the notice and keep your bond in place'),
   release,
 }

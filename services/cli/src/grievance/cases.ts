@@ -2,21 +2,21 @@
 
 import { amountText } from '@nexus/cover/onchain/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
-import { caseTerms, statisticsOf, viewCase } from '@nexus/governance/grievance/case'
+import { answerCase, appealCase, takeOverCase, withdrawCase } from '@nexus/governance/grievance/actions/parties'
+import { statisticsOf, viewCase } from '@nexus/governance/grievance/case'
 import { nextStep } from '@nexus/governance/grievance/next'
 import { saltedHash } from '@nexus/governance/grievance/settlement'
-import { appealWarningOf } from '@nexus/governance/grievance/shortage'
 import { inputError } from '@nexus/kit/errors'
 import { optional, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readText } from '../shared/files.ts'
-import { reading } from '../shared/network.ts'
 import { query } from '../shared/query.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAepId } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { advance } from './advance.ts'
+import { planCaseAction } from './declared.ts'
 import { open } from './open.ts'
-import { approval, caseArgument, caseStep, keep, newSalt, PACK, parseRail, planOnCase, requireNew } from './options.ts'
+import { caseArgument, keep, newSalt, PACK, parseRail, planOnCase, requireNew } from './options.ts'
 import { caseDocument, caseText } from './text.ts'
 
 const show = query({
@@ -54,15 +54,12 @@ const answer = transaction({
       'New file to save the salt in (default: the answer file with .salt added). Keep it: the arbiters need it to check the answer',
     ),
   },
-  async plan({ caseId, answerFile, saltFile = `${answerFile}.salt` }, { network }) {
+  async plan(input, deps) {
+    const { caseId, answerFile, saltFile = `${answerFile}.salt` } = input
     const salt = newSalt()
     requireNew(saltFile)
     const answerHash = saltedHash(await readText(answerFile), salt)
-    const plan = await planOnCase(network, caseId, 'Answer a case', {
-      contract: 'GrievanceRail',
-      function: 'answer',
-      args: [caseId, answerHash],
-    })
+    const plan = await planCaseAction(deps, input, 'Answer a case', answerCase, { caseId, answerHash })
     return {
       ...plan,
       before: () => keep(saltFile, `${salt}\n`),
@@ -121,17 +118,11 @@ const appeal = transaction({
     'Appeal a ruling to a larger panel, which decides for good. Anyone can do this, for a bond; contracts of earlier versions accept only the parties.',
   example: '17',
   args: caseArgument,
-  async plan({ caseId }, { network }) {
-    const { appealBondAssets } = await reading(() => caseTerms(network, caseId))
-    const { token, spender } = await readGrievanceToken(network)
-    const approving = approval(token.address, spender, appealBondAssets)
-    const plan = await planOnCase(network, caseId, 'Appeal a ruling', ...approving, {
-      contract: 'GrievanceRail',
-      function: 'appeal',
-      args: [caseId],
-    })
+  async plan(input, deps) {
+    const plan = await planCaseAction(deps, input, 'Appeal a ruling', appealCase, input)
+    const { bondAssets: appealBondAssets, appealWarning: warning } = plan.planned
+    const { token } = await readGrievanceToken(deps.network)
     const bond = `${amountText(appealBondAssets, token)}; returned if the second panel gives you more`
-    const warning = await reading(() => appealWarningOf(network, caseId))
     return {
       ...plan,
       effects: { ...plan.effects, bondAssets: `${appealBondAssets}`, ...(warning && { warning }) },
@@ -145,18 +136,18 @@ export const cases = {
   stats,
   open,
   answer,
-  'take-over': caseStep({
-    contract: 'GrievanceRail',
-    function: 'takeOver',
-    title: 'Take over a case',
+  'take-over': transaction({
     description: 'Take over a case that somebody else opened for you. Only the complainant can do this.',
+    example: '17',
+    args: caseArgument,
+    plan: (input, deps) => planCaseAction(deps, input, 'Take over a case', takeOverCase, input),
   }),
-  withdraw: caseStep({
-    contract: 'GrievanceRail',
-    function: 'withdraw',
-    title: 'Withdraw a case',
+  withdraw: transaction({
     description:
       'Withdraw a case before its panel is drawn, and get the bond back. Only the complaining side can do this.',
+    example: '17',
+    args: caseArgument,
+    plan: (input, deps) => planCaseAction(deps, input, 'Withdraw a case', withdrawCase, input),
   }),
   advance,
   cite,

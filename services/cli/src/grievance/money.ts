@@ -1,31 +1,45 @@
 /** Payments into the ledger and out of it. Deciding a case moves entries; only these move tokens. */
-import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+
+import { Refusal } from '@nexus/cover/onchain/actions/message'
+import { type Asset, amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
-import { paymentsTo, unpaidText } from '@nexus/governance/grievance/payments'
-import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { collectOwed } from '@nexus/governance/grievance/actions/orders'
+import { type Payments, paymentsTo, unpaidText } from '@nexus/governance/grievance/payments'
+import { NexusError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
 import { required } from '../shared/fields.ts'
-import { reading } from '../shared/network.ts'
+import { type Network, reading } from '../shared/network.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
+import { planAction } from './declared.ts'
 import { ADDRESS, AMOUNT, approval, caseStep } from './options.ts'
+
+const unpaidNotes = ({ unpaid }: Payments, token: Asset): string[] =>
+  unpaid.map(one => `Case ${one.caseId}: ${unpaidText(one, token)}`)
+
+/** The action's refusal names one case. The command lists them all. */
+async function addUnpaid(network: Network, owner: Address, error: unknown): Promise<never> {
+  if (!(error instanceof Refusal) || error.code === 'would-revert') throw error
+  const payments = await reading(() => paymentsTo(network, owner))
+  const notes = unpaidNotes(payments, await assetAt(network, payments.asset))
+  throw new NexusError(error.exitCode, error.code, `nothing can be paid out now. ${notes.join(' ')}`, {
+    details: error.details,
+  })
+}
 
 const collect = transaction({
   description:
     'Pay an account everything that grievance cases owe it: compensation, settlements and returned bonds. Anyone can do this.',
   example: ADDRESS,
   args: { owner: required('address', 'Account to pay', parseAddress) },
-  async plan({ owner }, { network }) {
-    const { asset, bondAssets, commonsAssets, missingAssets, unpaid, calls } = await reading(() =>
-      paymentsTo(network, owner),
+  async plan(input, deps) {
+    const { owner } = input
+    const { calls, payments, token } = await planAction(deps, input, collectOwed, { owner }).catch(error =>
+      addUnpaid(deps.network, owner, error),
     )
-    const token = await assetAt(network, asset)
+    const { bondAssets, commonsAssets, missingAssets } = payments
     const assets = bondAssets + commonsAssets
-    const notes = unpaid.map(one => `Case ${one.caseId}: ${unpaidText(one, token)}`)
-    if (assets === 0n && notes.length > 0) {
-      const message = `nothing can be paid out now. ${notes.join(' ')}`
-      if (missingAssets === 0n) throw inputError('compensation-missed', message, { owner })
-      throw tryAgainError('still-due', message, { owner, missingAssets: `${missingAssets}` })
-    }
+    const notes = unpaidNotes(payments, token)
     return {
       title: 'Pay an account what grievance cases owe it',
       calls,

@@ -1,9 +1,11 @@
-import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import { filingCost, subjectKinds } from '@nexus/governance/grievance/case'
+import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
+import { fileCase } from '@nexus/governance/grievance/actions/parties'
+import { subjectKinds } from '@nexus/governance/grievance/case'
 import { remediesOf, remedyNames } from '@nexus/governance/grievance/ruling'
 import { sellerOf } from '@nexus/governance/grievance/seller'
 import { saltedHash } from '@nexus/governance/grievance/settlement'
-import { appealWarningNow, shortageNow, shortageText } from '@nexus/governance/grievance/shortage'
+import { shortageText } from '@nexus/governance/grievance/shortage'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, toHex, zeroHash } from 'viem'
 import { optional, optionalList, required, withDefault } from '../shared/fields.ts'
@@ -13,7 +15,8 @@ import { parseHash } from '../shared/release.ts'
 import { parseAddress, parsePolicyId } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { SentCall } from '../shared/write.ts'
-import { AMOUNT, afterwards, approval, keep, newSalt, parseRail, requireNew } from './options.ts'
+import { planAction } from './declared.ts'
+import { AMOUNT, afterwards, keep, newSalt, parseRail, requireNew } from './options.ts'
 
 const KINDS = subjectKinds.slice(1).join(', ')
 
@@ -51,8 +54,9 @@ export const open = transaction({
     compensation: withDefault(optional('amount', AMOUNT), '0'),
     remedies: optionalList('names', 'Other remedies to ask for: suspension, delisting, correction, apology'),
   },
-  async plan(input, { network, account: { address: filer } }) {
-    const { claimFile, saltFile = `${claimFile}.salt`, for: complainant = filer } = input
+  async plan(input, deps) {
+    const { network } = deps
+    const { claimFile, saltFile = `${claimFile}.salt`, for: complainant = deps.account.address } = input
     const { subjectKind, subjectId, policyId } = input.about ?? parseSubject('none')
     const respondent = input.respondent ?? (policyId !== null && (await reading(() => sellerOf(network, policyId))))
     if (!respondent)
@@ -64,27 +68,25 @@ export const open = transaction({
     const salt = newSalt()
     requireNew(saltFile)
     const claimHash = saltedHash(await readText(claimFile), salt)
-    const { bondAssets, waived, asset, spender } = await reading(() => filingCost(network, filer))
-    const token = await assetAt(network, asset)
+    const { token } = await readGrievanceToken(network)
     const claimedAssets = parseAmount(input.compensation, token)
-    const parties = [complainant, filer, respondent]
-    const shortage = await reading(() => shortageNow(network, parties))
+    const kind = subjectKinds[subjectKind]
+    const { calls, filing, bondAssets, waived, shortage, appealWarning } = await planAction(deps, input, fileCase, {
+      respondent,
+      complainant,
+      claimHash,
+      compensation: claimedAssets,
+      remedies: remedyNames(remedies),
+      rail: input.rail,
+      subjectKind: kind === 'none' ? undefined : kind,
+      subjectId,
+    })
     const warning = shortage
       ? `${shortageText(shortage)}. Arbiters who are listed later do not count. Without a settlement, this case ends without a ruling`
-      : await reading(() => appealWarningNow(network, parties))
-    const filing = {
-      complainant,
-      respondent,
-      railId: input.rail,
-      subjectKind,
-      subjectId,
-      claimHash,
-      claimedAssets,
-      remedies,
-    }
+      : appealWarning
     return {
       title: 'Open a case',
-      calls: [...approval(asset, spender, bondAssets), { contract: 'GrievanceRail', function: 'open', args: [filing] }],
+      calls,
       effects: {
         ...filing,
         remedies: remedyNames(remedies),

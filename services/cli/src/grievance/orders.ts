@@ -1,12 +1,17 @@
 /** Commands that carry out a ruling, or record that it was not carried out. */
+import {
+  apologise as apologiseAction,
+  proveCorrection as correctAction,
+  proceedAgainstComponent,
+} from '@nexus/governance/grievance/actions/orders'
 import { orderKinds } from '@nexus/governance/grievance/case'
 import { inputError } from '@nexus/kit/errors'
-import { keccak256, stringToBytes } from 'viem'
 import { required } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
 import type { NamedCall } from '../shared/named-calls.ts'
 import { parseHash } from '../shared/release.ts'
 import { transaction } from '../shared/transaction.ts'
+import { planCaseAction } from './declared.ts'
 import { caseArgument, caseStep, PACK, planOnCase } from './options.ts'
 
 const ordersCall = (name: string, ...args: unknown[]): NamedCall => ({
@@ -23,11 +28,11 @@ const award = caseStep({
     'Award the compensation that a ruling ordered, as far as the commons has the money. `nexus commons collect` then pays it out. Anyone can do this.',
 })
 
-const proceed = caseStep({
-  contract: 'GrievanceOrders',
-  function: 'proceed',
-  title: 'Proceed against a component',
+const proceed = transaction({
   description: 'Take the next step of an ordered suspension or delisting of a component. Anyone can do this.',
+  example: '17',
+  args: caseArgument,
+  plan: (input, deps) => planCaseAction(deps, input, 'Proceed against a component', proceedAgainstComponent, input),
 })
 
 const proveCorrection = transaction({
@@ -35,8 +40,8 @@ const proveCorrection = transaction({
     'Prove that an ordered correction was made, with a final revision of the evidence pack. Anyone can do this.',
   example: `17 ${PACK}`,
   args: { ...caseArgument, aep: required('aep', 'ID of the revised evidence pack', parseHash) },
-  plan: ({ caseId, aep }, { network }) =>
-    planOnCase(network, caseId, 'Prove a correction', ordersCall('proveCorrection', caseId, aep)),
+  plan: (input, deps) =>
+    planCaseAction(deps, input, 'Prove a correction', correctAction, { caseId: input.caseId, aepId: input.aep }),
 })
 
 const apologise = transaction({
@@ -47,9 +52,13 @@ const apologise = transaction({
     textFile: required('file', 'Text of the apology (UTF-8); its hash goes on chain'),
     uri: required('uri', 'Where the apology is published'),
   },
-  async plan({ caseId, textFile, uri }, { network }) {
-    const textHash = keccak256(stringToBytes(await readText(textFile)))
-    return planOnCase(network, caseId, 'Publish an apology', ordersCall('apologise', caseId, textHash, uri))
+  async plan(input, deps) {
+    const { caseId, textFile, uri } = input
+    return planCaseAction(deps, input, 'Publish an apology', apologiseAction, {
+      caseId,
+      text: await readText(textFile),
+      uri,
+    })
   },
 })
 

@@ -1,22 +1,20 @@
 /** Commands for the arbiters of a panel. */
-import { viewCase } from '@nexus/governance/grievance/case'
-import { grievanceAt } from '@nexus/governance/grievance/contracts'
-import { commitmentOf } from '@nexus/governance/grievance/draw'
-import { packRuling, remediesOf, remedyNames, rulingText } from '@nexus/governance/grievance/ruling'
+import { commitRuling, recuseFromCase, revealRuling } from '@nexus/governance/grievance/actions/panel'
+import { remediesOf, remedyNames, rulingText } from '@nexus/governance/grievance/ruling'
 import { inputError } from '@nexus/kit/errors'
 import { keccak256, stringToBytes } from 'viem'
 import { z } from 'zod'
 import { flag, optional, optionalList, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
-import { reading } from '../shared/network.ts'
 import { transaction } from '../shared/transaction.ts'
-import { caseArgument, caseStep, hex32, keep, newSalt, plain, planOnCase, requireNew } from './options.ts'
+import { planCaseAction } from './declared.ts'
+import { caseArgument, hex32, keep, newSalt, plain, requireNew } from './options.ts'
 
-const recuse = caseStep({
-  contract: 'GrievancePanels',
-  function: 'recuse',
-  title: 'Leave your seat on the panel',
+const recuse = transaction({
   description: 'Leave your seat on a panel, before you commit to a ruling. Only arbiters of the panel can do this.',
+  example: '17',
+  args: caseArgument,
+  plan: (input, deps) => planCaseAction(deps, input, 'Leave your seat on the panel', recuseFromCase, input),
 })
 
 const commit = transaction({
@@ -34,31 +32,23 @@ const commit = transaction({
     remedies: optionalList('names', 'With --uphold: remedies to order, of those that the complainant asked for'),
     reasonsFile: required('file', 'Reasons for the ruling (UTF-8). Their hash is revealed with the ruling'),
   },
-  async plan(input, { network, account: { address: arbiter } }) {
+  async plan(input, deps) {
     const { caseId, file } = input
     if ((input.dismiss === undefined) === (input.uphold === undefined))
       throw inputError('usage', 'the ruling is missing: give either --dismiss or --uphold QUARTERS')
     const remedies = remedyNames(remediesOf(input.remedies ?? []))
-    const ruling = packRuling({ upheld: !input.dismiss, quarters: Number(input.uphold ?? 0), remedies })
     const reasonsHash = keccak256(stringToBytes(await readText(input.reasonsFile)))
-    const { instance, requested } = await reading(() => viewCase(network, caseId))
-    const surplus = remedies.filter(one => !requested.includes(one))
-    if (surplus.length > 0)
-      throw inputError(
-        'not-requested',
-        `the complainant did not ask for ${surplus.join(', ')}: remove it from --remedies${requested.length ? ` or use: ${requested.join(', ')}` : ''}`,
-        { surplus },
-      )
-    const { panels } = grievanceAt(network.manifest)
-    const court = { chainId: network.manifest.chainId, panels }
-    const made = { caseId, instance, arbiter, ruling, reasonsHash, salt: newSalt() }
-    const commitment = commitmentOf(court, made)
     if (!input.dryRun) requireNew(file)
-    const plan = await planOnCase(network, caseId, 'Commit to a ruling', {
-      contract: 'GrievancePanels',
-      function: 'commit',
-      args: [caseId, commitment],
+    const plan = await planCaseAction(deps, input, 'Commit to a ruling', commitRuling, {
+      caseId,
+      outcome: input.dismiss ? 'dismissed' : 'upheld',
+      quarters: Number(input.uphold ?? 0),
+      remedies,
+      reasonsHash,
+      salt: newSalt(),
     })
+    const { vote: made, commitment } = plan.planned
+    const { ruling } = made
     return {
       ...plan,
       // A commitment that cannot be revealed costs a penalty, so the file is written first.
@@ -79,6 +69,8 @@ const rulingFile = z.strictObject({
   arbiter: z.string(),
   ruling: z.int().min(0).max(255),
   reasonsHash: hex32,
+  /** The web app saves them too. */
+  reasons: z.string().optional(),
   salt: hex32,
 })
 
@@ -87,7 +79,8 @@ const reveal = transaction({
   example: '17 --file ruling.json',
   args: caseArgument,
   options: { file: required('file', 'File that `nexus grievance commit` wrote') },
-  async plan({ caseId, file }, { network }) {
+  async plan(input, deps) {
+    const { caseId, file } = input
     const parsed = rulingFile.safeParse(await readJson(file))
     if (!parsed.success)
       throw inputError(
@@ -99,10 +92,11 @@ const reveal = transaction({
       throw inputError('other-case', `${file} has the ruling for case ${saved}, not for case ${caseId}`, {
         caseId: saved,
       })
-    const plan = await planOnCase(network, caseId, 'Reveal a ruling', {
-      contract: 'GrievancePanels',
-      function: 'reveal',
-      args: [caseId, ruling, reasonsHash, salt],
+    const plan = await planCaseAction(deps, input, 'Reveal a ruling', revealRuling, {
+      caseId,
+      ruling,
+      reasonsHash,
+      salt,
     })
     return { ...plan, rows: [...plan.rows, ['ruling', rulingText(ruling)], ['reasons hash', reasonsHash]] }
   },

@@ -2,13 +2,13 @@ import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
-import { readShortfall } from '@nexus/governance/grievance/bonds'
+import { settleCase } from '@nexus/governance/grievance/actions/parties'
 import { caseStanding } from '@nexus/governance/grievance/case'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { settlementData } from '@nexus/governance/grievance/settlement'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { isAddressEqual, keccak256, stringToBytes } from 'viem'
+import { type Hex, keccak256, stringToBytes } from 'viem'
 import { z } from 'zod'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
@@ -19,7 +19,8 @@ import { networkOptions } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 import { signerOf, signerOptions } from '../shared/signer.ts'
 import { transaction } from '../shared/transaction.ts'
-import { approval, caseArgument, hex32, planOnCase } from './options.ts'
+import { planCaseAction } from './declared.ts'
+import { caseArgument, hex32 } from './options.ts'
 
 const settlementFile = z.strictObject({
   caseId: z.string(),
@@ -27,7 +28,10 @@ const settlementFile = z.strictObject({
   apology: z.boolean(),
   textHash: hex32,
   expiresAt: z.int(),
-  signatures: z.record(z.string(), z.string().regex(/^0x[0-9a-f]+$/)),
+  signatures: z.record(
+    z.string(),
+    z.custom<Hex>(text => typeof text === 'string' && /^0x[0-9a-f]+$/.test(text)),
+  ),
 })
 type SettlementFile = z.infer<typeof settlementFile>
 
@@ -97,7 +101,8 @@ const settle = transaction({
   example: '17 --file settlement.json',
   args: caseArgument,
   options: { file: required('file', 'Settlement file with both signatures') },
-  async plan({ caseId, file }, { network, account }) {
+  async plan(input, deps) {
+    const [{ caseId, file }, { network }] = [input, deps]
     const { assets, apology, textHash, expiresAt, signatures } = await readSettlement(file, caseId)
     const standing = await reading(() => caseStanding(network, caseId))
     const { complainant, respondent } = standing
@@ -108,20 +113,12 @@ const settle = transaction({
         `${byComplainant ? respondent : complainant} has not signed ${file} yet: both parties must sign with \`nexus grievance sign-settlement\``,
       )
     const terms = { assets: BigInt(assets), apology, textHash, expiresAt }
-    const { token, spender } = await readGrievanceToken(network)
-    const { shortfallAssets, isApproved } = await reading(() => readShortfall(network, standing, terms.assets))
-    const isRespondent = isAddressEqual(account.address, respondent)
-    if (!isRespondent && !isApproved)
-      throw inputError(
-        'respondent-pays',
-        `${respondent} has to send this settlement itself: its bond has ${amountText(shortfallAssets, token)} too little that other open cases do not claim`,
-        { respondent, assets: `${shortfallAssets}` },
-      )
-    const approving = isRespondent ? approval(token.address, spender, shortfallAssets) : []
-    const plan = await planOnCase(network, caseId, 'Settle a case', ...approving, {
-      contract: 'GrievanceRail',
-      function: 'settle',
-      args: [caseId, terms, byComplainant, byRespondent],
+    const { token } = await readGrievanceToken(network)
+    const plan = await planCaseAction(deps, input, 'Settle a case', settleCase, {
+      caseId,
+      ...terms,
+      byComplainant,
+      byRespondent,
     })
     const then = `the respondent pays ${amountText(terms.assets, token)}${apology ? ' and has to publish an apology' : ''}; the case is closed`
     return { ...plan, effects: { ...plan.effects, assets, apology }, rows: [...plan.rows, ['result', then]] }

@@ -69,7 +69,7 @@ export interface CaseStanding {
 
 export interface CaseView extends CaseStanding {
   /** Everything that happened, oldest first. */
-  timeline: { at: number; event: string; args: Record<string, unknown> }[]
+  timeline: { at: number; tx?: Hex; event: string; args: Record<string, unknown> }[]
 }
 
 /** @throws NexusError `no-such-case` */
@@ -129,16 +129,17 @@ async function timelineOf(chain: SmallChainReader, caseId: bigint): Promise<Case
     ])
   )
     .flat()
-    .flatMap(({ eventName, args, blockNumber, logIndex }) => {
+    .flatMap(({ eventName, args, blockNumber, logIndex, transactionHash: tx }) => {
       // each event of a case says which; what else there is (a change of authority) says nothing of one
       const named = args as Record<string, unknown>
-      return named['caseId'] === caseId ? [{ eventName, args: named, blockNumber, logIndex }] : []
+      return named['caseId'] === caseId ? [{ eventName, args: named, blockNumber, logIndex, tx }] : []
     })
     .sort((a, b) => Number(a.blockNumber - b.blockNumber) || a.logIndex - b.logIndex)
   const timeOf = blockTimes(chain)
   return Promise.all(
-    logs.map(async ({ eventName, args: { caseId: _, ...args }, blockNumber }) => ({
+    logs.map(async ({ eventName, args: { caseId: _, ...args }, blockNumber, tx }) => ({
       at: await timeOf(blockNumber),
+      tx,
       event: eventName,
       args,
     })),

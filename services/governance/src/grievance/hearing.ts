@@ -20,6 +20,7 @@ import {
   readFindingHoldEnd,
   usedHoldText,
 } from './finding.ts'
+import { type DeskTerms, deskTerms } from './terms.ts'
 
 /** As in SeatState. */
 const seatStates = ['seated', 'committed', 'revealed', 'recused'] as const
@@ -167,6 +168,14 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
 function againText(bonds: Address | 'earlier' | null): string {
   if (bonds === null) return ''
   return bonds === 'earlier' ? ' Undisputed evidence can be heard again.' : ' The evidence can be heard again.'
+}
+
+/** The terms that a hearing was opened under; today's if the pack has none. */
+export async function readHearingTerms(chain: SmallChainReader, aepId: Hex): Promise<DeskTerms> {
+  const hearings = await hearingsOf(chain)
+  const hearing =
+    hearings && (await chain.client.readContract({ ...hearings, functionName: 'hearingOf', args: [aepId] }))
+  return (await deskTerms(chain, hearing?.termsVersion || undefined)).terms
 }
 
 /** Whether the institutions have voided a report of the pack's window. */

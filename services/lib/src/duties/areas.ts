@@ -1,6 +1,7 @@
 import type { DutyArea } from '@nexus/cover/onchain/actions/duty'
 import { holderArea } from '@nexus/cover/onchain/holders/duties'
 import { disputeDuties } from '@nexus/governance/disputes/duties/area'
+import { complaintArea } from '@nexus/governance/grievance/duties/area'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { paymentsArea } from '@nexus/payments/duties/duties'
@@ -8,6 +9,7 @@ import { stakingArea } from '../staking/area.ts'
 
 export const areas: readonly DutyArea[] = [
   // One on each line.
+  complaintArea,
   nvmDuties,
   stakingArea,
   disputeDuties,

@@ -1,0 +1,124 @@
+/** What the two sides wrote. The page shows only words whose hash is on chain. */
+import { useEffect, useReducer, useRef, useState } from 'react'
+import type { Address, Hex } from 'viem'
+import { Markdown } from '../actions/markdown.tsx'
+import { useSuite } from '../chain/suite.tsx'
+import { Account } from '../ui/account.tsx'
+import { Field } from '../ui/form.tsx'
+import { Card } from '../ui/layout.tsx'
+import { OpenFile } from '../ui/open-file.tsx'
+import { complaintLink, urlOf } from './draft.ts'
+import { findWords, findWordsIn, forgetWords, keepWords, unpackWords } from './kept-words.ts'
+import type { Sealed } from './sealed.ts'
+import { SendOutside } from './send-outside.tsx'
+import { useComplaintWords } from './words.ts'
+
+export interface CaseWords {
+  /** Null if this device lacks them. */
+  sealed: Sealed | null
+  hash: Hex
+  /** The page's address has other words. */
+  isLinkWrong: boolean
+  changed(): void
+}
+
+/** The words from the page's address, which this device then keeps, or those that it kept before. Null without a hash. */
+export function useCaseWords(hash: Hex | null, packed: string | null): CaseWords | null {
+  const [, changed] = useReducer((count: number) => count + 1, 0)
+  useEffect(() => {
+    const words = hash && unpackWords(packed, hash)
+    if (words) keepWords(words)
+  }, [hash, packed])
+  if (!hash) return null
+  const linked = unpackWords(packed, hash)
+  return { sealed: linked ?? findWords(hash), hash, isLinkWrong: packed !== null && !linked, changed }
+}
+
+interface WordsCardProps {
+  title: string
+  caseId: bigint
+  words: CaseWords
+  /** Who has the words. Only a reader who needs them and is somebody else is told. */
+  author: Address | null
+}
+
+export function WordsCard({ title, caseId, words, author }: WordsCardProps) {
+  const { say } = useComplaintWords()
+  const { helpEmail } = useSuite().config
+  const { sealed, hash, isLinkWrong, changed } = words
+  const page = complaintLink(caseId, {})
+  function forget(): void {
+    forgetWords(hash)
+    window.location.replace(page)
+    changed()
+  }
+  return (
+    <Card title={title}>
+      {isLinkWrong && <p role="alert">{say('case.not-genuine')}</p>}
+      {sealed ? (
+        <>
+          <blockquote>
+            <Markdown text={sealed.text} />
+          </blockquote>
+          <p className="source">
+            ✓ {say('case.genuine')} {say('words.kept')}
+          </p>
+          <button type="button" onClick={forget}>
+            {say('words.forget')}
+          </button>
+        </>
+      ) : (
+        <>
+          <p>{say('words.missing')}</p>
+          {author && (
+            <>
+              <p>
+                {say('words.ask-text')} <Account address={author} />
+              </p>
+              <SendOutside
+                label={say('words.ask')}
+                subject={say('case.title', { id: `${caseId}` })}
+                message={`${say('words.request', { id: `${caseId}`, account: author })}\n\n${urlOf(page)}`}
+                to={helpEmail ?? undefined}
+                isMain
+              />
+            </>
+          )}
+          <ImportWords words={words} />
+        </>
+      )}
+    </Card>
+  )
+}
+
+function ImportWords({ words: { hash, changed } }: { words: CaseWords }) {
+  const { say } = useComplaintWords()
+  const files = useRef<string[]>([])
+  const [problem, setProblem] = useState('')
+  function isTaken(pieces: readonly string[]): boolean {
+    const found = findWordsIn(pieces, hash)
+    if (found) keepWords(found)
+    changed()
+    return found !== null
+  }
+  return (
+    <details>
+      <summary>{say('words.import')}</summary>
+      <Field
+        label={say('words.paste')}
+        isCode
+        rows={2}
+        problem={problem}
+        changed={text => setProblem(text.trim() === '' || isTaken([text]) ? '' : say('case.not-genuine'))}
+      />
+      <OpenFile
+        label={say('words.file')}
+        types=""
+        opened={text => {
+          files.current.push(text)
+          if (!isTaken(files.current)) throw new Error(say('words.other-file'))
+        }}
+      />
+    </details>
+  )
+}

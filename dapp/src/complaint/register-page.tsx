@@ -1,0 +1,134 @@
+/** Who the arbiters are, and where an accredited person joins or leaves them. */
+import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
+import {
+  declareConflict,
+  enlistArbiter,
+  joinRegister,
+  leaveRegister,
+  releaseStake,
+} from '@nexus/governance/grievance/actions/register'
+import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
+import { accountOfTopic, readArbiter } from '@nexus/governance/grievance/register'
+import { deskTerms } from '@nexus/governance/grievance/terms'
+import type { Address } from 'viem'
+import { ActionButton } from '../actions/action-form.tsx'
+import type { Suite } from '../chain/open.ts'
+import { Account } from '../ui/account.tsx'
+import { Card, Empty, Page, Split } from '../ui/layout.tsx'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
+import { ChooseAccount } from '../wallet/choose-account.tsx'
+import * as formats from '../words/formats.ts'
+import { Owed } from './owed.tsx'
+import { useComplaintWords } from './words.ts'
+
+async function readRegister(suite: Suite) {
+  const [arbiters, { bondAssets }, { terms }, { token }] = await Promise.all([
+    listArbiters(suite),
+    arbiterBond(suite),
+    deskTerms(suite),
+    readGrievanceToken(suite),
+  ])
+  return { arbiters, bondAssets, terms, token }
+}
+
+export function RegisterPage() {
+  const { say, locale } = useComplaintWords()
+  const account = useOwnAccount()
+  const { data, again, pending } = useLive('register of arbiters', readRegister)
+  if (!data) return pending
+  const { arbiters, bondAssets, terms, token } = data
+  const amount = (assets: bigint) => formats.amount(locale, assets, token)
+  const aside = (
+    <>
+      <Card>
+        <Facts
+          rows={[
+            [say('register.stake'), amount(bondAssets)],
+            [say('register.reward'), amount(terms.rewardAssets)],
+            [say('register.penalty'), amount(terms.penaltyAssets)],
+          ]}
+        />
+      </Card>
+      {account && <Owed account={account} />}
+    </>
+  )
+  return (
+    <Page title={say('register.title')} lead={say('register.lead')}>
+      <Split aside={aside}>
+        <Card title={say('register.you')}>
+          {account ? (
+            <OwnPlace key={account} account={account} amount={amount} listChanged={again} />
+          ) : (
+            <ChooseAccount />
+          )}
+        </Card>
+        <Card title={say('register.all')}>
+          {arbiters.length === 0 && <Empty>{say('register.none')}</Empty>}
+          <ul className="rows">
+            {arbiters.map(({ arbiter, listed, leftAt }) => (
+              <li key={`${arbiter} ${listed} ${leftAt}`}>
+                <Account address={arbiter} />{' '}
+                <small>{say(leftAt ? 'register.is-left' : listed ? 'register.is-listed' : 'register.is-joined')}</small>
+              </li>
+            ))}
+          </ul>
+        </Card>
+      </Split>
+    </Page>
+  )
+}
+
+interface OwnPlaceProps {
+  account: Address
+  amount(assets: bigint): string
+  listChanged(): void
+}
+
+function OwnPlace({ account, amount, listChanged }: OwnPlaceProps) {
+  const { say, locale } = useComplaintWords()
+  const { data, again, pending } = useLive(`arbiter ${account}`, async suite => {
+    const [standing, { timestamp }] = await Promise.all([readArbiter(suite, account), suite.client.getBlock()])
+    return { ...standing, isDue: standing.nextAt !== null && timestamp >= standing.nextAt }
+  })
+  if (!data) return pending
+  const { state, nextAt, isDue, stakeAssets, accreditedUntil, conflicts } = data
+  const isIn = state === 'joined' || state === 'listed'
+  const text =
+    state === 'absent' && !accreditedUntil
+      ? say('register.unaccredited')
+      : say(`register.${state}`, { time: formats.moment(locale, nextAt ?? 0) })
+  function changed(): void {
+    again()
+    listChanged()
+  }
+  const own = { given: { arbiter: account }, changed }
+  return (
+    <>
+      <p key={text}>{text}</p>
+      <Facts
+        rows={[
+          state !== 'absent' && [say('register.own-stake'), amount(stakeAssets)],
+          [say('register.credential'), accreditedUntil ? formats.moment(locale, accreditedUntil) : '–'],
+          ...conflicts.map(
+            topic =>
+              [say('register.conflict'), <Account key={topic} address={accountOfTopic(topic) ?? topic} />] as const,
+          ),
+        ]}
+      />
+      <div className="actions">
+        <ActionButton
+          {...own}
+          action={joinRegister}
+          isMain
+          isOffered={state === 'absent' && accreditedUntil !== null}
+        />
+        <ActionButton {...own} action={enlistArbiter} isMain isOffered={state === 'joined' && isDue} />
+        <ActionButton {...own} action={releaseStake} isMain isOffered={state === 'left' && isDue} />
+        <ActionButton {...own} action={declareConflict} isOffered={isIn} />
+        <ActionButton {...own} action={leaveRegister} isOffered={isIn} />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,52 @@
+/** The released commands of complaints take their checks and calls from the declared actions, and keep their own output. */
+import type { ActionCall, ActionPlan, DeclaredAction } from '@nexus/cover/onchain/actions/action'
+import type { ActionFields, ActionInput } from '@nexus/cover/onchain/actions/fields'
+import { isApproval } from '@nexus/cover/onchain/approval'
+import type { CaseContext } from '@nexus/governance/grievance/actions/call'
+import { grievanceAt } from '@nexus/governance/grievance/contracts'
+import type { NamedCall } from '../shared/named-calls.ts'
+import { type Network, reading } from '../shared/network.ts'
+import type { ConsentOptions, Deps } from '../shared/write.ts'
+import { planOnCase } from './options.ts'
+
+function toNamedCall({ manifest }: Network, call: ActionCall): NamedCall {
+  const { rail, panels, orders, register, respondents, ledger } = grievanceAt(manifest)
+  const names = new Map<string | undefined, NamedCall['contract']>([
+    [rail, 'GrievanceRail'],
+    [panels, 'GrievancePanels'],
+    [orders, 'GrievanceOrders'],
+    [register, 'ArbiterRegister'],
+    [respondents, 'RespondentBonds'],
+    [ledger, 'GrievanceLedger'],
+    [manifest.commons, 'CommonsFund'],
+    [manifest.contracts?.['EvidenceHearings'], 'EvidenceHearings'],
+  ])
+  const { address, functionName, args } = call
+  const contract = names.get(address)
+  if (contract) return { contract, function: functionName, args }
+  return { contract: isApproval(call) ? 'Asset' : 'RandomBeacon', address, function: functionName, args }
+}
+
+export async function planAction<Fields extends ActionFields, Plan extends ActionPlan>(
+  { network, account }: Deps,
+  { dryRun }: ConsentOptions,
+  action: DeclaredAction<Fields, Plan>,
+  input: ActionInput<Fields>,
+): Promise<Omit<Plan, 'calls'> & { calls: NamedCall[] }> {
+  const context: CaseContext = { chain: network, account: account.address, isDryRun: dryRun }
+  const plan = await reading(() => action.plan(context, input))
+  return { ...plan, calls: plan.calls.map(call => toNamedCall(network, call)) }
+}
+
+/** Plans an action on one case, and shows its parties and its state. `planned` is the action's own plan. */
+export async function planCaseAction<Fields extends ActionFields, Plan extends ActionPlan>(
+  deps: Deps,
+  options: ConsentOptions & { caseId: bigint },
+  title: string,
+  action: DeclaredAction<Fields, Plan>,
+  input: ActionInput<Fields>,
+) {
+  const shown = await planOnCase(deps.network, options.caseId, title)
+  const planned = await planAction(deps, options, action, input)
+  return { ...shown, calls: planned.calls, planned }
+}

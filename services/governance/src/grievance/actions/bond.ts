@@ -1,0 +1,75 @@
+/** The bond from which a respondent pays what complaints award. */
+import { defineAction } from '@nexus/cover/onchain/actions/action'
+import { addressField, optionalField, timeField } from '@nexus/cover/onchain/actions/fields'
+import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
+import { readGrievanceToken } from '../accounts.ts'
+import { canCommit } from '../bonds.ts'
+import { grievanceContracts } from '../contracts.ts'
+import { say } from '../messages.ts'
+import { planCall } from './call.ts'
+import { assetsField } from './fields.ts'
+
+const respondentField = addressField(say('fieldRespondent'))
+
+export const postBond = defineAction({
+  name: 'complaint.postBond',
+  title: say('postBond'),
+  about: say('postBondAbout'),
+  who: say('anyone'),
+  done: say('done'),
+  fields: { amount: assetsField, respondent: optionalField(respondentField) },
+  async plan(context, { amount, respondent = context.account }) {
+    const { token } = await readGrievanceToken(context.chain)
+    const sentence = say('postBondCall', { amount: amountValue(amount, token), account: { account: respondent } })
+    const call = {
+      ...grievanceContracts(context.chain).respondents,
+      functionName: 'bondFor',
+      args: [respondent, amount],
+    }
+    return { calls: await planCall(context, sentence, call, amount) }
+  },
+})
+
+export const commitBond = defineAction({
+  name: 'complaint.commitBond',
+  title: say('commitBond'),
+  about: say('commitBondAbout'),
+  who: say('onlyOwner'),
+  done: say('done'),
+  fields: { until: timeField(say('fieldUntil')) },
+  async plan(context, { until }) {
+    if (!(await canCommit(context.chain))) throw refusal('no-commitments', say('noCommitments'))
+    const call = { ...grievanceContracts(context.chain).respondents, functionName: 'commit', args: [until] }
+    return { calls: await planCall(context, say('commitBondCall', { time: { at: until } }), call) }
+  },
+})
+
+const defineNotice = (name: 'giveNotice' | 'keepBond', functionName: 'giveNotice' | 'takeNoticeBack') =>
+  defineAction({
+    name: `complaint.${name}`,
+    title: say(name),
+    about: say(`${name}About`),
+    who: say('onlyOwner'),
+    done: say('done'),
+    fields: {},
+    async plan(context) {
+      const call = { ...grievanceContracts(context.chain).respondents, functionName, args: [] }
+      return { calls: await planCall(context, say(name), call) }
+    },
+  })
+
+export const giveNotice = defineNotice('giveNotice', 'giveNotice')
+export const keepBond = defineNotice('keepBond', 'takeNoticeBack')
+
+export const releaseBond = defineAction({
+  name: 'complaint.releaseBond',
+  title: say('releaseBond'),
+  about: say('freeAbout'),
+  who: say('anyone'),
+  done: say('done'),
+  fields: { respondent: respondentField },
+  async plan(context, { respondent }) {
+    const call = { ...grievanceContracts(context.chain).respondents, functionName: 'release', args: [respondent] }
+    return { calls: await planCall(context, say('freeCall', { account: { account: respondent } }), call) }
+  },
+})

@@ -1,0 +1,84 @@
+/** Joining and leaving the register of arbiters. */
+import { defineAction } from '@nexus/cover/onchain/actions/action'
+import { type ActionField, addressField, flagField } from '@nexus/cover/onchain/actions/fields'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
+import { assetAt } from '@nexus/cover/onchain/asset'
+import { type Hex, isHash, pad } from 'viem'
+import { arbiterBond } from '../case.ts'
+import { grievanceContracts } from '../contracts.ts'
+import { say } from '../messages.ts'
+import { accountOfTopic } from '../register.ts'
+import { planCall } from './call.ts'
+
+const arbiterField = addressField(say('fieldAccount'))
+
+const topicField: ActionField<Hex> = {
+  type: 'code',
+  label: say('fieldTopic'),
+  async parse(text, chain, texts) {
+    const topic = text.trim()
+    return isHash(topic) ? topic : pad(await addressField(say('fieldTopic')).parse(topic, chain, texts))
+  },
+}
+
+export const joinRegister = defineAction({
+  name: 'complaint.join',
+  title: say('join'),
+  about: say('joinAbout'),
+  who: say('onlyAccredited'),
+  done: say('done'),
+  fields: {},
+  async plan(context) {
+    const { chain } = context
+    const { bondAssets, asset } = await arbiterBond(chain)
+    const token = await assetAt(chain, asset)
+    const call = { ...grievanceContracts(chain).register, functionName: 'join', args: [] }
+    const sentence = say('joinCall', { amount: amountValue(bondAssets, token) })
+    return { calls: await planCall(context, sentence, call, bondAssets), bondAssets, token }
+  },
+})
+
+const defineForArbiter = (name: 'enlist' | 'free', functionName: 'list' | 'release') =>
+  defineAction({
+    name: `complaint.${name}`,
+    title: say(name),
+    about: say(`${name}About`),
+    who: say('anyone'),
+    done: say('done'),
+    fields: { arbiter: arbiterField },
+    async plan(context, { arbiter }) {
+      const call = { ...grievanceContracts(context.chain).register, functionName, args: [arbiter] }
+      return { calls: await planCall(context, say(`${name}Call`, { account: { account: arbiter } }), call) }
+    },
+  })
+
+export const enlistArbiter = defineForArbiter('enlist', 'list')
+export const releaseStake = defineForArbiter('free', 'release')
+
+export const leaveRegister = defineAction({
+  name: 'complaint.resign',
+  title: say('resign'),
+  about: say('resignAbout'),
+  who: say('onlyArbiters'),
+  done: say('done'),
+  fields: {},
+  async plan(context) {
+    const call = { ...grievanceContracts(context.chain).register, functionName: 'resign', args: [] }
+    return { calls: await planCall(context, say('resign'), call) }
+  },
+})
+
+export const declareConflict = defineAction({
+  name: 'complaint.conflict',
+  title: say('conflict'),
+  about: say('conflictAbout'),
+  who: say('onlyArbiters'),
+  done: say('done'),
+  fields: { topic: topicField, end: flagField(say('fieldEnd')) },
+  async plan(context, { topic, end }) {
+    const account = accountOfTopic(topic)
+    const sentence = say(end ? 'conflictEndCall' : 'conflictCall', { topic: account ? { account } : topic })
+    const call = { ...grievanceContracts(context.chain).register, functionName: 'declareConflict', args: [topic, !end] }
+    return { calls: await planCall(context, sentence, call) }
+  },
+})

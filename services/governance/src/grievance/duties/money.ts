@@ -1,0 +1,76 @@
+/** Money to collect, and stakes and bonds whose time has come. */
+import { type Duty, type DutyContext, toDuty } from '@nexus/cover/onchain/actions/duty'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
+import type { Unit } from '@nexus/cover/onchain/asset'
+import { type Address, isAddressEqual } from 'viem'
+import { owedTo } from '../accounts.ts'
+import { describeBond } from '../bonds.ts'
+import { say } from '../messages.ts'
+import { paymentsTo } from '../payments.ts'
+import { readArbiter } from '../register.ts'
+import { ARBITERS_PAGE, BOND_PAGE, casePage, kinds } from './kinds.ts'
+import type { OwnCase } from './parts.ts'
+
+/** The seats need weeks to decide on a new credential. */
+const RENEWAL_SECONDS = 30 * 86_400
+
+/** The account, and those for whom it has won money. */
+export function listPayees(account: Address, cases: readonly OwnCase[]): Address[] {
+  const won = cases.filter(
+    ({ isComplaining, closed }) => isComplaining && closed && closed.paidAssets + closed.dueAssets > 0n,
+  )
+  return [account, ...new Set(won.map(({ complainant }) => complainant).filter(one => !isAddressEqual(one, account)))]
+}
+
+/** @param page for an owner without a closed complaint */
+export async function findCollectDuties(
+  { chain }: DutyContext,
+  owner: Address,
+  { cases, token, page }: { cases: readonly OwnCase[]; token: Unit; page: string },
+): Promise<Duty[]> {
+  const owned = cases.filter(({ complainant, closed }) => closed && isAddressEqual(complainant, owner))
+  const payments = owned.some(({ closed }) => closed?.dueAssets) ? await paymentsTo(chain, owner) : null
+  const assets = payments
+    ? payments.bondAssets + payments.commonsAssets + payments.missingAssets
+    : await owedTo(chain, owner)
+  if (assets === 0n) return []
+  const ends = owned.flatMap(({ orders }) =>
+    orders.filter(({ kind }) => kind === 'compensation').map(({ until }) => until),
+  )
+  const last = owned.at(-1)
+  return [
+    toDuty(kinds.collect, owner, {
+      task: say('dutyCollect', { amount: amountValue(assets, token), account: { account: owner } }),
+      ifSilent: say(ends.length > 0 ? 'silentAward' : 'silentMoney'),
+      deadline: ends.length > 0 ? Math.min(...ends) : null,
+      page: last ? casePage(last.caseId) : page,
+      input: { owner },
+    }),
+  ]
+}
+
+export async function findBondDuties({ chain, account, now }: DutyContext, token: Unit): Promise<Duty[]> {
+  const { releasableAt, noticedAssets } = await describeBond(chain, account)
+  if (releasableAt === null || now < releasableAt) return []
+  const task = say('dutyBond', { amount: amountValue(noticedAssets, token) })
+  const facts = { task, ifSilent: say('silentBond'), deadline: null, page: BOND_PAGE, input: { respondent: account } }
+  return [toDuty(kinds.releaseBond, `${releasableAt}`, facts)]
+}
+
+export async function findRegisterDuties({ chain, account, now }: DutyContext): Promise<Duty[]> {
+  const { state, nextAt, accreditedUntil } = await readArbiter(chain, account)
+  const isDue = nextAt !== null && now >= nextAt
+  const facts = { ifSilent: say('silentEnlist'), deadline: null, page: ARBITERS_PAGE, input: { arbiter: account } }
+  if (state === 'absent') return []
+  if (state === 'left')
+    return isDue
+      ? [toDuty(kinds.releaseStake, `${nextAt}`, { ...facts, task: say('dutyFree'), ifSilent: say('silentMoney') })]
+      : []
+  const duties = isDue ? [toDuty(kinds.enlist, `${nextAt}`, { ...facts, task: say('dutyEnlist') })] : []
+  if (accreditedUntil !== null && now < accreditedUntil - RENEWAL_SECONDS) return duties
+  const task = say(accreditedUntil === null ? 'dutyNoCredential' : 'dutyCredential')
+  return [
+    ...duties,
+    toDuty(kinds.credential, `${accreditedUntil ?? 'none'}`, { ...facts, task, deadline: accreditedUntil, input: {} }),
+  ]
+}
