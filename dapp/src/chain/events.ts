@@ -58,7 +58,8 @@ export function withEvents(ask: Ask, url: string, deployedAtBlock: number | unde
   return async request => {
     if (request.method !== 'eth_getLogs') return ask(request)
     const [{ fromBlock = '0x0', toBlock = 'latest', blockHash, ...filter }] = request.params as [LogFilter]
-    if (blockHash) return ask(request)
+    // The zero address has no events: with it, a caller tries whether the endpoint limits ranges.
+    if (blockHash || /^0x0+$/.test(`${filter.address}`)) return ask(request)
     const to = toBlock === 'latest' ? ((await ask({ method: 'eth_blockNumber' })) as string) : toBlock
     const blocks = { from: BigInt(fromBlock) || 1n, to: BigInt(to) } // block 0 has no events, and not every node has it
     const size = blocks.to - blocks.from

@@ -3,10 +3,11 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
 import { systemClock } from '@nexus/runtime/clock'
 import { isTooFast } from '@nexus/runtime/failures'
-import { type EventFilter, matches, type RpcEvent } from '@nexus/runtime/late-events'
+import type { EventFilter, RpcEvent } from '@nexus/runtime/late-events'
 import { askForLogs, type Blocks, newPace, readLogs } from '@nexus/runtime/logs'
 import type { Client } from 'viem'
 import type { Lane, Question } from './waves.ts'
+import { limitsRanges, listOwnContracts } from './wide-scan.ts'
 
 export interface EventQuery {
   filter: EventFilter
@@ -42,11 +43,19 @@ function join(queries: readonly EventQuery[]): EventQuery {
   }
 }
 
-const select = (events: readonly RpcEvent[], { filter, blocks }: EventQuery): RpcEvent[] =>
-  events.filter(event => {
-    const block = Number(event.blockNumber)
-    return blocks.from <= block && block <= blocks.to && matches(filter, event)
-  })
+/** With sets, since many queries go through the same long list. */
+function select(events: readonly RpcEvent[], { filter, blocks }: EventQuery): RpcEvent[] {
+  const places = placesOf(filter).map(values => new Set<string | undefined>(values))
+  const [from, to] = [Number(blocks.from), Number(blocks.to)]
+  return events.filter(
+    ({ address, topics, blockNumber }) =>
+      places.every(
+        (wanted, n) => wanted.size === 0 || wanted.has((n === 0 ? address : topics[n - 1])?.toLowerCase()),
+      ) &&
+      from <= Number(blockNumber) &&
+      Number(blockNumber) <= to,
+  )
+}
 
 /** Their events are mostly those of other people, so a scan keeps the indexed values of their queries. */
 const listCrowded = ({ assets, contracts, funding, termsStore, fiatOrders }: Manifest): string[] =>
@@ -59,10 +68,15 @@ const listCrowded = ({ assets, contracts, funding, termsStore, fiatOrders }: Man
     fiatOrders,
   ].flatMap(listOf)
 
-export function createEventReader(client: Client, manifest: Manifest, lane: Lane) {
+/** Some endpoints limit the addresses or topics of a filter. The range was not the problem then. */
+const isRefused = (error: unknown) => (error as { code?: unknown }).code === 'logs-refused' && !isTooFast(error)
+
+/** @param head the last block */
+export function createEventReader(client: Client, manifest: Manifest, head: bigint, lane: Lane) {
   const crowded = listCrowded(manifest)
   const scans: (EventQuery & { events: RpcEvent[] })[] = []
   const pace = newPace(Number.MAX_SAFE_INTEGER)
+  const resetPace = () => Object.assign(pace, newPace(Number.MAX_SAFE_INTEGER))
   const send = (method: string, params: unknown) => client.request({ method, params } as never) // any method passes
 
   /** Queries of one group share a scan. */
@@ -90,22 +104,47 @@ export function createEventReader(client: Client, manifest: Manifest, lane: Lane
       const events = await scan(join(group.map(({ asked }) => asked)))
       for (const { asked, resolve } of group) resolve(select(events, asked))
     } catch (error) {
-      const isRefused = (error as { code?: unknown }).code === 'logs-refused' && !isTooFast(error)
-      // Some endpoints limit the addresses or topics of a filter. The range was not the problem then.
-      if (!isRefused || group.length === 1) for (const { reject } of group) reject(error)
+      if (!isRefused(error) || group.length === 1) for (const { reject } of group) reject(error)
       else
         for (const question of group) {
-          Object.assign(pace, newPace(Number.MAX_SAFE_INTEGER))
+          resetPace()
           await answerGroup([question])
         }
     }
   }
 
-  const ask = lane<EventQuery, RpcEvent[]>(questions =>
-    Promise.all([...Map.groupBy(questions, ({ asked }) => groupOf(asked)).values()].map(answerGroup)),
-  )
-  return async (query: EventQuery): Promise<RpcEvent[]> => {
-    const known = scans.find(one => covers(one, query))
-    return known ? select(known.events, query) : ask(query)
+  async function chooseWideScan(): Promise<EventQuery | undefined> {
+    const blocks = { from: BigInt(manifest.deployedAtBlock), to: head }
+    if (!(await limitsRanges(client, blocks))) return undefined
+    return { filter: { address: await listOwnContracts(client, manifest) }, blocks }
   }
+
+  /** Runs the wide scan before the first query that it covers. If the endpoint refuses it, narrow ones follow. */
+  let wide: Promise<EventQuery | undefined> | undefined
+  async function widen(queries: readonly EventQuery[]): Promise<void> {
+    wide ??= chooseWideScan().catch(() => undefined)
+    const chosen = await wide
+    if (!chosen || !queries.some(query => covers(chosen, query))) return
+    wide = Promise.resolve(undefined)
+    await scan(chosen).catch(error => {
+      if (!isRefused(error)) throw error
+      resetPace()
+    })
+  }
+
+  function findScanned(query: EventQuery): RpcEvent[] | undefined {
+    const known = scans.find(one => covers(one, query))
+    return known && select(known.events, query)
+  }
+
+  const ask = lane<EventQuery, RpcEvent[]>(async questions => {
+    await widen(questions.map(({ asked }) => asked))
+    const left = questions.filter(({ asked, resolve }) => {
+      const events = findScanned(asked)
+      if (events) resolve(events)
+      return !events
+    })
+    await Promise.all([...Map.groupBy(left, ({ asked }) => groupOf(asked)).values()].map(answerGroup))
+  })
+  return async (query: EventQuery): Promise<RpcEvent[]> => findScanned(query) ?? ask(query)
 }

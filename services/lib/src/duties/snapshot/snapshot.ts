@@ -27,7 +27,7 @@ export async function takeSnapshot({ client: base, manifest }: ChainReader): Pro
     return { ...block, number: block.number }
   })
   const lane = createWaves()
-  const readEvents = createEventReader(base, manifest, lane)
+  const readEvents = createEventReader(base, manifest, BigInt(head.number), lane)
   const readTogether = lane<Call, unknown>(questions => answerCalls(base, questions))
   const send = lane<Request, unknown>(questions =>
     Promise.all(questions.map(({ asked, resolve, reject }) => base.request(asked as never).then(resolve, reject))),
