@@ -20,10 +20,13 @@ export interface Size {
   rails: number
   decisions: number
   offers: number
+  /** Empty ones, between its events. */
+  blocks: number
 }
 
-/** @param blocks how many empty blocks lie between its events */
-export async function startGovernedMarket(size: Size, blocks = 0) {
+export const GROWN: Size = { rails: 50, decisions: 500, offers: 2_000, blocks: 1_000_000 }
+
+export async function startGovernedMarket(size: Size) {
   const world = await startMarketNetwork(size.offers > 100 ? OFFERS_EACH : 1)
   const { rpc, manifest, clock } = world
   const { safe } = governanceOf(manifest)
@@ -63,7 +66,7 @@ export async function startGovernedMarket(size: Size, blocks = 0) {
   for (let pool = 0; pool < size.offers / OFFERS_EACH; pool++) {
     const names = Array.from({ length: OFFERS_EACH }, () => `Ward W${1_000 + wards++}`)
     covers.push(coverIdOf(await world.open({ offers: await world.offersAt(names) }, 10_000n * USD), 0))
-    if (blocks > 0) await world.mine(Math.ceil((blocks * OFFERS_EACH) / size.offers))
+    await world.mine(Math.ceil((size.blocks * OFFERS_EACH) / size.offers))
   }
   // Most are over. The seat is a member of two rails, and has not voted there or on three decisions.
   const open = { rails: Math.min(size.rails, 5), decisions: 3 }

@@ -14,7 +14,7 @@ import type { World } from '../world.ts'
 const HOME = `${names.node}/${names.watcher}`
 const COPY = `${HOME}/${names.contacts}`
 
-function readNamed({ file, fileName, folder, own }: World, name: string): Contact[] {
+function readNamed({ file, fileName, folder, own, former }: World, name: string): Contact[] {
   if (!folder.has(name))
     throw badNetwork(
       fileName,
@@ -22,7 +22,9 @@ function readNamed({ file, fileName, folder, own }: World, name: string): Contac
     )
   const known: ContactNames = {
     seats: (file.seats ?? []).map(seat => seat.name),
-    accounts: new Map(own.map(one => [one.name, one.registration && getAddress(one.registration.operator)])),
+    accounts: new Map(
+      [...own, ...former].map(one => [one.name, one.registration && getAddress(one.registration.operator)]),
+    ),
   }
   const contacts = readContacts(folder.at(name), known)
   if (contacts.some(({ secret }) => secret)) requirePrivate(folder.at(name))

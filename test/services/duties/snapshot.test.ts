@@ -1,22 +1,26 @@
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { connect } from '@nexus/lib/connect'
+import { getDuties } from '@nexus/lib/index'
 import { accounts } from '@nexus/practice/local/accounts'
 import { readEvents } from '@nexus/runtime/events'
 import { expect } from 'chai'
 import { createPublicClient, custom, type PublicClient } from 'viem'
 import { takeSnapshot } from '../../../services/lib/src/duties/snapshot/snapshot.ts'
-import { compareCosts } from '../../directory/cost.ts'
+import { measure } from '../../directory/cost.ts'
 import { startGovernedMarket } from '../../directory/governed-market.ts'
 
 describe('the reading of duties (long)', () => {
   let world: Awaited<ReturnType<typeof startGovernedMarket>>
   before(async () => {
-    world = await startGovernedMarket({ rails: 2, decisions: 4, offers: 10 })
+    world = await startGovernedMarket({ rails: 2, decisions: 4, offers: 10, blocks: 50_000 })
   })
   after(() => world?.stop())
 
+  const measureDuties = (maxBlocks?: number) =>
+    measure({ ...world, maxBlocks }, client => getDuties(client, { manifest: world.manifest, account: world.account }))
+
   it('takes no more requests with more rails and decisions', async () => {
-    const { duties: few } = await compareCosts(world, world.account)
+    const few = await measureDuties()
     expect(few.result.unread).to.deep.equal([])
     const kinds = few.result.duties.map(({ kind }) => kind)
     expect([
@@ -25,9 +29,15 @@ describe('the reading of duties (long)', () => {
     ]).to.deep.equal([3, 2])
     await world.openRails(4)
     await world.openDecisions(4)
-    const { duties: more } = await compareCosts(world, world.account)
+    const more = await measureDuties()
     expect(more.result.duties).to.have.length(kinds.length + 4)
     expect(more.requests, more.methods.join()).to.be.at.most(few.requests)
+  })
+
+  it('finds the same duties in one scan, where the endpoint limits ranges', async () => {
+    const [free, limited] = [await measureDuties(), await measureDuties(10_000)]
+    expect(limited.result).to.deep.equal(free.result)
+    expect(limited.methods.filter(method => method === 'eth_getLogs')).to.have.length.below(12)
   })
 
   /** Calls that answer, revert or meet no contract, and events by several filters. */

@@ -203,6 +203,7 @@ describe('telling people of their duties (long)', () => {
   it('sends a test message to one contact, or to all', async () => {
     saveContacts(...usualRows())
     mails.length = 0
+    inbox.take()
     const test = (who: string) => run(['nvm', 'watch', '--config', at('watch.json'), '--test', who])
     expect(await test(seat(2).address)).to.include({ status: 0 })
     expect([kinds(inbox), mails]).to.deep.equal([['test'], []])
