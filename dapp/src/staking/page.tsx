@@ -4,7 +4,6 @@ import type { Address } from 'viem'
 import { Said } from '../actions/said.tsx'
 import { useSuite } from '../chain/suite.tsx'
 import { OperatorRecordCard, OperatorsPage } from '../operators/page.tsx'
-import { Account } from '../ui/account.tsx'
 import { Card, Empty, Page, Split } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Name } from '../ui/name.tsx'
@@ -27,7 +26,11 @@ function StakePage({ address }: { address: Address }) {
     <Page
       eyebrow={<a href="#/staking">{say('title')}</a>}
       title={<Name address={address} />}
-      lead={<Account address={address} />}
+      lead={
+        <span className="account">
+          <code>{address}</code>
+        </span>
+      }
     >
       {stake ? <StakeFigures stake={stake} /> : <Empty>{say('none')}</Empty>}
       <ProposedCommittees member={address} changed={again} />

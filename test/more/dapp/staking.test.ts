@@ -4,11 +4,11 @@ import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { planDeclared } from '@nexus/cover/onchain/actions/action'
-import { stakingArea } from '../../../services/lib/src/staking/area.ts'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, stringToHex } from 'viem'
+import { stakingArea } from '../../../services/lib/src/staking/area.ts'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
 import { anchorCall } from '../../services/cli/anchor-report.ts'
@@ -37,7 +37,7 @@ describe('staking in the browser', () => {
   })
   after(() => Promise.all([browser?.close(), site?.stop()]))
   afterEach(async function () {
-    if (this.currentTest?.state === 'failed') console.error(await page?.locator('body').innerText())
+    if (this.currentTest?.state === 'failed') console.error(await page?.locator('body').allInnerTexts())
   })
 
   const operator = (n: number) => site.operators[n] ?? expect.fail(`no operator ${n}`)
@@ -47,7 +47,8 @@ describe('staking in the browser', () => {
     Number(await site.rpc.client.readContract({ ...bonds(), functionName: 'freeAt', args: [version] }))
   const accountOf = (version: number) =>
     site.rpc.client.readContract({ ...bonds(), functionName: 'accountOf', args: [version] })
-  const listOwn = ({ address }: Account) => listStakingDuties({ client: site.rpc.client, manifest: site.manifest }, address)
+  const listOwn = ({ address }: Account) =>
+    listStakingDuties({ client: site.rpc.client, manifest: site.manifest }, address)
   /** The deadlines of an account's duties of one kind. */
   const deadlines = async (account: Account, kind: string) =>
     (await listOwn(account)).filter(duty => duty.kind === `staking.${kind}`).map(({ deadline }) => deadline)
@@ -73,7 +74,13 @@ describe('staking in the browser', () => {
     await site.rpc.send(account, { address, abi: erc20Abi, functionName: 'approve', args: [spender, assets] })
   }
   /** The first three members sign yesterday's rain. */
-  async function signReading(name: string, sequence: number, members: readonly Account[], configVersion = 1, signing = 3) {
+  async function signReading(
+    name: string,
+    sequence: number,
+    members: readonly Account[],
+    configVersion = 1,
+    signing = 3,
+  ) {
     const to = (await site.clock.nowSeconds()) - 60
     const said = { feedId: FEED, aepRoot: hash(name), value: 5n, from: to - DAY, to, sequence, eql: 3, flags: 0 }
     return anchorCall(site.manifest, said, { members, signing, configVersion })
@@ -85,12 +92,17 @@ describe('staking in the browser', () => {
   const follow = (name: string | RegExp) => page.locator('main').getByRole('link', { name }).first().click()
   const dialog = () => page.locator('dialog[open]')
   const choose = (name: string, text: string) =>
-    dialog().locator('input[type=file]').setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) })
-  const figures = async () =>
-    (await page.locator('.stats').first().innerText()).replace(/\s+/g, ' ')
+    dialog()
+      .locator('input[type=file]')
+      .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) })
+  const figures = async () => (await page.locator('.stats').first().allInnerTexts()).join().replace(/\s+/g, ' ')
 
   /** Starts at the first page on her own device, and goes on by the menu. */
-  async function arrive(account: Account, section: 'Mine' | 'Staking', prepare?: () => Promise<unknown>): Promise<void> {
+  async function arrive(
+    account: Account,
+    section: 'Mine' | 'Staking',
+    prepare?: () => Promise<unknown>,
+  ): Promise<void> {
     await page?.context().close()
     await site.fund(account.address)
     page = (await site.newDevice(account)).page
@@ -98,14 +110,18 @@ describe('staking in the browser', () => {
     await prepare?.()
     await page.goto(`${site.siteUrl}/#/`)
     await page.locator(`header a[href="#/${section.toLowerCase()}"]`).first().click()
-    if (section === 'Mine') await page.locator('main').getByRole('button', { name: /Test Wallet/ }).click()
+    if (section === 'Mine')
+      await page
+        .locator('main')
+        .getByRole('button', { name: /Test Wallet/ })
+        .click()
   }
   /** Sends the open dialog's form. @returns its result, or its alert */
   async function send(): Promise<string> {
     await press('Continue with Test Wallet', dialog())
     const outcome = dialog().locator('.done, [role=alert]').first()
     await outcome.waitFor()
-    return outcome.innerText()
+    return (await outcome.allInnerTexts()).join()
   }
   async function confirm(result: string): Promise<void> {
     expect(await send()).to.include(result)
@@ -131,7 +147,9 @@ describe('staking in the browser', () => {
     await confirm('The fees are credited')
     expect(await deadlines(payer, 'collect')).to.deep.equal([null, null, null])
     await press('Collect the fees')
-    expect(await gain(operator(0).address, () => confirm('The fees are paid.')), '100 less a tenth, by three').to.equal(30n * USD)
+    expect(await gain(operator(0).address, () => confirm('The fees are paid.')), '100 less a tenth, by three').to.equal(
+      30n * USD,
+    )
     expect(await listOwn(operator(0))).to.deep.equal([])
     await inspectPage(page, 'staking-operator')
   })
@@ -181,7 +199,12 @@ describe('staking in the browser', () => {
     await follow('Committee 1 is closed. Name the next committee.')
     const box = (name: string) => page.getByRole('checkbox', { name: new RegExp(name) })
     await box(`${operator(0).name}.*Signed a lie`).waitFor()
-    expect(await Promise.all(site.operators.map(({ name }) => box(name).isChecked()))).to.deep.equal([false, false, false, true])
+    expect(await Promise.all(site.operators.map(({ name }) => box(name).isChecked()))).to.deep.equal([
+      false,
+      false,
+      false,
+      true,
+    ])
     await page.getByLabel('Why do you propose this?').fill('Three operators signed two readings')
     async function refuses(text: string): Promise<void> {
       await press('See what it does')
@@ -232,7 +255,20 @@ describe('staking in the browser', () => {
     await doDuty(payer, 'bond')
 
     const vote = (n: number, choice: string) =>
-      site.run(seat(n), 'nvm', 'vote', '--decision', decisionId, '--seat', `${n}`, '--choice', choice, '--rationale', 'Read', '--yes')
+      site.run(
+        seat(n),
+        'nvm',
+        'vote',
+        '--decision',
+        decisionId,
+        '--seat',
+        `${n}`,
+        '--choice',
+        choice,
+        '--rationale',
+        'Read',
+        '--yes',
+      )
     await site.clock.moveBy(14 * DAY - 3_600)
     await vote(4, 'no')
     for (const n of [0, 1, 2, 3]) await vote(n, 'yes')
@@ -243,12 +279,17 @@ describe('staking in the browser', () => {
     await doDuty(north, 'announce')
 
     const registry = { address: site.manifest.registry, abi: evidenceRegistryAbi } as const
-    const [members, quorum, from] = await site.rpc.client.readContract({ ...registry, functionName: 'configuration', args: [2] })
+    const [members, quorum, from] = await site.rpc.client.readContract({
+      ...registry,
+      functionName: 'configuration',
+      args: [2],
+    })
     expect([quorum, from]).to.deep.equal([3, startsAt])
     expect(members).to.have.members([north, south, east, operator(3)].map(({ address }) => address))
   })
 
-  const secondCommittee = () => [north, south, east, operator(3)].sort((a, b) => Number(BigInt(a.address) - BigInt(b.address)))
+  const secondCommittee = () =>
+    [north, south, east, operator(3)].sort((a, b) => Number(BigInt(a.address) - BigInt(b.address)))
 
   it('shows a member the dispute of what it signed, and returns a free bond to its payer', async () => {
     await site.clock.moveTo((await freeAt(1)) - 600)
@@ -290,7 +331,11 @@ describe('staking in the browser', () => {
     const hearings = site.manifest.contracts?.['EvidenceHearings'] ?? '0x'
     await site.fund(hearings)
     await site.rpc.request('anvil_impersonateAccount', hearings)
-    const data = encodeFunctionData({ ...bonds(), functionName: 'declareFalse', args: [hash('false'), hash('A finding')] })
+    const data = encodeFunctionData({
+      ...bonds(),
+      functionName: 'declareFalse',
+      args: [hash('false'), hash('A finding')],
+    })
     const sent = await site.rpc.request('eth_sendTransaction', { from: hearings, to: bonds().address, data })
     await site.rpc.client.waitForTransactionReceipt({ hash: sent as Hex })
     expect(await deadlines(seat(5), 'accuse')).to.deep.equal([await freeAt(2)])
@@ -298,10 +343,10 @@ describe('staking in the browser', () => {
 
     const closesAt = Number(await site.rpc.client.readContract({ ...bonds(), functionName: 'closesAt', args: [2] }))
     const reward = await site.rpc.client.readContract({ ...bonds(), functionName: 'rewardAssets' })
-    expect(await deadlines(accuser, 'reward')).to.deep.equal([closesAt])
-    expect(await gain(accuser.address, () => doDuty(accuser, 'reward'))).to.equal(3n * reward)
     await site.clock.moveTo(closesAt)
     await site.run(keeper, 'operator', 'divide', '2', '--yes')
-    expect(await gain(bonds().address, () => act(keeper, 'staking.divide', { committee: '2' }))).to.equal(-3n * (BOND - 2n * reward))
+    expect(await gain(bonds().address, () => act(keeper, 'staking.divide', { committee: '2' }))).to.equal(
+      -3n * (BOND - reward),
+    )
   })
 })

@@ -1,5 +1,6 @@
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import { bondErrorsAbi } from '@nexus/cover/onchain/operator-bonds/errors'
 import {
   type Address,
   decodeErrorResult,
@@ -335,7 +336,7 @@ const lacksEther = (index: number): Refusal => ({ index, reason: 'InsufficientBa
 
 function decodeRefusal(data: Hex): Omit<Refusal, 'index'> {
   try {
-    const { errorName, args = [] } = decodeErrorResult({ abi: eventsAndErrorsAbi, data })
+    const { errorName, args = [] } = decodeErrorResult({ abi: [...eventsAndErrorsAbi, ...bondErrorsAbi], data })
     return { reason: errorName, args: args.map(String), data }
   } catch {
     return { reason: null, args: [], data } // an error of a contract that nothing here knows

@@ -6,7 +6,6 @@ import {
   findFreeBonds,
   findLossDuties,
   findNoticeDuties,
-  findRewardDuties,
 } from '@nexus/cover/onchain/operator-bonds/duties'
 import { type BondLedger, readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
 import { say } from '@nexus/cover/onchain/operator-bonds/messages'
@@ -68,14 +67,6 @@ async function findAccusationDuties(context: DutyContext, ledger: BondLedger): P
     )
 }
 
-async function findSlashingDuties(context: DutyContext, ledger: BondLedger): Promise<Duty[]> {
-  const slashings = await listSlashings(context.chain, ledger)
-  return join([
-    context.readItem('the rewards of disputes', () => findRewardDuties(context, ledger, slashings)),
-    context.readItem('the losses by false evidence', () => findLossDuties(context, ledger, slashings)),
-  ])
-}
-
 async function findDuties(given: DutyContext): Promise<Duty[]> {
   const context = { ...given, account: getAddress(given.account) }
   const { chain, readItem } = context
@@ -83,7 +74,9 @@ async function findDuties(given: DutyContext): Promise<Duty[]> {
   return join([
     findCommitteeDuties(context, ledger),
     readItem('the declared faults', () => findAccusationDuties(context, ledger)),
-    readItem('the lost bonds', () => findSlashingDuties(context, ledger)),
+    readItem('the losses by false evidence', async () =>
+      findLossDuties(context, ledger, await listSlashings(chain, ledger)),
+    ),
     readItem('the fees', () => findFeeDuties(context, ledger)),
     readItem('the budgets for fees', () => findBudgetDuties(context)),
   ])

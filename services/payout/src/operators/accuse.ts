@@ -2,6 +2,7 @@ import { type ActionContext, type ActionPlan, actionCall, defineAction } from '@
 import type { DutyKind } from '@nexus/cover/onchain/actions/duty'
 import { hashField, optionalField, textField } from '@nexus/cover/onchain/actions/fields'
 import { amountValue, type Message, Refusal, refusal } from '@nexus/cover/onchain/actions/message'
+import { bondErrorsAbi } from '@nexus/cover/onchain/operator-bonds/errors'
 import { say } from '@nexus/cover/onchain/operator-bonds/messages'
 import { readAccusationReward, readBondTerms, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
@@ -27,13 +28,13 @@ export async function planAccusation(
 ): Promise<ActionPlan> {
   const call: Omit<PlannedCall, 'label'> = { ...requireBonds(chain), functionName: proof.function, args: proof.args }
   const [answer, { asset }, reward] = await Promise.all([
-    unlessRefused(() => chain.client.simulateContract({ ...call, account })),
+    unlessRefused(() => chain.client.simulateContract({ ...call, abi: [...call.abi, ...bondErrorsAbi], account })),
     readBondTerms(chain),
     readAccusationReward(chain),
   ])
   if ('refusal' in answer) {
     const { refusal: reason, args } = answer
-    throw refusal('would-revert', REFUSALS[`${reason}`] ?? say('proofRefused', { reason: `${reason}` }), {
+    throw refusal('would-revert', REFUSALS[`${reason}`] ?? say('proofRefused'), {
       reason,
       args,
     })

@@ -11,7 +11,7 @@ export const deadlines: Deadlines = {
   'EvidenceBonds._isLiable': { duties: ['staking.accuse'] },
   'EvidenceBonds._blame': { duties: ['staking.report'] },
   'EvidenceBonds._requireOpen': { duties: ['staking.report'] },
-  'EvidenceBonds.divide': { duties: ['staking.reward', 'staking.claim'] },
+  'EvidenceBonds.divide': { duties: ['dispute.collect', 'staking.claim'] },
   'EvidenceBonds.keepForHearing': {
     harmless:
       'It ends the right to accuse evidence that nobody has objected to. Nothing is pending, and nobody is known to wait.',

@@ -6,8 +6,8 @@ import { leave } from './leave.ts'
 import type { BondLedger } from './ledger.ts'
 import { listOwnLosses } from './losses.ts'
 import { say } from './messages.ts'
-import { claimLoss, closeCommittee, rewardDisputer } from './slashing-actions.ts'
-import { listDisputeRewards, type Slashing } from './slashings.ts'
+import { claimLoss, closeCommittee } from './slashing-actions.ts'
+import type { Slashing } from './slashings.ts'
 import { listStakes, toLeaveInput } from './stake.ts'
 import { readBondTerms } from './terms.ts'
 
@@ -15,7 +15,6 @@ export const bondDutyKinds = {
   withdraw: { name: 'staking.withdraw', role: 'operator', action: leave },
   notice: { name: 'staking.notice', role: 'operator', action: closeCommittee, hasOwnForm: true },
   close: { name: 'staking.close', role: 'operator', action: closeCommittee },
-  reward: { name: 'staking.reward', role: 'party', action: rewardDisputer },
   report: { name: 'staking.report', role: 'holder', action: claimLoss },
   claim: { name: 'staking.claim', role: 'holder', action: claimLoss },
 } as const satisfies Record<string, DutyKind>
@@ -63,25 +62,6 @@ export function findNoticeDuties(
       input: { committee: `${version}` },
     }),
   ]
-}
-
-export async function findRewardDuties(
-  { chain, account }: DutyContext,
-  ledger: BondLedger,
-  slashings: readonly Slashing[],
-): Promise<Duty[]> {
-  const own = (await listDisputeRewards(chain, ledger, slashings)).filter(({ disputer }) => disputer === account)
-  if (own.length === 0) return []
-  const { asset } = await readBondTerms(chain)
-  return own.map(({ aepId, assets, dividesAt }) =>
-    toDuty(bondDutyKinds.reward, aepId, {
-      task: say('rewardTask', { amount: amountValue(assets, asset) }),
-      ifSilent: say('rewardSilent'),
-      deadline: dividesAt,
-      page: `#/evidence/${aepId}`,
-      input: { reading: aepId },
-    }),
-  )
 }
 
 export async function findLossDuties(

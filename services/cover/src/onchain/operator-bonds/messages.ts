@@ -108,13 +108,6 @@ export const say = defineMessages('staking', {
   commonsCall: 'Pay the commons what is left of the lost bonds of committee {version}.',
   nothingToDivide: 'Committee {version} has no lost bonds left to share out.',
   stillServes: 'The committee still serves. Its lost bonds are shared out after its end.',
-  rewardTitle: 'Collect the reward',
-  rewardAbout: 'Pays whoever disputed a false reading, from the bonds of its signers.',
-  rewardDone: 'The reward is paid.',
-  rewardCall: 'Pay {account} the reward of {amount}.',
-  noReward: 'No reward waits for a dispute of this reading.',
-  rewardTask: 'Collect your reward of {amount} for disputing a false reading.',
-  rewardSilent: 'The lost bonds are divided without your reward.',
   claimTitle: 'Claim a loss',
   claimAbout:
     'The bonds of those who signed a lie repay what it cost a cover or its pool. The loss is reported first, and paid once the time for reports is over.',
@@ -170,5 +163,5 @@ export const say = defineMessages('staking', {
   tooFewSigners: 'Too few operators signed both readings. So few may have done it in good faith.',
   nothingToSlash: 'These signers have no bond left to lose.',
   accuseTooLate: 'It is too late: the bonds of this committee are free.',
-  proofRefused: 'The contract refuses this proof: {reason}.',
+  proofRefused: 'The contract refuses this proof. It may be of another network or committee.',
 })

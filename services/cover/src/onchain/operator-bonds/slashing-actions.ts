@@ -3,7 +3,7 @@ import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { toHex } from 'viem'
 import { requireOperatorBonds } from '../../legacy/operator-bonds.ts'
 import { type ActionCall, actionCall, defineAction, inOrder } from '../actions/action.ts'
-import { hashField, idField, numberField } from '../actions/fields.ts'
+import { idField, numberField } from '../actions/fields.ts'
 import { amountValue, refusal, tooEarly } from '../actions/message.ts'
 import { amountText } from '../asset.ts'
 import { findDocumentLog } from '../documents.ts'
@@ -12,7 +12,7 @@ import { unlessRefused } from '../unless-refused.ts'
 import { readClaimStep } from './claim.ts'
 import { readBondLedger } from './ledger.ts'
 import { say } from './messages.ts'
-import { isDivisionDue, listDisputeRewards, listSlashings } from './slashings.ts'
+import { isDivisionDue, listSlashings } from './slashings.ts'
 import { readBondTerms, requireBonds } from './terms.ts'
 
 const committeeField = numberField(say('versionField'), 1, 2 ** 32 - 1)
@@ -53,25 +53,6 @@ export const divideBonds = defineAction({
       ? actionCall(say('commonsCall', { version }), { ...call, functionName: 'payCommons' })
       : actionCall(say('divideCall'), { ...call, functionName: 'divide' })
     return { calls: [step], effects: { version, step: step.functionName } }
-  },
-})
-
-export const rewardDisputer = defineAction({
-  name: 'staking.reward',
-  title: say('rewardTitle'),
-  about: say('rewardAbout'),
-  who: say('anyone'),
-  done: say('rewardDone'),
-  fields: { reading: hashField(say('readingField')) },
-  async plan({ chain }, { reading: aepId }) {
-    const [ledger, { asset }] = await Promise.all([readBondLedger(chain), readBondTerms(chain)])
-    const rewards = await listDisputeRewards(chain, ledger, await listSlashings(chain, ledger))
-    const reward = rewards.find(one => one.aepId === aepId)
-    if (!reward) throw refusal('nothing-due', say('noReward'), { aepId })
-    const { disputes, disputer, assets } = reward
-    const sentence = say('rewardCall', { amount: amountValue(assets, asset), account: { account: disputer } })
-    const call = { ...requireBonds(chain), functionName: 'rewardDisputer', args: [disputes, aepId] }
-    return { calls: [actionCall(sentence, call)], effects: { aepId, disputer, assets: `${assets}` } }
   },
 })
 
