@@ -1,6 +1,7 @@
 /** Renders the messages of declared actions and duties in the reader's language. English comes with each message. */
 import type { Message, MessageValue } from '@nexus/cover/onchain/actions/message'
 import { useSuite } from '../chain/suite.tsx'
+import { useNaming } from '../ui/address-book.ts'
 import { exactDuration } from '../words/exact-duration.ts'
 import { formatMessage } from '../words/format-message.ts'
 import * as formats from '../words/formats.ts'
@@ -22,11 +23,13 @@ const isolate = (text: string) => `\u2068${text}\u2069`
 export function useSay(): (message: Message) => string {
   const { say, locale } = usePageWords(load)
   const { config, manifest } = useSuite()
+  const nameOf = useNaming()
   function accountText(address: string): string {
     const key = address.toLowerCase()
     const [contract] = Object.entries(manifest.contracts ?? {}).find(([, at]) => at.toLowerCase() === key) ?? []
-    const name = config.names[key] ?? contract
-    return name ? `${isolate(name)} (${formats.short(address)})` : isolate(address)
+    const known = config.names[key] ?? contract
+    const name = nameOf(address, known)
+    return name ? `${isolate(name)} (${known ? formats.short(address) : isolate(address)})` : isolate(address)
   }
   function valueText(value: MessageValue): string | number {
     if (typeof value === 'number') return value

@@ -1,21 +1,23 @@
-import { WAD } from '@nexus/cover/terms/formula'
 import { needsCaution } from '@nexus/governance/effects/caution'
+import { expiryOf } from '@nexus/governance/rail/activity'
+import { isOpenState } from '@nexus/governance/rail/describe'
 import { printable } from '@nexus/kit/printable'
+import { History } from '../actions/history.tsx'
 import { Consent } from '../rail/consent.tsx'
+import { useMemberWords } from '../rail/members/words.ts'
 import { titleOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
-import { Bar } from '../ui/bar.tsx'
 import { Card, Page, Split } from '../ui/layout.tsx'
+import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Name } from '../ui/name.tsx'
 import { Share } from '../ui/share.tsx'
-import { Timeline } from '../ui/timeline.tsx'
-import { printableLines } from '../ui/untrusted.ts'
 import * as formats from '../words/formats.ts'
 import { Changes, Exact } from './changes.tsx'
-import { ProposalSteps } from './next-step.tsx'
-import { type Proposal, readProposalPage } from './proposal-read.ts'
-import { ProposalVote } from './proposal-vote.tsx'
+import { type Proposal, readProposalPage, readVoting } from './proposal-read.ts'
+import { ProposalTurnout } from './proposal-turnout.tsx'
+import { ProposalSteps, ProposalVote } from './proposal-vote.tsx'
+import { RationaleText } from './rationale.tsx'
 import { StateBadge } from './tally.tsx'
 
 /** Other conditions that it waits for, while it can still be carried out. */
@@ -55,18 +57,22 @@ function standing({ say, locale }: ReturnType<typeof useRailWords>, proposal: Pr
   }
 }
 
-export function ProposalPage({ rail: railId, id }: { rail: string; id: string }) {
+export function ProposalPage({ rail, id }: { rail: string; id: string }) {
+  const { data, again, pending } = useLive(`proposal ${rail} ${id}`, suite => readProposalPage(suite, rail, id))
+  return data ? <ProposalView proposal={data} again={again} /> : pending
+}
+
+function ProposalView({ proposal, again }: { proposal: Proposal; again(): void }) {
   const words = useRailWords()
   const { say } = words
-  const {
-    data: proposal,
-    again: voted,
-    pending,
-  } = useLive(`proposal ${railId} ${id}`, suite => readProposalPage(suite, railId, id))
-  if (!proposal) return pending
-  const { rail, calls, money, effects, cited, steps, untrusted } = proposal
-  const isCautious = needsCaution(proposal)
-  const canVote = steps.includes('vote')
+  const { rail, calls, money, effects, cited, untrusted } = proposal
+  const hasBegun = proposal.votes.quorum !== null
+  const voting = useLive(`voting ${proposal.operationId} ${hasBegun}`, suite => readVoting(suite, proposal))
+  function changed(): void {
+    again()
+    voting.again()
+  }
+  const buttons = { proposal, voting: voting.data, changed }
   return (
     <Page
       className="decision"
@@ -83,32 +89,26 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
         aside={
           <>
             <Card title={say('proposal.votes')}>
-              <Votes votes={proposal.votes} />
+              {!voting.data && voting.pending}
+              {voting.data?.turnout && <ProposalTurnout proposal={proposal} turnout={voting.data.turnout} />}
               <ul className="standing">
                 {[standing(words, proposal), ...obstacles(words, proposal)].map(sentence => (
                   <li key={sentence}>{sentence}</li>
                 ))}
               </ul>
               {proposal.needsConsent && <Consent proposal={proposal} />}
-              {canVote && isCautious && <p role="note">{say('vote.caution')}</p>}
-              <div className="actions">
-                {canVote && (
-                  <div className={isCautious ? 'cautious' : ''}>
-                    <ProposalVote proposal={proposal} choice="yes" voted={voted} />
-                  </div>
-                )}
-                {canVote && <ProposalVote proposal={proposal} choice="no" isMain={isCautious} voted={voted} />}
-                <ProposalSteps proposal={proposal} changed={voted} />
-              </div>
+              <ProposalVote {...buttons} isCautious={needsCaution(proposal)} />
+              <ProposalSteps {...buttons} />
             </Card>
-            {proposal.state !== 'canceled' && <Dates proposal={proposal} />}
+            {isOpenState(proposal.state) && <Dates proposal={proposal} />}
+            {voting.data && <History entries={voting.data.entries} />}
           </>
         }
       >
         <Card title={say('decision.effects')}>
           <Changes calls={calls} money={money} effects={effects} />
           <h2>{say('decision.why')}</h2>
-          <blockquote dir="auto">{printableLines(untrusted.rationale)}</blockquote>
+          <RationaleText text={untrusted.rationale} />
           <p className="source">
             — <Name address={proposal.proposer} />
           </p>
@@ -119,46 +119,23 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
   )
 }
 
-/** Votes are counted in a unit of the rail's own, so the legend shows shares. Yes and abstentions count towards the quorum. */
-function Votes({ votes }: Pick<Proposal, 'votes'>) {
+/** What is still to come. The history has the rest. */
+function Dates({ proposal }: { proposal: Proposal }) {
   const { say, locale } = useRailWords()
-  const all = votes.for + votes.against + votes.abstain
-  const parts = [
-    ['vote.yes', votes.for, 'good'],
-    ['proposal.abstained', votes.abstain, 'neutral'],
-    ['vote.no', votes.against, 'bad'],
-  ] as const
-  const segments = parts.map(([name, part, tone]) => ({
-    value: Number(part),
-    tone,
-    label: `${say(name)}: ${formats.percent(locale, all === 0n ? 0n : (part * WAD) / all)}`,
-  }))
-  const quorum = Number(votes.quorum ?? 0n)
-  const bar = {
-    label: segments.map(({ label }) => label).join(', '),
-    segments,
-    max: Math.max(Number(all), quorum * 1.25),
-  }
-  return quorum > 0 ? <Bar {...bar} mark={{ value: quorum, label: say('tally.quorum') }} /> : <Bar {...bar} />
-}
-
-function Dates({ proposal: { state, votingStartsAt, votingEndsAt, readyAt, describedAt } }: { proposal: Proposal }) {
-  const { say, locale } = useRailWords()
-  const step = (title: string, at: number) =>
-    ({ title, time: formats.moment(locale, at), state: at <= describedAt ? 'done' : 'upcoming' }) as const
-  // A super quorum ends the vote before its deadline.
-  const isDecided = state !== 'pending' && state !== 'active'
+  const words = useMemberWords()
+  const { state, votingStartsAt, votingEndsAt, readyAt, replacement, describedAt: now } = proposal
+  const isVoting = state === 'pending' || state === 'active' // a super quorum ends the vote before its deadline
+  const row = (name: string, at: number | null | undefined) =>
+    at && at > now ? ([name, formats.moment(locale, at)] as const) : null
   return (
-    <Card title={say('event.title')}>
-      <Timeline
-        steps={[
-          step(say('deadline.start'), votingStartsAt),
-          !isDecided && step(say('deadline.vote'), votingEndsAt),
-          state === 'defeated'
-            ? { title: say('state.defeated'), state: 'failed' }
-            : isDecided && { title: say('state.passed'), state: 'done' },
-          readyAt !== null && step(say('deadline.wait'), readyAt),
-          state === 'executed' && { title: say('state.executed'), state: 'done' },
+    <Card title={words.say('dates.title')}>
+      <Facts
+        rows={[
+          row(say('deadline.start'), votingStartsAt),
+          isVoting && row(say('deadline.vote'), votingEndsAt),
+          row(say('deadline.wait'), readyAt),
+          row(words.say('dates.object'), replacement?.aloneFrom),
+          !isVoting && row(say('deadline.execute'), expiryOf(proposal)),
         ]}
       />
     </Card>

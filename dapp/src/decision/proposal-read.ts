@@ -1,5 +1,8 @@
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { type RailProposalDescription, readProposalDescription } from '@nexus/governance/rail/describe'
+import { readProposalHistory } from '@nexus/governance/rail/history'
 import { findProposal, findRail } from '@nexus/governance/rail/read'
+import { readTurnout } from '@nexus/governance/rail/turnout'
 import { inputError } from '@nexus/kit/errors'
 import type { Suite } from '../chain/open.ts'
 import { simulating } from './simulating.ts'
@@ -13,3 +16,16 @@ export async function readProposalPage(suite: Suite, railId: string, id: string)
   const rail = await findRail(suite, railId)
   return readProposalDescription(simulating(suite), rail, await findProposal(suite, rail, BigInt(id)))
 }
+
+/** Who has voted, and how far that is from the quorum. `turnout` is null until voting begins. */
+export async function readVoting(suite: Suite, proposal: Proposal) {
+  const { rail, proposalId, votingStartsAt, votes } = proposal
+  const [history, turnout, guardian] = await Promise.all([
+    readProposalHistory(suite, proposal),
+    votes.quorum === null ? null : readTurnout(suite, rail, proposalId, votingStartsAt),
+    suite.client.readContract({ address: rail.governor, abi: railGovernorAbi, functionName: 'proposalGuardian' }),
+  ])
+  return { ...history, turnout, guardian }
+}
+
+export type Voting = Awaited<ReturnType<typeof readVoting>>

@@ -1,45 +1,97 @@
+/** The buttons of a rail's proposal. Each dialog stays when its button goes, so that it can show its result. */
 import { readVotingPower } from '@nexus/governance/rail/calls'
-import type { Address } from 'viem'
-import { useSuite } from '../chain/suite.tsx'
+import { cancel, execute, object, queue, vote } from '@nexus/governance/rail/declared/proposal-steps'
+import { isGuardianReplacement } from '@nexus/governance/rail/read'
+import { type Address, zeroAddress } from 'viem'
+import { ActionButton, ActionForm } from '../actions/action-form.tsx'
+import { useVotesText } from '../rail/members/use-votes.ts'
+import { useMemberWords } from '../rail/members/words.ts'
 import { useRailWords } from '../rail/words.ts'
-import { Action } from '../wallet/action.tsx'
-import type { Call } from '../wallet/send.ts'
-import { Impossible } from '../wallet/sending.tsx'
-import { preparedCalls } from './prepared.ts'
-import type { Proposal } from './proposal-read.ts'
+import { Dialog } from '../ui/dialog.tsx'
+import { useLive } from '../ui/live.tsx'
+import { useOwnAccount, useWalletState } from '../wallet/account.ts'
+import type { Proposal, Voting } from './proposal-read.ts'
 
-const supports = { no: 'against', yes: 'for' } as const
+const CHOICES = { for: 'yes', against: 'no', abstain: 'abstain' } as const
 
-interface ProposalVoteProps {
+interface ButtonsProps {
   proposal: Proposal
-  choice: keyof typeof supports
-  isMain?: boolean
-  voted: () => void
+  /** Undefined until it is read. */
+  voting: Voting | undefined
+  changed(): void
 }
 
-/** A member's vote is a transaction of the member's own wallet. */
-export function ProposalVote({ proposal, choice, isMain = false, voted }: ProposalVoteProps) {
-  const { say } = useRailWords()
-  const suite = useSuite()
+/** Who has not signed in is known once her wallet has sent something. */
+function useReader(): Address | null {
+  const connected = useWalletState().connection?.account
+  return useOwnAccount() ?? connected ?? null
+}
 
-  async function plan(account: Address): Promise<readonly Call[]> {
-    if ((await readVotingPower(suite, proposal, account)) === 0n) throw new Impossible(say('vote.no-member'))
-    const { prepareVoteOnRailProposal } = await import('@nexus/lib/actions/vote-on-rail-proposal')
-    const vote = { rail: proposal.rail.id, proposalId: proposal.proposalId, support: supports[choice] }
-    const preparing = prepareVoteOnRailProposal(suite.base, { manifest: suite.manifest, account, ...vote })
-    return preparedCalls(preparing, say('vote.not-accepted'))
-  }
+const givenOf = ({ rail, proposalId }: Proposal) => ({ rail: `${rail.id}`, proposal: `${proposalId}` })
+
+export function ProposalVote({ proposal, voting, isCautious, changed }: ButtonsProps & { isCautious: boolean }) {
+  const { say } = useMemberWords()
+  const words = useRailWords()
+  const account = useReader()
+  const votesText = useVotesText(proposal.rail)
+  const isOpen = proposal.steps.includes('vote')
+  const { data: votes } = useLive(`power ${proposal.operationId} ${account} ${isOpen}`, async suite =>
+    account && isOpen ? readVotingPower(suite, proposal, account) : null,
+  )
+  const ballot = voting?.ballots.findLast(({ voter }) => voter === account)
+  const isOffered = isOpen && !ballot
+  const power = votes ? say('ballot.power', { votes: votesText(votes) }) : votes === 0n && say('ballot.none')
   return (
-    <Action
-      button={say(`vote.${choice}`)}
-      title={say(`vote.${choice}-title`)}
-      isMain={isMain}
-      only="wallets"
-      name={`vote.${choice}.${proposal.proposalId}`}
-      plan={plan}
-      changed={voted}
-      result={say('vote.counted')}
-      without={<p>{say('vote.no-wallet')}</p>}
-    />
+    <>
+      {ballot && (
+        <p>
+          <strong key={ballot.support}>{say(`ballot.${ballot.support}`)}</strong>
+        </p>
+      )}
+      {isOffered && power && <p key={power}>{power}</p>}
+      {isOffered && isCautious && <p role="note">{words.say('vote.caution')}</p>}
+      <div className="actions ballot">
+        {(['for', 'against', 'abstain'] as const).map(support => (
+          <Dialog
+            key={support}
+            button={words.say(`vote.${CHOICES[support]}`)}
+            title={words.say(`vote.${CHOICES[support]}-title`)}
+            isMain={isCautious && support === 'against'}
+            isOffered={isOffered}
+          >
+            <div className={isCautious && support === 'for' ? 'cautious' : ''}>
+              <ActionForm action={vote} given={{ ...givenOf(proposal), support }} only="wallets" changed={changed} />
+            </div>
+          </Dialog>
+        ))}
+      </div>
+    </>
+  )
+}
+
+/** As RailGovernor's `cancel` decides. */
+function mayCancel(proposal: Proposal, guardian: Address | undefined, account: Address | null): boolean {
+  const { rail, state, proposer, cited } = proposal
+  if (cited.some(evidence => evidence.state === 'void')) return true
+  if (account === guardian) return !isGuardianReplacement(rail, proposal)
+  return account === proposer && (state === 'pending' || guardian === zeroAddress)
+}
+
+export function ProposalSteps({ proposal, voting, changed }: ButtonsProps) {
+  const account = useReader()
+  const { state, steps, replacement, consented } = proposal
+  const form = { given: givenOf(proposal), changed }
+  const mayObject = state === 'queued' && !consented && replacement?.guardian === account && !replacement.objected
+  return (
+    <div className="actions">
+      <ActionButton {...form} action={queue} isMain isOffered={steps.includes('queue')} />
+      <ActionButton {...form} action={execute} isMain isOffered={steps.includes('execute')} />
+      <ActionButton {...form} action={object} isOffered={mayObject} />
+      <ActionButton
+        {...form}
+        action={cancel}
+        isOffered={steps.includes('cancel') && mayCancel(proposal, voting?.guardian, account)}
+      />
+    </div>
   )
 }

@@ -1,6 +1,7 @@
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { OwnStake } from '../staking/own.tsx'
+import { OwnRails } from '../rail/own.tsx'
 import { Account } from '../ui/account.tsx'
 import { Card, Page } from '../ui/layout.tsx'
 import { PASSKEY, useOwnAccount, useWalletState } from '../wallet/account.ts'
@@ -59,6 +60,7 @@ function Sections({ account }: { account: Address }) {
     <>
       <Duties account={account} />
       <OwnStake account={account} />
+      <OwnRails account={account} />
       <Holdings account={account} />
       <SoldPools account={account} />
       <Facilities account={account} />

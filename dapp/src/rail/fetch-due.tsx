@@ -1,34 +1,28 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
-import type { Address } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
-import { Action } from '../wallet/action.tsx'
-import type { Call } from '../wallet/send.ts'
+import type { Rail } from '@nexus/governance/contracts'
+import { collect } from '@nexus/governance/rail/declared/treasury'
+import { ActionButton } from '../actions/action-form.tsx'
 import * as formats from '../words/formats.ts'
 import { useRailWords } from './words.ts'
 
 interface FetchDueProps {
-  treasury: Address
+  rail: Pick<Rail, 'id'>
   /** The pool or the round that holds the money. */
   from: string
-  due: { assets: bigint; asset: Asset; calls: readonly Call[] }
+  due: { assets: bigint; asset: Asset } | null
   changed: () => void
 }
 
 /** Moves what a pool or a round owes the rail into its treasury. It needs no vote. */
-export function FetchDue({ treasury, from, due: { assets, asset, calls }, changed }: FetchDueProps) {
+export function FetchDue({ rail, from, due, changed }: FetchDueProps) {
   const { say, locale } = useRailWords()
-  if (assets === 0n) return null
-  const amount = (some: bigint) => formats.amount(locale, some, asset)
   return (
-    <Action
-      button={say('rail.fetch', { amount: amount(assets) })}
-      text={say('step.text')}
-      name={`fetch.${from}.${treasury}.${assets}`}
-      plan={async () => calls}
+    <ActionButton
+      action={collect}
+      given={{ rail: `${rail.id}`, source: from }}
+      button={due ? say('rail.fetch', { amount: formats.amount(locale, due.assets, due.asset) }) : ''}
+      isOffered={due !== null}
       changed={changed}
-      result={logs =>
-        say('rail.fetched', { amount: amount(sumOf(transfersIn(logs, { token: asset.address, to: [treasury] }))) })
-      }
     />
   )
 }

@@ -11,6 +11,7 @@ import { readOffer } from '../pools/read.ts'
 import { coverName } from '../pools/titles.ts'
 import { usePoolsWords } from '../pools/words.ts'
 import { roundsOn } from '../round/read.ts'
+import { useNaming } from '../ui/address-book.ts'
 import { useRead } from '../ui/read.ts'
 
 const MAX_NAME = 120
@@ -61,8 +62,15 @@ export function RoundName({ address }: { address: Address }) {
   return roundName(data?.metadataURI, address)
 }
 
-/** The name that this site knows, or else the whole address: a part of one is easy to imitate. */
+/** The name that this site knows, or else the whole address: a part of one is easy to imitate. The reader's own name stands beside either. */
 export function AccountName({ address }: { address: string }) {
-  const name = useSuite().config.names[address.toLowerCase()]
-  return name ? <bdi title={address}>{name}</bdi> : <code>{address}</code>
+  const known = useSuite().config.names[address.toLowerCase()]
+  const name = useNaming()(address, known)
+  return (
+    <>
+      {name && <bdi title={address}>{name}</bdi>}
+      {name && !known && ' '}
+      {!known && <code>{address}</code>}
+    </>
+  )
 }

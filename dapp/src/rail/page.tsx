@@ -1,3 +1,5 @@
+import { findRail } from '@nexus/governance/rail/read'
+import { readRequestsOf } from '@nexus/governance/rail/roster'
 import { printable } from '@nexus/kit/printable'
 import { useState } from 'react'
 import { zeroAddress } from 'viem'
@@ -11,25 +13,33 @@ import { Share } from '../ui/share.tsx'
 import { exactDuration } from '../words/exact-duration.ts'
 import * as formats from '../words/formats.ts'
 import { Figures, Packs } from './figures.tsx'
-import { Members } from './members.tsx'
+import { Members } from './members/card.tsx'
+import { JoinButton, Standing } from './members/standing.tsx'
+import { useMemberWords } from './members/words.ts'
 import { Pools } from './pools.tsx'
 import { type Charter, MAX_LISTED, type RailState, readRailState } from './read.ts'
-import { Recovery } from './recovery.tsx'
+import { Recovery, RecoveryRequest } from './recovery.tsx'
 import { Rounds } from './rounds.tsx'
 import { Sentence } from './sentences/sentences.tsx'
 import { titlesOf } from './titles.ts'
+import { Treasury } from './treasury.tsx'
 import { useRailWords } from './words.ts'
 
 export function RailPage({ id }: { id: string }) {
   const { say, locale } = useRailWords()
+  const words = useMemberWords()
   const [limit, setLimit] = useState(MAX_LISTED)
   const first = useLive(`rail ${id}`, suite => readRailState(suite, id))
   const more = useLive(`rail ${id} ${limit}`, async suite =>
     limit > MAX_LISTED ? readRailState(suite, id, limit) : null,
   )
+  const asking = useLive(`requests to rail ${id}`, async suite => readRequestsOf(suite, await findRail(suite, id)))
   if (!first.data) return first.pending
   const { rail, proposals, unreadable, proposalCount, treasury, charters } = more.data ?? first.data
-  const changed = first.again
+  function changed(): void {
+    for (const read of [first, more, asking]) read.again()
+  }
+  const standing = { rail, requests: asking.data?.requests, changed }
   const { settings } = rail
   const name = printable(rail.name)
   const rules = [
@@ -41,7 +51,7 @@ export function RailPage({ id }: { id: string }) {
   ] as const
   return (
     <Page
-      eyebrow={<a href="#/decisions">{say('board.title')}</a>}
+      eyebrow={<a href="#/rails">{words.say('rails.title')}</a>}
       title={<bdi>{name}</bdi>}
       lead={say('rail.is')}
       actions={
@@ -49,6 +59,7 @@ export function RailPage({ id }: { id: string }) {
           <a className="button main" href={`#/proposal/${rail.id}/new`}>
             {say('rail.propose')}
           </a>
+          <JoinButton {...standing} />
           <Share title={name} />
         </>
       }
@@ -58,9 +69,7 @@ export function RailPage({ id }: { id: string }) {
       <Split
         aside={
           <>
-            <Card title={say('rail.members')}>
-              <Members rail={rail} changed={changed} />
-            </Card>
+            <Standing {...standing} />
             <Card title={say('rail.rules')}>
               <Facts isAmounts rows={rules} />
               <Packs rail={rail} />
@@ -68,6 +77,7 @@ export function RailPage({ id }: { id: string }) {
                 <summary>{say('rail.account')}</summary>
                 <Account address={rail.treasury} />
               </details>
+              <RecoveryRequest rail={rail} />
               <a href="#/stop">{say('stop.title')}</a>
             </Card>
           </>
@@ -82,6 +92,8 @@ export function RailPage({ id }: { id: string }) {
             </button>
           )}
         </Card>
+        <Members rail={rail} requests={standing.requests} pending={asking.pending} />
+        <Treasury rail={rail} changed={changed} />
         {!rail.isEarlierRelease && <Rounds rail={rail} changed={changed} />}
         {!rail.isEarlierRelease && <Pools rail={rail} changed={changed} />}
         <Card title={say('rail.charter')}>

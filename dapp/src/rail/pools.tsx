@@ -1,9 +1,9 @@
 /** The pools and subsidies on a rail's page. Each row reads by itself, so one that fails hides no other. */
 
-import { planCollection } from '@nexus/cover/onchain/pools/collect'
 import { describePool, readDeposits } from '@nexus/cover/onchain/pools/describe-pool'
 import { poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { type Funded, readFunded } from '@nexus/governance/rail/funded'
+import { planFetching } from '@nexus/governance/rail/owed'
 import type { RailView } from '@nexus/governance/rail/read'
 import { type Hex, isAddressEqual } from 'viem'
 import { keepingTerms, readOffer } from '../pools/read.ts'
@@ -50,7 +50,7 @@ function Pool({ rail, id, changed }: { rail: RailView; id: Hex; changed: () => v
     Promise.all([
       describePool(keepingTerms(suite), id),
       readDeposits(suite, id, treasury),
-      planCollection(suite, treasury, { poolId: id, capitalOnly: false }),
+      planFetching(suite, { rail, source: id }),
     ]),
   )
   const endorsement = rail.endorsements.find(({ poolId }) => poolId === id)
@@ -69,7 +69,7 @@ function Pool({ rail, id, changed }: { rail: RailView; id: Hex; changed: () => v
               {say('rail.seller')} <AccountName address={pool.seller} />
             </p>
           )}
-          <FetchDue treasury={treasury} from={id} due={due} changed={changed} />
+          <FetchDue rail={rail} from={id} due={due} changed={changed} />
         </>
       )}
     </Row>

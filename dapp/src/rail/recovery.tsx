@@ -1,30 +1,52 @@
 import type { Rail } from '@nexus/governance/contracts'
-import { planRecoveryStep, readRecovery } from '@nexus/governance/rail/recovery'
-import { useSuite } from '../chain/suite.tsx'
+import { completeRecovery, confirmPresence, requestRecovery } from '@nexus/governance/rail/declared/recovery'
+import { hasRecoveries, isOpenRecovery, readRecovery } from '@nexus/governance/rail/recovery'
+import { ActionButton } from '../actions/action-form.tsx'
 import { useLive } from '../ui/live.tsx'
-import { Action } from '../wallet/action.tsx'
 import * as formats from '../words/formats.ts'
+import { useMemberWords } from './members/words.ts'
 import { useRailWords } from './words.ts'
+
+function useRecovery(rail: Rail) {
+  const { data, again } = useLive(`recovery ${rail.id}`, async suite => {
+    const [isPossible, recovery, { timestamp }] = await Promise.all([
+      hasRecoveries(suite),
+      readRecovery(suite, rail),
+      suite.client.getBlock(),
+    ])
+    return { isPossible, recovery, now: Number(timestamp) }
+  })
+  return { data, form: { given: { rail: `${rail.id}` }, only: 'wallets', changed: again } as const }
+}
 
 /** Tells members that silence drops them from the quorum, and lets them answer. */
 export function Recovery({ rail }: { rail: Rail }) {
   const { say, locale } = useRailWords()
-  const suite = useSuite()
-  const { data, again } = useLive(`recovery ${rail.id}`, network => readRecovery(network, rail))
-  if (!data) return null
-  const { state, deadline, recoveryId } = data
+  const { data, form } = useRecovery(rail)
+  if (!data?.recovery) return null
+  const { state, deadline } = data.recovery
   if (state !== 'requested' && state !== 'running' && state !== 'completed') return null
   return (
     <div className="warning">
       <p>{say(`recovery.${state}`, { time: formats.moment(locale, deadline) })}</p>
-      <Action
-        name={`present.${recoveryId}`}
-        button={say('recovery.answer')}
-        text={say('recovery.text')}
-        result={say('recovery.done')}
-        plan={async () => [await planRecoveryStep(suite, rail, { kind: 'confirmPresence' })]}
-        changed={again}
-      />
+      <div className="actions">
+        <ActionButton {...form} action={confirmPresence} />
+        <ActionButton {...form} action={completeRecovery} isOffered={state === 'running' && data.now >= deadline} />
+      </div>
     </div>
+  )
+}
+
+export function RecoveryRequest({ rail }: { rail: Rail }) {
+  const { say } = useMemberWords()
+  const { data, form } = useRecovery(rail)
+  if (!data?.isPossible) return null
+  const isOpen = data.recovery !== null && isOpenRecovery(data.recovery)
+  return (
+    <details>
+      <summary>{say('recovery.title')}</summary>
+      {isOpen && <p>{say('recovery.open')}</p>}
+      <ActionButton {...form} action={requestRecovery} isOffered={!isOpen} />
+    </details>
   )
 }

@@ -1,6 +1,6 @@
-import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { readRound } from '@nexus/funding/chain/round'
+import { planFetching } from '@nexus/governance/rail/owed'
 import type { RailView } from '@nexus/governance/rail/read'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -22,7 +22,7 @@ export function Rounds({ rail, changed }: { rail: RailView; changed: () => void 
       {rail.rounds.length === 0 && <p>{say('rail.no-rounds')}</p>}
       <ul className="rows">
         {rail.rounds.toReversed().map(address => (
-          <Round key={address} address={address} treasury={rail.treasury} changed={changed} />
+          <Round key={address} address={address} rail={rail} changed={changed} />
         ))}
       </ul>
     </Card>
@@ -30,29 +30,27 @@ export function Rounds({ rail, changed }: { rail: RailView; changed: () => void 
 }
 
 /** A round, and the part of its matching pool that goes back to the treasury. */
-async function readWithRefund(suite: Suite, address: Address, treasury: Address) {
+async function readWithRefund(suite: Suite, address: Address, rail: RailView) {
   const round = await readRound(roundsOn(suite), address)
-  const call = { address, abi: quadraticRoundAbi, args: [treasury] } as const
-  const isOver = round.status === 'matched' || round.status === 'cancelled'
-  const [asset, assets] = await Promise.all([
+  const [asset, due] = await Promise.all([
     assetAt(suite, round.terms.asset),
-    isOver ? suite.client.readContract({ ...call, functionName: 'refundablePool' }) : 0n,
+    round.status === 'matched' || round.status === 'cancelled' ? planFetching(suite, { rail, source: address }) : null,
   ])
-  return { round, due: { assets, asset, calls: [{ ...call, functionName: 'refundPool' }] } }
+  return { round, asset, due }
 }
 
-function Round({ address, treasury, changed }: { address: Address; treasury: Address; changed: () => void }) {
+function Round({ address, rail, changed }: { address: Address; rail: RailView; changed: () => void }) {
   const words = useRoundWords()
-  const read = useLive(`round ${address} of ${treasury}`, suite => readWithRefund(suite, address, treasury))
+  const read = useLive(`round ${address} of ${rail.treasury}`, suite => readWithRefund(suite, address, rail))
   return (
     <Row href={`#/round/${address}`} name={<RoundName address={address} />} read={read}>
-      {({ round, due }) => (
+      {({ round, asset, due }) => (
         <>
           <p>
-            {formats.amount(words.locale, round.poolAssets, due.asset)} {words.say('round.pool')}.
+            {formats.amount(words.locale, round.poolAssets, asset)} {words.say('round.pool')}.
           </p>
           <p className="source">{phaseText(words, round)}</p>
-          <FetchDue treasury={treasury} from={address} due={due} changed={changed} />
+          <FetchDue rail={rail} from={address} due={due} changed={changed} />
         </>
       )}
     </Row>

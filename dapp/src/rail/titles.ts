@@ -29,6 +29,8 @@ const titles: Readonly<Record<string, keyof RailMessages>> = {
   'RailBook.withdrawEndorsement': 'action.withdrawEndorsement',
   'RailBook.consent': 'action.consent',
   'RailBook.withdrawConsent': 'action.withdrawConsent',
+  'RailMembership.admit': 'action.admit',
+  'RailMembership.remove': 'action.remove',
   'RailTreasury.spend': 'action.spend',
   'RailTreasury.setBudget': 'action.setBudget',
   'RailTreasury.subsidise': 'action.subsidise',

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { type Address, getAddress, isAddress, zeroAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { useNaming } from './address-book.ts'
 import { hasWrongChecksum } from './checksum.ts'
 import { Field } from './form.tsx'
 
@@ -20,16 +21,17 @@ interface AddressProps {
   changed?(text: string): void
 }
 
-/** An account. A form is not sent with a mistyped one. It shows the name that this site knows it by. */
+/** An account. A form is not sent with a mistyped one. It shows the name that this site or the reader knows it by. */
 export function AddressField({ initial = '', changed, ...field }: AddressProps) {
   const { say } = useMoneyWords()
   const { names } = useSuite().config
+  const nameOf = useNaming()
   const [text, setText] = useState(initial)
   const typed = text.trim()
   const address = addressIn(typed)
   const problem =
     typed === '' || address ? '' : say(hasWrongChecksum(typed) ? 'address.checksum' : 'address.unreadable')
-  const known = address && names[address.toLowerCase()]
+  const known = address && nameOf(address, names[address.toLowerCase()])
   return (
     <Field
       {...field}

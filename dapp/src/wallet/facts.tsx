@@ -1,6 +1,7 @@
 import { lazy, Suspense } from 'react'
 import type { Address, Log } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { useNaming } from '../ui/address-book.ts'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
@@ -9,15 +10,16 @@ import './wallet.css'
 
 const Said = lazy(async () => ({ default: (await import('../actions/said.tsx')).Said }))
 
-/** An account by its name on this site or in the manifest, or else in full. */
+/** An account by its name on this site or in the manifest, or else in full. The reader's own name hides no digit: a file may have brought it. */
 export function AccountValue({ address }: { address: Address }) {
   const { config, manifest } = useSuite()
   const key = address.toLowerCase()
   const [contract] = Object.entries(manifest.contracts ?? {}).find(([, at]) => at.toLowerCase() === key) ?? []
-  const name = config.names[key] ?? contract
+  const known = config.names[key] ?? contract
+  const name = useNaming()(address, known)
   return (
     <>
-      {name && <bdi>{name}</bdi>} <code title={address}>{name ? formats.short(address) : address}</code>
+      {name && <bdi>{name}</bdi>} <code title={address}>{known ? formats.short(address) : address}</code>
     </>
   )
 }

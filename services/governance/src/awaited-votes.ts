@@ -20,6 +20,7 @@ export function awaitsSeat(
   return needsVotes && !lapsed && !Object.values(tally).flat().includes(seatId)
 }
 
+/** @deprecated The duties of rails say this, for all proposals at once. */
 export async function awaitsMember(
   { client }: Network,
   governor: Address,

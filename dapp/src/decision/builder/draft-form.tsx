@@ -1,3 +1,4 @@
+import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { refusalText } from '../../rail/propose/refusals.ts'
 import { useProposeWords } from '../../rail/propose/words.ts'
@@ -12,7 +13,7 @@ interface DraftFormProps<Draft> {
   about: string
   /** The list of actions. */
   listHref: string
-  /** Builds and simulates the proposal. @throws Impossible */
+  /** Builds and simulates the proposal. Its `reason` ends with the link to the discussion. @throws Impossible */
   read(typed: Typed): Promise<Draft>
   review(draft: Draft, edit: () => void): ReactNode
   /** Stands in the place of the form: that its choices are loading, or that there are none. */
@@ -38,6 +39,7 @@ export function DraftForm<Draft>({
   const [draft, setDraft] = useState<Draft | null>(null)
   const [isReading, setReading] = useState(false)
   const [error, setError] = useState<unknown>(null)
+  const [discussion, setDiscussion] = useState('')
   const top = useRef<HTMLDivElement>(null)
   const fields = useRef<HTMLDivElement>(null)
   useDraft(fields)
@@ -47,7 +49,7 @@ export function DraftForm<Draft>({
     setReading(true)
     setError(null)
     try {
-      setDraft(await read(typed))
+      setDraft(await read(name => (name === 'reason' ? withDiscussion(typed(name), discussion) : typed(name))))
     } catch (thrown) {
       setError(thrown)
     }
@@ -79,7 +81,20 @@ export function DraftForm<Draft>({
         {instead || (
           <Form sent={preview}>
             {children}
-            <Field label={say('form.reason')} hint={say('form.public')} name="reason" required rows={3} />
+            <Field
+              label={say('form.reason')}
+              hint={`${say('form.public')} ${say('form.markdown')}`}
+              name="reason"
+              required
+              rows={5}
+            />
+            <Field
+              label={say('form.discussion')}
+              name="discussion"
+              isCode
+              problem={discussion === '' || isDiscussionUrl(discussion) ? '' : say('form.bad-discussion')}
+              changed={text => setDiscussion(text.trim())}
+            />
             <p className="actions">
               <button type="submit" className="main">
                 {say('form.preview')}

@@ -1,5 +1,4 @@
 import type { DecisionAction } from '@nexus/governance/nvm/actions'
-import { MAX_PERIOD_DAYS, railNumberIn } from '@nexus/governance/rail/rail-file'
 import { readSeats } from '@nexus/governance/seats'
 import { decodeText } from '@nexus/kit/tables/text'
 import { useState } from 'react'
@@ -7,7 +6,7 @@ import { getAddress } from 'viem'
 import { useSuite } from '../../chain/suite.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'
 import { useRailWords } from '../../rail/words.ts'
-import { AddressField, addressIn } from '../../ui/address.tsx'
+import { AddressField } from '../../ui/address.tsx'
 import { Choices, Field, type Typed } from '../../ui/form.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { OpenFile } from '../../ui/open-file.tsx'
@@ -15,12 +14,6 @@ import { Impossible } from '../../wallet/sending.tsx'
 import * as formats from '../../words/formats.ts'
 import { DecisionForm } from './decision-form.tsx'
 import { dayStart } from './fields.ts'
-import { useTokenAmount } from './token-amount.tsx'
-
-const HOUR = 3_600
-const DAY = 86_400
-const MAX_NAME_BYTES = 31
-const SUPER_QUORUM_PERCENT = 80
 
 export function SeatForm({ kind }: { kind: 'renewSeat' | 'replaceSeat' }) {
   const { say } = useProposeWords()
@@ -47,59 +40,6 @@ export function SeatForm({ kind }: { kind: 'renewSeat' | 'replaceSeat' }) {
       />
       {kind === 'replaceSeat' && <AddressField label={say('form.holder')} name="owner" required />}
       <Field label={words.say('subject.termEndsAt')} name="until" type="date" required />
-    </DecisionForm>
-  )
-}
-
-export function OpenRailForm() {
-  const { say } = useProposeWords()
-  const budget = useTokenAmount(say('form.budget'))
-  const [name, setName] = useState('')
-  const [list, setList] = useState('')
-  const founders = list.split(/[\s,;]+/).filter(Boolean)
-  const addresses = founders.map(founder => railNumberIn(founder) ?? addressIn(founder))
-  const wrong = founders[addresses.findIndex((address, n) => !address || addresses.indexOf(address) < n)]
-  function action(typed: Typed): DecisionAction {
-    const quorumPercent = Number(typed('quorum'))
-    const terms = {
-      name: name.trim(),
-      metadataURI: typed('site'),
-      charter: typed('charter'),
-      founders,
-      budget: { amount: budget.written, periodDays: Number(typed('days')) || undefined },
-      timelockDelaySeconds: DAY,
-      voting: {
-        delaySeconds: HOUR,
-        periodSeconds: Number(typed('voting')) * DAY,
-        lateQuorumSeconds: HOUR,
-        quorumPercent,
-        superQuorumPercent: Math.max(quorumPercent, SUPER_QUORUM_PERCENT),
-        proposalThreshold: '1',
-      },
-    }
-    return { kind: 'openRail', terms }
-  }
-  const isTooLong = new TextEncoder().encode(name.trim()).length > MAX_NAME_BYTES
-  return (
-    <DecisionForm kind="openRail" instead={budget.pending} action={action}>
-      <Field label={say('form.name')} required changed={setName} problem={isTooLong ? say('form.long-name') : ''} />
-      <Field label={say('form.site')} name="site" isCode required />
-      <Field
-        label={say('form.founders')}
-        hint={say('form.rail-founders')}
-        rows={3}
-        isCode
-        required
-        changed={setList}
-        problem={wrong ? say('form.bad-founder', { account: wrong }) : ''}
-      />
-      <Field label={say('form.charter')} hint={say('form.public')} name="charter" rows={4} required />
-      {budget.fields}
-      <Field label={say('form.days')} hint={say('form.once')} name="days" type="number" min={1} max={MAX_PERIOD_DAYS} />
-      <Field label={say('form.voting')} name="voting" type="number" min={1} max={60} defaultValue={7} required />
-      <Field label={say('form.quorum')} name="quorum" type="number" min={1} max={100} defaultValue={40} required>
-        %
-      </Field>
     </DecisionForm>
   )
 }

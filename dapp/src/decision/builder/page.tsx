@@ -1,6 +1,7 @@
 import type { DecisionAction } from '@nexus/governance/nvm/actions'
 import type { ReactNode } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
+import { OpenRailForm } from '../../rail/found-form.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'
 import { useRailWords } from '../../rail/words.ts'
 import { Page } from '../../ui/layout.tsx'
@@ -16,7 +17,7 @@ import {
   SuperviseForm,
 } from './evidence-forms.tsx'
 import { GrantForm, LimitForm, ListPoolForm } from './money-forms.tsx'
-import { CallsForm, OpenRailForm, SeatForm } from './network-forms.tsx'
+import { CallsForm, SeatForm } from './network-forms.tsx'
 
 type Kind = DecisionAction['kind']
 

@@ -1,4 +1,3 @@
-import type { RailAction } from '@nexus/governance/rail/actions/action'
 import type { RailView } from '@nexus/governance/rail/read'
 import type { ReactNode } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
@@ -6,17 +5,17 @@ import { DraftForm } from '../../decision/builder/draft-form.tsx'
 import type { Typed } from '../../ui/form.tsx'
 import { useRailWords } from '../words.ts'
 import { Confirmation } from './confirmation.tsx'
-import { readDraft } from './draft.ts'
+import { type DraftAction, readDraft } from './draft.ts'
 import { useProposeWords } from './words.ts'
 
 export interface FormProps {
   rail: RailView
-  kind: Exclude<RailAction['kind'], 'releaseMany'>
+  kind: Exclude<DraftAction['kind'], 'releaseMany'>
 }
 
 interface ActionFormProps extends FormProps {
   /** @throws Impossible */
-  action(typed: Typed): RailAction | Promise<RailAction>
+  action(typed: Typed): DraftAction | Promise<DraftAction>
   instead?: ReactNode
   remedy?: ReactNode
   children: ReactNode

@@ -6,8 +6,8 @@ import { isRevert } from '@nexus/lib/errors'
 import { type Address, type Log, parseEventLogs } from 'viem'
 import { useSuite } from '../../chain/suite.tsx'
 import { Changes, Exact } from '../../decision/changes.tsx'
+import { RationaleText } from '../../decision/rationale.tsx'
 import { discardDraft } from '../../ui/draft.ts'
-import { printableLines } from '../../ui/untrusted.ts'
 import { Impossible, Sending } from '../../wallet/sending.tsx'
 import { titleOf } from '../titles.ts'
 import { useRailWords } from '../words.ts'
@@ -47,7 +47,7 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
         </p>
       )}
       <h2>{railWords.say('decision.why')}</h2>
-      <blockquote dir="auto">{printableLines(proposal.description)}</blockquote>
+      <RationaleText text={proposal.description} />
       <Exact calls={content.calls} cited={content.cited} effects={effects} />
       <Sending
         name={`propose.${rail.governor}.${proposalId}`}

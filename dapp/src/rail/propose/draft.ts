@@ -1,3 +1,4 @@
+import type { Call } from '@nexus/governance/call'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { planAction } from '@nexus/governance/rail/actions/plan'
 import { type ProposalPlan, planProposal } from '@nexus/governance/rail/calls'
@@ -7,19 +8,22 @@ import { prepareProposeToRail } from '@nexus/lib/actions/propose-to-rail'
 import { connect } from '@nexus/lib/connect'
 import { type Address, zeroAddress } from 'viem'
 import type { Suite } from '../../chain/open.ts'
-import type { Call } from '../../wallet/send.ts'
+import type { Call as WalletCall } from '../../wallet/send.ts'
+
+/** A ready-made proposal, or any calls. */
+export type DraftAction = RailAction | { kind: 'calls'; calls: Call[] }
 
 /** A proposal before a wallet is asked. Its plan lacks only the proposer's address in the description. */
 export interface Draft {
-  action: RailAction
+  action: DraftAction
   description: string
   plan: ProposalPlan
 }
 
 /** @throws NexusError those of `planAction` and `planProposal` */
-export async function readDraft(suite: Suite, rail: Rail, action: RailAction, description: string): Promise<Draft> {
+export async function readDraft(suite: Suite, rail: Rail, action: DraftAction, description: string): Promise<Draft> {
   const network = await connect(suite.base, suite.manifest)
-  const calls = await planAction(network, rail, action, description)
+  const calls = action.kind === 'calls' ? action.calls : await planAction(network, rail, action, description)
   const plan = await planProposal(network, rail, zeroAddress, { calls, description, aepIds: [], effects: null })
   return { action, description, plan }
 }
@@ -29,9 +33,12 @@ export async function readDraft(suite: Suite, rail: Rail, action: RailAction, de
  * @returns null if its action now has other calls than those that were shown, such as for a dossier that was swapped
  * @throws NexusError those of `prepareProposeToRail`
  */
-export async function planDraft(suite: Suite, draft: Draft, account: Address): Promise<readonly Call[] | null> {
+export async function planDraft(suite: Suite, draft: Draft, account: Address): Promise<readonly WalletCall[] | null> {
   const { action, description, plan } = draft
-  const parameters = { manifest: suite.manifest, account, rail: plan.railId, action, description }
-  const { calls, proposal } = await prepareProposeToRail(suite.base, parameters)
+  const parameters = { manifest: suite.manifest, account, rail: plan.railId, description }
+  const { calls, proposal } = await prepareProposeToRail(suite.base, {
+    ...parameters,
+    ...(action.kind === 'calls' ? { calls: action.calls } : { action }),
+  })
   return proposalIdOf({ calls: proposal.calls, description }) === plan.proposalId ? calls : null
 }

@@ -1,4 +1,3 @@
-import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { findRail, type RailView, readRail } from '@nexus/governance/rail/read'
 import { printable } from '@nexus/kit/printable'
 import type { ComponentType, ReactNode } from 'react'
@@ -7,21 +6,28 @@ import { Page } from '../../ui/layout.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { useRailWords } from '../words.ts'
 import type { FormProps } from './action-form.tsx'
+import { CallsForm } from './calls-form.tsx'
 import { JoinFacilityForm, NextFacilityForm } from './facility-forms.tsx'
 import { EnvoyForm, VoteInRailForm } from './federation-forms.tsx'
+import { AdmitForm, GuardianForm, RemoveForm } from './member-forms.tsx'
 import { BudgetForm, FeeForm, SpendForm } from './money-forms.tsx'
 import { PacksForm } from './packs-form.tsx'
 import { EndorseForm, EndSubsidyForm, FundPlanForm, SubsidyForm, WithdrawalForm } from './pool-forms.tsx'
 import { FundRoundForm, OpenRoundForm, ReleaseForm, ReviewForm } from './round-forms.tsx'
 import { useProposeWords } from './words.ts'
 
-type Kind = Exclude<RailAction['kind'], 'releaseMany'>
+type Kind = FormProps['kind']
+type Group = 'money' | 'members' | 'covers' | 'rounds' | 'federation' | 'rules'
 
 /** Each action has a form, or this does not compile. They are listed in this order. */
-const actions: Record<Kind, { group: 'money' | 'covers' | 'rounds' | 'federation'; Form: ComponentType<FormProps> }> = {
+const actions: Record<Kind, { group: Group; Form: ComponentType<FormProps> }> = {
   spend: { group: 'money', Form: SpendForm },
   setBudget: { group: 'money', Form: BudgetForm },
   setFee: { group: 'money', Form: FeeForm },
+  admit: { group: 'members', Form: AdmitForm },
+  remove: { group: 'members', Form: RemoveForm },
+  setGuardian: { group: 'rules', Form: GuardianForm },
+  calls: { group: 'rules', Form: CallsForm },
   enable: { group: 'covers', Form: PacksForm },
   endorse: { group: 'covers', Form: EndorseForm },
   subsidise: { group: 'covers', Form: SubsidyForm },

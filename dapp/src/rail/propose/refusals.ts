@@ -6,6 +6,9 @@ import type { useProposeWords } from './words.ts'
 const TRANSLATED = [
   'earlier-rail',
   'no-votes',
+  'already-member',
+  'last-member',
+  'no-such-rail',
   'no-budget',
   'over-budget',
   'bad-amount',
