@@ -1,5 +1,7 @@
 import { fileURLToPath } from 'node:url'
+import { messageText } from '@nexus/cover/onchain/actions/message'
 import { voteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
+import { listDuties } from '@nexus/lib/duties/list'
 import { accounts } from '@nexus/practice/local/accounts'
 import { serveWebApplication } from '@nexus/practice/local/web-application'
 import { createLog } from '@nexus/runtime/log'
@@ -169,13 +171,18 @@ describe('the pages on which a rail is run (long)', () => {
     await voteOnRailProposal(world.rpc.walletOf(ben), { manifest: world.manifest, proposalId, support: 'for' })
     await press('Yes')
     await confirm()
-    await press('Take the next step')
+    await says('Your vote is on the chain')
+    await press('Close')
+    await press('Start the delay')
     await confirm()
+    await says('Done.')
+    await press('Close')
     await says('It can be carried out in')
     await world.clock.moveBy(DAY + 1)
     await press('Carry it out')
     await confirm()
     await says('This was decided and carried out.')
+    await press('Close')
     expect(await world.balance(builder.address)).to.equal(250_505_000n)
 
     const translations = {
@@ -345,12 +352,18 @@ describe('the pages on which a rail is run (long)', () => {
     await says('the calls succeed')
 
     const held = await world.balance(treasury)
+    const owed = async () =>
+      (await listDuties({ client: world.rpc.client, manifest: world.manifest }, ben.address)).duties
+        .filter(({ kind }) => kind === 'rail.collect')
+        .map(({ task, action }) => [messageText(task), action.input['source']])
+    expect(await owed()).to.deep.equal([['100 nxUSD waits to be moved into the treasury of rail 1.', round]])
     await open('/rail/1')
     const fetch = page.getByRole('button', { name: /^Move 100\snxUSD to the treasury/ })
     await fetch.click()
     await confirm()
     await fetch.waitFor({ state: 'detached' })
     expect((await world.balance(treasury)) - held).to.equal(100n * UNIT)
+    expect(await owed()).to.deep.equal([])
 
     wallet.privateKey = builder.privateKey
     await open(`/round/${round}`)

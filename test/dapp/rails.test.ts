@@ -1,15 +1,13 @@
 import { charterRegistryAbi } from '@nexus/chain/abi/CharterRegistry'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
-import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { requirePolicyBook } from '@nexus/chain/frozen'
-import { findRail } from '@nexus/governance/rail/read'
 import { accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
 import { seats } from '@nexus/practice/local/nvm'
 import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import { encodeFunctionData, type Hex, keccak256, parseEther, stringToHex, toFunctionSelector, zeroHash } from 'viem'
+import { encodeFunctionData, keccak256, parseEther, stringToHex, toFunctionSelector, zeroHash } from 'viem'
 import { barriers, isTooWide } from './support/barriers.ts'
 import { type Session, startSession } from './support/session.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
@@ -74,25 +72,6 @@ describe('the page of a rail, and the emergency stop', () => {
     await says('The fee stays <b>small</b>.')
     await says('RailBook.setFee')
     expect([await isTooWide(page), await barriers(page)]).to.deep.equal([false, []])
-  })
-
-  it('lets a member give its vote to somebody, and take it back', async () => {
-    const { client } = rpc
-    const { membership } = await findRail({ client, manifest: session.run.manifest }, '1')
-    const votesOf = (account: Hex) =>
-      client.readContract({ address: membership, abi: railMembershipAbi, functionName: 'getVotes', args: [account] })
-    await press('Show it with Test Wallet')
-    await press('Let somebody vote for you')
-    await page.getByLabel('Account that votes for you').fill(accounts.keeper.address)
-    await confirm()
-    await says('This account votes for you now.')
-    expect([await votesOf(member.address), await votesOf(accounts.keeper.address)]).to.deep.equal([0n, 10_000n])
-    await press('Close')
-    await press('Vote yourself again')
-    await confirm()
-    await says(/^100% of your vote/)
-    await page.getByText(/^100% of your vote/).waitFor({ state: 'detached' })
-    expect(await votesOf(member.address)).to.equal(10_000n)
   })
 
   it('stops the sale of covers once two institutions want it', async () => {

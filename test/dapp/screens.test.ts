@@ -37,6 +37,7 @@ const SCREENS: Record<string, [address: (run: RecordedRun) => string, shows: str
   ],
   newProposal: [({ outcome }) => `/proposal/${outcome.governance.rail.governor}/new`, 'Pay from the budget'],
   rail: [({ outcome }) => `/rail/${outcome.governance.rail.governor}`, '200 nxUSD'],
+  rails: [() => '/rails', 'Pacific Northwest Rail'],
   studio: [() => '/studio', 'Design a cover'],
   stop: [() => '/stop', 'It was stopped until 4 May 2018'],
   passkey: [() => '/passkey', 'Make a passkey'],

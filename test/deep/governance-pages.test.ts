@@ -331,7 +331,6 @@ describe('the pages of a network of `nexus deploy`', () => {
   it('open a rail, which funds its round with a keyboard', async () => {
     await site.open('/decision/new/openRail', seat(4))
     await fill('Name', 'River Town')
-    await fill('Link to its public description', 'https://river.example/dao.json')
     await page.getByLabel('Accounts of the first members').fill(`${north.address}\n${north.address.toLowerCase()}`)
     await says('mistyped, or listed twice')
     await page.getByLabel('Accounts of the first members').fill(`${north.address}\n${south.address}\n`)
@@ -358,9 +357,10 @@ describe('the pages of a network of `nexus deploy`', () => {
         if (member === south) await site.inspect('proposal')
         await reader.press('Yes')
         await reader.press('Continue with Test Wallet')
-        await says(member === north ? 'Yes: 100%' : 'The members said yes.')
+        await says(member === north ? 'You voted yes.' : 'The members said yes.')
       }
-      await reader.press('Take the next step')
+      await press('Close')
+      await reader.press('Start the delay')
       await reader.press('Continue with Test Wallet')
       await says('It can be carried out in')
       await site.clock.moveBy(DAY + 60)

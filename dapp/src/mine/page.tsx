@@ -1,7 +1,7 @@
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { OwnStake } from '../staking/own.tsx'
 import { OwnRails } from '../rail/own.tsx'
+import { OwnStake } from '../staking/own.tsx'
 import { Account } from '../ui/account.tsx'
 import { Card, Page } from '../ui/layout.tsx'
 import { PASSKEY, useOwnAccount, useWalletState } from '../wallet/account.ts'

@@ -1,0 +1,313 @@
+/** A rail from its founding to a paid proposal. Each person has a device and a wallet, and starts at the first page. The tests build on each other. */
+import { readFile } from 'node:fs/promises'
+import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
+import { findRail, type Rail } from '@nexus/governance/rail/read'
+import { type Account, accounts } from '@nexus/practice/local/accounts'
+import { expect } from 'chai'
+import type { Browser, Locator, Page } from 'playwright-core'
+import { stringToHex } from 'viem'
+import { launchChromium } from '../../dapp/support/chromium.ts'
+import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
+import { phone } from '../../dapp/support/screens.ts'
+
+const HOUR = 3_600
+const DAY = 86_400
+const USD = 10n ** 6n
+const [north, south, east, newcomer] = accounts.holders
+const { underwriter: west, keeper: donor, supplier } = accounts
+const founders = [north, south, east, west]
+
+const TEXT = `# Repair the gauge
+
+- a **new** sensor
+- two days of work
+
+See [the offer](https://builders.example/offer).
+
+<img src=x onerror=alert(1)> <b>bold</b> [press](javascript:alert(1)) ![photo](https://tracker.example/1.png)`
+
+describe('a rail in the browser', () => {
+  let browser: Browser | null
+  let site: GovernedSite
+  let rail: Rail
+  let page: Page
+  const devices = new Map<Account, Awaited<ReturnType<GovernedSite['newDevice']>>>()
+
+  before(async () => {
+    browser = await launchChromium()
+    site = await startGovernedSite(browser ?? expect.fail('the web pages need Chromium'))
+  })
+  afterEach(async function () {
+    if (this.currentTest?.isFailed()) console.log(page.url(), await page.locator('body').allInnerTexts().then(String))
+  })
+  after(() => Promise.all([browser?.close(), site?.stop()]))
+
+  /** Fails at once if the page reports a problem instead. */
+  async function shown(wanted: Locator): Promise<Locator> {
+    const visible = wanted.filter({ visible: true }).first()
+    const problem = page.locator('.problem, .sending > [role=alert], .builder [role=alert]').filter({ visible: true })
+    await visible.or(problem).first().waitFor()
+    if (!(await visible.isVisible())) expect(await problem.allInnerTexts(), `instead of ${wanted}`).to.deep.equal([])
+    return visible
+  }
+  const says = (text: string | RegExp) => shown(page.getByText(text))
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const press = async (name: string) => (await shown(button(name))).click()
+  const follow = async (name: string | RegExp) => (await shown(page.getByRole('link', { name }))).click()
+  const fill = async (label: string, text: string) => (await shown(page.getByLabel(label))).fill(text)
+  const texts = async (found: Locator) => (await found.allInnerTexts()).map(text => text.replace(/\s+/g, ' ').trim())
+  const rows = (list: string) => texts(page.getByRole('list', { name: list, exact: true }).getByRole('listitem'))
+  async function inspect(name: string): Promise<void> {
+    await inspectPage(page, name)
+    await page.setViewportSize(phone.viewport)
+  }
+
+  /** Picks up somebody's device. The last one is put away, so that it asks the chain nothing. */
+  async function visit(person: Account, section: 'Mine' | 'Rails') {
+    await page?.goto('about:blank')
+    const known = devices.get(person)
+    const device = known ?? (await site.newDevice(person))
+    devices.set(person, device)
+    page = device.page
+    await page.goto(`${site.siteUrl}/#/`)
+    if (!known) {
+      await press('Sign in')
+      await press('Test Wallet')
+    }
+    await page.locator('.site-nav').getByRole('link', { name: section }).click()
+    return device.wallet
+  }
+  /** Sends what the open dialog asks for, and closes it. */
+  async function confirm(result: string): Promise<void> {
+    await press('Continue with Test Wallet')
+    await says(result)
+    await press('Close')
+  }
+  async function propose(): Promise<void> {
+    await says('the calls succeed')
+    await press('Continue with Test Wallet')
+    await follow('It is proposed')
+    await says('What it changes')
+  }
+  async function vote(person: Account, choice: string, reason = ''): Promise<void> {
+    await visit(person, 'Mine')
+    await follow('Vote on a proposal of rail 1.')
+    await press(choice)
+    await fill('Your reason', reason)
+    await confirm('Your vote is on the chain and counts.')
+  }
+  /** The vote ends, and members take both steps from their lists of duties. */
+  async function carryOut(): Promise<void> {
+    await site.clock.moveBy(DAY)
+    await visit(south, 'Mine')
+    await press('Start the delay')
+    await confirm('Done.')
+    await site.clock.moveBy(DAY)
+    await press('Carry it out')
+    await confirm('Done.')
+  }
+
+  it('is drafted by anybody, and founded by the seats', async () => {
+    await visit(accounts.seats[0] ?? north, 'Rails')
+    await says('There is no rail yet.')
+    await follow('Found a rail')
+    await (await shown(page.getByLabel('Name', { exact: true }))).fill('River Town')
+    await fill('Accounts of the first members', founders.map(({ address }) => address).join('\n'))
+    await says('North ward, South ward, Lake Mutual')
+    await fill('Charter', 'Each ward has one vote.')
+    await fill('Budget that the members can spend alone', '1,000')
+    await fill('Days for each vote', '1')
+    await fill('Why do you propose this?', 'The wards asked for it')
+    await page.getByText('More settings').click()
+    await inspect('found')
+    await press('See what it does')
+    // Who has no seat sends a link. It must lead to the same review.
+    await page.evaluate('navigator.clipboard.writeText = async link => { location.href = link }')
+    await press('Copy the link to this draft')
+    await says('Somebody else wrote this draft')
+    await says('Each ward has one vote.')
+    await says(/Budget\s*1,000\snxUSD/)
+    await propose()
+    for (const seat of accounts.seats.slice(0, 4)) {
+      await visit(seat, 'Mine')
+      await (await shown(page.locator('.duties a[href^="#/decision/0x"]'))).click()
+      await press('Yes')
+      await fill('Your reason', 'The wards agree')
+      await press('Continue with Test Wallet')
+      await shown(page.locator('dialog .done'))
+    }
+    await press('Close')
+    await site.clock.moveBy(2 * DAY + 60)
+    await press('Carry it out')
+    await press('Continue with Test Wallet')
+    await says('This was decided and carried out.')
+    rail = await findRail({ client: site.rpc.client, manifest: site.manifest }, '1')
+    expect(rail.name).to.equal('River Town')
+  })
+
+  it('gets money from a donor, who finds it by its name', async () => {
+    await site.mint(donor.address, 900n * USD)
+    await visit(donor, 'Rails')
+    await fill('Search', 'mountain')
+    await shown(page.locator('.empty'))
+    await fill('Search', 'river')
+    await says('Members: 4 · Proposals: 0')
+    await inspect('rails')
+    await follow('River Town')
+    await press('Add money')
+    await fill('Amount', '901')
+    await press('Continue with Test Wallet')
+    await says(/The account has only 900\snxUSD/)
+    await fill('Amount', '800')
+    await button('Continue with Test Wallet').click()
+    await page.getByText('The money arrived in the treasury.').waitFor()
+    expect(await site.balance(rail.treasury)).to.equal(800n * USD)
+  })
+
+  it('lets a newcomer ask to join, and a member name her in this browser only', async () => {
+    await visit(newcomer, 'Rails')
+    await follow('River Town')
+    await press('Ask to join')
+    await confirm('The members can see your request.')
+    await says('You have asked to join.')
+
+    const wallet = await visit(north, 'Mine')
+    await says(/asks to join rail 1/)
+    await follow('River Town')
+    await press(`Add a name: ${newcomer.address}`)
+    await fill('Name, only for this browser', 'Amina, of the "market"')
+    await press('Save')
+    await says('✎ Amina')
+    await press('Address book')
+    const file = (text: string) => ({ name: 'safe.csv', mimeType: 'text/csv', buffer: Buffer.from(text) })
+    const importing = page.getByLabel('Import a CSV file')
+    await importing.setInputFiles(file(`address,name,chainId\n${east.address},East,31337\n0x12,Short,31337\n`))
+    await says('These lines have a mistyped account, or no name: 3.')
+    await importing.setInputFiles(file(`address,name,chainId\n${east.address},East,31337\n${west.address},West,1\n`))
+    await says('Names imported: 1. Left out, as they are of other chains: 1.')
+    const [download] = await Promise.all([page.waitForEvent('download'), follow('Export as CSV')])
+    expect((await readFile(await download.path(), 'utf8')).split('\r\n')).to.deep.equal([
+      'address,name,chainId',
+      `${newcomer.address},"Amina, of the ""market""",31337`,
+      `${east.address},East,31337`,
+      '',
+    ])
+    if (process.env['NEXUS_SCREENSHOTS']) await inspect('address-book')
+    await press('Close')
+
+    const sent: string[] = []
+    wallet.intercept = async (_, params) => void sent.push(JSON.stringify(params))
+    await follow('Propose to admit it')
+    await fill('Why do you propose this?', 'The market traders need a voice')
+    expect(await page.getByRole('checkbox', { name: /Amina/ }).isChecked()).to.equal(true)
+    await inspect('admit')
+    await press('See what it does')
+    await says(/Admit .*Amina.* as a member/)
+    await propose()
+    expect(sent.join()).to.include(stringToHex('market traders').slice(2))
+    expect(sent.join()).not.to.include(stringToHex('Amina').slice(2))
+  })
+
+  it('counts one vote of four against the quorum, and admits her with an abstention', async () => {
+    await site.clock.moveBy(HOUR + 60)
+    await vote(north, 'Yes', 'She runs the **market**')
+    await says('You voted yes.')
+    await says('1 of 4 (25%)')
+    await says('Not reached: 1 of 1.6')
+    expect(await texts(page.locator('.legend li'))).to.deep.equal(['Yes: 1', 'Abstained: 0', 'No: 0', 'Quorum'])
+    expect(await page.getByRole('button', { name: /^(Yes|No|Abstain)$/ }).count()).to.equal(0)
+
+    await vote(south, 'Abstain')
+    await says('You abstained.')
+    await says('Reached: 2 of 1.6')
+    const history = await texts(page.locator('.timeline > li'))
+    expect(history).to.have.length(3)
+    expect(history[1]).to.match(/^Voted yes\. Votes: 1 .*2024.* North ward \S+ She runs the market$/)
+    expect(history[2]).to.match(/^Abstained\. Votes: 1 .*2024.* South ward \S+$/)
+    expect(await page.getByText('Amina').count()).to.equal(0)
+    await carryOut()
+    const membership = { address: rail.membership, abi: railMembershipAbi } as const
+    const isMember = site.rpc.client.readContract({ ...membership, functionName: 'isMember', args: [newcomer.address] })
+    expect(await isMember).to.equal(true)
+  })
+
+  it('shows a proposal as safe Markdown, with the link to its discussion', async () => {
+    await visit(east, 'Mine')
+    await follow('River Town')
+    await press('Let somebody vote for you')
+    await fill('Account that votes for you', newcomer.address)
+    await confirm('This account votes for you now.')
+    await shown(button('Vote yourself again'))
+
+    await visit(newcomer, 'Mine')
+    await says('Votes: 2')
+    await follow('River Town')
+    await follow('Make a proposal')
+    await follow('Pay from the budget')
+    await fill('Account that is paid', supplier.address)
+    await fill('Amount', '250.5')
+    await fill('Why do you propose this?', TEXT)
+    await fill('Link to its discussion', 'https://forum.example/t/7')
+    await press('See what it does')
+    await propose()
+    const text = page.locator('.markdown').first()
+    expect(await texts(text.locator('strong'))).to.deep.equal(['Repair the gauge', 'new'])
+    expect(await texts(text.locator('li'))).to.deep.equal(['a new sensor', 'two days of work'])
+    expect(await texts(text.locator('a'))).to.deep.equal(['the offer (builders.example)'])
+    expect(await text.locator('a').getAttribute('href')).to.equal('https://builders.example/offer')
+    expect((await texts(text.locator('p'))).at(-1)).to.equal(TEXT.split('\n').at(-1))
+    expect(await text.locator('img, b, h1').count()).to.equal(0)
+    const discussion = page.getByRole('link', { name: 'Discussion at forum.example' })
+    expect(await discussion.getAttribute('href')).to.equal('https://forum.example/t/7')
+  })
+
+  it('keeps a ballot across a reload, and pays the proposal', async () => {
+    await site.clock.moveBy(HOUR + 60)
+    await says('Your votes: 2')
+    await site.rpc.request('evm_setAutomine', false)
+    await press('Yes')
+    await press('Continue with Test Wallet')
+    await says('Vote on this proposal of rail 1: Yes.')
+    await page.waitForFunction(
+      `Object.values(localStorage).some(kept => /"hash":"0x/.test(kept) && /castVote|voteCall/.test(kept))`,
+    )
+    await page.reload()
+    await press('Yes')
+    await says('Vote on this proposal of rail 1: Yes.')
+    await site.rpc.request('evm_setAutomine', true)
+    await site.clock.moveBy(1)
+    await says('Your vote is on the chain and counts.')
+    expect(devices.get(newcomer)?.wallet.asked.filter(method => method === 'eth_sendTransaction')).to.have.length(3)
+
+    await visit(north, 'Mine')
+    await says('As the votes stand, it passes without you.')
+    await follow('Vote on a proposal of rail 1.')
+    await says('2 of 5 (40%)')
+    await inspect('proposal')
+    await carryOut()
+    expect([await site.balance(supplier.address), await site.balance(rail.treasury)]).to.deep.equal([
+      250_500_000n,
+      549_500_000n,
+    ])
+
+    await visit(north, 'Mine')
+    await follow('River Town')
+    await says('Its proposal')
+    const [paid, received, ...others] = await rows('History of the treasury')
+    expect(paid).to.match(new RegExp(`^To ${supplier.address} .* Its proposal −250.50 nxUSD$`))
+    expect(received).to.match(new RegExp(`^From ${donor.address} .* \\+800(.00)? nxUSD$`))
+    expect(others).to.deep.equal([])
+    expect(await rows('Members')).to.have.length(5)
+    expect(await rows('Delegates')).to.deep.equal([
+      `✎ Amina, of the "market" ${newcomer.address} Members who delegate to it: 1. Their votes: 1 Rename`,
+    ])
+    await inspect('rail')
+
+    await follow('Remove members')
+    await (await shown(page.getByRole('checkbox', { name: /Lake Mutual/ }))).check()
+    await fill('Why do you propose this?', 'It has left the town')
+    await press('See what it does')
+    await says('Remove the member Lake Mutual.')
+    await says('the calls succeed')
+  })
+})
