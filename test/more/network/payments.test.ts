@@ -14,7 +14,7 @@ import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
 import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
-import { erc20Abi, toHex } from 'viem'
+import { erc20Abi, getAddress, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { nexus } from '../../support/nexus.ts'
 import { reserveNodePorts } from '../../support/node-ports.ts'
@@ -154,6 +154,11 @@ describe('payments in the network file', () => {
       renameSync(at('away'), at(key))
       expect(refusal).to.include('never makes a key again')
     }
+  })
+
+  it('names the officers in the manifest, so that they find their duties', () => {
+    const { officers } = read('site/network/manifest.json')
+    expect(officers).to.include({ initiator: officer, provider: getAddress(provider()) })
   })
 
   it('has the node restart only the bridge, for a new rate or a new token', async () => {
