@@ -24,11 +24,10 @@ describe('what waits for the reader', () => {
     const rationale = 'Pay the **surveyor**, who <b>measured</b> the gauges'
     ;({ decisionId } = await proposeDecision(site.rpc.walletOf(seat(1)), { manifest: site.manifest, calls, rationale }))
     page = (await site.newDevice(seat(0))).page
-    page.setDefaultTimeout(Number(process.env['TEST_WAIT_MS']) || 900_000)
   })
   after(() => Promise.all([browser?.close(), site?.stop()]))
   afterEach(async function () {
-    if (this.currentTest?.state === 'failed') console.error(await page?.locator('body').innerText())
+    if (this.currentTest?.state === 'failed') console.error(await page?.locator('body').allInnerTexts())
   })
 
   const rows = () => page.getByRole('list', { name: 'Waiting for you' }).getByRole('listitem')

@@ -28,7 +28,8 @@ const duty = transaction({
       throw tryAgainError('read-failed', `the duties of ${account} cannot all be read: try again`)
     if (!found)
       throw inputError('no-such-duty', `${account} has no duty "${id}": \`nexus duties ${account}\` lists what waits`)
-    const { action } = kindOf(found)
+    const { action, command } = kindOf(found)
+    if (command) throw inputError('usage', `this duty has a command of its own: see \`nexus help ${command}\``)
     const plan = await planDuty({ chain: network, account }, found, Object.fromEntries(set))
     return { ...toCommandPlan(action.title, plan), after: async () => messageText(action.done) }
   },

@@ -196,6 +196,7 @@ export const dutyWords = (duty: DutyDescription) => ({
   kind: vouch(duty.kind),
   page: vouch(duty.page),
   command: vouch(commandOf(duty)),
+  commandDoes: vouch(duty.action.title),
 })
 
 /** The symbol of a token is the only text of a stranger that a message can hold. */

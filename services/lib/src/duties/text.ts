@@ -2,6 +2,7 @@
 import { printable } from '@nexus/kit/printable'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { DutyDescription, OpenField } from './describe.ts'
+import { kindOf } from './kinds.ts'
 
 const MAX_QUOTED_LENGTH = 300
 
@@ -12,11 +13,12 @@ function placeholderOf({ name, type, choices }: OpenField): string {
 
 const quoted = (word: string) => (/^[\w.:/@=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
 
-export const commandOf = ({ id, action }: DutyDescription): string =>
-  `nexus duty ${quoted(id)}${action.fields
-    .filter(({ isOptional }) => !isOptional)
-    .map(placeholderOf)
-    .join('')}`
+export function commandOf(duty: DutyDescription): string {
+  const { command } = kindOf(duty)
+  if (command) return `nexus help ${command}`
+  const needed = duty.action.fields.filter(({ isOptional }) => !isOptional)
+  return `nexus duty ${quoted(duty.id)}${needed.map(placeholderOf).join('')}`
+}
 
 /** Rounded down, so that nobody counts on time that is not there. */
 function timeLeftText(seconds: number): string {
@@ -35,6 +37,6 @@ export function detailLines(duty: DutyDescription, now: number, site = ''): stri
     `If you do nothing: ${duty.ifSilent}`,
     ...(excerpt ? [`Written by others, and not checked: ${JSON.stringify(excerpt)}`] : []),
     `Page: ${site ? `${site.replace(/\/+$/, '')}/` : ''}${page}`,
-    `Command: ${commandOf(duty)}`,
+    `Command (${duty.action.title}): ${commandOf(duty)}`,
   ].map(printable)
 }

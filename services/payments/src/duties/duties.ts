@@ -10,7 +10,13 @@ import { answerOrder, approveOrders, listUnanswered, recoverOrders } from './ord
 import { readUnordered } from './owed.ts'
 import { findRecovery, stopRecovery } from './passkeys.ts'
 
-const order: DutyKind = { name: 'payments.order', role: 'officer', action: approveOrders, hasOwnForm: true }
+const order: DutyKind = {
+  name: 'payments.order',
+  role: 'officer',
+  action: approveOrders,
+  hasOwnForm: true,
+  command: 'fiat order',
+}
 const recover: DutyKind = { name: 'payments.recover', role: 'officer', action: recoverOrders }
 const answer: DutyKind = { name: 'payments.answer', role: 'officer', action: answerOrder }
 const keepAccount: DutyKind = { name: 'payments.stopRecovery', role: 'holder', action: stopRecovery }

@@ -10,7 +10,6 @@ const safeAbi = parseAbi(['function getOwners() view returns (address[])'])
 
 /** Such an account is a Safe, and its owner keeps the passkey. So no manifest needs to name that contract. */
 export async function findRecovery({ client }: Readable, account: Address) {
-  if (!(await client.getCode({ address: account }))) return null
   const owners = await unlessUnknown(client.readContract({ address: account, abi: safeAbi, functionName: 'getOwners' }))
   const found = await Promise.all(
     (owners ?? []).map(async address => {

@@ -24,6 +24,8 @@ export interface DutyKind {
   action: DeclaredAction
   /** Its page has a form of its own, because the action needs more than its fields, or the reader must see more first. */
   hasOwnForm?: true
+  /** The command that must be used in place of `nexus duty`, such as one that keeps a salt. */
+  command?: string
   /** English lines for a notice, such as the simulated effects of a decision and their warnings. They cost too much for a list, and can quote a stranger. */
   explain?(chain: ChainReader, duty: Duty): Promise<string[]>
 }

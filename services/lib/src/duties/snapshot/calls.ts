@@ -1,11 +1,13 @@
 /** Sends the calls of a wave in multicalls. */
-import { isAnswer, isTooFast, revertDataOf } from '@nexus/runtime/failures'
+import { causeOf, isAnswer, isTooFast, revertDataOf } from '@nexus/runtime/failures'
 import { type Call, isRequestFailure, toBatches } from '@nexus/runtime/multicall-batches'
 import type { Client } from 'viem'
 import { multicall, readContract } from 'viem/actions'
 import type { Question } from './waves.ts'
 
 type Asking = Question<Call, unknown>
+
+const isNoContract = (cause: Error): cause is Error => cause.name === 'ContractFunctionZeroDataError'
 
 const askAlone = (client: Client, { asked, resolve, reject }: Asking) =>
   readContract(client, asked).then(resolve, reject)
@@ -25,7 +27,7 @@ async function sendBatch(client: Client, batch: readonly Asking[]): Promise<unkn
       const { status, result, error } = results[n] ?? {}
       if (status === 'success') return question.resolve(result)
       // A call that fails without a reason may have lacked the gas that others used.
-      const hasReason = failure !== undefined || (revertDataOf(error) ?? '0x') !== '0x'
+      const hasReason = failure !== undefined || (revertDataOf(error) ?? '0x') !== '0x' || causeOf(error, isNoContract)
       return hasReason ? question.reject(error) : askAlone(client, question)
     }),
   )

@@ -18,8 +18,9 @@ const verdicts = new WeakMap<object, boolean>()
 
 /** Asks for the events of an account that has none. */
 export async function limitsRanges(client: Client, blocks: Blocks): Promise<boolean> {
+  // Commands ask for few blocks at a time, and check each answer for late events.
+  if (client.transport.type === 'endpoints') return true
   if (blocks.to - blocks.from < FEW_BLOCKS) return false
-  if (client.transport.type === 'endpoints') return true // commands ask for few blocks at a time
   const known = verdicts.get(client.transport.request)
   if (known !== undefined) return known
   const send = (method: string, params: unknown) => client.request({ method, params } as never) // any method passes
