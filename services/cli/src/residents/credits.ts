@@ -1,7 +1,8 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { offerCredits, returnCredits as returnAction } from '@nexus/funding/actions/credits'
+import { getToken, readRoundTokens } from '@nexus/funding/chain/tokens'
 import type { CreditChoice } from '@nexus/funding/residents/ballot'
-import { type Credits, planCredits, readRoundRegister } from '@nexus/funding/residents/credits'
-import { registerCall } from '@nexus/funding/residents/register'
+import type { Credits } from '@nexus/funding/residents/credits'
 import { inputError } from '@nexus/kit/errors'
 import { prepareSpendCredits } from '@nexus/lib/actions/spend-credits'
 import { EXAMPLE_ROUND, roundArgument } from '../round/fields.ts'
@@ -32,12 +33,11 @@ export const credits = transaction({
     fund: flag('Pay what is missing from your own account'),
   },
   async plan({ round, each, worth, fund }, { network, account }) {
-    const { register, credits: now } = await readRoundRegister(network, round)
-    const offer = { creditsEach: each, creditAssets: parseAmount(worth, now.asset) }
-    const { calls, missingAssets } = await planCredits(network, register, now, {
-      ...offer,
-      payer: fund && account.address,
-    })
+    const asset = getToken(await readRoundTokens(network, round), 0)
+    const offer = { creditsEach: each, creditAssets: parseAmount(worth, asset) }
+    const input = { round, each, worth: offer.creditAssets, fund }
+    const plan = await offerCredits.prepare({ chain: network, account: account.address }, input)
+    const { calls, register, credits: now, missingAssets } = plan
     return {
       calls,
       effects: { round, credits: now.address, ...offer, missingAssets },
@@ -81,8 +81,9 @@ export const returnCredits = transaction({
   args: { round: roundArgument },
   sender: 'anyone',
   async plan({ round }, deps) {
-    const { register, credits: now } = await readRoundRegister(deps.network, round)
-    const call = registerCall(register.address, 'returnCredits', [round])
+    const context = { chain: deps.network, account: deps.account.address }
+    const { calls, register, credits: now } = await returnAction.prepare(context, { round })
+    const [call] = calls
     const assets = (await simulate(deps, call)) as bigint // as it returns
     return {
       calls: [call],

@@ -1,4 +1,9 @@
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import type { ActionContext, ActionPlan } from '@nexus/cover/onchain/actions/action'
+import { messageText } from '@nexus/cover/onchain/actions/message'
+import { planReason } from '@nexus/cover/onchain/actions/reasons'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { adoptResult, lapseRound } from '@nexus/funding/actions/payouts'
 import { roundsOn } from '@nexus/funding/chain/network'
 import { readRound } from '@nexus/funding/chain/round'
 import { type RoundTokens, readRoundTokens } from '@nexus/funding/chain/tokens'
@@ -6,7 +11,9 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
 import { type Network, reading } from '../shared/network.ts'
+import { type ReasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { parseAddress } from '../shared/suite.ts'
+import type { Deps } from '../shared/write.ts'
 import { phaseOf, type RoundView } from './text.ts'
 
 /** Runs reads of a round. Commands report an unknown round as the factory's revert, with exit status 3. */
@@ -30,11 +37,28 @@ export const onRound = (address: Address, functionName: string, args: readonly u
   args,
 })
 
-/** Names a call to a round, or the approval of one of its tokens. */
-export const toNamedCall = ({ address, functionName, args }: PlannedCall): NamedCall => ({
-  ...onRound(address, functionName, args),
-  contract: functionName === 'approve' ? 'Asset' : 'QuadraticRound',
-})
+/** Names a call to a round or its factory, the approval of one of its tokens, or the publication of a reason. */
+export function toNamedCall({ address, abi, functionName, args }: PlannedCall): NamedCall {
+  if (abi === roundFactoryAbi) return { contract: 'RoundFactory', function: functionName, args }
+  if (functionName === 'publishDocument') return { contract: 'CoverProducts', function: functionName, args }
+  return { ...onRound(address, functionName, args), contract: functionName === 'approve' ? 'Asset' : 'QuadraticRound' }
+}
+
+export const namedCalls = ({ calls }: ActionPlan): NamedCall[] => calls.map(toNamedCall)
+
+export const contextOf = ({ network, account }: Deps): ActionContext => ({ chain: network, account: account.address })
+
+/** The calls of an action, and with `--publish-reason` the one that publishes its reason. */
+export async function withPublication(
+  { network }: Deps,
+  plan: ActionPlan,
+  input: ReasonOptions & { publishReason?: true | undefined },
+): Promise<NamedCall[]> {
+  if (!input.publishReason) return namedCalls(plan)
+  const { calls, warnings } = await planReason(network, await reasonTextOf(input))
+  for (const warning of warnings) process.stderr.write(`warning: ${messageText(warning)}\n`)
+  return [...plan.calls, ...calls].map(toNamedCall)
+}
 
 /** Plans one step of a round. It adds the round and its phase to what the user sees. */
 export async function planStep(
@@ -55,8 +79,14 @@ export async function planStep(
 /** Plans a call that takes no argument. */
 export const planPlainStep =
   (functionName: 'voidBallots' | 'adoptResult' | 'lapse', title: string) =>
-  ({ round }: { round: Address }, { network }: { network: Network }): Promise<NamedPlan> =>
-    planStep(network, round, () => ({ title, calls: [onRound(round, functionName)], effects: {}, rows: [] }))
+  ({ round }: { round: Address }, deps: Deps): Promise<NamedPlan> =>
+    planStep(deps.network, round, async () => {
+      const action = { adoptResult, lapse: lapseRound, voidBallots: null }[functionName]
+      const calls = action
+        ? namedCalls(await action.prepare(contextOf(deps), { round }))
+        : [onRound(round, functionName)]
+      return { title, calls, effects: {}, rows: [] }
+    })
 
 /** @throws NexusError `bad-project`, `no-such-project` */
 export function projectOf({ round }: RoundView, text: string) {

@@ -1,4 +1,5 @@
 import { amountText } from '@nexus/cover/onchain/asset'
+import { refundGift } from '@nexus/funding/actions/gifts'
 import type { Change } from '@nexus/funding/chain/changes'
 import type { GiftWish } from '@nexus/funding/chain/gift'
 import { personAt } from '@nexus/funding/chain/person'
@@ -24,7 +25,8 @@ import { transaction } from '../shared/transaction.ts'
 import type { Deps } from '../shared/write.ts'
 import { ballotDocument, readBallot } from './ballot.ts'
 import {
-  onRound,
+  contextOf,
+  namedCalls,
   parseProject,
   planPlainStep,
   planStep,
@@ -254,15 +256,15 @@ export const refund = transaction({
     contributor: required('contributor', 'Address of the account that donated', parseAddress),
   },
   options: { token: tokenField },
-  plan: ({ round, project, contributor, token: named }, { network }) =>
-    planStep(network, round, view => {
+  plan: ({ round, project, contributor, token: named }, deps) =>
+    planStep(deps.network, round, async view => {
       const { projectId } = projectOf(view, project)
       const token = tokenNamed(view, named)
-      const given = view.round.given.find(one => one.projectId === projectId && one.contributor === contributor)
-      const assets = given?.byToken.get(token) ?? 0n
+      const plan = await refundGift.prepare(contextOf(deps), { round, project: projectId, contributor, token })
+      const { assets } = plan
       return {
         title: 'Refund a donation',
-        calls: [onRound(round, 'refund', [projectId, contributor, token])],
+        calls: namedCalls(plan),
         effects: { projectId, contributor, token, assets },
         rows: [
           ['project', `${projectId}`],

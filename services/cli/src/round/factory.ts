@@ -1,15 +1,18 @@
+import type { ActionPlan } from '@nexus/cover/onchain/actions/action'
+import { hashReason } from '@nexus/cover/onchain/actions/reasons'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { cancelRound, endHold as endHoldAction, holdPayouts, prepareOpening } from '@nexus/funding/actions/powers'
 import { tokensOf } from '@nexus/funding/chain/terms'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { required } from '../shared/fields.ts'
-import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
-import type { Network } from '../shared/network.ts'
-import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import type { NamedPlan } from '../shared/named-calls.ts'
+import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { transaction } from '../shared/transaction.ts'
-import { parseProject, tokensAt } from './chain.ts'
+import type { Deps } from '../shared/write.ts'
+import { contextOf, namedCalls, parseProject, tokensAt, withPublication } from './chain.ts'
 import { EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
-import { readTermsFile, termsArgument } from './terms-file.ts'
+import { readTermsFile } from './terms-file.ts'
 import { termsRows } from './text.ts'
 
 export const open = transaction({
@@ -22,12 +25,13 @@ export const open = transaction({
     ),
   },
   sender: 'role',
-  async plan(input, { network }) {
+  async plan(input, deps) {
+    const { network } = deps
     const terms = await readTermsFile(network, input.terms)
     const tokens = await Promise.all(tokensOf(terms).map(token => assetAt(network, token)))
     return {
       title: 'Open a round',
-      calls: [{ contract: 'RoundFactory', function: 'openRound', args: [termsArgument(terms)] }],
+      calls: namedCalls(prepareOpening(contextOf(deps), terms)),
       effects: { terms },
       rows: termsRows({ address: terms.asset, terms, tokens }),
       result: round => ({ effects: { round }, rows: [['round', `${round}`]] }),
@@ -43,14 +47,15 @@ export const open = transaction({
 
 /** Plans a call by which a role acts on a round through the factory. */
 async function planPower(
-  network: Network,
-  round: Address,
-  power: Pick<NamedPlan, 'title' | 'effects' | 'rows'> & Pick<NamedCall, 'function' | 'args'>,
+  deps: Deps,
+  input: { round: Address } & Parameters<typeof withPublication>[2],
+  power: Pick<NamedPlan, 'title' | 'effects' | 'rows'> & { prepare(): Promise<ActionPlan> },
 ): Promise<NamedPlan> {
-  await tokensAt(network, round) // fails if there is no such round
+  const { round } = input
+  await tokensAt(deps.network, round) // fails if there is no such round
   return {
     title: power.title,
-    calls: [{ contract: 'RoundFactory', function: power.function, args: [round, ...power.args] }],
+    calls: await withPublication(deps, await power.prepare(), input),
     effects: { round, ...power.effects },
     rows: [['round', round], ...power.rows],
   }
@@ -61,14 +66,14 @@ export const cancel = transaction({
     'Cancel a round before its result is final, so that all money can be refunded. Needs the role FUNDING_CANCELLING, which the governance Safe holds.',
   example: `${EXAMPLE_ROUND} --reason "the city lost its budget" --rpc $RPC_URL --as-calls`,
   args: { round: roundArgument },
-  options: reasonOptions,
+  options: { ...reasonOptions, ...publishOption },
   sender: 'role',
-  async plan(input, { network }) {
-    const reasonHash = await reasonHashOf(input)
-    return planPower(network, input.round, {
+  async plan(input, deps) {
+    const reason = await reasonTextOf(input)
+    const reasonHash = hashReason(reason)
+    return planPower(deps, input, {
       title: 'Cancel a round; all money can be refunded',
-      function: 'cancelRound',
-      args: [reasonHash],
+      prepare: () => cancelRound.prepare(contextOf(deps), { round: input.round, reason }),
       effects: { reasonHash },
       rows: [['reason hash', reasonHash]],
     })
@@ -80,16 +85,20 @@ export const hold = transaction({
     'Suspend the payouts of a project for up to 30 days (180 in rounds of earlier versions). Possible once per project. Needs the role FUNDING_COMPLIANCE, which the governance Safe holds.',
   example: `${EXAMPLE_ROUND} 0 --until 2026-06-30T00:00:00Z --reason "sanctions check" --rpc $RPC_URL --as-calls`,
   args: { round: roundArgument, project: projectArgument },
-  options: { until: required('time', 'When payouts resume, in UTC, such as 2026-06-30T00:00:00Z'), ...reasonOptions },
+  options: {
+    until: required('time', 'When payouts resume, in UTC, such as 2026-06-30T00:00:00Z'),
+    ...reasonOptions,
+    ...publishOption,
+  },
   sender: 'role',
-  async plan(input, { network }) {
-    const reasonHash = await reasonHashOf(input)
+  async plan(input, deps) {
+    const reason = await reasonTextOf(input)
+    const reasonHash = hashReason(reason)
     const until = parseUtcSeconds(input.until)
     const projectId = parseProject(input.project)
-    return planPower(network, input.round, {
+    return planPower(deps, input, {
       title: 'Suspend the payouts of a project; possible once',
-      function: 'holdPayouts',
-      args: [projectId, until, reasonHash],
+      prepare: () => holdPayouts.prepare(contextOf(deps), { round: input.round, project: projectId, until, reason }),
       effects: { projectId, until: formatUtcSeconds(until), reasonHash },
       rows: [
         ['project', `${projectId}`],
@@ -105,15 +114,15 @@ export const endHold = transaction({
     'Resume the suspended payouts of a project early. Needs the role FUNDING_COMPLIANCE, which the governance Safe holds.',
   example: `${EXAMPLE_ROUND} 0 --reason "check passed" --rpc $RPC_URL --as-calls`,
   args: { round: roundArgument, project: projectArgument },
-  options: reasonOptions,
+  options: { ...reasonOptions, ...publishOption },
   sender: 'role',
-  async plan(input, { network }) {
-    const reasonHash = await reasonHashOf(input)
+  async plan(input, deps) {
+    const reason = await reasonTextOf(input)
+    const reasonHash = hashReason(reason)
     const projectId = parseProject(input.project)
-    return planPower(network, input.round, {
+    return planPower(deps, input, {
       title: 'Resume the payouts of a project',
-      function: 'endHold',
-      args: [projectId, reasonHash],
+      prepare: () => endHoldAction.prepare(contextOf(deps), { round: input.round, project: projectId, reason }),
       effects: { projectId, reasonHash },
       rows: [
         ['project', `${projectId}`],

@@ -1,6 +1,7 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { writeManifest } from '@nexus/chain/manifest'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { registerAsPerson, strikeDonor } from '@nexus/funding/actions/gifts'
 import { planAttestations, readOwnGate, revokeCall } from '@nexus/funding/chain/attester'
 import {
   readAttestationService,
@@ -23,7 +24,7 @@ import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { send } from '../shared/write.ts'
-import { onRound, planStep } from './chain.ts'
+import { contextOf, namedCalls, onRound, planStep } from './chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_HASH, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 
 const parseScore = (code: string) => (text: string, name: string) => {
@@ -228,14 +229,12 @@ export const register = transaction({
       parseAddress,
     ),
   },
-  plan: ({ round, attestation, account }, { network }) =>
-    planStep(network, round, () => ({
+  plan: ({ round, attestation, account }, deps) =>
+    planStep(deps.network, round, async () => ({
       title: account ? 'Renew the attestation of an account' : 'Register as a person',
-      calls: [
-        account
-          ? onRound(round, 'renewAttestation', [account, attestation])
-          : onRound(round, 'register', [attestation]),
-      ],
+      calls: account
+        ? [onRound(round, 'renewAttestation', [account, attestation])]
+        : namedCalls(await registerAsPerson.prepare(contextOf(deps), { round, attestation })),
       effects: { attestation, ...(account ? { account } : {}) },
       rows: [...(account ? [['account', account] as const] : []), ['attestation', attestation]],
     })),
@@ -246,10 +245,10 @@ export const strike = transaction({
     'Remove an account whose attestation was revoked. Unless it registers again, its donations can be refunded after half the time of the review. Anyone can do this.',
   example: `${EXAMPLE_ROUND} ${EXAMPLE_ACCOUNT}`,
   args: { round: roundArgument, account: required('account', 'Address of the account', parseAddress) },
-  plan: ({ round, account }, { network }) =>
-    planStep(network, round, () => ({
+  plan: ({ round, account }, deps) =>
+    planStep(deps.network, round, async () => ({
       title: 'Remove an account whose attestation was revoked',
-      calls: [onRound(round, 'strike', [account])],
+      calls: namedCalls(await strikeDonor.prepare(contextOf(deps), { round, account })),
       effects: { account },
       rows: [['account', account]],
     })),

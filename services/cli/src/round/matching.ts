@@ -1,10 +1,10 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { MAX_BATCH, tallyRound } from '@nexus/funding/actions/payouts'
+import { fundPool, recoverTransfer, refundPool as refundAction, sendLeftover } from '@nexus/funding/actions/pool'
 import { matchDifferences } from '@nexus/funding/chain/compare'
-import { roundCall } from '@nexus/funding/chain/contribution'
 import { type Forecast, forecast } from '@nexus/funding/chain/forecast'
 import { overTheCap } from '@nexus/funding/chain/heaviest'
 import { matchingCalls } from '@nexus/funding/chain/matching'
-import { isLeftoverForFunders, isUnstarted, listUnrefundedFunders, readPoolRefund } from '@nexus/funding/chain/payouts'
 import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { isPosted } from '@nexus/funding/chain/terms'
 import { getToken } from '@nexus/funding/chain/tokens'
@@ -19,13 +19,12 @@ import { listed, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { sentText } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
-import { type SentCall, send, simulate } from '../shared/write.ts'
-import { onRound, planStep, roundAt } from './chain.ts'
+import { type Deps, type SentCall, send, simulate } from '../shared/write.ts'
+import { contextOf, namedCalls, planStep, roundAt } from './chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 import { CANNOT_RETURN } from './plain-transfers.ts'
 import type { RoundView } from './text.ts'
 
-const MAX_BATCH = 1_000
 const say = (line: string) => process.stderr.write(`${line}\n`)
 const parseBatch = (text: string, name: string) => countFlag(name, text, MAX_BATCH)
 
@@ -37,18 +36,15 @@ export const fund = transaction({
     round: roundArgument,
     amount: required('amount', 'Amount in base units, or with its token, such as "12.50 nxUSD"'),
   },
-  plan: ({ round, amount }, { network }) =>
-    planStep(network, round, view => {
+  plan: ({ round, amount }, deps) =>
+    planStep(deps.network, round, async view => {
       const { poolAssets } = view.round
       const asset = getToken(view, 0)
       const assets = parseAmount(amount, asset)
-      if (assets === 0n) return planAdding(network, view)
+      if (assets === 0n) return planAdding(deps, view)
       return {
         title: 'Pay into the matching pool',
-        calls: [
-          { contract: 'Asset', address: asset.address, function: 'approve', args: [round, assets] },
-          onRound(round, 'fundPool', [assets]),
-        ],
+        calls: namedCalls(await fundPool.prepare(contextOf(deps), { round, amount: assets })),
         effects: { assets, poolAssets: poolAssets + assets },
         rows: [
           ['you pay', amountText(assets, asset)],
@@ -59,10 +55,10 @@ export const fund = transaction({
 })
 
 /** Plans `fundPool(0)`. Without a plain transfer, the contract refuses it. @throws NexusError `cannot-add` */
-async function planAdding(network: Network, view: RoundView): Promise<NamedPlan> {
+async function planAdding(deps: Deps, view: RoundView): Promise<NamedPlan> {
   const { address, poolAssets } = view.round
   const asset = getToken(view, 0)
-  const found = (await readPlainTransfers(network, view.round)).find(({ token }) => token === view.terms.asset)
+  const found = (await readPlainTransfers(deps.network, view.round)).find(({ token }) => token === view.terms.asset)
   if (found?.goesTo === null) {
     const why = found.isReturnable ? 'the reviewer can return it with `nexus round return`' : CANNOT_RETURN
     throw inputError('cannot-add', `this plain transfer cannot be added to the pool; ${why}`, { round: address })
@@ -70,7 +66,7 @@ async function planAdding(network: Network, view: RoundView): Promise<NamedPlan>
   const rest = found?.isReturnable ? 'can be returned by the reviewer' : 'goes to the commons'
   return {
     title: 'Recover money that was sent to the round by a plain transfer',
-    calls: [onRound(address, 'fundPool', [0n])],
+    calls: namedCalls(await recoverTransfer.prepare(contextOf(deps), { round: address })),
     effects: { assets: 0n, poolAssets },
     rows: [
       ['amount', amountText(found?.assets ?? 0n, asset)],
@@ -93,7 +89,7 @@ export const push = transaction({
         'posted',
         `the match of this round is calculated off chain: post the result with \`nexus fund post ${round}\`, and apply it with \`nexus round adopt ${round}\` once it is final`,
       )
-    await simulate(deps, roundCall(round, 'tally', [BigInt(batch)]))
+    await simulate(deps, (await tallyRound.prepare(contextOf(deps), { round, batch })).calls[0])
     const asset = getToken(view, 0)
     const expected = forecast(state)
     const freezes = overTheCap(state)
@@ -141,22 +137,15 @@ export const refundPool = transaction({
     round: roundArgument,
     funder: required('funder', 'Address of the account that paid into the pool', parseAddress),
   },
-  plan: ({ round, funder }, { network }) =>
-    planStep(network, round, async view => {
-      const assets = await readPoolRefund(network, view.round, funder)
-      if (assets === null)
-        throw inputError(
-          'for-commons',
-          `what is left of the pool of this round goes to the commons, by the rule it was opened with: use \`nexus round leftover ${round}\``,
-          { round },
-        )
-      const cancels = await isUnstarted(network, view.round)
-      const refund = onRound(round, 'refundPool', [funder])
+  plan: ({ round, funder }, deps) =>
+    planStep(deps.network, round, async view => {
+      const plan = await refundAction.prepare(contextOf(deps), { round, funder })
+      const { assets, cancels } = plan
       return {
         title: cancels
           ? 'Cancel a round that has no project, and refund its pool'
           : 'Refund a payment into the matching pool',
-        calls: cancels ? [{ contract: 'RoundFactory', function: 'cancelUnstarted', args: [round] }, refund] : [refund],
+        calls: namedCalls(plan),
         effects: { funder, assets },
         rows: [
           ['paid by', funder],
@@ -166,34 +155,26 @@ export const refundPool = transaction({
     }),
 })
 
-async function planFundersRefunds(network: Network, view: RoundView): Promise<NamedPlan> {
-  const funders = await listUnrefundedFunders(network, view.round)
-  const assets = view.round.leftoverAssets
-  return {
-    title: 'Send what is left over back to the funders',
-    calls: funders.map(funder => onRound(view.address, 'refundPool', [funder])),
-    effects: { assets, funders },
-    rows: [['amount', amountText(assets, getToken(view, 0))], ...listed('funders', funders)],
-  }
-}
-
 export const leftover = transaction({
   description:
     'Send what projects forfeited to the commons or the funders, as the terms say; in rounds of the first release, also what is left of the matching pool. Anyone can do this.',
   example: `${EXAMPLE_ROUND}`,
   args: { round: roundArgument },
-  plan: ({ round }, { network }) =>
-    planStep(network, round, view => {
-      if (view.terms.forfeits && isLeftoverForFunders(view.round)) return planFundersRefunds(network, view)
-      if (isLeftoverForFunders(view.round))
-        throw inputError(
-          'for-funders',
-          `no project forfeited anything, so nothing goes to the commons. What is left of the pool goes back to who paid it: use \`nexus round refund-pool ${round} FUNDER\``,
-          { round },
-        )
+  plan: ({ round }, deps) =>
+    planStep(deps.network, round, async view => {
+      const plan = await sendLeftover.prepare(contextOf(deps), { round })
+      const { funders } = plan
+      const { leftoverAssets } = view.round
+      if (funders)
+        return {
+          title: 'Send what is left over back to the funders',
+          calls: namedCalls(plan),
+          effects: { assets: leftoverAssets, funders },
+          rows: [['amount', amountText(leftoverAssets, getToken(view, 0))], ...listed('funders', funders)],
+        }
       return {
         title: 'Send what is left over to the commons',
-        calls: [onRound(round, 'sendLeftover')],
+        calls: namedCalls(plan),
         effects: {},
         rows: [],
         result: assets => ({

@@ -1,15 +1,14 @@
+import { hashReason } from '@nexus/cover/onchain/actions/reasons'
 import { amountText } from '@nexus/cover/onchain/asset'
-import { lineOf } from '@nexus/funding/chain/line'
-import { planProjectPayouts } from '@nexus/funding/chain/payouts'
+import { collectOwed, collectPayouts, forfeitMilestones } from '@nexus/funding/actions/payouts'
 import { getToken } from '@nexus/funding/chain/tokens'
-import { toAccount } from 'viem/accounts'
 import { optional, required } from '../shared/fields.ts'
 import { type NamedPlan, roleOptions } from '../shared/named-calls.ts'
 import type { Row } from '../shared/output.ts'
-import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { onRound, planStep, projectOf, roundAt, tokenNamed, toNamedCall } from './chain.ts'
+import { contextOf, namedCalls, planStep, projectOf, roundAt, tokenNamed, withPublication } from './chain.ts'
 import { BY_REVIEWER, EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument, tokenField } from './fields.ts'
 
 export const collect = transaction({
@@ -18,14 +17,15 @@ export const collect = transaction({
   example: `${EXAMPLE_ROUND} 0`,
   args: { round: roundArgument, project: projectArgument },
   options: { to: optional('address', 'Pay to this address instead of the recipient', parseAddress) },
-  async plan(input, { network, abi }) {
-    const view = await roundAt(network, input.round)
+  async plan(input, deps) {
+    const view = await roundAt(deps.network, input.round)
     const { projectId, recipient } = projectOf(view, input.project)
     const { round, to = recipient } = input
-    const payouts = await planProjectPayouts({ network, abi, account: toAccount(recipient) }, view.round, projectId, to)
+    const plan = await collectPayouts.prepare(contextOf(deps), { round, project: projectId, to })
+    const { payouts } = plan
     return {
       title: 'Pay a project',
-      calls: payouts.map(({ call }) => toNamedCall(call)),
+      calls: namedCalls(plan),
       effects: {
         round,
         projectId,
@@ -50,16 +50,17 @@ export const forfeit = transaction({
   description: `Cancel all milestone payments of a project that are not released yet. ${BY_REVIEWER}`,
   example: `${EXAMPLE_ROUND} 1 --reason "no seed was sown"`,
   args: { round: roundArgument, project: projectArgument },
-  options: { ...roleOptions, ...reasonOptions },
-  async plan(input, { network }) {
+  options: { ...roleOptions, ...reasonOptions, ...publishOption },
+  async plan(input, deps) {
     const { round } = input
-    const reasonHash = await reasonHashOf(input)
-    const view = await roundAt(network, round)
+    const reason = await reasonTextOf(input)
+    const reasonHash = hashReason(reason)
+    const view = await roundAt(deps.network, round)
     const { projectId, recipient } = projectOf(view, input.project)
-    const { leaf, path } = lineOf(view.round, projectId)
+    const plan = await forfeitMilestones.prepare(contextOf(deps), { round, project: projectId, reason })
     return {
       title: 'Cancel the milestone payments that are not released yet',
-      calls: [onRound(round, 'forfeit', [projectId, leaf, path, reasonHash])],
+      calls: await withPublication(deps, plan, input),
       effects: { round, projectId, recipient, reasonHash },
       rows: [
         ['project', `${projectId} ${recipient}`],
@@ -83,12 +84,13 @@ export const owed = transaction({
     from: required('from', 'Address of the account that the payment is owed to', parseAddress),
   },
   options: { token: tokenField, to: optional('address', 'Pay to this address instead', parseAddress) },
-  plan: ({ round, from, to = from, token: named }, { network }) =>
-    planStep(network, round, view => {
-      const token = getToken(view, tokenNamed(view, named))
+  plan: ({ round, from, to = from, token: named }, deps) =>
+    planStep(deps.network, round, async view => {
+      const index = tokenNamed(view, named)
+      const token = getToken(view, index)
       return {
         title: 'Repeat a failed payment',
-        calls: [onRound(round, 'collectOwed', [token.address, from, to])],
+        calls: namedCalls(await collectOwed.prepare(contextOf(deps), { round, token: index, from, to })),
         effects: { token: token.address, from, to },
         rows: [
           ['owed to', from],

@@ -1,4 +1,5 @@
 import { amountText, findAsset, parseAmount } from '@nexus/cover/onchain/asset'
+import { prepareReturn } from '@nexus/funding/actions/pool'
 import { canReturnTransfers, type PlainTransfer } from '@nexus/funding/chain/plain-transfers'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
@@ -8,7 +9,7 @@ import { roleOptions } from '../shared/named-calls.ts'
 import type { Row } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { onRound, planStep } from './chain.ts'
+import { namedCalls, planStep } from './chain.ts'
 import { BY_REVIEWER, EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 
 export const CANNOT_RETURN = 'this round is of an earlier release, and cannot return plain transfers'
@@ -39,7 +40,7 @@ export const returnTransfer = transaction({
       if (assets === 0n) throw inputError('bad-amount', 'the amount is 0: give what was sent', { text: amount })
       return {
         title: 'Return a plain transfer',
-        calls: [onRound(round, 'returnPlainTransfer', [token.address, to, assets])],
+        calls: namedCalls(prepareReturn(round, token, to, assets)),
         effects: { token: token.address, to, assets },
         rows: [
           ['amount', amountText(assets, token)],

@@ -1,4 +1,16 @@
+import { hashReason } from '@nexus/cover/onchain/actions/reasons'
 import { amountText } from '@nexus/cover/onchain/asset'
+import { prepareRelease } from '@nexus/funding/actions/payouts'
+import {
+  acceptRecipient as acceptAction,
+  acceptApplication,
+  disqualifyProject,
+  keepRecipient,
+  leaveRound,
+  prepareApplication,
+  proposeRecipient as proposeAction,
+  rejectApplication,
+} from '@nexus/funding/actions/projects'
 import { dossierOf, formatDossier, publishProjectText } from '@nexus/funding/chain/dossier'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
@@ -8,12 +20,12 @@ import { type Input, optional, required } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
 import { type NamedPlan, roleOptions } from '../shared/named-calls.ts'
 import type { ReasonOptions } from '../shared/reason.ts'
-import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import { publishOption, reasonHashOf, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { Deps } from '../shared/write.ts'
-import { onRound, planStep, projectOf, roundAt } from './chain.ts'
+import { contextOf, namedCalls, planStep, projectOf, roundAt, withPublication } from './chain.ts'
 import { BY_REVIEWER, EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
 
 const dossierOptions = {
@@ -53,13 +65,13 @@ export const apply = transaction({
   example: `${EXAMPLE_ROUND} --name "Three wells" --description "For the villages north of the river"`,
   args: { round: roundArgument },
   options: applyOptions,
-  async plan(input, { network }) {
+  async plan(input, { network, account }) {
     const { round } = input
     const { hash: dossierHash, uri } = await readApplication(input)
     const { name } = dossierOf({ dossierHash, uri })
     return planStep(network, round, () => ({
       title: 'Apply with a project',
-      calls: [onRound(round, 'applyAsProject', [dossierHash, uri])],
+      calls: namedCalls(prepareApplication(round, account.address, { hash: dossierHash, uri })),
       effects: { dossierHash, uri },
       rows: [['document hash', dossierHash], name ? ['name', printable(name)] : ['document at', uri]],
     }))
@@ -85,14 +97,18 @@ const review = (accepted: boolean, exampleReason: string) =>
       round: roundArgument,
       applicant: required('applicant', 'Address of the account that applied', parseAddress),
     },
-    options: { ...dossierOptions, ...reasonOptions, ...roleOptions },
-    async plan(input, { network }) {
+    options: { ...dossierOptions, ...reasonOptions, ...publishOption, ...roleOptions },
+    async plan(input, deps) {
+      const { network } = deps
       const { round, applicant } = input
       const dossierHash = await readReviewedHash(network, input)
-      const reasonHash = await reasonHashOf(input)
-      return planStep(network, round, ({ terms }) => ({
+      const reason = await reasonTextOf(input)
+      const reasonHash = hashReason(reason)
+      const action = accepted ? acceptApplication : rejectApplication
+      const plan = await action.prepare(contextOf(deps), { round, applicant, dossier: dossierHash, reason })
+      return planStep(network, round, async ({ terms }) => ({
         title: accepted ? 'Accept an application' : 'Reject an application',
-        calls: [onRound(round, 'review', [applicant, dossierHash, accepted, reasonHash])],
+        calls: await withPublication(deps, plan, input),
         effects: { applicant, dossierHash, accepted, reasonHash },
         rows: [
           ['applicant', applicant],
@@ -117,13 +133,19 @@ interface ProjectInput {
 /** Plans the reviewer's decision about one project. */
 export const planDecision =
   (functionName: 'disqualify' | 'release', title: string) =>
-  async (input: ProjectInput & ReasonOptions & { evidence?: string }, { network }: Deps): Promise<NamedPlan> => {
+  async (input: ProjectInput & ReasonOptions & { evidence?: string }, deps: Deps): Promise<NamedPlan> => {
     const hash = input.evidence === undefined ? await reasonHashOf(input) : parseHash(input.evidence, '--evidence')
-    return planStep(network, input.round, view => {
+    const { round } = input
+    return planStep(deps.network, round, async view => {
       const { projectId, recipient, contributed } = projectOf(view, input.project)
+      const context = contextOf(deps)
+      const plan =
+        functionName === 'release'
+          ? await prepareRelease(context, round, projectId, hash)
+          : await disqualifyProject.prepare(context, { round, project: projectId, reason: await reasonTextOf(input) })
       return {
         title,
-        calls: [onRound(view.address, functionName, [projectId, hash])],
+        calls: await withPublication(deps, plan, input),
         effects: { projectId, recipient, hash },
         rows: [
           ['project', `${projectId} ${recipient}`],
@@ -139,7 +161,7 @@ export const disqualify = transaction({
   description: `Remove a project from a round before the review ends, so that its donations can be refunded. ${BY_REVIEWER}`,
   example: `${EXAMPLE_ROUND} 2 --reason "the same project twice"`,
   args: { round: roundArgument, project: projectArgument },
-  options: { ...roleOptions, ...reasonOptions },
+  options: { ...roleOptions, ...reasonOptions, ...publishOption },
   plan: planDecision('disqualify', 'Disqualify a project'),
 })
 
@@ -151,6 +173,7 @@ export const release = transaction({
     evidence: optional('hash', 'Hash of the evidence that the milestone was reached, instead of a reason'),
     ...roleOptions,
     ...reasonOptions,
+    ...publishOption,
   },
   plan: planDecision('release', 'Release the next milestone payment'),
 })
@@ -158,12 +181,13 @@ export const release = transaction({
 /** Plans a step of a project's recipient, or of the address that is to become it. */
 export const planRecipientStep =
   (functionName: 'leaveRound' | 'endRecipientProposal' | 'acceptRecipient', title: string) =>
-  ({ round, project }: ProjectInput, { network }: Deps): Promise<NamedPlan> =>
-    planStep(network, round, view => {
+  ({ round, project }: ProjectInput, deps: Deps): Promise<NamedPlan> =>
+    planStep(deps.network, round, async view => {
       const { projectId, recipient } = projectOf(view, project)
+      const action = { leaveRound, endRecipientProposal: keepRecipient, acceptRecipient: acceptAction }[functionName]
       return {
         title,
-        calls: [onRound(round, functionName, [projectId])],
+        calls: namedCalls(await action.prepare(contextOf(deps), { round, project: projectId })),
         effects: { projectId, recipient },
         rows: [['project', `${projectId} ${recipient}`]],
       }
@@ -185,15 +209,17 @@ export const proposeRecipient = transaction({
     project: projectArgument,
     account: required('account', 'Address that is to be paid from then on', parseAddress),
   },
-  options: { ...roleOptions, ...reasonOptions },
-  async plan(input, { network }) {
+  options: { ...roleOptions, ...reasonOptions, ...publishOption },
+  async plan(input, deps) {
     const { round, project, account } = input
-    const reasonHash = await reasonHashOf(input)
-    return planStep(network, round, view => {
+    const reason = await reasonTextOf(input)
+    const reasonHash = hashReason(reason)
+    return planStep(deps.network, round, async view => {
       const { projectId, recipient } = projectOf(view, project)
+      const plan = await proposeAction.prepare(contextOf(deps), { round, project: projectId, account, reason })
       return {
         title: 'Propose another address to be paid for a project',
-        calls: [onRound(round, 'proposeRecipient', [projectId, account, reasonHash])],
+        calls: await withPublication(deps, plan, input),
         effects: { projectId, recipient, newRecipient: account, reasonHash },
         rows: [
           ['project', `${projectId} ${recipient}`],

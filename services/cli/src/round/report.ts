@@ -1,6 +1,6 @@
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { reportProgress } from '@nexus/funding/actions/projects'
 import { describeRound, type RoundDescription } from '@nexus/funding/chain/describe'
-import { planProgress } from '@nexus/funding/chain/progress'
 import { type ProjectFigures, type RoundReport, reportRound } from '@nexus/funding/chain/report'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { csvText } from '@nexus/kit/csv'
@@ -11,7 +11,7 @@ import { table } from '../fund/text.ts'
 import { optional, required } from '../shared/fields.ts'
 import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
-import { planStep, projectOf, readingRound } from './chain.ts'
+import { contextOf, namedCalls, planStep, projectOf, readingRound } from './chain.ts'
 import { EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
 import { requireRightTotals } from './show.ts'
 
@@ -20,13 +20,12 @@ export const progress = transaction({
   example: `${EXAMPLE_ROUND} 0 --text "Two of three wells give water"`,
   args: { round: roundArgument, project: projectArgument },
   options: { text: required('text', 'The report. It is public, and cannot be removed') },
-  plan: ({ round, project, text }, { network }) =>
-    planStep(network, round, async view => {
+  plan: ({ round, project, text }, deps) =>
+    planStep(deps.network, round, async view => {
       const { projectId, recipient } = projectOf(view, project)
-      const { functionName, args } = await planProgress(network, round, projectId, text)
       return {
         title: 'Publish a progress report',
-        calls: [{ contract: 'RoundFactory', function: functionName, args }],
+        calls: namedCalls(await reportProgress.prepare(contextOf(deps), { round, project: projectId, text })),
         effects: { projectId, text },
         rows: [
           ['project', `${projectId} ${recipient}`],

@@ -1,5 +1,5 @@
 import { roundsOn } from '@nexus/funding/chain/network'
-import { canRefundFunders, FORFEITS_TO_FUNDERS, type RoundTerms, variantNames } from '@nexus/funding/chain/terms'
+import { canRefundFunders, type RoundTerms } from '@nexus/funding/chain/terms'
 import { parseRoundTerms } from '@nexus/funding/chain/terms-document'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
@@ -21,9 +21,4 @@ export async function readTermsFile(network: Network, file: string, reviewer?: A
   return { ...terms, asset: (await assetOf(network, { asset: terms.asset })).address }
 }
 
-/** The terms in the form of the contract's `openRound`. */
-export const termsArgument = ({ forfeits, ...terms }: RoundTerms) => ({
-  ...terms,
-  capBps: terms.capBps + (forfeits ? FORFEITS_TO_FUNDERS : 0),
-  variant: variantNames.indexOf(terms.variant),
-})
+export { termsArgument } from '@nexus/funding/actions/powers'

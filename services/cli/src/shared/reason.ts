@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, keccak256, stringToBytes } from 'viem'
-import { optional } from './fields.ts'
+import { flag, optional } from './fields.ts'
 import { readText } from './files.ts'
 
 export interface ReasonOptions {
@@ -13,12 +13,20 @@ export const reasonOptions = {
   reasonFile: optional('file', 'Read the reason from this UTF-8 file'),
 }
 
+export const publishOption = {
+  publishReason: flag('Also publish the text of the reason on chain, where it stays public for ever'),
+}
+
 /** @throws NexusError `no-reason` */
-export async function reasonHashOf({ reason, reasonFile }: ReasonOptions): Promise<Hex> {
+export async function reasonTextOf({ reason, reasonFile }: ReasonOptions): Promise<string> {
   if ((reason === undefined) === (reasonFile === undefined))
     throw inputError('no-reason', 'a reason is required: give either --reason TEXT or --reason-file FILE')
   const text = reason ?? (await readText(`${reasonFile}`))
   if (text.trim() === '')
     throw inputError('no-reason', 'the reason is empty: write at least one word', { file: reasonFile ?? null })
-  return keccak256(stringToBytes(text))
+  return text
 }
+
+/** @throws NexusError `no-reason` */
+export const reasonHashOf = async (options: ReasonOptions): Promise<Hex> =>
+  keccak256(stringToBytes(await reasonTextOf(options)))

@@ -13,7 +13,7 @@ import type { RoundTerms } from '../chain/terms.ts'
 import { getToken, readRoundTokens } from '../chain/tokens.ts'
 import { isRegister, type Register, readRegister, registerAt, registerCall } from './register.ts'
 
-const MAX_CREDITS = 0xffff
+export const MAX_CREDITS = 0xffff
 const MAX_CREDIT_ASSETS = 2n ** 80n
 
 /** Amounts are base units of `asset`. */

@@ -1,6 +1,5 @@
 import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
-import { roundCall } from '@nexus/funding/chain/contribution'
-import { requireAttestation } from '@nexus/funding/chain/donor'
+import { registerAsPerson } from '@nexus/funding/actions/gifts'
 import { readRoundTokens } from '@nexus/funding/chain/tokens'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
@@ -34,9 +33,10 @@ export async function prepareRegisterDonor(
 ): Promise<PrepareRegisterDonorReturnType> {
   const sender = await connectSender(client, parameters)
   const round = await readRoundTokens(sender.network, parameters.round)
-  const attestation =
-    parameters.attestation ?? (await requireAttestation(sender.network, round, sender.account.address))
-  const call = roundCall(round.address, 'register', [attestation])
+  const context = { chain: sender.network, account: sender.account.address }
+  const input = { round: round.address, attestation: parameters.attestation }
+  const { calls, attestation } = await registerAsPerson.prepare(context, input)
+  const [call] = calls
   await simulateCall(sender, call)
   return { calls: [call], attestation }
 }

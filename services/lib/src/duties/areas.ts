@@ -6,6 +6,7 @@ import { nvmDuties } from '@nexus/governance/nvm/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { paymentsArea } from '@nexus/payments/duties/duties'
 import { stakingArea } from '../staking/area.ts'
+import { roundArea } from './round-area.ts'
 
 export const areas: readonly DutyArea[] = [
   // One on each line.
@@ -16,4 +17,5 @@ export const areas: readonly DutyArea[] = [
   holderArea,
   paymentsArea,
   railArea,
+  roundArea,
 ]

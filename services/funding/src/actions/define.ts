@@ -1,0 +1,101 @@
+/** The actions on a round. Their contracts own the rules: a plan simulates its call, and puts a refusal into words. */
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import {
+  type ActionCall,
+  type ActionContext,
+  type ActionPlan,
+  actionCall,
+  type DeclaredAction,
+  inOrder,
+} from '@nexus/cover/onchain/actions/action'
+import type { ActionFields, ActionInput } from '@nexus/cover/onchain/actions/fields'
+import type { Message } from '@nexus/cover/onchain/actions/message'
+import { planReason } from '@nexus/cover/onchain/actions/reasons'
+import { isApproval } from '@nexus/cover/onchain/approval'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { reading } from '@nexus/cover/onchain/reading'
+import { NexusError } from '@nexus/kit/errors'
+import type { Abi, Address } from 'viem'
+import { roundCall } from '../chain/contribution.ts'
+import { roundsOn } from '../chain/network.ts'
+import { say } from './messages.ts'
+import { explainRefusal } from './refusals.ts'
+
+export interface RoundAction<Fields extends ActionFields = ActionFields, Plan extends ActionPlan = ActionPlan>
+  extends DeclaredAction<Fields> {
+  /** The calls, neither simulated nor followed by their reason. Commands simulate them as their options say. */
+  prepare(context: ActionContext, input: ActionInput<Fields>): Promise<Plan>
+}
+
+type RoundActionSpec<Fields extends ActionFields, Plan extends ActionPlan> = Omit<
+  RoundAction<Fields, Plan>,
+  'plan' | 'done'
+> & {
+  done?: Message
+  /** What the simulation cannot show, such as a lack of money behind an approval. @throws Refusal */
+  check?(context: ActionContext, plan: Plan): Promise<void>
+}
+
+const roundErrors = quadraticRoundAbi.filter(({ type }) => type === 'error')
+
+async function simulateFirst({ chain, account }: ActionContext, calls: readonly ActionCall[]): Promise<void> {
+  const call = calls.find(one => !isApproval(one))
+  if (!call) return
+  const { address, functionName, args } = call
+  try {
+    const abi: Abi = [...call.abi, ...roundErrors]
+    await reading(() => chain.client.simulateContract({ account, address, abi, functionName, args }))
+  } catch (error) {
+    const lacksApproval =
+      call !== calls[0] &&
+      error instanceof NexusError &&
+      error.code === 'would-revert' &&
+      !`${error.details['reason']}`.startsWith('Rounds_')
+    if (!lacksApproval) throw error
+  }
+}
+
+export function defineRoundAction<Fields extends ActionFields, Plan extends ActionPlan>({
+  check,
+  done = say('done'),
+  ...action
+}: RoundActionSpec<Fields, Plan>): RoundAction<Fields, Plan> {
+  async function plan(context: ActionContext, input: ActionInput<Fields>): Promise<ActionPlan> {
+    const prepared = await action.prepare(context, input)
+    await simulateFirst(context, prepared.calls)
+    await check?.(context, prepared)
+    const { reason }: Record<string, unknown> = input
+    const published = await planReason(context.chain, typeof reason === 'string' ? reason : undefined)
+    return { calls: inOrder([...prepared.calls, ...published.calls]), warnings: published.warnings }
+  }
+  return {
+    ...action,
+    done,
+    plan: (context, input) =>
+      reading(() => plan(context, input)).catch(error => {
+        throw explainRefusal(error)
+      }),
+  }
+}
+
+/** The call keeps its label, which released commands and SDK actions print. */
+export const withSentence = (sentence: Message, call: PlannedCall): ActionCall => ({ ...call, sentence })
+
+export const onRound = (sentence: Message, round: Address, name: string, args: readonly unknown[] = []): ActionCall =>
+  withSentence(sentence, roundCall(round, name, args))
+
+export const onFactory = (
+  { chain }: ActionContext,
+  sentence: Message,
+  functionName: string,
+  args: readonly unknown[],
+): ActionCall => actionCall(sentence, { address: roundsOn(chain).factory, abi: roundFactoryAbi, functionName, args })
+
+/** The values by which a sentence names a project. */
+export async function nameProject({ chain }: ActionContext, round: Address, project: number) {
+  const { recipient } = await reading(() =>
+    chain.client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'projectOf', args: [project] }),
+  )
+  return { project, recipient: { account: recipient } }
+}

@@ -1,0 +1,121 @@
+/** What donors do, and what ends a gift. */
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { type ActionContext, actionCall, planApprovalOf } from '@nexus/cover/onchain/actions/action'
+import { type ActionField, addressField, hashField, optionalField } from '@nexus/cover/onchain/actions/fields'
+import { amountValue, type Message, refusal } from '@nexus/cover/onchain/actions/message'
+import { isApproval } from '@nexus/cover/onchain/approval'
+import { reading } from '@nexus/cover/onchain/reading'
+import type { Address } from 'viem'
+import { toAccount } from 'viem/accounts'
+import { planContribution } from '../chain/contribution.ts'
+import type { Donation } from '../chain/donation.ts'
+import { readDonor, requireAttestation } from '../chain/donor.ts'
+import { getToken, readRoundTokens } from '../chain/tokens.ts'
+import { defineRoundAction, nameProject, onRound } from './define.ts'
+import { ofProject, ofRound, readRoundToken, withToken } from './fields.ts'
+import { say } from './messages.ts'
+
+/** `PROJECT=AMOUNT` in base units, separated by spaces. */
+const giftsField: ActionField<Donation[]> = {
+  type: 'code',
+  label: say('gifts'),
+  parse: text =>
+    text
+      .trim()
+      .split(/\s+/)
+      .map(gift => {
+        const [, projectId, assets] = /^(\d{1,5})=([1-9]\d{0,33})$/.exec(gift) ?? []
+        if (!assets) throw refusal('bad-gift', say('badGifts'), { text })
+        return { projectId: Number(projectId), assets: BigInt(assets) }
+      }),
+}
+
+/** Splits in halves, so that a long list does not nest deeply. */
+function joinSentences(sentences: readonly Message[]): Message {
+  const [first] = sentences
+  if (first && sentences.length === 1) return first
+  const half = Math.ceil(sentences.length / 2)
+  return say('both', { first: joinSentences(sentences.slice(0, half)), second: joinSentences(sentences.slice(half)) })
+}
+
+export const giveToProjects = defineRoundAction({
+  name: 'round.give',
+  title: say('give'),
+  about: say('giveAbout'),
+  who: say('byPerson'),
+  fields: { ...ofRound, gifts: giftsField, ...withToken },
+  async prepare(context, { round, gifts, token = 0 }) {
+    const known = await readRoundTokens(context.chain, round)
+    const asset = getToken(known, token)
+    const request = { donations: gifts.map(gift => ({ ...gift, token })), mode: 'add' } as const
+    const { calls, changes } = await planContribution(context.chain, known, toAccount(context.account), request)
+    const sentences = gifts.map(async ({ projectId, assets }) =>
+      say('giveCall', { ...(await nameProject(context, round, projectId)), amount: amountValue(assets, asset) }),
+    )
+    const sentence = joinSentences(await Promise.all(sentences))
+    const approvals = await planApprovalOf(context, { asset, spender: round, assets: changes[0]?.due ?? 0n })
+    return { calls: [...approvals, ...calls.filter(call => !isApproval(call)).map(call => actionCall(sentence, call))] }
+  },
+})
+
+export const withdrawGift = defineRoundAction({
+  name: 'round.withdraw',
+  title: say('withdraw'),
+  about: say('withdrawAbout'),
+  who: say('byDonor'),
+  done: say('withdrawDone'),
+  fields: ofProject,
+  async prepare({ chain, account }, { round, project }) {
+    const known = await readRoundTokens(chain, round)
+    const donations = (await readDonor(chain, known, account)).donations
+      .filter(({ projectId }) => projectId === project)
+      .map(gift => ({ ...gift, assets: 0n }))
+    if (donations.length === 0) throw refusal('nothing-given', say('nothingDue'), { account })
+    const { calls } = await planContribution(chain, known, toAccount(account), { donations })
+    return { calls: calls.map(call => actionCall(say('withdrawCall', { project }), call)) }
+  },
+})
+
+export const registerAsPerson = defineRoundAction({
+  name: 'round.register',
+  title: say('register'),
+  about: say('registerAbout'),
+  who: say('byPerson'),
+  fields: { ...ofRound, attestation: optionalField(hashField(say('attestation'))) },
+  async prepare({ chain, account }, { round, attestation: given }) {
+    const attestation = given ?? (await requireAttestation(chain, await readRoundTokens(chain, round), account))
+    const call = onRound(say('registerCall', { account: { account } }), round, 'register', [attestation])
+    return { calls: [call] as const, attestation }
+  },
+})
+
+export const strikeDonor = defineRoundAction({
+  name: 'round.strike',
+  title: say('strike'),
+  about: say('strikeAbout'),
+  who: say('byAnyone'),
+  fields: { ...ofRound, account: addressField(say('account')) },
+  prepare: async (_, { round, account }) => ({
+    calls: [onRound(say('strikeCall', { account: { account } }), round, 'strike', [account])],
+  }),
+})
+
+const readGift = ({ chain }: ActionContext, round: Address, args: readonly [number, Address, number]) =>
+  reading(() => chain.client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'giftOf', args }))
+
+export const refundGift = defineRoundAction({
+  name: 'round.refund',
+  title: say('refund'),
+  about: say('refundAbout'),
+  who: say('byAnyone'),
+  fields: { ...ofProject, contributor: addressField(say('account')), ...withToken },
+  async prepare(context, { round, project, contributor, token = 0 }) {
+    const args = [project, contributor, token] as const
+    const [[assets, payer], asset] = await Promise.all([
+      readGift(context, round, args),
+      readRoundToken(context.chain, round, token),
+    ])
+    const sentence = say('returnCall', { amount: amountValue(assets, asset), account: { account: payer } })
+    return { calls: [onRound(sentence, round, 'refund', args)], assets }
+  },
+})

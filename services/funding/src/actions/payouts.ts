@@ -1,0 +1,126 @@
+/** The match, and its payment by milestones. */
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { type ActionContext, actionCall } from '@nexus/cover/onchain/actions/action'
+import { addressField, numberField, optionalField } from '@nexus/cover/onchain/actions/fields'
+import { amountValue } from '@nexus/cover/onchain/actions/message'
+import { hashReason } from '@nexus/cover/onchain/actions/reasons'
+import { reading } from '@nexus/cover/onchain/reading'
+import type { Sender } from '@nexus/cover/onchain/send-calls'
+import type { Address, Hex } from 'viem'
+import { toAccount } from 'viem/accounts'
+import { lineOf } from '../chain/line.ts'
+import { roundsOn } from '../chain/network.ts'
+import { planProjectPayouts } from '../chain/payouts.ts'
+import { readRound } from '../chain/round.ts'
+import { getToken, readRoundTokens } from '../chain/tokens.ts'
+import { defineRoundAction, nameProject, onRound } from './define.ts'
+import { ofProject, ofRound, readRoundToken, withReason, withToken } from './fields.ts'
+import { say } from './messages.ts'
+
+/** Projects that one transaction looks at: about 8 million gas. */
+export const MAX_BATCH = 1_000
+
+export const tallyRound = defineRoundAction({
+  name: 'round.tally',
+  title: say('tally'),
+  about: say('tallyAbout'),
+  who: say('byAnyone'),
+  fields: { ...ofRound, batch: optionalField(numberField(say('batch'), 1, MAX_BATCH)) },
+  prepare: async (_, { round, batch = MAX_BATCH }) => ({
+    calls: [onRound(say('tallyCall'), round, 'tally', [BigInt(batch)])] as const,
+  }),
+})
+
+export const adoptResult = defineRoundAction({
+  name: 'round.adopt',
+  title: say('adopt'),
+  about: say('adoptAbout'),
+  who: say('byAnyone'),
+  fields: ofRound,
+  prepare: async (_, { round }) => ({ calls: [onRound(say('adoptCall'), round, 'adoptResult')] }),
+})
+
+export const lapseRound = defineRoundAction({
+  name: 'round.lapse',
+  title: say('lapse'),
+  about: say('lapseAbout'),
+  who: say('byAnyone'),
+  fields: ofRound,
+  prepare: async (_, { round }) => ({ calls: [onRound(say('lapseCall'), round, 'lapse')] }),
+})
+
+export const collectPayouts = defineRoundAction({
+  name: 'round.collect',
+  title: say('collect'),
+  about: say('collectAbout'),
+  who: say('byAnyone'),
+  done: say('collectDone'),
+  fields: { ...ofProject, to: optionalField(addressField(say('otherReceiver'))) },
+  async prepare(context, { round, project, to: other }) {
+    const { chain } = context
+    const [state, known, { recipient }] = await Promise.all([
+      reading(() => readRound(roundsOn(chain), round)),
+      readRoundTokens(chain, round),
+      nameProject(context, round, project),
+    ])
+    const to = other ?? recipient.account
+    const network = chain as Sender['network'] // a simulation does not need the client's chain
+    const sender = { network, abi: quadraticRoundAbi, account: toAccount(recipient.account) }
+    const payouts = await planProjectPayouts(sender, state, project, to)
+    const calls = payouts.map(({ call, token, assets }) => {
+      const values = { project, amount: amountValue(assets, getToken(known, token)), account: { account: to } }
+      return actionCall(say(call.functionName === 'collectMatch' ? 'matchCall' : 'giftsCall', values), call)
+    })
+    return { calls, payouts }
+  },
+})
+
+/** @param evidenceHash of a reason, or of any other document */
+export async function prepareRelease(context: ActionContext, round: Address, project: number, evidenceHash: Hex) {
+  const sentence = say('releaseCall', await nameProject(context, round, project))
+  return { calls: [onRound(sentence, round, 'release', [project, evidenceHash])] }
+}
+
+export const releaseMilestone = defineRoundAction({
+  name: 'round.release',
+  title: say('release'),
+  about: say('releaseAbout'),
+  who: say('byReviewer'),
+  fields: { ...ofProject, ...withReason },
+  prepare: (context, { round, project, reason }) => prepareRelease(context, round, project, hashReason(reason)),
+})
+
+export const forfeitMilestones = defineRoundAction({
+  name: 'round.forfeit',
+  title: say('forfeit'),
+  about: say('forfeitAbout'),
+  who: say('byReviewer'),
+  fields: { ...ofProject, ...withReason },
+  async prepare(context, { round, project, reason }) {
+    const { leaf, path } = lineOf(await reading(() => readRound(roundsOn(context.chain), round)), project)
+    const sentence = say('forfeitCall', await nameProject(context, round, project))
+    return { calls: [onRound(sentence, round, 'forfeit', [project, leaf, path, hashReason(reason)])] }
+  },
+})
+
+export const collectOwed = defineRoundAction({
+  name: 'round.owed',
+  title: say('owed'),
+  about: say('owedAbout'),
+  who: say('byAnyone'),
+  fields: {
+    ...ofRound,
+    ...withToken,
+    from: addressField(say('account')),
+    to: optionalField(addressField(say('otherReceiver'))),
+  },
+  async prepare({ chain }, { round, token, from, to = from }) {
+    const asset = await readRoundToken(chain, round, token)
+    const args = [asset.address, from] as const
+    const assets = await reading(() =>
+      chain.client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'owedOf', args }),
+    )
+    const sentence = say('returnCall', { amount: amountValue(assets, asset), account: { account: to } })
+    return { calls: [onRound(sentence, round, 'collectOwed', [...args, to])] }
+  },
+})

@@ -1,0 +1,110 @@
+/** The matching pool, and money that reached a round by a plain transfer. */
+import { approveCall } from '@nexus/chain/token'
+import { actionCall, planApprovalOf } from '@nexus/cover/onchain/actions/action'
+import { addressField, amountField } from '@nexus/cover/onchain/actions/fields'
+import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
+import { say as sayCommon } from '@nexus/cover/onchain/actions/messages'
+import type { Asset } from '@nexus/cover/onchain/asset'
+import { reading } from '@nexus/cover/onchain/reading'
+import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { Address } from 'viem'
+import { roundsOn } from '../chain/network.ts'
+import { isLeftoverForFunders, isUnstarted, listUnrefundedFunders, readPoolRefund } from '../chain/payouts.ts'
+import { readRound } from '../chain/round.ts'
+import { defineRoundAction, onFactory, onRound } from './define.ts'
+import { findRoundToken, ofRound, readRoundToken, withToken } from './fields.ts'
+import { say } from './messages.ts'
+
+const readWithAsset = (chain: ChainReader, round: Address) =>
+  reading(() => Promise.all([readRound(roundsOn(chain), round), readRoundToken(chain, round)]))
+
+export const fundPool = defineRoundAction({
+  name: 'round.fund',
+  title: say('fund'),
+  about: say('fundAbout'),
+  who: say('byAnyone'),
+  done: say('fundDone'),
+  fields: { ...ofRound, amount: amountField(say('amount'), findRoundToken) },
+  async prepare({ chain }, { round, amount: assets }) {
+    const asset = await readRoundToken(chain, round)
+    const amount = amountValue(assets, asset)
+    const approval = sayCommon('approve', { amount, spender: { account: round } })
+    return {
+      calls: [
+        actionCall(approval, approveCall(asset.address, round, assets)),
+        onRound(say('fundCall', { amount }), round, 'fundPool', [assets]),
+      ],
+      payment: { asset, spender: round, assets },
+    }
+  },
+  check: async (context, { payment }) => void (await planApprovalOf(context, payment)),
+})
+
+export const refundPool = defineRoundAction({
+  name: 'round.refund-pool',
+  title: say('refundPool'),
+  about: say('refundPoolAbout'),
+  who: say('byAnyone'),
+  fields: { ...ofRound, funder: addressField(say('account')) },
+  async prepare(context, { round, funder }) {
+    const [state, asset] = await readWithAsset(context.chain, round)
+    const assets = await readPoolRefund(context.chain, state, funder)
+    if (assets === null) throw refusal('for-commons', say('forCommons', { round }), { round })
+    const cancels = await isUnstarted(context.chain, state)
+    const sentence = say('returnCall', { amount: amountValue(assets, asset), account: { account: funder } })
+    const refund = onRound(sentence, round, 'refundPool', [funder])
+    const cancel = onFactory(context, say('cancelCall'), 'cancelUnstarted', [round])
+    return { calls: cancels ? [cancel, refund] : [refund], assets, cancels }
+  },
+})
+
+export const sendLeftover = defineRoundAction({
+  name: 'round.leftover',
+  title: say('leftover'),
+  about: say('leftoverAbout'),
+  who: say('byAnyone'),
+  fields: ofRound,
+  async prepare({ chain }, { round }) {
+    const [state, asset] = await readWithAsset(chain, round)
+    if (!isLeftoverForFunders(state)) {
+      const amount = amountValue(state.leftoverAssets - (state.unmatchedAssets ?? 0n), asset)
+      return { calls: [onRound(say('leftoverCall', { amount }), round, 'sendLeftover')], funders: null }
+    }
+    if (!state.terms.forfeits) throw refusal('for-funders', say('forFunders', { round }), { round })
+    const funders = await listUnrefundedFunders(chain, state)
+    const calls = funders.map(account =>
+      onRound(say('shareCall', { account: { account } }), round, 'refundPool', [account]),
+    )
+    return { calls, funders }
+  },
+})
+
+export const recoverTransfer = defineRoundAction({
+  name: 'round.recover',
+  title: say('recover'),
+  about: say('recoverAbout'),
+  who: say('byAnyone'),
+  fields: ofRound,
+  prepare: async (_, { round }) => ({ calls: [onRound(say('recoverCall'), round, 'fundPool', [0n])] }),
+})
+
+/** Also for a token that the round does not accept. */
+export function prepareReturn(round: Address, asset: Asset, to: Address, assets: bigint) {
+  const sentence = say('returnCall', { amount: amountValue(assets, asset), account: { account: to } })
+  return { calls: [onRound(sentence, round, 'returnPlainTransfer', [asset.address, to, assets])] }
+}
+
+export const returnTransfer = defineRoundAction({
+  name: 'round.return',
+  title: say('return'),
+  about: say('returnAbout'),
+  who: say('byReviewer'),
+  fields: {
+    ...ofRound,
+    ...withToken,
+    to: addressField(say('account')),
+    amount: amountField(say('amount'), findRoundToken),
+  },
+  prepare: async ({ chain }, { round, token, to, amount }) =>
+    prepareReturn(round, await readRoundToken(chain, round, token), to, amount),
+})

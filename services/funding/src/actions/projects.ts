@@ -1,0 +1,115 @@
+/** Applications, their review, and who is paid for a project. */
+import { actionCall } from '@nexus/cover/onchain/actions/action'
+import { addressField, hashField, textField } from '@nexus/cover/onchain/actions/fields'
+import { hashReason } from '@nexus/cover/onchain/actions/reasons'
+import type { Address, Hex } from 'viem'
+import { MAX_PROJECT_TEXT, publishProjectText } from '../chain/dossier.ts'
+import { planProgress } from '../chain/progress.ts'
+import { defineRoundAction, nameProject, onRound } from './define.ts'
+import { ofProject, ofRound, withReason } from './fields.ts'
+import { say } from './messages.ts'
+
+/** Also for a document that lies elsewhere. */
+export const prepareApplication = (round: Address, applicant: Address, { hash, uri }: { hash: Hex; uri: string }) => ({
+  calls: [onRound(say('applyCall', { recipient: { account: applicant } }), round, 'applyAsProject', [hash, uri])],
+})
+
+export const applyToRound = defineRoundAction({
+  name: 'round.apply',
+  title: say('apply'),
+  about: say('applyAbout'),
+  who: say('byAnyone'),
+  done: say('applyDone'),
+  fields: { ...ofRound, text: textField(say('applyText'), MAX_PROJECT_TEXT) },
+  prepare: async ({ account }, { round, text }) => prepareApplication(round, account, publishProjectText(text)),
+})
+
+/** The review names the text by its hash, so the applicant cannot swap it. */
+const defineReview = (verdict: 'accept' | 'reject') =>
+  defineRoundAction({
+    name: `round.${verdict}`,
+    title: say(verdict),
+    about: say(`${verdict}About`),
+    who: say('byReviewer'),
+    fields: { ...ofRound, applicant: addressField(say('account')), dossier: hashField(say('dossier')), ...withReason },
+    async prepare(_, { round, applicant, dossier, reason }) {
+      const sentence = say(`${verdict}Call`, { applicant: { account: applicant }, dossier })
+      return {
+        calls: [onRound(sentence, round, 'review', [applicant, dossier, verdict === 'accept', hashReason(reason)])],
+      }
+    },
+  })
+
+export const acceptApplication = defineReview('accept')
+export const rejectApplication = defineReview('reject')
+
+export const disqualifyProject = defineRoundAction({
+  name: 'round.disqualify',
+  title: say('disqualify'),
+  about: say('disqualifyAbout'),
+  who: say('byReviewer'),
+  fields: { ...ofProject, ...withReason },
+  async prepare(context, { round, project, reason }) {
+    const sentence = say('disqualifyCall', await nameProject(context, round, project))
+    return { calls: [onRound(sentence, round, 'disqualify', [project, hashReason(reason)])] }
+  },
+})
+
+export const leaveRound = defineRoundAction({
+  name: 'round.leave',
+  title: say('leave'),
+  about: say('disqualifyAbout'),
+  who: say('byRecipient'),
+  fields: ofProject,
+  async prepare(context, { round, project }) {
+    const sentence = say('disqualifyCall', await nameProject(context, round, project))
+    return { calls: [onRound(sentence, round, 'leaveRound', [project])] }
+  },
+})
+
+export const reportProgress = defineRoundAction({
+  name: 'round.report',
+  title: say('report'),
+  about: say('reportAbout'),
+  who: say('byRecipient'),
+  done: say('reportDone'),
+  fields: { ...ofProject, text: textField(say('reportText'), MAX_PROJECT_TEXT) },
+  prepare: async ({ chain }, { round, project, text }) => ({
+    calls: [actionCall(say('reportCall', { project }), await planProgress(chain, round, project, text))],
+  }),
+})
+
+export const proposeRecipient = defineRoundAction({
+  name: 'round.propose-recipient',
+  title: say('propose'),
+  about: say('proposeAbout'),
+  who: say('byReviewer'),
+  fields: { ...ofProject, account: addressField(say('account')), ...withReason },
+  async prepare(context, { round, project, account, reason }) {
+    const sentence = say('proposeCall', { ...(await nameProject(context, round, project)), account: { account } })
+    return { calls: [onRound(sentence, round, 'proposeRecipient', [project, account, hashReason(reason)])] }
+  },
+})
+
+export const keepRecipient = defineRoundAction({
+  name: 'round.keep-recipient',
+  title: say('keep'),
+  about: say('keepAbout'),
+  who: say('byRecipientOrReviewer'),
+  fields: ofProject,
+  async prepare(context, { round, project }) {
+    const sentence = say('recipientCall', await nameProject(context, round, project))
+    return { calls: [onRound(sentence, round, 'endRecipientProposal', [project])] }
+  },
+})
+
+export const acceptRecipient = defineRoundAction({
+  name: 'round.accept-recipient',
+  title: say('takeOver'),
+  about: say('takeOverAbout'),
+  who: say('byProposed'),
+  fields: ofProject,
+  prepare: async ({ account }, { round, project }) => ({
+    calls: [onRound(say('recipientCall', { project, recipient: { account } }), round, 'acceptRecipient', [project])],
+  }),
+})

@@ -1,0 +1,77 @@
+/** Words for the errors of the rounds' contracts and planners. */
+import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
+import { say } from './messages.ts'
+
+const WAITS = ['Rounds_TooEarly', 'Rounds_Held']
+
+function explainRevert(name: unknown, [first, second]: readonly string[]): Message {
+  const time = (seconds: string | undefined) => ({ time: { at: Number(seconds) } })
+  switch (name) {
+    case 'Rounds_NotReviewer':
+      return say('byReviewer')
+    case 'Rounds_NotRecipient':
+      return say('onlyAccount', { account: { account: first as Address } }) // as the error has it
+    case 'AccessManagedUnauthorized':
+      return say('noPower')
+    case 'Rounds_TooEarly':
+      return say('tooEarly', time(first))
+    case 'Rounds_Held':
+      return say('tooEarly', time(second))
+    case 'Rounds_Closed':
+      return say('tooLate', time(first))
+    case 'Rounds_HoldOutOfRange':
+      return say('badHold', time(second))
+    case 'Rounds_WrongStatus':
+      return say('wrongStatus')
+    case 'Rounds_AlreadyApplied':
+      return say('hasApplied')
+    case 'Rounds_NotApplied':
+      return say('notApplied')
+    case 'Rounds_WrongProjectStatus':
+      return say('notAccepted')
+    case 'Rounds_NoMilestoneLeft':
+      return say('noMilestone')
+    case 'Rounds_RecipientChanging':
+      return say('recipientChanging')
+    case 'Rounds_NotRevoked':
+      return say('notRevoked')
+    case 'Rounds_NothingToPay':
+    case 'Rounds_NothingToRefund':
+    case 'Rounds_NotRefundable':
+    case 'Credits_NothingToReturn':
+      return say('nothingDue')
+    default:
+      return say('refused', { error: `${name ?? '?'}` })
+  }
+}
+
+function explain({ code, details }: NexusError): Message | undefined {
+  switch (code) {
+    case 'would-revert':
+      return explainRevert(details['reason'], (details['args'] ?? []) as string[]) // as `reading` gives them
+    case 'nothing-due':
+      return say('nothingDue')
+    case 'no-attestation':
+      return say('noPerson')
+    case 'other-account':
+      return say('otherAccount', { account: { account: details['other'] as Address } }) // as `requireAttestation` gives it
+    case 'paid-by-other':
+      return say('paidByOther', { project: Number(details['projectId']) })
+    case 'bad-credits':
+      return say('badCredits')
+    case 'voting-closed':
+      return say('wrongStatus')
+    default:
+      return undefined
+  }
+}
+
+/** Keeps the code and the details. Other errors, such as a failed request, stay as they are. */
+export function explainRefusal(error: unknown): unknown {
+  if (!(error instanceof NexusError) || error instanceof Refusal) return error
+  const reason = explain(error)
+  const exitCode = WAITS.includes(`${error.details['reason']}`) ? ExitCode.tryAgain : ExitCode.input
+  return reason ? new Refusal(exitCode, error.code, reason, error.details) : error
+}

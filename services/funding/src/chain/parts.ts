@@ -1,0 +1,119 @@
+/** The rounds in which an account has a part. Finding them takes four requests, however many rounds there are. */
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import type { Readable } from '@nexus/cover/onchain/reading'
+import { dataText } from '@nexus/kit/published-text'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, isAddressEqual } from 'viem'
+import { type Applicant, listApplicants, type RoundStep, readRoundSteps } from './applicants.ts'
+import { type GiftWish, giftOfWord } from './gift.ts'
+import { roundsOn } from './network.ts'
+
+export interface RoundPart {
+  address: Address
+  /** The organiser wrote it. */
+  name: string | undefined
+  steps: RoundStep[]
+  applicants: Applicant[]
+  /** The account reviews, by itself or with others. */
+  isReviewer: boolean
+  isFunder: boolean
+  /** It was once the clerk of the round's gate. */
+  wasClerk: boolean
+  /** Those for which it is paid, would be paid, or is proposed. */
+  own: Applicant[]
+  /** As it last set them. They can have been refunded since. */
+  gifts: GiftWish[]
+  /** The tokens of payments to it that once failed. */
+  owedTokens: Address[]
+}
+
+/** Picks the reviewers, such as a rail's timelock, in whose decisions the account takes part. */
+export type FindBodies = (reviewers: readonly Address[]) => Promise<readonly Address[]>
+
+/** Oldest first. */
+export async function readRoundParts(
+  network: Readable,
+  account: Address,
+  findBodies: FindBodies = async () => [],
+): Promise<RoundPart[]> {
+  if (!network.manifest.funding) return []
+  const { client, factory, fromBlock } = roundsOn(network)
+  const range = { fromBlock, strict: true } as const
+  const opened = await readEvents(client, {
+    ...range,
+    address: factory,
+    abi: roundFactoryAbi,
+    eventName: 'RoundOpened',
+  })
+  if (opened.length === 0) return []
+  const all = (field: 'round' | 'gate' | 'reviewer') => [...new Set(opened.map(({ args }) => args[field]))]
+  const [allSteps, given, clerkships, bodies] = await Promise.all([
+    readRoundSteps(network, all('round')),
+    readEvents(client, {
+      ...range,
+      address: all('round'),
+      abi: quadraticRoundAbi,
+      eventName: 'Contributed',
+      args: { contributor: account },
+    }),
+    readEvents(client, {
+      ...range,
+      address: all('gate'),
+      abi: residentRegisterAbi,
+      eventName: 'ClerkSet',
+      args: { clerk: account },
+    }),
+    findBodies(all('reviewer')),
+  ])
+  const isOwn = (other: Address | undefined) => other !== undefined && isAddressEqual(other, account)
+  const at = <Event extends { address: Address }>(events: readonly Event[], contract: Address) =>
+    events.filter(({ address }) => address.toLowerCase() === contract.toLowerCase())
+  const parts = opened.map(({ args: { round, reviewer, gate, metadataURI } }): RoundPart => {
+    const steps = at(allSteps, round)
+    const applicants = listApplicants(steps)
+    const wishes = at(given, round).flatMap(({ args }) => args.gifts.map(giftOfWord))
+    const last = new Map(wishes.map(gift => [`${gift.projectId} ${gift.token}`, gift]))
+    const owed = steps.flatMap(({ eventName, args }) =>
+      eventName === 'PaymentOwed' && isOwn(args.to) ? args.token : [],
+    )
+    return {
+      address: round,
+      name: dataText(metadataURI) || undefined,
+      steps,
+      applicants,
+      isReviewer: isOwn(reviewer) || bodies.some(body => isAddressEqual(body, reviewer)),
+      isFunder: steps.some(({ eventName, args }) => eventName === 'PoolFunded' && isOwn(args.funder)),
+      wasClerk: at(clerkships, gate).length > 0,
+      own: applicants.filter(one => isOwn(one.recipient) || isOwn(one.proposed?.account)),
+      gifts: [...last.values()].filter(({ assets }) => assets > 0n),
+      owedTokens: [...new Set(owed)],
+    }
+  })
+  return parts.filter(
+    ({ isReviewer, isFunder, wasClerk, own, gifts, owedTokens }) =>
+      isReviewer || isFunder || wasClerk || own.length + gifts.length + owedTokens.length > 0,
+  )
+}
+
+/** What the account gives now, after refunds. */
+export async function readOwnGifts(
+  { client }: Readable,
+  { address, gifts }: Pick<RoundPart, 'address' | 'gifts'>,
+  account: Address,
+): Promise<GiftWish[]> {
+  const now = gifts.map(async gift => {
+    const args = [gift.projectId, account, gift.token] as const
+    const [assets] = await client.readContract({ address, abi: quadraticRoundAbi, functionName: 'giftOf', args })
+    return { ...gift, assets }
+  })
+  return (await Promise.all(now)).filter(({ assets }) => assets > 0n)
+}
+
+export const hasStep = ({ steps }: Pick<RoundPart, 'steps'>, name: RoundStep['eventName']): boolean =>
+  steps.some(({ eventName }) => eventName === name)
+
+/** Where the web app shows a round, or one of its applications and projects. */
+export const roundPage = (round: Address, applicant?: Address): string =>
+  `#/round/${round}${applicant ? `/${applicant}` : ''}`

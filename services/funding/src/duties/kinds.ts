@@ -1,0 +1,88 @@
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import type { Duty, DutyContext, DutyKind } from '@nexus/cover/onchain/actions/duty'
+import { toDuty } from '@nexus/cover/onchain/actions/duty'
+import type { Message } from '@nexus/cover/onchain/actions/message'
+import { offerCredits, returnCredits } from '../actions/credits.ts'
+import { refundGift, registerAsPerson } from '../actions/gifts.ts'
+import {
+  adoptResult,
+  collectOwed,
+  collectPayouts,
+  forfeitMilestones,
+  lapseRound,
+  releaseMilestone,
+  tallyRound,
+} from '../actions/payouts.ts'
+import { refundPool, returnTransfer, sendLeftover } from '../actions/pool.ts'
+import {
+  acceptApplication,
+  acceptRecipient,
+  applyToRound,
+  disqualifyProject,
+  keepRecipient,
+  reportProgress,
+} from '../actions/projects.ts'
+import type { Applicant } from '../chain/applicants.ts'
+import { dossierOf } from '../chain/dossier.ts'
+import { type RoundPart, roundPage } from '../chain/parts.ts'
+import type { RoundTerms } from '../chain/terms.ts'
+
+export const kinds = {
+  review: { name: 'round.review', role: 'reviewer', action: acceptApplication, hasOwnForm: true },
+  check: { name: 'round.check', role: 'reviewer', action: disqualifyProject, hasOwnForm: true },
+  removeGift: { name: 'round.remove-gift', role: 'reviewer', action: refundGift },
+  milestone: { name: 'round.milestone', role: 'reviewer', action: releaseMilestone, hasOwnForm: true },
+  hold: { name: 'round.hold', role: 'reviewer', action: forfeitMilestones, hasOwnForm: true },
+  return: { name: 'round.return', role: 'reviewer', action: returnTransfer, hasOwnForm: true },
+  tally: { name: 'round.tally', role: 'officer', action: tallyRound },
+  post: { name: 'round.post', role: 'officer', action: adoptResult, hasOwnForm: true },
+  lapse: { name: 'round.lapse', role: 'officer', action: lapseRound },
+  leftover: { name: 'round.leftover', role: 'officer', action: sendLeftover },
+  refundPool: { name: 'round.refund-pool', role: 'holder', action: refundPool },
+  rejected: { name: 'round.rejected', role: 'party', action: applyToRound, hasOwnForm: true },
+  held: { name: 'round.held', role: 'party', action: reportProgress, hasOwnForm: true },
+  object: { name: 'round.object', role: 'party', action: keepRecipient },
+  takeOver: { name: 'round.take-over', role: 'party', action: acceptRecipient },
+  collect: { name: 'round.collect', role: 'holder', action: collectPayouts },
+  refund: { name: 'round.refund', role: 'holder', action: refundGift },
+  renew: { name: 'round.renew', role: 'holder', action: registerAsPerson },
+  owed: { name: 'round.owed', role: 'holder', action: collectOwed },
+  credits: { name: 'round.credits', role: 'clerk', action: offerCredits },
+  returnCredits: { name: 'round.return-credits', role: 'clerk', action: returnCredits },
+} as const satisfies Record<string, DutyKind>
+
+/** One round, as one account's duties see it. */
+export interface RoundContext extends DutyContext {
+  part: RoundPart
+  terms: RoundTerms
+  status: 'open' | 'matched' | 'cancelled'
+}
+
+interface RoundDutyFacts {
+  task: Message
+  ifSilent: Message
+  deadline?: number | null
+  /** The application or project that it concerns. */
+  about?: Applicant | undefined
+  /** Besides the round and the project. These also tell it from others of its kind. */
+  input?: Readonly<Record<string, string>>
+}
+
+export function roundDuty(
+  { part }: RoundContext,
+  kind: DutyKind,
+  { task, ifSilent, deadline = null, about, input = {} }: RoundDutyFacts,
+): Duty {
+  const project = about && about.projectId !== null && { project: `${about.projectId}` }
+  const subject = [part.address, about?.applicant, ...Object.values(input)].filter(Boolean)
+  return toDuty(kind, [...new Set(subject)].join(':'), {
+    task,
+    ifSilent,
+    deadline,
+    page: roundPage(part.address, about?.applicant),
+    input: { round: part.address, ...project, ...input },
+    untrusted: [about && dossierOf(about).name, part.name].filter(Boolean).join(' · ') || undefined,
+  })
+}
+
+export const roundAt = ({ part }: RoundContext) => ({ address: part.address, abi: quadraticRoundAbi }) as const

@@ -1,0 +1,95 @@
+/** What waits for the reviewer of a round. */
+import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { zeroAddress } from 'viem'
+import { say } from '../actions/messages.ts'
+import type { Applicant } from '../chain/applicants.ts'
+import { roundsOn } from '../chain/network.ts'
+import { hasStep } from '../chain/parts.ts'
+import { readPlainTransfers } from '../chain/plain-transfers.ts'
+import { readRound } from '../chain/round.ts'
+import { kinds, type RoundContext, roundAt, roundDuty } from './kinds.ts'
+
+function listDecisions(context: RoundContext, about: Applicant): Duty[] {
+  const { terms, status, now } = context
+  const { applicant, dossierHash: dossier, projectId: project, released, heldUntil } = about
+  if (about.status === 'waiting' && status === 'open' && now < terms.contributeFrom) {
+    const task = say('reviewTask', { applicant: { account: applicant } })
+    const facts = { task, ifSilent: say('takesNoPart'), deadline: terms.contributeFrom }
+    return [roundDuty(context, kinds.review, { ...facts, about, input: { applicant, dossier } })]
+  }
+  if (about.status !== 'accepted' || project === null) return []
+  const count = terms.milestoneBps.length
+  const canForfeit = status === 'matched' && now < terms.payoutUntil && !about.isForfeited && released < count
+  const canExclude = status === 'open' && now < terms.reviewUntil
+  const duties: Duty[] = []
+  if (canForfeit) {
+    const task = say('milestoneTask', { project, number: released + 1, count })
+    const facts = { task, ifSilent: say('milestoneSilent'), deadline: terms.payoutUntil, about }
+    const duty = roundDuty(context, kinds.milestone, facts)
+    duties.push({ ...duty, id: `${duty.id}:${released + 1}` })
+  }
+  if (now < heldUntil && (canForfeit || canExclude)) {
+    const deadline = Math.min(heldUntil, canForfeit ? terms.payoutUntil : terms.reviewUntil)
+    const facts = { task: say('holdTask', { project }), ifSilent: say('holdSilent'), deadline, about }
+    duties.push(roundDuty(context, kinds.hold, facts))
+  }
+  return duties
+}
+
+function listChecks(context: RoundContext): Duty[] {
+  const { part, terms, status, now } = context
+  const isDue = status === 'open' && now >= terms.contributeUntil && now < terms.reviewUntil
+  if (!isDue || !part.applicants.some(one => one.status === 'accepted')) return []
+  const facts = { task: say('checkTask'), ifSilent: say('checkSilent'), deadline: terms.reviewUntil }
+  return [roundDuty(context, kinds.check, facts)]
+}
+
+/** A gift of a removed donor counts until it is refunded. */
+async function findRemovedGifts(context: RoundContext): Promise<Duty[]> {
+  const { chain, part, terms, status, now } = context
+  if (status !== 'open' || now >= terms.reviewUntil || !hasStep(part, 'PersonStruck')) return []
+  const { removed, given } = await readRound(roundsOn(chain), part.address)
+  return given.flatMap(({ contributor, projectId, byToken }) => {
+    const donor = removed.find(({ account, projectIds }) => account === contributor && projectIds.includes(projectId))
+    if (!donor || now < (donor.refundableFrom ?? 0)) return []
+    return [...byToken.keys()].map(token =>
+      roundDuty(context, kinds.removeGift, {
+        task: say('removeGiftTask', { account: { account: contributor }, project: projectId }),
+        ifSilent: say('checkSilent'),
+        deadline: terms.reviewUntil,
+        about: part.applicants.find(one => one.projectId === projectId),
+        input: { contributor, token: `${token}` },
+      }),
+    )
+  })
+}
+
+/** From `payoutUntil` on, anyone can send a plain transfer of the round's asset to the commons. */
+async function findPlainTransfer(context: RoundContext): Promise<Duty[]> {
+  const { chain, part, terms, now } = context
+  if (now >= terms.payoutUntil) return []
+  const adding = await unlessRefused(() =>
+    chain.client.simulateContract({ ...roundAt(context), functionName: 'fundPool', args: [0n], account: zeroAddress }),
+  )
+  if ('refusal' in adding && adding.refusal === 'Rounds_NothingToPay') return []
+  const found = await readPlainTransfers(chain, await readRound(roundsOn(chain), part.address))
+  if (!found.some(({ token, assets, isReturnable }) => token === terms.asset && assets && isReturnable)) return []
+  const facts = { task: say('returnTask'), ifSilent: say('returnSilent'), deadline: terms.payoutUntil }
+  return [roundDuty(context, kinds.return, { ...facts, input: { token: '0' } })]
+}
+
+export async function findReviewerDuties(context: RoundContext): Promise<Duty[]> {
+  const { part, readItem } = context
+  if (!part.isReviewer) return []
+  const [gifts = [], transfers = []] = await Promise.all([
+    readItem(`the removed donors of round ${part.address}`, () => findRemovedGifts(context)),
+    readItem(`the plain transfers to round ${part.address}`, () => findPlainTransfer(context)),
+  ])
+  return [
+    ...part.applicants.flatMap(one => listDecisions(context, one)),
+    ...listChecks(context),
+    ...gifts,
+    ...transfers,
+  ]
+}
