@@ -56,6 +56,8 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   complaint: page(async () => (await import('./complaint/page.tsx')).ComplaintPage),
   pool: page(async () => (await import('./legacy/pool/page.tsx')).PoolPage),
   round: page(async () => (await import('./round/page.tsx')).RoundPage),
+  project: page(async () => (await import('./round/project-page.tsx')).ProjectPage),
+  roundProposal: page(async () => (await import('./round/propose-page.tsx')).RoundProposalPage),
   resident: page(async () => (await import('./residents/page.tsx')).ResidentPage),
   rounds: page(async () => (await import('./round/list.tsx')).RoundsPage),
   openRound: page(async () => (await import('./round/open.tsx')).OpenRoundPage),

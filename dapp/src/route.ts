@@ -23,6 +23,9 @@ export type Route =
   | { screen: 'newDecision'; action: string }
   | { screen: 'newProposal'; rail: string; action: string }
   | { screen: 'account' | 'pool' | 'facility' | 'round'; address: Address }
+  /** `id`: the account that applied to the round, or the number of its project. */
+  | { screen: 'project'; address: Address; id: string }
+  | { screen: 'roundProposal'; address: Address; verb: string; query: string }
   /** `code` is empty for the page that opens files. */
   | { screen: 'offers' | 'claim' | 'credential'; code: string }
   /** A request of an AI agent, and a decision that it prepared. */
@@ -53,6 +56,10 @@ export function routeOf(hash: string): Route {
   if (screen === 'proposal' && rest === 'new') return { screen: 'newProposal', rail: id, action }
   if (screen === 'proposal' && rest) return { screen, rail: id, id: rest }
   if (screen === 'round' && id === 'new') return { screen: 'openRound' }
+  if (screen === 'round' && rest && isAddress(id, { strict: false }))
+    return rest === 'propose'
+      ? { screen: 'roundProposal', address: getAddress(id), verb: action, query }
+      : { screen: 'project', address: getAddress(id), id: rest }
   if (
     (screen === 'account' || screen === 'pool' || screen === 'facility' || screen === 'round') &&
     isAddress(id, { strict: false })

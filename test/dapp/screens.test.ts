@@ -45,6 +45,11 @@ const SCREENS: Record<string, [address: (run: RecordedRun) => string, shows: str
   credential: [() => '/credential', 'Arbiter: Example Review Board'],
   complaint: [({ outcome }) => `/complaint/${outcome.commons.grievance.caseId}`, 'The arbiters agreed: 750 nxUSD'],
   round: [({ outcome }) => `/round/${outcome.commons.round.round}`, '1,440 nxUSD'],
+  project: [({ outcome }) => `/round/${outcome.commons.round.round}/0`, 'Milestone 1'],
+  roundProposal: [
+    ({ outcome }) => `/round/${outcome.commons.round.round}/propose/hold?project=0`,
+    'A project can be held once',
+  ],
   rounds: [() => '/rounds', 'What a valley needs'],
   openRound: [() => '/round/new', 'Open a funding round'],
   payments: [() => '/payments', 'Payments: 41'],

@@ -1,6 +1,7 @@
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { OwnRails } from '../rail/own.tsx'
+import { OwnRounds } from '../round/own.tsx'
 import { OwnStake } from '../staking/own.tsx'
 import { Account } from '../ui/account.tsx'
 import { Card, Page } from '../ui/layout.tsx'
@@ -64,6 +65,7 @@ function Sections({ account }: { account: Address }) {
       <Holdings account={account} />
       <SoldPools account={account} />
       <Facilities account={account} />
+      <OwnRounds account={account} />
       {(manifest.policyBook || manifest.covers) && <EarlierHoldings account={account} />}
       {manifest.grievance && <Complaints account={account} />}
     </>

@@ -1,3 +1,4 @@
+import { say as sayCall } from '@nexus/funding/actions/messages'
 import {
   attestCall,
   attestedAlready,
@@ -59,11 +60,17 @@ export function Attest({ round }: { round: RoundOnChain }) {
     const known = table ? await attestedAlready(roundsOn(suite), gate, wanted) : new Map()
     const people = [...wanted].filter(([one]) => !known.has(one)).map(([account, data]) => ({ account, data }))
     if (people.length === 0) throw new Impossible(say('run.all-attested'))
-    const together = attestTogether(gate, people)
+    const together = attestTogether(gate, people).map(call => ({
+      ...call,
+      sentence: sayCall('attestManyCall', { count: call.args[0][0].data.length }),
+    }))
     const [first] = together
     // local chains of earlier versions attest one by one
     if (people.length > 1 && first && (await isAccepted(suite, account, first))) return together
-    return people.map(one => attestCall(gate, one.account, one.data))
+    return people.map(({ account, data }) => ({
+      ...attestCall(gate, account, data),
+      sentence: sayCall('attestCall', { account: { account } }),
+    }))
   }
   return (
     <Action

@@ -1,5 +1,7 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
+import { say } from '@nexus/funding/actions/messages'
 import { readAttestationService, registerSchemaCall } from '@nexus/funding/chain/eas'
+import { isRegister } from '@nexus/funding/residents/register'
 import { type Address, concat, encodeDeployData, getContractAddress, type Hex, zeroAddress, zeroHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import type { Call } from '../wallet/send.ts'
@@ -31,19 +33,24 @@ async function gateOf(
   })
   const address = getContractAddress({ opcode: 'CREATE2', from: FACTORY, salt: zeroHash, bytecode: initCode })
   const data = concat([zeroHash, initCode])
-  return { address, call: { address: FACTORY, abi: [], functionName: '', args: [], data } }
+  const sentence = say('gateCall', { account: { account: attester } })
+  return { address, call: { address: FACTORY, abi: [], functionName: '', args: [], data, sentence } }
 }
 
-/** The gate of an office, and the calls that create it if it is not there yet. Null if residents cannot be confirmed on this chain. */
+/** The gate of an office or a register of residents, and the calls that create it if it is not there yet. Null if residents cannot be confirmed on this chain. */
 export async function planGate(
   { client, manifest }: Suite,
   office: Address,
 ): Promise<{ address: Address; calls: Call[] } | null> {
   const attestations = manifest.funding?.attestations
   if (!attestations) return null
+  if (await isRegister({ client }, office)) return { address: office, calls: [] }
   const service = await readAttestationService(client, attestations)
   if (service.kind === 'no-contract') return null
-  const register = service.kind === 'eas' && !service.isRegistered ? [registerSchemaCall(service.registry)] : []
+  const register =
+    service.kind === 'eas' && !service.isRegistered
+      ? [{ ...registerSchemaCall(service.registry), sentence: say('schemaCall') }]
+      : []
   const { address, call } = await gateOf(attestations, service.schema, office)
   const isThere = await client.getCode({ address })
   return { address, calls: [...register, ...(isThere ? [] : [call])] }

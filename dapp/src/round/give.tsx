@@ -1,8 +1,7 @@
-import { NexusError } from '@nexus/kit/errors'
+import { giveToProjects } from '@nexus/funding/actions/gifts'
 import type { Address } from 'viem'
+import { usePlanner } from '../actions/calls.ts'
 import { sumOf, transfersIn } from '../chain/moved.ts'
-import { useSuite } from '../chain/suite.tsx'
-import { usePaying } from '../wallet/paying.ts'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
@@ -15,15 +14,16 @@ interface GiveProps {
   token: number
   /** New gifts beside those given before, by project. */
   gifts: ReadonlyMap<number, bigint>
+  /** The project whose page this is. */
+  only?: number
   changed: () => void
   done: () => void
 }
 
 /** Gives to several projects in one transaction. */
-export function Give({ state: { round, asset, tokens }, token, gifts, changed, done }: GiveProps) {
+export function Give({ state: { round, asset, tokens }, token, gifts, only, changed, done }: GiveProps) {
   const { say, locale } = useRoundWords()
-  const pay = usePaying()
-  const suite = useSuite()
+  const planAction = usePlanner()
   const { address, terms } = round
   const given = tokens[token] ?? asset
   const amount = (assets: bigint) => formats.amount(locale, assets, given)
@@ -32,33 +32,15 @@ export function Give({ state: { round, asset, tokens }, token, gifts, changed, d
 
   async function plan(account: Address): Promise<Call[]> {
     if (sum === 0n) throw new Impossible(say('give.nothing'))
-    const { prepareContribute } = await import('@nexus/lib/actions/contribute') // needs the ABIs of all contracts
-    const { calls } = await prepareContribute(suite.base, {
-      manifest: suite.manifest,
-      account,
-      round: address,
-      donations: [...gifts].map(([projectId, assets]) => ({ projectId, token, assets })),
-      mode: 'add',
-      simulate: false, // the wallet's steps do, with messages in the reader's language
-    }).catch(translate)
-    const contribute = calls.at(-1)
-    if (!contribute) throw new Error('no call was prepared')
-    return pay(account, given, sum, contribute)
-  }
-  function translate(error: unknown): never {
-    if (!(error instanceof NexusError)) throw error
-    const { code, details } = error
-    if (code === 'no-attestation') throw new Impossible(say('give.no-person'))
-    if (code === 'other-account') throw new Impossible(say('give.other-account', { account: `${details['other']}` }))
-    if (code === 'paid-by-other')
-      throw new Impossible(say('give.paid-by-other', { number: Number(details['projectId']) }))
-    throw error
+    const texts = [...gifts].map(([projectId, assets]) => `${projectId}=${assets}`)
+    return (await planAction(account, giveToProjects, { round: address, token: `${token}`, gifts: texts.join(' ') }))
+      .calls
   }
   return (
     <>
       {sum > 0n && <p key={amount(sum)}>{say('give.text', { amount: amount(sum), until })}</p>}
       <Sending
-        name={`give.${address}`}
+        name={only === undefined ? `give.${address}` : `give.${address}.${only}`}
         plan={plan}
         changed={changed}
         done={done}

@@ -10,7 +10,15 @@ export function RoundsPage() {
   const [search, setSearch] = useSearch()
   const list = useListing('rounds', { search, orderBy: 'newest' }, (directory, query) => directory.rounds(query))
   return (
-    <Page title={words.say('home.rounds')} lead={words.say('rounds.lead')}>
+    <Page
+      title={words.say('home.rounds')}
+      lead={words.say('rounds.lead')}
+      actions={
+        <a className="button" href="#/round/new">
+          {words.say('new.title')}
+        </a>
+      }
+    >
       <SearchField search={search} changed={setSearch} />
       <Listing list={list} route="round" none={words.say('home.no-rounds')}>
         {rounds => (

@@ -1,12 +1,9 @@
-import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { giftWord } from '@nexus/funding/chain/gift'
-import type { Given } from '@nexus/funding/chain/ledger'
+import { withdrawGift } from '@nexus/funding/actions/gifts'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
-import { type Address, isAddressEqual, zeroHash } from 'viem'
-import { useSuite } from '../chain/suite.tsx'
-import { Action } from '../wallet/action.tsx'
+import { useRef } from 'react'
+import { type Address, isAddressEqual } from 'viem'
+import { ActionButton } from '../actions/action-form.tsx'
 import { ChooseAccount } from '../wallet/choose-account.tsx'
-import { sentBefore } from '../wallet/sent.ts'
 import * as formats from '../words/formats.ts'
 import { useTitle } from './project.tsx'
 import type { RoundState } from './read.ts'
@@ -21,14 +18,12 @@ interface MineProps {
 /** The gifts of an account, and how to take them back. */
 export function Mine({ state, account, changed }: MineProps) {
   const { say } = useRoundWords()
-  const suite = useSuite()
+  /** What was just taken back stays, with its result. */
+  const shown = useRef(new Set<string>()).current
   if (!account) return <ChooseAccount />
-  const { given, projects, address } = state.round
-  const giftTo = (projectId: number) =>
-    given.find(gift => gift.projectId === projectId && isAddressEqual(gift.contributor, account))
-  // what was just taken back stays, with its result
-  const isSent = ({ projectId }: ProjectOnChain) => sentBefore(suite, backName(address, projectId)) !== null
-  const mine = projects.filter(project => giftTo(project.projectId) || isSent(project))
+  const own = state.round.given.filter(({ contributor }) => isAddressEqual(contributor, account))
+  for (const { projectId } of own) shown.add(`${account} ${projectId}`)
+  const mine = state.round.projects.filter(({ projectId }) => shown.has(`${account} ${projectId}`))
   return (
     <>
       <p>
@@ -41,7 +36,7 @@ export function Mine({ state, account, changed }: MineProps) {
             key={project.projectId}
             state={state}
             project={project}
-            gift={giftTo(project.projectId)}
+            units={own.find(({ projectId }) => projectId === project.projectId)?.units ?? 0n}
             changed={changed}
           />
         ))}
@@ -50,32 +45,29 @@ export function Mine({ state, account, changed }: MineProps) {
   )
 }
 
-const backName = (round: Address, projectId: number) => `take-back.${round}.${projectId}`
-
 interface GiftProps extends Pick<MineProps, 'state' | 'changed'> {
   project: ProjectOnChain
-  gift: Given | undefined
+  units: bigint
 }
 
-function Gift({ state: { round, asset }, project, gift, changed }: GiftProps) {
-  const { say, locale } = useRoundWords()
+function Gift({ state: { round, asset }, project, units, changed }: GiftProps) {
+  const { locale } = useRoundWords()
   const title = useTitle(project)
-  const { projectId } = project
-  const nothing = [...(gift?.byToken.keys() ?? [])].map(token => giftWord({ projectId, token, assets: 0n }))
-  const call = { address: round.address, abi: quadraticRoundAbi, functionName: 'contribute', args: [zeroHash, nothing] }
   return (
     <li className="gift">
       <span>
-        {title}: <strong>{formats.amount(locale, gift?.units ?? 0n, asset)}</strong>
+        {title}: <strong>{formats.amount(locale, units, asset)}</strong>
       </span>
-      <Action
-        button={say('mine.back')}
-        text={say('mine.back-text', { project: title })}
-        name={backName(round.address, projectId)}
-        plan={async () => [call]}
+      <ActionButton
+        action={withdrawGift}
+        given={{ round: round.address, project: `${project.projectId}` }}
+        isOffered={units > 0n && project.status === 'accepted'}
         changed={changed}
-        result={say('mine.returned', { project: title })}
-      />
+      >
+        <p>
+          <strong>{title}</strong>
+        </p>
+      </ActionButton>
     </li>
   )
 }

@@ -1,54 +1,54 @@
-import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { type Address, type Log, parseEventLogs, toFunctionSelector } from 'viem'
-import type { Suite } from '../chain/open.ts'
+import { openRound } from '@nexus/funding/actions/powers'
+import { lazy, Suspense } from 'react'
+import { type Address, type Log, parseEventLogs } from 'viem'
+import { usePlanner } from '../actions/calls.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { addressIn } from '../ui/address.tsx'
-import { Field, type Typed } from '../ui/form.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { useLive } from '../ui/live.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { planGate } from './gate.ts'
-import { RoundFields, termsIn } from './terms.tsx'
+import { OpenFields, openingTexts } from './open-fields.tsx'
+import { findPower } from './roles.ts'
 import { useRoundWords } from './words.ts'
 
-/** Whether the institutions let an account open rounds. */
-async function canOpen({ client, manifest }: Suite, account: Address, factory: Address): Promise<boolean> {
-  const item = roundFactoryAbi.find(one => one.type === 'function' && one.name === 'openRound')
-  if (!item) throw new Error('the factory opens no rounds')
-  const [isAllowed] = await client.readContract({
-    ...{ address: manifest.accessManager, abi: accessManagerAbi, functionName: 'canCall' },
-    args: [account, factory, toFunctionSelector(item)],
-  } as const)
-  return isAllowed
-}
+const OpenProposal = lazy(async () => ({ default: (await import('./open-proposal.tsx')).OpenProposal }))
 
-/** A city opens a round here, without a file of terms. */
+/** A city opens a round here, without a file of terms. A seat proposes one. */
 export function OpenRoundPage() {
   const { say } = useRoundWords()
   const suite = useSuite()
+  const planAction = usePlanner()
+  const own = useOwnAccount()
+  const { data: way, pending } = useLive(`opens rounds ${own}`, async () =>
+    own && suite.manifest.funding ? findPower(suite, own, 'openRound') : null,
+  )
 
   async function plan(account: Address, typed: Typed): Promise<Call[]> {
-    const { factory, attestations } = suite.manifest.funding ?? {}
-    const [asset] = Object.values(suite.manifest.assets)
-    if (!factory || !attestations || !asset) throw new Impossible(say('new.no-service'))
-    const terms = termsIn(typed, Number((await suite.client.getBlock()).timestamp))
-    if (!terms) throw new Impossible(say('new.dates'))
-    const office = typed('office') ? addressIn(typed('office')) : account
-    if (!office) throw new Impossible(say('run.bad-resident'))
-    if (!(await canOpen(suite, account, factory))) throw new Impossible(say('new.no-power'))
-    const gate = await planGate(suite, office)
+    const reviewer = addressIn(typed('office')) ?? account
+    const gate = await planGate(suite, addressIn(typed('attester')) ?? reviewer)
     if (!gate) throw new Impossible(say('new.no-service'))
-    const args = [{ ...terms, asset, reviewer: office, gate: gate.address }]
-    return [...gate.calls, { address: factory, abi: roundFactoryAbi, functionName: 'openRound', args }]
+    const { calls } = await planAction(account, openRound, openingTexts(suite, typed, reviewer, gate.address))
+    return [...gate.calls, ...calls]
   }
 
+  if (way === undefined) return pending
+  if (way && way !== 'self')
+    return (
+      <Suspense fallback={pending}>
+        <OpenProposal body={way} />
+      </Suspense>
+    )
   return (
     <>
       <h1>{say('new.title')}</h1>
       <p>{say('new.text')}</p>
+      {way === null && <p role="note">{say('new.who')}</p>}
       <Sending name="round.new" hasDraft plan={plan} result={logs => <Opened logs={logs} />}>
-        <RoundFields />
-        <Field label={say('new.office')} name="office" isCode />
+        <OpenFields />
         <p>{say('new.wallet')}</p>
       </Sending>
     </>

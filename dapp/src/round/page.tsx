@@ -1,26 +1,30 @@
+import { applyToRound } from '@nexus/funding/actions/projects'
 import { MOST_GIFT } from '@nexus/funding/chain/gift'
-import { isRegister } from '@nexus/funding/residents/register'
 import { dataText } from '@nexus/governance/published-text'
 import { estimateMatch } from '@nexus/lib/actions/estimate-match'
 import { lazy, Suspense, useDeferredValue, useMemo, useState } from 'react'
 import type { Address } from 'viem'
+import { ActionButton } from '../actions/action-form.tsx'
 import { assetsIn } from '../ui/amount.tsx'
 import { Select } from '../ui/form.tsx'
 import { Card, Empty, Page, Split } from '../ui/layout.tsx'
+import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
-import { keepOnce } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import { Stats } from '../ui/stats.tsx'
 import { Timeline } from '../ui/timeline.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
-import { Apply } from './apply.tsx'
+import { Applications } from './applications.tsx'
 import { Computed } from './computed.tsx'
 import { Give } from './give.tsx'
 import { Mine } from './mine.tsx'
+import { useNames } from './names.ts'
 import { phaseText } from './phase.ts'
 import { Project } from './project.tsx'
-import { type RoundState, readRoundState } from './read.ts'
+import type { RoundState } from './read.ts'
+import { type RoundView, readRoundView } from './read-page.ts'
+import { Reviewer } from './reviewer.tsx'
 import { Run } from './run.tsx'
 import { useRoundWords } from './words.ts'
 import './round.css'
@@ -28,19 +32,16 @@ import './round.css'
 const Report = lazy(async () => ({ default: (await import('./report.tsx')).Report }))
 
 export function RoundPage({ address }: { address: Address }) {
-  const { data, again, pending } = useLive(`round ${address}`, async suite => {
-    const state = await readRoundState(suite, address)
-    const { gate } = state.round.terms
-    return { state, hasCredits: await keepOnce(`is register ${gate}`, () => isRegister(suite, gate)) }
-  })
-  if (!data) return pending
-  return <RoundScreen {...data} changed={again} />
+  const { data, again, pending } = useLive(`round ${address}`, suite => readRoundView(suite, address))
+  return data ? <RoundScreen view={data} changed={again} /> : pending
 }
 
 /** By number of the project, as it is typed. */
 type Typed = Readonly<Record<number, string>>
 
-function RoundScreen({ state, hasCredits, changed }: { state: RoundState; hasCredits: boolean; changed: () => void }) {
+function RoundScreen({ view, changed }: { view: RoundView; changed: () => void }) {
+  const { state, hasCredits, applicants } = view
+  const names = useNames(applicants)
   const words = useRoundWords()
   const { say, locale } = words
   const { description, round, asset, tokens } = state
@@ -60,6 +61,11 @@ function RoundScreen({ state, hasCredits, changed }: { state: RoundState; hasCre
   }, [counted, token, account, description])
   const title = dataText(terms.metadataURI) || say('round.unnamed')
   const givenAssets = projects.reduce((sum, one) => sum + (one.status === 'accepted' ? one.contributed : 0n), 0n)
+  const byProject = new Map(applicants.map(applicant => [applicant.projectId, applicant]))
+  const listed = projects.flatMap(project => {
+    const applicant = byProject.get(project.projectId)
+    return applicant ? { project, applicant } : []
+  })
   const isOpen = phase === 'contribution' && !hasCredits
   return (
     <Page
@@ -103,8 +109,9 @@ function RoundScreen({ state, hasCredits, changed }: { state: RoundState; hasCre
             <Card title={say('rules.title')}>
               <p>{say('rounds.lead')}</p>
               <Dates round={round} />
+              <Facts rows={[[say('run.reviewer'), <Reviewer key="reviewer" view={view} />]]} />
               <Computed state={state} />
-              <Run state={state} hasCredits={hasCredits} changed={changed} />
+              <Run view={view} changed={changed} />
             </Card>
           </>
         }
@@ -113,7 +120,7 @@ function RoundScreen({ state, hasCredits, changed }: { state: RoundState; hasCre
         {projects.length === 0 && <Empty>{say('projects.none')}</Empty>}
         {round.phase === 'application' && round.timestamp < terms.applyUntil && (
           <div className="actions">
-            <Apply round={round} changed={changed} />
+            <ActionButton action={applyToRound} given={{ round: round.address }} changed={changed} isMain />
           </div>
         )}
         {isOpen && projects.length > 0 && <p>{say('give.choose')}</p>}
@@ -127,11 +134,12 @@ function RoundScreen({ state, hasCredits, changed }: { state: RoundState; hasCre
           />
         )}
         <ul className="projects cards">
-          {projects.map(project => (
+          {listed.map(({ project, applicant }) => (
             <Project
               key={project.projectId}
               state={state}
               project={project}
+              named={{ round: round.address, applicant, names }}
               estimate={estimates[project.projectId]}
               giftAsset={tokens[token] ?? asset}
               {...(isOpen && {
@@ -141,6 +149,7 @@ function RoundScreen({ state, hasCredits, changed }: { state: RoundState; hasCre
             />
           ))}
         </ul>
+        <Applications view={view} names={names} />
       </Split>
       <details className="card" onToggle={({ currentTarget }) => setReportOpen(currentTarget.open)}>
         <summary>{say('report.title')}</summary>

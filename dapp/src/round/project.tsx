@@ -1,11 +1,15 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import type { ProjectEstimate } from '@nexus/funding/chain/estimate'
+import { roundPage } from '@nexus/funding/chain/parts'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
+import { Markdown } from '../actions/markdown.tsx'
 import { AmountField } from '../ui/amount.tsx'
+import { Badge } from '../ui/badge.tsx'
 import { Bar } from '../ui/bar.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
+import type { Named } from './application.tsx'
 import { readDossier } from './dossier.ts'
 import type { RoundState } from './read.ts'
 import { useRoundWords } from './words.ts'
@@ -21,9 +25,18 @@ export function useTitle(project: ProjectOnChain): string {
   return language === 'ar' ? `\u2068${name}\u2069` : name // so that quotes and dots around it stay in their place
 }
 
+const MAX_EXCERPT = 280
+
+/** The project's page has the whole text. */
+function excerptOf(description: string): string {
+  const letters = [...description]
+  return letters.length > MAX_EXCERPT ? `${letters.slice(0, MAX_EXCERPT).join('')}…` : description
+}
+
 interface ProjectProps {
   state: RoundState
   project: ProjectOnChain
+  named: Named
   /** With the donations that the reader typed. */
   estimate: ProjectEstimate | undefined
   typed?: string
@@ -33,27 +46,33 @@ interface ProjectProps {
   type?: (text: string) => void
 }
 
-export function Project({ state: { round, asset }, project, estimate, typed = '', giftAsset, type }: ProjectProps) {
+export function Project({
+  state: { round, asset },
+  project,
+  named,
+  estimate,
+  typed = '',
+  giftAsset,
+  type,
+}: ProjectProps) {
   const { say, locale } = useRoundWords()
   const title = useTitle(project)
   const description = useDossier(project)?.description
-  const { status, contributed, contributors, uri, heldUntil } = project
+  const { status, contributed, contributors, heldUntil } = project
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const isFinal = round.status === 'matched'
   const { matchedAssets: matched = 0n, changeAssets = 0n } = estimate ?? {}
   return (
     <li className="card">
-      <h3>{title}</h3>
-      {description && !uri.startsWith('https://') && (
-        <p className="project-text" dir="auto">
-          {description}
+      <h3>
+        <a href={roundPage(round.address, named.applicant.applicant)}>{title}</a>
+      </h3>
+      {named.names.namesakesOf(named.applicant).length > 0 && (
+        <p className="said">
+          <Badge tone="warm">{say('namesake.badge')}</Badge> <code>{project.recipient}</code>
         </p>
       )}
-      {uri.startsWith('https://') && (
-        <a href={uri} rel="noreferrer">
-          {say('project.read')}
-        </a>
-      )}
+      {description && <Markdown text={excerptOf(description)} />}
       {status !== 'accepted' ? (
         <p>{say('project.out')}</p>
       ) : (

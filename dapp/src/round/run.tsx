@@ -1,287 +1,126 @@
-import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { lineOf } from '@nexus/funding/chain/line'
-import type { Application, ProjectOnChain, RoundOnChain } from '@nexus/funding/chain/round'
-import { isPosted, tokensOf } from '@nexus/funding/chain/terms'
-import { printable } from '@nexus/kit/printable'
+import { offerCredits } from '@nexus/funding/actions/credits'
+import { strikeDonor } from '@nexus/funding/actions/gifts'
+import { tallyRound } from '@nexus/funding/actions/payouts'
+import { fundPool, recoverTransfer, refundPool, returnTransfer, sendLeftover } from '@nexus/funding/actions/pool'
+import { cancelRound } from '@nexus/funding/actions/powers'
+import { isUnstarted, readPoolRefund } from '@nexus/funding/chain/payouts'
+import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
+import type { RoundOnChain } from '@nexus/funding/chain/round'
+import { isPosted } from '@nexus/funding/chain/terms'
+import { connect } from '@nexus/lib/connect'
 import { lazy, Suspense, useState } from 'react'
-import { type Address, zeroAddress } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
-import { useSuite } from '../chain/suite.tsx'
-import { AmountField, assetsIn } from '../ui/amount.tsx'
-import { useRead } from '../ui/read.ts'
-import { Action } from '../wallet/action.tsx'
-import { usePaying } from '../wallet/paying.ts'
-import { type Call, isAccepted } from '../wallet/send.ts'
-import { Impossible } from '../wallet/sending.tsx'
+import type { Address } from 'viem'
+import { ActionButton } from '../actions/action-form.tsx'
+import type { Suite } from '../chain/open.ts'
+import { useLive } from '../ui/live.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
-import { useMoneyWords } from '../words/money/texts.ts'
 import { Attest } from './attest.tsx'
-import { readTitle } from './dossier.ts'
-import { useTitle } from './project.tsx'
-import type { RoundState } from './read.ts'
-import { onRound, Review, useReviewingRail } from './review.tsx'
+import { Decide } from './decide.tsx'
+import { readRoundState } from './read.ts'
+import type { RoundView } from './read-page.ts'
+import { useRoles } from './roles.ts'
 import { useRoundWords } from './words.ts'
 
 /** Apart, because most rounds compute their shares on the chain. */
 const Posts = lazy(() => import('../legacy/round/posts.tsx').then(({ Posts }) => ({ default: Posts })))
 
 interface RunProps {
-  state: RoundState
-  changed: () => void
+  view: RoundView
+  changed(): void
 }
 
-/** The steps of a city, its reviewer and its attester, and those that anybody can take for a round. */
-export function Run({ state, hasCredits, changed }: RunProps & { hasCredits: boolean }) {
-  const { say } = useRoundWords()
-  const { round } = state
-  const { phase, projects, applications } = round
-  const rail = useReviewingRail(round)
-  if (phase === 'cancelled') return null
-  const isRunning = phase === 'application' || phase === 'contribution' || phase === 'review'
-  const accepted = projects.filter(({ status }) => status === 'accepted')
+/** The steps of a round's organisers, and those that anybody can take. They read nothing until they are unfolded. */
+export function Run(props: RunProps) {
+  const [wasOpened, setOpened] = useState(false)
   return (
-    <details className="run">
-      <summary>{say('run.title')}</summary>
-      {rail && (
-        <p>
-          <a href={`#/proposal/${rail.railId}/new`}>{say('run.by-rail', { rail: printable(rail.name) })}</a>
-        </p>
-      )}
-      <div className="actions">
-        {isRunning && <Fund state={state} changed={changed} />}
-        <Found round={round} changed={changed} />
-        {isRunning && phase !== 'review' && !hasCredits && <Attest round={round} />}
-        {phase === 'matching' && !isPosted(round.terms.variant) && (
-          <Action
-            changed={changed}
-            name={`push.${round.address}`}
-            button={say('run.push')}
-            text={say('run.push-text')}
-            plan={async () => [onRound(round, 'tally', [MOST_AT_ONCE])]}
-            result={say('run.pushed')}
-          />
-        )}
-        {phase === 'payout' && <Rest state={state} changed={changed} />}
-      </div>
-      {phase === 'matching' && isPosted(round.terms.variant) && (
-        <Suspense>
-          <Posts round={round} changed={changed} />
-        </Suspense>
-      )}
-      {phase === 'application' && applications.length > 0 && (
-        <>
-          <h3>{say('run.applications')}</h3>
-          <ul className="list">
-            {applications.map(application => (
-              <Applicant key={application.applicant} round={round} application={application} changed={changed} />
-            ))}
-          </ul>
-        </>
-      )}
-      <ul className="list">
-        {accepted.map(project =>
-          phase === 'payout' ? (
-            <Payout key={project.projectId} state={state} project={project} changed={changed} />
-          ) : (
-            isRunning && <Exclude key={project.projectId} round={round} project={project} changed={changed} />
-          ),
-        )}
-      </ul>
+    <details className="run" onToggle={() => setOpened(true)}>
+      <summary>{useRoundWords().say('run.title')}</summary>
+      {wasOpened && <Steps {...props} />}
     </details>
   )
 }
 
-/** Projects that one transaction looks at: about 8 million gas. */
-const MOST_AT_ONCE = 1_000n
+async function hasRefund(suite: Suite, round: RoundOnChain, account: Address): Promise<boolean> {
+  const isOver = round.status === 'matched' || round.status === 'cancelled' || (await isUnstarted(suite, round))
+  return isOver && ((await readPoolRefund(suite, round, account)) ?? 0n) > 0n
+}
 
-function Fund({ state: { round, asset }, changed }: RunProps) {
+async function readMoney(suite: Suite, address: Address, account: Address | null) {
+  const { round } = await readRoundState(suite, address)
+  const [transfers, isRefundDue] = await Promise.all([
+    readPlainTransfers(await connect(suite.base, suite.manifest), round),
+    account !== null && hasRefund(suite, round, account),
+  ])
+  return { transfers, isRefundDue }
+}
+
+function Steps({ view: { state, hasCredits }, changed }: RunProps) {
   const { say, locale } = useRoundWords()
-  const money = useMoneyWords()
-  const pay = usePaying()
-  const [text, setText] = useState('')
-  const token = round.terms.asset
-  const amount = (assets: bigint) => formats.amount(locale, assets, asset)
-
-  async function plan(account: Address): Promise<Call[]> {
-    const assets = assetsIn(text, asset)
-    if (assets === null) throw new Impossible(money.say('pool.no-amount'))
-    return pay(account, asset, assets, onRound(round, 'fundPool', [assets]))
+  const account = useOwnAccount()
+  const { round, tokens } = state
+  const { address, phase, terms, leftoverAssets, unmatchedAssets } = round
+  const { reviews, cancels, problem } = useRoles(terms.reviewer)
+  const money = useLive(`round money ${address} ${account}`, suite => readMoney(suite, address, account))
+  const { transfers = [], isRefundDue = false } = money.data ?? {}
+  const isGiving = phase === 'application' || phase === 'contribution'
+  const isRunning = isGiving || phase === 'review'
+  const step = {
+    given: { round: address },
+    changed() {
+      money.again()
+      changed()
+    },
   }
   return (
-    <Action
-      changed={changed}
-      plan={plan}
-      name={`fund.${round.address}`}
-      button={say('run.fund')}
-      text={say('run.fund-text')}
-      result={logs => say('run.funded', { amount: amount(sumOf(transfersIn(logs, { token, to: [round.address] }))) })}
-    >
-      <AmountField label={money.say('pool.amount')} asset={asset} value={text} changed={setText} />
-    </Action>
-  )
-}
-
-/** Money that came by a plain transfer: for the pool until the review ends, then for the commons. */
-function Found({ round, changed }: { round: RoundOnChain; changed: () => void }) {
-  const { say } = useRoundWords()
-  const suite = useSuite()
-  const call = onRound(round, 'fundPool', [0n])
-  const key = `found ${round.address} ${round.atBlock}`
-  const { data: isThere } = useRead(key, () => isAccepted(suite, zeroAddress, call))
-  if (!isThere) return null
-  return (
-    <Action
-      changed={changed}
-      name={`found.${round.address}`}
-      button={say('run.found')}
-      text={say('run.found-text')}
-      plan={async () => [call]}
-      result={say('run.found-done')}
-    />
-  )
-}
-
-interface ApplicantProps {
-  round: RoundOnChain
-  application: Application
-  changed: () => void
-}
-
-function Applicant({ round, application: { applicant, dossierHash, uri }, changed }: ApplicantProps) {
-  const { say } = useRoundWords()
-  const { data } = useRead(`title ${dossierHash} ${uri}`, () => readTitle(uri, dossierHash))
-  const review = (isAccepted: boolean) => (reasonHash: `0x${string}`) =>
-    onRound(round, 'review', [applicant, dossierHash, isAccepted, reasonHash])
-  return (
-    <li>
-      <strong>{data ?? applicant}</strong>{' '}
-      {uri.startsWith('https://') && (
-        <a href={uri} rel="noreferrer">
-          {say('project.read')}
-        </a>
-      )}
+    <>
+      {money.error !== undefined && money.pending}
+      {problem}
+      {!account && <p className="source">{say('project.sign-in')}</p>}
       <div className="actions">
-        {(['accept', 'reject'] as const).map(name => (
-          <Review
-            key={name}
-            {...{ round, changed, name: `${name}.${applicant}` }}
-            button={say(`run.${name}`)}
-            text={say(`run.${name}-text`)}
-            call={review(name === 'accept')}
-          />
-        ))}
-      </div>
-    </li>
-  )
-}
-
-interface OfProject {
-  round: RoundOnChain
-  project: ProjectOnChain
-  changed: () => void
-}
-
-function Exclude({ round, project, changed }: OfProject) {
-  const { say } = useRoundWords()
-  const { projectId } = project
-  return (
-    <li className="gift">
-      <span>{useTitle(project)}</span>
-      <Review
-        {...{ round, changed, name: `exclude.${projectId}` }}
-        button={say('run.exclude')}
-        text={say('run.exclude-text')}
-        call={reasonHash => onRound(round, 'disqualify', [projectId, reasonHash])}
-      />
-    </li>
-  )
-}
-
-function Payout({ state: { round, tokens }, project, changed }: Omit<OfProject, 'round'> & RunProps) {
-  const { say, locale } = useRoundWords()
-  const suite = useSuite()
-  const title = useTitle(project)
-  const { projectId, recipient, released, forfeited } = project
-
-  /** All that is due now: what people gave in each token, and the part of the pool. */
-  async function plan(account: Address): Promise<Call[]> {
-    const { leaf, path } = lineOf(round, projectId)
-    const wanted = [
-      ...tokensOf(round.terms).map((_, n) => onRound(round, 'collectContributed', [projectId, n, recipient])),
-      onRound(round, 'collectMatch', [projectId, recipient, leaf, path]),
-    ]
-    const isDue = await Promise.all(wanted.map(call => isAccepted(suite, account, call)))
-    const calls = wanted.filter((_, n) => isDue[n])
-    if (calls.length === 0) throw new Impossible(say('run.nothing-due'))
-    return calls
-  }
-  return (
-    <li>
-      <div className="actions">
-        <Action
-          changed={changed}
-          plan={plan}
-          name={`pay.${projectId}.${round.address}`}
-          button={say('run.pay', { project: title })}
-          text={say('run.pay-text')}
-          result={logs => {
-            const paid = tokensOf(round.terms).flatMap((token, n) => {
-              const assets = sumOf(transfersIn(logs, { token, from: [round.address], to: [recipient] }))
-              return tokens[n] && assets > 0n ? [formats.amount(locale, assets, tokens[n])] : []
-            })
-            return say('run.paid', { amount: new Intl.ListFormat(locale).format(paid) })
-          }}
+        <ActionButton {...step} action={fundPool} isOffered={isRunning} />
+        {isGiving && (hasCredits ? <ActionButton {...step} action={offerCredits} /> : <Attest round={round} />)}
+        {phase !== 'application' && <ActionButton {...step} action={strikeDonor} isOffered={isRunning} />}
+        <ActionButton
+          {...step}
+          action={tallyRound}
+          given={{ round: address, batch: '' }}
+          isOffered={phase === 'matching' && !isPosted(terms.variant)}
         />
-        {released < round.terms.milestoneBps.length && !forfeited && !round.hasLapsed && (
-          <>
-            <Review
-              {...{ round, changed, name: `release.${projectId}` }}
-              button={say('run.release', { project: title })}
-              text={say('run.release-text')}
-              call={reasonHash => onRound(round, 'release', [projectId, reasonHash])}
-            />
-            <Review
-              {...{ round, changed, name: `forfeit.${projectId}` }}
-              button={say('run.forfeit', { project: title })}
-              text={say('run.forfeit-text')}
-              call={reasonHash => {
-                const { leaf, path } = lineOf(round, projectId)
-                return onRound(round, 'forfeit', [projectId, leaf, path, reasonHash])
-              }}
-            />
-          </>
+        <ActionButton {...step} action={sendLeftover} isOffered={leftoverAssets > (unmatchedAssets ?? 0n)} />
+        {account && (
+          <ActionButton
+            {...step}
+            action={refundPool}
+            given={{ round: address, funder: account }}
+            isOffered={isRefundDue}
+          />
         )}
+        <ActionButton {...step} action={recoverTransfer} isOffered={transfers.some(({ goesTo }) => goesTo)} />
+        {tokens.map((token, n) => {
+          const found = transfers.find(one => one.token === token.address && one.isReturnable)
+          return (
+            <Decide
+              {...step}
+              key={token.address}
+              way={reviews}
+              action={returnTransfer}
+              given={{ round: address, token: `${n}` }}
+              isOffered={found !== undefined}
+            >
+              {found?.assets ? (
+                <p>{say('run.stray', { amount: formats.amount(locale, found.assets, token) })}</p>
+              ) : null}
+            </Decide>
+          )
+        })}
+        <Decide {...step} way={cancels} action={cancelRound} isOffered={isRunning || phase === 'matching'} />
       </div>
-    </li>
-  )
-}
-
-/** The part of the pool that was not matched goes back to who paid it. */
-function Rest({ state: { round, asset }, changed }: RunProps) {
-  const { say, locale } = useRoundWords()
-  const money = useMoneyWords()
-  const { client } = useSuite()
-  const token = round.terms.asset
-  if (round.unmatchedAssets === null) return null // a round of the first release, which gives it to the commons
-  async function plan(account: Address): Promise<Call[]> {
-    const assets = await client.readContract({
-      ...{ address: round.address, abi: quadraticRoundAbi, functionName: 'refundablePool', args: [account] },
-    } as const)
-    if (assets === 0n) throw new Impossible(say('run.no-rest'))
-    return [onRound(round, 'refundPool', [account])]
-  }
-  return (
-    <Action
-      changed={changed}
-      plan={plan}
-      name={`rest.${round.address}`}
-      button={say('run.rest')}
-      text={say('run.rest-text')}
-      result={logs =>
-        money.say('pool.collected', {
-          amount: formats.amount(locale, sumOf(transfersIn(logs, { token, from: [round.address] })), asset),
-        })
-      }
-    />
+      {phase === 'matching' && isPosted(terms.variant) && (
+        <Suspense>
+          <Posts round={round} changed={changed} />
+        </Suspense>
+      )}
+    </>
   )
 }

@@ -1,3 +1,4 @@
+import { areTimesInOrder } from '@nexus/funding/actions/powers'
 import { zeroAddress } from 'viem'
 import { Field, type Typed } from '../ui/form.tsx'
 import { useRoundWords } from './words.ts'
@@ -20,20 +21,27 @@ export function RoundFields() {
   )
 }
 
-/** The terms in `RoundFields`. A period includes its first and its last day, in UTC. @returns null if the dates are out of order, or past */
-export function termsIn(typed: Typed, now: number) {
+/** The dates in `RoundFields`. A period includes its first and its last day, in UTC. */
+export function timesIn(typed: Typed) {
   const start = (name: string) => Date.parse(`${typed(name)}T00:00:00Z`) / 1_000
   const end = (name: string) => start(name) + DAY
-  const [apply, from, until, review, payout] = [end('apply'), start('from'), end('until'), end('review'), end('payout')]
-  if (!(now < apply && apply <= from && from < until && until < review && review < payout)) return null
+  return {
+    applyUntil: end('apply'),
+    contributeFrom: start('from'),
+    contributeUntil: end('until'),
+    reviewUntil: end('review'),
+    payoutUntil: end('payout'),
+  }
+}
+
+/** The terms in `RoundFields`. @returns null if the dates are out of order, or past */
+export function termsIn(typed: Typed, now: number) {
+  const times = timesIn(typed)
+  if (!areTimesInOrder(times, now)) return null
   return {
     variant: 0,
     capBps: Number(typed('cap')) * 100,
-    applyUntil: apply,
-    contributeFrom: from,
-    contributeUntil: until,
-    reviewUntil: review,
-    payoutUntil: payout,
+    ...times,
     results: zeroAddress,
     postedParameter: 0n,
     milestoneBps: [10_000],

@@ -1,15 +1,17 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { amountValue } from '@nexus/cover/onchain/actions/message'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { lapseRound } from '@nexus/funding/actions/payouts'
+import { roundCall } from '@nexus/funding/chain/contribution'
 import type { RoundOnChain } from '@nexus/funding/chain/round'
 import { isRight, knowRound } from '@nexus/funding/legacy/known-round'
 import { type PostOnChain, readPost } from '@nexus/funding/legacy/posted/read'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, zeroAddress } from 'viem'
+import { ActionButton } from '../../actions/action-form.tsx'
 import type { Suite } from '../../chain/open.ts'
 import { useSuite } from '../../chain/suite.tsx'
 import { roundsOn } from '../../round/read.ts'
-import { onRound } from '../../round/review.tsx'
 import { useRoundWords } from '../../round/words.ts'
 import { useLive } from '../../ui/live.tsx'
 import { Action } from '../../wallet/action.tsx'
@@ -29,7 +31,7 @@ const postsAt = ({ manifest }: Suite) =>
 async function readPosts(suite: Suite, round: Address) {
   const { client, chain } = suite
   const at = postsAt(suite)
-  const [known, posted, token, bondAssets] = await Promise.all([
+  const [known, posted, token, bondAssets, hasFailed] = await Promise.all([
     knowRound(roundsOn(suite), round),
     readEvents(client, {
       ...at,
@@ -40,6 +42,7 @@ async function readPosts(suite: Suite, round: Address) {
     } as const),
     client.readContract({ ...at, functionName: 'asset' }),
     client.readContract({ ...at, functionName: 'postBondAssets' }),
+    client.readContract({ ...at, functionName: 'hasFailed', args: [round] }),
   ])
   if (!known) return null // gifts can still change
   const posts = posted.map(async ({ args: { postId } }): Promise<Post> => {
@@ -48,6 +51,7 @@ async function readPosts(suite: Suite, round: Address) {
   })
   return {
     posts: await Promise.all(posts),
+    hasFailed,
     posting: known.right.posting,
     now: known.round.timestamp,
     bond: { assets: bondAssets, asset: await assetAt(suite, token) },
@@ -62,7 +66,7 @@ export function Posts({ round, changed }: { round: RoundOnChain; changed: () => 
   const { address } = round
   const { data, again } = useLive(`posts ${address}`, suite => readPosts(suite, address))
   if (!data) return null
-  const { posts, posting, bond, now } = data
+  const { posts, posting, bond, now, hasFailed } = data
   const live = posts.filter(({ status }) => status === 'live')
   const wrong = live.filter(post => !post.isRight)
   const right = posts.find(post => post.isRight && (post.status === 'live' || post.status === 'final'))
@@ -92,7 +96,8 @@ export function Posts({ round, changed }: { round: RoundOnChain; changed: () => 
       ))}
       {right && !stands && <p>{say('posts.right', { time: time(right.challengeBy) })}</p>}
       <div className="actions">
-        {!right && (
+        {hasFailed && <ActionButton action={lapseRound} given={{ round: address }} changed={moved} />}
+        {!right && !hasFailed && (
           <Action
             changed={moved}
             plan={post}
@@ -119,7 +124,7 @@ export function Posts({ round, changed }: { round: RoundOnChain; changed: () => 
                     },
                   ]
                 : []),
-              { ...onRound(round, 'adoptResult'), sentence: sentenceOf('adoptResult') },
+              { ...roundCall(address, 'adoptResult'), sentence: sentenceOf('adoptResult') },
             ]}
             result={say('run.pushed')}
           />

@@ -1,35 +1,29 @@
-import { defaultGate } from '@nexus/funding/chain/network'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { type Applicant, listApplicants, readRoundSteps } from '@nexus/funding/chain/applicants'
+import { equalMilestones, MAX_MILESTONES } from '@nexus/funding/chain/milestones'
+import { roundPage } from '@nexus/funding/chain/parts'
 import { type RoundOnChain, readRound } from '@nexus/funding/chain/round'
 import { canRefundFunders, FORFEITS_TO_FUNDERS } from '@nexus/funding/chain/terms'
-import { isRegister } from '@nexus/funding/residents/register'
 import type { RailView } from '@nexus/governance/rail/read'
-import { useState } from 'react'
-import { type Address, isAddressEqual } from 'viem'
+import { readEvents } from '@nexus/runtime/events'
+import { Fragment, useState } from 'react'
+import type { Address } from 'viem'
 import type { Suite } from '../../chain/open.ts'
 import { useSuite } from '../../chain/suite.tsx'
-import { readTitle } from '../../round/dossier.ts'
-import { planGate } from '../../round/gate.ts'
+import { WholeApplication } from '../../round/application.tsx'
+import { useNames } from '../../round/names.ts'
 import { roundsOn } from '../../round/read.ts'
 import { RoundFields, termsIn } from '../../round/terms.tsx'
+import { useGate } from '../../round/use-gate.tsx'
 import { useRoundWords } from '../../round/words.ts'
 import { AddressField, addressIn } from '../../ui/address.tsx'
 import { Choices, Field, type Typed } from '../../ui/form.tsx'
 import { useLive } from '../../ui/live.tsx'
-import { keepOnce } from '../../ui/read.ts'
-import { Impossible, Sending } from '../../wallet/sending.tsx'
+import { Impossible } from '../../wallet/sending.tsx'
 import { nameWithId, roundName } from '../names.tsx'
 import { ActionForm, type FormProps } from './action-form.tsx'
 import { useBudgetAmount } from './budget-amount.tsx'
 import { useProposeWords } from './words.ts'
-
-const ONE_BPS = 10_000
-const MAX_MILESTONES = 6
-
-/** The last part takes what the division leaves. */
-function equalParts(count: number): number[] {
-  const part = Math.floor(ONE_BPS / count)
-  return [...Array<number>(count - 1).fill(part), ONE_BPS - part * (count - 1)]
-}
 
 export function OpenRoundForm(props: FormProps) {
   const { rail } = props
@@ -37,45 +31,23 @@ export function OpenRoundForm(props: FormProps) {
   const round = useRoundWords()
   const suite = useSuite()
   const { assets, field, missing } = useBudgetAmount(rail)
-  /** A gate that must be created before a round can name it. */
-  const [newGate, setNewGate] = useState<Awaited<ReturnType<typeof planGate>>>(null)
-  const usualGate = defaultGate(suite.manifest)
-
-  async function gateOf(office: Address | null): Promise<Address> {
-    if (!office && usualGate) return usualGate
-    if (office && (await isRegister(suite, office))) return office
-    const gate = office && (await planGate(suite, office))
-    if (!gate) throw new Impossible(round.say('new.no-service'))
-    if (gate.calls.length === 0) return gate.address
-    setNewGate(gate)
-    throw new Impossible(say('form.gate-first'))
-  }
+  const { usualGate, gateOf, remedy } = useGate()
 
   async function action(typed: Typed) {
-    setNewGate(null)
     const terms = termsIn(typed, Number((await suite.client.getBlock()).timestamp))
     if (!terms) throw new Impossible(round.say('new.dates'))
     if (!rail.budget) throw new Impossible(say('refused.no-budget'))
     const own = {
       asset: rail.budget.asset.address,
       capBps: terms.capBps + ((await canRefundFunders(roundsOn(suite))) ? FORFEITS_TO_FUNDERS : 0),
-      milestoneBps: equalParts(Number(typed('parts'))),
+      milestoneBps: equalMilestones(Number(typed('parts'))),
       reviewer: addressIn(typed('reviewer')) ?? rail.timelock,
       gate: await gateOf(addressIn(typed('office'))),
     }
     return { kind: 'openRound', terms: { ...terms, ...own }, assets } as const
   }
   return (
-    <ActionForm
-      {...props}
-      instead={missing}
-      action={action}
-      remedy={
-        newGate && (
-          <Sending name={`gate.${newGate.address}`} plan={async () => newGate.calls} result={say('form.gate-made')} />
-        )
-      }
-    >
+    <ActionForm {...props} instead={missing} action={action} remedy={remedy}>
       <RoundFields />
       {field}
       <Field
@@ -97,26 +69,47 @@ export function OpenRoundForm(props: FormProps) {
   )
 }
 
-/** The rail's rounds, newest first, with the titles of their dossiers by hash. */
-async function readRounds(suite: Suite, rail: RailView) {
-  const rounds = await Promise.all(rail.rounds.toReversed().map(address => readRound(roundsOn(suite), address)))
-  const dossiers = rounds.flatMap(({ applications, projects }) => [...applications, ...projects])
-  const titles = await Promise.all(
-    dossiers.map(async ({ uri, dossierHash }) => {
-      const title = await keepOnce(`title ${dossierHash} ${uri}`, () => readTitle(uri, dossierHash))
-      return [dossierHash, title && `“${title}”`] as const
-    }),
+/** The rail's rounds, newest first, each with those who applied. */
+const readRounds = (suite: Suite, rail: RailView, isReviewed: boolean) =>
+  listRounds(suite, rail, isReviewed).then(addresses =>
+    Promise.all(
+      addresses.toReversed().map(async address => {
+        const round = await readRound(roundsOn(suite), address)
+        return { ...round, applicants: listApplicants(await readRoundSteps(suite, [address], round.atBlock)) }
+      }),
+    ),
   )
-  return { rounds, titles: new Map(titles) }
+
+/** Others can name the rail as the reviewer of their rounds. */
+async function listRounds(suite: Suite, rail: RailView, isReviewed: boolean): Promise<readonly Address[]> {
+  if (!isReviewed || !suite.manifest.funding) return rail.rounds
+  const { client, factory, fromBlock } = roundsOn(suite)
+  const opened = await readEvents(client, {
+    address: factory,
+    abi: roundFactoryAbi,
+    eventName: 'RoundOpened',
+    args: { reviewer: rail.timelock },
+    fromBlock,
+    strict: true,
+  })
+  return opened.map(({ args }) => args.round)
 }
 
-/** Chooses one of the rail's rounds for which an action is possible. The newest is chosen at first. */
-function useRound({ rail }: FormProps, isPossible: (round: RoundOnChain) => boolean) {
+/** What a project's page has chosen. */
+const chosenByLink = (name: string) => new URLSearchParams(window.location.hash.split('?')[1]).get(name)
+
+/** Chooses one of the rail's rounds for which an action is possible: at first that of the link, or the newest. */
+function useRound({ rail, kind }: FormProps, isPossible: (round: RoundOnChain) => boolean) {
   const { say } = useProposeWords()
-  const { data, pending } = useLive(`rounds ${rail.rounds.join()}`, suite => readRounds(suite, rail))
-  const [chosen, setChosen] = useState<Address>()
-  const rounds = data?.rounds.filter(isPossible) ?? []
+  const isReviewed = kind !== 'fundRound'
+  const { data, pending } = useLive(`rounds ${rail.id} ${isReviewed} ${rail.rounds.join()}`, suite =>
+    readRounds(suite, rail, isReviewed),
+  )
+  const [chosen, setChosen] = useState(chosenByLink('round'))
+  const rounds = data?.filter(isPossible) ?? []
   const round = rounds.find(({ address }) => address === chosen) ?? rounds[0]
+  const applicants = round?.applicants ?? []
+  const names = useNames(applicants)
   const field = (
     <Choices
       key={rounds.length}
@@ -128,7 +121,7 @@ function useRound({ rail }: FormProps, isPossible: (round: RoundOnChain) => bool
     />
   )
   const missing = data ? !round && <p role="note">{say('none.round')}</p> : pending
-  return { round, address: round?.address ?? '0x', titles: data?.titles, field, missing }
+  return { round, address: round?.address ?? '0x', applicants, names, field, missing }
 }
 
 export function FundRoundForm(props: FormProps) {
@@ -146,22 +139,23 @@ export function FundRoundForm(props: FormProps) {
   )
 }
 
-const isReviewer = ({ rail }: FormProps, { terms }: RoundOnChain) => isAddressEqual(terms.reviewer, rail.timelock)
-
 const VERDICTS = ['accept', 'reject', 'later'] as const
 
 export function ReviewForm(props: FormProps) {
   const { say } = useProposeWords()
-  const { round, address, titles, field, missing } = useRound(
+  const { address, applicants, names, field, missing } = useRound(
     props,
-    one => isReviewer(props, one) && one.phase === 'application' && one.applications.length > 0,
+    one => one.phase === 'application' && one.applications.length > 0,
   )
-  const applications = round?.applications ?? []
+  const waiting = applicants.filter(({ status }) => status === 'waiting')
   // The name of a field has the dossier, so a verdict does not pass to one that replaces it.
-  const nameOf = ({ applicant, dossierHash }: (typeof applications)[number]) => `${address} ${applicant} ${dossierHash}`
+  const nameOf = ({ applicant, dossierHash }: Applicant) => `${address} ${applicant} ${dossierHash}`
+  const linked = ['round', 'applicant', 'dossier'].map(chosenByLink).join(' ')
+  const verdictOf = (one: Applicant) =>
+    VERDICTS.find(verdict => nameOf(one) === linked && verdict === chosenByLink('verb'))
   function action(typed: Typed) {
     const having = (verdict: string) =>
-      applications.filter(one => typed(nameOf(one)) === verdict).map(({ applicant }) => applicant)
+      waiting.filter(one => typed(nameOf(one)) === verdict).map(({ applicant }) => applicant)
     const [accept, reject] = [having('accept'), having('reject')]
     if (accept.length + reject.length === 0) throw new Impossible(say('form.choose'))
     return { kind: 'review', round: address, accept, reject } as const
@@ -169,15 +163,17 @@ export function ReviewForm(props: FormProps) {
   return (
     <ActionForm {...props} instead={missing} action={action}>
       {field}
-      {applications.map(application => (
-        <Choices
-          key={nameOf(application)}
-          label={nameWithId(titles?.get(application.dossierHash), application.applicant)}
-          name={nameOf(application)}
-          options={VERDICTS}
-          textOf={verdict => say(`form.${verdict}`)}
-          value="later"
-        />
+      {waiting.map(applicant => (
+        <Fragment key={nameOf(applicant)}>
+          <WholeApplication round={address} applicant={applicant} names={names} />
+          <Choices
+            label={nameWithId(`“${names.nameOf(applicant)}”`, applicant.applicant)}
+            name={nameOf(applicant)}
+            options={VERDICTS}
+            textOf={verdict => say(`form.${verdict}`)}
+            value={verdictOf(applicant) ?? 'later'}
+          />
+        </Fragment>
       ))}
     </ActionForm>
   )
@@ -188,16 +184,20 @@ const unreleased = ({ projects, terms }: RoundOnChain) =>
 
 export function ReleaseForm(props: FormProps) {
   const { say } = useProposeWords()
-  const { round, address, titles, field, missing } = useRound(
+  const words = useRoundWords()
+  const { round, address, applicants, names, field, missing } = useRound(
     props,
-    one => isReviewer(props, one) && one.status === 'matched' && unreleased(one).length > 0,
+    one => one.status === 'matched' && unreleased(one).length > 0,
   )
-  const labels = new Map(
-    (round ? unreleased(round) : []).map(one => [
-      one.projectId,
-      nameWithId(titles?.get(one.dossierHash), one.recipient),
-    ]),
+  const open = new Map(
+    (round ? unreleased(round) : []).flatMap(({ projectId }) =>
+      applicants.filter(one => one.projectId === projectId).map(one => [projectId, one] as const),
+    ),
   )
+  function labelOf(projectId: number): string {
+    const one = open.get(projectId)
+    return one ? nameWithId(`“${names.nameOf(one)}”`, one.recipient) : ''
+  }
   return (
     <ActionForm
       {...props}
@@ -208,13 +208,21 @@ export function ReleaseForm(props: FormProps) {
       }}
     >
       {field}
+      {[...open].map(([projectId, applicant]) => (
+        <details key={`${address} ${projectId}`}>
+          <summary>{labelOf(projectId)}</summary>
+          <WholeApplication round={address} applicant={applicant} names={names} />
+          <a href={roundPage(address, applicant.applicant)}>{words.say('project.reports')}</a>
+        </details>
+      ))}
       <Choices
         key={address}
         label={say('form.project')}
         name="project"
         isMany
-        options={[...labels.keys()]}
-        textOf={id => labels.get(id) ?? ''}
+        options={[...open.keys()]}
+        textOf={labelOf}
+        value={address === chosenByLink('round') ? Number(chosenByLink('project') ?? Number.NaN) : null}
       />
     </ActionForm>
   )

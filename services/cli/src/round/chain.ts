@@ -46,7 +46,13 @@ export function toNamedCall({ address, abi, functionName, args }: PlannedCall): 
 
 export const namedCalls = ({ calls }: ActionPlan): NamedCall[] => calls.map(toNamedCall)
 
-export const contextOf = ({ network, account }: Deps): ActionContext => ({ chain: network, account: account.address })
+/** `--as-calls` has no key, so the account is only looked up for an action that needs it. */
+export const contextOf = (deps: Deps): ActionContext => ({
+  chain: deps.network,
+  get account() {
+    return deps.account.address
+  },
+})
 
 /** The calls of an action, and with `--publish-reason` the one that publishes its reason. */
 export async function withPublication(

@@ -27,6 +27,7 @@ export const say = defineMessages('round', {
   payoutUntil: 'All is paid by',
   cap: 'Most that one project gets of the pool, in percent',
   milestones: 'Number of milestones',
+  milestone: 'Number of the milestone',
   reviewer: 'Reviewer',
   gate: 'Identity check',
 
@@ -56,6 +57,7 @@ export const say = defineMessages('round', {
   hasApplied: 'This account has an application or a project in this round. Use another account.',
   notApplied: 'This application was decided or replaced meanwhile. Read it again.',
   notAccepted: 'This project takes no part in the round.',
+  notNext: 'The next milestone of this project is number {number}. Look at its page again.',
   noMilestone: 'This project has no milestone left.',
   recipientChanging:
     'Another account is proposed for this project. Until that is settled, only its present account can collect.',
@@ -165,8 +167,6 @@ export const say = defineMessages('round', {
   tally: 'Compute the shares on the blockchain',
   tallyAbout: 'Nobody can change the result. A round with very many projects needs this more than once.',
   tallyCall: 'Compute each project’s share of the pool from the gifts.',
-  postCall: 'Post the shares that this browser computed, with a bond of {amount}.',
-  concludeCall: 'Confirm that the posted shares stood.',
   adopt: 'Make the shares final',
   adoptAbout: 'The round takes over the posted shares, once they have stood.',
   adoptCall: 'Make the posted shares final.',

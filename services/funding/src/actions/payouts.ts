@@ -2,13 +2,14 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { type ActionContext, actionCall } from '@nexus/cover/onchain/actions/action'
 import { addressField, numberField, optionalField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue } from '@nexus/cover/onchain/actions/message'
+import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
 import { hashReason } from '@nexus/cover/onchain/actions/reasons'
 import { reading } from '@nexus/cover/onchain/reading'
 import type { Sender } from '@nexus/cover/onchain/send-calls'
 import type { Address, Hex } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { lineOf } from '../chain/line.ts'
+import { MAX_MILESTONES } from '../chain/milestones.ts'
 import { roundsOn } from '../chain/network.ts'
 import { planProjectPayouts } from '../chain/payouts.ts'
 import { readRound } from '../chain/round.ts'
@@ -86,8 +87,21 @@ export const releaseMilestone = defineRoundAction({
   title: say('release'),
   about: say('releaseAbout'),
   who: say('byReviewer'),
-  fields: { ...ofProject, ...withReason },
-  prepare: (context, { round, project, reason }) => prepareRelease(context, round, project, hashReason(reason)),
+  fields: { ...ofProject, milestone: numberField(say('milestone'), 2, MAX_MILESTONES), ...withReason },
+  async prepare(context, { round, project, milestone, reason }) {
+    return { ...(await prepareRelease(context, round, project, hashReason(reason))), round, project, milestone }
+  },
+  // The contract releases whichever is next, so a page that is out of date would release one more.
+  async check({ chain }, { round: address, project, milestone }) {
+    const { released } = await chain.client.readContract({
+      address,
+      abi: quadraticRoundAbi,
+      functionName: 'projectOf',
+      args: [project],
+    })
+    if (milestone !== released + 1)
+      throw refusal('not-next-milestone', say('notNext', { number: released + 1 }), { milestone })
+  },
 })
 
 export const forfeitMilestones = defineRoundAction({

@@ -11,11 +11,12 @@ const OF_DONORS = ['Contributed', 'ContributionRefunded', 'PersonRegistered', 'B
 const stepsAbi = quadraticRoundAbi.filter(item => item.type === 'event' && !OF_DONORS.includes(item.name))
 
 /** The events of rounds without those of donors, in one request. */
-export const readRoundSteps = (network: Readable, rounds: readonly Address[]) =>
+export const readRoundSteps = (network: Readable, rounds: readonly Address[], toBlock?: bigint) =>
   readEvents(network.client, {
     address: [...rounds],
     abi: stepsAbi,
     fromBlock: roundsOn(network).fromBlock,
+    toBlock,
     strict: true,
   })
 

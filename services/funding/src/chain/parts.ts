@@ -23,7 +23,7 @@ export interface RoundPart {
   wasClerk: boolean
   /** Those for which it is paid, would be paid, or is proposed. */
   own: Applicant[]
-  /** As it last set them. They can have been refunded since. */
+  /** As it last set them: 0 if it took one back. They can have been refunded since. */
   gifts: GiftWish[]
   /** The tokens of payments to it that once failed. */
   owedTokens: Address[]
@@ -87,7 +87,7 @@ export async function readRoundParts(
       isFunder: steps.some(({ eventName, args }) => eventName === 'PoolFunded' && isOwn(args.funder)),
       wasClerk: at(clerkships, gate).length > 0,
       own: applicants.filter(one => isOwn(one.recipient) || isOwn(one.proposed?.account)),
-      gifts: [...last.values()].filter(({ assets }) => assets > 0n),
+      gifts: [...last.values()],
       owedTokens: [...new Set(owed)],
     }
   })
@@ -97,7 +97,7 @@ export async function readRoundParts(
   )
 }
 
-/** What the account gives now, after refunds. */
+/** The same gifts as they stand now: 0 after a refund. */
 export async function readOwnGifts(
   { client }: Readable,
   { address, gifts }: Pick<RoundPart, 'address' | 'gifts'>,
@@ -108,7 +108,7 @@ export async function readOwnGifts(
     const [assets] = await client.readContract({ address, abi: quadraticRoundAbi, functionName: 'giftOf', args })
     return { ...gift, assets }
   })
-  return (await Promise.all(now)).filter(({ assets }) => assets > 0n)
+  return Promise.all(now)
 }
 
 export const hasStep = ({ steps }: Pick<RoundPart, 'steps'>, name: RoundStep['eventName']): boolean =>

@@ -13,7 +13,8 @@ export async function findRefunds(context: RoundContext): Promise<Duty[]> {
   const gifts = part.gifts.filter(
     ({ projectId }) => status === 'cancelled' || projectOf(projectId)?.status === 'removed',
   )
-  return (await readOwnGifts(chain, { ...part, gifts }, account)).map(({ projectId, token }) =>
+  const standing = (await readOwnGifts(chain, { ...part, gifts }, account)).filter(({ assets }) => assets > 0n)
+  return standing.map(({ projectId, token }) =>
     roundDuty(context, kinds.refund, {
       task: say('refundTask', { project: projectId }),
       ifSilent: say('moneyWaits'),
@@ -28,7 +29,8 @@ export async function findRenewal(context: RoundContext): Promise<Duty[]> {
   const { chain, account, part, terms, status, now } = context
   if (part.gifts.length === 0 || status !== 'open' || now >= terms.reviewUntil) return []
   const { isRegistered, isRevoked, refundableFrom } = await personAt(chain, { address: part.address, terms }, account)
-  if ((isRegistered && !isRevoked) || (await readOwnGifts(chain, part, account)).length === 0) return []
+  if ((isRegistered && !isRevoked) || (await readOwnGifts(chain, part, account)).every(({ assets }) => assets === 0n))
+    return []
   const deadline = Math.min(refundableFrom ?? terms.reviewUntil, terms.reviewUntil)
   const facts = { task: say('renewTask'), ifSilent: say('renewSilent'), deadline, input: { attestation: '' } }
   return [roundDuty(context, kinds.renew, facts)]

@@ -26,8 +26,7 @@ function listDecisions(context: RoundContext, about: Applicant): Duty[] {
   if (canForfeit) {
     const task = say('milestoneTask', { project, number: released + 1, count })
     const facts = { task, ifSilent: say('milestoneSilent'), deadline: terms.payoutUntil, about }
-    const duty = roundDuty(context, kinds.milestone, facts)
-    duties.push({ ...duty, id: `${duty.id}:${released + 1}` })
+    duties.push(roundDuty(context, kinds.milestone, { ...facts, input: { milestone: `${released + 1}` } }))
   }
   if (now < heldUntil && (canForfeit || canExclude)) {
     const deadline = Math.min(heldUntil, canForfeit ? terms.payoutUntil : terms.reviewUntil)

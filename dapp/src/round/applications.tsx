@@ -1,0 +1,35 @@
+import { roundPage } from '@nexus/funding/chain/parts'
+import { Account } from '../ui/account.tsx'
+import { Badge } from '../ui/badge.tsx'
+import { Card } from '../ui/layout.tsx'
+import { Status } from './application.tsx'
+import type { Names } from './names.ts'
+import type { RoundView } from './read-page.ts'
+import { useRoundWords } from './words.ts'
+
+/** Those that are no projects. Each is decided on its own page, below its whole text. */
+export function Applications({ view: { state, applicants }, names }: { view: RoundView; names: Names }) {
+  const { say } = useRoundWords()
+  const open = applicants.filter(({ projectId }) => projectId === null)
+  if (open.length === 0) return null
+  return (
+    <Card title={say('run.applications')}>
+      <ul className="rows applications">
+        {open.map(one => (
+          <li key={one.applicant}>
+            <p className="gift">
+              <a href={roundPage(state.round.address, one.applicant)}>
+                <bdi>{names.nameOf(one)}</bdi>
+              </a>
+              <span>
+                {names.namesakesOf(one).length > 0 && <Badge tone="warm">{say('namesake.badge')}</Badge>}{' '}
+                <Status applicant={one} phase={state.round.phase} />
+              </span>
+            </p>
+            <Account address={one.recipient} />
+          </li>
+        ))}
+      </ul>
+    </Card>
+  )
+}

@@ -1,0 +1,86 @@
+import { collectPayouts, forfeitMilestones, releaseMilestone } from '@nexus/funding/actions/payouts'
+import { listMilestones } from '@nexus/funding/chain/milestones'
+import type { ProjectOnChain } from '@nexus/funding/chain/round'
+import { ActionButton } from '../actions/action-form.tsx'
+import { Badge } from '../ui/badge.tsx'
+import { Card } from '../ui/layout.tsx'
+import * as formats from '../words/formats.ts'
+import { type Named, Subject } from './application.tsx'
+import { Decide } from './decide.tsx'
+import type { RoundState } from './read.ts'
+import type { Way } from './roles.ts'
+import { useRoundWords } from './words.ts'
+
+const TONES = { waiting: 'neutral', released: 'warm', paid: 'good', forfeited: 'bad' } as const
+
+interface MilestonesProps {
+  state: RoundState
+  project: ProjectOnChain
+  named: Named
+  reviews: Way
+  changed(): void
+}
+
+/** The parts of a project's match. Until the match is final, their amounts are estimates. */
+export function Milestones({
+  state: { description, round, asset },
+  project,
+  named,
+  reviews,
+  changed,
+}: MilestonesProps) {
+  const { say, locale } = useRoundWords()
+  const { projectId, released, contributed, heldUntil } = project
+  const isFinal = round.status === 'matched'
+  const matched = description.projects[projectId]?.matchedAssets ?? 0n
+  const milestones = listMilestones(round.terms.milestoneBps, project, matched)
+  const next = isFinal && !round.hasLapsed ? milestones.find(({ state }) => state === 'waiting') : undefined
+  const paidTokens = named.applicant.steps.flatMap(({ eventName, args }) =>
+    eventName === 'ContributedPaid' ? args.token : [],
+  )
+  const hasUnpaidGifts =
+    contributed > 0n &&
+    round.given.some(
+      gift => gift.projectId === projectId && [...gift.byToken.keys()].some(n => !paidTokens.includes(n)),
+    )
+  const isDue = hasUnpaidGifts || milestones.some(({ state, assets }) => state === 'released' && assets > 0n)
+  const given = { round: round.address, project: `${projectId}` }
+  const form = { changed, children: <Subject {...named} /> }
+  return (
+    <Card title={say('milestones.title')}>
+      <p>{say('milestones.text', { time: formats.moment(locale, round.terms.payoutUntil) })}</p>
+      <ol className="rows milestones">
+        {milestones.map(({ number, assets, state }) => (
+          <li key={number} className="gift">
+            <span>
+              {say('milestones.number', { number })}{' '}
+              <strong key={`${assets}`}>{(isFinal ? formats.amount : formats.about)(locale, assets, asset)}</strong>{' '}
+              <Badge tone={TONES[state]}>{say(isFinal ? `milestones.${state}` : 'milestones.estimate')}</Badge>
+            </span>
+            {number > 1 && (
+              <Decide
+                {...form}
+                way={reviews}
+                action={releaseMilestone}
+                given={{ ...given, milestone: `${number}` }}
+                isOffered={number === next?.number}
+                isMain
+              />
+            )}
+          </li>
+        ))}
+      </ol>
+      <div className="actions">
+        <ActionButton
+          {...form}
+          key={released}
+          action={collectPayouts}
+          given={{ ...given, to: '' }}
+          isOffered={isFinal && isDue && heldUntil <= round.timestamp}
+          isMain
+        />
+        <Decide {...form} way={reviews} action={forfeitMilestones} given={given} isOffered={next !== undefined} />
+      </div>
+    </Card>
+  )
+}

@@ -1,0 +1,45 @@
+/** The form of a new round, for an account and for the seats. */
+import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
+import { openRound } from '@nexus/funding/actions/powers'
+import { MAX_MILESTONES } from '@nexus/funding/chain/milestones'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Address } from 'viem'
+import { useSay } from '../actions/say.ts'
+import type { Suite } from '../chain/open.ts'
+import { AddressField } from '../ui/address.tsx'
+import { Field, type Typed } from '../ui/form.tsx'
+import { RoundFields, timesIn } from './terms.tsx'
+import { useRoundWords } from './words.ts'
+
+export function OpenFields({ isProposal = false }: { isProposal?: boolean }) {
+  const { say } = useRoundWords()
+  const label = useSay()(openRound.fields.milestones.label)
+  return (
+    <>
+      <RoundFields />
+      <Field
+        label={label}
+        hint={say('new.milestones')}
+        name="milestones"
+        required
+        type="number"
+        min={1}
+        max={MAX_MILESTONES}
+        defaultValue={1}
+      />
+      <AddressField label={say('new.office')} hint={say(isProposal ? 'new.by-seats' : 'new.by-you')} name="office" />
+      <AddressField label={say('new.attester')} hint={say('new.attester-hint')} name="attester" />
+    </>
+  )
+}
+
+/** The fields of `openRound`. Its pool is in the network's first token. */
+export const openingTexts = ({ manifest }: Suite, typed: Typed, reviewer: Address, gate: Address): FieldTexts => ({
+  ...Object.fromEntries(Object.entries(timesIn(typed)).map(([name, at]) => [name, formatUtcSeconds(at)])),
+  name: typed('name'),
+  cap: typed('cap'),
+  milestones: typed('milestones'),
+  asset: Object.values(manifest.assets)[0],
+  reviewer,
+  gate,
+})

@@ -1,0 +1,82 @@
+/** What the reviewer, a role and the project itself can do about a project. */
+import { endHold, holdPayouts } from '@nexus/funding/actions/powers'
+import {
+  acceptApplication,
+  acceptRecipient,
+  applyToRound,
+  disqualifyProject,
+  keepRecipient,
+  leaveRound,
+  proposeRecipient,
+  rejectApplication,
+  reportProgress,
+} from '@nexus/funding/actions/projects'
+import type { RoundOnChain } from '@nexus/funding/chain/round'
+import { isAddressEqual } from 'viem'
+import { ActionButton } from '../actions/action-form.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
+import { type Named, Subject } from './application.tsx'
+import { Decide } from './decide.tsx'
+import type { Roles } from './roles.ts'
+import { useRoundWords } from './words.ts'
+
+interface StepsProps {
+  round: RoundOnChain
+  named: Named
+  roles: Roles
+  /** Factories of earlier releases take no reports. */
+  canReport: boolean
+  changed(): void
+}
+
+export function ProjectSteps({ round, named, roles: { reviews, holds }, canReport, changed }: StepsProps) {
+  const { say } = useRoundWords()
+  const account = useOwnAccount()
+  if (!account) return <p className="source">{say('project.sign-in')}</p>
+  const { address, terms, timestamp: now, phase } = round
+  const { applicant, dossierHash, status, projectId, recipient, proposed, heldUntil, earlier } = named.applicant
+  const isOwn = isAddressEqual(account, recipient)
+  const isWaiting = status === 'waiting' && phase === 'application'
+  const isIn = status === 'accepted' && phase !== 'cancelled'
+  const canLeave = isIn && now < terms.reviewUntil
+  const wasHeld = (round.projects[projectId ?? -1]?.heldUntil ?? 0) > 0
+  const form = { changed, children: <Subject {...named} /> }
+  const review = {
+    ...form,
+    way: reviews,
+    given: { round: address, applicant, dossier: dossierHash },
+    isOffered: isWaiting,
+  }
+  const ofProject = { ...form, given: { round: address, project: `${projectId}` } }
+  return (
+    <div className="actions">
+      <Decide {...review} key={`accept ${earlier.length}`} action={acceptApplication} isMain />
+      <Decide {...review} key={`reject ${earlier.length}`} action={rejectApplication} />
+      {isOwn && (
+        <ActionButton
+          action={applyToRound}
+          given={{ round: address }}
+          button={say('apply.again')}
+          isOffered={status === 'rejected' && phase === 'application' && now < terms.applyUntil}
+          changed={changed}
+        />
+      )}
+      {projectId !== null && (
+        <>
+          {isOwn && canReport && <ActionButton {...ofProject} action={reportProgress} isOffered={isIn} />}
+          {isOwn && <ActionButton {...ofProject} action={leaveRound} isOffered={canLeave} />}
+          <Decide {...ofProject} way={isOwn ? 'self' : reviews} action={keepRecipient} isOffered={proposed !== null} />
+          <ActionButton
+            {...ofProject}
+            action={acceptRecipient}
+            isOffered={proposed !== null && isAddressEqual(account, proposed.account) && now >= proposed.from}
+          />
+          <Decide {...ofProject} way={reviews} action={disqualifyProject} isOffered={canLeave} />
+          <Decide {...ofProject} way={reviews} action={proposeRecipient} isOffered={isIn && !proposed} />
+          <Decide {...ofProject} way={holds} action={holdPayouts} isOffered={isIn && !wasHeld} />
+          <Decide {...ofProject} way={holds} action={endHold} isOffered={now < heldUntil} />
+        </>
+      )}
+    </div>
+  )
+}
