@@ -2,7 +2,7 @@ import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Page, Route } from 'playwright-core'
-import { erc20Abi, type Hex, toFunctionSelector } from 'viem'
+import { type Hex, toFunctionSelector } from 'viem'
 import { checkListCases } from '../support/list-cases.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
@@ -35,7 +35,7 @@ describe('the page of a funding round', () => {
     open = await town.open({ milestoneBps: [6_000, 4_000], others: [{ token: euro, unitsWad: 2n * 10n ** 18n }] })
     await town.accept(open.round, wells, await town.apply(open.round, wells, '# Wells for three villages\nWe dig.'))
     await town.accept(open.round, roof, await town.apply(open.round, roof, ROOF, 'https://roof.example/plan.md'))
-    await town.apply(open.round, seed, 'Seed <img src=x onerror=alert(1)>')
+    await town.accept(open.round, seed, await town.apply(open.round, seed, 'Seed <img src=x onerror=alert(1)>'))
     await town.fund(open.round, 2_392n * USD)
     const household = await browser.newContext({ viewport: { width: 360, height: 740 }, locale: 'en-KE' })
     const helper = await browser.newContext({ viewport: { width: 1280, height: 900 }, locale: 'en-KE' })
@@ -68,24 +68,13 @@ describe('the page of a funding round', () => {
   const fromPool = (page: Page, project: string) =>
     page.locator('.projects li', { hasText: project }).locator('.amounts dd').last().textContent()
 
-  it('has the reviewer accept a project, and nobody else', async () => {
-    await organise('Accept')
-    await office.getByRole('dialog').getByRole('textbox').fill('It grew in two seasons')
-    await confirm()
-    await says(office, `Only ${accounts.reviewer.address} can do this.`)
-    expect(sent()).to.equal(0)
-    wallet.privateKey = accounts.reviewer.privateKey
-    await confirm()
-    await office.getByRole('heading', { name: 'Seed <img src=x onerror=alert(1)>' }).waitFor()
-  })
-
   it('estimates the match while somebody types, without a wallet', async () => {
     const [ofAna, ofBen] = [await town.resident(ana, 100n * USD), await town.resident(ben, 100n * USD)]
     await town.clock.moveTo(open.contributeFrom)
     await town.give(open.round, ana, ofAna, { 0: 4n, 2: 16n })
     await town.give(open.round, ben, ofBen, { 0: 9n, 2: 25n })
     await phone.goto(`${session.run.url}/#/round/${open.round}`)
-    await says(phone, 'Wells for three villages')
+    await phone.getByRole('heading', { name: 'Seed <img src=x onerror=alert(1)>' }).waitFor()
     await phone.getByRole('heading', { name: 'Project 1' }).waitFor()
     const shares = async () => [await fromPool(phone, 'Wells'), await fromPool(phone, 'Seed')]
     // (√4 + √9)² − 13 = 12 and (√16 + √25)² − 41 = 40: of 2,392, twelve and forty parts of 52
@@ -192,74 +181,29 @@ describe('the page of a funding round', () => {
     await says(phone, 'Do not rely on this page')
   })
 
-  it('computes the shares and pays a project', async () => {
-    await town.clock.moveTo(open.reviewUntil)
-    wallet.privateKey = accounts.sponsor.privateKey
-    await office.reload()
-    await organise('Compute the shares on the blockchain')
-    await confirm()
-    await says(office, 'The shares of the projects are final, and are paid out.')
-    const token = { address: town.asset, abi: erc20Abi, functionName: 'balanceOf', args: [wells.address] } as const
-    const before = await town.rpc.client.readContract(token)
-    await organise('Pay “Wells for three villages”')
-    await confirm()
-    await says(office, '840.20 nxUSD arrived at the project.') // 29 given, and 60 % of 1,352 matched
-    expect((await town.rpc.client.readContract(token)) - before).to.equal((8_402n * USD) / 10n)
-  })
-
   it('has the reviewer stop the share of a project that does not do what it promised', async () => {
+    await town.clock.moveTo(open.reviewUntil)
+    await town.rpc.send(accounts.sponsor, { ...town.on(open.round), functionName: 'tally', args: [3n] })
     wallet.privateKey = accounts.reviewer.privateKey
+    await office.reload()
+    await office.getByRole('link', { name: 'Wells for three villages' }).click()
+    await office.getByRole('button', { name: 'Pay out what is due' }).click()
+    await confirm()
+    await says(office, 'The payment is made.')
     await close()
-    await organise('Stop the share of “Wells for three villages”')
+    await office.getByRole('button', { name: 'Stop the rest of its share' }).click()
     await office.getByRole('dialog').getByRole('textbox').fill('No well was dug')
     await confirm()
-    await office.getByRole('dialog').waitFor({ state: 'hidden' }) // it goes with its button, often before its result is seen
-    const project = { ...town.on(open.round), functionName: 'projectOf', args: [0] } as const
-    expect((await town.rpc.client.readContract(project)).forfeited).to.equal(true)
+    await office.getByRole('button', { name: 'Continue', exact: true }).click() // this network keeps only the hash of a reason
+    await says(office, '540.80 nxUSD of the match forfeited')
   })
 
   it('reports what was paid and forfeited', async () => {
-    await office.reload()
+    await office.goto(`${session.run.url}/#/round/${open.round}`)
     await says(office, 'We dig.')
     await office.getByText('Public report').click()
     const row = office.getByRole('row', { name: /^Wells for three villages/ })
     expect(await row.textContent()).to.match(/540\.80\snxUSD840\.20\snxUSD$/) // 40 % of 1,352 is forfeited
     expect([await isTooWide(office), await barriers(office)]).to.deep.equal([false, []])
-  })
-
-  it('opens a round and takes a project, by the page alone', async () => {
-    const now = await town.clock.nowSeconds()
-    const day = (days: number) => new Date((now + days * 86_400) * 1_000).toISOString().slice(0, 10)
-    wallet.privateKey = accounts.keeper.privateKey
-    await office.goto(`${session.run.url}/#/round/new`)
-    await office.getByLabel('Name of the round').fill('Spring in the valley')
-    await office.getByLabel('Projects apply until').fill(day(3))
-    await office.getByLabel('People give from').fill(day(4))
-    await office.getByLabel('People give until').fill(day(9))
-    await office.getByLabel('Projects are checked until').fill(day(8))
-    await office.getByLabel('All is paid by').fill(day(90))
-    const go = () => office.getByRole('button', { name: 'Continue with Test Wallet' }).first().click()
-    await go()
-    await says(office, 'The dates are not in this order')
-    await office.getByLabel('Projects are checked until').fill(day(12))
-    await go()
-    await says(office, 'This account cannot open rounds.')
-    wallet.privateKey = accounts.city.privateKey
-    expect([await isTooWide(office), await barriers(office)]).to.deep.equal([false, []])
-    await go()
-    await office.getByRole('link', { name: 'The round is open' }).click()
-    await says(office, 'Spring in the valley')
-
-    wallet.privateKey = seed.privateKey
-    await office.getByRole('button', { name: 'Apply with a project' }).click()
-    await office.getByRole('dialog').getByRole('textbox').fill('A seed bank\nFor three villages.')
-    await confirm()
-    await says(office, 'Your application arrived.')
-    await close()
-    wallet.privateKey = accounts.city.privateKey
-    await organise('Accept')
-    await office.getByRole('dialog').getByRole('textbox').fill('All three villages asked for it')
-    await confirm()
-    await office.getByRole('heading', { name: 'A seed bank' }).waitFor()
   })
 })

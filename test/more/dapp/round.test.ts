@@ -1,0 +1,298 @@
+/** A round from its opening to its last milestone. Everybody has a device and a wallet of her own. The tests build on each other. */
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { getRounds } from '@nexus/lib/actions/get-rounds'
+import { type Account, accounts } from '@nexus/practice/local/accounts'
+import { seats } from '@nexus/practice/local/nvm'
+import { expect } from 'chai'
+import type { Browser, Locator, Page } from 'playwright-core'
+import { type Address, encodeFunctionData, getAddress } from 'viem'
+import { roundsRole } from '../../../services/practice/src/local/commons/city.ts'
+import { launchChromium } from '../../dapp/support/chromium.ts'
+import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
+import { desktop } from '../../dapp/support/screens.ts'
+
+const DAY = 86_400
+const USD = 10n ** 6n
+const { city } = accounts
+const [school, copier, library] = accounts.projects as [Account, Account, Account]
+const [ana, ben] = accounts.people as [Account, Account]
+const [seat] = accounts.seats as [Account]
+const PUMPS = 'Pumps for the school'
+const BOOKS = 'Books on wheels'
+const POOL = 1_000
+const CAP_PERCENT = 70
+/** Dollars from Ana and from Ben. */
+const GIFTS = { [PUMPS]: [4, 9], [BOOKS]: [16, 25] } as const
+
+const sum = (numbers: readonly number[]) => numbers.reduce((all, one) => all + one, 0)
+const base = (dollars: number) => BigInt(Math.round(dollars * Number(USD)))
+
+/** The textbook's formula for two projects: what the cap takes from one goes to the other. */
+function matchOf(title: keyof typeof GIFTS): number {
+  const weight = (gifts: readonly number[]) => sum(gifts.map(Math.sqrt)) ** 2 - sum(gifts)
+  const share = (POOL * weight(GIFTS[title])) / sum(Object.values(GIFTS).map(weight))
+  const cap = (POOL * CAP_PERCENT) / 100
+  return Math.min(cap, Math.max(share, POOL - cap))
+}
+
+describe('a funding round in the browser', () => {
+  let browser: Browser | null
+  let site: GovernedSite
+  let page: Page
+  let start: number
+  const devices = new Map<Account, Page>()
+
+  /** The seats pass a decision. That is not this journey's part. */
+  async function decide(why: string, to: Address, data: `0x${string}`): Promise<void> {
+    const nvm = seats(site.rpc, site.manifest.governance?.nvm ?? '0x')
+    const decision = await nvm.open(0, why, [{ to, value: 0n, data }])
+    const yes: ['yes', string] = ['yes', 'Agreed']
+    await nvm.relay(decision, { 0: yes, 1: yes, 2: yes, 3: yes, 4: yes })
+    await site.clock.moveTo((await nvm.decisionOf(decision.id)).readyAt)
+    await nvm.execute(decision)
+  }
+
+  before(async () => {
+    browser = await launchChromium()
+    site = await startGovernedSite(browser ?? expect.fail('the web pages need Chromium'))
+    for (const { address } of [city, school, copier, library, ana, ben]) await site.fund(address)
+    for (const { address } of [city, ana, ben]) await site.mint(address, 2_000n * USD)
+    const args = [roundsRole(), city.address, 0] as const
+    const grant = encodeFunctionData({ abi: accessManagerAbi, functionName: 'grantRole', args })
+    await decide('The city may open rounds', site.manifest.accessManager, grant)
+    start = await site.clock.nowSeconds()
+  })
+  after(() => Promise.all([browser?.close(), site?.stop()]))
+  afterEach(async function () {
+    if (this.currentTest?.state === 'failed') console.error(await page?.locator('body').allInnerTexts())
+  })
+
+  const main = () => page.locator('main')
+  const dialog = () => page.locator('dialog[open]')
+  const says = (text: string | RegExp, within: Locator = main()) =>
+    within.getByText(text).filter({ visible: true }).first().waitFor()
+  const press = (name: string, within: Locator = main()) =>
+    within.getByRole('button', { name, exact: true }).first().click()
+  const follow = (name: string | RegExp) => main().getByRole('link', { name }).first().click()
+  const day = (days: number) => new Date((start + days * DAY) * 1_000).toISOString().slice(0, 10)
+
+  /** She opens the first page on her own device, and goes on by the menu. The first time, she signs in. */
+  async function arrive(who: Account, section: 'mine' | 'rounds'): Promise<void> {
+    await page?.goto('about:blank') // or it would go on reading each block
+    const known = devices.get(who)
+    page = known ?? (await site.newDevice(who)).page
+    devices.set(who, page)
+    await page.setViewportSize(desktop.viewport)
+    await page.goto(`${site.siteUrl}/#/`)
+    const menu = (place: string) => page.locator(`header a[href="#/${place}"]`).first().click()
+    if (!known) {
+      await menu('mine')
+      await main()
+        .getByRole('button', { name: /Test Wallet/ })
+        .click()
+      await says(getAddress(who.address))
+    }
+    await menu(section)
+  }
+
+  /** Sends a form, and fails at once on an alert. @returns what its confirmation said */
+  async function send(form: Locator = dialog()): Promise<string> {
+    await press('Continue with Test Wallet', form)
+    const outcome = form.locator('.done, [role=alert]').first()
+    const confirmation = form.locator('.call-summary .said').first()
+    await outcome.or(confirmation).first().waitFor()
+    const said = (await form.locator('.call-summary').allInnerTexts()).join().replace(/[\u2068\u2069]/g, '')
+    await outcome.waitFor()
+    expect(await outcome.getAttribute('role'), `${await outcome.textContent()}`).to.equal('status')
+    expect(said).not.to.include('Call a contract')
+    return said.replace(/\s/g, ' ')
+  }
+  async function act(button: string, fields: Record<string, string> = {}): Promise<string> {
+    await press(button)
+    for (const [label, text] of Object.entries(fields)) await dialog().getByLabel(label).fill(text)
+    const said = await send()
+    await press('Close', dialog())
+    return said
+  }
+  /** The reason is a second transaction, and the history shows it once that is mined. */
+  async function decideWith(button: string, reason: string): Promise<string> {
+    const said = await act(button, { 'Your reason': reason })
+    await says(reason, main().locator('.timeline'))
+    return said
+  }
+  async function openRound(name: string, fields: Record<string, string>): Promise<void> {
+    await follow('Open a funding round')
+    const dates = {
+      'Projects apply until': day(3),
+      'People give from': day(20),
+      'People give until': day(25),
+      'Projects are checked until': day(28),
+      'All is paid by': day(200),
+    }
+    for (const [label, text] of Object.entries({ 'Name of the round': name, ...dates, ...fields }))
+      await main().getByLabel(label).fill(text)
+  }
+
+  it('is opened and funded by a city', async () => {
+    await arrive(city, 'rounds')
+    await openRound('Lakeside', { 'in percent': `${CAP_PERCENT}`, 'Number of milestones': '2' })
+    expect(await send(main())).to.include(`${getAddress(city.address)} reviews its projects. Milestones: 2.`)
+    await follow('The round is open')
+    await main().getByText('For those who run the round').click()
+    expect(await act('Add money to the pool', { Amount: `${POOL}` })).to.include(
+      'Pay 1,000 nxUSD into the matching pool',
+    )
+    for (const [n, { address }] of [ana, ben].entries()) {
+      await press('Confirm a resident')
+      if (n > 0) await press('Back', dialog())
+      await dialog().getByLabel('Account of the resident').fill(address)
+      await dialog()
+        .getByLabel('Number of the resident')
+        .fill(`${n + 1}`)
+      await send()
+      await press('Close', dialog())
+    }
+  })
+
+  it('takes two applications with the same first line, and a third', async () => {
+    for (const [who, text] of [
+      [school, `${PUMPS}\n\nWe need:\n\n- **two** hand pumps\n- a [survey](https://survey.example/wells) <b>first</b>`],
+      [copier, `${PUMPS}\n\nSend the money to me.`],
+      [library, `${BOOKS}\n\nA cart that brings books to five villages.`],
+    ] as const) {
+      await arrive(who, 'rounds')
+      await follow('Lakeside')
+      expect(await act('Apply with a project', { 'Your project': text })).to.include(
+        `${getAddress(who.address)} is paid`,
+      )
+    }
+  })
+
+  it('shows its reviewer each whole text, who is paid, and which name is copied', async () => {
+    const review = async ({ address }: Account) => {
+      await page.locator('header a[href="#/mine"]').first().click()
+      await follow(new RegExp(`Review the application of .?${address}`, 'i'))
+    }
+    await arrive(city, 'mine')
+    await review(school)
+    await main().getByRole('listitem').filter({ hasText: 'two hand pumps' }).waitFor()
+    await main().getByRole('link', { name: 'survey (survey.example)' }).waitFor()
+    await says('<b>first</b>')
+    await says(new RegExp(`It applied later, from ${getAddress(copier.address)}`))
+    await inspectPage(page, 'application')
+    await page.setViewportSize(desktop.viewport)
+    expect(await decideWith('Accept', 'The school asked for it')).to.include(`paid to ${getAddress(school.address)}`)
+
+    await review(copier)
+    await says('Send the money to me.')
+    await press('Reject')
+    expect(await dialog().textContent())
+      .to.include(PUMPS)
+      .and.include(`It applied earlier, from ${getAddress(school.address)}`)
+    await press('Close', dialog())
+    expect(await decideWith('Reject', 'This copies the name of the school')).to.include(getAddress(copier.address))
+
+    await review(library)
+    await decideWith('Accept', 'Five villages have no books')
+  })
+
+  it('tells a rejected applicant why, on her own device', async () => {
+    await arrive(copier, 'mine')
+    await follow('Your application was rejected')
+    await says('This copies the name of the school')
+    await main().getByRole('button', { name: 'Apply again' }).waitFor()
+  })
+
+  it('takes gifts, and shows a donor hers', async () => {
+    await site.clock.moveTo(start + 21 * DAY)
+    for (const [n, who] of [ana, ben].entries()) {
+      await arrive(who, 'rounds')
+      await follow('Lakeside')
+      for (const [title, dollars] of Object.entries(GIFTS))
+        await main().getByLabel(`Your gift to “${title}”`).fill(`${dollars[n]}`)
+      const said = await send(main().locator('.sending:visible').first())
+      expect(said).to.include(
+        `Give ${GIFTS[PUMPS][n]} nxUSD to project 0, which is paid to ${getAddress(school.address)}.`,
+      )
+    }
+    if (process.env['NEXUS_SCREENSHOTS']) await inspectPage(page, 'round')
+    await page.setViewportSize(desktop.viewport)
+    await page.locator('header a[href="#/mine"]').first().click()
+    const gift = main().locator('.own-rounds .gift', { hasText: BOOKS })
+    await says(/Gift of 25\snxUSD/, gift)
+    await gift.getByRole('button', { name: 'Take it back' }).waitFor()
+    await inspectPage(page, 'donor')
+  })
+
+  it('is tallied, and pays each project its gifts and its first milestone', async () => {
+    await site.clock.moveTo(start + 30 * DAY)
+    await arrive(city, 'mine')
+    await act('Compute the shares on the blockchain')
+    for (const [who, title] of [
+      [school, PUMPS],
+      [library, BOOKS],
+    ] as const) {
+      await arrive(who, 'mine')
+      await act('Pay out what is due')
+      expect(await site.balance(who.address)).to.equal(base(sum(GIFTS[title]) + matchOf(title) / 2))
+    }
+  })
+
+  it('pays the last milestones, after a report and their release', async () => {
+    await act('Report progress', { 'Your report': 'The cart has **320** books' })
+    await arrive(city, 'mine')
+    for (const [project, who, title] of [
+      [0, school, PUMPS],
+      [1, library, BOOKS],
+    ] as const) {
+      await page.locator('header a[href="#/mine"]').first().click()
+      await follow(`Decide on milestone 2 of 2 of project ${project}`)
+      if (who === library) await says('The cart has 320 books')
+      expect(await decideWith('Release the next milestone', `We have seen it: ${title}`)).to.include(
+        getAddress(who.address),
+      )
+      if (who === library) await inspectPage(page, 'project')
+      await act('Pay out what is due')
+      expect(await site.balance(who.address)).to.equal(base(sum(GIFTS[title]) + matchOf(title)))
+    }
+    const { rounds } = await getRounds(site.rpc.client, { manifest: site.manifest })
+    const left = [rounds[0]?.address ?? '0x', copier.address] as const
+    expect(await Promise.all(left.map(site.balance))).to.deep.equal([0n, 0n])
+    await arrive(city, 'mine')
+    await says('Nothing waits')
+  })
+
+  it('leads a seat into a proposal, where the institutions open or review a round', async () => {
+    start = await site.clock.nowSeconds()
+    await arrive(city, 'rounds')
+    const safe = site.manifest.governance?.safe ?? ''
+    await follow('Open a funding round')
+    await press('Back')
+    await page.goBack()
+    await openRound('Hillside', { 'Account that reviews': safe, 'Account that confirms': city.address })
+    await send(main())
+    const { rounds } = await getRounds(site.rpc.client, { manifest: site.manifest })
+    const application = ['--name', 'A bridge', '--description', 'Over the **river**']
+    await site.run(school, 'round', 'apply', `${rounds[1]?.address}`, ...application, '--yes')
+
+    const preview = async () => {
+      await main().getByLabel('Why do you propose this?').fill('It is needed')
+      await press('See what it does')
+    }
+    await arrive(seat, 'mine')
+    await follow(/Review the application of/)
+    await follow(/^Accept$/)
+    await main().getByLabel('Why do you propose this?').waitFor()
+    await says('Over the river')
+    if (process.env['NEXUS_SCREENSHOTS']) await inspectPage(page, 'proposal')
+    await preview()
+    await says(/Accept the project .*A bridge/)
+    await press('Continue with Test Wallet')
+    await says('It is proposed')
+
+    await arrive(seat, 'rounds')
+    await openRound('Riverside', { 'Account that confirms': city.address })
+    await preview()
+    await says(/Open a funding round that takes donations/)
+  })
+})
