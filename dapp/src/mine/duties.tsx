@@ -122,6 +122,9 @@ function CalendarLink({ account, duties, now }: { account: Address; duties: read
   )
 }
 
+/** A duty that is listed is not done, whatever the same form sent before, such as for an earlier milestone. */
+const isOfThisDuty = () => false
+
 const NONE: readonly Duty[] = []
 
 /** What waits for an account, in any of its roles. */
@@ -150,7 +153,13 @@ export function Duties({ account }: { account: Address }) {
                 <li key={duty.id}>
                   {isOpen && <DutyFacts duty={duty} now={data.now} account={account} />}
                   {isOwn && !kind.hasOwnForm && (
-                    <ActionButton action={kind.action} given={duty.action.input} changed={again} isOffered={isOpen} />
+                    <ActionButton
+                      action={kind.action}
+                      given={duty.action.input}
+                      changed={again}
+                      isOffered={isOpen}
+                      isSameRequest={isOfThisDuty}
+                    />
                   )}
                 </li>
               )

@@ -36,7 +36,8 @@ interface DecideProps {
 export function Decide({ way, ...button }: DecideProps) {
   const say = useSay()
   const { action, given, isOffered, isMain } = button
-  if (way === 'self') return <ActionButton {...button} />
+  // A step is offered only while it is open, so the result of an earlier visit is that of another one.
+  if (way === 'self') return <ActionButton {...button} isSameRequest={() => false} />
   if (!way || !isOffered) return null
   return (
     <a className={isMain ? 'button main' : 'button'} href={proposalHref(way, action, given)}>

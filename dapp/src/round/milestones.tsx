@@ -74,6 +74,7 @@ export function Milestones({
         <ActionButton
           {...form}
           key={released}
+          isSameRequest={() => false}
           action={collectPayouts}
           given={{ ...given, to: '' }}
           isOffered={isFinal && isDue && heldUntil <= round.timestamp}

@@ -60,6 +60,7 @@ function Gift({ state: { round, asset }, project, units, changed }: GiftProps) {
       </span>
       <ActionButton
         action={withdrawGift}
+        isSameRequest={() => false}
         given={{ round: round.address, project: `${project.projectId}` }}
         isOffered={units > 0n && project.status === 'accepted'}
         changed={changed}

@@ -105,7 +105,14 @@ function OwnRound({ part, account, changed }: { part: RoundPart; account: Addres
                 {link(project)}{' '}
                 <strong key={amount}>{assets > 0n ? say('own.gift', { amount }) : say('own.returned')}</strong>
               </span>
-              {isOwn && <ActionButton {...ofProject(project)} action={withdrawGift} isOffered={canWithdraw} />}
+              {isOwn && (
+                <ActionButton
+                  {...ofProject(project)}
+                  action={withdrawGift}
+                  isSameRequest={() => false}
+                  isOffered={canWithdraw}
+                />
+              )}
             </div>
           )
         )
@@ -119,7 +126,14 @@ function OwnRound({ part, account, changed }: { part: RoundPart; account: Addres
             </span>
             {isOwn && one.projectId !== null && isAddressEqual(one.recipient, account) && (
               <div className="actions">
-                {canReport && <ActionButton {...ofProject(one)} action={reportProgress} isOffered={isIn} />}
+                {canReport && (
+                  <ActionButton
+                    {...ofProject(one)}
+                    action={reportProgress}
+                    isSameRequest={() => false}
+                    isOffered={isIn}
+                  />
+                )}
                 <ActionButton {...ofProject(one)} action={leaveRound} isOffered={isIn && isRunning} />
               </div>
             )}

@@ -57,13 +57,16 @@ export function ProjectSteps({ round, named, roles: { reviews, holds }, canRepor
           action={applyToRound}
           given={{ round: address }}
           button={say('apply.again')}
+          isSameRequest={() => false}
           isOffered={status === 'rejected' && phase === 'application' && now < terms.applyUntil}
           changed={changed}
         />
       )}
       {projectId !== null && (
         <>
-          {isOwn && canReport && <ActionButton {...ofProject} action={reportProgress} isOffered={isIn} />}
+          {isOwn && canReport && (
+            <ActionButton {...ofProject} action={reportProgress} isSameRequest={() => false} isOffered={isIn} />
+          )}
           {isOwn && <ActionButton {...ofProject} action={leaveRound} isOffered={canLeave} />}
           <Decide {...ofProject} way={isOwn ? 'self' : reviews} action={keepRecipient} isOffered={proposed !== null} />
           <ActionButton

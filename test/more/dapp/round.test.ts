@@ -40,6 +40,8 @@ describe('a funding round in the browser', () => {
   let site: GovernedSite
   let page: Page
   let start: number
+  /** What the page showed when it first asked the wallet. */
+  let confirmation: string | null | undefined
   const devices = new Map<Account, Page>()
 
   /** The seats pass a decision. That is not this journey's part. */
@@ -64,7 +66,7 @@ describe('a funding round in the browser', () => {
   })
   after(() => Promise.all([browser?.close(), site?.stop()]))
   afterEach(async function () {
-    if (this.currentTest?.state === 'failed') console.error(await page?.locator('body').allInnerTexts())
+    if (this.currentTest?.state === 'failed') console.error(`${await page?.locator('main').allInnerTexts()}`)
   })
 
   const main = () => page.locator('main')
@@ -76,11 +78,20 @@ describe('a funding round in the browser', () => {
   const follow = (name: string | RegExp) => main().getByRole('link', { name }).first().click()
   const day = (days: number) => new Date((start + days * DAY) * 1_000).toISOString().slice(0, 10)
 
+  async function newDevice(who: Account): Promise<Page> {
+    const device = await site.newDevice(who)
+    device.wallet.intercept = async method => {
+      if (method !== 'eth_sendTransaction' || confirmation !== undefined) return
+      confirmation = await page.locator('.call-summary:has(.said)').textContent()
+    }
+    return device.page
+  }
+
   /** She opens the first page on her own device, and goes on by the menu. The first time, she signs in. */
   async function arrive(who: Account, section: 'mine' | 'rounds'): Promise<void> {
     await page?.goto('about:blank') // or it would go on reading each block
     const known = devices.get(who)
-    page = known ?? (await site.newDevice(who)).page
+    page = known ?? (await newDevice(who))
     devices.set(who, page)
     await page.setViewportSize(desktop.viewport)
     await page.goto(`${site.siteUrl}/#/`)
@@ -97,15 +108,13 @@ describe('a funding round in the browser', () => {
 
   /** Sends a form, and fails at once on an alert. @returns what its confirmation said */
   async function send(form: Locator = dialog()): Promise<string> {
+    confirmation = undefined
     await press('Continue with Test Wallet', form)
     const outcome = form.locator('.done, [role=alert]').first()
-    const confirmation = form.locator('.call-summary .said').first()
-    await outcome.or(confirmation).first().waitFor()
-    const said = (await form.locator('.call-summary').allInnerTexts()).join().replace(/[\u2068\u2069]/g, '')
-    await outcome.waitFor()
     expect(await outcome.getAttribute('role'), `${await outcome.textContent()}`).to.equal('status')
+    const said = `${confirmation}`.replace(/[\u2068\u2069]/g, '').replace(/\s/g, ' ')
     expect(said).not.to.include('Call a contract')
-    return said.replace(/\s/g, ' ')
+    return said
   }
   async function act(button: string, fields: Record<string, string> = {}): Promise<string> {
     await press(button)
