@@ -1,4 +1,11 @@
-import { type Move, type PlayView, type Role, roles } from '../../services/practice/src/local/play/protocol.ts'
+import {
+  type Move,
+  type PlayView,
+  type Role,
+  roles,
+  type Stage,
+  turns,
+} from '../../services/practice/src/local/play/protocol.ts'
 import * as formats from '../src/words/formats.ts'
 import { ask } from './client.ts'
 import { openSample } from './sample.ts'
@@ -6,11 +13,14 @@ import { useSeason } from './use-season.ts'
 import { signInAs } from './wallet.ts'
 import { usePlayWords } from './words.ts'
 
+const isTurn = (stage: Stage): stage is keyof typeof turns => stage in turns
+
 export function Controls({ role }: { role: Role | undefined }) {
   const { say, locale } = usePlayWords()
   const { view, stage, setView, isOffline, isActing, failure, act } = useSeason()
   const choose = (next: Role) =>
     act(async () => signInAs(next, (await ask<PlayView>('role', { role: next })).pages[next]))
+  const takeTurn = () => view && isTurn(view.stage) && choose(turns[view.stage])
   const make = (move: Move) => act(async () => setView(await ask<PlayView>('move', { move })))
   const problems = isOffline ? [say('offline')] : [...(failure ? [failure] : []), ...(view?.problems ?? [])]
   return (
@@ -37,6 +47,11 @@ export function Controls({ role }: { role: Role | undefined }) {
             {role === 'insurer' && view.stage === 'selling' && !view.activity && (
               <button type="button" className="main" onClick={() => act(openSample)}>
                 {say('sample')}
+              </button>
+            )}
+            {isTurn(view.stage) && view.moves.length > 0 && (
+              <button type="button" className="main" disabled={isActing} onClick={takeTurn}>
+                {say(`turn.${view.stage}`)}
               </button>
             )}
             {view.moves.map(move => (
@@ -72,14 +87,15 @@ function Situation({ view, player }: { view: PlayView; player: Role }) {
     mm: formats.number(locale, reading.millimetres),
     percent: formats.number(locale, reading.payoutPercent.toFixed(0)),
   }
-  const result = player === 'seat' || player === 'resident' ? pages[player] : '#/mine'
+  const result = ['farmer', 'insurer', 'investor'].includes(player) ? '#/mine' : pages[player]
   return (
     <>
       {figures && say('reading', figures)} {say(`stage.${stage}`)}{' '}
       <span className="play-links">
         {stage === 'settled' && <a href={result}>{say('link.result')}</a>}
         {reading && <a href={`#/evidence/${reading.aepId}`}>{say('link.evidence')}</a>}
-        {slashingId && <a href={`#/decision/${slashingId}`}>{say('link.slashing')}</a>}
+        {slashingId && <a href={`#/decision/${slashingId}`}>{say('link.ruling')}</a>}
+        {slashingId && stage !== 'guilty' && <a href="#/staking">{say('link.slashing')}</a>}
       </span>
     </>
   )

@@ -157,7 +157,7 @@ describe('the web pages', () => {
       isDown = false
       await staking.getByText('Slashed').waitFor()
       expect(await figures()).to.include.members(['Bonded 90,000 nxUSD', 'Slashed 50,000 nxUSD'])
-      const links = await page.locator('.systems h2 a').evaluateAll(all => all.map(one => one.getAttribute('href')))
+      const links = await Promise.all((await page.locator('.systems h2 a').all()).map(one => one.getAttribute('href')))
       expect(links).to.deep.equal(['#/decisions', '#/rails', '#/offers', '#/rounds', '#/staking'])
     })
 

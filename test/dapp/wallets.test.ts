@@ -2,9 +2,17 @@ import { expect } from 'chai'
 import { type Address, type Hex, parseAbi } from 'viem'
 import type { Suite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
-import { safeAppLink, walletAppLinks } from '../../dapp/src/wallet/app-links.ts'
 import { failureOf, WalletChainError } from '../../dapp/src/wallet/failure.ts'
 import { isAccepted, switchTo, type Wallet } from '../../dapp/src/wallet/send.ts'
+
+// By a computed name: it imports the routes, whose types are the browser's.
+const {
+  safeAppLink,
+  walletAppLinks,
+}: {
+  safeAppLink(safeOrigin: string, href: string): string
+  walletAppLinks(href: string): { isSamePage: boolean; links: { href: string }[] }
+} = await import(new URL('../../dapp/src/wallet/app-links.ts', import.meta.url).href)
 
 const account: Address = '0x00000000000000000000000000000000000000aa'
 const config = readConfig({

@@ -5,9 +5,11 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testToken } from '@nexus/practice/local/faucet'
 import { type RunLayout, runLayout } from '@nexus/practice/local/layout'
-import { extras, players } from '@nexus/practice/local/play/cast'
+import { extras, honestOperators, players } from '@nexus/practice/local/play/cast'
 import { type PlayDeps, playDeps, readSeason } from '@nexus/practice/local/play/season'
 import { rainFile } from '@nexus/practice/local/play/weather'
 import type { Endpoints } from '@nexus/practice/local/stay-up'
@@ -43,6 +45,26 @@ describe('the demo, played without a wallet', function () {
   async function send(): Promise<void> {
     await press(/with Demo Wallet/)
     await page.locator('.done').first().waitFor()
+  }
+  async function sendDialog(): Promise<void> {
+    const dialog = page.locator('dialog[open]')
+    await dialog.getByRole('button', { name: /with Demo Wallet/ }).click()
+    await dialog.locator('.done, [role=alert]').first().waitFor()
+    expect(await dialog.getByRole('alert').allInnerTexts()).to.deep.equal([])
+    await page.keyboard.press('Escape')
+  }
+  /** Changes to the role whose turn it is, which loads the pages anew. */
+  async function takeTurn(name: string): Promise<void> {
+    await Promise.all([page.waitForEvent('load'), press(name)])
+    await page.locator('.play-date').waitFor()
+  }
+  const reaches = (stage: string) => page.locator(`.play[data-stage=${stage}]`).waitFor()
+  async function giveRuling(finding: RegExp): Promise<void> {
+    await takeTurn('Give the ruling')
+    await press(finding)
+    await type('Your reason', 'I have read the gauge myself')
+    await sendDialog()
+    await reaches('voting')
   }
   async function keepPicture(name: string): Promise<void> {
     const folder = process.env['NEXUS_SCREENSHOTS']
@@ -129,10 +151,18 @@ describe('the demo, played without a wallet', function () {
     await playAs('Seat holder')
     await inspect('seat')
     await press(/^Yes$/)
-    await page.getByRole('dialog').getByRole('textbox').fill('Our members need it')
-    await press(/^Sign.* Demo Wallet/)
-    await press(/^Send.* Demo Wallet/)
+    await type('Your reason', 'Our members need it')
+    await sendDialog()
     await page.getByText('Enough voted yes').waitFor()
+  })
+
+  it('a rail member breaks the tie', async () => {
+    await playAs('Rail member', phone)
+    await page.getByText('Covers would cost more').waitFor()
+    await inspect('member')
+    await press(/^Yes$/)
+    await sendDialog()
+    await page.getByText(/You voted yes/).waitFor()
   })
 
   it('a resident gives to a project', async () => {
@@ -180,8 +210,11 @@ describe('the demo, played without a wallet', function () {
     expect(clicks).to.be.at.most(10)
   })
 
-  it('that season executed the decision, matched the gift, and settled the pools of investor and insurer', async () => {
+  it('that season executed the decision and the proposal, matched the gift, and settled the pools of investor and insurer', async () => {
     expect(await show('nvm', 'show', '--decision', `${readSeason(layout).decisionId}`)).to.include({
+      state: 'executed',
+    })
+    expect(await show('rail', 'show', '--proposal', `${readSeason(layout).proposalId}`)).to.include({
       state: 'executed',
     })
     await eventually('the match', async () => (await balanceOf(extras.TANKS)) > 50 || undefined)
@@ -195,30 +228,101 @@ describe('the demo, played without a wallet', function () {
     }
   })
 
-  it('next year operators lie, and lose their bonds; the true reading pays, though the demo was restarted', async () => {
-    const lostBonds = async (): Promise<number[]> =>
-      (await show('operator', 'list')).operators.map(({ slashedBonds }: { slashedBonds: number }) => slashedBonds)
-    const lostBefore = await lostBonds()
-    await move('Next season', 'selling')
-    const before = await insureMaize()
-    await move('Dry, and operators lie', 'lied')
-    await press('See the evidence')
-    await move('Let the cooperative dispute it', 'disputed')
-    await inspect('disputed')
-    expect(await up.stop()).to.equal(0)
-    up = await resume()
-    await page.reload()
-    await move('Let the institutions rule', 'measured')
-    await move('Move time on', 'settled')
-    expect((await balanceOf(players.farmer)) - before).to.be.closeTo(payoutOf(2020), 0.000_01)
-    expect((await lostBonds()).map((lost, n) => lost - (lostBefore[n] ?? 0))).to.have.members([1, 1, 1, 1, 1, 0, 0])
+  it('an operator collects the fees of that season', async () => {
+    await playAs('Operator')
+    const before = await balanceOf(players.operator)
+    await press('Collect the fees')
+    await inspect('operator')
+    await sendDialog()
+    expect(await balanceOf(players.operator)).to.be.above(before)
   })
 
-  it('good rains pay nothing', async () => {
-    await move('Next season', 'selling')
-    const before = await insureMaize()
-    await move('Good rains', 'measured')
-    await move('Move time on', 'settled')
-    expect(await balanceOf(players.farmer)).to.equal(before)
+  describe('next year, when operators lie', () => {
+    let farmersBalance: number
+    let liars: Address[]
+
+    async function readCommittee(): Promise<readonly Address[]> {
+      const registry = { address: deps.manifest.registry, abi: evidenceRegistryAbi } as const
+      const version = await deps.client.readContract({ ...registry, functionName: 'currentConfigVersion' })
+      return (await deps.client.readContract({ ...registry, functionName: 'configuration', args: [version] }))[0]
+    }
+
+    it('the player disputes the reading, rules, and takes the bonds', async () => {
+      liars = (await readCommittee()).filter(one => !honestOperators.some(({ address }) => address === one))
+      await move('Next season', 'selling')
+      farmersBalance = await insureMaize()
+      await move('Dry, and operators lie', 'lied')
+      await takeTurn('Dispute it, as operator')
+      await press('Dispute this measurement')
+      await type('Why is it wrong?', 'My own copy of the gauge has 290 mm')
+      await sendDialog()
+      await reaches('disputed')
+      await inspect('disputed')
+      await giveRuling(/^Void and slash$/)
+      await move('Let the other seats vote', 'guilty')
+      await takeTurn('Accuse them')
+      const fromBlock = await deps.client.getBlockNumber()
+      await press(/^Accuse$/)
+      await sendDialog()
+      await reaches('slashed')
+      const bonds = { address: deps.manifest.operatorBonds ?? '0x', abi: evidenceBondsAbi, fromBlock } as const
+      const slashed = await deps.client.getContractEvents({ ...bonds, eventName: 'BondSlashed' })
+      expect(slashed.map(({ args }) => args.operator))
+        .to.have.members(liars)
+        .and.length(5)
+    })
+
+    it('the player names a committee without the liars and bonds for it, though the demo was restarted', async () => {
+      expect(await up.stop()).to.equal(0)
+      up = await resume()
+      await visit()
+      await press(/^Seat holder /)
+      const newcomers = page.getByRole('checkbox', { name: /Calls itself/ })
+      await newcomers.nth(4).waitFor()
+      for (const newcomer of await newcomers.all()) await newcomer.check()
+      await type('Why do you propose this?', 'None of them lied')
+      await inspect('committee')
+      await press('See what it does')
+      await press(/with Demo Wallet/)
+      await reaches('proposed')
+      await takeTurn('Post your bond')
+      const before = await balanceOf(players.operator)
+      await page.locator('li', { hasText: 'Example Operator 6' }).getByRole('button', { name: 'Post the bond' }).click()
+      await sendDialog()
+      expect(before - (await balanceOf(players.operator))).to.equal(10_000)
+      await inspect('bonded')
+      await move('Let the others bond and vote', 'measured')
+      expect(await readCommittee())
+        .to.have.length(7)
+        .and.to.include(players.operator.address)
+      expect((await readCommittee()).filter(one => liars.includes(one))).to.deep.equal([])
+    })
+
+    it('the true reading pays', async () => {
+      await move('Move time on', 'settled')
+      expect((await balanceOf(players.farmer)) - farmersBalance).to.be.closeTo(payoutOf(2020), 0.000_01)
+    })
+  })
+
+  describe('with the new committee', () => {
+    it('good rains pay nothing', async () => {
+      await move('Next season', 'selling')
+      const before = await insureMaize()
+      await move('Good rains', 'measured')
+      await move('Move time on', 'settled')
+      expect(await balanceOf(players.farmer)).to.equal(before)
+    })
+
+    it('a lie that the player upholds pays nothing', async () => {
+      await move('Next season', 'selling')
+      const before = await insureMaize()
+      await move('Dry, and operators lie', 'lied')
+      await move('Let the cooperative dispute it', 'disputed')
+      await giveRuling(/^Uphold$/)
+      await press('Let the other seats vote')
+      await page.locator('.play:is([data-stage=measured], [data-stage=settled])').waitFor()
+      await page.getByText('the maize cover pays 0 %').waitFor()
+      expect(await balanceOf(players.farmer)).to.equal(before)
+    })
   })
 })

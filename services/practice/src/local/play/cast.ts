@@ -1,3 +1,4 @@
+import { leastQuorum } from '@nexus/kit/report'
 import { keccak256, stringToHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { type Account, accounts } from '../accounts.ts'
@@ -11,12 +12,34 @@ function accountOf(name: string): Account {
 const [, , farmersUnion] = accounts.seats
 if (!farmersUnion) throw new Error("the farmers' union has no seat")
 
+/** A quorum lies: the first five of the seven operators. */
+export const LIARS = leastQuorum(accounts.operators.length)
+export const honestOperators = accounts.operators.slice(LIARS)
+const [honestOperator] = honestOperators
+if (!honestOperator) throw new Error('no operator is honest')
+
+export interface Newcomer {
+  account: Account
+  name: string
+  /** Of the liar whom it replaces, from 0. */
+  place: number
+}
+
+/** Those who replace the liars of a committee. */
+export const newcomersAfter = (configVersion: number): Newcomer[] =>
+  Array.from({ length: LIARS }, (_, place) => {
+    const number = accounts.operators.length + (configVersion - 1) * LIARS + place + 1
+    return { account: accountOf(`operator ${number}`), name: `Example Operator ${number}`, place }
+  })
+
 /** The accounts that a visitor plays. Everybody can derive their keys. */
 export const players: Readonly<Record<Role, Account>> = {
   farmer: accountOf('farmer'),
   insurer: accountOf('insurer'),
   investor: accountOf('investor'),
   seat: farmersUnion,
+  member: accounts.holders[3],
+  operator: honestOperator,
   resident: accountOf('resident'),
 }
 
@@ -32,6 +55,9 @@ export const playNames: Readonly<Record<string, string>> = {
   [players.farmer.address]: 'Demo Farmer',
   [players.insurer.address]: 'Demo Insurer',
   [players.investor.address]: 'Demo Investor',
+  [players.member.address]: 'Demo Member',
   [players.resident.address]: 'Demo Resident',
   [extras.COOPERATIVE.address]: 'Example Cooperative',
+  // Later ones go by their addresses.
+  ...Object.fromEntries([1, 2, 3].flatMap(newcomersAfter).map(({ account, name }) => [account.address, name])),
 }

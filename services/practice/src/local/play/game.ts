@@ -10,41 +10,97 @@ import { until } from '../poll.ts'
 import { USD } from '../scenario.ts'
 import type { Stack } from '../stack.ts'
 import { players } from './cast.ts'
-import { disputeFalseReading, evidenceState, ruleOnFalseReading, signFalseReading } from './lie.ts'
+import {
+  appointCommittee,
+  bondsOf,
+  disputeFalseReading,
+  letKeeperAccuse,
+  measureAgain,
+  readLieStage,
+  ruleOnFalseReading,
+  signFalseReading,
+} from './lie.ts'
 import { openSeason } from './open-season.ts'
 import { type MoveDeps, passChallengeWindow, passSeason, waitForReading } from './pass-season.ts'
 import type { Activity, Move, PlayView, Role, Stage } from './protocol.ts'
+import { openRailVote, RAIL } from './rail-vote.ts'
 import { type PlayDeps, playDeps, readSeason, type Season, updateSeason } from './season.ts'
 
 export interface Game {
   view(): Promise<PlayView>
-  /** Tops up a role's test money. */
+  /** Tops up a role's test money, and prepares what waits for it. */
   fund(role: Role): Promise<void>
   /** Starts a move; `view` tells how it goes. @throws NexusError `usage` if it cannot be made now */
   start(move: Move): Promise<void>
 }
 
 /** Every role can afford a dispute. */
-const purseOf = (role: Role): bigint => BOND + (role === 'insurer' || role === 'investor' ? 50_000n : 1_000n) * USD
+async function purseOf(deps: PlayDeps, role: Role): Promise<bigint> {
+  if (role === 'operator')
+    return BOND + (await deps.client.readContract({ ...bondsOf(deps), functionName: 'bondAssets' }))
+  return BOND + (role === 'insurer' || role === 'investor' ? 50_000n : 1_000n) * USD
+}
 
 async function stageOf(deps: PlayDeps, { choice, falseAep }: Season, cover: CoverDescription): Promise<Stage> {
   if (cover.status !== 'open') return cover.reading ? 'settled' : 'over'
-  if (falseAep) return (await evidenceState(deps, falseAep)) === 'anchored' ? 'lied' : 'disputed'
+  if (falseAep) return readLieStage(deps, falseAep)
   if (cover.reading) return 'measured'
   return choice || cover.pool.readAt < cover.saleEndsAt ? 'selling' : 'over'
 }
 
+const NEXT_MOVE: Readonly<Record<Exclude<Stage, 'selling'>, Move>> = {
+  lied: 'dispute',
+  disputed: 'rule',
+  voting: 'vote',
+  guilty: 'accuse',
+  slashed: 'appoint',
+  unwanted: 'appoint',
+  proposed: 'confirm',
+  ruled: 'measure',
+  measured: 'wait',
+  settled: 'next',
+  over: 'next',
+}
+
+const AFTER_LIE = {
+  dispute: disputeFalseReading,
+  rule: ruleOnFalseReading,
+  vote: ruleOnFalseReading,
+  accuse: letKeeperAccuse,
+  appoint: appointCommittee,
+  confirm: appointCommittee,
+  measure: measureAgain,
+} as const
+
+const isAfterLie = (move: Move): move is keyof typeof AFTER_LIE => move in AFTER_LIE
+
+function pagesAt(stage: Stage, season: Season): PlayView['pages'] {
+  const { decisionId, proposalId, falseAep } = season
+  const isOnEvidence = stage === 'lied' || stage === 'disputed' || stage === 'voting' || stage === 'guilty'
+  const needsCommittee = stage === 'slashed' || stage === 'unwanted'
+  const listing = decisionId && !falseAep ? `#/decision/${decisionId}` : '#/decisions'
+  return {
+    farmer: `#/cover/${season.coverId}`,
+    insurer: '#/studio/cover',
+    investor: `#/pool/${season.poolId}`,
+    seat: isOnEvidence ? `#/evidence/${falseAep}` : needsCommittee ? '#/decision/new/committee' : listing,
+    member: proposalId ? `#/proposal/${RAIL}/${proposalId}` : `#/rail/${RAIL}`,
+    operator: isOnEvidence ? `#/evidence/${falseAep}` : `#/staking/${players.operator.address}`,
+    resident: `#/round/${season.round}`,
+  }
+}
+
 function movesAt(stage: Stage, { choice, decisionId }: Season): Move[] {
   if (stage === 'selling') return choice ? [choice] : decisionId ? ['dry', 'good', 'lie'] : ['dry', 'good']
-  return [({ lied: 'dispute', disputed: 'rule', measured: 'wait', settled: 'next', over: 'next' } as const)[stage]]
+  return [NEXT_MOVE[stage]]
 }
 
 async function play(deps: MoveDeps, move: Move): Promise<void> {
   const { layout, stack, clock } = deps
   const { coverId, falseAep } = readSeason(layout)
-  if (move === 'dispute' || move === 'rule') {
+  if (isAfterLie(move)) {
     if (!falseAep) throw new Error('this season has no false evidence')
-    return (move === 'dispute' ? disputeFalseReading : ruleOnFalseReading)(deps, falseAep)
+    return AFTER_LIE[move](deps, falseAep)
   }
   await Promise.all(stack.relayers.map(relayer => (relayer.pid ? undefined : relayer.start()))) // after a failed lie
   if (move === 'wait') return passChallengeWindow(deps)
@@ -62,6 +118,11 @@ const FIRST_ACTIVITY: Readonly<Record<Move, Activity>> = {
   lie: 'buying',
   dispute: 'disputing',
   rule: 'ruling',
+  vote: 'ruling',
+  accuse: 'slashing',
+  appoint: 'appointing',
+  confirm: 'appointing',
+  measure: 'measuring',
   wait: 'paying',
   next: 'opening',
 }
@@ -94,13 +155,7 @@ export function openGame(layout: RunLayout, stack: Stack): Game {
       stage,
       moves: busy ? [] : [...moves],
       activity: busy,
-      pages: {
-        farmer: `#/cover/${season.coverId}`,
-        insurer: '#/studio/cover',
-        investor: `#/pool/${season.poolId}`,
-        seat: season.decisionId ? `#/decision/${season.decisionId}` : '#/decisions',
-        resident: `#/round/${season.round}`,
-      },
+      pages: pagesAt(stage, season),
       reading:
         reading && reading.payoutWad !== null
           ? {
@@ -114,14 +169,28 @@ export function openGame(layout: RunLayout, stack: Stack): Game {
     }
   }
 
+  /** It moves the clock, so it counts as a move. */
+  async function prepareRailVote(): Promise<void> {
+    const before = startedMoves
+    const { stage, activity: busy } = await view()
+    const { proposalId, choice } = readSeason(layout)
+    if (startedMoves !== before || busy || stage !== 'selling' || proposalId || choice) return
+    startedMoves++
+    activity = 'proposing'
+    await openRailVote(deps).finally(() => {
+      activity = null
+    })
+  }
+
   return {
     view,
     async fund(role) {
       const player = players[role]
       const { address, abi, balanceOf } = testToken(deps)
-      const missing = purseOf(role) - (await balanceOf(player.address))
+      const missing = (await purseOf(deps, role)) - (await balanceOf(player.address))
       if (missing > 0n)
         await deps.rpc.send(player, { address, abi, functionName: 'mint', args: [player.address, missing] })
+      if (role === 'member') await prepareRailVote()
     },
     async start(move) {
       const before = startedMoves

@@ -1,32 +1,99 @@
-/** A quorum of operators lies about a dry season. The demo plays the liars and the voters; the keeper takes the bonds. */
+/** A quorum of operators lies about a dry season. The player can take each step after that; the demo plays everybody else. */
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
+import { readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
 import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
-import { leastQuorum } from '@nexus/kit/report'
+import { postBond, proposeCommittee } from '@nexus/governance/committee/actions'
+import { listProposedCommittees } from '@nexus/governance/committee/proposed'
+import { readStartLimits } from '@nexus/governance/committee/start'
+import { listRulingDecisions, readOpenRulings } from '@nexus/governance/disputes/decisions'
+import { rule } from '@nexus/governance/disputes/ruling-actions'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Hex, keccak256, stringToHex } from 'viem'
+import type { Hex } from 'viem'
+import { accounts } from '../accounts.ts'
 import { chainEvents } from '../events.ts'
 import { testToken } from '../faucet.ts'
-import { encoded, HOUR } from '../governance/deps.ts'
-import { decide } from '../governance/dispute.ts'
+import { HOUR } from '../governance/deps.ts'
 import { BOND } from '../governance/hand-over.ts'
-import { nextCommittee } from '../governance/lying-operators.ts'
-import { institutions } from '../institutions.ts'
-import type { Seats } from '../nvm.ts'
-import { extras } from './cast.ts'
+import { act, executeIfPassed, passDecision } from './act.ts'
+import { extras, honestOperators, LIARS, newcomersAfter } from './cast.ts'
+import { introduceOperators, recruitNewcomers } from './newcomers.ts'
 import { type MoveDeps, waitForReading } from './pass-season.ts'
+import type { LieStage } from './protocol.ts'
 import { type PlayDeps, readSeason, updateSeason, waitFor } from './season.ts'
 
 /** Millimetres that the liars add, so that no cover pays. */
 const LIE = '200'
 const REASON = 'The gauge recorded far less rain'
 
-const liarsOf = ({ stack: { relayers } }: MoveDeps) => relayers.slice(0, leastQuorum(relayers.length))
+const liarsOf = ({ stack }: MoveDeps) => stack.relayers.slice(0, LIARS)
+
+export function bondsOf({ manifest }: PlayDeps) {
+  if (!manifest.operatorBonds) throw new Error('the manifest has no bonds of operators')
+  return { address: manifest.operatorBonds, abi: evidenceBondsAbi } as const
+}
+
+/** It opens the decisions that the player leaves to the others. */
+function ministry() {
+  const [holder] = accounts.seats
+  if (!holder) throw new Error('there is no seat')
+  return holder
+}
 
 export async function evidenceState({ client, manifest }: PlayDeps, aepId: Hex): Promise<AnchorState> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   return anchorStateOf(await client.readContract({ ...registry, functionName: 'stateOf', args: [aepId] }))
+}
+
+async function committeeOf(deps: PlayDeps, aepId: Hex): Promise<number> {
+  const anchor = (await chainEvents(deps.rpc, deps.manifest).anchors()).find(one => one.aepId === aepId)
+  if (!anchor) throw new Error(`nobody has anchored ${aepId}`)
+  return anchor.configVersion
+}
+
+const isCulpable = (deps: PlayDeps, aepId: Hex) =>
+  deps.client.readContract({ ...bondsOf(deps), functionName: 'isCulpable', args: [aepId] })
+
+const areSlashed = async (deps: PlayDeps, configVersion: number) =>
+  (await deps.client.readContract({ ...bondsOf(deps), functionName: 'accountOf', args: [configVersion] })).lostBonds >=
+  LIARS
+
+/** The newest open decision that would end the dispute. */
+async function findRuling(deps: PlayDeps, aepId: Hex) {
+  const rulings = (await listRulingDecisions(deps)).filter(
+    ({ subject, kind }) => subject === aepId && ['uphold', 'void', 'voidAndSlash'].includes(kind),
+  )
+  return (await readOpenRulings(deps, rulings)).at(-1)
+}
+
+/** The demo runs seven relayers: those of the honest operators and of the newcomers. */
+const successorsOf = (configVersion: number) => [
+  ...honestOperators,
+  ...newcomersAfter(configVersion).map(({ account }) => account),
+]
+
+async function readSuccession(deps: PlayDeps, configVersion: number) {
+  const [ledger, now] = await Promise.all([readBondLedger(deps), deps.clock.nowSeconds()])
+  const proposals = (await listProposedCommittees(deps, ledger, now)).filter(({ isTooLate }) => !isTooLate)
+  const successors = successorsOf(configVersion).map(({ address }) => address)
+  const wanted = proposals.findLast(
+    ({ members }) =>
+      members.length === successors.length && members.every(({ operator }) => successors.includes(operator)),
+  )
+  return { announced: ledger.committees.find(({ version }) => version > configVersion), proposals, wanted }
+}
+
+export async function readLieStage(deps: PlayDeps, aepId: Hex): Promise<LieStage> {
+  const state = await evidenceState(deps, aepId)
+  if (state === 'anchored') return 'lied'
+  if (state === 'disputed') return (await findRuling(deps, aepId)) ? 'voting' : 'disputed'
+  if (!(await isCulpable(deps, aepId))) return 'ruled'
+  const configVersion = await committeeOf(deps, aepId)
+  const { announced, proposals, wanted } = await readSuccession(deps, configVersion)
+  if (announced) return 'ruled'
+  if (!(await areSlashed(deps, configVersion))) return 'guilty'
+  return wanted ? 'proposed' : proposals.length > 0 ? 'unwanted' : 'slashed'
 }
 
 /** The liars turn off their honest relayers before the window ends at `at`, and sign their own value. */
@@ -47,47 +114,70 @@ export async function signFalseReading(deps: MoveDeps, at: number): Promise<void
 export async function disputeFalseReading(deps: MoveDeps, aepId: Hex): Promise<void> {
   deps.show('disputing')
   await testToken(deps).mint(extras.COOPERATIVE.address, BOND)
-  await deps.shell.send(extras.COOPERATIVE, `dispute open ${aepId}`, { reason: REASON })
+  await deps.shell.send(extras.COOPERATIVE, `dispute open ${aepId}`, { reason: REASON, 'publish-reason': true })
 }
 
-/** The institutions void the evidence, blame its signers and appoint a new committee. A repeat skips what the chain already has. */
+/** The other seats follow the player's ruling, whichever it is. Without one, they void the reading and slash its signers. */
 export async function ruleOnFalseReading(deps: MoveDeps, aepId: Hex): Promise<void> {
-  const { layout, client, manifest, clock, shell, show } = deps
-  const anchor = (await chainEvents(deps.rpc, manifest).anchors()).find(one => one.aepId === aepId)
-  if (!manifest.operatorBonds || !anchor) throw new Error(`no bonded operator signed ${aepId}`)
-  const bonds = { address: manifest.operatorBonds, abi: evidenceBondsAbi } as const
-  const nvm = institutions(deps)
-  const liars = liarsOf(deps)
+  deps.show('ruling')
+  if (!(await findRuling(deps, aepId)))
+    await act(deps, ministry(), rule, {
+      aepId,
+      finding: 'voidAndSlash',
+      reason: `The signers added ${LIE} mm that never fell`,
+    })
+  const ruling = await findRuling(deps, aepId)
+  if (!ruling) throw new Error(`no open decision rules on ${aepId}`)
+  if (ruling.kind === 'voidAndSlash') await updateSeason(deps.layout, { slashingId: ruling.id })
+  await passDecision(deps, ruling.id, 'We follow the seat that looked into it')
+  await executeIfPassed(deps, ruling.id)
+  if (await isCulpable(deps, aepId)) await recruitNewcomers(deps, await committeeOf(deps, aepId))
+  else await measureAgain(deps, aepId)
+}
 
-  show('ruling')
-  await Promise.all(liars.map(relayer => relayer.stop())) // `--resume` starts them
-  if ((await evidenceState(deps, aepId)) === 'disputed') {
-    const calls = await shell.calls(`dispute rule ${aepId}`, { void: true, reason: REASON, 'as-calls': true })
-    await decide(deps, nvm, { why: REASON, calls, aepIds: [aepId] })
+export async function letKeeperAccuse(deps: MoveDeps, aepId: Hex): Promise<void> {
+  deps.show('slashing')
+  const configVersion = await committeeOf(deps, aepId)
+  await recruitNewcomers(deps, configVersion) // after an interrupted ruling
+  await deps.clock.moveBy(2 * HOUR) // the keeper leaves the first hour to whoever was harmed
+  await waitFor('the keeper to accuse the liars', () => areSlashed(deps, configVersion))
+}
+
+/** The members bond, and the other seats vote for them. If the player has not proposed them, another seat does. */
+export async function appointCommittee(deps: MoveDeps, aepId: Hex): Promise<void> {
+  deps.show('appointing')
+  const configVersion = await committeeOf(deps, aepId)
+  const successors = successorsOf(configVersion)
+  await recruitNewcomers(deps, configVersion)
+  if (!(await readSuccession(deps, configVersion)).wanted)
+    await act(deps, ministry(), proposeCommittee, {
+      members: successors.map(({ address }) => address).join(' '),
+      start: formatUtcSeconds((await readStartLimits(deps)).safe),
+      reason: 'Five newcomers replace the operators who lied',
+    })
+  const { wanted } = await readSuccession(deps, configVersion)
+  if (!wanted) throw new Error('no open decision names the next committee')
+  const bondAssets = await deps.client.readContract({ ...bondsOf(deps), functionName: 'bondAssets' })
+  for (const member of successors) {
+    if (!wanted.members.some(({ operator, needsBond }) => needsBond && operator === member.address)) continue
+    await testToken(deps).mint(member.address, bondAssets)
+    await act(deps, member, postBond, { decision: wanted.decision.id })
   }
-  if (!(await client.readContract({ ...bonds, functionName: 'isCulpable', args: [aepId] }))) {
-    const why = `The signers added ${LIE} mm that never fell`
-    const args = [aepId, keccak256(stringToHex(why))]
-    const calls = [encoded(bonds.address, { abi: evidenceBondsAbi, functionName: 'declareCulpable', args })]
-    const execute: Seats['execute'] = async decision => {
-      await updateSeason(layout, { slashingId: decision.id })
-      return nvm.execute(decision)
-    }
-    await decide(deps, { ...nvm, execute }, { why, calls, aepIds: [aepId] })
+  await passDecision(deps, wanted.decision.id, 'None of them signed the false reading')
+  await executeIfPassed(deps, wanted.decision.id)
+  await measureAgain(deps, aepId)
+}
+
+/** After a ruling that slashed nobody, the same operators go on, honestly. An upheld reading stays as it is. */
+export async function measureAgain(deps: MoveDeps, aepId: Hex): Promise<void> {
+  const { layout, stack, clock } = deps
+  deps.show('measuring')
+  const { announced } = await readSuccession(deps, await committeeOf(deps, aepId))
+  if (announced) {
+    await introduceOperators(deps)
+    await clock.moveTo(announced.activeFrom)
   }
-
-  show('slashing')
-  await clock.moveBy(2 * HOUR) // the keeper leaves the first hour to whoever was harmed
-  await waitFor('the keeper to accuse the liars', async () => {
-    const account = await client.readContract({ ...bonds, functionName: 'accountOf', args: [anchor.configVersion] })
-    return account.lostBonds >= liars.length
-  })
-  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  if ((await client.readContract({ ...registry, functionName: 'currentConfigVersion' })) <= anchor.configVersion)
-    await nextCommittee(deps, nvm)
-
-  show('measuring')
-  await Promise.all(liars.map(relayer => relayer.start()))
+  await Promise.all(stack.relayers.map(relayer => (relayer.pid ? undefined : relayer.start())))
   await waitForReading(deps, readSeason(layout).coverId)
   await updateSeason(layout, { falseAep: undefined })
 }

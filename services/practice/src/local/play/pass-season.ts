@@ -1,19 +1,17 @@
 /** Time passes: a cooperative buys, and it rains or not. The operators measure, and the keeper pays, by themselves. */
-import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverIdsOf, openedPools, poolHoldings, viewOfferPool } from '@nexus/cover/onchain/pools/read'
 import { listDatasets } from '@nexus/evidence/packs/feed-sources'
-import { governanceOf } from '@nexus/governance/contracts'
-import { stateNames } from '@nexus/governance/decision'
 import type { Hex } from 'viem'
-import { accounts } from '../accounts.ts'
 import { amount, testToken } from '../faucet.ts'
 import { HOUR } from '../governance/deps.ts'
 import { CHALLENGE_SECONDS, USD } from '../scenario.ts'
 import type { Stack } from '../stack.ts'
+import { executeIfPassed } from './act.ts'
 import { extras } from './cast.ts'
 import { type Activity, DATASET } from './protocol.ts'
+import { concludeRailVote } from './rail-vote.ts'
 import { type PlayDeps, readSeason, waitFor } from './season.ts'
 import { rainUntil, type Weather } from './weather.ts'
 
@@ -39,10 +37,11 @@ async function openOffers(deps: PlayDeps): Promise<OfferDescription[]> {
 /** Goes through every sale and every earlier window, and stops just before the farmer's window ends. @returns a time just after that */
 export async function passSeason(deps: MoveDeps, weather: Weather): Promise<number> {
   const { layout, clock, show, report } = deps
-  const { coverId, decisionId } = readSeason(layout)
+  const { coverId, decisionId, proposalId } = readSeason(layout)
   const { windowEndsAt: endsAt } = await describeOffer(deps, coverId)
   show('buying')
   if (decisionId) await executeIfPassed(deps, decisionId).catch(report)
+  if (proposalId) await concludeRailVote(deps, proposalId).catch(report)
   const agenda = (await openOffers(deps)).flatMap(offer => [
     { at: offer.pool.startsAt, act: () => buy(deps, offer.coverId) },
     { at: offer.windowEndsAt + HOUR, act: () => waitForReading(deps, offer.coverId) },
@@ -55,14 +54,6 @@ export async function passSeason(deps: MoveDeps, weather: Weather): Promise<numb
   show('measuring')
   await rainUntil(layout, endsAt, weather)
   return endsAt + HOUR
-}
-
-async function executeIfPassed({ client, manifest, clock, shell }: PlayDeps, decision: Hex): Promise<void> {
-  const call = { address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi, args: [decision] } as const
-  const state = stateNames[await client.readContract({ ...call, functionName: 'stateOf' })]
-  if (state !== 'passed' && state !== 'ready') return
-  await clock.moveTo((await client.readContract({ ...call, functionName: 'decisionOf' })).readyAt)
-  await shell.send(accounts.city, 'nvm execute', { decision })
 }
 
 async function buy(deps: PlayDeps, coverId: Hex): Promise<void> {

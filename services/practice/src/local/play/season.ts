@@ -18,9 +18,11 @@ export interface Season {
   /** Lacks one vote. Null once a seat's term has ended: nothing can be decided then. */
   decisionId: Hex | null
   round: Address
+  /** Of the rail, once somebody has chosen to be its member. */
+  proposalId?: string
   /** Rain that has fallen stays, so an interrupted move can only be repeated. */
   choice?: 'dry' | 'good' | 'lie'
-  /** The false evidence, until a new committee has measured again. */
+  /** The false evidence, until the ruling is carried out. */
   falseAep?: Hex | undefined
   slashingId?: Hex
 }

@@ -1,4 +1,4 @@
-/** The wallet of the five roles. It holds only their keys, and signs only for the demo's chain. */
+/** The wallet of the roles. It holds only their keys, and signs only for the demo's chain. */
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, isAddress, isHex, toHex } from 'viem'
 import { z } from 'zod'
