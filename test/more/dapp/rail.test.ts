@@ -148,9 +148,9 @@ describe('a rail in the browser', () => {
   it('gets money from a donor, who finds it by its name', async () => {
     await site.mint(donor.address, 900n * USD)
     await visit(donor, 'Rails')
-    await fill('Search', 'mountain')
+    await fill('Find by place or name', 'mountain')
     await shown(page.locator('.empty'))
-    await fill('Search', 'river')
+    await fill('Find by place or name', 'river')
     await says('Members: 4 · Proposals: 0')
     await inspect('rails')
     await follow('River Town')

@@ -1,25 +1,39 @@
-import type { DutyKind } from '@nexus/cover/onchain/actions/duty'
+import type { Duty, DutyKind } from '@nexus/cover/onchain/actions/duty'
+import type { Network } from '../../contracts.ts'
+import { changeLines } from '../../watch/lines.ts'
 import { delegate, undelegate } from '../declared/membership.ts'
 import { cancel, execute, object, queue, vote } from '../declared/proposal-steps.ts'
 import { admit } from '../declared/propose.ts'
 import { completeRecovery, confirmPresence } from '../declared/recovery.ts'
 import { collect } from '../declared/treasury.ts'
+import { readProposalDescription } from '../describe.ts'
+import { findProposal, findRail } from '../read.ts'
 
 const kind = (name: string, action: DutyKind['action']): DutyKind => ({ name: `rail.${name}`, role: 'member', action })
 
 /** The reader must see what a proposal does, or who asks, before she acts. */
 const onPage = (name: string, action: DutyKind['action']): DutyKind => ({ ...kind(name, action), hasOwnForm: true })
 
+/** The proposal is the one of the duty's page, because not every action names it. */
+async function explain(network: Network, { page }: Duty): Promise<string[]> {
+  const [, , railId = '', proposalId = ''] = page.split('/')
+  const rail = await findRail(network, railId)
+  const proposal = await readProposalDescription(network, rail, await findProposal(network, rail, BigInt(proposalId)))
+  return [...changeLines(proposal), ...(proposal.needsConsent ? ['It needs the consent of the NVM.'] : [])]
+}
+
+const ofProposal = (plain: DutyKind): DutyKind => ({ ...plain, explain })
+
 export const kinds = {
-  read: onPage('read', delegate),
-  vote: onPage('vote', vote),
-  removal: onPage('removal', vote),
-  queue: kind('queue', queue),
+  read: ofProposal(onPage('read', delegate)),
+  vote: ofProposal(onPage('vote', vote)),
+  removal: ofProposal(onPage('removal', vote)),
+  queue: ofProposal(kind('queue', queue)),
   /** Queued, and not executable yet. */
-  wait: onPage('wait', execute),
-  execute: kind('execute', execute),
-  guard: onPage('guard', cancel),
-  object: kind('object', object),
+  wait: ofProposal(onPage('wait', execute)),
+  execute: ofProposal(kind('execute', execute)),
+  guard: ofProposal(onPage('guard', cancel)),
+  object: ofProposal(kind('object', object)),
   present: kind('present', confirmPresence),
   complete: kind('complete', completeRecovery),
   admit: onPage('admit', admit),
