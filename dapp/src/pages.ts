@@ -37,6 +37,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   mine: page(async () => (await import('./mine/page.tsx')).MinePage),
   payouts: page(async () => (await import('./payouts/page.tsx')).PayoutsPage),
   evidence: page(async () => (await import('./evidence/page.tsx')).EvidencePage),
+  readings: page(async () => (await import('./evidence/list.tsx')).ReadingsPage),
   packs: page(async () => (await import('./packs/page.tsx')).PacksPage),
   operators: page(async () => (await import('./operators/page.tsx')).OperatorsPage),
   staking: page(async () => (await import('./staking/page.tsx')).StakingPage),

@@ -16,6 +16,7 @@ export type Route =
   | { screen: 'offerPool'; id: Hex }
   | { screen: 'poolCover'; id: Hex; query: string }
   | { screen: 'evidence' | 'rail'; id: string }
+  | { screen: 'readings' }
   /** `id` is empty for the catalogue. */
   | { screen: 'packs'; id: string }
   | { screen: 'proposal'; rail: string; id: string }
@@ -70,6 +71,7 @@ export function routeOf(hash: string): Route {
   if (screen === 'studio') return { screen, task: id, id: rest }
   if (screen === 'rails') return { screen }
   if (screen === 'staking') return isAddress(id, { strict: false }) ? { screen, address: getAddress(id) } : { screen }
+  if (screen === 'readings') return { screen }
   if (screen === 'packs') return { screen, id }
   if (screen === 'resident' && isAddress(id, { strict: false })) return { screen, address: getAddress(id), code: rest }
   if (screen === 'me') return { screen, task: id, code: rest }

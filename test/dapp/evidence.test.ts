@@ -1,20 +1,15 @@
 import { readFileSync } from 'node:fs'
-import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { unzipPack } from '@nexus/evidence/aep/zip'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { accounts } from '@nexus/practice/local/accounts'
-import { DAY } from '@nexus/practice/local/scenario'
 import { hashCard } from '@nexus/runtime/network/card'
 import { expect } from 'chai'
 import type { BrowserContextOptions, Page, Route } from 'playwright-core'
-import { type Hex, keccak256, stringToHex } from 'viem'
+import { keccak256 } from 'viem'
 import { sign } from 'viem/accounts'
 import { fixture } from '../releases/run-folder.ts'
-import { anchorReport } from '../services/cli/anchor-report.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
-import { market } from './support/market.ts'
-import { type Session, startLaterRun, startSession } from './support/session.ts'
-import { installWallet } from './support/wallet.ts'
+import { type Session, startSession } from './support/session.ts'
 
 describe('measurements and operators on the web pages', () => {
   let session: Session
@@ -72,7 +67,12 @@ describe('measurements and operators on the web pages', () => {
     packs.set(name, readFileSync(fixture('rain.zip'))) // sound, and of another measurement
     try {
       await open(`/evidence/${rain().aepId}`)
-      expect(await verdicts()).to.deep.equal(['Could not be checked', 'Could not be checked', 'Checked'])
+      expect(await verdicts()).to.deep.equal([
+        'Could not be checked',
+        'Could not be checked',
+        'No proof that it is true',
+      ])
+      await page.getByText('sends other data than were signed').first().waitFor()
       expect(await page.getByText('It also gets').count()).to.equal(0)
     } finally {
       packs.set(name, pack)
@@ -84,7 +84,7 @@ describe('measurements and operators on the web pages', () => {
     await page.getByRole('textbox').fill(session.run.outcome.governance.rail.citedAep)
     await page.getByRole('button', { name: 'Show' }).click()
     await page.getByText('This is void').waitFor()
-    await page.getByText(/It was found wrong/).waitFor()
+    await page.getByText('It was voided').waitFor()
   })
 
   it('say who runs the operators by their signed cards only, and who holds power', async () => {
@@ -145,40 +145,5 @@ describe('measurements and operators on the web pages', () => {
       expect(Number(signed), operator).to.be.within(least, least + 1) // and the one that was disputed
     }
     expect([await isTooWide(page), await barriers(page)]).to.deep.equal([false, []])
-  })
-
-  it('let anybody dispute a measurement that is not final, for a bond and with a reason', async () => {
-    const run = await startLaterRun()
-    const { rpc, mint, balanceOf } = market(run)
-    const [household] = accounts.holders
-    const { feed: feedId } = run.outcome.aeps[0] as { feed: Hex }
-    const now = Number((await rpc.client.getBlock()).timestamp)
-    const aepRoot = keccak256(stringToHex('a measurement that somebody disputes'))
-    const report = { feedId, aepRoot, value: 100n, from: now - 2 * DAY, to: now - DAY, sequence: 4e6, eql: 3, flags: 0 }
-    await anchorReport({ rpc, manifest: run.manifest }, report, { signing: 5 })
-    await mint(household.address, 500_000_000n)
-    const before = await balanceOf(household.address)
-
-    const context = await session.browser.newContext({ viewport: { width: 360, height: 740 }, locale: 'en-KE' })
-    const wallet = await installWallet(context, run.rpcUrl, household.privateKey)
-    page = await context.newPage()
-    await page.goto(`${run.url}/#/evidence/${aepRoot}`)
-    await page.getByRole('button', { name: 'Dispute this measurement' }).click()
-    await page.getByText('You pay a bond of 500 nxUSD.').waitFor()
-    expect([await isTooWide(page), await barriers(page)]).to.deep.equal([false, []])
-    const goOn = page.getByRole('dialog').getByRole('button', { name: 'Continue with Test Wallet' })
-    await goOn.click()
-    await page.getByText('Write why it is wrong.').waitFor()
-    expect(wallet.asked).not.to.include('eth_sendTransaction')
-    await page.getByLabel('Why is it wrong?').fill('The station next to it had no rain at all')
-    await goOn.click()
-    await page.getByText('You disputed it.').waitFor()
-    await page.getByText('Somebody disputes this.').waitFor({ state: 'attached' })
-    expect(before - (await balanceOf(household.address))).to.equal(500_000_000n)
-    const [disputed] = await rpc.client.getContractEvents({
-      ...{ address: run.manifest.registry, abi: evidenceRegistryAbi, eventName: 'AepDisputed' },
-      ...{ args: { aepId: aepRoot }, fromBlock: 0n, strict: true },
-    } as const)
-    expect(disputed?.args.reasonHash).to.equal(keccak256(stringToHex('The station next to it had no rain at all')))
   })
 })

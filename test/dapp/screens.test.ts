@@ -24,6 +24,7 @@ const SCREENS: Record<string, [address: (run: RecordedRun) => string, shows: str
   mine: [() => '/mine', 'Sign in to see what is yours'],
   payouts: [() => '/payouts', '20,000 nxUSD'],
   evidence: [({ outcome }) => `/evidence/${outcome.flood.aepId}`, '4.3 m'],
+  readings: [() => '/readings', '4.3 m'],
   packs: [() => '/packs', 'No pack is published'],
   operators: [() => '/operators', 'Example Operator 1'],
   staking: [() => '/staking', 'Example Operator 1'],

@@ -2,41 +2,71 @@ import { fetchPack } from '@nexus/evidence/aep/open-pack'
 import { callSignatures } from '@nexus/payout/reconstruct/call-signatures'
 import { committee } from '@nexus/payout/reconstruct/chain-steps'
 import { resultOf } from '@nexus/payout/reconstruct/result'
+import type { ComponentProps } from 'react'
+import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { indexName, indexUnit, indexValue } from '../index/phrases.ts'
 import { Check, Source, type Verdict } from '../payout/check.tsx'
-import { PackCheck } from '../payout/pack-check.tsx'
+import { PackView } from '../payout/pack-check.tsx'
 import { messageOf } from '../ui/message.ts'
 import { Name } from '../ui/name.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { computeAgain } from './compute.ts'
 import type { LeftOut } from './left-out.ts'
+import { NoData } from './no-data.tsx'
 import type { Evidence } from './read.ts'
 import { Series } from './series.tsx'
 import { useEvidenceWords } from './words.ts'
 
-/** The checks that the browser makes by itself: the files, the result, the signatures. */
-export function EvidenceChecks({ evidence }: { evidence: Evidence }) {
+export function usePack(aepId: Hex) {
+  const { relayers } = useSuite().config
+  return useRead(`pack ${aepId}`, () => fetchPack(relayers, aepId))
+}
+
+interface ChecksProps {
+  evidence: Evidence
+  isDoubted: boolean
+}
+
+/** A lie can be well signed, and agree with its forged data. So a step that holds gets no tick while the reading is in doubt. */
+function Step({ isDoubted, ...check }: ComponentProps<typeof Check> & { isDoubted: boolean }) {
   const { say } = useEvidenceWords()
+  if (!isDoubted || check.verdict !== 'holds') return <Check {...check} />
+  return (
+    <li className="not-checked">
+      <h3>{check.title}</h3>
+      <p className="verdict">{say('check.no-proof')}</p>
+      {check.children}
+    </li>
+  )
+}
+
+/** The checks that the browser makes by itself: the files, the result, the signatures. */
+export function EvidenceChecks({ evidence, isDoubted }: ChecksProps) {
+  const { say } = useEvidenceWords()
+  const { data: pack, error } = usePack(evidence.aepId)
+  const verdict = pack ? 'holds' : pack === undefined && !error ? 'checking' : 'not-checked'
   return (
     <section className="card checks">
       <h2>{say('check.title')}</h2>
       <p className="source">{say('check.intro')}</p>
       <ol>
-        <PackCheck aepId={evidence.aepId} />
-        <ResultCheck evidence={evidence} />
-        <SignatureCheck evidence={evidence} />
+        <Step title={say('check.data')} verdict={verdict} isDoubted={isDoubted}>
+          {pack && <PackView pack={pack} />}
+          {verdict === 'not-checked' && <NoData evidence={evidence} />}
+        </Step>
+        <ResultCheck evidence={evidence} isDoubted={isDoubted} />
+        <SignatureCheck evidence={evidence} isDoubted={isDoubted || !pack} />
       </ol>
     </section>
   )
 }
 
-function ResultCheck({ evidence: { aepId, feed, anchor } }: { evidence: Evidence }) {
+function ResultCheck({ evidence: { aepId, feed, anchor }, isDoubted }: ChecksProps) {
   const words = useEvidenceWords()
   const { say } = words
-  const { config } = useSuite()
-  const { data: pack, error: noPack } = useRead(`pack ${aepId}`, () => fetchPack(config.relayers, aepId))
+  const { data: pack, error: noPack } = usePack(aepId)
   const isThere = pack != null
   const { data: computed, error: failed } = useRead(`result of ${aepId} ${isThere}`, async () =>
     isThere ? computeAgain(pack, feed) : null,
@@ -48,7 +78,12 @@ function ResultCheck({ evidence: { aepId, feed, anchor } }: { evidence: Evidence
   const signed = indexValue(words, feed, anchor.value)
   const value = computed?.scaled == null ? '–' : indexValue(words, feed, computed.scaled)
   return (
-    <Check title={say('compute.title')} verdict={verdict} why={error ? messageOf(error) : undefined}>
+    <Step
+      title={say('compute.title')}
+      verdict={verdict}
+      isDoubted={isDoubted}
+      why={failed ? messageOf(failed) : undefined}
+    >
       {computed && <p>{say(isSame ? 'compute.same' : 'compute.differs', { value, signed })}</p>}
       {computed && (
         <Series title={indexName(words, feed)} series={computed.series} at={computed.time} unit={indexUnit(feed)} />
@@ -61,14 +96,14 @@ function ResultCheck({ evidence: { aepId, feed, anchor } }: { evidence: Evidence
         </ul>
       )}
       {computed && <StationsLeftOut stations={computed.leftOut} />}
-      {pack === null && <p>{say('compute.no-data')}</p>}
+      {(pack === null || noPack !== undefined) && <p>{say('compute.no-data')}</p>}
       {isThere && computed === null && (
         <>
           <p>{say('compute.other-code')}</p>
           <pre>nexus aep verify {aepId}.zip</pre>
         </>
       )}
-    </Check>
+    </Step>
   )
 }
 
@@ -90,7 +125,7 @@ function StationsLeftOut({ stations }: { stations: readonly LeftOut[] }) {
   )
 }
 
-function SignatureCheck({ evidence: { aepId, state, facts, anchor, signers, operators } }: { evidence: Evidence }) {
+function SignatureCheck({ evidence: { aepId, facts, anchor, signers, operators }, isDoubted }: ChecksProps) {
   const { say } = useEvidenceWords()
   const { config } = useSuite()
   const { data, error } = useRead(`signatures of ${aepId}`, () =>
@@ -99,9 +134,14 @@ function SignatureCheck({ evidence: { aepId, state, facts, anchor, signers, oper
   const failed = data?.find(({ ok }) => !ok)
   const verdict: Verdict = error ? 'not-checked' : !data ? 'checking' : failed ? 'differs' : 'holds'
   return (
-    <Check title={say('signed.title')} verdict={verdict} why={error ? messageOf(error) : failed?.note}>
+    <Step
+      title={say('signed.title')}
+      verdict={verdict}
+      isDoubted={isDoubted}
+      why={error ? messageOf(error) : failed?.note}
+    >
       <p>
-        {say('signed.text', { signed: signers.length, operators })} {state !== 'void' && say('signed.each')}
+        {say('signed.text', { signed: signers.length, operators })} {say(isDoubted ? 'signed.only' : 'signed.each')}
       </p>
       <ul className="signers">
         {signers.map(operator => (
@@ -114,6 +154,6 @@ function SignatureCheck({ evidence: { aepId, state, facts, anchor, signers, oper
         <a href="#/operators">{say('signed.operators')}</a>
       </p>
       <Source hash={anchor.tx} href={config.explorerUrl?.replace('{tx}', anchor.tx)} />
-    </Check>
+    </Step>
   )
 }

@@ -23,7 +23,7 @@ export interface Measurement {
 }
 
 /** Operators also sign for feeds that no cover has published. */
-const unlessUnknown = (error: unknown) =>
+export const unlessUnknown = (error: unknown) =>
   error instanceof NexusError && error.code === 'unknown-feed' ? null : unlessUnreadable(error)
 
 /** Of the feeds that were measured last, the newest measurement that is neither void nor disputed. */

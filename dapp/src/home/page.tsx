@@ -72,7 +72,7 @@ export function HomePage() {
         <Card title={say('home.payouts')} side={<a href="#/payouts">{say('list.all')}</a>}>
           {paid ? <Links links={paid} none={say('home.no-payouts')} /> : payouts.pending}
         </Card>
-        <Card title={say('home.measurements')}>
+        <Card title={say('home.measurements')} side={<a href="#/readings">{say('list.all')}</a>}>
           {measured ? <Links links={measured} none={say('home.no-measurements')} /> : measurements.pending}
         </Card>
       </div>

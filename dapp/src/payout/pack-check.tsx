@@ -25,7 +25,7 @@ export function PackCheck({ aepId }: { aepId: Hex }) {
   )
 }
 
-function PackView({ pack: { url, inputs, claims } }: { pack: Pack }) {
+export function PackView({ pack: { url, inputs, claims } }: { pack: Pack }) {
   const { say } = useWords()
   return (
     <>

@@ -2,7 +2,7 @@ import { parseProof } from '@nexus/kit/proof-file'
 import type { CheckPayoutReturnType, PayoutStep } from '@nexus/lib/actions/check-payout'
 import { requireProofOf } from '@nexus/payout/reconstruct/proof/chain'
 import { combineVerdicts } from '@nexus/payout/reconstruct/verdict'
-import { type ReactNode, useState } from 'react'
+import { lazy, type ReactNode, Suspense, useState } from 'react'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -16,6 +16,8 @@ import { Check, Source } from './check.tsx'
 import { describeSteps } from './step-texts.ts'
 import type { CoverPayout } from './transaction.ts'
 import { useProofWords } from './words.ts'
+
+const Voided = lazy(async () => ({ default: (await import('../evidence/voided.tsx')).Voided }))
 
 const GROUPS = [
   ['check.promise', ['terms']],
@@ -137,8 +139,11 @@ function Results({ tx, payout, method, id, scan }: ResultsProps) {
   const unchecked = data === undefined && !error ? 'checking' : 'not-checked'
   const isFaulty = data === null || own.some(({ ok, step }) => !ok && !PACK_STEPS.includes(step))
   const overall = own.length > 0 ? combineVerdicts(own.map(({ verdict }) => verdict)) : unchecked
+  const covers = data?.covers.filter(({ coverId }) => !payout || coverId === payout.coverId) ?? []
+  const voided = covers.flatMap(({ readings }) => readings).find(({ isVoid }) => isVoid)
   return (
     <>
+      <Suspense>{voided && <Voided aepId={voided.aepId} />}</Suspense>
       <p role="status">
         <Badge tone={TONES[overall]}>{say(overall === 'checking' ? 'check.checking' : `proof.${overall}`)}</Badge>
       </p>

@@ -52,10 +52,11 @@ const SECTIONS: readonly Section[] = [
   {
     title: 'nav.staking',
     icon: 'lock',
-    routes: ['staking', 'operators', 'evidence'],
+    routes: ['staking', 'operators', 'evidence', 'readings'],
     links: [
       { href: '#/staking', label: 'nav.staking', isDeployed: ({ manifest }) => manifest.operatorBonds },
       { href: '#/operators', label: 'nav.operators', isDeployed: ({ manifest }) => !manifest.operatorBonds },
+      { href: '#/readings', label: 'home.measurements' },
     ],
   },
   {

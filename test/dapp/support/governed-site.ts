@@ -1,7 +1,7 @@
 /** The pages of a governed network, and people with their own devices and wallets. */
 import path from 'node:path'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { serveWebApplication } from '@nexus/practice/local/web-application'
+import { serveWebApplication, type WebConfig } from '@nexus/practice/local/web-application'
 import { createLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
 import type { Browser, Page } from 'playwright-core'
@@ -42,7 +42,10 @@ export async function inspectPage(page: Page, name: string): Promise<void> {
   if (pictures) await saveArabicPicture(page, path.join(pictures, `${name}-arabic.png`))
 }
 
-export async function startGovernedSite(browser: Browser, options: GovernedOptions = {}) {
+export async function startGovernedSite(
+  browser: Browser,
+  options: GovernedOptions & { config?: Partial<WebConfig> } = {},
+) {
   const network = await startGovernedNetwork(options)
   const { manifest, names } = network
   const web = await serveWebApplication({
@@ -54,6 +57,7 @@ export async function startGovernedSite(browser: Browser, options: GovernedOptio
       relayers: [],
       names,
       localCurrency: { currency: 'KES', rates: { nxUSD: '130' } },
+      ...options.config,
     },
     listen: { host: '127.0.0.1', port: 0 },
   })

@@ -1,4 +1,5 @@
 import { isFinal } from '@nexus/chain/states'
+import { readObjection } from '@nexus/governance/disputes/history'
 import { findHearingQuote } from '@nexus/governance/disputes/ruling'
 import { viewDispute } from '@nexus/governance/disputes/view'
 import type { Command } from 'commander'
@@ -14,7 +15,7 @@ import { EXAMPLE_PACK, packArgument } from './options.ts'
 import { planWithReason, publicReasonOptions } from './reason.ts'
 import { planRuling } from './rule.ts'
 import { planSettle } from './settle.ts'
-import { disputeRows, hearableRows } from './words.ts'
+import { disputeRows, hearableRows, objectionRows } from './words.ts'
 
 const show = query({
   description:
@@ -24,9 +25,19 @@ const show = query({
   async read({ aepId }, network) {
     const dispute = await viewDispute(network, aepId)
     const quote = isFinal(dispute.state) ? await findHearingQuote(network, aepId) : null
-    return { ...dispute, ...(quote && { hearable: { until: quote.possibleUntil } }) }
+    const objection = dispute.wasDisputed ? await readObjection(network, aepId) : undefined
+    return {
+      ...dispute,
+      ...(objection && { untrustedObjection: objection }),
+      ...(quote && { hearable: { until: quote.possibleUntil } }),
+    }
   },
-  text: dispute => rows(`Evidence pack ${dispute.aepId}`, [...disputeRows(dispute), ...hearableRows(dispute)]),
+  text: dispute =>
+    rows(`Evidence pack ${dispute.aepId}`, [
+      ...disputeRows(dispute),
+      ...objectionRows(dispute),
+      ...hearableRows(dispute),
+    ]),
 })
 
 const open = transaction({

@@ -1,6 +1,7 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { DisputeView } from '@nexus/governance/disputes/view'
 import type { HearingView } from '@nexus/governance/grievance/hearing'
+import { printable } from '@nexus/kit/printable'
 import type { Row } from '../shared/output.ts'
 
 const ends: Record<DisputeView['state'], string> = {
@@ -45,6 +46,9 @@ export function disputeRows(found: DisputeView): Row[] {
     ...rulingRows(found),
   ]
 }
+
+export const objectionRows = ({ untrustedObjection: text }: { untrustedObjection?: string }): Row[] =>
+  text ? [['objection', `its disputer claims: ${printable(text.trim().replace(/\s+/g, ' '))}`]] : []
 
 /** A final pack cannot be disputed, but a panel can still find it false. */
 export function hearableRows({ aepId, hearable }: DisputeView & { hearable?: { until: string | null } }): Row[] {

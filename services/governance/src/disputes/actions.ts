@@ -10,14 +10,12 @@ import {
   planApprovalOf,
 } from '@nexus/cover/onchain/actions/action'
 import { hashField, reasonField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, type Message, refusal, tooEarly } from '@nexus/cover/onchain/actions/message'
+import { amountValue, type Message, refusal } from '@nexus/cover/onchain/actions/message'
 import { hashReason, planReason } from '@nexus/cover/onchain/actions/reasons'
 import { isApproval } from '@nexus/cover/onchain/approval'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { toAccount } from 'viem/accounts'
-import { readFinding } from '../grievance/finding.ts'
-import { hearingsOf } from '../grievance/hearing.ts'
 import { prepareCommitteeHold } from './committee-holds.ts'
 import { say } from './messages.ts'
 import { prepareDispute, prepareHold } from './open.ts'
@@ -115,25 +113,6 @@ export const hear = defineAction({
       calls: inOrder([...approval, actionCall(say('hearCall', { pack: aepId }), opening)]),
       warnings: [say('hearPrice', price)],
       effects: { aepId, feeAssets, bondAssets },
-    }
-  },
-})
-
-export const execute = defineAction({
-  name: 'dispute.execute',
-  title: say('execute'),
-  about: say('executeAbout'),
-  who: say('anyone'),
-  done: say('executed'),
-  fields: { aepId },
-  async plan({ chain }, { aepId }) {
-    const hearings = await hearingsOf(chain)
-    const finding = hearings && (await readFinding(chain, hearings, aepId))
-    if (!hearings || finding?.state !== 'waiting') throw refusal('no-finding', say('noFinding'), { aepId })
-    if ((await chain.client.getBlock()).timestamp < finding.executableAt)
-      throw tooEarly('too-early', say('findingWaits', { end: { at: finding.executableAt } }), { aepId })
-    return {
-      calls: [actionCall(say('slashCall', { pack: aepId }), { ...hearings, functionName: 'execute', args: [aepId] })],
     }
   },
 })

@@ -1,13 +1,13 @@
 /** Who objected to a pack and who ruled on it, when, and why. */
 import { hearingStateOf } from '@nexus/chain/states'
 import type { Message } from '@nexus/cover/onchain/actions/message'
-import { type HistoryEntry, hashReason, withReasons } from '@nexus/cover/onchain/actions/reasons'
+import { type HistoryEntry, hashReason, readReasons, withReasons } from '@nexus/cover/onchain/actions/reasons'
 import type { Readable } from '@nexus/cover/onchain/reading'
-import { blockTimes } from '@nexus/runtime/chain-reader'
+import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { hearingVotes } from '../grievance/hearing.ts'
 import type { Ruling, RulingDecision } from './decisions.ts'
-import { type DisputeEvent, type DisputeLog, eventsNamed, type SignedPack } from './log.ts'
+import { type DisputeEvent, type DisputeLog, eventsNamed, readDisputeLog, type SignedPack } from './log.ts'
 import { say } from './messages.ts'
 import type { Standing } from './standing.ts'
 
@@ -41,11 +41,10 @@ function toStep({ manifest }: Readable, event: DisputeEvent, beside: DisputeLog)
     case 'HearingOpened':
       return { what: say('step.heard'), account: event.args.opener }
     case 'ReasonsPublished': {
-      const { arbiter, ruling, reasons } = event.args
+      const { arbiter, ruling } = event.args
       return {
         what: say(ruling === hearingVotes.void ? 'step.saysFalse' : 'step.saysTrue'),
         account: arbiter,
-        reason: reasons,
       }
     }
     case 'HearingClosed': {
@@ -83,6 +82,12 @@ function toStep({ manifest }: Readable, event: DisputeEvent, beside: DisputeLog)
 }
 
 const packOf = ({ args }: DisputeEvent) => ('aepId' in args ? args.aepId : 'offence' in args ? args.offence : undefined)
+
+/** The disputer's words, if they are published. */
+export async function readObjection(chain: ChainReader, aepId: Hex): Promise<string | undefined> {
+  const disputed = eventsNamed(await readDisputeLog(chain), 'AepDisputed').find(({ args }) => args.aepId === aepId)
+  return disputed && (await readReasons(chain, [disputed.args.reasonHash])).get(disputed.args.reasonHash)
+}
 
 export interface HistorySources {
   log: DisputeLog

@@ -62,6 +62,8 @@ export const eventsNamed = <Name extends DisputeEvent['eventName']>(log: Dispute
 export interface SignedPack {
   aepId: Hex
   configVersion: number
+  /** All of its operators. */
+  committee: readonly Address[]
   signers: Address[]
   /** Before any dispute or hold. Unix seconds. */
   finalAt: number
@@ -92,7 +94,8 @@ export async function readSignedPacks(
     .flat()
     .map(({ args: { aepId, header, finalAt }, blockNumber, transactionHash }) => {
       const { configVersion, signers: bits } = unpackHeader(header)
-      const signers = committees.get(configVersion)?.operators.filter((_, n) => (bits >>> n) & 1) ?? []
-      return { aepId, configVersion, signers, finalAt, blockNumber, tx: transactionHash }
+      const committee = committees.get(configVersion)?.operators ?? []
+      const signers = committee.filter((_, n) => (bits >>> n) & 1)
+      return { aepId, configVersion, committee, signers, finalAt, blockNumber, tx: transactionHash }
     })
 }

@@ -8,11 +8,8 @@ import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
 import { windowKey } from '@nexus/runtime/unpaid/events'
 import { readDocument } from '../../aep/pack.ts'
-
 import { findGapDeadline } from '../../packs/expression.ts'
-
 import { listSignedDatasets } from '../../packs/feed-sources.ts'
-
 import { signersOf } from '../committee.ts'
 import { type EvaluateDeps, listInputs } from '../evaluate.ts'
 import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
@@ -23,6 +20,7 @@ import { compareAnchor, isLive, MAX_SKEW_SECONDS } from './compare.ts'
 import type { ListEditions } from './editions.ts'
 import { openGapLedger } from './gaps.ts'
 import { type Contradiction, openLedger } from './ledger.ts'
+import { levelText } from './reason.ts'
 
 export interface CheckerDeps {
   clock: Clock
@@ -213,7 +211,7 @@ export function createChecker(deps: CheckerDeps) {
   /** For an anchor with a true value. A level below ours pays nothing that silence would not, and a cap can demand it. */
   function judgeLevel(anchor: AnchorRecord, feed: FeedSpec, own: OwnReading, now: number): void {
     const eql = findMaxLevel(anchor, feed, own)
-    const reason = `own source gives evidence level ${eql}, the anchored report says ${anchor.eql}`
+    const reason = levelText(eql, anchor.eql)
     if (anchor.eql <= eql) agree(anchor.aepId)
     else ledger.contradict(anchor.aepId, { reason, dataAt: now, sinceMs: clock.nowMs(), verdict: 'overrated', eql })
   }

@@ -7,6 +7,7 @@ import { isExpressionResult, isPossible, paysMore } from '../../packs/expression
 import { PLAN } from '../../packs/feed-sources.ts'
 import { isProvisional } from '../../packs/provisional.ts'
 import type { OwnReading } from '../own-reading.ts'
+import { contrastText } from './reason.ts'
 
 export type Comparison =
   | { kind: 'agrees' }
@@ -33,8 +34,7 @@ export function dataTime({ inputs }: OwnReading): number {
 export function compareAnchor(feed: FeedSpec, claim: Claim, own: OwnReading): Comparison {
   const { dataset, result, waitingFor = [], isWrong = false } = own
   const mine = result.index.scaled === null ? null : BigInt(result.index.scaled)
-  const contrast = (ours: string) =>
-    `own source gives ${ours}, the anchored report says ${unscaleDecimal(claim.value, feed.decimals)}`
+  const contrast = (ours: string) => contrastText(ours, unscaleDecimal(claim.value, feed.decimals))
   // Operators need not reach the same sources of a plan, and a file may be older than the signers' data.
   const isPlan = feed.source.adapter === PLAN || 'quietUntil' in result
   const isCurrent = isLive(own) && !isPlan

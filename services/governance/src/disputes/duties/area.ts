@@ -1,6 +1,6 @@
 import type { Duty, DutyArea, DutyContext } from '@nexus/cover/onchain/actions/duty'
 import { isAddressEqual } from 'viem'
-import { collect, execute, hear, hold, holdCommittee, open } from '../actions.ts'
+import { collect, hear, hold, holdCommittee, open } from '../actions.ts'
 import { listRulingDecisions } from '../decisions.ts'
 import { eventsNamed, readDisputeLog, readSignedPacks } from '../log.ts'
 import { say } from '../messages.ts'
@@ -10,7 +10,7 @@ import { type Case, type CaseContext, readCase } from './case.ts'
 import { kinds } from './kinds.ts'
 import { findCheckDuty, findSignerDuties, listOwnCommittees } from './operator.ts'
 import { findPartyDuties, listPaidPacks } from './party.ts'
-import { findHoldDuties, findSeatDuties } from './seat.ts'
+import { findHoldDuties, findSeatDuties, findSuccessorDuty } from './seat.ts'
 
 async function findCaseDuties(context: CaseContext): Promise<Duty[]> {
   const { chain, log, account, now, readItem } = context
@@ -41,6 +41,7 @@ async function findCaseDuties(context: CaseContext): Promise<Duty[]> {
   const found = await Promise.all([
     ...cases.map(one => readItem(`dispute ${one.aepId}`, () => findFor(one))),
     rules ? readItem('the holds on committees', () => findHoldDuties(seat)) : [],
+    rules ? readItem('the next committee', () => findSuccessorDuty(context, cases)) : [],
   ])
   return found.flatMap(duties => duties ?? [])
 }
@@ -57,6 +58,6 @@ async function findDuties(given: DutyContext): Promise<Duty[]> {
 export const disputeDuties: DutyArea = {
   title: say('area'),
   kinds: Object.values(kinds),
-  actions: [open, hold, holdCommittee, hear, execute, collect, rule, extend, overrule, liftHold],
+  actions: [open, hold, holdCommittee, hear, collect, rule, extend, overrule, liftHold],
   findDuties,
 }

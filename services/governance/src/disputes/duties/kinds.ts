@@ -1,4 +1,5 @@
 import type { DutyKind } from '@nexus/cover/onchain/actions/duty'
+import { proposeCommittee } from '../../committee/actions.ts'
 import { collect, hear, hold, open } from '../actions.ts'
 import { extend, liftHold, overrule, rule } from '../ruling-actions.ts'
 
@@ -11,6 +12,7 @@ export const kinds = {
   hearing: { name: 'dispute.hearing', role: 'seat', action: overrule, hasOwnForm: true },
   outcome: { name: 'dispute.outcome', role: 'seat', action: hear, hasOwnForm: true },
   overrule: { name: 'dispute.overrule', role: 'seat', action: overrule, hasOwnForm: true },
+  succeed: { name: 'dispute.succeed', role: 'seat', action: proposeCommittee, hasOwnForm: true },
   liftHold: { name: 'dispute.liftHold', role: 'seat', action: liftHold },
   check: { name: 'dispute.check', role: 'operator', action: open, hasOwnForm: true },
   answer: { name: 'dispute.answer', role: 'operator', action: hear, hasOwnForm: true },

@@ -3,7 +3,9 @@ import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { type Duty, toDuty } from '@nexus/cover/onchain/actions/duty'
 import type { Message } from '@nexus/cover/onchain/actions/message'
 import { readReasons } from '@nexus/cover/onchain/actions/reasons'
+import { readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
 import type { Hex } from 'viem'
+import { listProposedCommittees } from '../../committee/proposed.ts'
 import { readAnsweringBonds, readFindingHoldEnd } from '../../grievance/finding.ts'
 import { deciderOf, type HearingView } from '../../grievance/hearing.ts'
 import { listCommitteeHolds } from '../committee-holds.ts'
@@ -12,7 +14,7 @@ import { holdSubject, type OpenRuling, type Ruling, type RulingDecision, readOpe
 import { eventsNamed } from '../log.ts'
 import { say } from '../messages.ts'
 import { findings } from '../ruling-calls.ts'
-import { isSuspect, readLiability } from '../standing.ts'
+import { findClosing, hasSuccessor, isSuspect, readLiability } from '../standing.ts'
 import { type Case, type CaseContext, isRunning, REPORTED_SECONDS, readHearingEnd } from './case.ts'
 import { kinds } from './kinds.ts'
 
@@ -192,4 +194,25 @@ export async function findHoldDuties(context: SeatContext): Promise<Duty[]> {
     })
   })
   return Promise.all(duties)
+}
+
+/** A successor needs longer to start than a finding waits. Once the committee is closed, the duty is one of staking. */
+export async function findSuccessorDuty({ chain, log, now }: CaseContext, all: readonly Case[]): Promise<Duty[]> {
+  const [finding] = all
+    .flatMap(({ hearing }) => (hearing?.finding?.state === 'waiting' ? hearing.finding : []))
+    .filter(({ configVersion }) => !hasSuccessor(log, configVersion) && !findClosing(log, configVersion))
+    .sort((a, b) => a.executableAt - b.executableAt)
+  if (!finding) return []
+  const hasSeats = chain.manifest.governance !== undefined
+  const proposed = hasSeats ? await listProposedCommittees(chain, await readBondLedger(chain), now) : []
+  if (proposed.some(({ isTooLate }) => !isTooLate)) return []
+  return [
+    toDuty(kinds.succeed, `${finding.configVersion}`, {
+      task: say('heldSuccessorTask', { committee: finding.configVersion }),
+      ifSilent: say('nothingMeasured'),
+      deadline: finding.executableAt,
+      page: hasSeats ? '#/decision/new/committee' : '#/operators',
+      input: {},
+    }),
+  ]
 }

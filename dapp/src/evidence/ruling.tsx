@@ -1,0 +1,144 @@
+import { collect, hear, hold } from '@nexus/governance/disputes/actions'
+import { rulingTitle } from '@nexus/governance/disputes/history'
+import { say as disputeSay } from '@nexus/governance/disputes/messages'
+import { isRuler } from '@nexus/governance/disputes/ruler'
+import { extend, overrule, rule } from '@nexus/governance/disputes/ruling-actions'
+import { type Finding, findings } from '@nexus/governance/disputes/ruling-calls'
+import { accuse } from '@nexus/payout/operators/accuse'
+import { ActionButton } from '../actions/action-form.tsx'
+import { useSay } from '../actions/say.ts'
+import { useSuite } from '../chain/suite.tsx'
+import { Card } from '../ui/layout.tsx'
+import { Links } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
+import * as formats from '../words/formats.ts'
+import type { Report, ReportProps } from './report.ts'
+import { useEvidenceWords } from './words.ts'
+
+/** The findings that the contracts take now. One with an open decision is voted on there. */
+function listFindings({ standing, view, isLiable, isSuspect, decisions }: Report): Finding[] {
+  const isTheirs = standing.isOpen && view.decidedBy === 'institutions'
+  const isOffered = {
+    uphold: isTheirs || (standing.isOpen && (view.hearing === null || view.hearing.state === 'found-true')),
+    void: isTheirs,
+    voidAndSlash: isTheirs && isLiable,
+    slash: isSuspect && isLiable && view.hearing?.finding?.state !== 'waiting',
+  }
+  return findings.filter(finding => isOffered[finding] && !decisions.some(({ kind }) => kind === finding))
+}
+
+function RulerButtons({ report, changed }: Omit<ReportProps, 'evidence'>) {
+  const say = useSay()
+  const { standing, view, decisions } = report
+  const { aepId } = view
+  const offered = listFindings(report)
+  const isProposed = (prefix: string) => decisions.some(({ kind }) => kind.startsWith(prefix))
+  const common = { changed, only: 'wallets' } as const
+  return (
+    <>
+      {findings.map(finding => (
+        <ActionButton
+          key={finding}
+          {...common}
+          action={{ ...rule, title: rulingTitle(finding), about: disputeSay(`${finding}Call`, { pack: aepId }) }}
+          button={say(rulingTitle(finding))}
+          given={{ aepId, finding }}
+          isOffered={offered.includes(finding)}
+        />
+      ))}
+      <ActionButton
+        {...common}
+        action={extend}
+        given={{ aepId }}
+        isOffered={standing.canBeExtended && !isProposed('extend')}
+      />
+      <ActionButton
+        {...common}
+        action={overrule}
+        given={{ aepId }}
+        isOffered={view.hearing?.finding?.state === 'waiting' && !isProposed('overrule')}
+      />
+    </>
+  )
+}
+
+/** Where the case stands, until when, and what silence does. */
+function useStandingText(report: Report): string {
+  const { say, locale } = useEvidenceWords()
+  const render = useSay()
+  const { standing, view, stakes, isAtFault, slashed, needsCommittee } = report
+  const { hearing } = view
+  const isRunning = hearing?.state === 'drawing' || hearing?.state === 'sitting'
+  const finding = hearing?.finding
+  const sentences = [
+    standing.isOpen && say(view.decidedBy === 'panel' ? 'ruling.panel' : 'ruling.seats'),
+    standing.isOpen && render(disputeSay('upheldBySilence', { time: { at: standing.finalAt } })),
+    stakes?.paysEarlyAt !== undefined && render(disputeSay('paysEarly', { time: { at: stakes.paysEarlyAt } })),
+    hearing && say(isRunning ? 'hearing.open' : `hearing.${hearing.state as 'undecided'}`), // the others have texts too
+    finding && say(`finding.${finding.state}`, { time: formats.moment(locale, finding.executableAt) }),
+    hearing?.holdWarning && render(disputeSay('holdUsed')),
+    standing.hasTimedOut && say('ruling.timed-out'),
+    isAtFault && say(slashed.length > 0 ? 'ruling.slashed' : 'ruling.at-fault'),
+    !isAtFault && report.isSuspect && report.isLiable && !finding && say('ruling.suspect'),
+    needsCommittee && say('ruling.closed'),
+  ]
+  return sentences.filter(Boolean).join(' ') || say(stakes ? 'ruling.over' : 'ruling.none')
+}
+
+/** The ruling on a measurement, and every step that somebody can take towards it or after it. */
+export function Ruling({ report, changed }: Omit<ReportProps, 'evidence'>) {
+  const { say, locale } = useEvidenceWords()
+  const render = useSay()
+  const { manifest } = useSuite()
+  const account = useOwnAccount()
+  const ruler = useLive(`rules ${account}`, async suite => account !== null && isRuler(suite, account, report.now))
+  const text = useStandingText(report)
+  const { view, standing, decisions, stakes, isAtFault, slashed, needsCommittee, canBeCollected } = report
+  const { aepId, hearing, holdAssets, cost } = view
+  const given = { aepId }
+  const canBeHeard =
+    manifest.contracts?.['EvidenceHearings'] !== undefined &&
+    (report.isLiable || view.decidedBy === 'panel') &&
+    (!hearing || hearing.state === 'undecided' || hearing.finding?.wasOverruledWithAll === true)
+  if (!stakes && !canBeHeard && !report.isSuspect) return null
+  const links = decisions.map(({ id, kind, hasPassed }) => ({
+    href: `#/decision/${id}`,
+    main: render(rulingTitle(kind)),
+    about: say(hasPassed ? 'ruling.passed' : 'ruling.vote'),
+  }))
+  const awaitsRuler = standing.isOpen || hearing?.finding?.state === 'waiting'
+  return (
+    <Card title={say(stakes ? 'ruling.title' : 'hearing.title')}>
+      <p key={text}>{text}</p>
+      <Links links={links} />
+      {ruler.error !== undefined && ruler.pending}
+      {awaitsRuler && !account && <p className="source">{say('ruling.sign-in')}</p>}
+      <div className="actions">
+        {needsCommittee && manifest.governance && (
+          <a className="button main" href="#/decision/new/committee">
+            {say('ruling.committee')}
+          </a>
+        )}
+        {ruler.data && <RulerButtons report={report} changed={changed} />}
+        {stakes && (
+          <>
+            <ActionButton
+              action={accuse}
+              given={{ reading: aepId, proof: '' }}
+              changed={changed}
+              isOffered={isAtFault && stakes.signerBond !== null && slashed.length === 0}
+            />
+            <ActionButton action={collect} given={given} changed={changed} isOffered={canBeCollected} />
+            <ActionButton action={hold} given={given} changed={changed} isOffered={holdAssets !== null && !ruler.data}>
+              {cost && holdAssets !== null && (
+                <p>{say('object.cost', { amount: formats.amount(locale, holdAssets, cost.asset) })}</p>
+              )}
+            </ActionButton>
+          </>
+        )}
+        <ActionButton action={hear} given={given} changed={changed} isOffered={canBeHeard} />
+      </div>
+    </Card>
+  )
+}

@@ -1,0 +1,319 @@
+/** A lie, from its dispute to the next committee. Each person has her own device and wallet, and starts at the first page. */
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { coverIdOf } from '@nexus/cover/onchain/pools/read'
+import { viewDispute } from '@nexus/governance/disputes/view'
+import { createOffers } from '@nexus/lib/actions/create-offers'
+import { getCover } from '@nexus/lib/actions/get-cover'
+import { openPool } from '@nexus/lib/actions/open-pool'
+import { type Account, accounts } from '@nexus/practice/local/accounts'
+import { expect } from 'chai'
+import type { Browser, FrameLocator, Locator, Page } from 'playwright-core'
+import { type Hex, keccak256, stringToHex } from 'viem'
+import { getDuties } from '../../../services/lib/src/actions/get-duties.ts'
+import { launchChromium } from '../../dapp/support/chromium.ts'
+import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
+import { answerAsSafe, openSafe, serveFrame, type TestSafe } from '../../dapp/support/safe.ts'
+import { anchorCall } from '../../services/cli/anchor-report.ts'
+import { offerOperator } from '../../support/operator-cards.ts'
+
+const DAY = 86_400
+const USD = 10n ** 6n
+const BOND = 10_000n * USD
+const OBJECTION = 'The gauge at the **airport** had 310 mm. <b>Look</b>'
+const RULING = 'Two other stations had rain'
+const { underwriter: insurer, keeper, holders, seats } = accounts
+const [investor, buyer] = holders
+const newcomers = accounts.arbiters.slice(0, 3)
+const seat = (n: number) => seats[n] ?? expect.fail(`no seat ${n}`)
+const seconds = (day: string) => Date.parse(day) / 1_000
+const history = ['date,rain (mm)']
+  .concat(
+    Array.from({ length: 20 * 92 }, (_, n) => {
+      const [year, day] = [2004 + Math.floor(n / 92), n % 92]
+      const rain = day % 10 === 0 ? (year % 7 === 0 ? 15 : 32) : 0
+      return `${new Date(Date.UTC(year, 2, 1 + day)).toISOString().slice(0, 10)},${rain}`
+    }),
+  )
+  .join('\n')
+
+describe('a lie in the browser', () => {
+  let browser: Browser
+  let site: GovernedSite
+  let frame: Awaited<ReturnType<typeof serveFrame>>
+  let safe: TestSafe
+  let page: Page
+  let view: Page | FrameLocator
+  let coverId: Hex
+  const lie = keccak256(stringToHex('a drought that never was'))
+  const devices = new Map<string, Page>()
+
+  before(async () => {
+    browser = (await launchChromium()) ?? expect.fail('the web pages need Chromium')
+    frame = await serveFrame()
+    site = await startGovernedSite(browser, {
+      // The frame's server lets no other page read its answers, so it stands for a relayer that is down.
+      config: { safeOrigin: frame.origin, relayers: [frame.origin] },
+      async seatOwners(rpc) {
+        safe = await openSafe(rpc)
+        return { 3: safe.address }
+      },
+    })
+    const { manifest, rpc } = site
+    const design = {
+      name: 'Long rains',
+      place: 'Kisumu',
+      season: '03-01..05-31',
+      limit: '200 USD',
+      pays: '260 mm: 0 %, 120 mm: 100 %',
+    }
+    const { offers } = await createOffers({ design, history, year: 2024 })
+    const pool = {
+      asset: 'nxUSD',
+      startsAt: seconds('2024-01-10'),
+      manager: insurer.address,
+      complaintBond: '0',
+      sources: { 'long-rains': history },
+      offers: offers.map(offer => ({ ...offer, premiumPercent: 20 })),
+    }
+    const { poolId } = await openPool(rpc.walletOf(insurer), { manifest, pool })
+    coverId = coverIdOf(poolId, 0)
+    await site.mint(investor.address, 8_500n * USD)
+    await site.mint(buyer.address, 1_600n * USD)
+    await site.run(investor, 'pool', 'deposit', poolId, '--amount', '8000 nxUSD', '--yes')
+    await site.clock.moveTo(seconds('2024-01-11'))
+    await site.run(buyer, 'pool', 'buy', poolId, '--offer', '0', '--amount', '8000 nxUSD', '--yes')
+    for (const [n, operator] of newcomers.entries()) await offerOperator(site, operator, `Lab ${n + 1}`)
+    await site.clock.moveTo(seconds('2024-06-02'))
+    await sign(lie, 100n, site.operators, 1)
+  })
+  after(() => Promise.all([browser?.close(), site?.stop(), frame?.stop()]))
+  afterEach(async function () {
+    if (this.currentTest?.state === 'failed') console.error(await view?.locator('body').allInnerTexts())
+  })
+
+  async function sign(aepRoot: Hex, millimetres: bigint, members: readonly Account[], configVersion: number) {
+    const {
+      feedId,
+      formula,
+      windowStartsAt: from,
+      windowEndsAt: to,
+    } = await getCover(site.rpc.client, { manifest: site.manifest, coverId })
+    const value = millimetres * 10n ** BigInt(formula.xDecimals)
+    const report = { feedId, aepRoot, value, from, to, sequence: configVersion, eql: 3, flags: 0 }
+    await site.rpc.send(keeper, anchorCall(site.manifest, report, { members, signing: 3, configVersion }))
+  }
+  const bonds = () => ({ address: site.manifest.operatorBonds ?? '0x', abi: evidenceBondsAbi }) as const
+  const registry = () => ({ address: site.manifest.registry, abi: evidenceRegistryAbi }) as const
+  const stateOf = async (aepId: Hex) =>
+    (await viewDispute({ client: site.rpc.client, manifest: site.manifest }, aepId)).state
+  async function dutyKinds(account: Hex): Promise<string[]> {
+    const { duties, unread } = await getDuties(site.rpc.client, { manifest: site.manifest, account })
+    expect(unread).to.deep.equal([])
+    return duties.map(({ kind }) => kind).filter(kind => kind.startsWith('dispute.'))
+  }
+
+  const main = () => view.locator('main')
+  const dialog = () => view.locator('dialog[open]')
+  const problem = () => view.locator('.problem, .sending > p[role=alert]').filter({ visible: true })
+  /** Fails at once on a problem. */
+  async function shows(wanted: Locator): Promise<void> {
+    await wanted.or(problem()).first().waitFor()
+    expect(await problem().allInnerTexts()).to.deep.equal([])
+  }
+  const says = (text: string | RegExp) => shows(view.getByText(text).filter({ visible: true }))
+  async function click(control: Locator): Promise<void> {
+    await shows(control)
+    await control.first().click()
+  }
+  const press = (name: string, within = main()) => click(within.getByRole('button', { name, exact: true }))
+  const follow = (name: string | RegExp) => click(main().getByRole('link', { name }))
+  const menu = (name: string) => click(view.locator('header').getByRole('link', { name }))
+
+  /** Only one device shows a page at a time: each would keep reading the chain. */
+  async function arrive(who: Account | 'safe'): Promise<void> {
+    await page?.goto('about:blank')
+    const key = who === 'safe' ? who : who.address
+    const known = devices.get(key)
+    page = known ?? (who === 'safe' ? await browser.newPage() : (await site.newDevice(who)).page)
+    devices.set(key, page)
+    await page.setViewportSize({ width: 1280, height: 900 })
+    if (who === 'safe') {
+      if (!known) await answerAsSafe(page.context(), safe, site.manifest.chainId)
+      view = page.frameLocator('iframe')
+      return void (await page.goto(frame.urlOf(`${site.siteUrl}/#/`)))
+    }
+    view = page
+    await site.fund(who.address)
+    await page.goto(`${site.siteUrl}/#/`)
+    if (known) return
+    await menu('Mine')
+    await click(main().getByRole('button', { name: /Test Wallet/ }))
+    await shows(main().locator('.duties'))
+  }
+  /** Sends the form of the open dialog, and waits for all of its transactions. */
+  async function send(result: string, transactions = 1): Promise<void> {
+    const { client } = site.rpc
+    const last = (await client.getBlockNumber({ cacheTime: 0 })) + BigInt(transactions)
+    await click(dialog().getByRole('button', { name: /^Continue with/ }))
+    if (view !== page) {
+      await says('Your wallet has it')
+      await safe.execute()
+    }
+    await says(result)
+    while ((await client.getBlockNumber({ cacheTime: 0 })) < last) await shows(main())
+    await page.keyboard.press('Escape')
+  }
+  async function voteYes(reason: string): Promise<void> {
+    await press('Yes')
+    await dialog().getByLabel('Your reason').fill(reason)
+    await send('Your vote is on the chain and counts.')
+  }
+
+  it('is found from the first page, does not look sound, and is disputed', async () => {
+    await arrive(investor)
+    await click(view.locator('header a[href="#/"]'))
+    await follow(/100 mm/)
+    await says('does not answer')
+    expect(await main().textContent()).not.to.match(/Failed to fetch|level 3 of 4/)
+    await press('Dispute this measurement')
+    await says('You pay a bond of 500 nxUSD.')
+    await says(/public for ever/)
+    await dialog().getByLabel('Why is it wrong?').fill(OBJECTION)
+    await send('You disputed it.', 3)
+    expect([await stateOf(lie), await site.balance(investor.address)]).to.deep.equal(['disputed', 0n])
+    expect(await dutyKinds(site.operators[0]?.address ?? '0x')).to.deep.equal(['dispute.answer'])
+  })
+
+  it('waits in a seat’s Mine, with the objection, the stakes and what silence does', async () => {
+    await arrive(seat(0))
+    await says(/Without a ruling, the reading is upheld on 6 Jun 2024/)
+    await follow(/is disputed/)
+    await says('A claim')
+    const objection = main().locator('.card', { hasText: 'What the objector says' })
+    expect(await objection.textContent())
+      .to.include('had 310 mm. <b>Look</b>')
+      .and.to.include('North ward')
+    expect(await objection.locator('strong').allInnerTexts()).to.deep.equal(['airport'])
+    expect(await main().locator('.stats strong').allInnerTexts()).to.deep.equal(
+      ['8,000 nxUSD', '30,000 nxUSD', '500 nxUSD'].map(text => text.replace(' ', '\u00a0')),
+    )
+    await shows(main().locator('.checks ol:not(:has(.checking))'))
+    expect(await main().locator('.verdict').allInnerTexts()).to.deep.equal([
+      'Could not be checked',
+      'Could not be checked',
+      'No proof that it is true',
+    ])
+    await shows(main().getByRole('button', { name: 'Uphold' }))
+    await inspectPage(page, 'dispute')
+    await press('Void and slash')
+    await dialog().getByLabel('Your reason').fill(RULING)
+    await send('It is sent.', 3)
+    await says('This decision is open')
+    expect(await main().getByRole('button', { name: 'Void and slash' }).count()).to.equal(0)
+  })
+
+  it('is voided and slashed by four seats, one of them a Safe', async () => {
+    await arrive(seat(1))
+    await menu('Governance')
+    await follow(/is disputed. Decision .* is open/)
+    await voteYes('Checked')
+    for (const who of [seat(2), 'safe'] as const) {
+      await arrive(who)
+      await menu('Mine')
+      await follow(/is disputed. Decision .* is open/)
+      await voteYes('Checked')
+    }
+    await site.clock.moveBy(2 * DAY + 60)
+    await arrive(seat(0))
+    await menu('Mine')
+    await follow(/is disputed. Decision .* has passed/)
+    await press('Carry it out')
+    await send('The decision is carried out.')
+    expect(await stateOf(lie)).to.equal('void')
+
+    await follow(/100 mm/)
+    await press('Accuse')
+    await send('The signers have lost their bonds.')
+    await says('The signers lost')
+    const id = await site.rpc.client.readContract({ ...bonds(), functionName: 'committeeOf', args: [1] })
+    const states = site.operators.map(
+      async ({ address }) =>
+        (await site.rpc.client.readContract({ ...bonds(), functionName: 'bondOf', args: [id, address] })).state,
+    )
+    const [posted, slashed] = [1, 2]
+    expect(await Promise.all(states)).to.deep.equal([slashed, slashed, slashed, posted])
+    expect(await site.balance(seat(0).address), '50 from each bond').to.equal(150n * USD)
+    expect(await main().locator('.timeline > li > strong').allInnerTexts()).to.deep.equal([
+      'Operators signed it',
+      'It was disputed',
+      'Seat 0 proposed: Void and slash',
+      'It was voided',
+      'Its signers were found at fault',
+      'Its committee was found to lie, which voids its open readings',
+      ...Array(3).fill('A signer lost its bond'),
+    ])
+    expect(await main().locator('.timeline > li', { hasText: 'It was voided' }).textContent()).to.include(RULING)
+    await inspectPage(page, 'dispute-slashed')
+  })
+
+  it('leads on to a committee without the liars, whose members find their duty and bond', async () => {
+    await page.setViewportSize({ width: 1280, height: 900 })
+    await follow('Name the next committee')
+    for (const n of [1, 2, 3])
+      await main()
+        .getByRole('checkbox', { name: new RegExp(`Lab ${n}`) })
+        .check()
+    const startsAt = seconds(await main().getByLabel('First day (UTC)').inputValue())
+    await main().getByLabel('Why do you propose this?').fill('Three new operators')
+    await press('See what it does')
+    await press('Continue with Test Wallet')
+    await follow('It is proposed')
+    await voteYes('Checked')
+    for (const who of [seat(1), seat(2), 'safe'] as const) {
+      await arrive(who)
+      await menu('Mine')
+      await follow(/^Vote on decision/)
+      await voteYes('Checked')
+    }
+    const members = [...newcomers, site.operators[3] ?? expect.fail('no honest operator')]
+    await site.clock.moveBy(2 * DAY + 60)
+    const held = await site.balance(bonds().address)
+    for (const member of members) {
+      await site.mint(member.address, BOND)
+      await arrive(member)
+      await press('Post the bond')
+      await send('The bond is posted.')
+      expect(await site.balance(member.address)).to.equal(0n)
+    }
+    expect((await site.balance(bonds().address)) - held).to.equal(4n * BOND)
+    await press('Announce the committee')
+    await send('The committee is announced.')
+
+    await site.clock.moveTo(startsAt)
+    const [operators] = await site.rpc.client.readContract({ ...registry(), functionName: 'configuration', args: [2] })
+    expect(operators).to.have.members(members.map(({ address }) => address))
+    const truth = keccak256(stringToHex('the rain that fell'))
+    await sign(
+      truth,
+      310n,
+      members.toSorted((a, b) => Number(BigInt(a.address) - BigInt(b.address))),
+      2,
+    )
+    expect(await stateOf(truth)).to.equal('anchored')
+  })
+
+  it('returns the disputer’s bond with a reward, and leaves the seats nothing to do', async () => {
+    await arrive(investor)
+    await menu('Mine')
+    await says('Your reward lapses')
+    await press('Collect the dispute’s bond')
+    await send('It is paid out.', 2)
+    expect(await site.balance(investor.address), 'her bond, and 50 from each lost one').to.equal(650n * USD)
+    expect([await dutyKinds(investor.address), await dutyKinds(safe.address)]).to.deep.equal([[], []])
+    await menu('Staking')
+    await click(view.getByRole('link', { name: 'Recent measurements' }))
+    await says('Can be disputed')
+    await inspectPage(page, 'readings')
+  })
+})
