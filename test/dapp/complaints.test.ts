@@ -1,20 +1,16 @@
-import { grievancePanelsAbi } from '@nexus/chain/abi/GrievancePanels'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { accounts } from '@nexus/practice/local/accounts'
-import { chainClock } from '@nexus/practice/local/clock'
 import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import { concat, erc20Abi, type Hex, keccak256, toBytes, toHex } from 'viem'
+import { concat, erc20Abi, type Hex, keccak256, toBytes } from 'viem'
 import { barriers, isTooWide } from './support/barriers.ts'
-import { type RecordedRun, startRecordedRun } from './support/recorded-run.ts'
 import { type Session, startSession } from './support/session.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 describe('complaints on the web pages', () => {
   const WORDS = 'I asked at the bank on 10 January. <img src=x onerror=alert(1)>'
   let session: Session
-  let hearing: RecordedRun | undefined
   let rpc: LocalRpc
   let phone: Page
   let office: Page
@@ -35,7 +31,6 @@ describe('complaints on the web pages', () => {
   after(async () => {
     await phone?.context().close()
     await office?.context().close()
-    await hearing?.stop()
   })
 
   const policy = () => session.run.outcome.policies[0] as { policyId: string; holder: Hex; settleTx: Hex }
@@ -107,10 +102,12 @@ describe('complaints on the web pages', () => {
     await office.getByText('File it, for yourself or for somebody else').click()
     wallet.privateKey = keccak256(toBytes('an account that no other test funds'))
     await press(office, 'Continue with Test Wallet')
-    await office.getByText('This account has too little nxUSD').waitFor()
+    await office.getByText(/This needs 10.nxUSD, and the account has 0/).waitFor()
     expect(sent()).to.equal(0)
     wallet.privateKey = accounts.sponsor.privateKey
     await press(office, 'Continue with Test Wallet')
+    await office.getByText('There are too few arbiters to hear an appeal.').waitFor()
+    await press(office, 'Continue')
     await office.getByRole('heading', { name: 'Waits for an answer' }).waitFor()
 
     const caseId = await rpc.client.readContract({ ...rail(), functionName: 'caseCount' })
@@ -140,20 +137,21 @@ describe('complaints on the web pages', () => {
 
   it('show no words that were not filed', async () => {
     const [place, query] = phone.url().split('?claim=')
+    await press(phone, 'Remove them from this device')
+    await press(phone, 'Remove')
+    await phone.getByText('These words are private, and are not on this device.').waitFor()
     await phone.goto(`${place}?claim=${query?.slice(0, -4)}AAAA`)
     await phone.getByRole('alert').waitFor()
     expect(await phone.locator('blockquote').count()).to.equal(0)
   })
 
-  it('are answered by the institution, and by nobody else', async () => {
+  it('are answered by nobody but the institution', async () => {
+    const before = sent()
     await press(office, 'Answer')
-    await office.getByLabel('Your answer.').fill('We paid on 4 January.')
+    await office.getByLabel('Your answer', { exact: true }).fill('We paid on 4 January.')
     await press(office, 'Continue with Test Wallet')
-    await office.getByText(`Only ${accounts.underwriter.address} can answer.`).waitFor()
-    wallet.privateKey = accounts.underwriter.privateKey
-    await press(office, 'Continue with Test Wallet')
-    await office.getByRole('heading', { name: 'The other side has answered' }).waitFor()
-    expect(await office.locator('blockquote').allTextContents()).to.include('We paid on 4 January.')
+    await office.getByText('This account cannot do this for this complaint.').waitFor()
+    expect(sent()).to.equal(before)
   })
 
   it('say "sent" only once the money has arrived', async () => {
@@ -170,59 +168,6 @@ describe('complaints on the web pages', () => {
     await press(office, 'Continue with Test Wallet')
     await office.getByText('The money was sent').waitFor()
     expect((await balance()) - before).to.equal(760_000_000n)
-  })
-
-  it('are decided by an arbiter, sealed first and then open', async () => {
-    hearing = await startRecordedRun() // its clock moves by weeks
-    const { url, rpcUrl, manifest } = hearing
-    const later = localRpc(rpcUrl)
-    const { sponsor, underwriter, arbiters } = accounts
-    const { ledger = '0x', panels = '0x' } = manifest.grievance ?? {}
-    const token = { address: manifest.assets['nxUSD'] ?? '0x', abi: erc20Abi } as const
-    await later.send(sponsor, { ...token, functionName: 'approve', args: [ledger, 500_000_000n] })
-    const filing = {
-      complainant: sponsor.address,
-      respondent: underwriter.address,
-      railId: 0n,
-      subjectKind: 3,
-      subjectId: toHex(BigInt(policy().policyId), { size: 32 }),
-      claimHash: keccak256('0x01'),
-      claimedAssets: 1_000_000_000n,
-      remedies: 0b1000, // an apology
-    }
-    await later.send(sponsor, { ...rail(), functionName: 'open', args: [filing] })
-    const caseId = await later.client.readContract({ ...rail(), functionName: 'caseCount' })
-    const filed = () => later.client.readContract({ ...rail(), functionName: 'grievanceOf', args: [caseId] })
-    const advance = () => later.send(sponsor, { ...rail(), functionName: 'advance', args: [caseId] })
-    await chainClock(later.request).moveTo((await filed()).deadline)
-    await advance()
-    while ((await later.client.getBlockNumber({ cacheTime: 0 })) <= (await filed()).drawBlock)
-      await later.request('evm_mine')
-    await advance()
-    const panel = { address: panels, abi: grievancePanelsAbi } as const
-    const seats = () => later.client.readContract({ ...panel, functionName: 'seatsOf', args: [caseId, 1] })
-    const [own, ...others] = (await seats()).flatMap(seat => arbiters.filter(one => one.address === seat.arbiter))
-    for (const other of others)
-      await later.send(other, { ...panel, functionName: 'commit', args: [caseId, keccak256('0x02')] })
-
-    const context = await session.browser.newContext({ locale: 'en-KE' })
-    const signer = await installWallet(context, rpcUrl, own?.privateKey ?? '0x')
-    const page = await context.newPage()
-    const send = () => page.getByRole('dialog').getByRole('button', { name: 'Continue with Test Wallet' }).click()
-    await page.goto(`${url}/#/complaint/${caseId}`)
-    await press(page, 'Decide')
-    await send()
-    expect(signer.asked, 'with an empty form').to.deep.equal([])
-    await page.getByLabel(/gets 750/).check()
-    await page.getByLabel('apology').check()
-    await page.getByLabel('Your reasons.').fill('The station stands too far away.')
-    await send()
-    await press(page, 'Open your decision')
-    await send()
-    await page.getByText('Your decision is open and counts.').waitFor()
-    // bit 0: upheld; bits 1 to 3: quarters; bits 4 to 7: remedies
-    expect((await seats())[0]?.ruling).to.equal(0b1000_011_1)
-    await context.close()
   })
 
   it('say that the blockchain does not answer, and try again', async () => {

@@ -176,6 +176,7 @@ describe('people with a passkey and no wallet', () => {
     await ana.says(CONTINUE)
     await ana.isUsable('complaint')
     await ana.press(CONTINUE)
+    await ana.page.getByRole('alert').getByRole('button', { name: 'Continue' }).click() // too few arbiters for an appeal
     await ana.page.getByRole('heading', { name: 'Waits for an answer' }).waitFor()
     const rail = { address: run.manifest.grievance?.rail ?? '0x', abi: grievanceRailAbi } as const
     const caseId = await pools.rpc.client.readContract({ ...rail, functionName: 'caseCount' })

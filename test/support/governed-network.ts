@@ -102,6 +102,8 @@ export async function startGovernedNetwork(options: GovernedOptions = {}) {
     operators,
     run,
     save,
+    /** The path of a file that commands read or wrote. */
+    at,
     mint: (to: Address, assets: bigint) =>
       rpc.send(deployer, { address: token, abi: testStablecoinAbi, functionName: 'mint', args: [to, assets] }),
     /** Gives an account ether for its fees. */

@@ -53,7 +53,12 @@ export function Advance({ action, given, step, name, round, changed }: AdvancePr
         changed={changed}
         without={<p>{words.say('step.no-wallet')}</p>}
       >
-        {round !== null && <Control action={action.name} name="signature" field={roundField} given={given} />}
+        {round !== null && (
+          <details>
+            <summary>{words.say('step.drand')}</summary>
+            <Control action={action.name} name="signature" field={roundField} given={given} />
+          </details>
+        )}
       </Sending>
     </section>
   )

@@ -4,6 +4,7 @@ import type { Address, Hex } from 'viem'
 import { Markdown } from '../actions/markdown.tsx'
 import { useSuite } from '../chain/suite.tsx'
 import { Account } from '../ui/account.tsx'
+import { Dialog } from '../ui/dialog.tsx'
 import { Field } from '../ui/form.tsx'
 import { Card } from '../ui/layout.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
@@ -63,9 +64,12 @@ export function WordsCard({ title, caseId, words, author }: WordsCardProps) {
           <p className="source">
             ✓ {say('case.genuine')} {say('words.kept')}
           </p>
-          <button type="button" onClick={forget}>
-            {say('words.forget')}
-          </button>
+          <Dialog button={say('words.forget')}>
+            <p>{say('words.forget-text')}</p>
+            <button type="button" className="main" onClick={forget}>
+              {say('words.forget-now')}
+            </button>
+          </Dialog>
         </>
       ) : (
         <>

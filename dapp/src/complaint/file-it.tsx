@@ -6,6 +6,7 @@ import { useSuite } from '../chain/suite.tsx'
 import { useKept } from '../passkeys/kept.ts'
 import { AddressField, addressIn } from '../ui/address.tsx'
 import { Choices } from '../ui/form.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import { hasPasskeys } from '../wallet/passkey-choice.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import type { Draft } from './draft.ts'
@@ -28,11 +29,16 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
   const warning = useRef<string | null>(null)
   const suite = useSuite()
   const own = useKept(suite)?.account ?? null
+  const signedIn = useOwnAccount()
   const [other, setOther] = useState<string | null>(parties.holder ? null : own)
+  const [choice, setChoice] = useState<'own' | 'other' | null>(null)
   const { holder, isShared, seller } = parties
+  // Nothing is chosen at first: whoever files for a household must not get its award by mistake.
+  const isChoosing = !holder && !own && signedIn !== null
   if (!seller) return <p>{say('draft.no-seller')}</p>
   const typed = other === null ? '' : other.trim()
-  const complainant = holder && other === null ? holder : addressIn(typed)
+  const isTyped = isChoosing ? choice === 'other' : !holder || other !== null
+  const complainant = isTyped ? addressIn(typed) : choice === 'own' ? signedIn : holder
 
   const plan = (respondent: Address, to: Address) => async (account: Address) => {
     if ((await filedWith(suite, draft.claim)) !== null) {
@@ -58,7 +64,15 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
       ) : (
         isShared && <p>{say('draft.to-list')}</p>
       )}
-      {(!holder || other !== null) && (
+      {isChoosing && (
+        <Choices
+          label={say('draft.to')}
+          options={['own', 'other'] as const}
+          textOf={to => say(`draft.to-${to}`)}
+          changed={setChoice}
+        />
+      )}
+      {isTyped && (
         <AddressField label={say('draft.account')} name="complainant" initial={other ?? ''} changed={setOther} />
       )}
       {complainant && (

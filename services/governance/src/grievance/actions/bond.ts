@@ -64,12 +64,12 @@ export const keepBond = defineNotice('keepBond', 'takeNoticeBack')
 export const releaseBond = defineAction({
   name: 'complaint.releaseBond',
   title: say('releaseBond'),
-  about: say('freeAbout'),
+  about: say('releaseStakeAbout'),
   who: say('anyone'),
   done: say('done'),
   fields: { respondent: respondentField },
   async plan(context, { respondent }) {
     const call = { ...grievanceContracts(context.chain).respondents, functionName: 'release', args: [respondent] }
-    return { calls: await planCall(context, say('freeCall', { account: { account: respondent } }), call) }
+    return { calls: await planCall(context, say('releaseStakeCall', { account: { account: respondent } }), call) }
   },
 })

@@ -78,9 +78,17 @@ export async function planCall(
   request: Parameters<typeof actionCall>[1],
   assets = 0n,
 ): Promise<ActionCall[]> {
-  const { chain, account, isDryRun } = context
   const call = actionCall(sentence, request)
   await requireAccepted(context, call)
+  return withApproval(context, call, assets)
+}
+
+/** @throws Refusal `would-revert` if the account lacks the money */
+export async function withApproval(
+  { chain, account, isDryRun }: CaseContext,
+  call: ActionCall,
+  assets: bigint,
+): Promise<ActionCall[]> {
   if (assets === 0n) return [call]
   const { token: asset, spender } = await readGrievanceToken(chain)
   const { balance, approval } = await paymentOf(chain, account, { asset, spender, assets })

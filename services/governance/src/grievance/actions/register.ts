@@ -1,14 +1,15 @@
 /** Joining and leaving the register of arbiters. */
-import { defineAction } from '@nexus/cover/onchain/actions/action'
+import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
 import { type ActionField, addressField, flagField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue } from '@nexus/cover/onchain/actions/message'
+import { amountValue, Refusal } from '@nexus/cover/onchain/actions/message'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { type Hex, isHash, pad } from 'viem'
+import { ARBITRATION, listCredentials } from '../../credentials.ts'
 import { arbiterBond } from '../case.ts'
 import { grievanceContracts } from '../contracts.ts'
 import { say } from '../messages.ts'
 import { accountOfTopic } from '../register.ts'
-import { planCall } from './call.ts'
+import { planCall, requireAccepted, withApproval } from './call.ts'
 
 const arbiterField = addressField(say('fieldAccount'))
 
@@ -32,13 +33,19 @@ export const joinRegister = defineAction({
     const { chain } = context
     const { bondAssets, asset } = await arbiterBond(chain)
     const token = await assetAt(chain, asset)
-    const call = { ...grievanceContracts(chain).register, functionName: 'join', args: [] }
     const sentence = say('joinCall', { amount: amountValue(bondAssets, token) })
-    return { calls: await planCall(context, sentence, call, bondAssets), bondAssets, token }
+    const call = actionCall(sentence, { ...grievanceContracts(chain).register, functionName: 'join', args: [] })
+    await requireAccepted(context, call).catch(async error => {
+      // A credential counts from the second after its issue. The newest block may be that second, and the call's will not be.
+      if (!(error instanceof Refusal) || error.details['reason'] !== 'Arbiters_NotQualified') throw error
+      const credentials = await listCredentials(chain, { holder: [context.account], field: ARBITRATION })
+      if (!credentials.some(({ state }) => state === 'valid')) throw error
+    })
+    return { calls: await withApproval(context, call, bondAssets), bondAssets, token }
   },
 })
 
-const defineForArbiter = (name: 'enlist' | 'free', functionName: 'list' | 'release') =>
+const defineForArbiter = (name: 'enlist' | 'releaseStake', functionName: 'list' | 'release') =>
   defineAction({
     name: `complaint.${name}`,
     title: say(name),
@@ -53,7 +60,7 @@ const defineForArbiter = (name: 'enlist' | 'free', functionName: 'list' | 'relea
   })
 
 export const enlistArbiter = defineForArbiter('enlist', 'list')
-export const releaseStake = defineForArbiter('free', 'release')
+export const releaseStake = defineForArbiter('releaseStake', 'release')
 
 export const leaveRegister = defineAction({
   name: 'complaint.resign',
