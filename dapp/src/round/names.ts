@@ -33,10 +33,12 @@ export function useNames(applicants: readonly Applicant[]) {
       if (name) return printable(name)
       return one.projectId === null ? say('application.unnamed') : say('project.unnamed', { number: one.projectId })
     },
-    /** The others with its name, and whether they applied before it. */
+    /** The others with its name, and whether they applied before it. A copy that was not accepted casts no doubt on a project. */
     namesakesOf(one: Applicant) {
       const all = alike.get(nameKey(names.get(one) ?? '')) ?? []
-      return all.flatMap((other, n) => (other === one ? [] : { other, isEarlier: n < all.indexOf(one) }))
+      const counts = (other: Applicant) =>
+        other !== one && (other.status === 'accepted' || (other.status === 'waiting' && one.projectId === null))
+      return all.flatMap((other, n) => (counts(other) ? { other, isEarlier: n < all.indexOf(one) } : []))
     },
   }
 }

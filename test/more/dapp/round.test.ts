@@ -224,8 +224,6 @@ describe('a funding round in the browser', () => {
         `Give ${GIFTS[PUMPS][n]} nxUSD to project 0, which is paid to ${getAddress(school.address)}.`,
       )
     }
-    if (process.env['NEXUS_SCREENSHOTS']) await inspectPage(page, 'round')
-    await page.setViewportSize(desktop.viewport)
     await page.locator('header a[href="#/mine"]').first().click()
     const gift = main().locator('.own-rounds .gift', { hasText: BOOKS })
     await says(/Gift of 25\snxUSD/, gift)
@@ -293,7 +291,7 @@ describe('a funding round in the browser', () => {
     await follow(/^Accept$/)
     await main().getByLabel('Why do you propose this?').waitFor()
     await says('Over the river')
-    if (process.env['NEXUS_SCREENSHOTS']) await inspectPage(page, 'proposal')
+    await inspectPage(page, 'proposal')
     await preview()
     await says(/Accept the project .*A bridge/)
     await press('Continue with Test Wallet')
@@ -301,6 +299,7 @@ describe('a funding round in the browser', () => {
 
     await arrive(seat, 'rounds')
     await openRound('Riverside', { 'Account that confirms': city.address })
+    await inspectPage(page, 'open')
     await preview()
     await says(/Open a funding round that takes donations/)
   })

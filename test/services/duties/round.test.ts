@@ -1,5 +1,9 @@
 /** Each duty of a round appears with its contract's deadline, is done by its own action, and is gone. */
 import { writeFileSync } from 'node:fs'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
+import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { planDeclared } from '@nexus/cover/onchain/actions/action'
 import type { Duty } from '@nexus/cover/onchain/actions/duty'
 import { hashReason, readReasons } from '@nexus/cover/onchain/actions/reasons'
@@ -7,7 +11,8 @@ import type { NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { type Address, erc20Abi, getAddress } from 'viem'
+import { type Abi, type Address, erc20Abi, getAddress } from 'viem'
+import { roundErrorsAbi } from '../../../services/funding/src/actions/errors.ts'
 import { listDuties } from '../../../services/lib/src/duties/list.ts'
 import { roundArea } from '../../../services/lib/src/duties/round-area.ts'
 import { closedPostedRound, type RoundsWorld, startRounds, UNIT } from '../cli/rounds-world.ts'
@@ -16,6 +21,15 @@ const DAY = 86_400
 const { governor: city, reviewer, attester, keeper: stranger } = accounts
 const [wells, seed, roof] = accounts.projects as [Account, Account, Account]
 const [ana, ben, cem, heir] = accounts.people as [Account, Account, Account, Account]
+
+describe("the errors that a round's actions explain", () => {
+  it('are those of the contracts', () => {
+    const signatures = (abi: Abi) =>
+      abi.flatMap(item => (item.type === 'error' ? `${item.name}(${item.inputs.map(({ type }) => type)})` : []))
+    const all = [...quadraticRoundAbi, ...roundFactoryAbi, ...residentRegisterAbi, ...roundCreditsAbi]
+    expect(signatures(all)).to.include.members(signatures(roundErrorsAbi))
+  })
+})
 
 describe('the duties of a funding round', () => {
   let world: RoundsWorld

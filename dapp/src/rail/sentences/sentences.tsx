@@ -88,16 +88,18 @@ export function Sentence({ call, hasLinks }: SentenceProps) {
       case 'component':
         return <ModelName id={`${argument('componentId')}`} />
       case 'project':
-        return (
+        return link(
+          `#/round/${round}/${value}`,
           <>
             {value} <ProjectTitle round={round} projectId={Number(value)} />
-          </>
+          </>,
         )
       case 'applicant':
-        return (
+        return link(
+          `#/round/${round}/${value}`,
           <>
             <ProjectTitle round={round} dossierHash={`${argument('dossierHash')}`} /> <AccountName address={value} />
-          </>
+          </>,
         )
       default:
         if (value === 'the rail') return say('the-rail')

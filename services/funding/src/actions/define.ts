@@ -19,6 +19,7 @@ import { NexusError } from '@nexus/kit/errors'
 import type { Abi, Address } from 'viem'
 import { roundCall } from '../chain/contribution.ts'
 import { roundsOn } from '../chain/network.ts'
+import { roundErrorsAbi } from './errors.ts'
 import { say } from './messages.ts'
 import { explainRefusal } from './refusals.ts'
 
@@ -37,14 +38,12 @@ type RoundActionSpec<Fields extends ActionFields, Plan extends ActionPlan> = Omi
   check?(context: ActionContext, plan: Plan): Promise<void>
 }
 
-const roundErrors = quadraticRoundAbi.filter(({ type }) => type === 'error')
-
 async function simulateFirst({ chain, account }: ActionContext, calls: readonly ActionCall[]): Promise<void> {
   const call = calls.find(one => !isApproval(one))
   if (!call) return
   const { address, functionName, args } = call
   try {
-    const abi: Abi = [...call.abi, ...roundErrors]
+    const abi: Abi = [...call.abi, ...roundErrorsAbi]
     await reading(() => chain.client.simulateContract({ account, address, abi, functionName, args }))
   } catch (error) {
     const lacksApproval =

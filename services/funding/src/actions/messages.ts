@@ -73,7 +73,10 @@ export const say = defineMessages('round', {
     'What is left of this pool goes to the commons, by the rule that the round was opened with. Send the leftover: nexus round leftover {round}',
   forFunders:
     'No project forfeited anything, so nothing goes to the commons. The rest of the pool goes back to who paid it: nexus round refund-pool {round} FUNDER',
-  refused: 'The contract refuses this: {error}.',
+  notRegistered: 'This account is not registered in the round.',
+  secondToken: 'You gave to this project in another token. Give in that one, or in the round’s own.',
+  shortfall: 'This is more than came by plain transfers.',
+  refused: 'The contract refuses this now. Look at the round’s page again.',
 
   // Opening, and the powers over rounds
   open: 'Open a funding round',

@@ -15,6 +15,7 @@ import { planProjectPayouts } from '../chain/payouts.ts'
 import { readRound } from '../chain/round.ts'
 import { getToken, readRoundTokens } from '../chain/tokens.ts'
 import { defineRoundAction, nameProject, onRound } from './define.ts'
+import { roundErrorsAbi } from './errors.ts'
 import { ofProject, ofRound, readRoundToken, withReason, withToken } from './fields.ts'
 import { say } from './messages.ts'
 
@@ -66,7 +67,7 @@ export const collectPayouts = defineRoundAction({
     ])
     const to = other ?? recipient.account
     const network = chain as Sender['network'] // a simulation does not need the client's chain
-    const sender = { network, abi: quadraticRoundAbi, account: toAccount(recipient.account) }
+    const sender = { network, abi: roundErrorsAbi, account: toAccount(recipient.account) }
     const payouts = await planProjectPayouts(sender, state, project, to)
     const calls = payouts.map(({ call, token, assets }) => {
       const values = { project, amount: amountValue(assets, getToken(known, token)), account: { account: to } }

@@ -13,6 +13,14 @@ function explainRevert(name: unknown, [first, second]: readonly string[]): Messa
       return say('byReviewer')
     case 'Rounds_NotRecipient':
       return say('onlyAccount', { account: { account: first as Address } }) // as the error has it
+    case 'Residents_NotClerk':
+      return say('byClerk')
+    case 'Rounds_NotRegistered':
+      return say('notRegistered')
+    case 'Rounds_SecondToken':
+      return say('secondToken')
+    case 'Rounds_Shortfall':
+      return say('shortfall')
     case 'AccessManagedUnauthorized':
       return say('noPower')
     case 'Rounds_TooEarly':
@@ -43,7 +51,7 @@ function explainRevert(name: unknown, [first, second]: readonly string[]): Messa
     case 'Credits_NothingToReturn':
       return say('nothingDue')
     default:
-      return say('refused', { error: `${name ?? '?'}` })
+      return say('refused')
   }
 }
 

@@ -2,6 +2,7 @@
 import type { Duty } from '@nexus/cover/onchain/actions/duty'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { zeroAddress } from 'viem'
+import { roundErrorsAbi } from '../actions/errors.ts'
 import { say } from '../actions/messages.ts'
 import type { Applicant } from '../chain/applicants.ts'
 import { roundsOn } from '../chain/network.ts'
@@ -68,8 +69,15 @@ async function findRemovedGifts(context: RoundContext): Promise<Duty[]> {
 async function findPlainTransfer(context: RoundContext): Promise<Duty[]> {
   const { chain, part, terms, now } = context
   if (now >= terms.payoutUntil) return []
+  const { address, abi } = roundAt(context)
   const adding = await unlessRefused(() =>
-    chain.client.simulateContract({ ...roundAt(context), functionName: 'fundPool', args: [0n], account: zeroAddress }),
+    chain.client.simulateContract({
+      address,
+      abi: [...abi, ...roundErrorsAbi],
+      functionName: 'fundPool',
+      args: [0n],
+      account: zeroAddress,
+    }),
   )
   if ('refusal' in adding && adding.refusal === 'Rounds_NothingToPay') return []
   const found = await readPlainTransfers(chain, await readRound(roundsOn(chain), part.address))
