@@ -44,6 +44,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   supervision: page(async () => (await import('./supervision/page.tsx')).SupervisionPage),
   decision: page(async () => (await import('./decision/page.tsx')).DecisionPage),
   decisions: page(async () => (await import('./home/decisions.tsx')).DecisionsPage),
+  nvm: page(async () => (await import('./decision/nvm/page.tsx')).NvmPage),
   newDecision: page(async () => (await import('./decision/builder/page.tsx')).NewDecisionPage),
   proposal: page(async () => (await import('./decision/proposal-page.tsx')).ProposalPage),
   newProposal: page(async () => (await import('./rail/propose/page.tsx')).NewProposalPage),

@@ -22,6 +22,8 @@ export type Route =
   | { screen: 'proposal'; rail: string; id: string }
   /** `action` is empty for the list of actions. */
   | { screen: 'newDecision'; action: string }
+  /** A tab of the governance page. `id` is empty for its list. */
+  | { screen: 'nvm'; tab: string; id: string }
   | { screen: 'newProposal'; rail: string; action: string }
   | { screen: 'account' | 'pool' | 'facility' | 'round'; address: Address }
   /** `id`: the account that applied to the round, or the number of its project. */
@@ -53,6 +55,7 @@ export function routeOf(hash: string): Route {
   if (screen === 'pool' && isHash(id)) return { screen: 'offerPool', id }
   if (screen === 'cover' && isHash(id)) return { screen: 'poolCover', id, query }
   if ((screen === 'cover' || screen === 'evidence' || screen === 'rail') && id) return { screen, id }
+  if (screen === 'decisions' && id) return { screen: 'nvm', tab: id, id: rest }
   if (screen === 'decision' && id === 'new') return { screen: 'newDecision', action: rest }
   if (screen === 'proposal' && rest === 'new') return { screen: 'newProposal', rail: id, action }
   if (screen === 'proposal' && rest) return { screen, rail: id, id: rest }

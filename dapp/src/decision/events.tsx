@@ -1,3 +1,4 @@
+import { shortId } from '@nexus/governance/decision'
 import { type DecisionEvent, readTimeline } from '@nexus/governance/nvm/timeline'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
@@ -9,18 +10,15 @@ import * as formats from '../words/formats.ts'
 
 interface EventsProps {
   max: number
-  /** Without it, the events of all decisions. */
-  decisionId?: Hex
   /** Of the decisions to link to. */
-  titles?: ReadonlyMap<Hex, string>
-  next?: TimelineStep | null
+  titles: ReadonlyMap<Hex, string>
 }
 
-/** Who did what, and when. */
-export function DecisionEvents({ max, decisionId, titles, next }: EventsProps) {
+/** The last steps of all decisions. */
+export function DecisionEvents({ max, titles }: EventsProps) {
   const { say, locale } = useRailWords()
   const { names } = useSuite().config
-  const { data, pending } = useLive(`timeline ${decisionId}`, suite => readTimeline(suite, max, decisionId))
+  const { data, pending } = useLive('timeline', suite => readTimeline(suite, max))
   function textOf({ kind, seat }: DecisionEvent): string {
     const who = seat ? (names[`${seat.owner}`.toLowerCase()] ?? say('decision.seat', { seat: seat.seatId })) : ''
     if (kind === 'passed' || kind === 'executed' || kind === 'killed') return say(`state.${kind}`)
@@ -32,13 +30,13 @@ export function DecisionEvents({ max, decisionId, titles, next }: EventsProps) {
     (event, n): TimelineStep => ({
       title: textOf(event),
       time: formats.moment(locale, event.at),
-      detail: titles?.has(event.decisionId) && event.decisionId !== data[n - 1]?.decisionId && (
+      detail: event.decisionId !== data[n - 1]?.decisionId && (
         <a className="source" href={`#/decision/${event.decisionId}`}>
-          {titles.get(event.decisionId)}
+          {titles.get(event.decisionId) ?? shortId(event.decisionId)}
         </a>
       ),
       state: ['no', 'veto', 'killed'].includes(event.kind) ? 'failed' : 'done',
     }),
   )
-  return <Card title={say('event.title')}>{steps ? <Timeline steps={[...steps, next]} /> : pending}</Card>
+  return <Card title={say('event.title')}>{steps ? <Timeline steps={steps} /> : pending}</Card>
 }

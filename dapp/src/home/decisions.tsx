@@ -1,85 +1,63 @@
-import { awaitsSeat } from '@nexus/governance/awaited-votes'
 import { describeDecision, shownState } from '@nexus/governance/nvm/describe'
+import { awaitsSeat } from '@nexus/governance/nvm/own-seat'
 import { printable } from '@nexus/kit/printable'
 import type { DecisionRow } from '@nexus/lib/directory/types'
-import { Arbiters } from '../decision/arbiters.tsx'
+import { lazy, Suspense } from 'react'
 import { type Dashboard, readDashboard, readRailProposals } from '../decision/dashboard-read.ts'
-import { DecisionEvents } from '../decision/events.tsx'
+import { NvmFrame } from '../decision/nvm/frame.tsx'
+import { readWaiting, Waiting } from '../decision/nvm/waiting.tsx'
 import { SeatName } from '../decision/seats.tsx'
 import { StateBadge, Tally } from '../decision/tally.tsx'
-import { Listing } from '../lists/listing.tsx'
-import { useListing } from '../lists/use-listing.ts'
 import { readRails } from '../rail/opened.ts'
 import { titleOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
 import { Badge } from '../ui/badge.tsx'
-import { Card, Empty, Page, Split } from '../ui/layout.tsx'
+import { Card, Empty, Split } from '../ui/layout.tsx'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
+import { Loading } from '../ui/loading.tsx'
 import { Table } from '../ui/table.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
 
-const MAX_EVENTS = 6
+/** Apart, because only a reader who has signed in has any. */
+const Duties = lazy(async () => ({ default: (await import('../mine/duties.tsx')).Duties }))
 
-/** The governance dashboard. */
+/** The queue of the governance page, below the reader's own duties. */
 export function DecisionsPage() {
-  const words = useRailWords()
-  const { say } = words
-  const { data, pending } = useLive('decisions', readDashboard)
-  const past = useListing('past decisions', { orderBy: 'newest' }, (directory, query) =>
-    directory.decisions({ ...query, isOpen: false }),
+  const account = useOwnAccount()
+  const duties = account && (
+    <Suspense fallback={<Loading />}>
+      <Duties account={account} />
+    </Suspense>
   )
+  return (
+    <NvmFrame tab="queue" top={duties}>
+      <Queue />
+    </NvmFrame>
+  )
+}
+
+function Queue() {
+  const { say } = useRailWords()
+  const { data, pending } = useLive('decisions', readDashboard)
+  const waiting = useLive('disputes and announcements', readWaiting)
   if (!data) return pending
   const { seats, open, unreadable } = data
-  const decisions = [...open, ...(past.page?.rows ?? [])]
-  const hasNvm = seats.length > 0
-  const titles = new Map(decisions.map(({ id, calls }) => [id, titleOf(words, calls)]))
+  const others = waiting.data && [...waiting.data.disputes, ...waiting.data.announcements]
   return (
-    <Page
-      title={say('board.title')}
-      lead={say(hasNvm ? 'board.lead' : 'board.no-nvm')}
-      actions={
-        <>
-          {hasNvm && (
-            <a className="button main" href="#/decision/new">
-              {say('board.propose')}
-            </a>
-          )}
-          <a className="button" href="#/stop">
-            {say('stop.title')}
-          </a>
-        </>
-      }
-    >
-      <Split
-        aside={
-          hasNvm && (
-            <>
-              <Seats seats={seats} open={open} />
-              {decisions.length > 0 && <DecisionEvents max={MAX_EVENTS} titles={titles} />}
-            </>
-          )
-        }
-      >
-        <h2 className="visually-hidden">{say('board.open')}</h2>
-        {open.length + unreadable.length === 0 && <Empty>{say('home.no-decisions')}</Empty>}
-        {unreadable.map(id => (
-          <Card key={id} level={3} href={`#/decision/${id}`} title={say('decision.unreadable')} />
-        ))}
-        {open.map(decision => (
-          <OpenDecision key={decision.id} decision={decision} seatCount={seats.length} />
-        ))}
-        <Rails />
-        {past.page?.total !== 0 && (
-          <Card title={say('board.past')}>
-            <Listing list={past} route="decision">
-              {rows => <PastDecisions past={rows} />}
-            </Listing>
-          </Card>
-        )}
-        {hasNvm && <Arbiters />}
-      </Split>
-    </Page>
+    <Split aside={seats.length > 0 && <Seats seats={seats} open={open} />}>
+      <h2 className="visually-hidden">{say('board.open')}</h2>
+      {waiting.data ? <Waiting {...waiting.data} /> : waiting.pending}
+      {others?.length === 0 && open.length + unreadable.length === 0 && <Empty>{say('home.no-decisions')}</Empty>}
+      {unreadable.map(id => (
+        <Card key={id} level={3} href={`#/decision/${id}`} title={say('decision.unreadable')} />
+      ))}
+      {open.map(decision => (
+        <OpenDecision key={decision.id} decision={decision} seatCount={seats.length} />
+      ))}
+      <Rails />
+    </Split>
   )
 }
 
@@ -106,18 +84,6 @@ function OpenDecision({ decision, seatCount }: { decision: DecisionRow; seatCoun
       </p>
     </Card>
   )
-}
-
-function PastDecisions({ past }: { past: readonly DecisionRow[] }) {
-  const words = useRailWords()
-  const { say, locale } = words
-  const links = past.map(({ id, calls, state, openedAt, tally }) => ({
-    href: `#/decision/${id}`,
-    main: titleOf(words, calls),
-    side: <StateBadge state={state} />,
-    about: `${formats.day(locale, openedAt)} · ${say('board.result', { yes: tally.yes.length, vetoes: tally.veto.length })}`,
-  }))
-  return <Links links={links} />
 }
 
 function Seats({ seats, open }: Pick<Dashboard, 'seats' | 'open'>) {

@@ -1,4 +1,7 @@
 import { FOR_EVER } from '@nexus/cover/onchain/brake'
+import { endSalesAction, extendPauseAction } from '@nexus/governance/nvm/stops'
+import { ActionButton } from '../actions/action-form.tsx'
+import { useSuite } from '../chain/suite.tsx'
 import { useRailWords } from '../rail/words.ts'
 import { Badge } from '../ui/badge.tsx'
 import { Card, Grid, Page } from '../ui/layout.tsx'
@@ -42,6 +45,8 @@ export function StopPage() {
 function PartView({ part, changed }: { part: Part; changed: () => void }) {
   const { say, locale } = useRailWords()
   const { name, pausedUntil } = part
+  const hasNvm = useSuite().manifest.governance !== undefined
+  const hasSales = name === 'pools' || name === 'facilities'
   return (
     <Card
       title={say(`stop.${name}`)}
@@ -57,7 +62,17 @@ function PartView({ part, changed }: { part: Part; changed: () => void }) {
         )
       }
     >
-      {pausedUntil !== FOR_EVER && <Stop part={part} changed={changed} />}
+      {pausedUntil !== FOR_EVER && (
+        <div className="actions">
+          <Stop part={part} changed={changed} />
+          {hasNvm && pausedUntil !== null && (
+            <>
+              <ActionButton action={extendPauseAction} given={{ part: name }} only="wallets" />
+              {hasSales && <ActionButton action={endSalesAction} given={{ part: name }} only="wallets" />}
+            </>
+          )}
+        </div>
+      )}
     </Card>
   )
 }

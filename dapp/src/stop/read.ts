@@ -1,13 +1,9 @@
-import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
-import { findBrake } from '@nexus/governance/brake'
 import { type EmergencyView, readEmergencies } from '@nexus/governance/emergencies'
-import type { Address } from 'viem'
+import { listStoppableParts, type StoppablePart } from '@nexus/governance/nvm/stops'
 import type { Suite } from '../chain/open.ts'
 
 /** A part of the system that can be stopped; each has a text of its own. */
-export interface Part {
-  name: 'pools' | 'facilities' | 'registry' | 'policies' | 'covers'
-  address: Address
+export interface Part extends Omit<StoppablePart, 'pausedUntil'> {
   /** Unix seconds; null while it runs. */
   pausedUntil: number | null
 }
@@ -18,34 +14,16 @@ export interface Stops {
   past: readonly EmergencyView[]
 }
 
-/** All parts that can be stopped have these functions. */
-export const pausableAbi = policyBookAbi
+export { policyBookAbi as pausableAbi } from '@nexus/chain/abi/PolicyBook'
 
 export async function readStops(suite: Suite): Promise<Stops> {
-  const { client, manifest } = suite
-  const { registry, policyBook, covers, governance } = manifest
-  const [pools, facilities] = await Promise.all([findBrake(suite, 'pools'), findBrake(suite, 'facilities')])
-  const known = {
-    pools: pools?.address,
-    facilities: facilities?.address,
-    registry,
-    policies: policyBook,
-    covers: covers?.book,
-  }
-  const { timestamp } = await client.getBlock()
-  const parts = (['pools', 'facilities', 'registry', 'policies', 'covers'] as const).flatMap(name => {
-    const address = known[name]
-    return address ? [{ name, address }] : []
-  })
+  const [parts, past, { timestamp }] = await Promise.all([
+    listStoppableParts(suite),
+    suite.manifest.governance ? readEmergencies(suite) : [],
+    suite.client.getBlock(),
+  ])
   return {
-    parts: await Promise.all(
-      parts.map(async part => {
-        const until = await client.readContract({
-          ...{ address: part.address, abi: pausableAbi, functionName: 'pausedUntil' },
-        } as const)
-        return { ...part, pausedUntil: until > timestamp ? Number(until) : null }
-      }),
-    ),
-    past: governance ? (await readEmergencies(suite)).toReversed() : [],
+    parts: parts.map(part => ({ ...part, pausedUntil: part.pausedUntil > timestamp ? part.pausedUntil : null })),
+    past: past.toReversed(),
   }
 }

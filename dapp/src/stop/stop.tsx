@@ -1,54 +1,28 @@
-import { toAdminCall } from '@nexus/governance/brake'
-import type { Address } from 'viem'
-import { useSuite } from '../chain/suite.tsx'
-import { decisionIn, proposeCalls } from '../decision/propose.ts'
+import { pauseAction } from '@nexus/governance/nvm/stops'
+import { usePlanner } from '../actions/calls.ts'
+import { decisionIn } from '../decision/propose.ts'
 import { useRailWords } from '../rail/words.ts'
-import type { Typed } from '../ui/form.tsx'
 import { Choices, Field } from '../ui/form.tsx'
 import { Action } from '../wallet/action.tsx'
-import { type Call, dataOf, isAccepted } from '../wallet/send.ts'
-import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
-import { type Part, pausableAbi } from './read.ts'
+import type { Part } from './read.ts'
 
-const HOUR = 3_600
 const HOURS = [24, 48, 72] as const
 
-interface StopProps {
-  part: Part
-  changed: () => void
-}
-
 /** A guardian stops a part at once; an institution proposes it to the others, and votes yes. */
-export function Stop({ part, changed }: StopProps) {
-  const words = useRailWords()
-  const { say, locale } = words
-  const suite = useSuite()
-
-  async function plan(account: Address, typed: Typed): Promise<Call[]> {
-    const pause = {
-      address: part.address,
-      abi: pausableAbi,
-      functionName: 'pause',
-      args: [Number(typed('hours')) * HOUR],
-    }
-    const wanted = [{ to: pause.address, value: 0n, data: dataOf(pause) }]
-    if (part.name === 'pools' || part.name === 'facilities') {
-      const withReason = await toAdminCall(suite, wanted, typed('reason'))
-      if (await isAccepted(suite, account, withReason)) return [withReason]
-    }
-    if (await isAccepted(suite, account, pause)) return [pause]
-    const calls = await proposeCalls(suite, account, wanted, typed('reason'), words)
-    if (!calls) throw new Impossible(say('stop.nobody'))
-    return calls
-  }
+export function Stop({ part, changed }: { part: Part; changed: () => void }) {
+  const { say, locale } = useRailWords()
+  const plan = usePlanner()
   return (
     <Action
       button={say('stop.open')}
       title={say(`stop.${part.name}`)}
       text={say('stop.steps')}
       name={`stop.${part.address}`}
-      plan={plan}
+      plan={async (account, typed, wallet) => {
+        const texts = { part: part.name, hours: typed('hours'), reason: typed('reason') }
+        return (await plan(account, pauseAction, texts, wallet)).calls
+      }}
       changed={changed}
       result={logs => <Result decisionId={decisionIn(logs)} />}
     >

@@ -20,7 +20,7 @@ const SECTIONS: readonly Section[] = [
   {
     title: 'nav.governance',
     icon: 'institution',
-    routes: ['decisions', 'decision', 'propose', 'stop', 'passkey', 'commons', 'nips', 'nip', 'roles'],
+    routes: ['decisions', 'decision', 'propose', 'stop', 'passkey'],
     links: [{ href: '#/decisions', label: 'nav.governance', isDeployed: ({ manifest }) => manifest.governance }],
   },
   {

@@ -2,23 +2,11 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import type { Address } from 'viem'
 import type { Network } from './contracts.ts'
-import type { DecisionView } from './decisions.ts'
-import { type Constraints, isMoot, restedVotesNeeded } from './nvm/constraints.ts'
-import type { SeatView } from './seats.ts'
 
 /** `ProposalState.Active` of OpenZeppelin's Governor. */
 const ACTIVE = 1
 
-export { seatsOf } from './nvm/own-seat.ts'
-
-export function awaitsSeat(
-  decision: Pick<DecisionView, 'state' | 'tally'> & Constraints,
-  { seatId, lapsed }: SeatView,
-): boolean {
-  const { state, tally } = decision
-  const needsVotes = (state === 'open' && !isMoot(decision)) || restedVotesNeeded(decision, tally.yes) > 0
-  return needsVotes && !lapsed && !Object.values(tally).flat().includes(seatId)
-}
+export { awaitsSeat, seatsOf } from './nvm/own-seat.ts'
 
 /** @deprecated The duties of rails say this, for all proposals at once. */
 export async function awaitsMember(

@@ -75,7 +75,7 @@ export async function planBrake(network: Network, scope: BrakeScope, action: Bra
     case 'pause':
       return call(encodeFunctionData({ abi: brakeAbi, functionName: 'pause', args: [action.seconds] }))
     case 'extend': {
-      const args = [action.seconds, await findCause(network, brake, reason)] as const
+      const args = [action.seconds, await findPauseCause(network, brake, reason)] as const
       return call(encodeFunctionData({ abi: brakeAbi, functionName: 'extendPause', args }))
     }
     case 'end':
@@ -86,7 +86,11 @@ export async function planBrake(network: Network, scope: BrakeScope, action: Bra
 }
 
 /** The NVM extends a pause only if the call names the decision that began it. */
-async function findCause(network: Network, brake: { address: Address; pausedUntil: number }, reason: string) {
+export async function findPauseCause(
+  network: Network,
+  brake: { address: Address; pausedUntil: number },
+  reason: string,
+) {
   const { timestamp } = await network.client.getBlock()
   if (brake.pausedUntil <= timestamp) throw inputError('not-paused', 'no pause is on: begin one with --pause')
   if (!network.manifest.governance) return rationaleHashOf(reason)

@@ -4,10 +4,10 @@ import { idIn, Pick, readFirstOffers } from '../../rail/propose/pool-forms.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'
 import { useRailWords } from '../../rail/words.ts'
 import { AddressField } from '../../ui/address.tsx'
-import { Choices } from '../../ui/form.tsx'
+import { Choices, Field } from '../../ui/form.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { DecisionForm } from './decision-form.tsx'
-import { chosenOf } from './fields.ts'
+import { chosenOf, dayStart } from './fields.ts'
 import { useTokenAmount } from './token-amount.tsx'
 
 export function GrantForm() {
@@ -21,6 +21,29 @@ export function GrantForm() {
     >
       <AddressField label={say('form.to')} name="to" required />
       {amount.fields}
+    </DecisionForm>
+  )
+}
+
+export function StreamForm() {
+  const { say } = useProposeWords()
+  const amount = useTokenAmount(say('form.amount'))
+  return (
+    <DecisionForm
+      kind="stream"
+      instead={amount.pending}
+      action={typed => ({
+        kind: 'stream',
+        to: getAddress(typed('to')),
+        ...amount.read(),
+        startAt: dayStart(typed('from')),
+        endAt: dayStart(typed('until')),
+      })}
+    >
+      <AddressField label={say('form.to')} name="to" required />
+      {amount.fields}
+      <Field label={say('form.stream-from')} name="from" type="date" required />
+      <Field label={say('form.stream-until')} name="until" type="date" required />
     </DecisionForm>
   )
 }

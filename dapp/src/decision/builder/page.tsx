@@ -16,7 +16,7 @@ import {
   RulingForm,
   SuperviseForm,
 } from './evidence-forms.tsx'
-import { GrantForm, LimitForm, ListPoolForm } from './money-forms.tsx'
+import { GrantForm, LimitForm, ListPoolForm, StreamForm } from './money-forms.tsx'
 import { CallsForm, SeatForm } from './network-forms.tsx'
 
 type Kind = DecisionAction['kind']
@@ -24,6 +24,7 @@ type Kind = DecisionAction['kind']
 /** Each action has a form, or this does not compile. They are listed in this order. */
 const actions: Record<Kind, { group: 'money' | 'evidence' | 'network'; form: ReactNode }> = {
   grant: { group: 'money', form: <GrantForm /> },
+  stream: { group: 'money', form: <StreamForm /> },
   setLimit: { group: 'money', form: <LimitForm /> },
   listPool: { group: 'money', form: <ListPoolForm /> },
   rule: { group: 'evidence', form: <RulingForm /> },

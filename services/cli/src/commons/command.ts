@@ -1,9 +1,10 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
-import { commonsAt, settings, sharesOf, sources } from '@nexus/governance/commons/fund'
-import { keptAssets } from '@nexus/governance/commons/vesting'
+import { fetchIncome, planDeposit, takeTransfer } from '@nexus/governance/commons/actions'
+import { commonsAt, settings, sources } from '@nexus/governance/commons/fund'
 import type { Command } from 'commander'
 import { build, group } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
+import { toNamedCalls } from '../shared/named-calls.ts'
 import { reading } from '../shared/network.ts'
 import { transaction } from '../shared/transaction.ts'
 import { award } from './award.ts'
@@ -28,17 +29,15 @@ const fund = transaction({
   },
   async plan(input, { network }) {
     const { origin } = input
-    const { source, index } = input.source ?? parseSource('gift')
+    const { source } = input.source ?? parseSource('gift')
     const asset = await assetOf(network, input)
     const assets = parseAmount(input.amount, asset)
-    const share = (await reading(() => sharesOf(network)))[index]
-    if (!share) throw new Error(`the commons has no share of ${source}`)
-    const kept = keptAssets(assets, share.keptBps)
+    const { call, kept, ...share } = await reading(() => planDeposit(network, asset, assets, source, origin))
     return {
       title: 'Pay into the commons',
       calls: [
         { contract: 'Asset', address: asset.address, function: 'approve', args: [commonsAt(network.manifest), assets] },
-        fundCall('deposit', asset.address, assets, index, origin),
+        ...toNamedCalls('CommonsFund', [call]),
       ],
       effects: { asset: asset.address, assets, source, origin, keptAssets: kept, passedAssets: assets - kept },
       rows: [
@@ -58,11 +57,12 @@ const take = transaction({
   description: 'Book tokens that were sent to the commons without `nexus commons fund`, as a gift. Anyone can do this.',
   example: '--asset nxUSD',
   options: assetOptions,
-  async plan(input, { network }) {
+  async plan(input, { network, account }) {
     const asset = await assetOf(network, input)
+    const { calls } = await takeTransfer.plan({ chain: network, account: account.address }, { asset: asset.address })
     return {
       title: 'Book tokens that were sent to the commons',
-      calls: [fundCall('take', asset.address)],
+      calls: toNamedCalls('CommonsFund', calls),
       effects: { asset: asset.address },
       rows: [],
       result: found => ({
@@ -78,13 +78,14 @@ const fetchShare = transaction({
   example: 'fee --asset nxUSD',
   args: { source: required('source', `Kind of income: ${sources.join(', ')}`, parseSource) },
   options: assetOptions,
-  async plan(input, { network }) {
-    const { source, index } = input.source
+  async plan(input, { network, account }) {
+    const { source } = input.source
     const asset = await assetOf(network, input)
-    const beneficiary = (await reading(() => sharesOf(network)))[index]?.beneficiary ?? null
+    const context = { chain: network, account: account.address }
+    const { calls, beneficiary } = await reading(() => fetchIncome.plan(context, { asset: asset.address, source }))
     return {
       title: 'Pay the beneficiary of a source',
-      calls: [fundCall('fetch', asset.address, index)],
+      calls: toNamedCalls('CommonsFund', calls),
       effects: { asset: asset.address, source, to: beneficiary },
       rows: [
         ['source', source],

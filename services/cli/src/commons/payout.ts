@@ -1,16 +1,22 @@
 /** Commands about an award that exists. */
-import { amountText } from '@nexus/cover/onchain/asset'
-import { readAssetOrUnits } from '@nexus/governance/commons/asset'
-import { findAward } from '@nexus/governance/commons/fund'
-import type { Hex } from 'viem'
+import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import {
+  collectAward,
+  lapseAward,
+  planRevocation,
+  redirectAward,
+  releaseAward,
+} from '@nexus/governance/commons/actions'
+import type { AwardView } from '@nexus/governance/commons/fund'
 import { required } from '../shared/fields.ts'
-import type { NamedPlan } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type NamedPlan, toNamedCalls } from '../shared/named-calls.ts'
+import { reading } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress, parseAepId } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { decisionOptions, fundCall } from './fields.ts'
+import type { Deps, PlannedCall } from '../shared/write.ts'
+import { decisionOptions } from './fields.ts'
 import { decisionOf } from './options.ts'
 
 const AWARD = '0xc84f1b6ad07e3952f1c8b60a97d4e25308bc7fa1d6e94035b2c7d81ea06f5493'
@@ -18,24 +24,29 @@ const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59
 
 const args = { award: required('award', 'ID of the award', parseHash) }
 
-interface AwardCall {
+interface AwardStep {
   title: string
-  function: string
-  /** The arguments after the award's ID. */
-  args?: readonly unknown[]
   effects?: Record<string, unknown>
   rows?: readonly Row[]
 }
 
-/** Plans a call about one award, and shows its recipient and what is paid of it. */
-async function planOnAward(network: Network, awardId: Hex, call: AwardCall): Promise<NamedPlan> {
-  const { effects = {}, rows = [] } = call
-  const award = await reading(() => findAward(network, awardId))
-  const asset = await readAssetOrUnits(network, award.asset)
+interface AwardPlan {
+  calls: readonly PlannedCall[]
+  award: AwardView
+  token: Asset
+}
+
+const contextOf = ({ network, account }: Deps) => ({ chain: network, account: account.address })
+
+/** Shows a call about one award, with its recipient and what is paid of it. */
+async function showOnAward(plan: () => Promise<AwardPlan>, step: AwardStep): Promise<NamedPlan> {
+  const { effects = {}, rows = [] } = step
+  const { calls, award, token: asset } = await reading(plan)
+  const { awardId } = award
   const amount = (value: string) => amountText(BigInt(value), asset)
   return {
-    title: `${call.title} (${award.kind})`,
-    calls: [fundCall(call.function, awardId, ...(call.args ?? []))],
+    title: `${step.title} (${award.kind})`,
+    calls: toNamedCalls('CommonsFund', calls),
     effects: { awardId, kind: award.kind, recipient: award.to, collectable: award.collectable, ...effects },
     rows: [
       ['award', awardId],
@@ -54,7 +65,7 @@ export const collect = transaction({
   description: 'Pay the recipient what is due of an award. Anyone can do this.',
   example: AWARD,
   args,
-  plan: ({ award }, { network }) => planOnAward(network, award, { title: 'Pay out an award', function: 'collect' }),
+  plan: (input, deps) => showOnAward(() => collectAward.plan(contextOf(deps), input), { title: 'Pay out an award' }),
 })
 
 export const release = transaction({
@@ -64,11 +75,9 @@ export const release = transaction({
   hidden: true,
   args,
   options: { aep: required('id', 'ID of the evidence pack', parseAepId) },
-  plan: ({ award, aep: aepId }, { network }) =>
-    planOnAward(network, award, {
+  plan: ({ award, aep: aepId }, deps) =>
+    showOnAward(() => releaseAward.plan(contextOf(deps), { award, aep: aepId }), {
       title: 'Release a pledged award',
-      function: 'release',
-      args: [aepId],
       effects: { aepId },
       rows: [['evidence', aepId]],
     }),
@@ -79,11 +88,9 @@ export const redirect = transaction({
   example: `${AWARD} --to 0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC`,
   args,
   options: { to: required('address', 'New recipient', parseAddress) },
-  plan: ({ award, to }, { network }) =>
-    planOnAward(network, award, {
+  plan: ({ award, to }, deps) =>
+    showOnAward(() => redirectAward.plan(contextOf(deps), { award, to }), {
       title: 'Change the recipient of an award',
-      function: 'redirect',
-      args: [to],
       effects: { to },
       rows: [['new recipient', to]],
     }),
@@ -94,8 +101,8 @@ export const lapse = transaction({
     'Return the rest of an award to the commons once its time is over: a pledge after its deadline, anything else three years after all of it was due. Anyone can do this.',
   example: AWARD,
   args,
-  plan: ({ award }, { network }) =>
-    planOnAward(network, award, { title: 'Return an award to the commons', function: 'lapse' }),
+  plan: (input, deps) =>
+    showOnAward(() => lapseAward.plan(contextOf(deps), input), { title: 'Return an award to the commons' }),
 })
 
 export const revoke = transaction({
@@ -108,10 +115,8 @@ export const revoke = transaction({
   sender: 'role',
   async plan(input, { network }) {
     const decision = await decisionOf(input)
-    return planOnAward(network, input.award, {
+    return showOnAward(() => planRevocation(network, input.award, decision), {
       title: 'Revoke the unvested part of an award',
-      function: 'revoke',
-      args: [decision],
       effects: { decision },
       rows: [['decision', decision]],
     })

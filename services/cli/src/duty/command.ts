@@ -21,7 +21,9 @@ const duty = transaction({
   args: { id: required('duty', 'The ID of the duty') },
   options: { set: repeated('name=value', 'A field that the duty leaves open', parseSetting) },
   exportable: true,
-  async plan({ id, set }, { network, account: { address: account } }) {
+  async plan({ id, set }, { network, account: sender }) {
+    const account = sender.address
+    const signer = sender.type === 'local' ? sender : undefined
     const { duties, unread } = await listDuties(network, account)
     const found = duties.find(one => one.id === id)
     if (!found && unread.length > 0)
@@ -30,7 +32,7 @@ const duty = transaction({
       throw inputError('no-such-duty', `${account} has no duty "${id}": \`nexus duties ${account}\` lists what waits`)
     const { action, command } = kindOf(found)
     if (command) throw inputError('usage', `this duty has a command of its own: see \`nexus help ${command}\``)
-    const plan = await planDuty({ chain: network, account }, found, Object.fromEntries(set))
+    const plan = await planDuty({ chain: network, account, signer }, found, Object.fromEntries(set))
     return { ...toCommandPlan(action.title, plan), after: async () => messageText(action.done) }
   },
 })

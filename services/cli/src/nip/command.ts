@@ -1,9 +1,10 @@
 /** On a network with the frozen `NipRegistry`, each command that it knows goes to that registry. */
 import type { Manifest } from '@nexus/chain/manifest'
+import { withdrawalCall } from '@nexus/governance/nips/actions'
 import { planComment } from '@nexus/governance/nips/comments'
 import { readInstalledStandards } from '@nexus/governance/nips/installed'
 import { MAX_RATIFIED, MAX_TEXT_BYTES, planRatification, planSubmission } from '@nexus/governance/nips/plan'
-import { componentRegistry, findNip, listSubmissions, listVersions, REVIEW_SECONDS } from '@nexus/governance/nips/read'
+import { findNip, listSubmissions, listVersions, REVIEW_SECONDS } from '@nexus/governance/nips/read'
 import { inputError } from '@nexus/kit/errors'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
@@ -146,8 +147,9 @@ const withdraw = transaction({
   async plan(input, deps) {
     const { network } = deps
     if (hasNipRegistry(network)) return legacy.planMove('withdraw', 'Withdraw', input, network)
-    const { nipId, componentId, specName, version, state } = await reading(() => findNip(network, input.nipId))
-    const call = { ...componentRegistry(network), label: 'withdraw', functionName: 'withdraw', args: [componentId] }
+    const nip = await reading(() => findNip(network, input.nipId))
+    const { nipId, componentId, specName, version, state } = nip
+    const call = withdrawalCall(network, nip)
     await simulate(deps, call)
     return {
       calls: [call, ...(await planReason(deps, componentId, input))],

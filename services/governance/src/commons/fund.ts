@@ -20,7 +20,7 @@ export function commonsAt({ commons }: Manifest): Address {
   throw inputError('no-commons', 'this chain has no commons fund: the manifest does not list one')
 }
 
-const fundOf = ({ manifest }: ChainReader) => ({ address: commonsAt(manifest), abi: commonsFundAbi }) as const
+export const fundOf = ({ manifest }: ChainReader) => ({ address: commonsAt(manifest), abi: commonsFundAbi }) as const
 
 export interface ShareView {
   source: Source
@@ -109,7 +109,7 @@ export async function sharesOf(chain: ChainReader): Promise<ShareView[]> {
 }
 
 /** Those of the suite, and whatever else ever came in. */
-async function knownAssets(chain: ChainReader): Promise<Address[]> {
+export async function knownAssets(chain: ChainReader): Promise<Address[]> {
   const taken = await readEvents(chain.client, {
     ...{ ...fundOf(chain), eventName: 'IncomeTaken' },
     ...{ fromBlock: BigInt(chain.manifest.deployedAtBlock), strict: true },

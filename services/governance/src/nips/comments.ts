@@ -5,7 +5,7 @@ import { canonicalBytes } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
-import { type Account, type Address, type Hex, hexToBytes, isAddress, isHex, stringToHex, verifyMessage } from 'viem'
+import { type Address, type Hex, hexToBytes, isAddress, isHex, stringToHex, verifyMessage } from 'viem'
 import { z } from 'zod'
 import { componentRegistry } from './read.ts'
 
@@ -25,11 +25,16 @@ export interface Comment {
   transaction: Hex
 }
 
+interface Commenter {
+  address: Address
+  signMessage?: ((parameters: { message: string }) => Promise<Hex>) | undefined
+}
+
 const toMessage = (chain: ChainReader, componentId: Hex, text: string): string =>
   `Comment on ${componentId} in eip155:${chain.manifest.chainId}:${componentRegistry(chain).address.toLowerCase()}\n\n${text}`
 
 /** @throws NexusError `bad-comment` */
-export async function planComment(chain: ChainReader, account: Account, componentId: Hex, text: string) {
+export async function planComment(chain: ChainReader, account: Commenter, componentId: Hex, text: string) {
   if (text.trim() === '' || text.length > MAX_COMMENT_CHARACTERS)
     throw inputError('bad-comment', `a comment needs 1 to ${MAX_COMMENT_CHARACTERS} characters: link to a longer text`)
   if (!account.signMessage) throw inputError('bad-comment', 'this account cannot sign a comment: use a keystore')

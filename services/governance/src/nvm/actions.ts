@@ -24,6 +24,8 @@ export const caseSteps = ['suspendUrgently', 'openCase', 'confirm', 'suspend', '
 /** Times are unix seconds. */
 export type DecisionAction =
   | { kind: 'grant'; asset: Address; to: Address; assets: bigint }
+  /** It vests evenly from `startAt` to `endAt`. */
+  | { kind: 'stream'; asset: Address; to: Address; assets: bigint; startAt: number; endAt: number }
   | { kind: 'setLimit'; asset: Address; setting: SettingName; assets: bigint }
   | { kind: 'listPool'; poolId: Hex }
   | { kind: 'pause'; seconds: number }
@@ -62,6 +64,17 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
     case 'grant': {
       const { asset, to, assets } = action
       return call('CommonsFund', 'grant', { decision: reasonHash, part: 0, asset, to, assets })
+    }
+    case 'stream': {
+      const { asset, to, assets, startAt, endAt } = action
+      return call(
+        'CommonsFund',
+        'stream',
+        { decision: reasonHash, part: 0, asset, to, assets },
+        startAt,
+        startAt,
+        endAt,
+      )
     }
     case 'setLimit':
       return call('CommonsFund', 'announce', action.asset, settings.indexOf(action.setting), action.assets, reasonHash)

@@ -1,22 +1,84 @@
+/** The duties of the seats, and of those whom the commons and the registry of components owe a word. */
 import type { Duty, DutyArea, DutyContext } from '@nexus/cover/onchain/actions/duty'
+import { giveToCommons, lapseAward, redirectAward, revokeStream, takeTransfer } from '../commons/actions.ts'
+import { findRulingDuties, rulingKinds } from '../commons/costly-rulings.ts'
+import { commonsKinds, findCommonsDuties } from '../commons/duties.ts'
+import { commentOnNip, submitNip, withdrawNip } from '../nips/actions.ts'
+import { componentKindsOfDuty, findComponentDuties } from '../registry/duties.ts'
 import { readSeats } from '../seats.ts'
-import { executeAction, relayAction, vetoAction, voteAction, withdrawAction } from './ballot-actions.ts'
+import { relayAction, withdrawAction } from './ballot-actions.ts'
+import { consentKinds, findConsentDuties } from './consents.ts'
 import { decisionKinds, findDecisionDuties } from './decision-duties.ts'
 import { say } from './messages.ts'
 import { seatsOf } from './own-seat.ts'
-import { openAction } from './propose.ts'
-import { readQueue } from './standing.ts'
+import { nameStandInAction } from './seat-actions.ts'
+import { findAnnouncementDuties, findReplacementDuties, findTermDuties, seatKinds } from './seat-duties.ts'
+import { type Queue, readQueue } from './standing.ts'
+import { endSalesAction, extendPauseAction, findPauseDuties, pauseKind } from './stops.ts'
 
-async function findDuties(context: DutyContext): Promise<Duty[]> {
-  const { chain, account, now, readItem } = context
-  if (!chain.manifest.governance) return []
-  const [seat] = seatsOf(await readSeats(chain), account)
-  return seat ? findDecisionDuties(context, seat, (await readQueue(chain, now, readItem)).live) : []
+const NO_DECISIONS: Queue = { live: [], killed: [] }
+
+/** Reads lists side by side. One that cannot be read hides no other. */
+async function readAll({ readItem }: DutyContext, lists: Record<string, () => Promise<Duty[]>>): Promise<Duty[]> {
+  const found = await Promise.all(Object.entries(lists).map(([item, read]) => readItem(item, read)))
+  return found.flatMap(duties => duties ?? [])
 }
+
+async function findGovernanceDuties(context: DutyContext): Promise<Duty[]> {
+  const { chain, account, now, readItem } = context
+  const hasNvm = chain.manifest.governance !== undefined
+  const seats = hasNvm ? ((await readItem('the seats', () => readSeats(chain))) ?? []) : []
+  const [seat] = seatsOf(seats, account)
+  // A seat whose term is over neither votes nor proposes. It stays an owner of the Safe.
+  const active = seat?.lapsed ? undefined : seat
+  const reading = active && readItem('the list of decisions', () => readQueue(chain, now, readItem))
+  const queue = async () => (await reading) ?? NO_DECISIONS
+  return readAll(context, {
+    'the components': async () => findComponentDuties(context, active ? await queue() : null),
+    ...(hasNvm && { 'the replacement of seats': () => findReplacementDuties(context, seat) }),
+    ...(seat && { 'the list of announcements': () => findAnnouncementDuties(context) }),
+    ...(active && {
+      'the votes': async () => findDecisionDuties(context, active, (await queue()).live),
+      'the terms': async () => findTermDuties(context, active, seats, await queue()),
+      'the proposals of rails': async () => findConsentDuties(context, await queue()),
+      'the list of complaints': () => findRulingDuties(context),
+      'the stops': () => findPauseDuties(context),
+    }),
+  })
+}
+
+const kinds = [
+  ...decisionKinds,
+  ...seatKinds,
+  pauseKind,
+  ...consentKinds,
+  ...rulingKinds,
+  ...commonsKinds,
+  ...componentKindsOfDuty,
+]
 
 export const nvmDuties: DutyArea = {
   title: say('area'),
-  kinds: decisionKinds,
-  actions: [openAction, voteAction, vetoAction, relayAction, withdrawAction, executeAction],
-  findDuties,
+  kinds,
+  actions: [
+    ...new Set(kinds.map(({ action }) => action)),
+    relayAction,
+    withdrawAction,
+    nameStandInAction,
+    extendPauseAction,
+    endSalesAction,
+    redirectAward,
+    lapseAward,
+    revokeStream,
+    takeTransfer,
+    giveToCommons,
+    submitNip,
+    commentOnNip,
+    withdrawNip,
+  ],
+  findDuties: context =>
+    readAll(context, {
+      'the NVM': () => findGovernanceDuties(context),
+      'the commons': () => findCommonsDuties(context),
+    }),
 }

@@ -2,7 +2,9 @@
 import type { ActionContext } from '@nexus/cover/onchain/actions/action'
 import { refusal } from '@nexus/cover/onchain/actions/message'
 import { type Address, isAddressEqual } from 'viem'
+import type { DecisionView } from '../decisions.ts'
 import { readSeats, type SeatView } from '../seats.ts'
+import { type Constraints, isMoot, restedVotesNeeded } from './constraints.ts'
 import type { SeatHolder } from './holder.ts'
 import { say } from './messages.ts'
 
@@ -47,4 +49,14 @@ export async function requireOwnSeat(context: ActionContext): Promise<OwnSeat> {
   const own = await findOwnSeat(context)
   requireInTerm(own.seat)
   return own
+}
+
+/** Whether a decision still waits for the vote of a seat. */
+export function awaitsSeat(
+  decision: Pick<DecisionView, 'state' | 'tally'> & Constraints,
+  { seatId, lapsed }: SeatView,
+): boolean {
+  const { state, tally } = decision
+  const needsVotes = (state === 'open' && !isMoot(decision)) || restedVotesNeeded(decision, tally.yes) > 0
+  return needsVotes && !lapsed && !Object.values(tally).flat().includes(seatId)
 }

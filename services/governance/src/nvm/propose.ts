@@ -1,9 +1,24 @@
 /** Opens a decision for the seat of the account that acts. Every form that leads to a decision ends here. */
-import { type ActionContext, actionCall, defineAction, inOrder } from '@nexus/cover/onchain/actions/action'
-import { type ActionField, optionalField, reasonField, textField } from '@nexus/cover/onchain/actions/fields'
+
+import {
+  type ActionContext,
+  actionCall,
+  type DeclaredAction,
+  defineAction,
+  inOrder,
+} from '@nexus/cover/onchain/actions/action'
+import {
+  type ActionField,
+  type ActionFields,
+  type ActionInput,
+  optionalField,
+  reasonField,
+  textField,
+} from '@nexus/cover/onchain/actions/fields'
 import { refusal } from '@nexus/cover/onchain/actions/message'
 import { planDocument } from '@nexus/cover/onchain/documents'
 import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
+import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Hex } from 'viem'
 import type { Call } from '../call.ts'
 import { parseCalls } from '../calls-file.ts'
@@ -92,3 +107,34 @@ export const proposing = (content: ProposalContent, charter: Uint8Array | null =
       }
     },
   })
+
+interface ProposalSpec<Fields extends ActionFields> extends Pick<DeclaredAction, 'name' | 'title' | 'about'> {
+  fields: Fields
+  /** The calls that the decision executes. @throws Refusal */
+  calls(chain: ChainReader, input: ActionInput<Fields>, reason: string): Promise<readonly Call[]>
+}
+
+/** An action by which a seat proposes calls with its reason, and votes yes. */
+export const defineProposal = <Fields extends ActionFields>({
+  calls,
+  fields,
+  ...texts
+}: ProposalSpec<Fields>): DeclaredAction => ({
+  ...texts,
+  who: say('bySeat'),
+  done: say('proposedDone'),
+  fields: { ...fields, reason: openAction.fields.reason },
+  async plan(context, parsed) {
+    const input = parsed as ActionInput<Fields> & { reason: string } // from the fields above
+    await requireOwnSeat(context)
+    const content = { calls: await calls(context.chain, input, input.reason), rationale: input.reason }
+    return planProposal(context, { ...content, votesYes: true })
+  },
+})
+
+/** @throws Refusal `usage` */
+export async function requireEndWithin(chain: ChainReader, endsAt: number, maxSeconds: number): Promise<void> {
+  const now = Number((await chain.client.getBlock()).timestamp)
+  if (endsAt <= now || endsAt > now + maxSeconds)
+    throw refusal('usage', say('notFuture', { max: { seconds: maxSeconds } }))
+}

@@ -12,9 +12,11 @@ import { type ChoiceName, choiceNames, type Proposal, stateNames } from '../deci
 import { type Rule, ruleOf, tallyOf } from '../decisions.ts'
 import { asNvmReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import type { SeatView } from '../seats.ts'
+import { mainCalls } from './act-names.ts'
 import { readConstraints } from './constraints.ts'
 import { type DecisionStep, nextStep } from './describe.ts'
 import { isOpenDecision } from './effects.ts'
+import { pickEvents } from './pick-events.ts'
 
 /** The longest vote, delay and grace are 14, 14 and 28 days. Delay and grace can begin again once, when a seat changes hands. */
 const MAX_LIFE_SECONDS = 98 * DAY
@@ -64,12 +66,6 @@ export interface LiveDecision extends Standing {
   next: DecisionStep
 }
 
-const ENDS = ['DecisionOpened', 'DecisionExecuted', 'DecisionKilled'] as const
-type End = Extract<(typeof nexusValidationModuleAbi)[number], { type: 'event'; name: (typeof ENDS)[number] }>
-const endsAbi = nexusValidationModuleAbi.filter(
-  (item): item is End => item.type === 'event' && ENDS.some(name => name === item.name),
-)
-
 export interface Queue {
   /** Newest first. */
   live: LiveDecision[]
@@ -81,7 +77,7 @@ export interface Queue {
 export async function readQueue(network: Network, now: number, readItem: ReadItem): Promise<Queue> {
   const events = await readEvents(network.client, {
     address: governanceOf(network.manifest).nvm,
-    abi: endsAbi,
+    abi: pickEvents(nexusValidationModuleAbi, ['DecisionOpened', 'DecisionExecuted', 'DecisionKilled']),
     fromBlock: BigInt(network.manifest.deployedAtBlock),
     strict: true,
   })
@@ -112,3 +108,11 @@ export async function readQueue(network: Network, now: number, readItem: ReadIte
   }
   return { live, killed: opened.filter(({ id }) => ends.get(id) === 'DecisionKilled').map(one => one.proposal) }
 }
+
+/** Whether a decision that is open makes such a call. Then voting on that is the seat's duty, and not proposing it again. */
+export const isProposed = ({ live }: Queue, matches: (act: string, first: unknown) => boolean): boolean =>
+  live
+    .flatMap(({ calls }) => mainCalls(calls))
+    .some(({ contract, function: signature, args }) =>
+      matches(`${contract}.${signature?.split('(')[0]}`, args[0]?.value),
+    )

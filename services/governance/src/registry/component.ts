@@ -155,6 +155,7 @@ export interface ComponentEvent {
   at: number
   by: Address | null
   reasonHash: Hex | null
+  tx?: Hex
 }
 
 export interface ComponentView extends Listed {
@@ -227,7 +228,7 @@ async function historyOf(chain: ChainReader, componentId: Hex): Promise<Componen
   } as const)
   const own = logs.filter(({ args }) => 'componentId' in args && args.componentId === componentId)
   return Promise.all(
-    own.map(async ({ eventName, args, blockNumber }) => {
+    own.map(async ({ eventName, args, blockNumber, transactionHash }) => {
       const said = args as Partial<Record<'by' | 'certifier' | 'publisher', Address>> &
         Partial<Record<'reasonHash' | 'answerHash', Hex>> // each event has some of these
       return {
@@ -235,6 +236,7 @@ async function historyOf(chain: ChainReader, componentId: Hex): Promise<Componen
         at: await timeOf(blockNumber),
         by: said.by ?? said.certifier ?? said.publisher ?? null,
         reasonHash: said.reasonHash ?? said.answerHash ?? null,
+        tx: transactionHash,
       }
     }),
   )

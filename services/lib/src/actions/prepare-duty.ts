@@ -40,6 +40,7 @@ export async function prepareDuty(client: Client, parameters: PrepareDutyParamet
   const { duty, input = {} } = parameters
   if (!duty?.action?.input) throw inputError('usage', 'expected a duty in `duty`: pass one of the result of getDuties')
   const { network, account } = await connectSender(client, parameters)
-  const { calls, warnings = [] } = await planDuty({ chain: network, account: account.address }, duty, input)
+  const signer = account.type === 'local' ? account : undefined
+  const { calls, warnings = [] } = await planDuty({ chain: network, account: account.address, signer }, duty, input)
   return { calls: [...calls], warnings: warnings.map(messageText) }
 }

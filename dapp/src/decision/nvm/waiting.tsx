@@ -1,0 +1,77 @@
+/** What waits for the seats, and is no decision yet. */
+
+import { contractsOf } from '@nexus/governance/contracts'
+import { readAnnouncements } from '@nexus/governance/decisions'
+import { listDisputes } from '@nexus/governance/disputes/list'
+import { effectsInArguments } from '@nexus/governance/effects/read'
+import { readMoney } from '@nexus/governance/money'
+import type { Suite } from '../../chain/open.ts'
+import { titleOf } from '../../rail/titles.ts'
+import { useRailWords } from '../../rail/words.ts'
+import { Badge } from '../../ui/badge.tsx'
+import { Card } from '../../ui/layout.tsx'
+import { Facts } from '../../ui/lists.tsx'
+import { Name } from '../../ui/name.tsx'
+import * as formats from '../../words/formats.ts'
+import { Changes, Exact } from '../changes.tsx'
+import { useNvmWords } from './words.ts'
+
+async function readOpenAnnouncements(suite: Suite) {
+  const all = suite.manifest.governance ? await readAnnouncements(suite) : []
+  const open = all.filter(({ state }) => state === 'waiting' || state === 'usable')
+  return Promise.all(
+    open.map(async ({ call, ...announcement }) => {
+      const content = { calls: [call], money: await readMoney(suite, [call]) }
+      return {
+        ...announcement,
+        ...content,
+        effects: effectsInArguments(contractsOf(suite.manifest), content, 'unavailable'),
+      }
+    }),
+  )
+}
+
+export async function readWaiting(suite: Suite) {
+  const [disputes, announcements] = await Promise.all([listDisputes(suite), readOpenAnnouncements(suite)])
+  return { disputes: disputes.filter(({ isOpen }) => isOpen), announcements }
+}
+
+export function Waiting({ disputes, announcements }: Awaited<ReturnType<typeof readWaiting>>) {
+  const { say, locale } = useNvmWords()
+  const words = useRailWords()
+  return (
+    <>
+      {announcements.map(({ id, by, usableFrom, usableUntil, calls, money, effects }) => (
+        <Card
+          key={id}
+          level={3}
+          className="decision"
+          title={titleOf(words, calls)}
+          side={<Badge tone="bad">{say('announcement')}</Badge>}
+        >
+          <p>{say('announcement.about')}</p>
+          <Facts
+            rows={[
+              [say('announcement.by'), <Name key={by} address={by} />],
+              [say('announcement.from'), formats.moment(locale, usableFrom)],
+              [say('announcement.until'), formats.moment(locale, usableUntil)],
+            ]}
+          />
+          <Changes calls={calls} money={money} effects={effects} />
+          <Exact calls={calls} cited={[]} />
+        </Card>
+      ))}
+      {disputes.map(({ aepId }) => (
+        <Card
+          key={aepId}
+          level={3}
+          href={`#/evidence/${aepId}`}
+          title={say('dispute', { id: formats.short(aepId) })}
+          side={<Badge tone="warm">{say('dispute.waits')}</Badge>}
+        >
+          <p>{say('dispute.about')}</p>
+        </Card>
+      ))}
+    </>
+  )
+}

@@ -1,0 +1,82 @@
+/** What keeps a seat with its holder, or passes it on. */
+import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
+import { addressField, numberField, optionalField, timeField } from '@nexus/cover/onchain/actions/fields'
+import { refusal, tooEarly } from '@nexus/cover/onchain/actions/message'
+import { DAY } from '@nexus/kit/time'
+import { zeroAddress } from 'viem'
+import type { Network } from '../contracts.ts'
+import { readReplacement } from '../lost-seats.ts'
+import { MOST_SEATS, requireSeat } from '../seats.ts'
+import { planDecisionAction } from './actions.ts'
+import { say } from './messages.ts'
+import { findOwnSeat, seatsOf, toHolder } from './own-seat.ts'
+import { defineProposal, requireEndWithin } from './propose.ts'
+import { planCompletion, planStandIn, planStop } from './replace-seat.ts'
+
+const MAX_TERM_SECONDS = 5 * 365 * DAY
+
+export const renewSeatAction = defineProposal({
+  name: 'nvm.renewSeat',
+  title: say('renewSeat'),
+  about: say('renewSeatAbout'),
+  fields: { seat: numberField(say('seat'), 0, MOST_SEATS - 1), until: timeField(say('until')) },
+  async calls(chain, { seat: seatId, until: termEndsAt }, reason) {
+    await Promise.all([requireSeat(chain, seatId), requireEndWithin(chain, termEndsAt, MAX_TERM_SECONDS)])
+    return planDecisionAction(chain, { kind: 'renewSeat', seatId, termEndsAt }, reason)
+  },
+})
+
+async function requireUnderway(network: Network) {
+  const replacement = await readReplacement(network)
+  if (replacement) return replacement
+  throw refusal('no-replacement', say('noReplacement'))
+}
+
+export const keepSeatAction = defineAction({
+  name: 'nvm.keepSeat',
+  title: say('keepSeat'),
+  about: say('keepSeatAbout'),
+  who: say('keepSeatWho'),
+  done: say('keepSeatDone'),
+  fields: {},
+  async plan(context) {
+    const { chain, account } = context
+    const { successor, standIn } = await requireUnderway(chain)
+    const seat = await requireSeat(chain, successor.seatId)
+    if (account !== standIn && seatsOf([seat], account).length === 0) throw refusal('no-seat', say('keepSeatWho'))
+    const { call } = await planStop(chain, seat.seatId, account, async () => toHolder(context, seat))
+    return { calls: [actionCall(say('keepSeatCall', { seat: seat.seatId }), call)] }
+  },
+})
+
+export const completeReplacementAction = defineAction({
+  name: 'nvm.completeReplacement',
+  title: say('complete'),
+  about: say('completeAbout'),
+  who: say('byAnyone'),
+  done: say('done'),
+  fields: {},
+  async plan({ chain }) {
+    const { state, from, successor } = await requireUnderway(chain)
+    if (state === 'waiting') throw tooEarly('would-revert', say('notBefore', { at: { at: from } }))
+    const sentence = say('completeCall', { seat: successor.seatId, successor: { account: successor.owner } })
+    return { calls: [actionCall(sentence, (await planCompletion(chain)).call)] }
+  },
+})
+
+export const nameStandInAction = defineAction({
+  name: 'nvm.nameStandIn',
+  title: say('standIn'),
+  about: say('standInAbout'),
+  who: say('bySeat'),
+  done: say('done'),
+  fields: { standIn: optionalField(addressField(say('account'))) },
+  async plan(context, { standIn }) {
+    const { seat, holder } = await findOwnSeat(context)
+    const named = { seat: seat.seatId }
+    const sentence = standIn
+      ? say('standInCall', { ...named, account: { account: standIn } })
+      : say('noStandInCall', named)
+    return { calls: [actionCall(sentence, await planStandIn(context.chain, seat, standIn ?? zeroAddress, holder))] }
+  },
+})

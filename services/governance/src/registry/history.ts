@@ -1,0 +1,33 @@
+import type { Message } from '@nexus/cover/onchain/actions/message'
+import { type HistoryEntry, withReasons } from '@nexus/cover/onchain/actions/reasons'
+import type { Network } from '../contracts.ts'
+import { readOpened } from '../decisions.ts'
+import { say } from '../nvm/messages.ts'
+import { textIn } from '../published-text.ts'
+import type { ComponentView } from './component.ts'
+
+const STEPS: Readonly<Record<string, Message>> = {
+  ComponentProposed: say('didPropose'),
+  ComponentCertified: say('didCertify'),
+  CaseOpened: say('didOpenCase'),
+  CaseAnswered: say('didAnswer'),
+  ComponentSuspended: say('didSuspend'),
+  CaseClosed: say('didCloseCase'),
+  ComponentDelisted: say('didDelist'),
+}
+
+/** The steps of a component. The reason of a step of the seats is the rationale of their decision. */
+export async function readComponentHistory(network: Network, { history }: ComponentView): Promise<HistoryEntry[]> {
+  const opened = network.manifest.governance ? await readOpened(network) : []
+  const texts = opened.flatMap(({ proposal: { rationaleURI, rationaleHash } }) => {
+    const text = textIn(rationaleURI, rationaleHash)
+    return text === null ? [] : [[rationaleHash, text] as const]
+  })
+  const rationales = new Map(texts)
+  const entries = history.flatMap(({ event, at, by, reasonHash, tx }) => {
+    const what = STEPS[event]
+    const reason = reasonHash ? { reasonHash, reason: rationales.get(reasonHash) } : {}
+    return what && tx ? [{ at, tx, account: by, what, ...reason }] : []
+  })
+  return withReasons(network, entries)
+}
