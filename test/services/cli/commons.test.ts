@@ -10,6 +10,7 @@ import { expect } from 'chai'
 import { id } from 'ethers'
 import { type Abi, encodeFunctionData } from 'viem'
 import { bar } from '../../../services/cli/src/commons/text.ts'
+import { dutiesIn } from '../../support/duties.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { deployer, governor, sponsor, keeper: stranger } = accounts
@@ -72,7 +73,13 @@ describe('nexus commons', () => {
   })
 
   it('pays what was passed on, and counts what was only sent', async () => {
+    const waiting = async () =>
+      (
+        await dutiesIn({ client: world.rpc.client, manifest: world.manifest }, deployer.address, /^nvm.fetchIncome/)
+      ).map(({ text }) => text)
+    expect(await waiting()).to.deep.equal(['Collect 80 nxUSD from the commons.'])
     const { effects } = (await world.act(stranger, 'commons', 'fetch', 'fee')).json()
+    expect(await waiting()).to.deep.equal([])
     expect(effects).to.include({ to: deployer.address, assets: `${80n * UNIT}` })
     expect(await world.refused(stranger, 'commons', 'fetch', 'fee')).to.equal('Commons_NothingDue')
     await world.rpc.send(deployer, {

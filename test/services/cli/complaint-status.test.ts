@@ -1,7 +1,10 @@
 import { writeFile } from 'node:fs/promises'
+import { messageText } from '@nexus/cover/onchain/actions/message'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { accounts } from '@nexus/practice/local/accounts'
+import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
+import { findRulingDuties } from '../../../services/governance/src/commons/costly-rulings.ts'
 import { startInbox } from '../../support/inbox.ts'
 import { type ComplaintWorld, startComplaints } from './complaint-world.ts'
 
@@ -39,6 +42,13 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
       .take()
       .map(({ message }) => message)
       .join('\n')
+  }
+
+  /** What a seat is asked, because the commons would pay. */
+  async function seatsDuties() {
+    const chain = { client: world.rpc.client, manifest: world.manifest }
+    const context = { chain, account: governor.address, now: await world.clock.nowSeconds(), readItem: readOrThrow }
+    return (await findRulingDuties(context)).map(({ kind, deadline, task }) => [kind, deadline, messageText(task)])
   }
 
   before(async () => {
@@ -86,8 +96,12 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
   })
 
   it('says how much is still due, why and until when, and then that it was missed', async () => {
+    const task = 'The commons are to pay for complaint 1, which claims 800 nxUSD. The respondent has bonded 0 nxUSD.'
+    const appealBy = Date.parse((await show('1')).deadline) / 1000
+    expect(await seatsDuties()).to.deep.equal([['nvm.appeal', appealBy, `${task} Appeal if the ruling is wrong.`]])
     await wait(14)
     await does('advance', '1')
+    expect(await seatsDuties()).to.deep.equal([])
     const until = formatUtcSeconds((await lastEventAt('1')) + 90 * DAY)
     // 200 from the commons, and the bonds of 10 and 20
     expect(await next('1'))
@@ -125,8 +139,11 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
     await does('advance', '3')
     expect(await next('3')).to.include(shortage)
     expect((await does('appeal', '3')).json().effects.warning).to.include(shortage)
+    const drawBy = Date.parse((await show('3')).deadline) / 1000
+    expect((await seatsDuties()).map(duty => duty.slice(0, 2))).to.deep.equal([['nvm.followAppeal', drawBy]])
     await wait(2)
     await does('advance', '3')
+    expect(await seatsDuties()).to.deep.equal([])
     expect(await next('3'))
       .to.include('The appeal was not heard')
       .and.to.include('Only 2 of 5 arbiters were free')

@@ -4,6 +4,7 @@ import { seconds } from '@nexus/practice/local/scenario'
 import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
 import { type Address, keccak256, toHex, zeroHash } from 'viem'
+import { dutiesIn, planDuty } from '../../support/duties.ts'
 import { anchorReport } from './anchor-report.ts'
 import { DAY, type RailCommands, type RailsWorld, railFile, startRails, terms, UNIT } from './rail-world.ts'
 
@@ -86,7 +87,17 @@ describe('the ready-made proposals of a rail (long)', () => {
     expect(await consentNotices()).to.match(
       new RegExp(`let the rail spend 3000 nxUSD every 365 days[^]*nexus rail consent ${id}`),
     )
+    const [chain, seat] = [
+      { client: world.rpc.client, manifest: world.manifest },
+      accounts.seats[1]?.address ?? '0x',
+    ] as const
+    const [duty = expect.fail('no duty')] = await dutiesIn(chain, seat, /^nvm.consent$/)
+    expect(duty.page).to.equal(`#/proposal/1/${BigInt(id)}`)
+    const { calls } = await planDuty(chain, seat, duty, { reason: 'It is needed' })
+    expect(calls.map(({ functionName }) => functionName)).to.deep.equal(['open', 'cast'])
+    expect(calls[0]?.label).to.include('Consent to what a rail has decided')
     expect(await world.decide(...consent)).to.match(/consent to proposal \S+ of rail 1.*spend 3000 nxUSD every 365/s)
+    expect(await dutiesIn(chain, seat, /^nvm.consent$/)).to.deep.equal([])
     expect(await consentNotices()).to.equal('')
     await rail.execute(id)
     expect(await left()).to.equal(3_000n * UNIT)

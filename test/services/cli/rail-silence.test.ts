@@ -13,6 +13,7 @@ import { expect } from 'chai'
 import { type Address, keccak256, parseAbi, toHex, zeroHash } from 'viem'
 import { createAuthority } from '../../../services/evidence/src/network/authority.ts'
 import { type Assistant, openAssistant } from '../../support/assistant.ts'
+import { dutiesIn, planDuty } from '../../support/duties.ts'
 import { eventually } from '../../support/process.ts'
 import { anchorReport } from './anchor-report.ts'
 import { DAY, HOUR, type RailsWorld, railFile, startRails, UNIT } from './rail-world.ts'
@@ -296,7 +297,14 @@ describe('a rail whose members only vote, and a keeper (long)', () => {
     for (const account of residents) expect(pages.join()).to.include(account)
 
     await world.act(ana, 'rail', 'recover', 'request', '--reason', 'The residents never vote')
+    const [chain, seat] = [{ client: world.rpc.client, manifest: world.manifest }, seats[1]?.address ?? '0x'] as const
+    const [duty = expect.fail('no duty')] = await dutiesIn(chain, seat, /^nvm.consentToRecovery/)
+    const deadline = (await world.clock.nowSeconds()) + 60 * DAY
+    expect(duty).to.include({ deadline, untrusted: 'The residents never vote' })
+    const plan = await planDuty(chain, seat, duty, { reason: 'We wrote to them' })
+    expect(plan.calls[0]?.label).to.include('Consent to what a rail has decided')
     const { text } = await decide('rail', 'recover', 'consent', '--reason', 'We wrote to them')
+    expect(await dutiesIn(chain, seat, /^nvm.consentToRecovery/)).to.deep.equal([])
     expect(text).to.include('silent').and.not.include('no rail has made')
     const [notice] = await findRailNotices({ client: world.rpc.client, manifest: world.manifest }, 1, readOrThrow)
     expect(notice?.message).to.include('nexus rail recover present --rail 1')

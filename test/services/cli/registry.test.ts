@@ -9,9 +9,12 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { feedIdOf, feedSpecBytes } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
+import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
 import { AbiCoder, id, keccak256 } from 'ethers'
 import { type Abi, bytesToHex } from 'viem'
+import { findComponentDuties } from '../../../services/governance/src/registry/duties.ts'
+import { dutiesIn } from '../../support/duties.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { governor, sponsor: publisher, underwriter, keeper: stranger } = accounts
@@ -151,7 +154,15 @@ describe('nexus registry', () => {
     const over = await show(MODEL)
     expect(over).to.include({ status: 'certified', mostEql: 3 })
     expect(over.feeds).to.deep.equal([{ feedId, cap: 1, inLine: false }])
+    const chain = { client: world.rpc.client, manifest: world.manifest }
+    const kinds = async () => {
+      const context = { chain, account: stranger.address, now: await world.clock.nowSeconds(), readItem: readOrThrow }
+      const ofSeat = await findComponentDuties(context, { live: [], killed: [] })
+      return [...(await dutiesIn(chain, publisher.address, /^nvm/)), ...ofSeat].map(({ kind }) => kind)
+    }
+    expect(await kinds()).to.deep.equal(['nvm.restoreStanding', 'nvm.decideCase', 'nvm.enforceStanding'])
     const enforced = (await world.act(stranger, 'registry', 'enforce', feedId)).json()
+    expect(await kinds()).to.deep.equal(['nvm.decideCase'])
     expect(enforced.effects).to.deep.equal({ feedId, mostEql: 3 })
     expect((await show(MODEL)).feeds).to.deep.equal([{ feedId, cap: 3, inLine: true }])
     expect(over.history.map((one: { event: string }) => one.event)).to.deep.equal([
