@@ -12,6 +12,7 @@ import { Complaints } from './complaints.tsx'
 import { Duties } from './duties.tsx'
 import { Holdings } from './holdings.tsx'
 import { EarlierHoldings, Facilities } from './other-holdings.tsx'
+import { OwnSeat } from './seat.tsx'
 import { SoldPools } from './sold-pools.tsx'
 
 /** All that the reader holds, can collect, or has to answer. */
@@ -60,6 +61,7 @@ function Sections({ account }: { account: Address }) {
   return (
     <>
       <Duties account={account} />
+      {manifest.governance && <OwnSeat account={account} />}
       <OwnStake account={account} />
       <OwnRails account={account} />
       <Holdings account={account} />

@@ -1,4 +1,5 @@
 /** Answers many queries for events from few scans. */
+import { addressAt, placed } from '@nexus/chain/contracts'
 import type { Manifest } from '@nexus/chain/manifest'
 import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
 import { systemClock } from '@nexus/runtime/clock'
@@ -57,23 +58,31 @@ function select(events: readonly RpcEvent[], { filter, blocks }: EventQuery): Rp
   )
 }
 
-/** Their events are mostly those of other people, so a scan keeps the indexed values of their queries. */
-const listCrowded = ({ assets, contracts, funding, termsStore, fiatOrders }: Manifest): string[] =>
-  [
-    ...Object.values(assets),
+/**
+ * The contracts with few events. Those of tokens, pools, rounds and the like are mostly other people's, so a scan keeps the indexed
+ * values of their queries.
+ */
+function listQuiet(manifest: Manifest): string[] {
+  const { contracts, funding, termsStore, fiatOrders } = manifest
+  const crowded = [
     contracts?.['CoverPools'],
     contracts?.['CoverProducts'],
     funding?.attestations,
     termsStore,
     fiatOrders,
-  ].flatMap(listOf)
+  ]
+  return placed
+    .map(([, place]) => addressAt(manifest, place))
+    .filter(address => !crowded.includes(address))
+    .flatMap(listOf)
+}
 
 /** Some endpoints limit the addresses or topics of a filter. The range was not the problem then. */
 const isRefused = (error: unknown) => (error as { code?: unknown }).code === 'logs-refused' && !isTooFast(error)
 
 /** @param head the last block */
 export function createEventReader(client: Client, manifest: Manifest, head: bigint, lane: Lane) {
-  const crowded = listCrowded(manifest)
+  const quiet = listQuiet(manifest)
   const scans: (EventQuery & { events: RpcEvent[] })[] = []
   const pace = newPace(Number.MAX_SAFE_INTEGER)
   const resetPace = () => Object.assign(pace, newPace(Number.MAX_SAFE_INTEGER))
@@ -82,10 +91,9 @@ export function createEventReader(client: Client, manifest: Manifest, head: bigi
   /** Queries of one group share a scan. */
   function groupOf({ filter }: EventQuery): string {
     const places = placesOf(filter)
-    const [addresses = [], names = []] = places
-    const isCrowded = addresses.length === 0 || addresses.some(address => crowded.includes(address))
-    if (!isCrowded) return names.length > 0 ? 'named' : 'whole'
-    return places.flatMap((values, n) => (values.length > 0 ? n : [])).join()
+    const [addresses = []] = places
+    const isQuiet = addresses.length > 0 && addresses.every(address => quiet.includes(address))
+    return (isQuiet ? places.slice(0, 2) : places).flatMap((values, n) => (values.length > 0 ? n : [])).join()
   }
 
   async function scan(query: EventQuery): Promise<RpcEvent[]> {
