@@ -20,7 +20,9 @@ import { pickEvents } from './pick-events.ts'
 
 /** The longest vote, delay and grace are 14, 14 and 28 days. Delay and grace can begin again once, when a seat changes hands. */
 const MAX_LIFE_SECONDS = 98 * DAY
-const DECISIONS_PER_STEP = 64
+/** A decision that never had its quorum lives no longer. */
+const MAX_VOTE_SECONDS = 14 * DAY
+const DECISIONS_PER_STEP = 32
 
 const moduleOf = ({ manifest }: Network) =>
   ({ address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi }) as const
@@ -77,13 +79,18 @@ export interface Queue {
 export async function readQueue(network: Network, now: number, readItem: ReadItem): Promise<Queue> {
   const events = await readEvents(network.client, {
     address: governanceOf(network.manifest).nvm,
-    abi: pickEvents(nexusValidationModuleAbi, ['DecisionOpened', 'DecisionExecuted', 'DecisionKilled']),
+    abi: pickEvents(nexusValidationModuleAbi, [
+      'DecisionOpened',
+      'QuorumReached',
+      'DecisionExecuted',
+      'DecisionKilled',
+    ]),
     fromBlock: BigInt(network.manifest.deployedAtBlock),
     strict: true,
   })
   const ends = new Map(events.map(({ eventName, args }) => [args.id, eventName]))
   const opened = events.flatMap(event => (event.eventName === 'DecisionOpened' ? [event.args] : []))
-  const candidates = opened.filter(({ id }) => ends.get(id) === 'DecisionOpened').toReversed()
+  const candidates = opened.toReversed()
   const reading = asNvmReads(network)
   const rules = new Map<ClassName, Promise<Rule>>()
 
@@ -97,15 +104,21 @@ export async function readQueue(network: Network, now: number, readItem: ReadIte
     return next ? { ...standing, proposal, calls, next } : standing
   }
 
-  const live: LiveDecision[] = []
-  for (let from = 0; from < candidates.length; from += DECISIONS_PER_STEP) {
-    const group = candidates.slice(from, from + DECISIONS_PER_STEP)
-    const read = await Promise.all(
-      group.map(one => readItem(`decision ${one.id}`, () => readOne(one.id, one.proposal))),
-    )
-    live.push(...read.filter((one): one is LiveDecision => one !== undefined && 'next' in one))
-    if (read.some(one => one && one.openedAt + MAX_LIFE_SECONDS < now)) break
+  async function readUntilOld(group: typeof candidates, lifeSeconds: number): Promise<LiveDecision[]> {
+    const step = group.slice(0, DECISIONS_PER_STEP)
+    const read = await Promise.all(step.map(one => readItem(`decision ${one.id}`, () => readOne(one.id, one.proposal))))
+    const found = read.filter((one): one is LiveDecision => one !== undefined && 'next' in one)
+    const isLast = step.length === group.length || read.some(one => one && one.openedAt + lifeSeconds < now)
+    return isLast ? found : [...found, ...(await readUntilOld(group.slice(step.length), lifeSeconds))]
   }
+
+  const withEnd = (end: string) => candidates.filter(({ id }) => ends.get(id) === end)
+  const lists = await Promise.all([
+    readUntilOld(withEnd('DecisionOpened'), MAX_VOTE_SECONDS),
+    readUntilOld(withEnd('QuorumReached'), MAX_LIFE_SECONDS),
+  ])
+  const byId = new Map(lists.flat().map(one => [one.id, one]))
+  const live = candidates.flatMap(({ id }) => byId.get(id) ?? [])
   return { live, killed: opened.filter(({ id }) => ends.get(id) === 'DecisionKilled').map(one => one.proposal) }
 }
 
