@@ -17,10 +17,12 @@ try {
   console.log('| First reading | Any range of blocks | 10,000 blocks a request |\n| --- | --- | --- |')
   for (const name of ['duties', 'offers', 'decisions'] as const) {
     const cells = [free[name], limited[name]].map(
-      ({ requests, kB, ms }) => `${requests} requests, ${(kB / 1_000).toFixed(1)} MB, ${(ms / 1_000).toFixed(1)} s`,
+      ({ requests, kB }) => `${requests} requests, ${(kB / 1_000).toFixed(1)} MB`,
     )
     console.log(`| ${[titles[name], ...cells].join(' | ')} |`)
   }
+  for (const name of ['duties', 'offers', 'decisions'] as const)
+    console.log(`${titles[name]}: ${free[name].ms} ms, and ${limited[name].ms} ms with the limit`)
 } finally {
   await world.stop()
 }

@@ -46,5 +46,6 @@ export async function listOwnContracts(client: Client, manifest: Manifest): Prom
   const clones = await Promise.all([rails?.factory, funding?.factory].map(factory => listClones(client, factory)))
   const others = [termsStore, contracts?.['CoverProducts'], funding?.attestations]
   const own = placed.flatMap(([, place]) => addressAt(manifest, place) ?? []).filter(one => !others.includes(one))
-  return [...new Set([...own, ...clones.flat()].map(address => address.toLowerCase()))].sort()
+  const gate = contracts?.['AttestationGate'] ? [contracts['AttestationGate']] : []
+  return [...new Set([...own, ...gate, ...clones.flat()].map(address => address.toLowerCase()))].sort()
 }
