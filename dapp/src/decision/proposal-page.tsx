@@ -10,8 +10,8 @@ import { useRailWords } from '../rail/words.ts'
 import { Card, Page, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
-import { Name } from '../ui/name.tsx'
 import { Share } from '../ui/share.tsx'
+import { AccountValue } from '../wallet/facts.tsx'
 import * as formats from '../words/formats.ts'
 import { Changes, Exact } from './changes.tsx'
 import { type Proposal, readProposalPage, readVoting } from './proposal-read.ts'
@@ -109,8 +109,8 @@ function ProposalView({ proposal, again }: { proposal: Proposal; again(): void }
           <Changes calls={calls} money={money} effects={effects} />
           <h2>{say('decision.why')}</h2>
           <RationaleText text={untrusted.rationale} />
-          <p className="source">
-            — <Name address={proposal.proposer} />
+          <p className="source said">
+            — <AccountValue address={proposal.proposer} />
           </p>
           <Exact calls={calls} cited={cited} effects={effects} />
         </Card>

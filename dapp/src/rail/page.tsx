@@ -96,13 +96,13 @@ export function RailPage({ id }: { id: string }) {
         <Treasury rail={rail} changed={changed} />
         {!rail.isEarlierRelease && <Rounds rail={rail} changed={changed} />}
         {!rail.isEarlierRelease && <Pools rail={rail} changed={changed} />}
-        <Card title={say('rail.charter')}>
-          {charters.length === 0 && <RailCharter rail={rail} />}
-          {charters.map(charter => (
-            <CharterView key={charter.name} charter={charter} />
-          ))}
-        </Card>
       </Split>
+      <Card title={say('rail.charter')}>
+        {charters.length === 0 && <RailCharter rail={rail} />}
+        {charters.map(charter => (
+          <CharterView key={charter.name} charter={charter} />
+        ))}
+      </Card>
     </Page>
   )
 }

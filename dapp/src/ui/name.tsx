@@ -1,7 +1,6 @@
 import { printable } from '@nexus/kit/printable'
 import { useSuite } from '../chain/suite.tsx'
 import { short } from '../words/formats.ts'
-import { useNaming } from './address-book.ts'
 
 /**
  * An account by the name that this site gives it. Any other name (`fallback`) could be a stranger's claim, so the short address stays
@@ -9,7 +8,7 @@ import { useNaming } from './address-book.ts'
  */
 export function Name({ address, fallback }: { address: string; fallback?: string | null | undefined }) {
   const known = useSuite().config.names[address.toLowerCase()]
-  const name = useNaming()(address, known) ?? (fallback && printable(fallback))
+  const name = known ?? (fallback && printable(fallback))
   return (
     <span className="named" title={address}>
       {name && <bdi>{name}</bdi>} {!known && <code translate="no">{short(address)}</code>}

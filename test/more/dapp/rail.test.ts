@@ -118,15 +118,16 @@ describe('a rail in the browser', () => {
     await fill('Budget that the members can spend alone', '1,000')
     await fill('Days for each vote', '1')
     await fill('Why do you propose this?', 'The wards asked for it')
-    await page.getByText('More settings').click()
-    await inspect('found')
     await press('See what it does')
-    // Who has no seat sends a link. It must lead to the same review.
-    await page.evaluate('navigator.clipboard.writeText = async link => { location.href = link }')
-    await press('Copy the link to this draft')
-    await says('Somebody else wrote this draft')
-    await says('Each ward has one vote.')
     await says(/Budget\s*1,000\snxUSD/)
+    // The seat needs no link. The one that others would send it must lead to the same terms.
+    await page.evaluate('navigator.clipboard.writeText = async link => { window.copied = link }')
+    await press('Copy the link to this draft')
+    const linked = await page.context().newPage()
+    await linked.goto(await page.evaluate<string>('copied'))
+    for (const text of ['Somebody else wrote this draft', 'Each ward has one vote.', /Budget\s*1,000\snxUSD/])
+      await linked.getByText(text).first().waitFor()
+    await linked.close()
     await propose()
     for (const seat of accounts.seats.slice(0, 4)) {
       await visit(seat, 'Mine')
@@ -192,7 +193,6 @@ describe('a rail in the browser', () => {
       `${east.address},East,31337`,
       '',
     ])
-    if (process.env['NEXUS_SCREENSHOTS']) await inspect('address-book')
     await press('Close')
 
     const sent: string[] = []
