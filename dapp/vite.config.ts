@@ -185,7 +185,7 @@ const groups: Rolldown.CodeSplittingGroup[] = [
     name: 'covers',
     test: /src\/(cover\/read|report|terms\/formula|index\/phrases)\.ts$|onchain\/pools\/(read|parts|shares)\.ts$/,
   },
-  { name: 'parts', test: /src\/(ui\/(account|form|layout|lists|live)|pictures\/key|pools\/seller)\.tsx$/ },
+  { name: 'parts', test: /src\/(ui\/(form|layout|lists|live)|pictures\/key|pools\/seller)\.tsx$/ },
   { name: 'shared', test: /src\/(ui\/(badge|headline|name|share|stats)\.tsx|words\/page-words\.ts)$/ },
   { name: 'payout', test: /src\/payout\/(transaction\.ts|measurement\.tsx)$/ },
   { name: 'offer', test: /onchain\/pools\/(document|seller)\.ts$/ },

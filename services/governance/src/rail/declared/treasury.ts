@@ -1,9 +1,10 @@
 /** How money gets into a treasury. */
+import { transferCall } from '@nexus/chain/token'
 import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
 import { type ActionField, amountField, optionalField } from '@nexus/cover/onchain/actions/fields'
 import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
 import { type Asset, findAsset, isListedAsset, readBalance } from '@nexus/cover/onchain/asset'
-import { erc20Abi, isAddress } from 'viem'
+import { isAddress } from 'viem'
 import type { Network, Rail } from '../../contracts.ts'
 import { readLoggedProposals } from '../activity.ts'
 import { readBudget } from '../budget.ts'
@@ -36,12 +37,7 @@ export const fund = defineAction({
     const balance = await readBalance(chain, asset.address, account)
     if (balance < assets) throw refusal('not-enough', say('lacksMoney', { balance: amountValue(balance, asset) }))
     const values = { ...numberOf(rail), amount: amountValue(assets, asset), treasury: { account: treasury } }
-    const call = actionCall(say('fundCall', values), {
-      address: asset.address,
-      abi: erc20Abi,
-      functionName: 'transfer',
-      args: [treasury, assets],
-    })
+    const call = actionCall(say('fundCall', values), transferCall(asset.address, treasury, assets))
     const checked = await checkCall(senderOf(context), call, call.sentence)
     return { calls: [checked], effects: { rail: rail.id, treasury, asset: asset.address, assets } }
   },
