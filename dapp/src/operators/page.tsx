@@ -72,7 +72,7 @@ export function OperatorsPage() {
         <Stats
           items={[
             { label: staking.say('bonded'), value: formats.amount(locale, figures.bondedAssets, figures.asset) },
-            { label: say('operators.title'), value: formats.number(locale, `${figures.operators}`) },
+            { label: staking.say('bonded-operators'), value: formats.number(locale, `${figures.operators}`) },
             { label: staking.say('slashed'), value: formats.amount(locale, figures.slashedAssets, figures.asset) },
           ]}
         />

@@ -1,9 +1,11 @@
 /** The life of two committees, for their operators, the payer of their bonds, a seat and an accuser. The tests build on each other. */
+
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { planDeclared } from '@nexus/cover/onchain/actions/action'
+import { zipPack } from '@nexus/evidence/aep/zip'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Browser, Locator, Page } from 'playwright-core'
@@ -11,7 +13,8 @@ import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, string
 import { stakingArea } from '../../../services/lib/src/staking/area.ts'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
-import { anchorCall } from '../../services/cli/anchor-report.ts'
+import { samplePack } from '../../services/aep/fixtures.ts'
+import { anchorCall, anchorReport } from '../../services/cli/anchor-report.ts'
 import { offerOperator, signCard } from '../../support/operator-cards.ts'
 import { listStakingDuties } from '../../support/staking-duties.ts'
 
@@ -91,10 +94,10 @@ describe('staking in the browser', () => {
     within.getByRole('button', { name, exact: true }).first().click()
   const follow = (name: string | RegExp) => page.locator('main').getByRole('link', { name }).first().click()
   const dialog = () => page.locator('dialog[open]')
-  const choose = (name: string, text: string) =>
+  const choose = (name: string, text: string | Uint8Array) =>
     dialog()
       .locator('input[type=file]')
-      .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) })
+      .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) })
   const figures = async () => (await page.locator('.stats').first().allInnerTexts()).join().replace(/\s+/g, ' ')
 
   /** Starts at the first page on her own device, and goes on by the menu. */
@@ -141,7 +144,7 @@ describe('staking in the browser', () => {
 
     await arrive(payer, 'Staking')
     await says('3 of 4 must sign.')
-    expect(await figures()).to.equal('Bonded 40,000 nxUSD Operators 4 Slashed 0 nxUSD')
+    expect(await figures()).to.equal('Bonded 40,000 nxUSD Operators with a bond 4 Slashed 0 nxUSD')
     await follow(operator(0).name)
     await press('Have the fees credited')
     await confirm('The fees are credited')
@@ -178,6 +181,13 @@ describe('staking in the browser', () => {
       })
       await page.route('**/relayer/contradictions', route => route.fulfill({ body }))
     })
+    const pack = samplePack()
+    await anchorReport(site, { ...pack.report, sequence: 1 }, { members: site.operators, signing: 3 })
+    await press('Accuse with a file')
+    await choose('pack.zip', zipPack(pack.files))
+    await says('The file is read.')
+    await confirm('The signed reading says what its pack says')
+    await page.reload()
     await press('Accuse with a file')
     await choose('contradictions.json', await list(1))
     await says('The file is read.')
@@ -188,7 +198,7 @@ describe('staking in the browser', () => {
     expect(await gain(accuser.address, () => confirm('The signers have lost their bonds.'))).to.equal(3n * reward)
     await says('This committee signs nothing.')
     await says('Committee 1 lost 30,000 nxUSD.')
-    expect(await figures()).to.equal('Bonded 10,000 nxUSD Operators 1 Slashed 30,000 nxUSD')
+    expect(await figures()).to.equal('Bonded 10,000 nxUSD Operators with a bond 1 Slashed 30,000 nxUSD')
     await inspectPage(page, 'staking')
   })
 
@@ -239,6 +249,7 @@ describe('staking in the browser', () => {
     await press('Continue with Test Wallet')
     await follow('It is proposed')
     await says('0 of 4 have bonded')
+    await inspectPage(page, 'committee-decision')
     decisionId = page.url().split('/').at(-1) as Hex
     expect(await deadlines(seat(0), 'succeed')).to.deep.equal([])
   })

@@ -231,8 +231,15 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
     for (const days of [3, 4]) await w.act(keeper, ...post(days), '--operator', liar.address)
     expect(await failing(liar, 'operator', 'leave')).to.equal('not-payer')
     expect(await failing(keeper, 'operator', 'leave', '--operator', liar.address)).to.equal('not-free')
+    const unused = async () =>
+      (await listStakingDuties({ client: w.rpc.client, manifest }, keeper.address)).filter(
+        ({ action }) => action.input['unannounced'] === 'true',
+      )
+    expect(await unused()).to.have.length(0)
     await w.clock.moveBy(30 * DAY)
+    expect(await unused()).to.have.length(2)
     await expectReturned()
+    expect(await unused()).to.have.length(1)
   })
 
   it('is paid from their bonds once the next committee has anchored the truth, without a dispute', async () => {

@@ -82,14 +82,11 @@ describe('bonds and disputes by command, with the contracts of the third release
       (await listStakingDuties({ client: w.rpc.client, manifest }, address))
         .filter(({ kind }) => kind === 'staking.report')
         .map(({ deadline, action }) => [deadline, action.input])
-    const bonds = { address: manifest.operatorBonds as Hex, abi: evidenceBondsAbi } as const
-    const closesAt = await w.rpc.client.readContract({ ...bonds, functionName: 'closesAt', args: [1] })
-    expect(await reports(depositors[1]), 'the pool paid too much').to.deep.equal([
-      [Number(closesAt), { cover: toHex(coverId, { size: 32 }) }],
-    ])
-    expect(await reports(household)).to.deep.equal([])
+    // In that release, the time for reports has no end until a successor is announced.
+    expect(await reports(household)).to.deep.equal([[null, { cover: toHex(coverId, { size: 32 }) }]])
+    expect(await reports(depositors[1]), 'the pool lost nothing').to.deep.equal([])
     await w.act(household, 'operator', 'claim', `${coverId}`)
-    expect(await reports(depositors[1])).to.deep.equal([])
+    expect(await reports(household)).to.deep.equal([])
     const harm = await w.rpc.client.readContract({
       address: manifest.operatorBonds as Hex,
       abi: evidenceBondsAbi,

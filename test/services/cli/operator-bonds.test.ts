@@ -2,6 +2,8 @@ import { writeFileSync } from 'node:fs'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { planDeclared } from '@nexus/cover/onchain/actions/action'
+import { topUp } from '@nexus/cover/onchain/operator-bonds/top-up'
 import { pqKeyHashOf } from '@nexus/evidence/aep/receipt'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { unpackHeader } from '@nexus/kit/report'
@@ -17,6 +19,7 @@ import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { httpTransport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
 import { type Hex, keccak256 } from 'viem'
+import { listStakingDuties } from '../../support/staking-duties.ts'
 import { samplePack } from '../aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { serveGathered } from './gathered.ts'
@@ -138,7 +141,10 @@ describe('bonds of operators, by command', () => {
 
   it('are lost by who signed two packs for one sequence, as an operator proves who had gathered signatures for the other', async () => {
     const common = [...files, '--active-from', time(activeFrom)]
-    for (const member of members.slice(0, 3)) await w.act(member, 'operator', 'bond', ...common) // posted again
+    for (const member of members.slice(0, 2)) await w.act(member, 'operator', 'bond', ...common) // posted again
+    const third = members[2] ?? expect.fail('no third member')
+    const context = { chain: { client: w.rpc.client, manifest: w.manifest }, account: third.address }
+    for (const call of (await planDeclared(context, topUp, {})).calls) await w.rpc.send(third, call)
     const { report } = samplePack()
     const anchored = { ...report, aepRoot: keccak256('0x01'), sequence: 2 }
     const other = { ...anchored, aepRoot: keccak256('0x02') }
@@ -168,8 +174,13 @@ describe('bonds of operators, by command', () => {
     const { effects } = (await w.act(honest, 'operator', 'leave')).json()
     const early = await w.nexus(honest, 'operator', 'leave', ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')
     expect([early.status, early.error().code]).to.deep.equal([75, 'not-free'])
+    const duties = async () =>
+      (await listStakingDuties({ client: w.rpc.client, manifest: w.manifest }, honest.address)).map(({ kind }) => kind)
+    expect(await duties()).to.deep.equal([])
     await w.clock.moveTo(Date.parse(effects.freeAt) / 1_000 + DAY)
+    expect(await duties()).to.deep.equal(['staking.withdraw'])
     await w.act(honest, 'operator', 'leave')
+    expect(await duties()).to.deep.equal([])
     const [asset] = Object.values(w.manifest.assets) as [Hex]
     const token = { address: asset, abi: testStablecoinAbi } as const
     const held = await w.rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [honest.address] })

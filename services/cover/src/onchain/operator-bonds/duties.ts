@@ -72,14 +72,14 @@ export async function findLossDuties(
   const losses = await listOwnLosses(context, ledger, slashings)
   if (losses.length === 0) return []
   const { asset } = await readBondTerms(context.chain)
-  return losses.map(({ step, coverId, assets, slashing }) => {
+  return losses.map(({ step, coverId, isPolicy, assets, slashing }) => {
     const values = { amount: amountValue(assets, asset), cover: coverId }
     const isReport = step === 'report'
     return toDuty(bondDutyKinds[step], coverId, {
       task: assets === 0n ? say('reportUnknownTask', { cover: coverId }) : say(`${step}Task`, values),
       ifSilent: say(isReport ? 'reportSilent' : 'moneyWaits'),
       deadline: isReport ? slashing.closesAt : null,
-      page: `#/cover/${coverId}`,
+      page: `#/cover/${isPolicy ? BigInt(coverId) : coverId}`,
       input: { cover: coverId },
     })
   })

@@ -14,6 +14,8 @@ import { requireBonds } from './terms.ts'
 export interface OwnLoss {
   step: 'report' | 'claim'
   coverId: Hex
+  /** Of a book of an earlier release. */
+  isPolicy?: boolean
   assets: bigint
   slashing: Slashing
 }
@@ -80,7 +82,7 @@ export async function listOwnLosses(
     const slashing = slashingOf(configVersion)
     const isDue = assets > 0n && slashing?.dividesAt && now >= slashing.dividesAt
     if (!isDue || !(payee === account || isOwn(id, payee === zeroAddress))) return []
-    return [{ step: 'claim', coverId: toHex(id, { size: 32 }), assets, slashing }]
+    return [{ step: 'claim', coverId: toHex(id, { size: 32 }), isPolicy: payee === account, assets, slashing }]
   })
   const suspects = isReporting && tokens.length > 0 ? await listSuspects(context, ledger, tokens) : []
   const reports = suspects.map(id => {
