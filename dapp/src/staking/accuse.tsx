@@ -12,6 +12,7 @@ import { ActionButton } from '../actions/action-form.tsx'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { Card } from '../ui/layout.tsx'
+import { messageOf } from '../ui/message.ts'
 import { OpenFile } from '../ui/open-file.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
@@ -122,7 +123,12 @@ export function Accuse({ changed }: { changed(): void }) {
   }
   const proof = (
     <>
-      <OpenFile label={say('accuse.file')} types=".json,.zip" opened={opened} explain={() => say('accuse.bad-pack')} />
+      <OpenFile
+        label={say('accuse.file')}
+        types=".json,.zip"
+        opened={opened}
+        explain={error => `${say('accuse.bad-pack')} (${messageOf(error)})`}
+      />
       <input type="hidden" name="proof" value={text} />
       <p role="status">{text && say('file.read')}</p>
     </>

@@ -40,7 +40,7 @@ describe('staking in the browser', () => {
   })
   after(() => Promise.all([browser?.close(), site?.stop()]))
   afterEach(async function () {
-    if (this.currentTest?.state === 'failed') console.error(await page?.locator('body').allInnerTexts())
+    if (this.currentTest?.state === 'failed') console.error(`${await page?.locator('body').allInnerTexts()}`)
   })
 
   const operator = (n: number) => site.operators[n] ?? expect.fail(`no operator ${n}`)
@@ -181,13 +181,6 @@ describe('staking in the browser', () => {
       })
       await page.route('**/relayer/contradictions', route => route.fulfill({ body }))
     })
-    const pack = samplePack()
-    await anchorReport(site, { ...pack.report, sequence: 1 }, { members: site.operators, signing: 3 })
-    await press('Accuse with a file')
-    await choose('pack.zip', zipPack(pack.files))
-    await says('The file is read.')
-    await confirm('The signed reading says what its pack says')
-    await page.reload()
     await press('Accuse with a file')
     await choose('contradictions.json', await list(1))
     await says('The file is read.')
@@ -320,6 +313,16 @@ describe('staking in the browser', () => {
     await press('Get the bond back')
     expect(await gain(payer.address, () => confirm('It is done.'))).to.equal(BOND)
     expect(await deadlines(payer, 'withdraw')).to.deep.equal([])
+  })
+
+  it('reads a pack as a proof, and takes no bond if it says what was signed', async () => {
+    const { report, files } = samplePack()
+    await anchorReport(site, { ...report, sequence: 1 }, { members: secondCommittee(), signing: 3, configVersion: 2 })
+    await follow('Bonds, fees and record')
+    await press('Accuse with a file')
+    await choose('pack.zip', zipPack(files))
+    await says('The file is read.')
+    await confirm('The signed reading says what its pack says')
   })
 
   it('tells a sponsor and the signers until when a budget pays', async () => {
