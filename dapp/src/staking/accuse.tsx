@@ -1,13 +1,13 @@
 import { planDeclared } from '@nexus/cover/onchain/actions/action'
 import { Refusal } from '@nexus/cover/onchain/actions/message'
 import { readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
-import { unzipPack } from '@nexus/evidence/aep/zip'
+import { proveIndexOfZip } from '@nexus/evidence/aep/index-proof'
 import { connect } from '@nexus/lib/connect'
 import { accuse } from '@nexus/payout/operators/accuse'
-import { listConflicts, listUnpunished, proveIndexClaim } from '@nexus/payout/operators/proofs'
+import { listConflicts, listUnpunished } from '@nexus/payout/operators/proofs'
 import { parseContradictions } from '@nexus/payout/reconstruct/conflicts'
 import { useState } from 'react'
-import { type Hex, stringify } from 'viem'
+import type { Hex } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -119,7 +119,7 @@ export function Accuse({ changed }: { changed(): void }) {
   const [text, setText] = useState('')
   function opened(content: string, bytes: Uint8Array): void {
     setText('')
-    setText(content.startsWith('PK') ? stringify(proveIndexClaim(unzipPack(bytes))) : content)
+    setText(content.startsWith('PK') ? JSON.stringify(proveIndexOfZip(bytes)) : content)
   }
   const proof = (
     <>

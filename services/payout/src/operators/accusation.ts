@@ -1,4 +1,7 @@
-/** Accusations with a proof that a relayer holds. */
+/** Accusations in Node, with a pack or with a proof that a relayer holds. */
+import { INDEX_CLAIM } from '@nexus/evidence/aep/leaves'
+import type { Files } from '@nexus/evidence/aep/pack'
+import { proveClaim } from '@nexus/evidence/aep/prove'
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { httpTransport } from '@nexus/runtime/transport'
@@ -6,7 +9,13 @@ import type { Hex } from 'viem'
 import { askContradictions } from '../reconstruct/contradictions.ts'
 import { type Accusation, chooseAccusation, type Proof } from './proofs.ts'
 
-export { type Accusation, proveIndexClaim } from './proofs.ts'
+export type { Accusation }
+
+/** The Merkle proof of what a pack says about its index, as the contract takes it. */
+export function proveIndexClaim(files: Files) {
+  const { root, index, size: leaves, ...claim } = proveClaim(files, INDEX_CLAIM)
+  return { aepId: root, claim: { ...claim, index: BigInt(index), size: BigInt(leaves) } }
+}
 
 export interface AccusationSources extends Pick<Proof, 'claim'> {
   /** The URL of a relayer that holds a second report for the same sequence. */

@@ -43,7 +43,7 @@ export async function planAccusation(
   return { calls: [actionCall(sentence, call)], effects: { aepId, signers, rewardAssets: `${reward}` } }
 }
 
-/** A relayer's `contradictions`, or the result of `proveIndexClaim` with its numbers as text. */
+/** A relayer's `contradictions`, or the result of `proveIndexOfZip`. */
 function parseProof(text: string): Proof & { aepId?: Hex } {
   try {
     const json = JSON.parse(text)

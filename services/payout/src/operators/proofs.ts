@@ -6,9 +6,6 @@ import { type BondLedger, NO_END, sinceDeployment } from '@nexus/cover/onchain/o
 import { readLies, type SignedAnchor } from '@nexus/cover/onchain/operator-bonds/signers'
 import { type BondCall, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { reading } from '@nexus/cover/onchain/reading'
-import { INDEX_CLAIM } from '@nexus/evidence/aep/leaves'
-import type { Files } from '@nexus/evidence/aep/pack'
-import { proveClaim } from '@nexus/evidence/aep/prove'
 import { unpackHeader } from '@nexus/kit/report'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
@@ -20,12 +17,6 @@ import { signedBoth } from '../reconstruct/signed-both.ts'
 
 const SIGNATURE_BYTES = 64
 
-/** The Merkle proof of what a pack says about its index, as the contract takes it. */
-export function proveIndexClaim(files: Files) {
-  const { root, index, size: leaves, ...claim } = proveClaim(files, INDEX_CLAIM)
-  return { aepId: root, claim: { ...claim, index: BigInt(index), size: BigInt(leaves) } }
-}
-
 export interface Accusation {
   call: BondCall
   /** How many operators the proof names. */
@@ -33,8 +24,8 @@ export interface Accusation {
 }
 
 export interface Proof {
-  /** From `proveIndexClaim`: the pack contradicts its anchored report. */
-  claim?: Omit<ReturnType<typeof proveIndexClaim>['claim'], 'name' | 'leaf'> | undefined
+  /** The pack’s index claim with its Merkle path, if the pack contradicts its anchored report. */
+  claim?: { content: Hex; salt: Hex; index: bigint; size: bigint; proof: readonly Hex[] } | undefined
   /** Signed reports, of which one may be for the same feed and sequence. */
   others?: readonly SignedReport[] | undefined
 }
