@@ -1,4 +1,4 @@
-/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/{first-run,gas,rates,programme}.json: `node scripts/bench-docs.ts`. */
+/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/{duties,first-run,gas,rates,programme}.json: `node scripts/bench-docs.ts`. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { GasLedger } from '../test/contracts/gas/ledger.ts'
 import { listProgrammeRows } from './bench-programme.ts'
@@ -83,6 +83,7 @@ export function renderBenchmarks(): Record<string, string> {
   const gas: GasLedger = JSON.parse(readFileSync(docs('gas.json'), 'utf8'))
   const rates: Rates = JSON.parse(readFileSync(docs('rates.json'), 'utf8'))
   const firstRun: FirstRun = JSON.parse(readFileSync(docs('first-run.json'), 'utf8'))
+  const duties: string[][] = JSON.parse(readFileSync(docs('duties.json'), 'utf8'))
   const gasUsed = (key: string) => {
     const entry = gas[key]
     if (!entry) throw new Error(`docs/gas.json has no "${key}": run \`node scripts/bench-gas.ts\``)
@@ -126,6 +127,14 @@ ${table(sizes, programme)}
 - **Time** counts from the source's publication. The 24 hours are this network's challenge window. The seconds are the services' work, on two cores shared with the chain and other runs, with files in memory. Add your chain's finality, the officers' time and the provider's.
 - **Memory** is highest in commands that read the chain. They load all events of the network, so they need more with each season.
 - **Requests** are those of the busiest service of its kind. The calendar skips idle days, so add [a service's cost at rest](../explanation/scaling.md#cost-at-rest).
+
+## Duties
+
+One account's [duties](../how-to/duties.md), beside two lists of the directory, on a network with 50 rails, 500 decisions, 2,000 offers and a million blocks. The account is a seat and a member of two rails. The client has no cache and no subgraph. \`node scripts/bench-duties.ts\` writes this table, and prints each reading's time.
+
+${table(['First reading', 'Any range of blocks', '10,000 blocks a request'], duties)}
+
+Where the endpoint limits ranges, the published reasons of an open dispute take a second scan. So does a round with a gate of its own.
 
 ## Gas
 

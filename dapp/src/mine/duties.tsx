@@ -82,12 +82,10 @@ function DutyFacts({ duty, now, account }: { duty: Duty; now: number; account: A
 function Unread({ items, retry }: { items: readonly UnreadItem[]; retry(): void }) {
   const words = useMineWords()
   const say = useSay()
-  const areas = Map.groupBy(items, ({ area }) => say(area))
+  const areas = [...new Set(items.map(({ area }) => say(area)))].join(' · ')
   return (
     <div role="alert" className="warning">
-      {[...areas.keys()].map(area => (
-        <p key={area}>{words.say('duties.unread', { area })}</p>
-      ))}
+      <p key={areas}>{words.say('duties.unread', { area: areas })}</p>
       <details>
         <summary>{words.say('problem.details')}</summary>
         <pre>{items.map(({ item, code }) => `${item}: ${code}`).join('\n')}</pre>

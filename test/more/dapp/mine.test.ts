@@ -72,7 +72,8 @@ describe('what waits for the reader', () => {
     await page.getByRole('link', { name: /15 Jan 2025/, includeHidden: true }).waitFor({ state: 'detached' })
     expect(await dialog.locator('.done').isVisible()).to.equal(true)
     await dialog.getByRole('button', { name: 'Close' }).click()
-    await rows().nth(1).getByRole('link').waitFor() // now there is a vote on the renewal
+    await rows().nth(1).waitFor({ state: 'detached' })
+    await count('1')
   })
 
   it('says what it could not read, and that nothing waits only once it has read all', async () => {

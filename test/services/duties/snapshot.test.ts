@@ -4,7 +4,7 @@ import { getDuties } from '@nexus/lib/index'
 import { accounts } from '@nexus/practice/local/accounts'
 import { readEvents } from '@nexus/runtime/events'
 import { expect } from 'chai'
-import { createPublicClient, custom, type PublicClient } from 'viem'
+import { type BaseError, createPublicClient, custom, type PublicClient } from 'viem'
 import { takeSnapshot } from '../../../services/lib/src/duties/snapshot/snapshot.ts'
 import { measure } from '../../directory/cost.ts'
 import { startGovernedMarket } from '../../directory/governed-market.ts'
@@ -54,7 +54,7 @@ describe('the reading of duties (long)', () => {
       ...people.flatMap(one => [events({ to: one }), events({ from: one }, 100n)]),
       events({ from: people[0], to: people[1] }),
     ]
-    return Promise.all(asked.map(answer => answer.catch((error: Error) => error.message)))
+    return Promise.all(asked.map(answer => answer.catch((error: BaseError) => [error.name, error.shortMessage])))
   }
 
   const limits: Record<string, (params: string) => boolean> = {
@@ -72,7 +72,7 @@ describe('the reading of duties (long)', () => {
       const limited = createPublicClient({ transport: custom({ request }, { retryCount: 0 }) })
       const { client } = await takeSnapshot(await connect(limited, world.manifest))
       const expected = await askAll(plain)
-      expect(expected.filter(one => Array.isArray(one) && one.length > 0)).to.have.length.above(3)
+      expect(expected.filter(one => Array.isArray(one) && typeof one[0] === 'object')).to.have.length.above(3)
       expect(await askAll(client)).to.deep.equal(expected)
     })
 })
