@@ -149,7 +149,7 @@ describe('the pages of credentials and clauses (long)', () => {
     const shown = await world.decide('credential', 'issuer', 'add', office.address, '--as-calls')
     expect(shown).to.include('alone choose arbiters')
     await world.act(office, 'credential', 'issue', ben.address, ...terms)
-    await open('/decisions')
+    await open('/decisions/seats')
     const rows = page.getByRole('table', { name: 'Arbiters' }).getByRole('row')
     await rows.nth(2).waitFor()
     const [, first, second] = await rows.allInnerTexts()

@@ -149,20 +149,6 @@ describe('the page of a decision', () => {
     wallet.privateKey = accounts.sponsor.privateKey
   })
 
-  it('is listed among the open decisions, and takes votes on a desktop too', async () => {
-    await page.setViewportSize(desktop.viewport)
-    await page.goto(`${session.run.url}/#/`)
-    await page.getByRole('link', { name: 'Open decisions' }).click()
-    await page.getByRole('link', { name: 'Pay a grant' }).first().click()
-    wallet.privateKey = accounts.seats[3]?.privateKey ?? '0x'
-    await voteYes()
-    await says('Signed, and not sent yet.')
-    wallet.privateKey = accounts.sponsor.privateKey
-    await page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
-    await says('Yes votes still needed: 2')
-    expect((await nvm.decisionOf(decision.id)).yes).to.equal((1 << 2) | (1 << 3))
-  })
-
   it('has a passkey sign for its seat in a browser without a wallet, and a link carry the vote to one that has it', async () => {
     const { manifest, rpcUrl } = session.run
     const rpc = localRpc(rpcUrl)
@@ -233,21 +219,6 @@ describe('the page of a decision', () => {
     await page.getByRole('button', { name: 'Continue', exact: true }).click()
     await says('Your vote is on the chain and counts.')
     expect((await nvm.decisionOf(third.id)).abstain).to.equal(1 << 5)
-  })
-
-  it('takes the votes of three seats without a reload', async () => {
-    const { id } = await nvm.open(2, 'at one table', decision.calls)
-    await page.goto(`${session.run.url}/#/decision/${id}`)
-    await says('at one table')
-    for (const seat of accounts.seats.slice(0, 3)) {
-      wallet.privateKey = seat.privateKey
-      await voteYes()
-      await says('Signed, and not sent yet.')
-      wallet.privateKey = accounts.sponsor.privateKey
-      await page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
-      await page.getByText('Signed, and not sent yet.').waitFor({ state: 'detached' })
-    }
-    expect((await nvm.decisionOf(id)).yes).to.equal(0b111)
   })
 
   it('shows an allowance as money, and writes out the bidi controls of the rationale', async () => {

@@ -97,7 +97,9 @@ describe('the page of a rail, and the emergency stop', () => {
     wallet.privateKey = second.privateKey
     await press('Yes')
     await page.getByRole('dialog').getByRole('textbox').fill('I see it too')
-    await press('Continue with Test Wallet')
+    await confirm()
+    await says('It keeps only the hash of your reason.')
+    await page.getByRole('button', { name: 'Continue', exact: true }).click()
     await says('Your vote is on the chain and counts.')
     await press('Close')
     await press('Carry it out')

@@ -213,18 +213,18 @@ describe('the pages of a network of `nexus deploy`', () => {
       await page.getByRole('img', { name: `Yes: ${n}. Passes with 3` }).waitFor()
       await reader.press(`#/decision/${decisionId}`)
       await reader.press('Yes')
-      await reader.write('Your reason.', 'We need the log')
-      await reader.press('Sign with Test Wallet')
-      await reader.press('Send with Test Wallet')
-      await says(`${SEAT_NAMES[n]}: yes`)
+      await reader.write('Your reason', 'We need the log')
+      await reader.press('Continue with Test Wallet')
+      await says(`Seat ${n} voted: yes`)
+      await page.locator('.timeline .reason').nth(n).waitFor()
     }
     await carryOut(`/decision/${decisionId}`)
     await page.locator('.timeline').getByText('Carried out', { exact: true }).waitFor()
     expect(await texts('.timeline strong')).to.deep.equal([
-      'Proposed by Reinsurer',
-      'Insurance regulator: yes',
-      'Farmers’ union: yes',
-      'University: yes',
+      'Seat 5 proposed this',
+      'Seat 0 voted: yes',
+      'Seat 1 voted: yes',
+      'Seat 2 voted: yes',
       'Passed',
       'Carried out',
     ])

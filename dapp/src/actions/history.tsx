@@ -56,10 +56,10 @@ export function Reason({ text, hash }: { text: string | undefined; hash: Hex | u
 export function History({ entries }: { entries: readonly HistoryEntry[] }) {
   const words = useActionWords()
   const say = useSay()
-  const steps = entries.map(({ at, account, what, reason, reasonHash }) => ({
+  const steps = entries.map(({ at, account, what, reason, reasonHash, isAgainst }) => ({
     title: say(what),
     time: formats.moment(words.locale, at),
-    state: 'done' as const,
+    state: isAgainst ? ('failed' as const) : ('done' as const),
     detail: (
       <div className="said">
         {account && <AccountValue address={account} />}

@@ -43,13 +43,7 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
       actions={<Share />}
     >
       <Split
-        aside={
-          <>
-            <Voting key={id} decision={decision} given={new URLSearchParams(query).get('vote')} voted={voted} />
-            {/* Seats change hands, so a past decision names its voters in the timeline only. */}
-            {next && <Ballots decision={decision} />}
-          </>
-        }
+        aside={<Voting key={id} decision={decision} given={new URLSearchParams(query).get('vote')} voted={voted} />}
       >
         {next && calls.some(({ sentence }) => sentence?.key === 'committee') && (
           <Suspense>
@@ -72,6 +66,9 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
           <Rationale decision={decision} />
           <Exact calls={calls} cited={cited} effects={effects} />
         </Card>
+      </Split>
+      {/* Seats change hands, so a past decision names its voters in the history only. */}
+      <Split aside={next && <Ballots decision={decision} />}>
         <DecisionHistory decision={decision} />
       </Split>
     </Page>

@@ -74,7 +74,7 @@ function OpenDecision({ decision, seatCount }: { decision: DecisionRow; seatCoun
     >
       {untrusted.rationale && (
         <p className="excerpt">
-          <q dir="auto">{printable(untrusted.rationale.split('\n')[0] ?? '')}</q>
+          <q dir="auto">{printable(untrusted.rationale.split('\n')[0]?.replace(/^#+ +/, '') ?? '')}</q>
         </p>
       )}
       <Tally decision={decision} seatCount={seatCount} />

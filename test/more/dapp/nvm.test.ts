@@ -57,7 +57,7 @@ describe('the seats of the NVM', () => {
   after(() => Promise.all([browser?.close(), site?.stop(), frame?.stop()]))
   afterEach(async function () {
     if (this.currentTest?.state === 'failed' && page && !page.isClosed())
-      console.error(await view.locator('body').innerText())
+      console.error(await view.locator('body').allInnerTexts())
   })
 
   const token = () => site.manifest.assets['nxUSD'] ?? '0x'
@@ -113,7 +113,7 @@ describe('the seats of the NVM', () => {
   async function send(result: string): Promise<void> {
     await press('Continue with Test Wallet')
     const outcome = view.locator('dialog[open] .sending').locator('.done, [role=alert]').first()
-    expect(await outcome.innerText()).to.include(result)
+    expect(await outcome.textContent()).to.include(result)
     await press('Close')
   }
 
@@ -134,7 +134,7 @@ describe('the seats of the NVM', () => {
     await follow('It is proposed')
     await says('What it changes')
     grantId = (await newest()).id
-    expect(await view.locator('.reason li').innerText()).to.equal('for the well <b>now</b>')
+    expect(await view.locator('.reason li').textContent()).to.equal('for the well <b>now</b>')
     const link = view.getByRole('link', { name: 'Discussion at forum.example' })
     expect(await link.getAttribute('href')).to.equal('https://forum.example/t/7')
     const { expiresAt } = await nvm.decisionOf(grantId)
@@ -298,7 +298,7 @@ describe('the seats of the NVM', () => {
     expect([await site.balance(north.address), await deadlines(north)]).to.deep.equal([2_500n * USD, []])
     await follow('Commons')
     await says('needs its evidence before')
-    const figures = (await view.locator('.stats').innerText()).replace(/\s+/g, ' ')
+    const figures = (await view.locator('.stats').allInnerTexts()).join().replace(/\s+/g, ' ')
     expect(figures).to.equal(
       'Balance 17,500 nxUSD Awarded, not yet paid 1,800 nxUSD Can be granted now 4,700 nxUSD Paid so far 2,500 nxUSD',
     )
@@ -310,7 +310,10 @@ describe('the seats of the NVM', () => {
     await says('4 yes, 1 veto')
     await inspectPage(page, 'nvm-history')
     await follow('Roles')
-    await view.getByRole('row', { name: /GRANTING.*The seats/ }).waitFor()
+    await view
+      .getByRole('listitem')
+      .filter({ hasText: /GRANTING.*The seats/ })
+      .waitFor()
     await inspectPage(page, 'nvm-roles')
     await follow('Seats and committee')
     await view.getByRole('row', { name: /Reinsurer.*A Safe or other contract.*15 June 2025/ }).waitFor()

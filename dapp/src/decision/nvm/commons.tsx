@@ -79,7 +79,7 @@ export function CommonsTab() {
           </p>
         )}
         {awards.length === 0 && <Empty>{say('awards.none')}</Empty>}
-        <ul className="rows awards">
+        <ul className="rows entries">
           {awards.slice(0, shown).map(award => (
             <Award
               key={award.awardId}

@@ -8,7 +8,6 @@ import { useSuite } from '../../chain/suite.tsx'
 import { Badge } from '../../ui/badge.tsx'
 import { Card } from '../../ui/layout.tsx'
 import { useLive } from '../../ui/live.tsx'
-import { Table } from '../../ui/table.tsx'
 import { AccountValue } from '../../wallet/facts.tsx'
 import { useNvmWords } from './words.ts'
 
@@ -24,45 +23,38 @@ export function RolesTab() {
   const { manifest } = useSuite()
   const { data, pending } = useLive('roles', readRoles)
   if (!data) return pending
-  const contracts = new Set(contractsOf(manifest).map(({ address }) => address))
+  const contracts = new Map(contractsOf(manifest).map(({ address, name }) => [address, name]))
   function holder(account: Address) {
-    if (account === manifest.governance?.safe) return say('roles.seats')
+    if (account === manifest.governance?.safe) return <Badge tone="accent">{say('roles.seats')}</Badge>
+    if (contracts.has(account)) return <Badge>{contracts.get(account)}</Badge>
     return (
       <>
-        <AccountValue address={account} /> {!contracts.has(account) && <Badge tone="warm">{say('roles.alone')}</Badge>}
+        <AccountValue address={account} /> <Badge tone="warm">{say('roles.alone')}</Badge>
       </>
     )
   }
   return (
     <Card title={say('roles')}>
       <p>{say('roles.about')}</p>
-      <Table
-        label={say('roles')}
-        isStacked
-        rows={data}
-        rowKey={({ id }) => `${id}`}
-        columns={[
-          { title: say('roles.role'), cell: ({ id }) => <span translate="no">{roleName(id)}</span> },
-          {
-            title: say('roles.holders'),
-            cell: ({ accounts }) =>
-              accounts.length === 0
-                ? say('nobody')
-                : accounts.map(account => <div key={account}>{holder(account)}</div>),
-          },
-          {
-            title: say('roles.may'),
-            cell: ({ id, role }) =>
-              role ? (
-                <div lang="en" dir="ltr">
-                  {role.may}
-                </div>
-              ) : (
-                say(id === 0n ? 'roles.admin' : 'roles.unknown')
-              ),
-          },
-        ]}
-      />
+      <ul className="rows entries">
+        {data.map(({ id, accounts, role }) => (
+          <li key={id}>
+            <p>
+              <strong translate="no">{roleName(id)}</strong> {accounts.length === 0 && <Badge>{say('nobody')}</Badge>}
+              {accounts.map(account => (
+                <span key={account}>{holder(account)} </span>
+              ))}
+            </p>
+            {role ? (
+              <p lang="en" dir="ltr">
+                May {role.may}.
+              </p>
+            ) : (
+              <p>{say(id === 0n ? 'roles.admin' : 'roles.unknown')}</p>
+            )}
+          </li>
+        ))}
+      </ul>
     </Card>
   )
 }

@@ -26,6 +26,7 @@ export async function readDecisionHistory(
     tx: event.tx,
     account: event.seat?.owner ?? null,
     what: describeEvent(event),
+    isAgainst: ['no', 'veto', 'killed'].includes(event.kind),
     reasonHash: event.reasonHash === rationaleHash ? undefined : event.reasonHash,
   }))
   return withReasons(network, entries)

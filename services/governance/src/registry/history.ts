@@ -27,7 +27,9 @@ export async function readComponentHistory(network: Network, { history }: Compon
   const entries = history.flatMap(({ event, at, by, reasonHash, tx }) => {
     const what = STEPS[event]
     const reason = reasonHash ? { reasonHash, reason: rationales.get(reasonHash) } : {}
-    return what && tx ? [{ at, tx, account: by, what, ...reason }] : []
+    return what && tx
+      ? [{ at, tx, account: by === network.manifest.governance?.safe ? null : by, what, ...reason }]
+      : []
   })
   return withReasons(network, entries)
 }

@@ -53,6 +53,8 @@ export interface HistoryEntry {
   /** Null if it does not matter who sent it, as for an execution. */
   account: Address | null
   what: Message
+  /** It opposes or stops the matter, as a veto does. */
+  isAgainst?: boolean | undefined
   /** Only if the chain has a reason's hash. */
   reasonHash?: Hex | undefined
   /** A stranger's text. With a `reasonHash` and without this, the reason is not published. */
