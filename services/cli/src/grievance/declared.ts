@@ -4,8 +4,10 @@ import type { ActionFields, ActionInput } from '@nexus/cover/onchain/actions/fie
 import { isApproval } from '@nexus/cover/onchain/approval'
 import type { CaseContext } from '@nexus/governance/grievance/actions/call'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
+import { zeroAddress } from 'viem'
 import type { NamedCall } from '../shared/named-calls.ts'
 import { type Network, reading } from '../shared/network.ts'
+import { namesKey, noKeyError, type SignerOptions } from '../shared/signer.ts'
 import type { ConsentOptions, Deps } from '../shared/write.ts'
 import { planOnCase } from './options.ts'
 
@@ -28,20 +30,26 @@ function toNamedCall({ manifest }: Network, call: ActionCall): NamedCall {
 }
 
 export async function planAction<Fields extends ActionFields, Plan extends ActionPlan>(
-  { network, account }: Deps,
-  { dryRun }: ConsentOptions,
+  deps: Deps,
+  options: ConsentOptions & SignerOptions,
   action: DeclaredAction<Fields, Plan>,
   input: ActionInput<Fields>,
 ): Promise<Omit<Plan, 'calls'> & { calls: NamedCall[] }> {
-  const context: CaseContext = { chain: network, account: account.address, isDryRun: dryRun }
-  const plan = await reading(() => action.plan(context, input))
+  const { network } = deps
+  // Wrong input is reported before a missing key.
+  const hasKey = namesKey(options)
+  const account = hasKey ? deps.account.address : zeroAddress
+  const context: CaseContext = { chain: network, account, isDryRun: options.dryRun }
+  const plan = await reading(() => action.plan(context, input)).catch(error => {
+    throw !hasKey && error.code === 'would-revert' ? noKeyError() : error
+  })
   return { ...plan, calls: plan.calls.map(call => toNamedCall(network, call)) }
 }
 
 /** Plans an action on one case, and shows its parties and its state. `planned` is the action's own plan. */
 export async function planCaseAction<Fields extends ActionFields, Plan extends ActionPlan>(
   deps: Deps,
-  options: ConsentOptions & { caseId: bigint },
+  options: ConsentOptions & SignerOptions & { caseId: bigint },
   title: string,
   action: DeclaredAction<Fields, Plan>,
   input: ActionInput<Fields>,
