@@ -74,7 +74,13 @@ export function Subjects({ calls }: { calls: readonly DecodedCall[] }) {
   const all = calls.flatMap(withCarried)
   const rows = all
     .filter(({ contract }) => CONTRACTS.test(`${contract}`))
-    .flatMap(call => call.args.map(({ name, value }) => factOf(call, name, `${value}`)))
+    .flatMap(call => call.args.map(({ name, value }) => ({ call, name, value: `${value}` })))
+    // A ruling that voids and slashes names its measurement twice.
+    .filter(
+      ({ name, value }, n, args) =>
+        name !== 'aepId' || args.findIndex(one => one.name === name && one.value === value) === n,
+    )
+    .map(({ call, name, value }) => factOf(call, name, value))
   return (
     <>
       {rows.some(Boolean) && <Facts isAmounts rows={rows} />}

@@ -51,7 +51,15 @@ export function titlesOf(words: ReturnType<typeof useRailWords>, calls: readonly
   const isJoining = calls.some(
     ({ sentence }) => sentence?.key === 'juniorFacility' || sentence?.key === 'seniorFacility',
   )
-  const named: typeof titles = isJoining ? { ...titles, 'RailTreasury.deposit': 'action.joinFacility' } : titles
+  const isSlashing = calls.some(({ sentence }) => sentence?.key === 'culpable')
+  const named: typeof titles = {
+    ...titles,
+    ...(isJoining && { 'RailTreasury.deposit': 'action.joinFacility' }),
+    ...(isSlashing && {
+      'EvidenceHearings.voidDisputed': 'action.voidAndSlash',
+      'EvidenceRegistry.voidDisputed': 'action.voidAndSlash',
+    }),
+  }
   return summaryOf(words, main, (act, call, general) => {
     const title = named[act] ? words.say(named[act]) : general
     // The amount of one call must not stand for several.
