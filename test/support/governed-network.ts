@@ -28,6 +28,8 @@ const { sponsor: deployer, underwriter, keeper, holders, seats } = accounts
 export type GovernedNetwork = Awaited<ReturnType<typeof startGovernedNetwork>>
 
 export interface GovernedOptions {
+  /** From each lost bond, such as `50 nxUSD`. By default there is none. */
+  accuserReward?: string
   /** Runs before the hand-over. It returns the owners of those seats that the test accounts shall not hold, by the seat's number. */
   seatOwners?(rpc: LocalRpc): Promise<Readonly<Record<number, Address>>>
 }
@@ -55,7 +57,13 @@ export async function startGovernedNetwork(options: GovernedOptions = {}) {
     return name
   }
   const parameters = { version: 2, preset: 'testnet', challengeWindow: '2 days', operatorBond: '10000 nxUSD' }
-  await run(deployer, 'deploy', '--parameters', save('parameters.json', parameters), '--yes')
+  await run(
+    deployer,
+    'deploy',
+    '--parameters',
+    save('parameters.json', { ...parameters, accuserReward: options.accuserReward }),
+    '--yes',
+  )
 
   const operators = []
   for (const [n, name] of OPERATOR_NAMES.entries()) {

@@ -54,6 +54,7 @@ describe('a lie in the browser', () => {
     site = await startGovernedSite(browser, {
       // The frame's server lets no other page read its answers, so it stands for a relayer that is down.
       config: { safeOrigin: frame.origin, relayers: [frame.origin] },
+      accuserReward: '50 nxUSD',
       async seatOwners(rpc) {
         safe = await openSafe(rpc)
         return { 3: safe.address }

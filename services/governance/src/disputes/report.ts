@@ -1,7 +1,8 @@
 /** All that those who rule, sign or object need to know about one pack. */
+import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { HistoryEntry } from '@nexus/cover/onchain/actions/reasons'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
+import { readAccusationReward, readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader, SmallChainReader } from '@nexus/runtime/chain-reader'
 import type { Address, Hex } from 'viem'
@@ -126,7 +127,12 @@ export async function readDisputeReport(chain: ChainReader, aepId: Hex): Promise
   const count = (...names: ('BondReturned' | 'BondForfeited' | 'DisputerRewarded')[]) =>
     eventsNamed(log, ...names).filter(({ args }) => args.aepId === aepId).length
   const isBondDue = view.bondOutcome?.kind === 'returned' && count('BondReturned', 'BondForfeited') < bonds.length
-  const isRewardDue = bonds.length > 0 && slashed.length > 0 && count('DisputerRewarded') === 0
+  const isRewardDue =
+    bonds.length > 0 &&
+    slashed.length > 0 &&
+    count('DisputerRewarded') === 0 &&
+    hasEvidenceBonds(chain.manifest) &&
+    (await readAccusationReward(chain)) > 0n
   const atFault = isAtFault(log, aepId)
   return {
     now,
