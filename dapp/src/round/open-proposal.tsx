@@ -5,7 +5,7 @@ import type { Typed } from '../ui/form.tsx'
 import { Impossible } from '../wallet/sending.tsx'
 import { OpenFields, openingTexts } from './open-fields.tsx'
 import { ProposeForm } from './propose-form.tsx'
-import type { Body } from './roles.ts'
+import { type Body, findBody } from './roles.ts'
 import { useGate } from './use-gate.tsx'
 import { useRoundWords } from './words.ts'
 
@@ -17,7 +17,7 @@ export function OpenProposal({ body }: { body: Body }) {
   async function texts(typed: Typed) {
     const reviewer = addressIn(typed('office'))
     const attester = addressIn(typed('attester')) ?? reviewer
-    if (!attester && !usualGate) throw new Impossible(say('new.no-attester'))
+    if (attester ? await findBody(suite, attester) : !usualGate) throw new Impossible(say('new.no-attester'))
     return openingTexts(suite, typed, reviewer ?? body.address, await gateOf(attester))
   }
   return (

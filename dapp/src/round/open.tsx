@@ -12,7 +12,7 @@ import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { planGate } from './gate.ts'
 import { OpenFields, openingTexts } from './open-fields.tsx'
-import { findPower } from './roles.ts'
+import { findBody, findPower } from './roles.ts'
 import { useRoundWords } from './words.ts'
 
 const OpenProposal = lazy(async () => ({ default: (await import('./open-proposal.tsx')).OpenProposal }))
@@ -29,7 +29,9 @@ export function OpenRoundPage() {
 
   async function plan(account: Address, typed: Typed): Promise<Call[]> {
     const reviewer = addressIn(typed('office')) ?? account
-    const gate = await planGate(suite, addressIn(typed('attester')) ?? reviewer)
+    const attester = addressIn(typed('attester')) ?? reviewer
+    if (await findBody(suite, attester)) throw new Impossible(say('new.no-attester'))
+    const gate = await planGate(suite, attester)
     if (!gate) throw new Impossible(say('new.no-service'))
     const { calls } = await planAction(account, openRound, openingTexts(suite, typed, reviewer, gate.address))
     return [...gate.calls, ...calls]

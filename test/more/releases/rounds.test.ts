@@ -11,6 +11,7 @@ import { localRpc } from '@nexus/practice/local/rpc'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { expect } from 'chai'
 import { type Abi, type Hex, parseEventLogs, zeroAddress } from 'viem'
+import { listDuties } from '../../../services/lib/src/duties/list.ts'
 import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder } from '../../releases/run-folder.ts'
 import { checkListCases, commandRead, sheetOption } from '../../support/list-cases.ts'
@@ -105,12 +106,21 @@ describe('a funding round of the first release, with the commands of now', () =>
       await act(who, 'give', round, `${n}=50 nxUSD`, '--attestation', attested[n].attestation)
     expect(await show(round)).to.deep.include({ phase: 'contribution', differences: [], unmatchedAssets: null })
 
+    async function waits({ address }: Account): Promise<string[]> {
+      const { duties, unread } = await listDuties({ client: rpc.client, manifest: readManifest(manifestFile) }, address)
+      expect(unread.filter(({ area }) => area.key === 'round.area')).to.deep.equal([])
+      return duties.filter(({ action }) => action.input['round'] === round).map(({ kind }) => kind)
+    }
+    expect([await waits(governor), await waits(ana)]).to.deep.equal([[], []])
     await clock.moveTo(terms.reviewUntil)
+    expect(await waits(governor)).to.deep.equal(['round.tally'])
     await act(sponsor, 'push', round)
+    expect([await waits(governor), await waits(wells)]).to.deep.equal([['round.leftover'], ['round.collect']])
     expect(await show(round)).to.deep.include({ phase: 'payout', differences: [], leftoverAssets: `${1_000n * UNIT}` })
     const refused = await run(sponsor, 'refund-pool', round, governor.address, '--yes')
     expect([refused.status, JSON.parse(refused.stderr).code]).to.deep.equal([2, 'for-commons'])
     expect((await act(sponsor, 'leftover', round)).effects.assets).to.equal(`${1_000n * UNIT}`)
     await act(sponsor, 'collect', round, '0')
+    expect([await waits(governor), await waits(wells)]).to.deep.equal([[], []])
   })
 })
