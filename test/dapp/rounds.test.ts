@@ -183,7 +183,7 @@ describe('the page of a funding round', () => {
 
   it('has the reviewer stop the share of a project that does not do what it promised', async () => {
     await town.clock.moveTo(open.reviewUntil)
-    await town.rpc.send(accounts.sponsor, { ...town.on(open.round), functionName: 'tally', args: [3n] })
+    await town.rpc.send(accounts.sponsor, { ...town.on(open.round), functionName: 'tally', args: [100n] })
     wallet.privateKey = accounts.reviewer.privateKey
     await office.reload()
     await office.getByRole('link', { name: 'Wells for three villages' }).click()
