@@ -11,7 +11,7 @@ import type { NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { type Abi, type Address, erc20Abi, getAddress } from 'viem'
+import { type Abi, type Address, erc20Abi, getAddress, type Hex } from 'viem'
 import { roundErrorsAbi } from '../../../services/funding/src/actions/errors.ts'
 import { listDuties } from '../../../services/lib/src/duties/list.ts'
 import { roundArea } from '../../../services/lib/src/duties/round-area.ts'
@@ -130,7 +130,7 @@ describe('the duties of a funding round', () => {
   it('let a revoked donor come back, have a removed one refunded, and refund a gift to an excluded project', async () => {
     await world.clock.moveTo(day(2))
     expect(await refusal(ana, 'give', { gifts: '0=1' })).to.include('This account is not confirmed')
-    const uids = []
+    const uids: Hex[] = []
     for (const person of [ana, ben, cem]) {
       uids.push(await world.attest(person))
       await act(person, 'give', { gifts: `0=${4n * UNIT} 1=${UNIT} 2=${9n * UNIT}` })
