@@ -9,6 +9,7 @@ import { keccak256 } from 'viem'
 import { sign } from 'viem/accounts'
 import { fixture } from '../releases/run-folder.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
+import { builtPages } from './support/recorded-run.ts'
 import { type Session, startSession } from './support/session.ts'
 
 describe('measurements and operators on the web pages', () => {
@@ -35,11 +36,11 @@ describe('measurements and operators on the web pages', () => {
   async function withRecordedCode(route: Route): Promise<void> {
     const [pack = new Uint8Array()] = session.run.packs.values()
     const { model, source } = JSON.parse(new TextDecoder().decode(unzipPack(pack).get('model.json')))
-    const response = await route.fetch()
-    let body = await response.text()
+    // From the disk: the server refuses as many connections at once as a page has files.
+    let body = readFileSync(`${await builtPages()}${new URL(route.request().url()).pathname}`, 'utf8')
     for (const recorded of [model, source])
       body = body.replaceAll(`${code.find(({ entry }) => entry === recorded.entry)?.codeHash}`, recorded.codeHash)
-    await route.fulfill({ response, body })
+    await route.fulfill({ contentType: 'text/javascript', body })
   }
   const rain = () => session.run.outcome.aeps[0] as { aepId: string; signers: string[] }
   const verdicts = async () => {

@@ -2,9 +2,8 @@ import { collect, hear, hold } from '@nexus/governance/disputes/actions'
 import { rulingTitle } from '@nexus/governance/disputes/history'
 import { say as disputeSay } from '@nexus/governance/disputes/messages'
 import { isRuler } from '@nexus/governance/disputes/ruler'
-import { extend, overrule, rule } from '@nexus/governance/disputes/ruling-actions'
-import { type Finding, findings } from '@nexus/governance/disputes/ruling-calls'
 import { accuse } from '@nexus/payout/operators/accuse'
+import { lazy, Suspense } from 'react'
 import { ActionButton } from '../actions/action-form.tsx'
 import { useSay } from '../actions/say.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -16,52 +15,8 @@ import * as formats from '../words/formats.ts'
 import type { Report, ReportProps } from './report.ts'
 import { useEvidenceWords } from './words.ts'
 
-/** The findings that the contracts take now. One with an open decision is voted on there. */
-function listFindings({ standing, view, isLiable, isSuspect, decisions }: Report): Finding[] {
-  const isTheirs = standing.isOpen && view.decidedBy === 'institutions'
-  const isOffered = {
-    uphold: isTheirs || (standing.isOpen && (view.hearing === null || view.hearing.state === 'found-true')),
-    void: isTheirs,
-    voidAndSlash: isTheirs && isLiable,
-    slash: isSuspect && isLiable && view.hearing?.finding?.state !== 'waiting',
-  }
-  return findings.filter(finding => isOffered[finding] && !decisions.some(({ kind }) => kind === finding))
-}
-
-function RulerButtons({ report, changed }: Omit<ReportProps, 'evidence'>) {
-  const say = useSay()
-  const { standing, view, decisions } = report
-  const { aepId } = view
-  const offered = listFindings(report)
-  const isProposed = (prefix: string) => decisions.some(({ kind }) => kind.startsWith(prefix))
-  const common = { changed, only: 'wallets' } as const
-  return (
-    <>
-      {findings.map(finding => (
-        <ActionButton
-          key={finding}
-          {...common}
-          action={{ ...rule, title: rulingTitle(finding), about: disputeSay(`${finding}Call`, { pack: aepId }) }}
-          button={say(rulingTitle(finding))}
-          given={{ aepId, finding }}
-          isOffered={offered.includes(finding)}
-        />
-      ))}
-      <ActionButton
-        {...common}
-        action={extend}
-        given={{ aepId }}
-        isOffered={standing.canBeExtended && !isProposed('extend')}
-      />
-      <ActionButton
-        {...common}
-        action={overrule}
-        given={{ aepId }}
-        isOffered={view.hearing?.finding?.state === 'waiting' && !isProposed('overrule')}
-      />
-    </>
-  )
-}
+/** Rulings need the interfaces of all contracts, and few readers rule. */
+const RulerButtons = lazy(async () => ({ default: (await import('./ruler-buttons.tsx')).RulerButtons }))
 
 /** Where the case stands, until when, and what silence does. */
 function useStandingText(report: Report): string {
@@ -120,7 +75,7 @@ export function Ruling({ report, changed }: Omit<ReportProps, 'evidence'>) {
             {say('ruling.committee')}
           </a>
         )}
-        {ruler.data && <RulerButtons report={report} changed={changed} />}
+        <Suspense>{ruler.data && <RulerButtons report={report} changed={changed} />}</Suspense>
         {stakes && (
           <>
             <ActionButton

@@ -22,13 +22,10 @@ import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { type Hex, isAddressEqual, slice } from 'viem'
 import { type Call, encodeCall } from '../call.ts'
 import { contractNamed, contractsOf } from '../contracts.ts'
-import { decisionIdOf, type Proposal } from '../decision.ts'
 import { classOf, ruleOf } from '../decisions.ts'
-import { moduleAt } from '../nvm/module.ts'
-import { openingCall, randomNonce } from '../nvm/open.ts'
-import { encodeRationale } from '../nvm/rationale.ts'
-import { castCall } from '../nvm/vote.ts'
-import { readSeats } from '../seats.ts'
+import { voteAction } from '../nvm/ballot-actions.ts'
+import { requireOwnSeat } from '../nvm/own-seat.ts'
+import { planProposal } from '../nvm/propose.ts'
 import { listCommitteeHolds } from './committee-holds.ts'
 import { listRulingDecisions, readOpenRulings, toRuling } from './decisions.ts'
 import { readDisputeLog, readSignedPacks } from './log.ts'
@@ -68,37 +65,34 @@ interface RulingRequest {
   endsAt?: number | undefined
 }
 
+async function withReason(chain: ChainReader, plan: ActionPlan, reason: string): Promise<ActionPlan> {
+  const { calls, warnings } = await planReason(chain, reason)
+  return { ...plan, calls: inOrder([...plan.calls, ...calls]), warnings }
+}
+
 async function planForSeat(
-  { chain, account }: ActionContext,
+  context: ActionContext,
   calls: readonly Call[],
   { sentence: ruling, reason, endsAt }: RulingRequest,
 ): Promise<ActionPlan> {
-  const { manifest } = chain
-  const seat = manifest.governance && (await readSeats(chain)).find(({ owner }) => isAddressEqual(owner, account))
-  if (!seat || seat.lapsed) throw refusal('no-seat', say('notRuler'), { account })
-  const { seatId, epoch } = seat
-  const wanted = toRuling(manifest, calls)
+  const { chain } = context
+  const { seatId } = (await refusing(() => requireOwnSeat(context), { 'no-seat': say('notRuler') })).seat
+  const wanted = toRuling(chain.manifest, calls)
   const same = (await listRulingDecisions(chain)).filter(
     one => one.kind === wanted?.kind && one.subject === wanted.subject,
   )
   const [open] = await readOpenRulings(chain, same)
-  const rationale = encodeRationale({ rationale: reason })
-  const vote = (decisionId: Hex) =>
-    actionCall(
-      say('voteCall', { seat: seatId, ruling }),
-      castCall(chain, { decisionId, seatId, choice: 'yes', rationaleHash: rationale.rationaleHash }),
-    )
   if (open && (open.hasPassed || open.yes & (1 << seatId)))
     throw refusal('already-proposed', say('alreadyProposed', { decision: open.id }), { decisionId: open.id })
-  if (open) return { calls: [vote(open.id)], effects: { decisionId: open.id } }
+  if (open) return voteAction.plan(context, { decision: open.id, choice: 'yes', reason })
 
-  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...rationale, citedAeps: [] }
-  const { id: decisionId } = decisionIdOf(moduleAt(chain), proposal, epoch)
   const [{ delaySeconds }, now] = await Promise.all([ruleOf(chain, await classOf(chain, calls)), readNow(chain)])
   if (endsAt !== undefined && now + delaySeconds >= endsAt)
     throw refusal('too-late', say('tooSlow', { delay: { seconds: delaySeconds }, end: { at: endsAt } }))
-  const opening = actionCall(say('proposeCall', { ruling }), openingCall(chain, proposal))
-  return { calls: [opening, vote(decisionId)], effects: { decisionId } }
+  const { calls: planned, effects } = await planProposal(context, { calls, rationale: reason, votesYes: true })
+  const sentences = [say('proposeCall', { ruling }), say('voteCall', { seat: seatId, ruling })]
+  const worded = planned.map((call, n) => actionCall(sentences[n] ?? call.sentence, call))
+  return withReason(chain, { calls: worded, effects }, reason)
 }
 
 async function planRuling(context: ActionContext, request: RulingRequest): Promise<ActionPlan> {
@@ -108,9 +102,7 @@ async function planRuling(context: ActionContext, request: RulingRequest): Promi
   )
   const encoded = direct.map(encodeCall)
   const hasRole = (await Promise.all(encoded.map(call => mayCall(context, call)))).every(Boolean)
-  const plan: ActionPlan = hasRole ? { calls: direct } : await planForSeat(context, encoded, request)
-  const { calls: publishing, warnings } = await planReason(chain, request.reason)
-  return { ...plan, calls: inOrder([...plan.calls, ...publishing]), warnings }
+  return hasRole ? withReason(chain, { calls: direct }, request.reason) : planForSeat(context, encoded, request)
 }
 
 async function requireSlashable(chain: ChainReader, aepId: Hex, isVoidedFirst: boolean): Promise<void> {
