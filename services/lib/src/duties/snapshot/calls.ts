@@ -7,7 +7,8 @@ import type { Question } from './waves.ts'
 
 type Asking = Question<Call, unknown>
 
-const isNoContract = (cause: Error): cause is Error => cause.name === 'ContractFunctionZeroDataError'
+const isNoContract = (error: unknown): boolean =>
+  causeOf<Error>(error, (cause): cause is Error => cause.name === 'ContractFunctionZeroDataError') !== undefined
 
 const askAlone = (client: Client, { asked, resolve, reject }: Asking) =>
   readContract(client, asked).then(resolve, reject)
@@ -27,7 +28,7 @@ async function sendBatch(client: Client, batch: readonly Asking[]): Promise<unkn
       const { status, result, error } = results[n] ?? {}
       if (status === 'success') return question.resolve(result)
       // A call that fails without a reason may have lacked the gas that others used.
-      const hasReason = failure !== undefined || (revertDataOf(error) ?? '0x') !== '0x' || causeOf(error, isNoContract)
+      const hasReason = failure !== undefined || (revertDataOf(error) ?? '0x') !== '0x' || isNoContract(error)
       return hasReason ? question.reject(error) : askAlone(client, question)
     }),
   )
