@@ -8,6 +8,7 @@ import { expect } from 'chai'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
 import { summaryOf } from '../../dapp/src/decision/summary.ts'
 import { termOver } from '../../dapp/src/decision/term-over.ts'
+import ofRails from '../../dapp/src/rail/words/en.json' with { type: 'json' }
 import en from '../../dapp/src/words/en.json' with { type: 'json' }
 import { powersGiven } from '../../services/governance/src/powers/given.ts'
 
@@ -29,7 +30,7 @@ const decoded = (...calls: [Address, Hex][]) =>
     asRailReads(manifest),
     calls.map(([to, data]) => ({ to, value: 0n, data })),
   )
-const summary = async (...calls: [Address, Hex][]) => summaryOf({ say: key => en[key] }, await decoded(...calls))
+const summary = async (...calls: [Address, Hex][]) => summaryOf({ say: key => ofRails[key] }, await decoded(...calls))
 
 describe('a decision that gives somebody a power', () => {
   it('says first that somebody gets control over everything, wherever that stands in the calls', async () => {

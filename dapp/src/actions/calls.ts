@@ -15,7 +15,8 @@ import { useSuite } from '../chain/suite.tsx'
 import { storage } from '../ui/storage.ts'
 import { approvalCalls } from '../wallet/approval.ts'
 import { Impossible } from '../wallet/impossible.ts'
-import { type Call, signTyped, type Wallet } from '../wallet/send.ts'
+import { signTyped, type Wallet } from '../wallet/send.ts'
+import type { WordedCall } from '../wallet/worded-call.ts'
 import { useSay } from './say.ts'
 
 const reasonKey = (hash: Hex) => `nexus.reason.${hash}`
@@ -41,8 +42,8 @@ export function usePlanner() {
   const suite = useSuite()
   const say = useSay()
 
-  async function toWalletCalls(account: Address, { calls }: ActionPlan): Promise<Call[]> {
-    const steps = calls.map(call => {
+  async function toWalletCalls(account: Address, { calls }: ActionPlan): Promise<WordedCall[]> {
+    const steps = calls.map((call): WordedCall[] | Promise<WordedCall[]> => {
       if (call.functionName === 'publishDocument' && call.isOptional) keepOwnReason(hexToString(call.args[0] as Hex))
       if (!isApproval(call)) return [call]
       const [spender, assets] = call.args as [Address, bigint] // as `approve` has them

@@ -5,8 +5,8 @@ import { readSeats } from '@nexus/governance/seats'
 import { connect } from '@nexus/lib/connect'
 import { type Address, isAddressEqual, type Log, parseEventLogs } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import type { Call } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
+import type { WordedCall } from '../wallet/worded-call.ts'
 import type { Words } from '../words/words.tsx'
 import { termOver } from './term-over.ts'
 
@@ -17,7 +17,7 @@ export async function proposeCalls(
   calls: Proposal['calls'],
   rationale: string,
   words: Pick<Words, 'say' | 'locale'>,
-): Promise<Call[] | null> {
+): Promise<WordedCall[] | null> {
   const seat = suite.manifest.governance && (await readSeats(suite)).find(({ owner }) => isAddressEqual(owner, account))
   if (!seat) return null
   const over = termOver(words, seat)

@@ -2,11 +2,12 @@ import type { DecodedCall } from '@nexus/governance/decode'
 import { PUBLIC_ROLE } from '@nexus/governance/effects/names'
 import { actNames, mainCalls } from '@nexus/governance/nvm/act-names'
 import { powersGiven } from '@nexus/governance/powers/given'
+import type texts from '../rail/words/en.json'
 import type { Say } from '../words/messages.ts'
 
 /** One sentence for each thing that calls do, the most dangerous first: many people read only that. What is only carried along, such as a citation, is left to the details. */
 export function summaryOf(
-  { say }: { say: Say },
+  { say }: { say: Say<Extract<keyof typeof texts, `act.${string}`>> },
   calls: readonly DecodedCall[],
   titleOf?: (act: string, call: DecodedCall, general: string | undefined) => string | undefined,
 ): string[] {

@@ -11,8 +11,8 @@ import { useLive } from '../ui/live.tsx'
 import { keepOnce } from '../ui/read.ts'
 import { Action } from '../wallet/action.tsx'
 import { balanceOf } from '../wallet/approval.ts'
-import type { Call } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
+import { asDecoded } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { usePasskeyWords } from './words.ts'
 
@@ -61,12 +61,12 @@ function Pay({ account, asset, balance, changed }: PayProps) {
   const assets = assetsIn(text, asset)
   const amount = (some: bigint) => formats.amount(locale, some, asset)
 
-  async function plan(): Promise<Call[]> {
+  async function plan() {
     if (assets === null || assets > balance) throw new Impossible(say('pay.bad-amount', { balance: amount(balance) }))
     // what is sent to the token itself or to 0 is lost
     if (!isAddress(to) || [account, asset.address, zeroAddress].some(one => isAddressEqual(one, to)))
       throw new Impossible(say('pay.bad-account'))
-    return [transferCall(asset.address, to, assets)]
+    return asDecoded([transferCall(asset.address, to, assets)])
   }
 
   return (

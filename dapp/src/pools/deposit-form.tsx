@@ -5,8 +5,8 @@ import type { Address } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { Choices } from '../ui/form.tsx'
-import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
+import type { WordedCall } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 
@@ -21,7 +21,7 @@ interface DepositFormProps {
   layer: Layer
   hasLayers: boolean
   /** @throws Impossible */
-  plan(layer: Layer, assets: bigint, account: Address): Promise<readonly Call[]>
+  plan(layer: Layer, assets: bigint, account: Address): Promise<readonly WordedCall[]>
   changed: () => void
 }
 

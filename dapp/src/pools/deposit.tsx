@@ -4,7 +4,7 @@ import type { Maturity } from '@nexus/cover/onchain/pools/maturity'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import type { Call } from '../wallet/send.ts'
+import type { WordedCall } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { DepositForm } from './deposit-form.tsx'
@@ -26,7 +26,7 @@ export function Deposit({ pool, maturity, changed }: DepositProps) {
   const { poolId, asset, seniorRoomAssets } = pool
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
 
-  async function plan(layer: Layer, assets: bigint, account: Address): Promise<readonly Call[]> {
+  async function plan(layer: Layer, assets: bigint, account: Address): Promise<readonly WordedCall[]> {
     const { prepareDeposit } = await import('@nexus/lib/actions/deposit')
     const tooMuchSenior = () => say('pool.no-senior', { most: amount(seniorRoomAssets) })
     return prepare(() => prepareDeposit(base, { manifest, account, poolId, assets, layer }), {

@@ -6,6 +6,7 @@ import { useOwnAccount } from '../wallet/account.ts'
 import { Action } from '../wallet/action.tsx'
 import { Impossible } from '../wallet/sending.tsx'
 import { sentBefore } from '../wallet/sent.ts'
+import { asDecoded } from '../wallet/worded-call.ts'
 import { usePoolsWords } from './words.ts'
 
 /** Lets a pool's manager end its deposits and sales. Nobody else sees it. */
@@ -21,7 +22,7 @@ export function EndSales({ pool, changed }: { pool: PoolDescription; changed: ()
     if (!isAddressEqual(sender, pool.manager)) throw new Impossible(say('end.not-manager'))
     const { calls } = await planPoolEnd(suite, pool.poolId, sender)
     if (calls.length === 0) throw new Impossible(say('end.done'))
-    return calls
+    return asDecoded(calls)
   }
   return (
     <Action

@@ -1,7 +1,7 @@
 import { NexusError } from '@nexus/kit/errors'
 import type { Prepared } from '@nexus/lib/write'
-import type { Call } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
+import { asDecoded, type DecodedCall } from '../wallet/worded-call.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 
 /** The reader's sentence for each expected failure, by the code of the SDK's error or the name of the contract's. */
@@ -19,9 +19,9 @@ export const detailAssets = (detail: unknown): bigint => (typeof detail === 'big
  */
 export function usePrepare() {
   const { say } = useMoneyWords()
-  return async (prepare: () => Promise<Prepared>, explanations: Explanations = {}): Promise<readonly Call[]> => {
+  return async (prepare: () => Promise<Prepared>, explanations: Explanations = {}): Promise<DecodedCall[]> => {
     try {
-      return (await prepare()).calls
+      return asDecoded((await prepare()).calls)
     } catch (error) {
       if (!(error instanceof NexusError)) throw error
       const isRevert = error.code === 'would-revert'

@@ -8,6 +8,7 @@ import { useTitle } from '../round/project.tsx'
 import { roundsOn } from '../round/read.ts'
 import { useLive } from '../ui/live.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
+import { asDecoded } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { useResidentWords } from './words.ts'
 import './residents.css'
@@ -56,7 +57,7 @@ function Ballot({ credits, id }: Props) {
   async function plan() {
     if (choices.length === 0 && !cast.isCounted) throw new Impossible(say('nothing'))
     if (choices.length > MAX_CHOICES) throw new Impossible(say('too-many', { max: MAX_CHOICES }))
-    return [planBallot(credits, choices)]
+    return asDecoded([planBallot(credits, choices)])
   }
   const counted = cast.isCounted ? sumOf(cast.choices.filter(isIn)) : 0
   return (

@@ -8,6 +8,7 @@ import { useSuite } from '../chain/suite.tsx'
 import { Field } from '../ui/form.tsx'
 import { hasPasskeys } from '../wallet/passkey-choice.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
+import { asDecoded } from '../wallet/worded-call.ts'
 import { useResidentWords } from './words.ts'
 
 const REFUSALS = ['wrong-code', 'letter-used', 'not-resident', 'other-resident'] as const
@@ -19,7 +20,7 @@ export function UseLetter({ register, code, changed }: { register: Register; cod
   const [text, setText] = useState(code)
   if (!hasPasskeys(suite)) return <p role="alert">{say('no-passkeys')}</p>
   const plan = (account: Address) =>
-    planLetterUse(suite, register, account, text).catch(error => {
+    planLetterUse(suite, register, account, text).then(asDecoded, error => {
       const refusal = REFUSALS.find(one => error instanceof NexusError && error.code === one)
       throw refusal ? new Impossible(say(refusal)) : error
     })

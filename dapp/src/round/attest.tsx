@@ -20,9 +20,10 @@ import { Field } from '../ui/form.tsx'
 import { ListWarnings } from '../ui/list-warnings.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
 import { Action } from '../wallet/action.tsx'
-import { type Call, isAccepted } from '../wallet/send.ts'
+import { isAccepted } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import type { Wallet } from '../wallet/wallets.ts'
+import type { WordedCall } from '../wallet/worded-call.ts'
 import { roundsOn } from './read.ts'
 import { useRoundWords } from './words.ts'
 
@@ -46,7 +47,7 @@ export function Attest({ round }: { round: RoundOnChain }) {
     return [{ account, person: plainPerson(person) }]
   }
 
-  async function plan(account: Address, typed: Typed, { provider }: Wallet): Promise<Call[]> {
+  async function plan(account: Address, typed: Typed, { provider }: Wallet): Promise<WordedCall[]> {
     const gate = await readGate(suite, round.terms.gate)
     if (!isAddressEqual(account, gate.attester)) throw new Impossible(say('run.account', { account: gate.attester }))
     const residents = table ?? oneResident(typed)

@@ -4,7 +4,7 @@ import { readAttestationService, registerSchemaCall } from '@nexus/funding/chain
 import { isRegister } from '@nexus/funding/residents/register'
 import { type Address, concat, encodeDeployData, getContractAddress, type Hex, zeroAddress, zeroHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import type { Call } from '../wallet/send.ts'
+import type { WordedCall } from '../wallet/worded-call.ts'
 
 /** Puts contracts at addresses that follow from their code. Each network that Nexus is deployed to has it. */
 const FACTORY: Address = '0x914d7Fec6aaC8cd542e72Bca78B30650d45643d7'
@@ -25,7 +25,7 @@ async function gateOf(
   attestations: Address,
   schema: Hex,
   attester: Address,
-): Promise<{ address: Address; call: Call }> {
+): Promise<{ address: Address; call: WordedCall }> {
   const initCode = encodeDeployData({
     abi: attestationGateAbi,
     bytecode: await readBytecode(),
@@ -41,7 +41,7 @@ async function gateOf(
 export async function planGate(
   { client, manifest }: Suite,
   office: Address,
-): Promise<{ address: Address; calls: Call[] } | null> {
+): Promise<{ address: Address; calls: WordedCall[] } | null> {
   const attestations = manifest.funding?.attestations
   if (!attestations) return null
   if (await isRegister({ client }, office)) return { address: office, calls: [] }

@@ -2,8 +2,8 @@ import { giveToProjects } from '@nexus/funding/actions/gifts'
 import type { Address } from 'viem'
 import { usePlanner } from '../actions/calls.ts'
 import { sumOf, transfersIn } from '../chain/moved.ts'
-import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
+import type { WordedCall } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import type { RoundState } from './read.ts'
 import { useRoundWords } from './words.ts'
@@ -30,7 +30,7 @@ export function Give({ state: { round, asset, tokens }, token, gifts, only, chan
   const sum = [...gifts.values()].reduce((all, assets) => all + assets, 0n)
   const until = formats.moment(locale, terms.contributeUntil)
 
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address): Promise<WordedCall[]> {
     if (sum === 0n) throw new Impossible(say('give.nothing'))
     const texts = [...gifts].map(([projectId, assets]) => `${projectId}=${assets}`)
     return (await planAction(account, giveToProjects, { round: address, token: `${token}`, gifts: texts.join(' ') }))

@@ -8,8 +8,8 @@ import { addressIn } from '../ui/address.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { useLive } from '../ui/live.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
-import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
+import type { WordedCall } from '../wallet/worded-call.ts'
 import { planGate } from './gate.ts'
 import { OpenFields, openingTexts } from './open-fields.tsx'
 import { findBody, findPower } from './roles.ts'
@@ -27,7 +27,7 @@ export function OpenRoundPage() {
     own && suite.manifest.funding ? findPower(suite, own, 'openRound') : null,
   )
 
-  async function plan(account: Address, typed: Typed): Promise<Call[]> {
+  async function plan(account: Address, typed: Typed): Promise<WordedCall[]> {
     const reviewer = addressIn(typed('office')) ?? account
     const attester = addressIn(typed('attester')) ?? reviewer
     if (await findBody(suite, attester)) throw new Impossible(say('new.no-attester'))

@@ -12,8 +12,8 @@ import { usePoolsWords } from '../pools/words.ts'
 import { AddressField, addressIn } from '../ui/address.tsx'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { Share } from '../ui/share.tsx'
-import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
+import type { WordedCall } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { useLocalMoney } from './local-money.ts'
@@ -58,7 +58,7 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
     say('buy.subsidy', { share: formats.percent(locale, BigInt(subsidy.bps) * 10n ** 14n), seller: subsidy.seller })
   const other = addressIn(holder)
 
-  async function plan(account: Address): Promise<readonly Call[]> {
+  async function plan(account: Address): Promise<readonly WordedCall[]> {
     if (insured === null) throw new Impossible(money.say('pool.no-amount'))
     if (holder && !other) throw new Impossible(say('buy.no-account'))
     if (sponsored && subsidy?.seller && !isAddressEqual(account, subsidy.seller)) throw new Impossible(sponsored)

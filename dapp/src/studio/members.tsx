@@ -23,6 +23,7 @@ import { Stats } from '../ui/stats.tsx'
 import { Table } from '../ui/table.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
 import { Sending } from '../wallet/sending.tsx'
+import { asDecoded } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { compute } from './compute.ts'
 import type { MembersTable, Order } from './engine/members.ts'
@@ -234,7 +235,7 @@ function Purchase({ offer, order, changed }: { offer: OfferDescription; order: O
       name={`studio members ${coverId} ${order.id}`}
       only="wallets"
       plan={async account =>
-        (await explained(compute('prepareOrder', config, order, { account, coverId, beyondBonds }))).calls
+        asDecoded((await explained(compute('prepareOrder', config, order, { account, coverId, beyondBonds }))).calls)
       }
       changed={changed}
       result={logs =>

@@ -14,6 +14,7 @@ import { Card, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { Timeline, type TimelineStep } from '../ui/timeline.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
+import { asDecoded } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { compute } from './compute.ts'
 import type { CheckedPool } from './engine/publishing.ts'
@@ -36,7 +37,7 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
       'too-late': say('failure.too-late'),
     })
     rememberPool(poolId, checked.budgets)
-    if (calls.length > 0) return calls
+    if (calls.length > 0) return asDecoded(calls)
     setOpenPoolId(poolId)
     throw new Impossible(say('publish.done'))
   }

@@ -2,7 +2,8 @@ import { approveCall } from '@nexus/chain/token'
 import { approvalSteps } from '@nexus/cover/onchain/approval'
 import { type Address, erc20Abi } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { type Call, isAccepted } from './send.ts'
+import { isAccepted } from './send.ts'
+import { asDecoded, type DecodedCall } from './worded-call.ts'
 
 export interface Payment {
   token: Address
@@ -12,9 +13,15 @@ export interface Payment {
 }
 
 /** Lets a contract take exactly this amount: no call where it may already, two where the token wants 0 first. */
-export function approvalCalls(suite: Suite, account: Address, { token, spender, assets }: Payment): Promise<Call[]> {
+export async function approvalCalls(
+  suite: Suite,
+  account: Address,
+  { token, spender, assets }: Payment,
+): Promise<DecodedCall[]> {
   const approve = { label: '', ...approveCall(token, spender, assets) }
-  return approvalSteps(suite, account, approve, async call => !(await isAccepted(suite, account, call)))
+  return asDecoded(
+    await approvalSteps(suite, account, approve, async call => !(await isAccepted(suite, account, call))),
+  )
 }
 
 export const balanceOf = ({ client }: Suite, token: Address, account: Address): Promise<bigint> =>

@@ -41,10 +41,13 @@ function holderFact(holders: readonly Address[]): Fact {
   return account && !another ? { label: 'holder', account } : { label: 'holders', text: `${holders.length}` }
 }
 
+/** @throws for a call that has no sentence and is not known here */
 export async function describeCall(suite: Suite, call: Call): Promise<CallSummary> {
   if (call.sentence) return { action: 'other', sentence: call.sentence, facts: [] }
   const data = dataOf(call)
-  return (await describeKnownCall(suite, call.address, data)) ?? describeAnyCall(suite, call, data)
+  const summary = (await describeKnownCall(suite, call.address, data)) ?? describePublishing(suite, call, data)
+  if (summary) return summary
+  throw new Error(`this page has no words for ${call.functionName} of ${call.address}, so it sent nothing`)
 }
 
 function describeKnownCall(suite: Suite, address: Address, data: Hex): Promise<CallSummary | null> {
@@ -162,16 +165,15 @@ function publishingStep({ manifest }: Suite, address: Address, functionName: str
   return steps.find(([, at, name]) => name === functionName && at && isAddressEqual(at, address))?.[0]
 }
 
-function describeAnyCall(suite: Suite, { address, abi }: Call, data: Hex): CallSummary {
+function describePublishing(suite: Suite, { address, abi }: Call, data: Hex): CallSummary | null {
   const clip = (text: string) => (text.length > MAX_ARGUMENT_LENGTH ? `${text.slice(0, MAX_ARGUMENT_LENGTH)}…` : text)
-  const contract: Fact = { label: 'contract', account: address }
   const item = abi.find(one => one.type === 'function' && data.startsWith(toFunctionSelector(one)))
-  if (item?.type !== 'function') return { action: 'other', facts: [contract], details: clip(data) }
+  if (item?.type !== 'function') return null
+  const action = publishingStep(suite, address, item.name)
+  if (!action) return null
   const { args = [] } = decodeFunctionData({ abi: [item], data })
   const details = item.inputs.map(({ name, type }, n) => `${name || type}: ${clip(stringify(args[n]))}`).join('\n')
-  const action = publishingStep(suite, address, item.name)
-  if (action) return { action, facts: [], details }
-  return { action: 'other', facts: [{ label: 'function', text: item.name }, contract], details }
+  return { action, facts: [], details }
 }
 
 /** Who got a cover, capital or money, by the events of the pools. */

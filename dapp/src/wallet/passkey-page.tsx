@@ -1,13 +1,13 @@
 import { useState } from 'react'
 import type { Hex } from 'viem'
 import { Copy } from '../ui/copy.tsx'
-import { useWords } from '../words/words.tsx'
+import { useMoneyWords } from '../words/money/texts.ts'
 import { failureText } from './failure.ts'
 import { createPasskey } from './passkey.ts'
 
 /** Makes the key of a seat whose holder votes by fingerprint, face or PIN. */
 export function PasskeyPage() {
-  const { say } = useWords()
+  const { say } = useMoneyWords()
   const [key, setKey] = useState<Hex>()
   const [problem, setProblem] = useState<string>()
   const create = () =>

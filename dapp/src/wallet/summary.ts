@@ -37,6 +37,7 @@ export interface CallSummary {
     | 'end'
     | 'unsubsidise'
     | 'roll'
+    /** It has a `sentence`, unless an earlier version of the pages stored it. */
     | 'other'
   /** Of a declared action. It stands in place of `action`. */
   sentence?: Message

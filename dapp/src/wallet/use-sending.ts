@@ -12,12 +12,13 @@ import type { Pending } from './pending.tsx'
 import { type Call, connect, dataOf, isAccepted, mined, send, sendBatch, switchTo, type Wallet } from './send.ts'
 import { forget, isResult, remember, type Sent, type SentOrder, sentBefore } from './sent.ts'
 import type { Summary } from './summary.ts'
+import type { WordedCall } from './worded-call.ts'
 
 export interface SendingOptions {
   /** Tells what is sent from everything else that this browser sends. */
   name: string
   /** The calls that a wallet sends for this account, in order. @throws Impossible */
-  plan(account: Address, typed: Typed, wallet: Wallet): Promise<readonly Call[]>
+  plan(account: Address, typed: Typed, wallet: Wallet): Promise<readonly WordedCall[]>
   /** A warning for this account before the wallet is asked, such as that somebody else gets the payouts; null: nothing. */
   warning?(account: Address): string | null
   /** Whether the result of an earlier visit answers this one. If not, the form is shown. */

@@ -9,6 +9,7 @@ import { useSuite } from '../../chain/suite.tsx'
 import { sentenceOf } from '../../wallet/messages.ts'
 import { type Call, isAccepted } from '../../wallet/send.ts'
 import { Impossible, Sending } from '../../wallet/sending.tsx'
+import { asDecoded } from '../../wallet/worded-call.ts'
 import * as formats from '../../words/formats.ts'
 import { useMoneyWords } from '../../words/money/texts.ts'
 import type { Quoted } from './read.ts'
@@ -23,7 +24,7 @@ export function Buy({ offer }: { offer: Quoted }) {
   const price = formats.amount(locale, premium, asset)
 
   /** The pool may take exactly the price, and no more. */
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address) {
     const payer = { network: suite, account: { address: account } }
     const { approval } = await premiumOf(payer, offer).catch(error => {
       if (!(error instanceof NexusError) || error.code !== 'premium-not-held') throw error
@@ -40,7 +41,7 @@ export function Buy({ offer }: { offer: Quoted }) {
     }
     if (!approval) return [buy]
     const isRefused = async (call: Call) => !(await isAccepted(suite, account, call))
-    return [...(await approvalSteps(suite, account, approval, isRefused)), buy]
+    return [...asDecoded(await approvalSteps(suite, account, approval, isRefused)), buy]
   }
 
   const seeCover = <a href={`#/cover/${policyId}`}>{say('buy.see')}</a>

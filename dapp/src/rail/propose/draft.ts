@@ -2,13 +2,14 @@ import type { Call } from '@nexus/governance/call'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { planAction } from '@nexus/governance/rail/actions/plan'
 import { type ProposalPlan, planProposal } from '@nexus/governance/rail/calls'
+import { say } from '@nexus/governance/rail/messages'
 import { proposalIdOf } from '@nexus/governance/rail/proposal'
 import type { Rail } from '@nexus/governance/rail/read'
 import { prepareProposeToRail } from '@nexus/lib/actions/propose-to-rail'
 import { connect } from '@nexus/lib/connect'
 import { type Address, zeroAddress } from 'viem'
 import type { Suite } from '../../chain/open.ts'
-import type { Call as WalletCall } from '../../wallet/send.ts'
+import type { WordedCall } from '../../wallet/worded-call.ts'
 
 /** A ready-made proposal, or any calls. */
 export type DraftAction = RailAction | { kind: 'calls'; calls: Call[] }
@@ -33,12 +34,13 @@ export async function readDraft(suite: Suite, rail: Rail, action: DraftAction, d
  * @returns null if its action now has other calls than those that were shown, such as for a dossier that was swapped
  * @throws NexusError those of `prepareProposeToRail`
  */
-export async function planDraft(suite: Suite, draft: Draft, account: Address): Promise<readonly WalletCall[] | null> {
+export async function planDraft(suite: Suite, draft: Draft, account: Address): Promise<readonly WordedCall[] | null> {
   const { action, description, plan } = draft
   const parameters = { manifest: suite.manifest, account, rail: plan.railId, description }
   const { calls, proposal } = await prepareProposeToRail(suite.base, {
     ...parameters,
     ...(action.kind === 'calls' ? { calls: action.calls } : { action }),
   })
-  return proposalIdOf({ calls: proposal.calls, description }) === plan.proposalId ? calls : null
+  if (proposalIdOf({ calls: proposal.calls, description }) !== plan.proposalId) return null
+  return calls.map(call => ({ ...call, sentence: say('proposeCall', { rail: `${plan.railId}` }) }))
 }

@@ -1,0 +1,12 @@
+/** No wallet is asked for a call that the confirmation cannot put into words. */
+import type { Message } from '@nexus/cover/onchain/actions/message'
+import type { Call } from './send.ts'
+
+declare const isDecoded: unique symbol
+
+export type DecodedCall = Call & { readonly [isDecoded]: true }
+
+export type WordedCall = DecodedCall | (Call & { sentence: Message })
+
+/** For calls that `describe.ts` reads from their bytes. It refuses one that it does not know. */
+export const asDecoded = (calls: readonly Call[]): DecodedCall[] => calls as DecodedCall[] // the mark is only a type
