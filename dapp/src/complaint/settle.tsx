@@ -1,4 +1,5 @@
 /** One side offers a settlement and signs it. The other signs it too, and sends it. */
+
 import { settleCase } from '@nexus/governance/grievance/actions/parties'
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'
 import { settlementData } from '@nexus/governance/grievance/settlement'
@@ -15,6 +16,7 @@ import { Facts } from '../ui/lists.tsx'
 import { WalletButtons } from '../wallet/buttons.tsx'
 import { failureText } from '../wallet/failure.ts'
 import { connect, signTyped, switchTo, type Wallet } from '../wallet/send.ts'
+import { WalletApps } from '../wallet/wallet-apps.tsx'
 import { useWallets } from '../wallet/wallets.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
@@ -158,6 +160,7 @@ function Sign({ complaint, read }: { complaint: ComplaintInFull; read(): Offer |
           isMain
         />
       </div>
+      {wallets.length === 0 && <WalletApps isFolded />}
       {problem && <p role="alert">{problem}</p>}
     </>
   )
