@@ -1,11 +1,11 @@
-import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { NexusError } from '@nexus/kit/errors'
+import { planApproval } from '@nexus/payments/fiat-bridge/approve-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { type OrderFile, readOrderFile } from '@nexus/payments/fiat-bridge/order-file'
 import { useState } from 'react'
-import { type Abi, type Address, encodeFunctionData, isAddressEqual } from 'viem'
+import { type Address, getAddress, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { contractOf } from '../receipt/orders.ts'
 import { Facts } from '../ui/lists.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
 import { useRead } from '../ui/read.ts'
@@ -17,8 +17,6 @@ import { RateReview } from './rate.tsx'
 import { sumsText } from './sums.ts'
 import { usePaymentWords } from './words.ts'
 
-/** About 5 million gas. */
-const MAX_BATCH = 50
 const MAX_SHOWN = 500
 
 interface ApproveProps {
@@ -72,27 +70,15 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
   const who = (account: Address) => names[account.toLowerCase()] ?? account
 
   async function plan(account: Address) {
-    const contract = contractOf(suite)
-    if (!contract) throw new Impossible(say('payments.none'))
-    const states = await Promise.all(
-      orders.map(({ orderId }) =>
-        suite.client.readContract({ ...contract, functionName: 'progressOf', args: [orderId] }),
-      ),
-    )
-    const open = orders.filter((_, n) => states[n]?.[0] === 0)
-    const other = open.find(({ recipient }) => !isAddressEqual(recipient.approver, account))
-    if (other) throw new Impossible(say('approve.not-yours', { account: other.recipient.approver }))
-    if (open.length === 0) throw new Impossible(say('approve.all-done'))
-    const data = open.map(({ recipient, order, signature }) =>
-      encodeFunctionData({ abi: fiatOrdersAbi, functionName: 'open', args: [recipient, order, signature] }),
-    )
-    return Array.from({ length: Math.ceil(data.length / MAX_BATCH) }, (_, n) => ({
-      address: contract.address,
-      abi: fiatOrdersAbi as Abi,
-      functionName: 'multicall',
-      args: [data.slice(n * MAX_BATCH, (n + 1) * MAX_BATCH)],
-      sentence: sentenceOf('approvePayments', { count: Math.min(MAX_BATCH, data.length - n * MAX_BATCH) }),
-    }))
+    const approval = { name: say('approve.file'), file, approver: getAddress(account) }
+    const { calls } = await planApproval(suite, approval).catch(error => {
+      if (!(error instanceof NexusError) || error.code !== 'not-approver') throw error
+      throw new Impossible(say('approve.not-yours', { account: `${error.details['approver']}` }))
+    })
+    if (calls.length === 0) throw new Impossible(say('approve.all-done'))
+    // Each is a multicall with one entry for each order.
+    const countOf = ([data]: readonly unknown[]) => (data as readonly unknown[]).length
+    return calls.map(call => ({ ...call, sentence: sentenceOf('approvePayments', { count: countOf(call.args) }) }))
   }
   return (
     <>

@@ -1,10 +1,14 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, encodeFunctionData } from 'viem'
+import { type Address, encodeFunctionData, type Hex } from 'viem'
 import { ordersAt, readEach, toMulticalls } from './contract.ts'
 import type { OrderFile } from './order-file.ts'
-import type { Vault } from './vault.ts'
+
+/** What this needs of a vault. */
+interface Payees {
+  get(payee: Hex): unknown
+}
 
 /**
  * Plans the calls that open the orders of a file. It leaves out those that were opened before.
@@ -14,10 +18,10 @@ import type { Vault } from './vault.ts'
  */
 export async function planApproval(
   { client, manifest }: Readable,
-  { name, file, approver, vault }: { name: string; file: OrderFile; approver: Address; vault?: Vault },
+  { name, file, approver, vault }: { name: string; file: OrderFile; approver: Address; vault?: Payees },
 ): Promise<{ calls: PlannedCall[]; orders: OrderFile['orders'] }> {
   const at = ordersAt(manifest)
-  if (file.chainId !== manifest.chainId || file.contract !== at.address)
+  if (file.chainId !== manifest.chainId || file.contract.toLowerCase() !== at.address.toLowerCase())
     throw inputError('wrong-chain', `${name} is for another chain or deployment`, { file: name })
   const states = await readEach(
     { client, manifest },
@@ -25,7 +29,7 @@ export async function planApproval(
     file.orders.map(({ orderId }) => orderId),
   )
   const orders = file.orders.filter((_, n) => states[n]?.[0] === 0)
-  const other = orders.find(({ recipient }) => recipient.approver !== approver)
+  const other = orders.find(({ recipient }) => recipient.approver.toLowerCase() !== approver.toLowerCase())
   if (other)
     throw inputError('not-approver', `these orders must be approved by ${other.recipient.approver}`, {
       ...other.recipient,
