@@ -1,6 +1,6 @@
-import { type ComponentType, Suspense } from 'react'
+import { Suspense } from 'react'
 import { SuiteProvider } from './chain/suite.tsx'
-import { pages } from './pages.ts'
+import { pageOf } from './pages.ts'
 import { type Route, useRoute } from './route.ts'
 import { Boundary } from './ui/boundary.tsx'
 import { hasWrongChecksum } from './ui/checksum.ts'
@@ -49,7 +49,7 @@ export function App() {
 }
 
 function Screen({ screen, ...named }: Route) {
-  const Page = pages[screen] as ComponentType<object>
+  const Page = pageOf(screen)
   // Another thing of the same kind is another page; a query only changes what is shown of it.
   const { query: _, ...identity } = { query: '', ...named }
   return (

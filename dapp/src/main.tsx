@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client'
 import { config } from 'zod'
 import { App } from './app.tsx'
 import { openEarly } from './chain/suite.tsx'
-import { pages } from './pages.ts'
+import { pageOf } from './pages.ts'
 import { routeOf } from './route.ts'
 import '../../services/kit/data/style.css'
 import './ui/shell.css'
@@ -22,7 +22,9 @@ window.addEventListener('vite:preloadError', () => {
 
 // On a slow network, each thing that waits for another one costs half a second.
 openEarly()
-pages[routeOf(window.location.hash).screen].load().catch(() => {}) // the page tells what failed
+pageOf(routeOf(window.location.hash).screen)
+  .load()
+  .catch(() => {}) // the page tells what failed
 
 const root = document.getElementById('app')
 if (!root) throw new Error('index.html has no #app')

@@ -70,7 +70,8 @@ describe('the web page', () => {
   after(() => page?.context().close())
 
   it('of each kind is opened here, or elsewhere', () => {
-    const kinds = readFileSync('dapp/src/pages.ts', 'utf8').match(/(?<=^ {2})\w+(?=: page\()/gm)
+    const tables = ['pages', 'other-pages'].map(name => readFileSync(`dapp/src/${name}.ts`, 'utf8'))
+    const kinds = tables.join('').match(/(?<=^ {2})\w+(?=: async )/gm)
     expect([...Object.keys(SCREENS), ...ELSEWHERE]).to.have.members(kinds ?? [])
   })
 
