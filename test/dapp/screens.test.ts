@@ -31,6 +31,7 @@ const SCREENS: Record<string, [address: (run: RecordedRun) => string, shows: str
   supervision: [() => '/supervision', '200,600 nxUSD'],
   decision: [({ outcome }) => `/decision/${outcome.governance.decision.id}`, 'Open a new rail'],
   decisions: [() => '/decisions', 'No decision is open'],
+  nvm: [() => '/decisions/commons', 'Can be granted now'],
   newDecision: [() => '/decision/new', 'Pay a grant'],
   proposal: [
     ({ outcome }) => `/proposal/${outcome.governance.rail.governor}/${outcome.governance.rail.proposalId}`,
