@@ -12,10 +12,11 @@ import { startLocalGasPayer } from './gas-payer.ts'
 import { type RunLayout, runLayout } from './layout.ts'
 import type { Outcome } from './outcome.ts'
 import { addOwnSources, type OwnSources } from './own-sources.ts'
+import { LIARS } from './play/cast.ts'
 import { awaitsSeason, foundInstitutions, openFirstSeason } from './play/first-season.ts'
 import { openGame } from './play/game.ts'
 import { playControls } from './play/routes.ts'
-import { isPlayable } from './play/season.ts'
+import { isPlayable, readSeason } from './play/season.ts'
 import { rainFile, rainSource } from './play/weather.ts'
 import { reclaimPorts, webPort } from './ports.ts'
 import type { Progress } from './progress.ts'
@@ -204,8 +205,10 @@ async function resume(run: OpenRun, sources: OwnSources, { onPages }: PageOption
   const stack = configureStack({ layout, catalogue, readings, sources: gauge }, { rpcUrl, chain, manifest, ports })
   run.onStop(() => stack.stop())
   addOwnSources(layout, { ...gauge, ...sources })
+  // Liars stay off until the ruling. Their successors would not become ready before their committee begins.
+  const relayers = stack.relayers.slice(isPlayable(layout) && readSeason(layout).falseAep ? LIARS : 0)
   await progress.step(`start relayers, observatory and keeper${isFirstSeason ? `; ${FIRST_SEASON}` : ''}`, () =>
-    startServices(stack, isFirstSeason ? () => openFirstSeason(layout, rpcUrl) : undefined),
+    startServices({ ...stack, relayers }, isFirstSeason ? () => openFirstSeason(layout, rpcUrl) : undefined),
   )
   return serveRun(run, stack, { onPages, building })
 }

@@ -14,9 +14,11 @@ import {
   appointCommittee,
   bondsOf,
   disputeFalseReading,
+  isCulpable,
   letKeeperAccuse,
   measureAgain,
   readLieStage,
+  replaceCommittee,
   ruleOnFalseReading,
   signFalseReading,
 } from './lie.ts'
@@ -102,6 +104,8 @@ async function play(deps: MoveDeps, move: Move): Promise<void> {
     if (!falseAep) throw new Error('this season has no false evidence')
     return AFTER_LIE[move](deps, falseAep)
   }
+  // A season that was given up after a slashing leaves no committee for the next one.
+  if (falseAep && (await isCulpable(deps, falseAep))) await replaceCommittee(deps, falseAep)
   await Promise.all(stack.relayers.map(relayer => (relayer.pid ? undefined : relayer.start()))) // after a failed lie
   if (move === 'wait') return passChallengeWindow(deps)
   if (move === 'next') return openSeason(deps)

@@ -52,7 +52,7 @@ async function committeeOf(deps: PlayDeps, aepId: Hex): Promise<number> {
   return anchor.configVersion
 }
 
-const isCulpable = (deps: PlayDeps, aepId: Hex) =>
+export const isCulpable = (deps: PlayDeps, aepId: Hex) =>
   deps.client.readContract({ ...bondsOf(deps), functionName: 'isCulpable', args: [aepId] })
 
 const areSlashed = async (deps: PlayDeps, configVersion: number) =>
@@ -166,6 +166,12 @@ export async function appointCommittee(deps: MoveDeps, aepId: Hex): Promise<void
   await passDecision(deps, wanted.decision.id, 'None of them signed the false reading')
   await executeIfPassed(deps, wanted.decision.id)
   await measureAgain(deps, aepId)
+}
+
+/** Whatever is still missing of that. */
+export async function replaceCommittee(deps: MoveDeps, aepId: Hex): Promise<void> {
+  const { announced } = await readSuccession(deps, await committeeOf(deps, aepId))
+  await (announced ? measureAgain : appointCommittee)(deps, aepId)
 }
 
 /** After a ruling that slashed nobody, the same operators go on, honestly. An upheld reading stays as it is. */
