@@ -215,9 +215,12 @@ describe('a lie in the browser', () => {
   })
 
   it('is voided and slashed by four seats, one of them a Safe', async () => {
+    const { duties } = await getDuties(site.rpc.client, { manifest: site.manifest, account: seat(1).address })
+    const open = duties.find(({ kind }) => kind === 'dispute.rule')?.action.fields.map(({ name }) => name)
+    expect(open, 'the first seat does not choose for the others').to.deep.equal(['finding', 'reason'])
     await arrive(seat(1))
     await menu('Governance')
-    await follow(/is disputed. Decision .* is open/)
+    await follow(/is disputed. Decision .* is open, and says: Void and slash/)
     await voteYes('Checked')
     for (const who of [seat(2), 'safe'] as const) {
       await arrive(who)

@@ -92,8 +92,9 @@ export const say = defineMessages('dispute', {
   ruleTask: 'Check it, and rule. If it is a lie, void and slash it: that voids its copies too.',
   upheldBySilence: 'Without a ruling, the reading is upheld on {time}, and pays.',
   paysEarly: 'A pool that pays during disputes can pay on it from {time}, and its holders keep that money.',
-  decisionOpen: 'Decision {decision} on this is open: vote there, and open no other.',
-  decisionPassed: 'Decision {decision} on this has passed: see that it is carried out in time.',
+  decisionOpen: 'Decision {decision} on this is open, and says: {ruling}. If you agree, vote there, and open no other.',
+  decisionPassed:
+    'Decision {decision} on this has passed, and says: {ruling}. If you agree, see that it is carried out in time.',
   panelDecides:
     'The reading {pack} is disputed. Operators signed its period again, so only drawn arbiters can void it.',
   hearTask: 'If it is false, ask for a hearing now: one needs up to {length}.',

@@ -84,13 +84,17 @@ async function planForSeat(
   const [open] = await readOpenRulings(chain, same)
   if (open && (open.hasPassed || open.yes & (1 << seatId)))
     throw refusal('already-proposed', say('alreadyProposed', { decision: open.id }), { decisionId: open.id })
-  if (open) return voteAction.plan(context, { decision: open.id, choice: 'yes', reason })
+  const voting = say('voteCall', { seat: seatId, ruling })
+  if (open) {
+    const vote = await voteAction.plan(context, { decision: open.id, choice: 'yes', reason })
+    return { ...vote, calls: vote.calls.map(call => (call.isOptional ? call : actionCall(voting, call))) }
+  }
 
   const [{ delaySeconds }, now] = await Promise.all([ruleOf(chain, await classOf(chain, calls)), readNow(chain)])
   if (endsAt !== undefined && now + delaySeconds >= endsAt)
     throw refusal('too-late', say('tooSlow', { delay: { seconds: delaySeconds }, end: { at: endsAt } }))
   const { calls: planned, effects } = await planProposal(context, { calls, rationale: reason, votesYes: true })
-  const sentences = [say('proposeCall', { ruling }), say('voteCall', { seat: seatId, ruling })]
+  const sentences = [say('proposeCall', { ruling }), voting]
   const worded = planned.map((call, n) => actionCall(sentences[n] ?? call.sentence, call))
   return withReason(chain, { calls: worded, effects }, reason)
 }

@@ -34,10 +34,23 @@ async function findOpenRuling(
   return open.find(({ hasPassed }) => hasPassed) ?? open[0]
 }
 
-/** A duty that leads to the open decision, if there is one. */
+const RULING_NAMES = {
+  uphold: say('uphold'),
+  void: say('void'),
+  voidAndSlash: say('voidAndSlash'),
+  slash: say('slash'),
+  extend: say('extend'),
+  overrule: say('overrule'),
+  overruleAll: say('overrule'),
+  liftHold: say('liftHold'),
+  punishHold: say('groundless'),
+}
+
+/** A duty that leads to the open decision, if there is one. One seat can open any, so the ruling stays the account's own choice. */
 function leadTo(decision: OpenRuling | undefined, task: Message, page: string) {
   if (!decision) return { task, page }
-  const state = say(decision.hasPassed ? 'decisionPassed' : 'decisionOpen', { decision: decision.id })
+  const values = { decision: decision.id, ruling: RULING_NAMES[decision.kind] }
+  const state = say(decision.hasPassed ? 'decisionPassed' : 'decisionOpen', values)
   return { task: both(task, state), page: `#/decision/${decision.id}` }
 }
 
@@ -54,13 +67,14 @@ const arbitersReasons = ({ seats }: HearingView): string | undefined =>
     .join('\n\n') || undefined
 
 async function findDisputeDuty(context: SeatContext, one: Case): Promise<Duty> {
-  const { chain, log, now } = context
+  const { chain, log, now, readItem } = context
   const { aepId, finalAt, hearing, canBeExtended, page } = one
   const disputed = eventsNamed(log, 'AepDisputed').find(({ args }) => args.aepId === aepId)
   const [decidedBy, paysEarlyAt, untrusted] = await Promise.all([
     deciderOf(chain, aepId, hearing),
-    readEarlyPayoutAt(chain, aepId),
-    readReason(context, disputed?.args.reasonHash),
+    // Strangers open pools and publish reasons. Neither may hide the dispute.
+    readItem(`the covers on ${aepId}`, () => readEarlyPayoutAt(chain, aepId)),
+    readItem(`the objection to ${aepId}`, () => readReason(context, disputed?.args.reasonHash)),
   ])
   const early = paysEarlyAt !== undefined && say('paysEarly', { time: { at: paysEarlyAt } })
   const facts = {
@@ -73,9 +87,8 @@ async function findDisputeDuty(context: SeatContext, one: Case): Promise<Duty> {
   if (decidedBy === 'institutions') {
     const isFinding = (kind: string) => kind !== 'slash' && findings.some(finding => finding === kind)
     const decision = await findOpenRuling(context, ({ kind, subject }) => subject === aepId && isFinding(kind))
-    const input = { aepId, ...(decision && { finding: decision.kind }) }
     const task = decision ? say('isDisputed', pack) : both(say('isDisputed', pack), say('ruleTask'))
-    return toDuty(kinds.rule, aepId, { ...facts, input, ...leadTo(decision, task, page) })
+    return toDuty(kinds.rule, aepId, { ...facts, ...leadTo(decision, task, page) })
   }
   if (hearing) {
     const decision = await findOpenRuling(context, ({ kind, subject }) => subject === aepId && kind === 'extend')
@@ -189,7 +202,7 @@ export async function findHoldDuties(context: SeatContext): Promise<Duty[]> {
       ...leadTo(decision, say('holdTask', { operator: { account: operator }, committee }), '#/readings'),
       ifSilent: say('holdEnds', { time: { at: heldUntil } }),
       deadline: heldUntil,
-      input: { committee: `${committee}`, operator, ...(decision && { isFault: `${decision.kind === 'punishHold'}` }) },
+      input: { committee: `${committee}`, operator },
       untrusted,
     })
   })
