@@ -1,4 +1,4 @@
-import { listEarnings, listUncreditedFees, readFeeEvents } from '@nexus/cover/onchain/fees/earnings'
+import { inListedTokens, listEarnings, listUncreditedFees, readFeeEvents } from '@nexus/cover/onchain/fees/earnings'
 import { type BondLedger, readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
 import { readSignedAnchors } from '@nexus/cover/onchain/operator-bonds/signers'
 import { listStakes } from '@nexus/cover/onchain/operator-bonds/stake'
@@ -15,7 +15,7 @@ async function readOpenDisputes(suite: Suite, ledger: BondLedger, operators: rea
 }
 
 async function readFees(suite: Suite, ledger: BondLedger, operators: readonly Address[]) {
-  const events = await readFeeEvents(suite)
+  const events = inListedTokens(suite, await readFeeEvents(suite))
   return Promise.all(
     operators.map(async operator => ({
       operator,

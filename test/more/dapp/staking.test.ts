@@ -6,6 +6,7 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { planDeclared } from '@nexus/cover/onchain/actions/action'
 import { zipPack } from '@nexus/evidence/aep/zip'
+import { listDuties } from '@nexus/lib/duties/list'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Browser, Locator, Page } from 'playwright-core'
@@ -141,6 +142,12 @@ describe('staking in the browser', () => {
     await site.clock.moveBy(2 * DAY + 60)
     expect(await deadlines(operator(0), 'credit')).to.deep.equal([null])
     expect(await listOwn(operator(3)), 'it did not sign').to.deep.equal([])
+    const unlisted = { client: site.rpc.client, manifest: { ...site.manifest, assets: {} } }
+    const { duties } = await listDuties(unlisted, operator(0).address)
+    expect(
+      duties.map(({ kind }) => kind),
+      'in a false token',
+    ).not.to.include('staking.credit')
 
     await arrive(payer, 'Staking')
     await says('3 of 4 must sign.')

@@ -6,7 +6,7 @@ import { type Hex, isAddressEqual } from 'viem'
 import { say } from '../nvm/messages.ts'
 import { collectAward, fetchIncome, releaseAward } from './actions.ts'
 import { readAssetOrUnits } from './asset.ts'
-import { fundOf, knownAssets, sources } from './fund.ts'
+import { fundOf, sources } from './fund.ts'
 
 const PAGE = '#/decisions/commons'
 
@@ -33,8 +33,9 @@ async function findAwardDuty({ chain, account, now }: DutyContext, awardId: Hex)
   })
 }
 
+/** Anybody can pay in a false token, so only the manifest's tokens count. */
 async function findIncomeDuties({ chain, readItem }: DutyContext, own: readonly number[]) {
-  const found = (await knownAssets(chain)).flatMap(asset =>
+  const found = [...new Set(Object.values(chain.manifest.assets))].flatMap(asset =>
     own.map(index =>
       readItem(`the income of the commons in ${asset}`, async () => {
         const call = { ...fundOf(chain), functionName: 'incomeOf', args: [asset, index] } as const

@@ -4,7 +4,7 @@ import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover
 import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
 import { budgetField, collectFees, endBudget } from '@nexus/cover/onchain/fees/actions'
 import { readBudget, requireFees } from '@nexus/cover/onchain/fees/budgets'
-import { listEarnings, listUncreditedFees, readFeeEvents } from '@nexus/cover/onchain/fees/earnings'
+import { inListedTokens, listEarnings, listUncreditedFees, readFeeEvents } from '@nexus/cover/onchain/fees/earnings'
 import { type BondLedger, readBondLedger, sinceDeployment } from '@nexus/cover/onchain/operator-bonds/ledger'
 import { say } from '@nexus/cover/onchain/operator-bonds/messages'
 import { operatorField } from '@nexus/cover/onchain/operator-bonds/operator-field'
@@ -53,7 +53,7 @@ export async function findFeeDuties({ chain, account }: DutyContext, ledger: Bon
     ...ledger.bonds.filter(({ payer, version }) => payer === account && version).map(({ operator }) => operator),
   ])
   if (operators.size === 0) return []
-  const events = await readFeeEvents(chain)
+  const events = inListedTokens(chain, await readFeeEvents(chain))
   const found = [...operators].map(async operator => {
     const [earnings, uncredited] = await Promise.all([
       listEarnings(chain, events, operator),

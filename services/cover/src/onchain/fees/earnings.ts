@@ -3,7 +3,7 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { type Asset, assetAt } from '../asset.ts'
+import { type Asset, assetAt, isListedAsset } from '../asset.ts'
 import { type BondLedger, NO_END, sinceDeployment } from '../operator-bonds/ledger.ts'
 import { readSignedAnchors, type SignedAnchor } from '../operator-bonds/signers.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -25,6 +25,11 @@ export interface Earnings {
   earnedAssets: bigint
   /** Of those, what is not collected. */
   dueAssets: bigint
+}
+
+/** Anybody can open a budget in a false token, which could flood a list, pose as money, or fail every read. */
+export function inListedTokens({ manifest }: Readable, events: FeeEvents): FeeEvents {
+  return events.filter(({ args }) => !('asset' in args) || isListedAsset(manifest, args.asset))
 }
 
 /** One for each token in which the operator has earned. */

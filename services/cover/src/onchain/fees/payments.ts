@@ -6,7 +6,7 @@ import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
-import { type Asset, assetAt } from '../asset.ts'
+import { type Asset, assetAt, isListedAsset } from '../asset.ts'
 import { createClientReader } from '../client-reader.ts'
 import { coverPoolsOf } from '../pools/read.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -66,14 +66,22 @@ async function readOpenings(network: Readable) {
 export function readDueFees(network: Readable, operator: Address): Promise<{ asset: Asset; assets: bigint }[]> {
   return reading(async () => {
     const tokens = new Set((await readOpenings(network)).map(({ args }) => args.asset))
-    const due = [...tokens].map(async token => {
-      const assets = await network.client.readContract({
-        ...requireFees(network),
-        functionName: 'dueOf',
-        args: [token, operator],
+    // Anybody can open a budget in a false token. It must not keep real fees from their operator, so it comes last.
+    const isListed = (token: Address) => isListedAsset(network.manifest, token)
+    const describe = (address: Address): Promise<Asset> =>
+      assetAt(network, address).catch(error =>
+        isListed(address) ? Promise.reject(error) : { address, symbol: 'units', decimals: 0 },
+      )
+    const due = [...tokens]
+      .sort((a, b) => Number(isListed(b)) - Number(isListed(a)))
+      .map(async token => {
+        const assets = await network.client.readContract({
+          ...requireFees(network),
+          functionName: 'dueOf',
+          args: [token, operator],
+        })
+        return assets > 0n ? [{ asset: await describe(token), assets }] : []
       })
-      return assets > 0n ? [{ asset: await assetAt(network, token), assets }] : []
-    })
     return (await Promise.all(due)).flat()
   })
 }
