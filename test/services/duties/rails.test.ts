@@ -144,6 +144,15 @@ describe('the duties of a rail', () => {
     for (const who of [ben, dan, guardian]) expect(await waiting(who)).to.deep.equal([])
   })
 
+  it('stay readable after a plain call to the treasury', async () => {
+    const calls = JSON.stringify([{ to: rail.treasury, data: '0x' }])
+    const proposal = await act(ana, 'rail.propose', { calls, description: 'Nothing but a call' })
+    await pass(proposal)
+    await world.clock.moveTo(await timeOf('proposalEta', proposal))
+    await fulfil(ben, 'rail.execute')
+    expect(await waiting(ben)).to.deep.equal([])
+  })
+
   it('warn a member of her removal, and then those who had delegated to her', async () => {
     await world.act(cleo, 'rail', 'delegate', dan.address, '--percent', '60')
     expect(await refusal(cleo, 'rail.delegate', { to: ana.address, percent: '41' })).to.include('more than your whole')

@@ -47,7 +47,7 @@ async function findInEvents({ client, manifest }: Network, rails: readonly Rail[
 /** A subsidy, and money for another's round, leave no event that names the treasury in a topic. */
 function findInCalls({ manifest }: Network, { rail, created }: LoggedProposal): Debtor[] {
   return created.calls.flatMap(({ to, data }) => {
-    if (!isAddressEqual(to, rail.treasury)) return []
+    if (!isAddressEqual(to, rail.treasury) || data === '0x') return []
     const { functionName, args } = decodeFunctionData({ abi: railTreasuryAbi, data }) // it was executed, so it is well formed
     if (functionName === 'fundRound') return [{ rail, source: args[0] }]
     const isOfOurPools = functionName === 'subsidise' && args[0] === manifest.contracts?.['CoverPools']
