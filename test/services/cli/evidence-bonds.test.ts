@@ -56,7 +56,8 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
         args: [keeper.address],
       })
     const before = await balance()
-    await w.act(keeper, 'operator', 'leave', '--operator', liar.address, ...options)
+    const left = await w.act(keeper, 'operator', 'leave', '--operator', liar.address, ...options)
+    expect(left.stdout, 'scripts read the label').to.match(/"label": ?"withdraw"/)
     expect((await balance()) - before).to.equal(BOND)
   }
   const claim = (id = policyId) =>

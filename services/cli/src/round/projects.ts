@@ -20,7 +20,7 @@ import { type Input, optional, required } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
 import { type NamedPlan, roleOptions } from '../shared/named-calls.ts'
 import type { ReasonOptions } from '../shared/reason.ts'
-import { publishOption, reasonHashOf, reasonOptions, reasonTextOf } from '../shared/reason.ts'
+import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -134,7 +134,9 @@ interface ProjectInput {
 export const planDecision =
   (functionName: 'disqualify' | 'release', title: string) =>
   async (input: ProjectInput & ReasonOptions & { evidence?: string }, deps: Deps): Promise<NamedPlan> => {
-    const hash = input.evidence === undefined ? await reasonHashOf(input) : parseHash(input.evidence, '--evidence')
+    const { evidence } = input
+    const reason = evidence === undefined ? await reasonTextOf(input) : '' // once: its file can be a pipe
+    const hash = evidence === undefined ? hashReason(reason) : parseHash(evidence, '--evidence')
     const { round } = input
     return planStep(deps.network, round, async view => {
       const { projectId, recipient, contributed } = projectOf(view, input.project)
@@ -142,7 +144,7 @@ export const planDecision =
       const plan =
         functionName === 'release'
           ? await prepareRelease(context, round, projectId, hash)
-          : await disqualifyProject.prepare(context, { round, project: projectId, reason: await reasonTextOf(input) })
+          : await disqualifyProject.prepare(context, { round, project: projectId, reason })
       return {
         title,
         calls: await withPublication(deps, plan, input),

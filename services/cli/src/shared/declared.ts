@@ -30,7 +30,11 @@ export function toCommandPlan(title: Message, { calls, warnings = [], effects = 
     ...calls.map(({ sentence }, n): Row => [`call ${n + 1}`, messageText(sentence)]),
     ...warnings.map((warning): Row => ['warning', messageText(warning)]),
   ]
-  return { calls, effects, text: rows(messageText(title), lines) }
+  // Scripts read the label of a transaction: it names the function, as in all other commands.
+  const named = calls.map(call =>
+    call.label === messageText(call.sentence) ? { ...call, label: call.functionName } : call,
+  )
+  return { calls: named, effects, text: rows(messageText(title), lines) }
 }
 
 export function declaredCommand<Fields extends ActionFields>(
