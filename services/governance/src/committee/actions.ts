@@ -9,9 +9,8 @@ import { operatorField } from '@nexus/cover/onchain/operator-bonds/operator-fiel
 import { planBondPost } from '@nexus/cover/onchain/operator-bonds/post'
 import { type Hex, isAddressEqual } from 'viem'
 import { moduleCall } from '../nvm/module.ts'
-import { openingCall, randomNonce } from '../nvm/open.ts'
-import { encodeRationale } from '../nvm/rationale.ts'
-import { readSeats } from '../seats.ts'
+import { requireOwnSeat } from '../nvm/own-seat.ts'
+import { planProposal } from '../nvm/propose.ts'
 import { planNextCommittee } from './next.ts'
 import { listProposedCommittees, type ProposedCommittee } from './proposed.ts'
 
@@ -34,14 +33,15 @@ export const proposeCommittee = defineAction({
     start: timeField(say('startField')),
     reason: reasonField(say('reasonField')),
   },
-  async plan({ chain, account }, { members, start, reason }) {
-    const seat = (await readSeats(chain)).find(({ owner }) => isAddressEqual(owner, account))
-    if (!seat || seat.lapsed) throw refusal('no-seat', say('proposeWho'), { account })
-    const calls = [await planNextCommittee(chain, { operators: members, activeFrom: start })]
-    const rationale = encodeRationale({ rationale: reason })
-    const proposal = { seatId: seat.seatId, nonce: randomNonce(), calls, ...rationale, citedAeps: [] }
+  async plan(context, { members, start, reason }) {
+    await requireOwnSeat(context)
+    const calls = [await planNextCommittee(context.chain, { operators: members, activeFrom: start })]
+    const opening = await planProposal(context, { calls, rationale: reason })
     const sentence = say('proposeCall', { count: members.length, start: { at: start } })
-    return { calls: [actionCall(sentence, openingCall(chain, proposal))], effects: { members, activeFrom: start } }
+    return {
+      calls: opening.calls.map(call => actionCall(sentence, call)),
+      effects: { ...opening.effects, members, activeFrom: start },
+    }
   },
 })
 

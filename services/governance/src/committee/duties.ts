@@ -13,6 +13,7 @@ import { say } from '@nexus/cover/onchain/operator-bonds/messages'
 import { readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
+import { seatsOf } from '../nvm/own-seat.ts'
 import { readSeats } from '../seats.ts'
 import { announceCommittee, postBond, proposeCommittee } from './actions.ts'
 import type { ProposedCommittee } from './proposed.ts'
@@ -24,8 +25,7 @@ export const committeeDutyKinds = {
 } as const satisfies Record<string, DutyKind>
 
 export const holdsSeat = async ({ chain, account }: DutyContext): Promise<boolean> =>
-  chain.manifest.governance !== undefined &&
-  (await readSeats(chain)).some(({ owner, lapsed }) => owner === account && !lapsed)
+  chain.manifest.governance !== undefined && seatsOf(await readSeats(chain), account).some(({ lapsed }) => !lapsed)
 
 /** For each member, and for whoever paid its last bond. */
 export async function findBondDuties(

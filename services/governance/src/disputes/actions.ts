@@ -12,10 +12,10 @@ import {
 import { hashField, reasonField } from '@nexus/cover/onchain/actions/fields'
 import { amountValue, type Message, refusal } from '@nexus/cover/onchain/actions/message'
 import { hashReason, planReason } from '@nexus/cover/onchain/actions/reasons'
+import { toSender } from '@nexus/cover/onchain/actions/sender'
 import { isApproval } from '@nexus/cover/onchain/approval'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
-import { toAccount } from 'viem/accounts'
+import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { prepareCommitteeHold } from './committee-holds.ts'
 import { say } from './messages.ts'
 import { prepareDispute, prepareHold } from './open.ts'
@@ -23,13 +23,6 @@ import { refusing } from './refusing.ts'
 import { quoteHearing } from './ruling.ts'
 import { prepareDisputeSettlement } from './settle.ts'
 import type { DisputeCost } from './view.ts'
-
-/** It only simulates, which needs neither a key nor the client's `chain`. */
-const toSender = ({ chain, account }: ActionContext): Sender => ({
-  network: chain as Sender['network'],
-  account: toAccount(account),
-  abi: [],
-})
 
 /** Gives each call of a bonded step its sentence, and adds the reason. */
 async function planBonded(

@@ -6,16 +6,11 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { unpackHeader } from '@nexus/kit/report'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
-import type { Abi, Address, Hex } from 'viem'
+import type { Address, Hex } from 'viem'
+import { pickEvents } from '../nvm/pick-events.ts'
 
 /** Endpoints limit the topics of one request. */
 const PACKS_PER_REQUEST = 100
-
-const pickEvents = <const A extends Abi, const Name extends string>(abi: A, names: readonly Name[]) =>
-  abi.filter(
-    (item): item is Extract<A[number], { type: 'event'; name: Name }> =>
-      item.type === 'event' && names.some(name => name === item.name),
-  )
 
 const abi = [
   ...pickEvents(evidenceRegistryAbi, [
