@@ -1,11 +1,12 @@
 /** All that those who rule, sign or object need to know about one pack. */
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { HistoryEntry } from '@nexus/cover/onchain/actions/reasons'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/cover/onchain/asset'
 import { readAccusationReward, readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader, SmallChainReader } from '@nexus/runtime/chain-reader'
 import type { Address, Hex } from 'viem'
+import { readAssetOrUnits } from '../commons/asset.ts'
 import { type CoverAtStake, listCoversAtStake, readEarlyPayoutAt } from './covers.ts'
 import { listRulingDecisions, type OpenRuling, readOpenRulings } from './decisions.ts'
 import { readPackHistory } from './history.ts'
@@ -112,7 +113,9 @@ export async function readDisputeReport(chain: ChainReader, aepId: Hex): Promise
     ])
     const paysEarly = standing.isOpen && covers.some(({ paysDuringDispute }) => paysDuringDispute)
     return {
-      covers: await Promise.all(covers.map(async cover => ({ ...cover, unit: await assetAt(chain, cover.asset) }))),
+      covers: await Promise.all(
+        covers.map(async cover => ({ ...cover, unit: await readAssetOrUnits(chain, cover.asset) })),
+      ),
       paysEarlyAt: paysEarly ? await readEarlyPayoutAt(chain, aepId) : undefined,
       signerBond: terms && terms.bondAssets > 0n ? { assets: terms.bondAssets, asset: terms.asset } : null,
       disputerAssets: bonds[0]?.eventName === 'DisputeBonded' ? bonds[0].args.bondAssets : 0n,

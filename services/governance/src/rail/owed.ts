@@ -2,7 +2,7 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
 import { type PlannedCollection, planCollection } from '@nexus/cover/onchain/pools/collect'
 import { coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readEvents } from '@nexus/runtime/events'
@@ -89,4 +89,16 @@ export async function planFetching(
   if (isAddress(source, { strict: false })) return planRefund(network, source, treasury)
   const due = await planCollection(network, treasury, { poolId: source, capitalOnly: false })
   return due.assets > 0n ? due : null
+}
+
+/** The same, only in the manifest's tokens. Anybody can give a treasury a cover in a false one, which need not even be readable. */
+export async function planListedFetching(network: Network, debtor: Debtor): Promise<PlannedCollection | null> {
+  const { client, manifest } = network
+  const { source } = debtor
+  const pool = isAddress(source, { strict: false })
+    ? null
+    : await client.readContract({ ...coverPoolsOf(manifest), functionName: 'poolOf', args: [BigInt(source)] })
+  if (pool && !isListedAsset(manifest, pool.asset)) return null
+  const due = await planFetching(network, debtor)
+  return due && isListedAsset(manifest, due.asset.address) ? due : null
 }

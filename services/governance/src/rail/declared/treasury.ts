@@ -3,13 +3,13 @@ import { transferCall } from '@nexus/chain/token'
 import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
 import { type ActionField, amountField, optionalField } from '@nexus/cover/onchain/actions/fields'
 import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
-import { type Asset, findAsset, isListedAsset, readBalance } from '@nexus/cover/onchain/asset'
+import { type Asset, findAsset, readBalance } from '@nexus/cover/onchain/asset'
 import { isAddress } from 'viem'
 import type { Network, Rail } from '../../contracts.ts'
 import { readLoggedProposals } from '../activity.ts'
 import { readBudget } from '../budget.ts'
 import { say } from '../messages.ts'
-import { findDebtors, planFetching } from '../owed.ts'
+import { findDebtors, planFetching, planListedFetching } from '../owed.ts'
 import { resolveRail } from '../read.ts'
 import { checkCall, numberOf, railField, senderOf } from './common.ts'
 
@@ -62,9 +62,9 @@ export const collect = defineAction({
     const planned = debtors
       .filter(({ source }) => input.source === undefined || source.toLowerCase() === input.source)
       .map(async ({ source }) => {
-        const due = await planFetching(chain, { rail, source })
-        // Anybody can open a pool in a false token, so such a pool must be named.
-        if (!due || (input.source === undefined && !isListedAsset(chain.manifest, due.asset.address))) return []
+        // A pool in a token that the manifest does not list must be named.
+        const due = await (input.source === undefined ? planListedFetching : planFetching)(chain, { rail, source })
+        if (!due) return []
         const amount = amountValue(due.assets, due.asset)
         const values = { ...numberOf(rail), amount, source: isAddress(source) ? { account: source } : source }
         return due.calls.map(call => ({ ...call, sentence: say('fetchCall', values) }))

@@ -1,7 +1,6 @@
 /** The duties of the members of rails, of their delegates and envoys, and of guardians. */
 import { type Duty, type DutyArea, type DutyContext, toDuty } from '@nexus/cover/onchain/actions/duty'
 import { amountValue } from '@nexus/cover/onchain/actions/message'
-import { isListedAsset } from '@nexus/cover/onchain/asset'
 import type { Rail } from '../../contracts.ts'
 import { type LoggedProposal, mayBeOpen, readLoggedProposals } from '../activity.ts'
 import { numberOf } from '../declared/common.ts'
@@ -10,7 +9,7 @@ import { propose, remove } from '../declared/propose.ts'
 import { requestRecovery } from '../declared/recovery.ts'
 import { fund } from '../declared/treasury.ts'
 import { say } from '../messages.ts'
-import { findDebtors, planFetching } from '../owed.ts'
+import { findDebtors, planListedFetching } from '../owed.ts'
 import { isVoter, type Part, readParts } from '../parts.ts'
 import { hasVoteToken } from '../roster.ts'
 import { kinds } from './kinds.ts'
@@ -24,8 +23,8 @@ const joined = async (found: readonly Promise<Duty[] | undefined>[]): Promise<Du
 async function findMoneyDuties(context: DutyContext, rails: readonly Rail[], proposals: readonly LoggedProposal[]) {
   const { chain, readItem } = context
   const found = (await findDebtors(chain, rails, proposals)).map(async ({ rail, source }) => {
-    const due = await readItem(`what ${source} owes rail ${rail.id}`, () => planFetching(chain, { rail, source }))
-    if (!due || !isListedAsset(chain.manifest, due.asset.address)) return [] // anybody can open a pool in a false token
+    const due = await readItem(`what ${source} owes rail ${rail.id}`, () => planListedFetching(chain, { rail, source }))
+    if (!due) return []
     const duty = toDuty(kinds.collect, `${rail.id}:${source}`, {
       task: say('fetchTask', { ...numberOf(rail), amount: amountValue(due.assets, due.asset) }),
       ifSilent: say('fetchSilent'),
