@@ -8,7 +8,8 @@ import type { Duty } from '@nexus/cover/onchain/actions/duty'
 import { messageText, Refusal } from '@nexus/cover/onchain/actions/message'
 import { railsOf } from '@nexus/governance/contracts'
 import { railArea } from '@nexus/governance/rail/duties/area'
-import { findRail, type Rail } from '@nexus/governance/rail/read'
+import { operationIdOf } from '@nexus/governance/rail/proposal'
+import { findProposal, findRail, type Rail } from '@nexus/governance/rail/read'
 import { listDuties } from '@nexus/lib/duties/list'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
@@ -148,6 +149,9 @@ describe('the duties of a rail', () => {
     const calls = JSON.stringify([{ to: rail.treasury, data: '0x' }])
     const proposal = await act(ana, 'rail.propose', { calls, description: 'Nothing but a call' })
     await pass(proposal)
+    const id = operationIdOf(await findProposal(chain(), rail, BigInt(proposal)), rail.governor)
+    const book = { address: railsOf(world.manifest).book, abi: railBookAbi } as const
+    await world.rpc.send(admin, { ...book, functionName: 'consent', args: [rail.timelock, id, zeroHash] })
     await world.clock.moveTo(await timeOf('proposalEta', proposal))
     await fulfil(ben, 'rail.execute')
     expect(await waiting(ben)).to.deep.equal([])
