@@ -107,6 +107,7 @@ describe('events', () => {
     'dapp/src/chain/endpoints.ts',
     'dapp/src/chain/events.ts',
     'dapp/src/wallet/contract-wallet.ts', // any event that names an account, so no ABI; the pages' transport splits and caches
+    'services/lib/src/duties/snapshot/snapshot.ts', // it answers such requests, from one scan
     'services/practice/src/sandbox/faulty-endpoint.ts',
     'services/runtime/src/doctor/chain.ts',
     'services/runtime/src/endpoints.ts',

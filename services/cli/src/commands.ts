@@ -118,7 +118,7 @@ export const commands: Record<string, Entry> = {
   },
   duties: {
     job: 'govern',
-    summary: 'List what waits for an account, and what happens if it stays silent',
+    summary: 'List what waits for an account, and until when',
     load: () => import('./duties/command.ts'),
   },
   duty: {

@@ -66,6 +66,6 @@ describe('the commands of operators', () => {
     const { signCheck } = await import('@nexus/cli/station/register/check')
     const { bond } = await import('@nexus/cli/operator/bonds/post')
     expect([end, signCheck, bond].map(build => build().name())).to.deep.equal(['end-budget', 'sign-check', 'bond'])
-    expect(bond().helpInformation()).to.match(/^Usage: bond \[options\] <file\.\.\.>/)
+    expect(bond().helpInformation()).to.match(/^Usage: bond \[options\] \[file\.\.\.]/)
   })
 })

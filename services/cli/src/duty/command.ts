@@ -17,7 +17,7 @@ function parseSetting(text: string): [name: string, value: string] {
 
 const duty = transaction({
   description: 'Do one of your duties, as `nexus duties` prints its command. A reason becomes public for ever.',
-  example: '$DUTY --set choice=yes --set reason="The evidence is final"',
+  example: '$DUTY --set choice=yes --set "reason=The evidence is final"',
   args: { id: required('duty', 'The ID of the duty') },
   options: { set: repeated('name=value', 'A field that the duty leaves open', parseSetting) },
   exportable: true,
