@@ -30,6 +30,8 @@ export type GovernedNetwork = Awaited<ReturnType<typeof startGovernedNetwork>>
 export interface GovernedOptions {
   /** From each lost bond, such as `50 nxUSD`. By default there is none. */
   accuserReward?: string
+  /** Runs commands while the deployer has its powers. */
+  beforeHandOver?(run: (account: Account, ...args: string[]) => Promise<string>): Promise<unknown>
   /** Runs before the hand-over. It returns the owners of those seats that the test accounts shall not hold, by the seat's number. */
   seatOwners?(rpc: LocalRpc): Promise<Readonly<Record<number, Address>>>
 }
@@ -77,6 +79,7 @@ export async function startGovernedNetwork(options: GovernedOptions = {}) {
   const committee = [...operators.map(({ file }) => file), '--active-from', formatUtcSeconds(activeFrom), '--yes']
   for (const { address } of operators) await run(deployer, 'operator', 'bond', ...committee, '--operator', address)
   await run(deployer, 'deploy', 'operators', ...committee)
+  await options.beforeHandOver?.(run)
   const owners = (await options.seatOwners?.(rpc)) ?? {}
   const institutions = SEAT_NAMES.map((name, n) => ({
     name,

@@ -1,4 +1,7 @@
-import { isAddressEqual } from 'viem'
+import { confirmArbitersAction, revokeArbiterAction } from '@nexus/governance/nvm/arbiters'
+import { useState } from 'react'
+import { type Address, isAddressEqual } from 'viem'
+import { ActionButton } from '../actions/action-form.tsx'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { useRailWords } from '../rail/words.ts'
@@ -16,8 +19,13 @@ export function Arbiters() {
   const { say } = useRailWords()
   const safe = useSuite().manifest.governance?.safe
   const { data, pending } = useLive('accredited arbiters', readArbiters)
+  const [leftOut, setLeftOut] = useState<readonly Address[]>([])
   if (!data) return pending
   if (data.length === 0) return null
+  const unconfirmed = data.filter(({ issuer }) => safe && !isAddressEqual(issuer, safe)).map(({ holder }) => holder)
+  const chosen = unconfirmed.filter(holder => !leftOut.includes(holder))
+  const toggle = (holder: Address) =>
+    setLeftOut(leftOut.includes(holder) ? leftOut.filter(one => one !== holder) : [...leftOut, holder])
   return (
     <Card title={say('board.arbiters')}>
       <Table
@@ -37,19 +45,50 @@ export function Arbiters() {
           },
           {
             title: say('board.accredited-by'),
-            cell: ({ issuer }) =>
-              safe && isAddressEqual(issuer, safe) ? (
-                say('board.seats')
-              ) : (
-                <>
-                  <Name address={issuer} />
-                  <br />
-                  <Badge tone="bad">{say('board.unconfirmed')}</Badge>
-                </>
-              ),
+            cell: ({ issuer, holder }) => (
+              <>
+                {safe && isAddressEqual(issuer, safe) ? (
+                  say('board.seats')
+                ) : (
+                  <>
+                    <Name address={issuer} />
+                    <br />
+                    <Badge tone="bad">{say('board.unconfirmed')}</Badge>
+                  </>
+                )}
+                <div className="actions">
+                  <ActionButton
+                    action={revokeArbiterAction}
+                    given={{ arbiter: holder }}
+                    only="wallets"
+                    isOffered={safe !== undefined}
+                  >
+                    <p>
+                      <Name address={holder} />
+                    </p>
+                  </ActionButton>
+                </div>
+              </>
+            ),
           },
         ]}
       />
+      <div className="actions">
+        <ActionButton
+          action={confirmArbitersAction}
+          given={{ arbiters: chosen.join(' ') }}
+          only="wallets"
+          isMain
+          isOffered={unconfirmed.length > 0}
+        >
+          {unconfirmed.map(holder => (
+            <label key={holder} className="arbiter-choice">
+              <input type="checkbox" checked={chosen.includes(holder)} onChange={() => toggle(holder)} />{' '}
+              <Name address={holder} />
+            </label>
+          ))}
+        </ActionButton>
+      </div>
       <p className="source">{say('board.arbiters-note')}</p>
     </Card>
   )

@@ -1,4 +1,5 @@
 import { shownState } from '@nexus/governance/nvm/describe'
+import { isOpenDecision } from '@nexus/governance/nvm/effects'
 import { readDecisionHistory } from '@nexus/governance/nvm/history'
 import { printable } from '@nexus/kit/printable'
 import { lazy, Suspense } from 'react'
@@ -45,7 +46,7 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
       <Split
         aside={<Voting key={id} decision={decision} given={new URLSearchParams(query).get('vote')} voted={voted} />}
       >
-        {next && calls.some(({ sentence }) => sentence?.key === 'committee') && (
+        {isOpenDecision(decision.state) && calls.some(({ sentence }) => sentence?.key === 'committee') && (
           <Suspense>
             <ProposedCommittees decisionId={decision.decisionId} changed={voted} />
           </Suspense>

@@ -6,7 +6,7 @@ import type { DecodedCall } from '@nexus/governance/decode'
 import { withCarried } from '@nexus/governance/effects/from-arguments'
 import { type Listed, listComponents } from '@nexus/governance/registry/component'
 import { readSeat } from '@nexus/governance/seats'
-import type { ReactNode } from 'react'
+import { lazy, type ReactNode } from 'react'
 import { getAddress } from 'viem'
 import { type Evidence, readEvidence } from '../evidence/read.ts'
 import { indexTitle, indexValue } from '../index/phrases.ts'
@@ -25,6 +25,12 @@ const CONTRACTS =
 
 /** A proposer can encode a larger time than its type holds. Formatting that would throw, and hide the veto. */
 const MAX_TIME = 2 ** 40
+
+/** Apart, because it needs the texts of rounds. */
+const NewRound = lazy(() => import('./round-terms.tsx').then(one => ({ default: one.NewRound })))
+
+const opensRound = ({ contract, function: signature }: DecodedCall): boolean =>
+  /^(RoundFactory|RailTreasury)\.openRound\(/.test(`${contract}.${signature}`)
 
 export function Subjects({ calls }: { calls: readonly DecodedCall[] }) {
   const { say, locale } = useRailWords()
@@ -86,6 +92,9 @@ export function Subjects({ calls }: { calls: readonly DecodedCall[] }) {
       {rows.some(Boolean) && <Facts isAmounts rows={rows} />}
       {all.filter(opensRail).map(call => (
         <NewRail key={call.data} call={call} />
+      ))}
+      {[...all, ...all.flatMap(({ consentsTo = [] }) => consentsTo)].filter(opensRound).map(call => (
+        <NewRound key={call.data} call={call} />
       ))}
     </>
   )

@@ -71,6 +71,8 @@ export function Voting({ decision, given, voted }: VotingProps) {
       signed={signed.keep}
     />
   )
+  const late = decision.effects.warnings.find(({ kind }) => /^(misses-|dispute-ended)/.test(kind))
+  const aepId = decision.calls.flatMap(({ args }) => args).find(({ name }) => name === 'aepId')?.value
   const about = { given: { decision: decisionId }, changed: voted }
   return (
     <Card
@@ -85,10 +87,19 @@ export function Voting({ decision, given, voted }: VotingProps) {
     >
       <Tally decision={decision} seatCount={decision.seats.length} />
       <ul className="standing">
-        {standing(words, decision).map(sentence => (
-          <li key={sentence}>{sentence}</li>
-        ))}
+        {late ? (
+          <li>
+            <Said message={sayOfNvm('tooLate')} />
+          </li>
+        ) : (
+          standing(words, decision).map(sentence => <li key={sentence}>{sentence}</li>)
+        )}
       </ul>
+      {late && typeof aepId === 'string' && (
+        <a className="button main" href={`#/evidence/${aepId}`}>
+          <Said message={sayOfNvm('toReading')} />
+        </a>
+      )}
       {signed.texts.map(text => (
         <SignedVote key={text} decision={decision} text={text} voted={voted} />
       ))}

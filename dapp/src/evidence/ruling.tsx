@@ -66,6 +66,7 @@ export function Ruling({ report, changed }: Omit<ReportProps, 'evidence'>) {
   return (
     <Card title={say(stakes ? 'ruling.title' : 'hearing.title')}>
       <p key={text}>{text}</p>
+      {report.timing && ruler.data && <p>{render(report.timing)}</p>}
       <Links links={links} />
       {ruler.error !== undefined && ruler.pending}
       {awaitsRuler && !account && <p className="source">{say('ruling.sign-in')}</p>}

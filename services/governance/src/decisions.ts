@@ -16,9 +16,11 @@ import {
   type Constraints,
   deadlineOf,
   isMoot,
+  isTooLate,
   readConstraints,
   restedVotesNeeded,
   restingSeatsText,
+  voteDeadlineOf,
 } from './nvm/constraints.ts'
 import { MOST_SEATS } from './seats.ts'
 
@@ -208,7 +210,7 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
   const isOver = state === 'executed' || state === 'killed' || state === 'expired'
   const calls = await decodeCalls(asNvmReads(network), proposal.calls)
   const view = {
-    ...(isOver ? {} : await readConstraints(network, className, calls)),
+    ...(isOver ? {} : await readConstraints(network, className, calls, decision.openedAt)),
     ...{ id, class: className, rule, state, tally, contextHash, proposal },
     ...{ openedAt: decision.openedAt, openedTx: opened.tx, expiresAt: decision.expiresAt },
     quorumAt: decision.quorumAt || null,
@@ -240,20 +242,22 @@ type Standing = Pick<DecisionView, 'state' | 'rule' | 'tally' | 'readyAt' | 'exp
 
 /** The remaining steps, in words. */
 export function remainsOf(standing: Standing): string {
-  const { state, rule, tally, readyAt, expiresAt } = standing
+  const { state, rule, tally, readyAt } = standing
   if (isMoot(standing)) return 'no vote: the finding was executed or overruled already'
+  if (isTooLate(standing)) return 'no vote: it cannot be executed before the deadline of its calls'
   const vetoes = rule.vetoes - tally.veto.length
   const killed = canBeVetoed(rule)
     ? `${vetoes} more ${vetoes === 1 ? 'veto kills' : 'vetoes kill'} it`
     : 'no veto stops it'
   const deadline = deadlineOf(standing)
-  const until = `${formatUtcSeconds(deadline)}${deadline < expiresAt ? ', from when anyone can execute the finding' : ''}`
+  const until = `${formatUtcSeconds(deadline)}${deadline === standing.overrules?.executableAt ? ', from when anyone can execute the finding' : ''}`
+  const voteEnd = standing.due ? formatUtcSeconds(voteDeadlineOf(standing)) : until
   const rested = restedVotesNeeded(standing, tally.yes)
   if (rested > 0)
     return `${rested} more yes before ${until}: a pause needs 2 seats that are not resting, or 4 in all (resting: ${restingSeatsText(standing)}); ${killed}`
   switch (state) {
     case 'open':
-      return `${rule.yes - tally.yes.length} more yes before ${until}; ${killed}`
+      return `${rule.yes - tally.yes.length} more yes before ${voteEnd}; ${killed}`
     case 'passed':
       return `waits until ${formatUtcSeconds(readyAt ?? 0)}, dissent makes it longer; ${killed}`
     case 'ready':

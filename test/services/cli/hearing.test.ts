@@ -410,7 +410,8 @@ describe('rulings and hearings on evidence (long)', () => {
       const reminders = await watched(aepId, /^(vote|finding)/)
       expect(reminders.map(({ kind }) => kind)).to.have.members(['vote-soon', 'finding-soon'])
       const reminder = (wanted: string) => reminders.find(({ kind }) => kind === wanted)?.message
-      expect(reminder('vote-soon')).to.include(`seat 2 until ${deadline}`)
+      const anHourEarlier = formatUtcSeconds(Date.parse(deadline) / 1_000 - 3_600)
+      expect(reminder('vote-soon')).to.include(`seat 2 until ${anHourEarlier}`)
       expect(reminder('finding-soon'))
         .to.include(`nexus nvm vote --decision ${effects.decisionId}`)
         .and.not.to.include('--overrule')

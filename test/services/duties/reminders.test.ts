@@ -25,6 +25,7 @@ describe('the reminders of a duty', () => {
   it('do not come without a deadline, or after it', () => {
     expect(follow(everyMinute(DAY), () => null)).to.deep.equal(['0 began'])
     expect(follow(everyMinute(DAY), () => -HOUR)).to.deep.equal(['0 began'])
+    expect(follow([0, 8 * DAY, 9 * DAY], () => 8 * DAY)).to.deep.equal(['0 began'])
     expect(follow(everyMinute(DAY), now => now)).to.deep.equal(['0 began'])
   })
 

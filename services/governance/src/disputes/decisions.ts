@@ -10,7 +10,7 @@ import { governanceOf } from '../contracts.ts'
 import { stateNames } from '../decision.ts'
 import type { Finding } from './ruling-calls.ts'
 
-const abi = parseAbi([
+export const rulingAbi = parseAbi([
   'function voidDisputed(bytes32, bytes32)',
   'function rule(bytes32, bool, bytes32)',
   'function extendDispute(bytes32, bytes32)',
@@ -39,6 +39,8 @@ export interface RulingDecision extends Ruling {
 export interface OpenRuling extends RulingDecision {
   /** It has enough votes, and waits for its delay or its execution. */
   hasPassed: boolean
+  /** Unix seconds. Null until it has passed. */
+  readyAt: number | null
   /** One bit for each seat. */
   yes: number
 }
@@ -48,7 +50,7 @@ export const holdSubject = (configVersion: number, operator: Address): string =>
 
 function decode(data: Hex) {
   try {
-    return decodeFunctionData({ abi, data })
+    return decodeFunctionData({ abi: rulingAbi, data })
   } catch {
     return undefined // a proposer can write any bytes
   }
@@ -109,13 +111,13 @@ export async function readOpenRulings(
   decisions: readonly RulingDecision[],
 ): Promise<OpenRuling[]> {
   const read = decisions.map(async decision => {
-    const { state, yes } = await client.readContract({
+    const { state, yes, readyAt } = await client.readContract({
       ...moduleOf(manifest),
       functionName: 'decisionOf',
       args: [decision.id],
     })
     const hasPassed = stateNames[state] === 'passed' || stateNames[state] === 'ready'
-    return hasPassed || stateNames[state] === 'open' ? [{ ...decision, hasPassed, yes }] : []
+    return hasPassed || stateNames[state] === 'open' ? [{ ...decision, hasPassed, yes, readyAt: readyAt || null }] : []
   })
   return (await Promise.all(read)).flat()
 }

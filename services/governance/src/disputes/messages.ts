@@ -90,6 +90,10 @@ export const say = defineMessages('dispute', {
     'This decision would wait {delay} for vetoes, but the dispute ends on {end}. Take 14 more days first, or void now and slash afterwards.',
   isDisputed: 'The reading {pack} is disputed.',
   ruleTask: 'Check it, and rule. If it is a lie, void and slash it: that voids its copies too.',
+  lastMoment: '“{ruling}” needs its votes by {time}.',
+  slashTooLate:
+    'It is too late for “Void and slash”. If the reading is false, press Void now, and slash the signers afterwards.',
+  checkRuleTask: 'Check it, and rule.',
   upheldBySilence: 'Without a ruling, the reading is upheld on {time}, and pays.',
   paysEarly: 'A pool that pays during disputes can pay on it from {time}, and its holders keep that money.',
   decisionOpen: 'Decision {decision} on this is open, and says: {ruling}. If you agree, vote there, and open no other.',

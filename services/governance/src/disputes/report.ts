@@ -1,5 +1,6 @@
 /** All that those who rule, sign or object need to know about one pack. */
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
+import type { Message } from '@nexus/cover/onchain/actions/message'
 import type { HistoryEntry } from '@nexus/cover/onchain/actions/reasons'
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { readAccusationReward, readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
@@ -21,6 +22,7 @@ import {
   readStanding,
   type Standing,
 } from './standing.ts'
+import { describeTiming, missesDispute, readDelays } from './timing.ts'
 import { type DisputeView, viewDispute } from './view.ts'
 
 export interface Stakes {
@@ -45,6 +47,8 @@ export interface DisputeReport {
   stakes: Stakes | null
   /** The open decisions that can still be carried out. */
   decisions: OpenRuling[]
+  /** The last moment for each ruling, while the seats decide its dispute. */
+  timing: Message | null
   /** The signers' bonds answer for it, and no ruling or proof has found them at fault. */
   isLiable: boolean
   /** Its state allows a slashing without a voiding. */
@@ -122,11 +126,13 @@ export async function readDisputeReport(chain: ChainReader, aepId: Hex): Promise
     }
   }
 
-  const [history, stakes, open] = await Promise.all([
+  const [history, stakes, open, delays] = await Promise.all([
     readPackHistory(chain, { log, pack, standing, decisions }),
     isContested ? readStakes() : null,
     readOpenRulings(chain, decisions),
+    standing.isOpen ? readDelays(chain, aepId) : {},
   ])
+  const timing = { ...standing, delays, now }
   const count = (...names: ('BondReturned' | 'BondForfeited' | 'DisputerRewarded')[]) =>
     eventsNamed(log, ...names).filter(({ args }) => args.aepId === aepId).length
   const isBondDue = view.bondOutcome?.kind === 'returned' && count('BondReturned', 'BondForfeited') < bonds.length
@@ -145,7 +151,8 @@ export async function readDisputeReport(chain: ChainReader, aepId: Hex): Promise
     history,
     objection: history.find(({ what }) => what.key === say('step.disputed').key),
     stakes,
-    decisions: open.filter(isPossible),
+    decisions: open.filter(one => isPossible(one) && !missesDispute(one, timing)),
+    timing: view.decidedBy === 'institutions' ? describeTiming(timing, open) : null,
     isLiable: liability !== null && !atFault,
     isSuspect: suspect,
     isAtFault: atFault,

@@ -82,6 +82,9 @@ async function planForSeat(
     one => one.kind === wanted?.kind && one.subject === wanted.subject,
   )
   const [open] = await readOpenRulings(chain, same)
+  const [{ delaySeconds }, now] = await Promise.all([ruleOf(chain, await classOf(chain, calls)), readNow(chain)])
+  if (endsAt !== undefined && (open?.readyAt ?? now + delaySeconds) >= endsAt)
+    throw refusal('too-late', say('tooSlow', { delay: { seconds: delaySeconds }, end: { at: endsAt } }))
   if (open && (open.hasPassed || open.yes & (1 << seatId)))
     throw refusal('already-proposed', say('alreadyProposed', { decision: open.id }), { decisionId: open.id })
   const voting = say('voteCall', { seat: seatId, ruling })
@@ -90,9 +93,6 @@ async function planForSeat(
     return { ...vote, calls: vote.calls.map(call => (call.isOptional ? call : actionCall(voting, call))) }
   }
 
-  const [{ delaySeconds }, now] = await Promise.all([ruleOf(chain, await classOf(chain, calls)), readNow(chain)])
-  if (endsAt !== undefined && now + delaySeconds >= endsAt)
-    throw refusal('too-late', say('tooSlow', { delay: { seconds: delaySeconds }, end: { at: endsAt } }))
   const { calls: planned, effects } = await planProposal(context, { calls, rationale: reason, votesYes: true })
   const sentences = [say('proposeCall', { ruling }), voting]
   const worded = planned.map((call, n) => actionCall(sentences[n] ?? call.sentence, call))

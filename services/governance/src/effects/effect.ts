@@ -32,6 +32,7 @@ export type Change =
 /** Calls count from 1. */
 export type Warning =
   | { kind: 'not-simulated' | 'seats-differ' | 'commitment' | 'finding-ended' }
+  | { kind: 'misses-dispute' | 'dispute-ended' | 'misses-date' }
   | { kind: 'finding-deadline'; time: string }
   | { kind: 'resting'; seats: string }
   | { kind: 'duplicate'; decision: Hex }

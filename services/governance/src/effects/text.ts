@@ -55,6 +55,12 @@ export const effectTexts = {
   'finding-deadline':
     'This must be executed before {time}. From then on anyone can execute the finding, and its signers lose their bonds.',
   'finding-ended': 'The finding was executed or overruled already. Nothing is left to overrule.',
+  'misses-dispute':
+    'This comes too late: the dispute ends before this decision can be carried out. On the reading’s page, press Void, or take 14 more days.',
+  'dispute-ended':
+    'This can no longer be carried out: the dispute is over. If the reading was a lie, slash the signers on its page.',
+  'misses-date':
+    'This comes too late: a deadline of its calls passes before it can be carried out. Propose it again, with more time.',
   resting:
     'This pause needs 2 seats that are not resting, or 4 in all. These seats rest after an earlier pause: {seats}.',
   duplicate:

@@ -2,11 +2,25 @@
 import { type Hex, isAddressEqual } from 'viem'
 import type { ClassName } from '../class-table.ts'
 import type { Network } from '../contracts.ts'
+import type { DecisionView } from '../decisions.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { OverruledFindings } from '../disputes/overruling.ts'
 import { type RestingSeat, readRestingSeats } from '../emergencies.ts'
+import { lastVoteAt } from './last-vote.ts'
+
+/** A deadline of the calls themselves. Times are unix seconds. */
+export interface Due {
+  /** After the end of a `dispute` or a `date`, a call reverts. After that of `bonds`, it takes nothing. */
+  cause: 'dispute' | 'date' | 'bonds'
+  /** Exclusive. 0 for a dispute that is over. */
+  at: number
+  /** When this was read. */
+  now: number
+}
 
 export interface Constraints {
+  /** Only while a decision is open whose calls have a deadline. */
+  due?: Due
   /** Only while a decision that overrules findings is open. */
   overrules?: OverruledFindings
   /** For each contract that an open emergency pauses, the seats in their cooldown. Only if there are any. */
@@ -16,7 +30,25 @@ export interface Constraints {
 export const isOverruling = ({ contract, function: signature }: DecodedCall): boolean =>
   contract === 'EvidenceHearings' && /^overrule(All)?\(/.test(signature ?? '')
 
+const MAY_BE_DUE =
+  /^(voidDisputed|rule|extendDispute|declareCulpable|openRound|announce(Configuration)?|extendPause|consent)\(/
+
+/** @param openedAt none for a draft */
 export async function readConstraints(
+  network: Network,
+  className: ClassName,
+  calls: readonly DecodedCall[],
+  openedAt?: number,
+): Promise<Constraints> {
+  const mayBeDue = calls.some(call => MAY_BE_DUE.test(call.function ?? ''))
+  const [others, due] = await Promise.all([
+    readRestsAndFindings(network, className, calls),
+    mayBeDue ? import('./due.ts').then(({ readDue }) => readDue(network, calls, openedAt)) : undefined,
+  ])
+  return due ? { ...others, due } : others
+}
+
+async function readRestsAndFindings(
   network: Network,
   className: ClassName,
   calls: readonly DecodedCall[],
@@ -37,9 +69,37 @@ export async function readConstraints(
 /** The findings that the decision would overrule have been executed or overruled. */
 export const isMoot = ({ overrules }: Constraints): boolean => overrules?.executableAt === null
 
-/** When the decision must be executed: before it expires, and before anyone can execute a finding that it overrules. */
-export const deadlineOf = ({ overrules, expiresAt }: Constraints & { expiresAt: number }): number =>
-  Math.min(expiresAt, overrules?.executableAt ?? expiresAt)
+const callsEndAt = ({ overrules, due }: Constraints): number =>
+  Math.min(overrules?.executableAt ?? Number.POSITIVE_INFINITY, due?.at ?? Number.POSITIVE_INFINITY)
+
+/** When the decision must be executed: before it expires, before its calls are due, and before anyone can execute a finding that it overrules. */
+export const deadlineOf = (view: Constraints & { expiresAt: number }): number =>
+  Math.min(view.expiresAt, callsEndAt(view))
+
+type Timed = Constraints &
+  Pick<DecisionView, 'state' | 'rule' | 'readyAt'> & {
+    tally?: Partial<Record<'yes' | 'no' | 'veto', readonly number[]>>
+  }
+
+/** With the dissent so far, as in the module. */
+function delayOf({ rule, tally }: Timed): number {
+  const dissents = (tally?.no?.length ?? 0) + (tally?.veto?.length ?? 0)
+  return rule.delaySeconds + Math.min(dissents * rule.dissentSeconds, rule.mostDissentSeconds)
+}
+
+/** When the decision must have its votes. */
+export const voteDeadlineOf = (view: Timed & { expiresAt: number }): number =>
+  Math.min(view.expiresAt, lastVoteAt(callsEndAt(view), delayOf(view)))
+
+/** A call would revert by the time that the decision can be executed. */
+export function isTooLate(view: Timed): boolean {
+  const { due, readyAt } = view
+  return due !== undefined && due.cause !== 'bonds' && Math.max(due.now, readyAt ?? due.now + delayOf(view)) >= due.at
+}
+
+/** Nobody needs to act on it. A late decision that has passed stays open to vetoes until its deadline, because that can move. */
+export const isFutile = (view: Timed): boolean =>
+  isMoot(view) || (isTooLate(view) && (view.state === 'open' || (view.due?.now ?? 0) >= (view.due?.at ?? 0)))
 
 /** As in the module: a pause needs two seats that are not resting, or any four. */
 const [RESTED_SEATS, ANY_SEATS] = [2, 4]

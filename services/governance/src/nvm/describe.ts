@@ -20,13 +20,13 @@ import { effectsInArguments } from '../effects/read.ts'
 import { readMoney, type Transfer } from '../money.ts'
 import { textIn } from '../published-text.ts'
 import { readEach } from '../read-each.ts'
-import { type Constraints, deadlineOf, isMoot, restedVotesNeeded } from './constraints.ts'
+import { type Constraints, deadlineOf, isFutile, restedVotesNeeded, voteDeadlineOf } from './constraints.ts'
 import { isOpenDecision, readDecisionEffects } from './effects.ts'
 
 export interface DecisionStep {
   /** Seats `vote`; then all `wait` for the delay; then anyone can `execute`. */
   kind: 'vote' | 'wait' | 'execute'
-  /** Unix seconds, exclusive. Dissent makes a wait longer. An overruling ends when its finding can be executed, and works until that happens. */
+  /** Unix seconds, exclusive. A vote ends early enough for the deadline of the calls. Dissent makes a wait longer. An overruling ends when its finding can be executed, and works until that happens. */
   endsAt: number
   yesNeeded: number
   /** How many more vetoes kill the decision; null if it cannot be vetoed. */
@@ -38,7 +38,7 @@ export interface DecisionDescription {
   class: ClassName
   rule: Rule
   state: StateName
-  /** Null once the decision is executed, killed or expired, or the finding that it overrules has ended. */
+  /** Null once the decision is executed, killed or expired, the finding that it overrules has ended, or it is too late for its calls. */
   next: DecisionStep | null
   /** The next step in English. */
   nextText: string
@@ -86,12 +86,13 @@ export function nextStep(
   view: Pick<DecisionView, 'state' | 'rule' | 'tally' | 'readyAt' | 'expiresAt'> & Constraints,
 ): DecisionStep | null {
   const { state, rule, tally, readyAt, expiresAt } = view
-  if (isMoot(view)) return null
+  if (isFutile(view)) return null
   const endsAt = deadlineOf(view)
   const vetoesToKill = canBeVetoed(rule) ? rule.vetoes - tally.veto.length : null
   const rested = restedVotesNeeded(view, tally.yes)
   if (rested > 0) return { kind: 'vote', endsAt, yesNeeded: rested, vetoesToKill }
-  if (state === 'open') return { kind: 'vote', endsAt, yesNeeded: rule.yes - tally.yes.length, vetoesToKill }
+  if (state === 'open')
+    return { kind: 'vote', endsAt: voteDeadlineOf(view), yesNeeded: rule.yes - tally.yes.length, vetoesToKill }
   if (state === 'passed') return { kind: 'wait', endsAt: readyAt ?? expiresAt, yesNeeded: 0, vetoesToKill }
   if (state === 'ready') return { kind: 'execute', endsAt, yesNeeded: 0, vetoesToKill }
   return null

@@ -6,6 +6,7 @@ import { commonsKinds, findCommonsDuties } from '../commons/duties.ts'
 import { commentOnNip, submitNip, withdrawNip } from '../nips/actions.ts'
 import { componentKindsOfDuty, findComponentDuties } from '../registry/duties.ts'
 import { readSeats } from '../seats.ts'
+import { arbitersKind, findArbiterDuties, revokeArbiterAction } from './arbiters.ts'
 import { relayAction, withdrawAction } from './ballot-actions.ts'
 import { consentKinds, findConsentDuties } from './consents.ts'
 import { decisionKinds, findDecisionDuties } from './decision-duties.ts'
@@ -42,6 +43,7 @@ async function findGovernanceDuties(context: DutyContext): Promise<Duty[]> {
       'the terms': async () => findTermDuties(context, active, seats, await queue()),
       'the proposals of rails': async () => findConsentDuties(context, await queue()),
       'the list of complaints': () => findRulingDuties(context),
+      'the arbiters': async () => findArbiterDuties(context, await queue()),
       'the stops': () => findPauseDuties(context),
     }),
   })
@@ -51,6 +53,7 @@ const kinds = [
   ...decisionKinds,
   ...seatKinds,
   pauseKind,
+  arbitersKind,
   ...consentKinds,
   ...rulingKinds,
   ...commonsKinds,
@@ -63,6 +66,7 @@ export const nvmDuties: DutyArea = {
   actions: [
     ...new Set(kinds.map(({ action }) => action)),
     relayAction,
+    revokeArbiterAction,
     withdrawAction,
     nameStandInAction,
     extendPauseAction,

@@ -18,7 +18,14 @@ import { answerOf, type Check } from '../effects/simulate.ts'
 import { readMoney } from '../money.ts'
 import { safeAbi } from '../safe-abi.ts'
 import { withConsents } from './consent-effects.ts'
-import { type Constraints, isMoot, readConstraints, restedVotesNeeded, restingSeatsText } from './constraints.ts'
+import {
+  type Constraints,
+  isMoot,
+  isTooLate,
+  readConstraints,
+  restedVotesNeeded,
+  restingSeatsText,
+} from './constraints.ts'
 
 export interface ProposedDecision extends Proposed, Constraints {
   class: ClassName
@@ -45,9 +52,19 @@ export async function readDecisionEffects(network: Network, decision: ProposedDe
     check,
   }))
   const effects = withConstraints(decision, await withConsents(network, calls, simulated))
+  if (isTooLate(decision)) return asTooLate(decision, effects)
   const has = (...kinds: Warning['kind'][]) => effects.warnings.some(({ kind }) => kinds.includes(kind))
   if (!check || has('reverts', 'not-simulated')) return effects
   return { ...effects, constitution: has('constitution') ? 'refuses' : 'allows' }
+}
+
+function asTooLate({ due, tally }: ProposedDecision, effects: CallEffects): CallEffects {
+  const others = effects.warnings.filter(({ kind }) => kind !== 'reverts')
+  // A draft can still be changed, and the contract's error says what is wrong with it.
+  if (!tally && others.length < effects.warnings.length) return effects
+  const ofDispute = due?.at === 0 ? 'dispute-ended' : 'misses-dispute'
+  const kind = due?.cause === 'dispute' ? ofDispute : 'misses-date'
+  return { ...effects, simulation: 'fails', warnings: [{ kind }, ...others] }
 }
 
 /** The simulation sees neither who voted nor what others can do first. */

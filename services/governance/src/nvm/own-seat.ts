@@ -4,7 +4,7 @@ import { refusal } from '@nexus/cover/onchain/actions/message'
 import { type Address, isAddressEqual } from 'viem'
 import type { DecisionView } from '../decisions.ts'
 import { readSeats, type SeatView } from '../seats.ts'
-import { type Constraints, isMoot, restedVotesNeeded } from './constraints.ts'
+import { type Constraints, isFutile, isMoot, restedVotesNeeded } from './constraints.ts'
 import type { SeatHolder } from './holder.ts'
 import { say } from './messages.ts'
 
@@ -53,10 +53,11 @@ export async function requireOwnSeat(context: ActionContext): Promise<OwnSeat> {
 
 /** Whether a decision still waits for the vote of a seat. */
 export function awaitsSeat(
-  decision: Pick<DecisionView, 'state' | 'tally'> & Constraints,
+  decision: Pick<DecisionView, 'state' | 'tally'> & Partial<Pick<DecisionView, 'rule'>> & Constraints,
   { seatId, lapsed }: SeatView,
 ): boolean {
-  const { state, tally } = decision
-  const needsVotes = (state === 'open' && !isMoot(decision)) || restedVotesNeeded(decision, tally.yes) > 0
+  const { state, tally, rule } = decision
+  const isOver = rule ? isFutile({ ...decision, rule, readyAt: null }) : isMoot(decision)
+  const needsVotes = (state === 'open' && !isOver) || restedVotesNeeded(decision, tally.yes) > 0
   return needsVotes && !lapsed && !Object.values(tally).flat().includes(seatId)
 }

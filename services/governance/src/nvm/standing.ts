@@ -100,7 +100,11 @@ export async function readQueue(network: Network, now: number, readItem: ReadIte
     const asked = rules.get(standing.class) ?? ruleOf(network, standing.class)
     rules.set(standing.class, asked)
     const [rule, calls] = await Promise.all([asked, decodeCalls(reading, proposal.calls)])
-    const next = nextStep({ ...standing, rule, ...(await readConstraints(network, standing.class, calls)) })
+    const next = nextStep({
+      ...standing,
+      rule,
+      ...(await readConstraints(network, standing.class, calls, standing.openedAt)),
+    })
     return next ? { ...standing, proposal, calls, next } : standing
   }
 

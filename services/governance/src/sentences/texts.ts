@@ -66,7 +66,8 @@ export const callSentences = {
   overruleAll:
     'overrule all waiting findings of arbiters against committee {configVersion}: its operators keep their bonds, and the readings stay void',
   committee: 'let any {quorum} of these operators sign evidence from {activeFrom}: {operators}',
-  culpable: 'take the bond of {assets} from each operator who signed the reading {reading}: {operators}',
+  culpable:
+    'take the bond of {assets} from each operator who signed the reading {reading}: {operators}; this closes their committee, so measuring stops until the next one starts',
   liftHold: 'lift the hold of {operator} on the evidence of committee {configVersion}; that operator keeps its bond',
   punishHold: 'lift the hold of {operator} on the evidence of committee {configVersion}, and take its bond of {assets}',
   backPool: 'let the bonds of operators compensate the pool {pool} for false evidence',

@@ -8,6 +8,7 @@ import type { Hex } from 'viem'
 import { listProposedCommittees } from '../../committee/proposed.ts'
 import { readAnsweringBonds, readFindingHoldEnd } from '../../grievance/finding.ts'
 import { deciderOf, type HearingView } from '../../grievance/hearing.ts'
+import { lastVoteAt } from '../../nvm/last-vote.ts'
 import { listCommitteeHolds } from '../committee-holds.ts'
 import { readEarlyPayoutAt } from '../covers.ts'
 import { holdSubject, type OpenRuling, type Ruling, type RulingDecision, readOpenRulings } from '../decisions.ts'
@@ -15,6 +16,7 @@ import { eventsNamed } from '../log.ts'
 import { say } from '../messages.ts'
 import { findings } from '../ruling-calls.ts'
 import { findClosing, hasSuccessor, isSuspect, readLiability } from '../standing.ts'
+import { describeTiming, missesDispute, readDelays } from '../timing.ts'
 import { type Case, type CaseContext, isRunning, REPORTED_SECONDS, readHearingEnd } from './case.ts'
 import { kinds } from './kinds.ts'
 
@@ -26,12 +28,13 @@ const both = (first: Message, second: Message | false | null | undefined): Messa
   second ? say('both', { first, second }) : first
 
 /** Votes that are split between two decisions pass neither. So the one that has passed comes first, and then the oldest. */
+const pickRuling = (open: readonly OpenRuling[]) => open.find(({ hasPassed }) => hasPassed) ?? open[0]
+
 async function findOpenRuling(
   { chain, decisions }: SeatContext,
   isWanted: (ruling: Ruling) => boolean,
 ): Promise<OpenRuling | undefined> {
-  const open = await readOpenRulings(chain, decisions.filter(isWanted))
-  return open.find(({ hasPassed }) => hasPassed) ?? open[0]
+  return pickRuling(await readOpenRulings(chain, decisions.filter(isWanted)))
 }
 
 const RULING_NAMES = {
@@ -86,9 +89,17 @@ async function findDisputeDuty(context: SeatContext, one: Case): Promise<Duty> {
   const pack = { pack: aepId }
   if (decidedBy === 'institutions') {
     const isFinding = (kind: string) => kind !== 'slash' && findings.some(finding => finding === kind)
-    const decision = await findOpenRuling(context, ({ kind, subject }) => subject === aepId && isFinding(kind))
-    const task = decision ? say('isDisputed', pack) : both(say('isDisputed', pack), say('ruleTask'))
-    return toDuty(kinds.rule, aepId, { ...facts, ...leadTo(decision, task, page) })
+    const ofPack = context.decisions.filter(({ kind, subject }) => subject === aepId && isFinding(kind))
+    const [open, delays] = await Promise.all([readOpenRulings(chain, ofPack), readDelays(chain, aepId)])
+    const timing = { delays, finalAt, canBeExtended, now }
+    const decision = pickRuling(open.filter(ruling => !missesDispute(ruling, timing)))
+    const delay = decision && !decision.hasPassed ? delays[decision.kind] : undefined
+    const deadline = delay === undefined ? facts.deadline : Math.min(facts.deadline, lastVoteAt(finalAt, delay))
+    const canSlash = !missesDispute({ kind: 'voidAndSlash', readyAt: null }, timing)
+    const asked = both(say('isDisputed', pack), !decision && say(canSlash ? 'ruleTask' : 'checkRuleTask'))
+    const led = leadTo(decision, asked, page)
+    const task = both(led.task, !decision?.hasPassed && describeTiming(timing, open))
+    return toDuty(kinds.rule, aepId, { ...facts, deadline, task, page: led.page })
   }
   if (hearing) {
     const decision = await findOpenRuling(context, ({ kind, subject }) => subject === aepId && kind === 'extend')
@@ -112,7 +123,10 @@ async function findSlashDuty(context: SeatContext, one: Case): Promise<Duty[]> {
   if (!liability) return []
   const decision = await findOpenRuling(context, ({ kind, subject }) => subject === aepId && kind === 'slash')
   const task = say(state === 'void' ? 'slashVoidTask' : 'slashUpheldTask', { pack: aepId })
-  const facts = { ifSilent: say('keepBonds'), deadline: liability.until, input: { aepId, finding: 'slash' } }
+  const { until } = liability
+  const delay = until === null || decision?.hasPassed ? undefined : (await readDelays(context.chain, aepId)).slash
+  const deadline = until === null || delay === undefined ? until : lastVoteAt(until, delay)
+  const facts = { ifSilent: say('keepBonds'), deadline, input: { aepId, finding: 'slash' } }
   return [toDuty(kinds.slash, aepId, { ...facts, ...leadTo(decision, task, page) })]
 }
 

@@ -36,7 +36,7 @@ export function nextNotice(
   const fresh = { since: now, deadline, reminders: 0 }
   if (!told) return { occasion: 'began', told: fresh }
   if (hasMoved(told, deadline, now)) return { occasion: 'moved', told: fresh }
-  if (deadline === null || told.deadline === null || told.deadline <= told.since) return { told }
+  if (deadline === null || told.deadline === null || told.deadline <= told.since || deadline <= now) return { told }
   const leads = listLeads(told.deadline - told.since)
   // A watcher that was down sends only the last reminder that is due.
   const reminders = leads.filter(lead => deadline - now <= lead).length

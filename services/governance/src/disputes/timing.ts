@@ -1,0 +1,65 @@
+/** Until when the seats can give each ruling: a decision's delay must end before the dispute does. */
+import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
+import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import type { Message } from '@nexus/cover/onchain/actions/message'
+import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { type Address, encodeFunctionData, type Hex, zeroHash } from 'viem'
+import { lastVoteAt } from '../nvm/last-vote.ts'
+import { rulingAbi as abi, type OpenRuling } from './decisions.ts'
+import { say } from './messages.ts'
+import type { Standing } from './standing.ts'
+
+/** In seconds, by the kind of ruling. Empty before the hand-over. */
+export type Delays = Partial<Record<OpenRuling['kind'], number>>
+
+export async function readDelays({ client, manifest }: SmallChainReader, aepId: Hex): Promise<Delays> {
+  const { governance, operatorBonds, registry, contracts } = manifest
+  if (!governance) return {}
+  const call = (functionName: 'voidDisputed' | 'extendDispute' | 'declareCulpable', to: Address) => ({
+    to,
+    value: 0n,
+    data: encodeFunctionData({ abi, functionName, args: [aepId, zeroHash] }),
+  })
+  const target = contracts?.['EvidenceHearings'] ?? registry
+  const voiding = call('voidDisputed', target)
+  const slashing = operatorBonds && call('declareCulpable', operatorBonds)
+  const kinds = {
+    void: [voiding],
+    uphold: [{ ...voiding, data: encodeFunctionData({ abi, functionName: 'rule', args: [aepId, true, zeroHash] }) }],
+    extend: [call('extendDispute', target)],
+    ...(slashing && { voidAndSlash: [voiding, slashing], slash: [slashing] }),
+  }
+  const read = Object.entries(kinds).map(async ([kind, calls]) => {
+    const table = { address: governance.actionClasses, abi: actionClassesAbi } as const
+    const actionClass = await client.readContract({ ...table, functionName: 'classOf', args: [calls] })
+    const module = { address: governance.nvm, abi: nexusValidationModuleAbi } as const
+    return [kind, (await client.readContract({ ...module, functionName: 'ruleOf', args: [actionClass] })).delaySeconds]
+  })
+  return Object.fromEntries(await Promise.all(read))
+}
+
+export interface Timing extends Pick<Standing, 'finalAt' | 'canBeExtended'> {
+  delays: Delays
+  now: number
+}
+
+/** Whether a decision that needs the open dispute cannot be executed before that ends. */
+export function missesDispute({ kind, readyAt }: Pick<OpenRuling, 'kind' | 'readyAt'>, timing: Timing): boolean {
+  const delay = kind === 'slash' ? undefined : timing.delays[kind]
+  return delay !== undefined && (readyAt ?? timing.now + delay) >= timing.finalAt
+}
+
+/** The last moment of each ruling that can still come in time, and what to do in place of one that cannot. */
+export function describeTiming(timing: Timing, open: readonly OpenRuling[]): Message | null {
+  const { delays, finalAt, canBeExtended } = timing
+  const isInTime = (kind: OpenRuling['kind']) => !missesDispute({ kind, readyAt: null }, timing)
+  const hasPassed = open.some(one => one.kind === 'voidAndSlash' && one.hasPassed && !missesDispute(one, timing))
+  const isLate = !hasPassed && !isInTime('voidAndSlash')
+  const moments = (['voidAndSlash', 'uphold', 'void', 'extend'] as const).flatMap(kind => {
+    const delay = delays[kind]
+    if (delay === undefined || !isInTime(kind) || (kind === 'extend' && !canBeExtended)) return []
+    return say('lastMoment', { ruling: say(kind), time: { at: lastVoteAt(finalAt, delay) } })
+  })
+  const [first, ...others] = [...(isLate ? [say('slashTooLate')] : []), ...moments]
+  return first ? others.reduce((all, second) => say('both', { first: all, second }), first) : null
+}
