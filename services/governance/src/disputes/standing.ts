@@ -7,6 +7,8 @@ import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { type Hex, zeroHash } from 'viem'
 import { type DisputeLog, eventsNamed, type SignedPack } from './log.ts'
 
+type StateReader = Pick<SmallChainReader, 'manifest'> & { client: Pick<SmallChainReader['client'], 'readContract'> }
+
 /** As in AnchorFlags. */
 const [UPHELD, EXTENDED] = [8, 32]
 /** The registry's end of a committee without a successor. */
@@ -24,7 +26,7 @@ export interface Standing {
   hasTimedOut: boolean
 }
 
-export async function readStanding({ client, manifest }: SmallChainReader, aepId: Hex): Promise<Standing> {
+export async function readStanding({ client, manifest }: StateReader, aepId: Hex): Promise<Standing> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const [{ finalAt, flags }, stateNumber] = await client.readContract({
     ...registry,
@@ -42,7 +44,7 @@ export const endOrNull = (time: bigint): number | null => (time >= NO_END ? null
 
 /** Until when a committee's bonds answer for its packs; `until` is null while it has no end. Null if none do now. */
 export async function readLiability(
-  { client, manifest }: SmallChainReader,
+  { client, manifest }: StateReader,
   configVersion: number,
   now: number,
 ): Promise<{ until: number | null } | null> {
