@@ -7,9 +7,9 @@ import './duties.css'
 
 function Count({ account }: { account: Address }) {
   const { say, locale } = useMineWords()
-  const { data, error } = useDuties(account)
+  const { data, error, outdated } = useDuties(account)
   const count = data?.duties.length ?? 0
-  const isUnread = data ? data.unread.length > 0 : error !== undefined
+  const isUnread = data ? data.unread.length > 0 || outdated === 'failed' : error !== undefined
   if (count === 0 && !isUnread) return null
   const description = isUnread ? say('duties.count-unread') : say('duties.count', { count })
   // The link keeps its name, and gets the count as its description.

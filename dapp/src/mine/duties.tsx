@@ -10,6 +10,8 @@ import { useSuite } from '../chain/suite.tsx'
 import { findHandedOver } from '../complaint/handed-over.ts'
 import { Badge } from '../ui/badge.tsx'
 import { Card } from '../ui/layout.tsx'
+import { Loading } from '../ui/loading.tsx'
+import { retryAllFailed } from '../ui/read.ts'
 import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
 import { toCalendar } from './calendar.ts'
@@ -97,6 +99,19 @@ function Unread({ items, retry }: { items: readonly UnreadItem[]; retry(): void 
   )
 }
 
+/** @param readAt unix milliseconds */
+function Outdated({ readAt }: { readAt: number }) {
+  const { say, locale } = useMineWords()
+  return (
+    <div role="alert" className="warning">
+      <p key={readAt}>{say('duties.outdated', { time: formats.moment(locale, readAt / 1_000) })}</p>
+      <button type="button" onClick={retryAllFailed}>
+        {say('problem.retry')}
+      </button>
+    </div>
+  )
+}
+
 function CalendarLink({ account, duties, now }: { account: Address; duties: readonly Duty[]; now: number }) {
   const words = useMineWords()
   const say = useSay()
@@ -129,9 +144,10 @@ const NONE: readonly Duty[] = []
 export function Duties({ account }: { account: Address }) {
   const { say } = useMineWords()
   const isOwn = useOwnAccount()?.toLowerCase() === account.toLowerCase()
-  const { data, pending, again } = useDuties(account)
+  const { data, pending, again, outdated, readAt } = useDuties(account)
   const { box, rows } = useSteadyRows(data?.duties ?? NONE)
   if (!data) return pending
+  const isEmpty = data.duties.length + data.unread.length === 0
   const title = say(isOwn ? 'duties.title' : 'duties.title-other')
   return (
     <Card
@@ -139,8 +155,10 @@ export function Duties({ account }: { account: Address }) {
       className="duties"
       side={<CalendarLink account={account} duties={data.duties} now={data.now} />}
     >
+      {outdated === 'failed' && <Outdated readAt={readAt} />}
       {data.unread.length > 0 && <Unread items={data.unread} retry={again} />}
-      {data.duties.length + data.unread.length === 0 && <p>{say('duties.none')}</p>}
+      {isEmpty && outdated === 'unconfirmed' && <Loading />}
+      {isEmpty && !outdated && <p>{say('duties.none')}</p>}
       <div ref={box}>
         {rows.length > 0 && (
           <ul className="rows" aria-label={title}>

@@ -4,6 +4,8 @@ import { useRef } from 'react'
 export interface Read<T> {
   data?: T
   error?: unknown
+  /** `data` is an earlier answer: reading it again has `failed`, or has not ended since the component appeared. */
+  outdated?: 'failed' | 'unconfirmed'
   /** Unix milliseconds, of `data`. */
   readAt: number
   /** Reads again; what is known stays until then. */
@@ -53,7 +55,7 @@ export const keepOnce = async <T>(key: string, read: () => Promise<T>): Promise<
  */
 export function useRead<T>(key: string, read: () => Promise<T>, everyMs?: number): Read<T> {
   const query = queryOf(key, read, everyMs === undefined)
-  const { data, error, dataUpdatedAt } = useQuery(
+  const { data, error, dataUpdatedAt, isFetchedAfterMount } = useQuery(
     {
       ...query,
       refetchInterval: ({ state }) =>
@@ -70,9 +72,15 @@ export function useRead<T>(key: string, read: () => Promise<T>, everyMs?: number
     failed.current = null
     void queries.refetchQueries({ queryKey: query.queryKey })
   }
-  if (data) return { data: data.value, readAt: dataUpdatedAt, again }
+  const isUnconfirmed = everyMs !== undefined && !isFetchedAfterMount
+  const outdated = error === null ? isUnconfirmed && 'unconfirmed' : 'failed'
+  if (data) return { data: data.value, readAt: dataUpdatedAt, again, ...(outdated && { outdated }) }
   return { ...(failed.current?.key === key && { error: failed.current.error }), readAt: 0, again }
 }
+
+/** Most often they failed for one reason. */
+export const retryAllFailed = (): void =>
+  void queries.refetchQueries({ type: 'active', fetchStatus: 'idle', predicate: ({ state }) => state.error !== null })
 
 const live = { queryKey: ['live'], type: 'active' } as const
 

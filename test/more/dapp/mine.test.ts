@@ -96,4 +96,19 @@ describe('what waits for the reader', () => {
     await says('Nothing waits')
     await page.getByRole('link', { name: 'Buy a cover' }).waitFor()
   })
+
+  it('says once that the endpoint is down, and how old the list is that it still shows', async () => {
+    await page.goto(`${site.siteUrl}/#/rounds`)
+    await page.reload() // so that no reading is under way once the menu has its count
+    await count('1')
+    await page.route(site.url, route => route.abort())
+    await page.goto(`${site.siteUrl}/#/mine`)
+    await says('This list could not be read again. It is from')
+    await count('1?')
+    await page.locator('.problem').nth(1).waitFor({ state: 'attached' })
+    expect(await page.locator('.problem:visible').count()).to.equal(1)
+    await page.unroute(site.url)
+    await page.locator('.duties').getByRole('button', { name: 'Try again' }).click()
+    await page.locator('.duties .warning').waitFor({ state: 'detached' })
+  })
 })
