@@ -50,7 +50,9 @@ export function EvidenceChecks({ evidence, isDoubted }: ChecksProps) {
   return (
     <section className="card checks">
       <h2>{say('check.title')}</h2>
-      <p className="source">{say('check.intro')}</p>
+      <p className="source">
+        {say('check.intro')} {say('check.limit')}
+      </p>
       <ol>
         <Step title={say('check.data')} verdict={verdict} isDoubted={isDoubted}>
           {pack && <PackView pack={pack} />}
@@ -85,8 +87,23 @@ function ResultCheck({ evidence: { aepId, feed, anchor }, isDoubted }: ChecksPro
       why={failed ? messageOf(failed) : undefined}
     >
       {computed && <p>{say(isSame ? 'compute.same' : 'compute.differs', { value, signed })}</p>}
+      {computed?.notes.includes('clamped') && (
+        <p>
+          {say('compute.clamped')}{' '}
+          {computed.unclamped &&
+            say('compute.unclamped', {
+              value: `${formats.number(words.locale, computed.unclamped)} ${indexUnit(feed)}`.trim(),
+            })}
+        </p>
+      )}
       {computed && (
-        <Series title={indexName(words, feed)} series={computed.series} at={computed.time} unit={indexUnit(feed)} />
+        <Series
+          title={indexName(words, feed)}
+          series={computed.series}
+          at={computed.time}
+          unit={indexUnit(feed)}
+          isInput={feed.model === 'expression'}
+        />
       )}
       {computed && feed.model === 'plan' && (
         <ul dir="ltr">

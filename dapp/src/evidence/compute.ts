@@ -16,6 +16,8 @@ export interface Computed {
   /** Notes of the method, such as the conditions of a plan. */
   notes: readonly string[]
   leftOut: readonly LeftOut[]
+  /** An expression's value before it was clamped, if the data allow only one. */
+  unclamped?: string | undefined
 }
 
 /**
@@ -27,7 +29,12 @@ export async function computeAgain(pack: Pack, feed: FeedSpec): Promise<Computed
   const method = await loadMethod(pack, feed)
   if (!method) return null
   const { dataset, window } = method
-  const { index, series, quality } = method.model.run(dataset, feed.params, window)
+  const result: IndexResult & { range?: Record<'low' | 'high', string | null> } = method.model.run(
+    dataset,
+    feed.params,
+    window,
+  )
+  const { index, series, quality, range } = result
   return {
     isSame: canonicalJson(index) === canonicalJson(pack.claims.index),
     scaled: index.scaled === null ? null : BigInt(index.scaled),
@@ -35,5 +42,6 @@ export async function computeAgain(pack: Pack, feed: FeedSpec): Promise<Computed
     series,
     notes: quality.flags,
     leftOut: leftOutIn(dataset),
+    unclamped: range?.low && range.low === range.high ? range.low : undefined,
   }
 }

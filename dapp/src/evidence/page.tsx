@@ -38,9 +38,11 @@ function Measurement({ evidence, again }: { evidence: Evidence; again(): void })
     readReport()
   }
   const { aepId, feed, anchor, state, finalAt } = evidence
-  const standing = evidence.isStillHeld ? 'held' : state
+  const standing = evidence.isStillHeld ? 'held' : report?.standing.hasTimedOut ? 'silence' : state
   const hearing = report?.view.hearing?.state
-  const isDoubted = state === 'disputed' || state === 'void' || hearing === 'drawing' || hearing === 'sitting'
+  // Silence answers no objection. Only the report tells it from a ruling.
+  const isUnanswered = state === 'disputed' || (state === 'upheld' && report?.standing.hasTimedOut !== false)
+  const isDoubted = isUnanswered || state === 'void' || hearing === 'drawing' || hearing === 'sitting'
   const value = indexValue(words, feed, anchor.value)
   const name = indexName(words, feed)
   const actions = (

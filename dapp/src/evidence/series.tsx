@@ -10,12 +10,14 @@ interface SeriesProps {
   at: string | null
   /** The unit of the index. */
   unit: string
+  /** The series holds what the method read, which has another unit than the index. */
+  isInput?: boolean
 }
 
 const secondsOf = (time: string) => Date.parse(time) / 1_000
 
 /** The index for each time of the window, such as the rain of each 90 days; a missing value leaves a gap. */
-export function Series({ title, series, at, unit }: SeriesProps) {
+export function Series({ title, series, at, unit, isInput = false }: SeriesProps) {
   const { say, locale } = useEvidenceWords()
   const line = series
     .map(({ time, value }) => [secondsOf(time), value === null ? null : Number(value)] as const)
@@ -23,12 +25,15 @@ export function Series({ title, series, at, unit }: SeriesProps) {
     .sort(([a], [b]) => a - b)
   const values = line.flatMap(([, value]) => value ?? [])
   if (values.length < 3) return null
-  const text = (value: number) => `${formats.number(locale, `${value}`)} ${unit}`.trim()
+  const text = (value: number) => `${formats.number(locale, `${value}`)} ${isInput ? '' : unit}`.trim()
   const result = series.find(({ time, value }) => time === at && value !== null)
   return (
     <Chart
-      title={title}
-      description={say('compute.series', { least: text(Math.min(...values)), most: text(Math.max(...values)) })}
+      title={isInput ? say('compute.input-title') : title}
+      description={say(isInput ? 'compute.input' : 'compute.series', {
+        least: text(Math.min(...values)),
+        most: text(Math.max(...values)),
+      })}
       from={line[0]?.[0] ?? 0}
       to={line.at(-1)?.[0] ?? 0}
       line={line}
