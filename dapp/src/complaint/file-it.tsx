@@ -75,6 +75,7 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
       {isTyped && (
         <AddressField label={say('draft.account')} name="complainant" initial={other ?? ''} changed={setOther} />
       )}
+      {!complainant && <p className="source">{say('draft.to-first')}</p>}
       {complainant && (
         <Sending
           name={`complaint.${hashOf(draft.claim)}`}

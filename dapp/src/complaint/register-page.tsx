@@ -59,7 +59,7 @@ export function RegisterPage() {
       <Split aside={aside}>
         <Card title={say('register.you')}>
           {account ? (
-            <OwnPlace key={account} account={account} amount={amount} listChanged={again} />
+            <OwnPlace key={account} account={account} bondAssets={bondAssets} amount={amount} listChanged={again} />
           ) : (
             <ChooseAccount />
           )}
@@ -82,11 +82,13 @@ export function RegisterPage() {
 
 interface OwnPlaceProps {
   account: Address
+  /** The stake for joining. */
+  bondAssets: bigint
   amount(assets: bigint): string
   listChanged(): void
 }
 
-function OwnPlace({ account, amount, listChanged }: OwnPlaceProps) {
+function OwnPlace({ account, bondAssets, amount, listChanged }: OwnPlaceProps) {
   const { say, locale } = useComplaintWords()
   const { data, again, pending } = useLive(`arbiter ${account}`, async suite => {
     const [standing, { timestamp }] = await Promise.all([readArbiter(suite, account), suite.client.getBlock()])
@@ -118,12 +120,9 @@ function OwnPlace({ account, amount, listChanged }: OwnPlaceProps) {
         ]}
       />
       <div className="actions">
-        <ActionButton
-          {...own}
-          action={joinRegister}
-          isMain
-          isOffered={state === 'absent' && accreditedUntil !== null}
-        />
+        <ActionButton {...own} action={joinRegister} isMain isOffered={state === 'absent' && accreditedUntil !== null}>
+          <Facts rows={[[say('register.stake'), amount(bondAssets)]]} />
+        </ActionButton>
         <ActionButton {...own} action={enlistArbiter} isMain isOffered={state === 'joined' && isDue} />
         <ActionButton {...own} action={releaseStake} isMain isOffered={state === 'left' && isDue} />
         <ActionButton {...own} action={declareConflict} isOffered={isIn} />

@@ -62,7 +62,12 @@ export function Written({ draft, desk }: WrittenProps) {
           ],
         ]}
       />
-      {change}
+      <p>{change}</p>
+      <details>
+        <summary className="button main">{say('draft.file')}</summary>
+        <p>{say('draft.deposit', { amount: formats.amount(locale, desk.depositAssets, desk.asset) })}</p>
+        <FileIt draft={draft} desk={desk} parties={parties.data} filed={again} />
+      </details>
       <h2>{say('draft.helper')}</h2>
       <p>{say('draft.helper-text')}</p>
       <div className="actions">
@@ -84,11 +89,6 @@ export function Written({ draft, desk }: WrittenProps) {
           </ul>
         </>
       )}
-      <details>
-        <summary>{say('draft.file')}</summary>
-        <p>{say('draft.deposit', { amount: formats.amount(locale, desk.depositAssets, desk.asset) })}</p>
-        <FileIt draft={draft} desk={desk} parties={parties.data} filed={again} />
-      </details>
     </article>
   )
 }

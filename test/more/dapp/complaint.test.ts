@@ -243,8 +243,13 @@ describe('complaints and hearings, in the browser', () => {
   after(() => Promise.all([browser?.close(), site?.stop()]))
 
   it('let an accredited person join the register, and go on its list a week later', async () => {
-    const page = await openDuty(newcomer, 'The arbiters, and how to become one')
+    expect(await dutiesOf(newcomer)).to.deep.equal({ join: null })
+    const page = await openDuty(newcomer, /You are accredited as an arbiter\. Join the register, with a stake of 500/)
     await button(page, 'Join the register').click()
+    await page
+      .getByRole('dialog')
+      .getByText(/^500.nxUSD$/)
+      .waitFor()
     await send(page, 'It is done.')
     await sees(page, 'You have joined.')
     await inspectPage(page, 'arbiters')

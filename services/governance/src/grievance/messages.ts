@@ -191,6 +191,8 @@ export const say = defineMessages('complaint', {
   dutyRevealLater: 'Open your vote once all have voted, or from {time}',
   silentPanel: 'You lose {amount} of your stake, and have no vote and no pay.',
   silentReasons: 'Without its reasons, your vote does not count and is not paid.',
+  dutyJoin: 'You are accredited as an arbiter. Join the register, with a stake of {amount}.',
+  silentJoin: 'No case can draw you.',
   dutyEnlist: 'Your first week as an arbiter is over. Go on the list.',
   silentEnlist: 'No new case can draw you, and your stake stays locked.',
   dutyFree: 'You have left the arbiters, and your stake is free. Release it.',

@@ -4,19 +4,19 @@ import { commitBond, giveNotice, keepBond, postBond } from '../actions/bond.ts'
 import { recuseFromHearing } from '../actions/hearing.ts'
 import { recuseFromCase } from '../actions/panel.ts'
 import { fileCase, takeOverCase, withdrawCase } from '../actions/parties.ts'
-import { declareConflict, joinRegister } from '../actions/register.ts'
+import { declareConflict } from '../actions/register.ts'
 import { say } from '../messages.ts'
 import { findOpenCaseDuties, findOutcomes, orderDuties } from './cases.ts'
 import { findHearingDuties } from './hearings.ts'
 import { ARBITERS_PAGE, BOND_PAGE, kinds } from './kinds.ts'
-import { findBondDuties, findCollectDuties, findRegisterDuties, listPayees } from './money.ts'
+import { findBondDuties, findCollectDuties, findJoinDuties, findRegisterDuties, listPayees } from './money.ts'
 import { readParts } from './parts.ts'
 
 async function findDuties(context: DutyContext): Promise<Duty[]> {
   const { chain, account, readItem } = context
   if (!chain.manifest.grievance) return []
-  const { cases, hearings, hasRequestedHearing, hasJoined, hasBond } = await readParts(context)
-  if (cases.length === 0 && !hasRequestedHearing && !hasJoined && !hasBond) return []
+  const { cases, hearings, hasRequestedHearing, hasJoined, wasAccredited, hasBond } = await readParts(context)
+  if (cases.length === 0 && !hasRequestedHearing && !hasJoined && !wasAccredited && !hasBond) return []
   const { token } = await readGrievanceToken(chain)
   const page = hasJoined ? ARBITERS_PAGE : BOND_PAGE
   const found = await Promise.all([
@@ -30,6 +30,8 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
     readItem('the complaints that have ended', () => findOutcomes(context, cases)),
     hasBond ? readItem('the respondent’s bond', () => findBondDuties(context, token)) : [],
     hasJoined ? readItem('the register of arbiters', () => findRegisterDuties(context)) : [],
+    // Who has left the register is not asked to join again.
+    wasAccredited && !hasJoined ? readItem('the arbiter’s credential', () => findJoinDuties(context, token)) : [],
   ])
   return [...cases.flatMap(orderDuties), ...found.flatMap(duties => duties ?? [])]
 }
@@ -44,7 +46,6 @@ export const complaintArea: DutyArea = {
     takeOverCase,
     recuseFromCase,
     recuseFromHearing,
-    joinRegister,
     declareConflict,
     postBond,
     commitBond,

@@ -5,9 +5,10 @@ import type { Unit } from '@nexus/cover/onchain/asset'
 import { type Address, isAddressEqual } from 'viem'
 import { owedTo } from '../accounts.ts'
 import { describeBond } from '../bonds.ts'
+import { arbiterBond } from '../case.ts'
 import { say } from '../messages.ts'
 import { paymentsTo } from '../payments.ts'
-import { readArbiter } from '../register.ts'
+import { readAccreditedUntil, readArbiter } from '../register.ts'
 import { ARBITERS_PAGE, BOND_PAGE, casePage, kinds } from './kinds.ts'
 import type { OwnCase } from './parts.ts'
 
@@ -55,6 +56,15 @@ export async function findBondDuties({ chain, account, now }: DutyContext, token
   const task = say('dutyBond', { amount: amountValue(noticedAssets, token) })
   const facts = { task, ifSilent: say('silentBond'), deadline: null, page: BOND_PAGE, input: { respondent: account } }
   return [toDuty(kinds.releaseBond, `${releasableAt}`, facts)]
+}
+
+export async function findJoinDuties({ chain, account }: DutyContext, token: Unit): Promise<Duty[]> {
+  const [accreditedUntil, { bondAssets }] = await Promise.all([readAccreditedUntil(chain, account), arbiterBond(chain)])
+  if (accreditedUntil === null) return []
+  const task = say('dutyJoin', { amount: amountValue(bondAssets, token) })
+  return [
+    toDuty(kinds.join, account, { task, ifSilent: say('silentJoin'), deadline: null, page: ARBITERS_PAGE, input: {} }),
+  ]
 }
 
 export async function findRegisterDuties({ chain, account, now }: DutyContext): Promise<Duty[]> {

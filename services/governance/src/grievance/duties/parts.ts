@@ -1,8 +1,10 @@
 /** Finds an account's parts in complaints and hearings, with one request. */
+import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import type { DutyContext } from '@nexus/cover/onchain/actions/duty'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAbiItem, type Hex, isAddressEqual } from 'viem'
+import { ARBITRATION } from '../../credentials.ts'
 import { orderKinds } from '../case.ts'
 import { grievanceContracts } from '../contracts.ts'
 
@@ -31,6 +33,8 @@ export interface Parts {
   hearings: Hex[]
   hasRequestedHearing: boolean
   hasJoined: boolean
+  /** It was given a credential of arbitration, which may have ended. */
+  wasAccredited: boolean
   hasBond: boolean
 }
 
@@ -41,6 +45,7 @@ function readCaseEvents({ chain }: DutyContext) {
     address: [
       ...[rail, panels, orders, register, respondents].map(({ address }) => address),
       ...(hearings ? [hearings] : []),
+      ...(chain.manifest.rails ? [chain.manifest.rails.competence] : []),
     ],
     abi: [
       getAbiItem({ abi: rail.abi, name: 'CaseOpened' }),
@@ -50,6 +55,7 @@ function readCaseEvents({ chain }: DutyContext) {
       getAbiItem({ abi: orders.abi, name: 'OrderIssued' }),
       getAbiItem({ abi: orders.abi, name: 'OrderDone' }),
       getAbiItem({ abi: register.abi, name: 'ArbiterJoined' }),
+      getAbiItem({ abi: competenceCredentialsAbi, name: 'CredentialIssued' }),
       getAbiItem({ abi: respondents.abi, name: 'RespondentBonded' }),
       getAbiItem({ abi: evidenceHearingsAbi, name: 'HearingOpened' }),
       getAbiItem({ abi: evidenceHearingsAbi, name: 'HearingClosed' }),
@@ -68,7 +74,7 @@ export async function readParts(context: DutyContext): Promise<Parts> {
   const cases = new Map<bigint, OwnCase>()
   const seated = new Set<bigint>()
   const [requested, open, waiting] = [new Set<Hex>(), new Set<Hex>(), new Set<Hex>()]
-  let [hasJoined, hasBond, hasRequestedHearing] = [false, false, false]
+  let [hasJoined, hasBond, hasRequestedHearing, wasAccredited] = [false, false, false, false]
   for (const event of await readCaseEvents(context)) {
     const one = 'caseId' in event.args ? cases.get(event.args.caseId) : undefined
     switch (event.eventName) {
@@ -99,6 +105,9 @@ export async function readParts(context: DutyContext): Promise<Parts> {
       case 'ArbiterJoined':
         hasJoined ||= is(event.args.arbiter)
         break
+      case 'CredentialIssued':
+        wasAccredited ||= is(event.args.holder) && event.args.field === ARBITRATION
+        break
       case 'RespondentBonded':
         hasBond ||= is(event.args.respondent)
         break
@@ -123,5 +132,5 @@ export async function readParts(context: DutyContext): Promise<Parts> {
     aepId => requested.has(aepId) || (hasSatInHearing && open.has(aepId)),
   )
   const own = [...cases.values()].filter(({ caseId, isParty }) => isParty || seated.has(caseId))
-  return { cases: own, hearings, hasRequestedHearing, hasJoined, hasBond }
+  return { cases: own, hearings, hasRequestedHearing, hasJoined, wasAccredited, hasBond }
 }
