@@ -13,6 +13,12 @@ type EffectMessages = typeof en
 
 const load = textsIn<keyof EffectMessages>(language => import(`./words/${language}.json`))
 
+/** A membership is a token whose ID is its member's address. */
+const isAdmission = (one: Statement): boolean =>
+  one.kind === 'gain' &&
+  one.amount.assets === 1n &&
+  one.amount.token.symbol.endsWith(` #${BigInt(one.account.address)}`)
+
 /** The sentences of commands and e-mails, in the reader's language, with names for accounts and plain words for errors. */
 function useSentences(effects: CallEffects) {
   const { say, locale } = usePageWords(load)
@@ -26,7 +32,7 @@ function useSentences(effects: CallEffects) {
     if (statement.kind === 'finding-deadline')
       values['time'] = formats.moment(locale, Date.parse(statement.time) / 1000)
     if (statement.kind === 'safeguard') values['words'] = sentenceText(railWords, statement.sentence) ?? statement.words
-    return say(statement.kind, values)
+    return say(isAdmission(statement) ? 'member' : statement.kind, values)
   }
   const { warnings, changes } = statementsOf(effects)
   return {

@@ -1,4 +1,5 @@
 import { WAD } from '@nexus/cover/terms/formula'
+import { roundUpToMembers } from '@nexus/governance/rail/roster'
 import { outlookOf, type Turnout } from '@nexus/governance/rail/turnout'
 import { useVotesText } from '../rail/members/use-votes.ts'
 import { useMemberWords } from '../rail/members/words.ts'
@@ -31,7 +32,7 @@ export function ProposalTurnout({ proposal, turnout }: { proposal: Proposal; tur
     label: `${words.say(name)}: ${votesText(votes)}`,
   }))
   const part = formats.percent(locale, all === 0n ? 0n : (cast * WAD) / all)
-  const needed = { votes: votesText(counted), quorum: votesText(quorum) }
+  const needed = { votes: votesText(counted), quorum: votesText(roundUpToMembers(proposal.rail, quorum, counted)) }
   const isActive = proposal.state === 'active'
   return (
     <>
@@ -46,7 +47,10 @@ export function ProposalTurnout({ proposal, turnout }: { proposal: Proposal; tur
         rows={[
           [say('turnout.title'), say('turnout.cast', { votes: votesText(cast), all: votesText(all), part })],
           [words.say('tally.quorum'), say(counted < quorum ? 'turnout.missed' : 'turnout.reached', needed)],
-          isActive && [say('turnout.early'), votesText(superQuorum + ofCredentials)],
+          isActive && [
+            say('turnout.early'),
+            votesText(roundUpToMembers(proposal.rail, superQuorum + ofCredentials, turnout.for)),
+          ],
         ]}
       />
       <p className="source">

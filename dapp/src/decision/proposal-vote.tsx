@@ -2,11 +2,13 @@
 import { readVotingPower } from '@nexus/governance/rail/calls'
 import { cancel, execute, object, queue, vote } from '@nexus/governance/rail/declared/proposal-steps'
 import { isGuardianReplacement } from '@nexus/governance/rail/read'
+import { readDelegate } from '@nexus/governance/rail/roster'
 import { type Address, zeroAddress } from 'viem'
 import { ActionButton, ActionForm } from '../actions/action-form.tsx'
 import { useVotesText } from '../rail/members/use-votes.ts'
 import { useMemberWords } from '../rail/members/words.ts'
 import { useRailWords } from '../rail/words.ts'
+import { Account } from '../ui/account.tsx'
 import { Dialog } from '../ui/dialog.tsx'
 import { useLive } from '../ui/live.tsx'
 import { useOwnAccount, useWalletState } from '../wallet/account.ts'
@@ -38,14 +40,23 @@ export function ProposalVote({ proposal, voting, isCautious, changed }: ButtonsP
   const { data: votes } = useLive(`power ${proposal.operationId} ${account} ${isOpen}`, async suite =>
     account && isOpen ? readVotingPower(suite, proposal, account) : null,
   )
+  const hasNone = votes === 0n
+  const { data: delegate } = useLive(`delegate ${proposal.rail.id} ${account} ${hasNone}`, async suite =>
+    account && hasNone ? readDelegate(suite, proposal.rail, account) : null,
+  )
   const ballot = voting?.ballots.findLast(({ voter }) => voter === account)
-  const isOffered = isOpen && !ballot
+  const isOffered = isOpen && !ballot && !delegate
   const power = votes ? say('ballot.power', { votes: votesText(votes) }) : votes === 0n && say('ballot.none')
   return (
     <>
       {ballot && (
         <p>
           <strong key={ballot.support}>{say(`ballot.${ballot.support}`)}</strong>
+        </p>
+      )}
+      {delegate && (
+        <p>
+          {say('ballot.delegate')} <Account address={delegate} />
         </p>
       )}
       {isOffered && power && <p key={power}>{power}</p>}

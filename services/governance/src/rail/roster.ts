@@ -1,6 +1,6 @@
 /** Who belongs to a rail, who votes for whom, and who asks to join. */
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import type { Address } from 'viem'
+import { type Address, isAddressEqual, zeroAddress } from 'viem'
 import type { Network, Rail } from '../contracts.ts'
 import { readUnit } from '../money.ts'
 import { readLoggedProposals, readMemberships } from './activity.ts'
@@ -10,6 +10,27 @@ import { type JoinRequest, readJoinRequests } from './requests.ts'
 const MEMBER_DECIMALS = 4
 
 export const hasVoteToken = ({ votes, membership }: Pick<Rail, 'votes' | 'membership'>): boolean => votes !== membership
+
+/** The votes that are needed, in whole members, unless the votes so far hold a part of one. */
+export function roundUpToMembers(rail: Pick<Rail, 'votes' | 'membership'>, needed: bigint, cast: bigint): bigint {
+  const member = 10n ** BigInt(MEMBER_DECIMALS)
+  return hasVoteToken(rail) || cast % member !== 0n ? needed : ((needed + member - 1n) / member) * member
+}
+
+/** The other account that holds all of an account's votes now, if one does. */
+export async function readDelegate(
+  { client }: Network,
+  { votes }: Pick<Rail, 'votes'>,
+  account: Address,
+): Promise<Address | null> {
+  const delegate = await client.readContract({
+    address: votes,
+    abi: railMembershipAbi,
+    functionName: 'delegates',
+    args: [account],
+  })
+  return delegate === zeroAddress || isAddressEqual(delegate, account) ? null : delegate
+}
 
 /** The decimals with which people read a rail's votes. */
 export const readVoteDecimals = async (network: Network, rail: Pick<Rail, 'votes' | 'membership'>): Promise<number> =>

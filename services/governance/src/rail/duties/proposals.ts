@@ -16,6 +16,7 @@ import { citedBy, operationIdOf, proposalStates, rationaleOf } from '../proposal
 import { consentFor, evidenceOf, isGuardianReplacement, readGuardianReplacement } from '../read.ts'
 import { outlookOf, readTurnout } from '../turnout.ts'
 import { kinds } from './kinds.ts'
+import { readSubject } from './subject.ts'
 
 const SILENCE = { 'no-quorum': 'silentNoQuorum', passes: 'silentPasses', fails: 'silentFails' } as const
 
@@ -120,7 +121,7 @@ function findGuarding({ now }: DutyContext, { isGuardian }: Part, proposal: Logg
   return [dutyOf(proposal, kinds.guard, facts, readyAt === null ? 'vote' : 'delay')]
 }
 
-export async function findProposalDuties(context: DutyContext, part: Part, proposal: LoggedProposal): Promise<Duty[]> {
+async function findSteps(context: DutyContext, part: Part, proposal: LoggedProposal): Promise<Duty[]> {
   const { chain } = context
   const { rail, created, readyAt } = proposal
   const [index, cited] = await Promise.all([
@@ -140,4 +141,12 @@ export async function findProposalDuties(context: DutyContext, part: Part, propo
   if (readyAt !== null) return [...guarding, ...(await findQueued(context, part, proposal, readyAt))]
   const facts = { task: say('queueTask', numberOf(rail)), ifSilent: say('expires'), deadline: expiryOf(proposal) }
   return isVoter(part) ? [...guarding, dutyOf(proposal, kinds.queue, facts)] : guarding
+}
+
+export async function findProposalDuties(context: DutyContext, part: Part, proposal: LoggedProposal): Promise<Duty[]> {
+  const duties = await findSteps(context, part, proposal)
+  if (duties.length === 0) return []
+  const item = `the subject of proposal ${proposal.created.proposalId}`
+  const act = await context.readItem(item, () => readSubject(context.chain, proposal))
+  return act ? duties.map(duty => ({ ...duty, task: say('taskAbout', { task: duty.task, act }) })) : duties
 }
