@@ -116,8 +116,8 @@ describe('the page of a funding round', () => {
     expect(sent()).to.equal(before + 3) // the attestation, what the round may take, and all gifts
 
     await office.setViewportSize(phoneScreen.viewport)
-    await office.getByRole('button', { name: 'Back' }).first().click()
-    await fill('6', '0.5', '1')
+    await fill('6', '0.5', '1') // the receipt gives way
+    await says(office, 'It adds to any earlier gift.')
     await give()
     await says(office, 'Your 7.50 nxUSD arrived in the round.')
     await office.setViewportSize(desktop.viewport)

@@ -24,12 +24,13 @@ import { isAccepted } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import type { Wallet } from '../wallet/wallets.ts'
 import type { WordedCall } from '../wallet/worded-call.ts'
+import * as formats from '../words/formats.ts'
 import { roundsOn } from './read.ts'
 import { useRoundWords } from './words.ts'
 
 /** Confirms residents as `nexus round attest` does: the same person gets the same pseudonym. */
 export function Attest({ round }: { round: RoundOnChain }) {
-  const { say } = useRoundWords()
+  const { say, locale } = useRoundWords()
   const suite = useSuite()
   const [table, setTable] = useState<readonly Resident[]>()
   const [warnings, setWarnings] = useState<readonly ListWarning[]>([])
@@ -73,13 +74,18 @@ export function Attest({ round }: { round: RoundOnChain }) {
       sentence: sayCall('attestCall', { account: { account } }),
     }))
   }
+  const { contributeFrom, contributeUntil } = round.terms
+  const result =
+    round.timestamp < contributeFrom
+      ? say('run.attested-early', { time: formats.moment(locale, contributeFrom) })
+      : say(round.timestamp >= contributeUntil ? 'run.attested-late' : table ? 'run.attested-all' : 'run.attested')
   return (
     <Action
       button={say('run.attest')}
       text={say('run.attest-text')}
       name={`attest.${round.address}`}
       plan={plan}
-      result={say(table ? 'run.attested-all' : 'run.attested')}
+      result={result}
     >
       <AddressField label={say('run.resident')} name="resident" />
       <Field label={say('run.person')} name="person" isCode />

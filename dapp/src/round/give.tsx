@@ -1,4 +1,5 @@
 import { giveToProjects } from '@nexus/funding/actions/gifts'
+import { useState } from 'react'
 import type { Address } from 'viem'
 import { usePlanner } from '../actions/calls.ts'
 import { sumOf, transfersIn } from '../chain/moved.ts'
@@ -30,6 +31,14 @@ export function Give({ state: { round, asset, tokens }, token, gifts, only, chan
   const sum = [...gifts.values()].reduce((all, assets) => all + assets, 0n)
   const until = formats.moment(locale, terms.contributeUntil)
 
+  // A new amount, like a reload, brings the form back in place of the last receipt.
+  const [form, setForm] = useState({ number: 0, isDone: false })
+  if (form.isDone && sum > 0n) setForm({ number: form.number + 1, isDone: false })
+  function finish(): void {
+    setForm(({ number }) => ({ number, isDone: true }))
+    done()
+  }
+
   async function plan(account: Address): Promise<WordedCall[]> {
     if (sum === 0n) throw new Impossible(say('give.nothing'))
     const texts = [...gifts].map(([projectId, assets]) => `${projectId}=${assets}`)
@@ -38,12 +47,18 @@ export function Give({ state: { round, asset, tokens }, token, gifts, only, chan
   }
   return (
     <>
-      {sum > 0n && <p key={amount(sum)}>{say('give.text', { amount: amount(sum), until })}</p>}
+      {sum > 0n && (
+        <p key={amount(sum)}>
+          {say('give.text', { amount: amount(sum), until })} {say('give.adds')}
+        </p>
+      )}
       <Sending
+        key={form.number}
+        isSameRequest={() => false}
         name={only === undefined ? `give.${address}` : `give.${address}.${only}`}
         plan={plan}
         changed={changed}
-        done={done}
+        done={finish}
         result={logs =>
           say('give.done', { amount: amount(sumOf(transfersIn(logs, { token: given.address, to: [address] }))), until })
         }

@@ -12,11 +12,13 @@ import { useRoundWords } from './words.ts'
 interface MineProps {
   state: RoundState
   account: Address | null
+  /** It has just given, which `state` may not show yet. */
+  hasGiven?: boolean
   changed: () => void
 }
 
 /** The gifts of an account, and how to take them back. */
-export function Mine({ state, account, changed }: MineProps) {
+export function Mine({ state, account, hasGiven = false, changed }: MineProps) {
   const { say } = useRoundWords()
   /** What was just taken back stays, with its result. */
   const shown = useRef(new Set<string>()).current
@@ -29,7 +31,7 @@ export function Mine({ state, account, changed }: MineProps) {
       <p>
         <code>{account}</code>
       </p>
-      {mine.length === 0 && <p>{say('mine.none')}</p>}
+      {mine.length === 0 && !hasGiven && <p>{say('mine.none')}</p>}
       <ul className="list">
         {mine.map(project => (
           <Gift

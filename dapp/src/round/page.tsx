@@ -49,6 +49,11 @@ function RoundScreen({ view, changed }: { view: RoundView; changed: () => void }
   const [token, setToken] = useState(0)
   const [typed, setTyped] = useState<Typed>({})
   const account = useOwnAccount()
+  const [giver, setGiver] = useState<Address | null>()
+  function given(): void {
+    setTyped({})
+    setGiver(account)
+  }
   const [isReportOpen, setReportOpen] = useState(false)
   const gifts = useMemo(() => giftsIn(typed, state, token), [typed, state, token])
   const counted = useDeferredValue(gifts) // a large round takes longer to compute than a key press
@@ -101,9 +106,14 @@ function RoundScreen({ view, changed }: { view: RoundView; changed: () => void }
           <>
             {isOpen && projects.length > 0 && (
               <Card title={say('give.title')}>
-                <Give state={state} token={token} gifts={gifts} changed={changed} done={() => setTyped({})} />
+                <Give state={state} token={token} gifts={gifts} changed={changed} done={given} />
                 <h2>{say('mine.title')}</h2>
-                <Mine state={state} account={account} changed={changed} />
+                <Mine
+                  state={state}
+                  account={account}
+                  hasGiven={giver === null || giver === account}
+                  changed={changed}
+                />
               </Card>
             )}
             <Card title={say('rules.title')}>

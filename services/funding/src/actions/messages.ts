@@ -226,6 +226,7 @@ export const say = defineMessages('round', {
   takesNoPart: 'The project takes no part in the round.',
   checkTask: 'Check the projects and the donors of a round',
   checkSilent: 'The match is computed from all projects and gifts as they stand.',
+  projectPaidTo: '{project} (paid to {recipient})',
   removeGiftTask: 'Refund the gift of the removed donor {account} to project {project}',
   milestoneTask: 'Decide on milestone {number} of {count} of project {project}',
   milestoneSilent: 'All its remaining milestones are released.',

@@ -102,9 +102,33 @@ export function listApplicants(steps: readonly RoundStep[]): Applicant[] {
   return [...byAccount.values()]
 }
 
+/** Latin letters, and the digits, Cyrillic and Greek letters that look like them in either case. */
+const LOOKALIKES = {
+  a: 'аα',
+  b: 'вβ',
+  c: 'с',
+  e: 'еε',
+  h: 'нη',
+  j: 'ј',
+  k: 'кκ',
+  l: 'i1ıіӏι',
+  m: 'мμ',
+  o: '0оο',
+  p: 'рρ',
+  s: 'ѕ',
+  t: 'тτ',
+  x: 'хχ',
+  y: 'у',
+}
+const latinOf = new Map(
+  Object.entries(LOOKALIKES).flatMap(([latin, others]) => [...others].map(one => [one, latin] as const)),
+)
+
 /** What two names share if a reader would take them for the same. */
 export const nameKey = (name: string): string =>
   name
     .normalize('NFKD')
     .toLowerCase()
-    .replace(/[^\p{L}\p{N}]/gu, '') || name
+    .replace(/[^\p{L}\p{N}]/gu, '')
+    .replace(/./gu, character => latinOf.get(character) ?? character)
+    .replaceAll('rn', 'm') || name

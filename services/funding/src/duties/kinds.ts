@@ -4,6 +4,7 @@ import { toDuty } from '@nexus/cover/onchain/actions/duty'
 import type { Message } from '@nexus/cover/onchain/actions/message'
 import { offerCredits, returnCredits } from '../actions/credits.ts'
 import { refundGift, registerAsPerson } from '../actions/gifts.ts'
+import { say } from '../actions/messages.ts'
 import {
   adoptResult,
   collectOwed,
@@ -68,6 +69,14 @@ interface RoundDutyFacts {
   input?: Readonly<Record<string, string>>
 }
 
+/** A number alone tells nobody which project is meant. */
+function withRecipient(task: Message, about: Applicant | undefined): Message {
+  const { project } = task.values
+  if (!about || project === undefined) return task
+  const named = say('projectPaidTo', { project, recipient: { account: about.recipient } })
+  return { ...task, values: { ...task.values, project: named } }
+}
+
 export function roundDuty(
   { part }: RoundContext,
   kind: DutyKind,
@@ -76,7 +85,7 @@ export function roundDuty(
   const project = about && about.projectId !== null && { project: `${about.projectId}` }
   const subject = [part.address, about?.applicant, ...Object.values(input)].filter(Boolean)
   return toDuty(kind, [...new Set(subject)].join(':'), {
-    task,
+    task: withRecipient(task, about),
     ifSilent,
     deadline,
     page: roundPage(part.address, about?.applicant),
