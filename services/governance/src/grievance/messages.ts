@@ -89,7 +89,8 @@ export const say = defineMessages('complaint', {
   stepFinal: 'Make the ruling final',
   stepExecute: 'Execute the finding against the signers',
   publishRound: 'Publish the random number of round {round} of drand.',
-  noSignature: 'The draw needs the signature of round {round} of drand: 96 hex digits, from {url}.',
+  noSignature:
+    'The draw needs the signature of round {round} of drand. Copy its 96 hex digits from {url}, and give them as the signature.',
   commit: 'Decide',
   commitAbout: 'Your vote stays sealed until all have voted, or their time is over. Then you must open it.',
   commitCall: 'Seal your vote: {vote}',
