@@ -299,7 +299,7 @@ describe('a rail whose members only vote, and a keeper (long)', () => {
     await world.act(ana, 'rail', 'recover', 'request', '--reason', 'The residents never vote')
     const [chain, seat] = [{ client: world.rpc.client, manifest: world.manifest }, seats[1]?.address ?? '0x'] as const
     const [duty = expect.fail('no duty')] = await dutiesIn(chain, seat, /^nvm.consentToRecovery/)
-    const deadline = (await world.clock.nowSeconds()) + 60 * DAY
+    const deadline = (await world.clock.nowSeconds()) + 58 * DAY - 3_600 // before the delay, and an hour to execute
     expect(duty).to.include({ deadline, untrusted: 'The residents never vote' })
     const plan = await planDuty(chain, seat, duty, { reason: 'We wrote to them' })
     expect(plan.calls[0]?.label).to.include('Consent to what a rail has decided')

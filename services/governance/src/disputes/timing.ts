@@ -1,9 +1,8 @@
 /** Until when the seats can give each ruling: a decision's delay must end before the dispute does. */
-import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
-import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import type { Message } from '@nexus/cover/onchain/actions/message'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, encodeFunctionData, type Hex, zeroHash } from 'viem'
+import { readDelay } from '../nvm/delay.ts'
 import { lastVoteAt } from '../nvm/last-vote.ts'
 import { rulingAbi as abi, type OpenRuling } from './decisions.ts'
 import { say } from './messages.ts'
@@ -12,8 +11,8 @@ import type { Standing } from './standing.ts'
 /** In seconds, by the kind of ruling. Empty before the hand-over. */
 export type Delays = Partial<Record<OpenRuling['kind'], number>>
 
-export async function readDelays({ client, manifest }: SmallChainReader, aepId: Hex): Promise<Delays> {
-  const { governance, operatorBonds, registry, contracts } = manifest
+export async function readDelays(chain: SmallChainReader, aepId: Hex): Promise<Delays> {
+  const { governance, operatorBonds, registry, contracts } = chain.manifest
   if (!governance) return {}
   const call = (functionName: 'voidDisputed' | 'extendDispute' | 'declareCulpable', to: Address) => ({
     to,
@@ -29,12 +28,7 @@ export async function readDelays({ client, manifest }: SmallChainReader, aepId: 
     extend: [call('extendDispute', target)],
     ...(slashing && { voidAndSlash: [voiding, slashing], slash: [slashing] }),
   }
-  const read = Object.entries(kinds).map(async ([kind, calls]) => {
-    const table = { address: governance.actionClasses, abi: actionClassesAbi } as const
-    const actionClass = await client.readContract({ ...table, functionName: 'classOf', args: [calls] })
-    const module = { address: governance.nvm, abi: nexusValidationModuleAbi } as const
-    return [kind, (await client.readContract({ ...module, functionName: 'ruleOf', args: [actionClass] })).delaySeconds]
-  })
+  const read = Object.entries(kinds).map(async ([kind, calls]) => [kind, await readDelay(chain, calls)])
   return Object.fromEntries(await Promise.all(read))
 }
 

@@ -6,7 +6,8 @@ import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover
 import { idField } from '@nexus/cover/onchain/actions/fields'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
-import { encodeFunctionData, type Hex, isAddressEqual } from 'viem'
+import { type Hex, isAddressEqual } from 'viem'
+import { encodeCall } from '../call.ts'
 import { type Rail, railsOf } from '../contracts.ts'
 import { asRailReads, decodeCalls } from '../decode.ts'
 import { planConsent } from '../rail/consent.ts'
@@ -17,6 +18,8 @@ import { consentFor, findProposal, readProposal, resolveRail } from '../rail/rea
 import { planRecoveryConsent, readRecovery } from '../rail/recovery.ts'
 import { changeLines } from '../watch/lines.ts'
 import { describeAct } from './acts.ts'
+import { readDelay } from './delay.ts'
+import { lastVoteAt } from './last-vote.ts'
 import { say } from './messages.ts'
 import { pickEvents } from './pick-events.ts'
 import { defineProposal } from './propose.ts'
@@ -46,8 +49,7 @@ const recoveryAction = defineProposal({
   fields: { rail: idField(say('rail')) },
   async calls(chain, { rail }, reason) {
     const options = { reasonHash: hashRationale(reason), withdraw: false }
-    const call = await planRecoveryConsent(chain, await resolveRail(chain, rail), options)
-    return [{ to: call.address, value: 0n, data: encodeFunctionData(call) }]
+    return [encodeCall(await planRecoveryConsent(chain, await resolveRail(chain, rail), options))]
   },
 })
 
@@ -100,10 +102,11 @@ async function findConsentDuty({ chain, now }: DutyContext, queue: Queue, rail: 
 async function findRecoveryDuty({ chain }: DutyContext, queue: Queue, rail: Rail, untrusted: string) {
   const found = await readRecovery(chain, rail)
   if (found?.state !== 'requested' || isBeforeSeats(queue, found.recoveryId)) return undefined
+  const call = await planRecoveryConsent(chain, rail, { reasonHash: found.recoveryId, withdraw: false }) // only its class counts
   return toDuty(recovery, found.recoveryId, {
     task: say('recoveryTask', { rail: `${rail.id}` }),
     ifSilent: say('recoverySilent'),
-    deadline: found.deadline,
+    deadline: lastVoteAt(found.deadline, await readDelay(chain, [encodeCall(call)])),
     page: `#/rail/${rail.id}`,
     input: { rail: `${rail.id}` },
     untrusted,
