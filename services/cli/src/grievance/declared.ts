@@ -39,7 +39,7 @@ export async function planAction<Fields extends ActionFields, Plan extends Actio
   // Wrong input is reported before a missing key.
   const hasKey = namesKey(options)
   const account = hasKey ? deps.account.address : zeroAddress
-  const context: CaseContext = { chain: network, account, isDryRun: options.dryRun }
+  const context: CaseContext = { chain: network, account, ignoresBalance: options.dryRun }
   const plan = await reading(() => action.plan(context, input)).catch(error => {
     throw !hasKey && error.code === 'would-revert' ? noKeyError() : error
   })

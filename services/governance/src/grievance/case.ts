@@ -190,6 +190,14 @@ export async function filingCost(chain: SmallChainReader, filer: Address) {
   return { bondAssets, waived, ...assets }
 }
 
+/** A credential counts from the second after its block, so the newest block can still ask for a bond that the next one waives. */
+export async function isWaivedNext(chain: SmallChainReader, filer: Address): Promise<boolean> {
+  const question = { ...grievanceContracts(chain).desk, functionName: 'bondFor', args: [filer] } as const
+  // Not every endpoint knows a pending block. The newest one decides then.
+  const answer = await chain.client.readContract({ ...question, blockTag: 'pending' }).catch(() => null)
+  return answer?.[1] === true
+}
+
 /** The terms a case was opened under. */
 export async function caseTerms(chain: SmallChainReader, caseId: bigint) {
   const { rail, desk } = grievanceContracts(chain)

@@ -12,7 +12,7 @@ import { say } from '../messages.ts'
 
 export interface CaseContext extends ActionContext {
   /** A dry run shows the price also to an account that cannot pay it yet. */
-  isDryRun?: boolean | undefined
+  ignoresBalance?: boolean | undefined
 }
 
 /** Of errors whose last value is a time. */
@@ -85,7 +85,7 @@ export async function planCall(
 
 /** @throws Refusal `would-revert` if the account lacks the money */
 export async function withApproval(
-  { chain, account, isDryRun }: CaseContext,
+  { chain, account, ignoresBalance }: CaseContext,
   call: ActionCall,
   assets: bigint,
 ): Promise<ActionCall[]> {
@@ -93,7 +93,7 @@ export async function withApproval(
   const { token: asset, spender } = await readGrievanceToken(chain)
   const { balance, approval } = await paymentOf(chain, account, { asset, spender, assets })
   const amount = amountValue(assets, asset)
-  if (balance < assets && !isDryRun)
+  if (balance < assets && !ignoresBalance)
     throw refusal('would-revert', sayCommon('lacksMoney', { amount, balance: amountValue(balance, asset) }), {
       reason: 'ERC20InsufficientBalance',
       args: [account, `${balance}`, `${assets}`],

@@ -13,7 +13,7 @@ import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
 import { isAddressEqual, zeroHash } from 'viem'
 import { readGrievanceToken } from '../accounts.ts'
 import { readShortfall } from '../bonds.ts'
-import { caseStanding, caseTerms, filingCost, subjectKinds } from '../case.ts'
+import { caseStanding, caseTerms, filingCost, isWaivedNext, subjectKinds } from '../case.ts'
 import { grievanceContracts } from '../contracts.ts'
 import { say } from '../messages.ts'
 import { remediesOf } from '../ruling.ts'
@@ -66,8 +66,9 @@ export const fileCase = defineAction({
       deposit: amountValue(bondAssets, token),
     })
     const call = { ...grievanceContracts(chain).rail, functionName: 'open', args: [filing] }
+    const payer = !waived && (await isWaivedNext(chain, account)) ? { ...context, ignoresBalance: true } : context
     return {
-      calls: await planCall(context, sentence, call, bondAssets),
+      calls: await planCall(payer, sentence, call, bondAssets),
       warnings: shortage
         ? [say('fewArbiters', { needed: shortage.needed, free: shortage.free })]
         : appealWarning
