@@ -9,6 +9,7 @@ import { stringToHex } from 'viem'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
 import { phone } from '../../dapp/support/screens.ts'
+import { eventually } from '../../support/process.ts'
 
 const HOUR = 3_600
 const DAY = 86_400
@@ -268,9 +269,8 @@ describe('a rail in the browser', () => {
     await press('Yes')
     await press('Continue with Test Wallet')
     await says('Vote on this proposal of rail 1: Yes.')
-    await page.waitForFunction(
-      `Object.values(localStorage).some(kept => /"hash":"0x/.test(kept) && /castVote|voteCall/.test(kept))`,
-    )
+    const isKept = `Object.values(localStorage).some(kept => /"hash":"0x/.test(kept) && /castVote|voteCall/.test(kept))`
+    await eventually('the ballot is kept', async () => (await page.evaluate(isKept)) || undefined)
     await page.reload()
     await press('Yes')
     await says('Vote on this proposal of rail 1: Yes.')
