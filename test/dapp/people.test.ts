@@ -147,7 +147,7 @@ describe('the pages follow people through a season', () => {
     await page.locator('textarea').fill('Three gauges for the upper valley.')
     await page.reload()
     await page.locator('form button.main').click()
-    await says('Three gauges', 'blockquote')
+    await says('Three gauges', '.markdown')
     await says('12.50 nxUSD')
     await press('Continue with Test Wallet')
     const decision = await page.locator('.done a').getAttribute('href')
