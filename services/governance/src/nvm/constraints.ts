@@ -2,7 +2,7 @@
 import { type Hex, isAddressEqual } from 'viem'
 import type { ClassName } from '../class-table.ts'
 import type { Network } from '../contracts.ts'
-import type { DecisionView } from '../decisions.ts'
+import type { StateName } from '../decision.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { OverruledFindings } from '../disputes/overruling.ts'
 import { type RestingSeat, readRestingSeats } from '../emergencies.ts'
@@ -76,10 +76,12 @@ const callsEndAt = ({ overrules, due }: Constraints): number =>
 export const deadlineOf = (view: Constraints & { expiresAt: number }): number =>
   Math.min(view.expiresAt, callsEndAt(view))
 
-type Timed = Constraints &
-  Pick<DecisionView, 'state' | 'rule' | 'readyAt'> & {
-    tally?: Partial<Record<'yes' | 'no' | 'veto', readonly number[]>>
-  }
+interface Timed extends Constraints {
+  state: StateName
+  rule: Record<'delaySeconds' | 'dissentSeconds' | 'mostDissentSeconds', number>
+  readyAt: number | null
+  tally?: Partial<Record<'yes' | 'no' | 'veto', readonly number[]>>
+}
 
 /** With the dissent so far, as in the module. */
 function delayOf({ rule, tally }: Timed): number {
