@@ -10,12 +10,13 @@ export const versionsSchema = z
   .describe('The versions of the models and source adapters that compute it, by their names.')
 export type Versions = z.infer<typeof versionsSchema>
 
-/** Files of the fourth release name no versions, so whatever a file leaves out has these. Never change them. */
+/** Whatever a file leaves out has these: the versions of the fourth release, and the first of any later code. Never change them. */
 const DEFAULT_VERSIONS: Versions = {
   models: {
     'area-yield': '1.0.0',
     delivered: '1.0.0',
     'dry-spell': '1.2.0',
+    expression: '1.0.0',
     'hot-days': '1.0.0',
     learned: '1.0.0',
     plan: '2.0.0',
@@ -41,6 +42,7 @@ const DEFAULT_VERSIONS: Versions = {
     'storm-csv': '2.0.0',
     'temperature-csv': '3.0.0',
     'usgs-geojson': '2.0.0',
+    variables: '1.0.0',
     'yield-csv': '3.0.0',
   },
 }
