@@ -2,12 +2,13 @@
 import { format } from '../../shared/decimal.ts'
 import type { Window } from '../../types.ts'
 import type { Data } from './data.ts'
-import { decide } from './decide.ts'
 import { add, compare, type Exact, ONE, round } from './exact.ts'
 import { load } from './load.ts'
-import { findNeeds } from './needs.ts'
 import type { Rule } from './rule.ts'
 import { argument, listNodes, listVariables, type Node } from './syntax.ts'
+import { decide } from './v2/decide.ts'
+import { findNeeds } from './v2/needs.ts'
+import type { Table } from './v2/table.ts'
 
 /** Without data every outcome is possible, so this finds each stretch that can leave the season. @throws Refusal */
 export function checkPeriod(rule: Rule, window: Window): void {
@@ -15,8 +16,8 @@ export function checkPeriod(rule: Rule, window: Window): void {
 }
 
 /** Whether a payout can be certain well before the season ends. A wrong answer changes only when a cover pays, never how much. */
-export function canPayEarly(rule: Rule): boolean {
-  const shares = rule.payout?.corners.map(({ share }) => share) ?? []
+export function canPayEarly(rule: Rule & { table?: Table | null }): boolean {
+  const shares = (rule.table ?? rule).payout?.corners.map(({ share }) => share) ?? []
   const direction = findDirection(rule, rule.root)
   if (direction === 0 || [...rule.variables.values()].some(({ calendar }) => calendar === 'year')) return false
   return compare(shares.at(direction > 0 ? -1 : 0) ?? 0, 0) > 0
@@ -27,7 +28,7 @@ function findDirection(rule: Rule, node: Node): number {
   if (node.kind !== 'call') return 0
   const { name, args } = node
   const first = argument(node, 0)
-  if (name === 'count') return 1
+  if (name === 'count' || name === 'last') return 1
   if (name === 'sum')
     return first.kind === 'variable' && compare(rule.variables.get(first.name)?.min ?? 0, 0) < 0 ? 0 : 1
   if (args.length === 1 && (name === 'min' || name === 'max')) return name === 'max' ? 1 : -1

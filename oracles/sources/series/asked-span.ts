@@ -1,5 +1,5 @@
-import { findNeeds } from '../../models/expression/needs.ts'
-import { readRule } from '../../models/expression/rule.ts'
+import { findNeeds } from '../../models/expression/v2/needs.ts'
+import { readAnyRule } from '../../models/expression/versions.ts'
 import { daysFrom } from '../../models/series/v2/index.ts'
 import { civilFromDays, daysFromCivil, SECONDS_PER_DAY } from '../../shared/calendar.ts'
 import type { Params, Window } from '../../types.ts'
@@ -17,7 +17,7 @@ const MARGIN = { usual: 14, monthly: 62 }
 export function askedSpan({ params, options, window, nowSeconds }: SpanInput): Window {
   // for the models of rain and rivers, `days` is a count
   const stated = `${params['days']}`.includes('..') ? daysFrom(`${params['days']}`, window.to) : window
-  const rule = params['expression'] === undefined ? null : readRule(withoutHints(params))
+  const rule = params['expression'] === undefined ? null : readAnyRule(withoutHints(params))
   const days = rule ? findNeeds(rule, window).all : stated
   const years = yearsOf(`${params['normal'] ?? ''}`, days)
   const from = Math.min(window.from, days.from, yearsLater(days.from, years.first))

@@ -1,9 +1,12 @@
 import type { Dataset } from '@nexus/kit/observation'
+import type { Trace } from '../../../../oracles/models/expression/trace.ts'
 import type { BacktestInput } from './backtest.ts'
 import type { Report } from './report.ts'
 
 /** The indexes of one place, before any price. */
 export interface Measured {
+  /** Of a term sheet: how the index of a past season came about. Phases count from 0. */
+  trace?(phase: number, year: number): Trace
   cover: BacktestInput
   dataset: Dataset
   /** The indexes of a changed history, such as a detrended one, by the same code. The fallback's history stays as it is. */

@@ -1,8 +1,8 @@
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { findNeeds } from '../../../../oracles/models/expression/needs.ts'
-import { readRule } from '../../../../oracles/models/expression/rule.ts'
+import { findNeeds } from '../../../../oracles/models/expression/v2/needs.ts'
+import { readAnyRule } from '../../../../oracles/models/expression/versions.ts'
 import { firstDayOfMonth, monthOfDay } from '../../../../oracles/shared/calendar.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { createFinding, type Finding } from './findings.ts'
@@ -17,7 +17,7 @@ export function countsFrom({ model, params }: Pick<FeedSpec, 'model' | 'params'>
   }
   if (model !== 'expression') return from
   try {
-    return findNeeds(readRule(params), { from, to }).season.from
+    return findNeeds(readAnyRule(params), { from, to }).season.from
   } catch (error) {
     // Nothing counts in a feed that its model refuses. The rehearsal and the operators say so.
     if (error instanceof Refusal) return from

@@ -2,8 +2,10 @@ import { VARIABLES } from '@nexus/evidence/packs/feed-sources'
 import { gridOfTable } from '@nexus/evidence/packs/grid-origin'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import type { Dataset } from '@nexus/kit/observation'
-import { type Data, type Readings, readData } from '../../../../oracles/models/expression/data.ts'
+import type { Data, Readings } from '../../../../oracles/models/expression/data.ts'
 import type { Rule } from '../../../../oracles/models/expression/rule.ts'
+import { traceSeason } from '../../../../oracles/models/expression/trace.ts'
+import { readDataOf } from '../../../../oracles/models/expression/versions.ts'
 import { type BacktestInput, backtest } from '../backtest/backtest.ts'
 import { pairYears } from '../backtest/fallback.ts'
 import { fileName } from '../backtest/history/file-name.ts'
@@ -21,7 +23,7 @@ import type { DesignPhase } from '../design/phase.ts'
 import { designVersions } from '../design/versions.ts'
 import { warnOfUnreadFlags } from './flags.ts'
 import { type Past, readPast } from './past.ts'
-import { compile, sealed } from './rule.ts'
+import { compile, sealed, toWindow } from './rule.ts'
 import { EXPRESSION, type GapResult, type Sheet } from './schema.ts'
 import { decideSeasons, fillParams, listYears } from './seasons.ts'
 import { chooseGapDays, phaseSource } from './sources.ts'
@@ -43,7 +45,8 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
     versions,
   ]
   const past = await memo(['past', design.fallback && design.name, key], () => readPast(study, catalogue, sheet))
-  const ownData = memo(['data', design.fallback && design.name, key], () => dataReader(past, past.dataset))
+  const { version } = catalogue.model(EXPRESSION)
+  const ownData = memo(['data', design.fallback && design.name, key], () => dataReader(past, past.dataset, version))
   const years = listYears(
     study.file,
     design.phases.map(phase => ({ season: phase.season, data: ownData(phase) })),
@@ -80,10 +83,16 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
     return { ...phase, hasFallback, params: { ...phase.params, gapDays } }
   })
   const [model, source] = [catalogue.model(EXPRESSION), catalogue.source(VARIABLES)]
+  const trace = (n: number, year: number) => {
+    const [phase, season] = [phases[n], cover.phases[n]?.seasons.find(one => one.year === year)]
+    if (!phase || !season) throw new RangeError(`the back-test has no phase ${n + 1} in ${year}`)
+    return sealed(() => traceSeason(compile(phase.params), ownData(phase), toWindow(season)))
+  }
   return {
+    trace,
     cover,
     dataset: past.dataset,
-    replay: async transform => decideAll(dataReader(past, transform(past.dataset))),
+    replay: async transform => decideAll(dataReader(past, transform(past.dataset), version)),
     facts: {
       design: { ...design, phases },
       understood: past.parts.map(({ understood }) => understood).join('; '),
@@ -105,13 +114,14 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
 }
 
 /** Phases on the same variables share their data. */
-function dataReader({ series, standIns }: Past, dataset: Dataset): (phase: DesignPhase) => Data {
+function dataReader({ series, standIns }: Past, dataset: Dataset, version: string): (phase: DesignPhase) => Data {
   const whole = () => ({ coverage: dataset.coverage, series, observations: dataset.observations.concat(standIns) })
   const known = new Map<string, Data>()
   return ({ params }) => {
     const rule = compile(params)
-    const key = [...rule.variables.keys()].join()
-    const data = known.get(key) ?? readColumns(rule, dataset, series) ?? sealed(() => readData(rule, whole()))
+    const key = [...rule.variables.keys(), rule.zoneSeconds].join()
+    const data =
+      known.get(key) ?? readColumns(rule, dataset, series) ?? sealed(() => readDataOf(version, rule, whole()))
     known.set(key, data)
     return data
   }

@@ -2,7 +2,8 @@
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import type { Params, Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
-import { type Rule, readRule } from '../../../../oracles/models/expression/rule.ts'
+import type { Rule } from '../../../../oracles/models/expression/v2/rule.ts'
+import { readAnyRule } from '../../../../oracles/models/expression/versions.ts'
 import type { SeasonDays } from '../backtest/season.ts'
 
 /** Turns what sealed code refuses into an input error. */
@@ -21,7 +22,7 @@ const kept = new Map<string, Rule>()
 /** @throws NexusError `bad-expression`, `bad-param` */
 export function compile(params: Params): Rule {
   const key = JSON.stringify(params)
-  const rule = kept.get(key) ?? sealed(() => readRule(params))
+  const rule = kept.get(key) ?? sealed(() => readAnyRule(params))
   if (kept.size >= MAX_KEPT) kept.clear()
   kept.set(key, rule)
   return rule

@@ -6,8 +6,8 @@ import { namedSource, namedSources } from '@nexus/evidence/packs/named-sources'
 import { sourceDelaySeconds } from '@nexus/evidence/packs/source-delay'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import { readsOtherYears } from '../../../../oracles/models/expression/check.ts'
 import { listNodes, listVariables } from '../../../../oracles/models/expression/syntax.ts'
+import { readsOtherYears } from '../../../../oracles/models/expression/v2/check.ts'
 import type { Report } from '../backtest/report.ts'
 import type { Design } from '../design/design.ts'
 import { feedOfDesign } from '../design/named-feed.ts'
@@ -44,7 +44,7 @@ function requireSeasonOnly({ gauges, sheet }: Design, { name, params }: DesignPh
   if (ofOtherYears.some(variable => sheet?.variables[variable]?.quantity === gauges.metric))
     throw inputError(
       'wrong-source',
-      `${name}: years and spi cannot read gauges. Write the normal into the index as a number`,
+      `${name}: normal, years and spi cannot read gauges. Write the normal into the index as a number`,
     )
 }
 

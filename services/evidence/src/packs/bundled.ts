@@ -17,6 +17,8 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/dry-spell/v3/index.ts'),
   '0xccaf2d70e6d26d99e6cc9a321297c188b633c4863d57c55a989614af002c7d6f': () =>
     import('../../../../oracles/models/expression/index.ts'),
+  '0x133e82f0c986c8c27410423867d82d7c5ff5b30a77aa8f33998e9ccda5f03665': () =>
+    import('../../../../oracles/models/expression/v2/index.ts'),
   '0x9bc5e06eba43e806f9d3d7736e88dc068846a6310c24363f50517624744de725': () =>
     import('../../../../oracles/models/hot-days/index.ts'),
   '0xa5c4fc6063e03f85d7ab163eebcf543f26acf20a12fa9859e04a13b23f096ed1': () =>

@@ -6,7 +6,8 @@ import { compare } from '../../../../oracles/models/expression/exact.ts'
 import type { ExpressionResult } from '../../../../oracles/models/expression/index.ts'
 import { findSeason } from '../../../../oracles/models/expression/needs.ts'
 import { clamp, shareAt } from '../../../../oracles/models/expression/payout.ts'
-import { type Rule, readRule } from '../../../../oracles/models/expression/rule.ts'
+import type { Rule } from '../../../../oracles/models/expression/v2/rule.ts'
+import { readAnyRule } from '../../../../oracles/models/expression/versions.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 
 export const EXPRESSION = 'expression'
@@ -22,7 +23,7 @@ const rules = new WeakMap<FeedSpec['params'], Rule>()
 function askRule<T>({ model, params = {} }: FeedModel, ask: (rule: Rule) => T): T | null {
   if (model !== EXPRESSION) return null
   try {
-    const rule = rules.get(params) ?? readRule(params)
+    const rule = rules.get(params) ?? readAnyRule(params)
     rules.set(params, rule)
     return ask(rule)
   } catch (error) {
