@@ -48,15 +48,16 @@ export const isInt64 = (x: bigint): boolean => x >= INT64_MIN && x <= INT64_MAX
 
 /**
  * Checks what every formula must hold: 1 to 16 knots, strictly ascending, fractions within 0…1.
+ * @param maxKnots higher only for a table that no contract has to hold
  * @throws NexusError `bad-formula` naming the knot.
  */
-export function formula(rounding: Rounding, xDecimals: number, knots: readonly Knot[]): Formula {
+export function formula(rounding: Rounding, xDecimals: number, knots: readonly Knot[], maxKnots = MOST_KNOTS): Formula {
   const refuse = (message: string, details: Record<string, unknown>) => inputError('bad-formula', message, details)
   if (!Number.isInteger(xDecimals) || xDecimals < 0 || xDecimals > MOST_DECIMALS)
     throw refuse(`xDecimals is 0 to ${MOST_DECIMALS}`, { xDecimals })
   const [first, ...rest] = knots
-  if (first === undefined || knots.length > MOST_KNOTS)
-    throw refuse(`a formula has 1 to ${MOST_KNOTS} knots`, { knots: knots.length })
+  if (first === undefined || knots.length > maxKnots)
+    throw refuse(`a formula has 1 to ${maxKnots} knots`, { knots: knots.length })
   for (const [index, knot] of knots.entries()) {
     if (!isInt64(knot.x)) throw refuse(`knot ${index}: x does not fit 64 bits`, { index, x: knot.x })
     for (const side of ['below', 'at', 'above'] as const)

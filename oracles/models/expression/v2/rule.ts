@@ -5,14 +5,13 @@ import { partsOf } from '../../../shared/parts.ts'
 import { Refusal } from '../../../shared/refusal.ts'
 import type { Params } from '../../../types.ts'
 import { parseExact } from '../exact.ts'
-import { readPayout } from '../payout.ts'
 import { DEFAULT_DECIMALS, type Rule as FirstRule, MAX_VARIABLES } from '../rule.ts'
 import { COMPARISONS, errorAt, listNodes, listVariables, type Node, wordArgument } from '../syntax.ts'
 import { readVariable } from '../variables.ts'
 import { checkTypes, readsOtherYears } from './check.ts'
 import { listSteps, type NamedStep, readLine, readStatements } from './steps.ts'
 import { parse } from './syntax.ts'
-import { readTable, type Table } from './table.ts'
+import { readKnots, readTable, type Table } from './table.ts'
 
 export type { NamedStep } from './steps.ts'
 
@@ -58,7 +57,7 @@ export function readRule(params: Params): Rule {
       throw refuse(`${name}.fill`, 'would hide a spell, an extreme or an event behind a mean: leave it out')
 
   const decimals = read.integer('decimals', { min: 0, max: 9, fallback: DEFAULT_DECIMALS })
-  const payout = read.text('payout', '') === '' ? null : readPayout(read.text('payout'), decimals)
+  const payout = read.text('payout', '') === '' ? null : readKnots('payout', read.text('payout'), decimals)
   const lastDay = read.text('lastDay', '')
   if (lastDay !== '' && (payout === null || parseDay(`2000-${lastDay}`) === null))
     throw refuse('lastDay', 'must be a day such as 06-30, and needs payout')

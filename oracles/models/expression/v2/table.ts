@@ -29,19 +29,19 @@ export function readTable(
   if (payout && formatPayout(payout.knots, 0) !== formatPayout(percentKnots(indexDecimals), 0))
     throw new Refusal('bad-param', 'with a table, payout must be "0:0/0/0 100:1/1/1"', { param: 'payout' })
   const decimals = read.integer('tableDecimals', { min: 0, max: 9, fallback: DEFAULT_DECIMALS })
-  const knots = readKnots(text, decimals)
-  const corners = [...new Set(knots.flatMap(({ x }) => [x - 1n, x, x + 1n]))].map(x => ({
-    x,
-    share: shareAt({ knots }, x),
-  }))
-  return { payout: { knots, corners }, decimals, unit: read.text('tableUnit', unit) }
+  return { payout: readKnots('table', text, decimals), decimals, unit: read.text('tableUnit', unit) }
 }
 
-function readKnots(text: string, decimals: number): Knot[] {
+/** A back-test takes a long table as its payout. @throws Refusal */
+export function readKnots(param: string, text: string, decimals: number): Payout {
   const refuse = () =>
-    new Refusal('bad-param', `table must be 1 to ${MAX_TABLE_KNOTS} ascending knots, such as "150:1/1/1 300:0/0/0"`, {
-      param: 'table',
-    })
+    new Refusal(
+      'bad-param',
+      `${param} must be 1 to ${MAX_TABLE_KNOTS} ascending knots, such as "150:1/1/1 300:0/0/0"`,
+      {
+        param,
+      },
+    )
   const knots = text.split(' ', MAX_TABLE_KNOTS + 1).flatMap(item => {
     try {
       return readPayout(item, decimals).knots
@@ -50,7 +50,8 @@ function readKnots(text: string, decimals: number): Knot[] {
     }
   })
   if (knots.length > MAX_TABLE_KNOTS || knots.some(({ x }, n) => x <= (knots[n - 1]?.x ?? x - 1n))) throw refuse()
-  return knots
+  const corners = [...new Set(knots.flatMap(({ x }) => [x - 1n, x, x + 1n]))]
+  return { knots, corners: corners.map(x => ({ x, share: shareAt({ knots }, x) })) }
 }
 
 /** The share in per cent, in units of its last decimal. It rounds up, because the contract rounds the amount down. */
@@ -64,5 +65,6 @@ export function lookUp({ payout }: Table, x: bigint, decimals: number): bigint {
 export function lookUpRange(table: Table, { low, high }: ScaledRange, decimals: number): ScaledRange {
   const inner = table.payout.corners.filter(({ x }) => (low === null || x > low) && (high === null || x < high))
   const shares = [low, high, ...inner.map(({ x }) => x)].flatMap(x => (x === null ? [] : lookUp(table, x, decimals)))
-  return { low: shares.reduce((a, b) => (b < a ? b : a)), high: shares.reduce((a, b) => (b > a ? b : a)) }
+  shares.sort((a, b) => Number(a - b))
+  return { low: shares[0] ?? null, high: shares.at(-1) ?? null }
 }

@@ -5,6 +5,7 @@ import { namesVersion } from '@nexus/cover/marketplace/registry'
 import type { PackUsage } from '@nexus/cover/marketplace/usage'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { indexText } from '@nexus/cover/sheet/schema'
 import { listHosts } from '@nexus/evidence/marketplace/source'
 import { tryAgainError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -114,7 +115,8 @@ const detailRows = ({ licence, datasets, tables, templates, clauses, vocabulary,
     'indexes',
     Object.entries(templates).map(([name, { index, settings, design }]) => {
       const shown = Object.entries(settings).map(([key, value]) => `${key}=${shorten(`${value}`)}`)
-      const phases = design?.phases.map(phase => `${phase.season} ${phase.index} pays ${ruleText(phase.pays)}`) ?? []
+      const phases =
+        design?.phases.map(phase => `${phase.season} ${indexText(phase.index)} pays ${ruleText(phase.pays)}`) ?? []
       return [`${name}: ${index}`, ...phases, ...shown].join('; ')
     }),
   ),

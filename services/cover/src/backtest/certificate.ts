@@ -3,6 +3,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { gridOfReport } from '../design/grid.ts'
 import type { WrittenDesign } from '../design/schema.ts'
 import type { TechnicalPrice } from '../pricing/technical-price.ts'
+import { asSold } from '../sheet/long-table.ts'
 import { formulaId } from '../terms/formula.ts'
 import { type BasisRisk, basisRisk } from './basis-risk.ts'
 import { type Losses, type LossMarks, lossMarks } from './losses.ts'
@@ -65,7 +66,7 @@ export const createCertificate = (
       ...(report.fallback === null ? {} : { fallback: report.fallback.historyHash }),
       source: { adapter: code.source.adapter, version: code.source.version, codeHash: code.source.codeHash },
       model: { id: code.model.id, version: code.model.version, codeHash: code.model.codeHash },
-      formulaIds: phases.map(({ formula }) => formulaId(formula)),
+      formulaIds: phases.map(phase => formulaId(asSold(phase).formula)),
       years: Object.fromEntries(
         years.map(({ year, payout, reason }) => [`${year}`, payout === null ? reason : money(payout.assets)]),
       ),

@@ -1,5 +1,5 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { type Formula, formula, type Knot, WAD } from '../terms/formula.ts'
+import { type Formula, formula, type Knot, MOST_KNOTS, WAD } from '../terms/formula.ts'
 import { readMeasure, readPayout } from '../terms/written-values.ts'
 import { writtenNumber } from './written-number.ts'
 
@@ -33,7 +33,7 @@ const STEPS: readonly (readonly [RegExp, Step])[] = [
 const NUMBER = String.raw`\d(?:[\d.,]*\d)?`
 /** `60 mm: 0 %`, `under 60 mm: 50 %` or `60 mm or less: 50 %`, up to the next comma or the end. */
 const PART = new RegExp(
-  `^([a-z<>=≤≥ ]*?) ?(-?${NUMBER}) ?([\\p{L}°][^\\s:=]*?)?(?: (or less|or more))? ?[:=] ?(${NUMBER} ?%?)(?: ?[,;] ?|$)`,
+  `^([a-z<>=≤≥ ]*?) ?(-?${NUMBER}) ?([\\p{L}°%][^\\s:=]*?)?(?: (or less|or more))? ?[:=] ?(${NUMBER} ?%?)(?: ?[,;] ?|$)`,
   'iu',
 )
 const TRIGGER_AND_EXIT = /^trigger:? (.+?)[,;] ?exit:? (.+)$/i
@@ -46,23 +46,31 @@ const refuse = (problem: string, details: Record<string, unknown> = {}) => input
  * @param place where the rule stands, for messages
  * @throws NexusError `bad-pays`
  */
-export function parsePays(text: string, index: IndexUnit, place = '--pays'): Formula {
+export function parsePays(text: string, index: IndexUnit, place = '--pays', maxKnots = MOST_KNOTS): Formula {
   try {
-    return read(text, index)
+    return read(text, index, maxKnots)
   } catch (error) {
     if (!(error instanceof NexusError) || error.code !== 'bad-pays') throw error
     throw inputError('bad-pays', `${place}: ${error.message}`, error.details)
   }
 }
 
-function read(text: string, index: IndexUnit): Formula {
+function read(text: string, index: IndexUnit, maxKnots: number): Formula {
   const parts = partsOf(text.replace(/\s+/g, ' ').trim(), index)
   const steps = parts.filter(({ step }) => step !== null).length
   if (steps > 0 && steps < parts.length)
     throw refuse(
       `"${text}" has both points and steps: use one of them. In a line, a value that comes twice is a jump: "60 mm: 0 %, 60 mm: 20 %, 20 mm: 100 %"`,
     )
-  const made = formula('down', index.decimals, steps > 0 ? knotsOfSteps(parts) : knotsOfLine(parts))
+  const knots = steps > 0 ? knotsOfSteps(parts) : knotsOfLine(parts)
+  if (knots.length > maxKnots) {
+    const advice =
+      maxKnots > MOST_KNOTS ? 'join some' : 'for more, write the index as an expression, such as "sum(rain)"'
+    throw inputError('bad-formula', `a formula has 1 to ${maxKnots} knots, not ${knots.length}: ${advice}`, {
+      knots: knots.length,
+    })
+  }
+  const made = formula('down', index.decimals, knots, maxKnots)
   if (made.knots.every(({ below, at, above }) => below + at + above === 0n))
     throw refuse(`"${text}" never pays: give an index value at which it does, such as "20 mm: 100 %"`)
   return made
@@ -70,6 +78,8 @@ function read(text: string, index: IndexUnit): Formula {
 
 function partsOf(text: string, index: IndexUnit): Part[] {
   let rest = text.replace(TRIGGER_AND_EXIT, '$1: 0 %, $2: 100 %')
+  // A part has room for a unit of one word.
+  if (index.unit.includes(' ')) rest = rest.replaceAll(` ${index.unit}`, '')
   const parts: Part[] = []
   while (rest !== '') {
     const [whole, before = '', number = '', unit = null, after = '', share = ''] = PART.exec(rest) ?? []

@@ -5,8 +5,9 @@ import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { type Loading, parseLoading } from '../backtest/premium.ts'
 import { parseShifts } from '../pricing/shift.ts'
 import { readYearTable } from '../pricing/year-table.ts'
+import { chooseVersions } from '../sheet/model-version.ts'
 import { readSheet } from '../sheet/read.ts'
-import { isSheet, type Sheet } from '../sheet/schema.ts'
+import { indexText, isSheet, type Sheet } from '../sheet/schema.ts'
 import { combinations } from '../terms/covers/formula.ts'
 import { readJsonText } from './json-text.ts'
 import type { DesignIndex, DesignPhase } from './phase.ts'
@@ -100,7 +101,7 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
 
   const { starts } = written
   const start = starts === undefined ? null : at(['starts'], () => parseStart(starts))
-  const model = starts !== undefined ? START_MODEL : written.index === RAIN ? null : written.index
+  const model = starts !== undefined ? START_MODEL : written.index === RAIN ? null : indexText(written.index)
   const hasExpressions = isSheet(written)
   const index = at(['index'], () => {
     if (hasExpressions) return null
@@ -175,6 +176,10 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
   const loadings = Object.entries(written.loadings).map(
     ([name, amount]) => limit && at(['loadings', name], () => parseLoading(`${name}: ${amount}`, limit, 'loadings')),
   )
+  const own = written.places === undefined ? phasesFor(limit) : (places[0]?.phases ?? [])
+  const versions = isRead
+    ? at(['versions'], () => chooseVersions(written.versions, indexes, [own, ...places.map(one => one.phases)].flat()))
+    : written.versions
   const design = {
     file,
     written: { ...written, ...(writtenPlaces.length > 0 ? { places: writtenPlaces } : {}) },
@@ -184,11 +189,11 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
     station: written.station ?? null,
     adapter: written.format ?? null,
     gauges: written.gauges ?? null,
-    ...(written.versions && { versions: written.versions }),
+    ...(versions && { versions }),
     index: indexes[0]?.index ?? index,
     ...(sheet && { sheet }),
     settings: settingsIn(written).filter(text => !taken.some(name => text.startsWith(`${name}=`))),
-    phases: written.places === undefined ? phasesFor(limit) : (places[0]?.phases ?? []),
+    phases: own,
     combination,
     limit,
     maxMissingDays: when ?? written.maxMissingDays ?? 0,
@@ -206,10 +211,11 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
 const settingsIn = ({ settings }: Pick<Written, 'settings'>): string[] =>
   Object.entries(settings).map(([name, value]) => `${name}=${value}`)
 
-function requireNoSheetFields({ phases = [], fallback, gauges, language, early }: Written): void {
-  const fields = [{ language, early, feed: fallback?.feed, lastsMinutes: gauges?.lastsMinutes }, ...phases].flatMap(
-    Object.entries,
-  )
+function requireNoSheetFields({ phases = [], fallback, gauges, language, early, peril, utcOffset }: Written): void {
+  const fields = [
+    { language, early, peril, utcOffset, feed: fallback?.feed, lastsMinutes: gauges?.lastsMinutes },
+    ...phases,
+  ].flatMap(Object.entries)
   const [name] =
     fields.find(([key, value]) => value !== undefined && !['name', 'season', 'pays', 'limit'].includes(key)) ?? []
   const advice = 'write the index as an expression, such as "sum(rain)"'

@@ -18,6 +18,7 @@ import { priceWarnings } from '../pricing/text.ts'
 import { reportingDays } from '../programme/deadline.ts'
 import type { PricedHistory } from '../rehearsal/result.ts'
 import { withWindows } from '../sheet/early.ts'
+import { soldShare } from '../sheet/long-table.ts'
 import type { OfferDraft } from '../terms/offer-document.ts'
 import type { TermsDocument, TermsJson } from '../terms/terms.ts'
 import type { Design } from './design.ts'
@@ -171,7 +172,7 @@ function poolPayouts({ design, years }: Report): OfferBasis['years'] {
   return years
     .filter(({ payout }) => payout !== null)
     .map(({ year, phases }) => {
-      const payouts = phases.map(({ payout }) => payout?.wad ?? null)
+      const payouts = phases.map(({ payout }, n) => payout && soldShare(design.phases[n]?.formula, payout.wad))
       return { year, payoutWad: combineBasket(basket, payouts).payoutWad }
     })
 }

@@ -20,11 +20,14 @@ export interface DesignPhase {
   params: Readonly<Record<string, string>>
   /** As it was written. */
   pays: string
+  /** That of a term sheet can have more knots than a contract holds: see `asSold`. */
   formula: Formula
   /** The most that this phase pays. */
   limit: Money
   /** In a term sheet, each phase has an index of its own. */
   index?: DesignIndex
+  /** Only if the design states it. */
+  peril?: string
   /** It pays as soon as a payout is certain. */
   isEarly?: boolean
   /** The fallback has one of its variables. Only a back-test knows that. */

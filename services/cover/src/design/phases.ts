@@ -2,6 +2,7 @@ import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { parsePays } from '../backtest/pays.ts'
 import { dayOfYear, type Season, yearsAfter } from '../backtest/season.ts'
 import { readPayouts, readPlacePayouts } from '../sheet/amounts.ts'
+import { maxKnots } from '../sheet/long-table.ts'
 import { readSheetIndex, requireFit, withPayout } from '../sheet/read.ts'
 import { isSheet } from '../sheet/schema.ts'
 import type { DesignIndex, DesignPhase } from './phase.ts'
@@ -51,9 +52,15 @@ export function readPhases(written: Written, { index, start, at }: PhaseContext)
         lower === undefined || limit === null ? limit : at(pathOf(n, 'limit'), () => inLimit(lower, limit, 'limit'))
       const readRule = () => {
         if (pays === '') throw refuse(`${where} is missing`)
-        const unit = indexes[n]?.index ?? index
-        if (unit === null || max === null) return unit && { formula: parsePays(pays, unit, where) }
-        const context = { index: unit, limit: max, isOpen: lower === undefined, place: where }
+        const unit = indexes[n]?.ruleUnit ?? index
+        if (unit === null || max === null) return unit && { formula: parsePays(pays, unit, where, maxKnots(written)) }
+        const context = {
+          index: unit,
+          limit: max,
+          isOpen: lower === undefined,
+          place: where,
+          maxKnots: maxKnots(written),
+        }
         const shared = ruleText(phase.pays ?? '')
         const read = of
           ? readPlacePayouts(pays, shared, parseMoney(written.limit), context)

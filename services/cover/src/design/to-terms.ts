@@ -11,6 +11,7 @@ import { seasonDays, seasonText, yearsAfter } from '../backtest/season.ts'
 import { editionForDesign, withDesignPack } from '../marketplace/design.ts'
 import type { Asset } from '../onchain/asset.ts'
 import { countsFrom } from '../sale/first-day.ts'
+import { asSold } from '../sheet/long-table.ts'
 import { phaseSource } from '../sheet/sources.ts'
 import { NO_LIMIT } from '../terms/covers/formula.ts'
 import { type CoverTerms, MAX_PARTS, renderCover } from '../terms/covers/terms.ts'
@@ -89,12 +90,13 @@ export function createPhaseTerms(
   // Only pools take cumulative readings, and their terms name no asset.
   const isEarly = phase.isEarly === true && sale.asset === undefined
   const ofSheet = design.sheet && phaseSource(catalogue, report, phase)
+  const { params, formula } = asSold(phase)
   const feed = feedSpecFor({
     catalogue: withVersions(catalogue, design.versions),
     model: model.id,
     params: {
       ...code.params,
-      ...phase.params,
+      ...params,
       ...(isEarly && { lastDay: seasonText(phase.season).slice(-5) }),
       ...(hasMissingDays ? { maxMissingDays: design.maxMissingDays } : {}),
     },
@@ -104,7 +106,7 @@ export function createPhaseTerms(
         dataset: design.written.pack?.dataset ?? slug(source.replace(/\.[^.]*$/, '')),
       }),
     datasetVersion: editionForDesign(editionOfReport(report, sale), design.written.pack),
-    decimals: phase.formula.xDecimals,
+    decimals: formula.xDecimals,
     uncertainty: design.uncertainty,
   })
   if (sale.minEql > 1 && findVouchingPack(catalogue, feed) === null)
@@ -118,7 +120,7 @@ export function createPhaseTerms(
   const terms: TermsDocument['terms'] = {
     version: 1,
     feedId: feedIdOf(feed),
-    formulaId: formulaId(phase.formula),
+    formulaId: formulaId(formula),
     asset: sale.asset?.address ?? null,
     coverAssets: sale.asset ? inAsset(phase.limit, sale.asset) : phase.limit.assets,
     from,
@@ -129,7 +131,7 @@ export function createPhaseTerms(
     waitingSeconds: from - countsFrom(feed, { from, to }) + sale.waitingDays * SECONDS_PER_DAY,
     reportingDeadline: to + REPORTING_SECONDS,
   }
-  return { terms, formula: phase.formula, feed }
+  return { terms, formula, feed }
 }
 
 /**

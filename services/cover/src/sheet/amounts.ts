@@ -17,7 +17,7 @@ const AMOUNT = new RegExp(`: ?(${MONEY})(?= ?(?:[,;]|$))`, 'gu')
 const VALUE = `(-?${NUMBER})(?: ?([^\\d\\s].*?))??`
 const RATE = new RegExp(`^(?:then )?(${MONEY}) (?:per|an?) (.+?) (?:from ${VALUE} )?(?:down |up )?to ${VALUE}$`, 'iu')
 const IS_RATE = /^(?!.*:).* (?:per|an?) /i
-const MAX_CHARACTERS = 2_000
+const MAX_CHARACTERS = 4_000
 /** A terms file takes a smaller share for a mistyped percentage. */
 const MIN_LIFT_WAD = 10_001n
 const SHARE_DECIMALS = 16
@@ -29,18 +29,19 @@ interface Context {
   isOpen: boolean
   /** Where the rule stands, for messages. */
   place: string
+  maxKnots?: number
 }
 
 /** Reads a rule of shares, amounts or rates. @throws NexusError `bad-pays`, `bad-amount` */
 export function readPayouts(written: string, context: Context): { formula: Formula; limit: Money } {
-  const { index, place } = context
+  const { index, place, maxKnots } = context
   if (written.length > MAX_CHARACTERS)
     throw inputError('bad-pays', `${place}: a rule has at most ${MAX_CHARACTERS} characters`)
   const text = expandRates(written.replace(/\s+/g, ' ').trim(), context)
   const amounts = /^trigger/i.test(text)
     ? []
     : [...text.matchAll(AMOUNT)].map(([, one = '']) => readAmount(one, context))
-  if (amounts.length === 0) return { formula: parsePays(text, index, place), limit: context.limit }
+  if (amounts.length === 0) return { formula: parsePays(text, index, place, maxKnots), limit: context.limit }
   if (/: ?[\d.,]*[1-9][\d.,]* ?%/.test(text))
     throw inputError('bad-pays', `${place}: it has both amounts and percentages: use one of them`)
   const max = amounts.reduce(maxOf)
@@ -59,7 +60,7 @@ export function readPayouts(written: string, context: Context): { formula: Formu
     return share
   })
   try {
-    return { formula: liftSlopes(parsePays(shares, index, place)), limit }
+    return { formula: liftSlopes(parsePays(shares, index, place, maxKnots)), limit }
   } catch (error) {
     if (error instanceof NexusError)
       error.message = error.message.replace(/: [\d.]+ %/g, share => asWritten.get(share) ?? share)
@@ -142,7 +143,7 @@ function liftSlopes({ rounding, xDecimals, knots }: Formula): Formula {
       above: after ? lift(knot.above, after.below, after.x - knot.x) : knot.above,
     }
   })
-  return formula(rounding, xDecimals, lifted)
+  return formula(rounding, xDecimals, lifted, lifted.length)
 }
 
 /** An amount under another limit, in its currency, rounded down. */

@@ -1,11 +1,11 @@
 /** Term sheets of the kinds that are sold around the world. Their numbers are examples, and fit no real place. */
 import { type Template, wholeTemplate } from '../design/template.ts'
-import type { TermSheet } from './schema.ts'
+import { indexText, type TermSheet } from './schema.ts'
 
 const example = (title: string, design: TermSheet): Template => {
   // With one variable, the studio can fetch its past.
   const [variable, second] = new Set(
-    design.phases.flatMap(({ index }) => index.match(/\b(?:rain|tmax|tmin|pet)\b/g) ?? []),
+    design.phases.flatMap(({ index }) => indexText(index).match(/\b(?:rain|tmax|tmin|pet)\b/g) ?? []),
   )
   return { ...wholeTemplate(`example: ${title}`, design), ...(variable && !second && { variable }) }
 }

@@ -5,7 +5,7 @@ import { parseSeason, seasonText } from '../backtest/season.ts'
 import { RAIN, ruleText, type WrittenDesign } from '../design/schema.ts'
 import { scaleAmount, scaleRule } from './amounts.ts'
 import { readSheetIndex } from './read.ts'
-import { type Sheet, type TermSheet, type Variable, variableSchema } from './schema.ts'
+import { indexText, type Sheet, type TermSheet, type Variable, variableSchema } from './schema.ts'
 
 export interface TemplateChoices {
   /** All amounts follow it, in its currency. Default: the template's. */
@@ -47,7 +47,8 @@ export function applyTemplate(sheet: TermSheet, choices: TemplateChoices): TermS
     ...phase,
     season: seasonText(parseSeason(seasons[n] ?? seasons[0] ?? phase.season)),
     pays:
-      pays ?? (isSame ? phase.pays : scaleRule(ruleText(phase.pays), readIndex({ variables }, phase).index, from, to)),
+      pays ??
+      (isSame ? phase.pays : scaleRule(ruleText(phase.pays), readIndex({ variables }, phase).ruleUnit, from, to)),
     ...(phase.limit && { limit: scaleAmount(phase.limit, from, to) }),
   }))
   return {
@@ -60,7 +61,7 @@ export function applyTemplate(sheet: TermSheet, choices: TemplateChoices): TermS
 }
 
 function splitSettings(sheet: TermSheet, given: NonNullable<TemplateChoices['settings']>) {
-  const names: string[] = sheet.phases.flatMap(({ index }) => index.match(/[A-Za-z]\w*\b(?!\s*\()/g) ?? [])
+  const names: string[] = sheet.phases.flatMap(({ index }) => indexText(index).match(/[A-Za-z]\w*\b(?!\s*\()/g) ?? [])
   const variables: Record<string, Variable> = { ...sheet.variables }
   const settings: Record<string, string | number> = {}
   for (const [key, value] of Object.entries(given)) {

@@ -2,38 +2,52 @@
 import { canPayEarly, checkPeriod } from '../../../../oracles/models/expression/design.ts'
 import { formatPayout } from '../../../../oracles/models/expression/payout.ts'
 import type { Rule } from '../../../../oracles/models/expression/rule.ts'
-import { listVariables, type Node, parseExpression } from '../../../../oracles/models/expression/syntax.ts'
+import { listVariables, type Node } from '../../../../oracles/models/expression/syntax.ts'
+import { parseAnyExpression, readFirstRule } from '../../../../oracles/models/expression/versions.ts'
+import type { IndexUnit } from '../backtest/pays.ts'
 import { type Season, seasonDays } from '../backtest/season.ts'
 import type { DesignIndex } from '../design/phase.ts'
 import { refuse } from '../design/problems.ts'
 import type { Written, WrittenPhase } from '../design/schema.ts'
 import type { Formula } from '../terms/formula.ts'
 import { capitalise, indexWords } from './feed-words.ts'
+import { inLocalTime, requireUtcOffset, zoneParams } from './local-time.ts'
 import { compile, sealed, toWindow } from './rule.ts'
-import { EXPRESSION, isExpression, type Sheet, type Variable } from './schema.ts'
+import { EXPRESSION, indexText, isExpression, type Sheet, type Variable } from './schema.ts'
 import { expandModel } from './simple-models.ts'
+import { namingSteps, stepParams } from './steps.ts'
 import { findVariable, USUAL_VARIABLES, variableParams } from './variables.ts'
 
 export interface SheetIndex {
   index: DesignIndex
   params: Readonly<Record<string, string>>
   variables: Sheet['variables']
+  /** What payout rules may name. The first version called a per cent of normal "mm", and stored rules say so. */
+  ruleUnit: IndexUnit
   /** The settings that are parameters of a simple model. The others say how the history is read. */
   taken: readonly string[]
 }
 
 /** @throws NexusError `bad-design`, `bad-expression`, `bad-param` */
 export function readSheetIndex(
-  design: Pick<Written, 'index' | 'settings' | 'variables'>,
-  phase: Pick<WrittenPhase, 'index' | 'decimals' | 'tolerance'>,
+  design: Pick<Written, 'index' | 'settings' | 'variables' | 'peril' | 'utcOffset'>,
+  phase: Pick<WrittenPhase, 'index' | 'decimals' | 'tolerance' | 'peril'>,
 ): SheetIndex {
-  const text = phase.index ?? design.index
-  const simple = isExpression(text) ? null : expandModel(text, design.settings)
-  const expression = simple?.expression ?? text
-  const names = sealed(() => listVariables(parseExpression(expression)))
-  const variables = names.map(name => [name, requireVariable(name, design.variables)] as const)
-  const stated = { expression, ...Object.fromEntries(variables.flatMap(entry => variableParams(...entry))) }
-  const rule = compile(stated)
+  const written = phase.index ?? design.index
+  const simple = isExpression(written) ? null : expandModel(indexText(written), design.settings)
+  const expression = simple?.expression ?? indexText(written)
+  const ofSteps = stepParams(written)
+  const names = namingSteps(written, () => sealed(() => listVariables(parseAnyExpression(expression))))
+  const variables = names.map(name => [name, inLocalTime(requireVariable(name, design.variables), design)] as const)
+  const peril = phase.peril ?? design.peril
+  const stated = {
+    expression,
+    ...Object.fromEntries(variables.flatMap(entry => variableParams(...entry))),
+    ...ofSteps,
+    ...zoneParams(design),
+    ...(peril && { peril }),
+  }
+  const rule = namingSteps(written, () => compile(stated))
   const decimals = phase.decimals ?? simple?.decimals ?? (isWhole(rule, rule.root) ? 0 : rule.decimals)
   const unit = simple?.unit ?? rule.unit
   return {
@@ -45,6 +59,7 @@ export function readSheetIndex(
       ...(phase.tolerance && { tolerance: phase.tolerance }),
     },
     variables: Object.fromEntries(variables),
+    ruleUnit: { unit: simple?.unit ?? readFirstRule(stated)?.unit ?? unit, decimals },
     taken: simple?.taken ?? [],
   }
 }
@@ -61,7 +76,7 @@ function requireVariable(name: string, declared: Written['variables']): Variable
 /** Whether it has only whole values, as a count has. */
 function isWhole(rule: Rule, node: Node): boolean {
   if (node.kind !== 'call') return node.kind === 'number' && !node.text.includes('.')
-  if (rule.types.get(node)?.isCondition || ['count', 'runs', 'first'].includes(node.name)) return true
+  if (rule.types.get(node)?.isCondition || ['count', 'runs', 'first', 'last'].includes(node.name)) return true
   return ['+', '-', '*', 'sum', 'min', 'max', 'where'].includes(node.name) && node.args.every(arg => isWhole(rule, arg))
 }
 
@@ -73,12 +88,16 @@ export function requireFit({ params }: SheetIndex, season: Season): void {
     sealed(() => checkPeriod(compile(params), toWindow(seasonDays(season, year))))
 }
 
+/** It is certain once the day has come. Released designs on it pay at the end, so paying early is no default. */
+const isFirstDay = ({ root }: Rule): boolean => root.kind === 'call' && root.name === 'first'
+
 /** The model must know the payout, to tell which gaps matter. */
 export function withPayout({ index, params }: SheetIndex, { knots }: Formula, early: boolean | undefined) {
   const all = { ...params, payout: formatPayout(knots, index.decimals) }
   const isPossible = canPayEarly(compile(all))
-  if (early && !isPossible) throw refuse('early: remove it, because later days can lower the payout of this index')
-  return { index, params: all, isEarly: early ?? isPossible }
+  if (early && !isPossible && !isFirstDay(compile(all)))
+    throw refuse('early: remove it, because later days can lower the payout of this index')
+  return { index, params: all, isEarly: early ?? isPossible, ...(params['peril'] && { peril: params['peril'] }) }
 }
 
 /** @param missingDays what the design accepts in the words of the simple models. @throws NexusError `bad-design` */
@@ -90,6 +109,7 @@ export function readSheet(written: Written, indexes: readonly SheetIndex[], miss
     throw refuse(
       'starts: remove it, and give each season its dates. A term sheet finds the start in its index: "s = first(rolling(rain, 3, sum) >= 25, 40); sum(slice(rain, where(s > 0, s, 40) + 3, 30))" is the rain of the 30 days after 25 mm in 3 days',
     )
+  for (const { params } of indexes) requireUtcOffset(params)
   const metric = written.gauges?.metric
   if (metric && !Object.values(variables).some(({ quantity, calendar }) => quantity === metric && calendar === 'day'))
     throw refuse(`gauges: they give ${metric} by the day, and no variable has that quantity and calendar`)

@@ -18,10 +18,37 @@ export const ruleSchema = z.union(
 )
 export const settingsSchema = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
 
+export const stepSchema = z.strictObject({
+  name: words,
+  formula: words,
+  unit: z.string().optional(),
+  says: z.string().optional(),
+})
+export type WrittenStep = z.infer<typeof stepSchema>
+
+export const indexSchema = z.union(
+  [words, z.array(stepSchema).min(1)],
+  'an expression, or steps such as [{ "name": "total", "formula": "sum(rain)", "unit": "mm", "says": "We add up the rain." }]',
+)
+
+/** A step's name as formulas write it. */
+export const stepName = ({ name }: Pick<WrittenStep, 'name'>): string => name.normalize().trim().replace(/\s+/g, '_')
+
+export const stepText = (step: WrittenStep): string => `${stepName(step)} = ${step.formula.normalize()}; `
+
+/** Steps as one expression. The last is the index. */
+export const indexText = (index: string | readonly WrittenStep[]): string =>
+  typeof index === 'string' ? index : index.map(stepText).join('') + stepName(index.at(-1) ?? { name: '' })
+
+export const utcOffsetSchema = z
+  .string()
+  .regex(/^[+-](?:(?:0\d|1[0-3]):[0-5]\d|14:00)$/, 'an offset from UTC, such as "+05:30"')
+
 export const phaseSchema = z.strictObject({
   name: words.optional(),
   season: words,
-  index: words.optional(),
+  peril: words.optional(),
+  index: indexSchema.optional(),
   decimals: z.int().min(0).max(9).optional(),
   pays: ruleSchema.optional(),
   limit: words.optional(),
@@ -54,11 +81,13 @@ export const languageSchema = z.enum(LANGUAGES)
 /** A whole design without its place and data. It can name no file, because a stranger may have written it. */
 export const termSheetSchema = z.strictObject({
   limit: words,
+  peril: words.optional(),
+  utcOffset: utcOffsetSchema.optional(),
   combine: words.optional(),
   variables: variablesSchema.optional(),
   gaps: gapsSchema.optional(),
   phases: z
-    .array(phaseSchema.extend({ index: words, pays: ruleSchema }))
+    .array(phaseSchema.extend({ index: indexSchema, pays: ruleSchema }))
     .min(1)
     .max(MAX_PHASES),
 })
@@ -73,7 +102,8 @@ export interface Sheet {
 }
 
 /** No name of a model has a bracket. */
-export const isExpression = (index: unknown): boolean => typeof index === 'string' && index.includes('(')
+export const isExpression = (index: unknown): boolean =>
+  Array.isArray(index) || (typeof index === 'string' && index.includes('('))
 
 /** Whether the model `expression` computes a design. */
 export const isSheet = (design: {

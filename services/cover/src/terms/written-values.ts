@@ -15,7 +15,7 @@ export interface Measure {
 /** `60 mm` or `6.4`; null for plain integers, which are in units of the last decimal, and for what is no number. */
 function measureOf(value: unknown): Measure | null {
   const [, number = '', unit = null] =
-    (typeof value === 'string' && /^(-?\d+(?:\.\d+)?)\s*([\p{L}°].*)?$/u.exec(value.trim().replace('\u2212', '-'))) ||
+    (typeof value === 'string' && /^(-?\d+(?:\.\d+)?)\s*([\p{L}°%].*)?$/u.exec(value.trim().replace('\u2212', '-'))) ||
     []
   return number.includes('.') || unit !== null ? { number, unit } : null
 }
@@ -45,13 +45,20 @@ const singular = (unit: string): string => unit.toLowerCase().replace(/(?<=\p{L}
 
 /** Whether a word is the unit of an index: `day` is `days`, and `degree-day` is `°C`. */
 export const namesUnit = (word: string, unit: string): boolean =>
-  singular(word) === singular(unit) || (unit.startsWith('°') && /^degree(?:[- ]day)?$/.test(singular(word)))
+  singular(word) === singular(unit) ||
+  (unit === '%' && /^per ?cent$/i.test(word)) ||
+  (unit.startsWith('°') && /^degree(?:[- ]day)?$/.test(singular(word)))
 
 /** An index value in units of its last decimal. @throws NexusError `bad-terms` naming the place */
 export function readMeasure(measure: Measure, index: { place: string; decimals: number; unit: string | null }): string {
   const { place, decimals, unit } = index
   if (measure.unit !== null && !namesUnit(measure.unit, unit ?? ''))
-    throw refuse(place, `is in "${measure.unit}", the index is in ${unit}: convert it, and write "${unit}"`)
+    throw refuse(
+      place,
+      unit === ''
+        ? `is in "${measure.unit}", and the index has no unit: write the number alone`
+        : `is in "${measure.unit}", the index is in ${unit}: convert it, and write "${unit}"`,
+    )
   return scaled(measure.number, decimals, place)
 }
 

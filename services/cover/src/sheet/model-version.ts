@@ -1,0 +1,31 @@
+import type { Versions } from '@nexus/evidence/packs/versions'
+import { FIRST_VERSION, readFirstRule } from '../../../../oracles/models/expression/versions.ts'
+import type { DesignPhase } from '../design/phase.ts'
+import { refuse } from '../design/problems.ts'
+import { isLongTable } from './long-table.ts'
+import { EXPRESSION } from './schema.ts'
+
+/** The first with named steps. Stored files without versions rely on it, so it never changes. */
+const WITH_STEPS = '2.0.0'
+
+/**
+ * A term sheet that names no version has the first that can compute it.
+ * @param phases of all places. One whose rule was refused has no formula
+ * @throws NexusError `bad-design` if it names one that cannot
+ */
+export function chooseVersions(
+  named: Versions | undefined,
+  indexes: readonly Pick<DesignPhase, 'params'>[],
+  phases: readonly Partial<DesignPhase>[],
+): Versions | undefined {
+  const version = named?.models?.[EXPRESSION]
+  if (version !== undefined && version !== FIRST_VERSION) return named
+  const hasLongTable = phases.some(({ formula }) => formula && isLongTable(formula))
+  if (!hasLongTable && indexes.every(({ params }) => readFirstRule(params))) return named
+  if (version === FIRST_VERSION) {
+    const hasPeril = indexes.some(({ params }) => params['peril'])
+    const feature = hasLongTable ? 'a table of more than 16 steps' : hasPeril ? 'a stated peril' : 'this index'
+    throw refuse(`versions: ${feature} needs a newer model: write "${EXPRESSION}": "${WITH_STEPS}"`)
+  }
+  return { models: { ...named?.models, [EXPRESSION]: WITH_STEPS }, sources: { ...named?.sources } }
+}
