@@ -193,6 +193,12 @@ describe('the studio, on a network of nexus deploy', function () {
       .waitFor()
     await priced()
     await inspect(page, 'expression')
+    await page.getByText('Andika kwa hatua').click()
+    await replace('index.name', 'kiangazi kirefu')
+    await replace('index.says', 'Tunahesabu siku kavu.')
+    await page.locator('.wording').getByText('Tunahesabu siku kavu.').waitFor()
+    await priced()
+    await inspect(page, 'steps')
     await page.context().close()
   })
 

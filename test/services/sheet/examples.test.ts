@@ -148,8 +148,8 @@ const REFERENCES: Record<string, [history: string, cents: (year: number) => numb
 
 describe('the example term sheets', () => {
   const catalogue = loadCatalogue()
-  function backtest(name: string) {
-    const sheet = exampleSheets[name]?.design ?? expect.fail(name)
+  function backtest(name: string, form: 'design' | 'namedDesign' = 'design') {
+    const sheet = exampleSheets[name]?.[form] ?? expect.fail(name)
     const [history] = REFERENCES[name] ?? expect.fail(`${name} has no reference`)
     return requireSinglePlace(
       createStudy(catalogue, { design: { ...sheet, name, place: 'Tal', source: 'Met' }, history }),
@@ -166,6 +166,14 @@ describe('the example term sheets', () => {
       )
       for (const language of LANGUAGES)
         expect(sheetWording(report, language).join(' ')).not.to.match(/[{}<>=×÷]|\w\(|undefined/)
+    })
+
+  for (const name of ['crop-weather', 'sowing-phases', 'water-balance', 'threshold-yield'])
+    it(`${name} equals them as named steps too`, async () => {
+      const { years, design } = await backtest(name, 'namedDesign')
+      expect(design.phases.map(({ peril }) => peril)).not.to.include(undefined)
+      for (const year of YEARS)
+        expect(Number(years.find(one => one.year === year)?.payout?.assets)).to.equal(REFERENCES[name]?.[1](year))
     })
 
   it('say what is measured, where, in which unit, and what a gap does', async () => {

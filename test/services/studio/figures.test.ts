@@ -87,7 +87,7 @@ describe("the studio's figures", () => {
   })
 
   it('come from the term sheets that the command makes', async () => {
-    const sheet = templates['sowing-phases']?.design ?? null
+    const sheet = templates['sowing-phases']?.namedDesign ?? null
     const drafts = {
       'sowing-phases': [draftFor('sowing-phases', { sheet, phases: [] }), []],
       'rain-sum': [draftFor('drought', { hasGapRule: true }), ['--season', season, '--pays', '300: 0 %, 180: 100 %']],

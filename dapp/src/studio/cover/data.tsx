@@ -33,7 +33,9 @@ export function DataStep({ state, history, change, open, replace }: DataProps) {
   const { template } = state
   function choose(chosen: OfferedTemplate): void {
     if (history?.publisher) open(null) // it was fetched for the other template
-    const start = chosen.design ? withSheet(chosen.design) : { sheet: null, phases: [firstPhase(chosen)] }
+    const start = chosen.design
+      ? withSheet(chosen.namedDesign ?? chosen.design)
+      : { sheet: null, phases: [firstPhase(chosen)] }
     change({ template: chosen, needs: {}, ...start })
   }
   /** All that was typed stays. The operators' name follows the file only until it is typed or reviewed. */

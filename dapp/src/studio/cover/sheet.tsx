@@ -1,5 +1,5 @@
 import { ruleText } from '@nexus/cover/design/schema'
-import { MAX_PHASES, type TermSheet } from '@nexus/cover/sheet/schema'
+import { indexText, MAX_PHASES, type TermSheet } from '@nexus/cover/sheet/schema'
 import { useState } from 'react'
 import { Field } from '../../ui/form.tsx'
 import { Card } from '../../ui/layout.tsx'
@@ -9,12 +9,10 @@ import { Failure } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
 import { SeasonChart } from './chart.tsx'
 import { YearsTable } from './figures.tsx'
+import { IndexFields } from './index-steps.tsx'
 import { type StepProps, withSheet } from './state.ts'
 import { Needs } from './template.tsx'
 import type { Price } from './use-price.ts'
-
-/** Isolated, so that it runs from left to right in Arabic too. */
-const EXAMPLES = '\u2066sum(rain) · max(runs(rain < 2.5)) · count(tmax > 35)\u2069'
 
 /** The phases of a term sheet, each with its index and payout as text. */
 export function SheetCard({ sheet, price, ...props }: StepProps & { sheet: TermSheet; price: Price }) {
@@ -68,15 +66,24 @@ export function SheetCard({ sheet, price, ...props }: StepProps & { sheet: TermS
           value={phase.name ?? ''}
           changed={name => edit({ name: name || undefined })}
         />
+        <Field
+          label={say('phase.peril')}
+          maxLength={40}
+          placeholder={sheet.peril}
+          value={phase.peril ?? ''}
+          changed={peril => edit({ peril: peril.trimStart() || undefined })}
+        />
       </div>
-      <Field
-        label={say('phase.index')}
-        hint={say('phase.index.hint', { examples: EXAMPLES })}
-        rows={2}
-        isCode
-        value={phase.index}
-        changed={index => edit({ index })}
-      />
+      <IndexFields index={phase.index} changed={index => edit({ index })} />
+      {(sheet.utcOffset !== undefined || /\bhours?\s*\(/.test(indexText(phase.index))) && (
+        <Field
+          label={say('index.utcOffset')}
+          isCode
+          placeholder="+03:00"
+          value={sheet.utcOffset ?? ''}
+          changed={offset => props.change(withSheet({ ...sheet, utcOffset: offset || undefined }, drafts))}
+        />
+      )}
       <Field
         label={say('phase.pays', { limit: sheet.limit })}
         isCode

@@ -1,7 +1,7 @@
 /** A saved design is a ZIP archive: all that was typed, the data, and the design file that `nexus cover` reads. */
 import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { designText } from '@nexus/cover/design/write'
-import { MAX_PHASES, termSheetSchema } from '@nexus/cover/sheet/schema'
+import { MAX_PHASES, stepSchema, termSheetSchema } from '@nexus/cover/sheet/schema'
 import { coordinatesSchema } from '@nexus/cover/terms/offer-document'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
@@ -34,7 +34,7 @@ const phase = z.object({
 /** A draft may be saved in the middle of a word. */
 const sheetPhase = termSheetSchema.shape.phases.element.extend({
   name: text.optional(),
-  index: text,
+  index: z.union([text, z.array(stepSchema.extend({ name: text, formula: text })).min(1)]),
   pays: z.union([text, z.record(text, text)]),
 })
 
@@ -46,7 +46,7 @@ const typed = {
   maxMissingDays: decimal,
   hasGapRule: z.boolean().exactOptional(),
   sheet: termSheetSchema
-    .extend({ phases: z.array(sheetPhase).min(1) })
+    .extend({ utcOffset: text.optional(), phases: z.array(sheetPhase).min(1) })
     .nullable()
     .exactOptional(),
   dataset: text,

@@ -16,6 +16,8 @@ export interface Template {
   side: 'less' | 'more'
   /** A whole term sheet. Its phases have their own indexes, dates and payouts. */
   design?: TermSheet
+  /** The same with perils and named steps, for new designs. A released template's `design` keeps its form. */
+  namedDesign?: TermSheet
 }
 
 export const wholeTemplate = (title: string, design: TermSheet): Template => ({

@@ -1,5 +1,6 @@
 /** Term sheets of the kinds that are sold around the world. Their numbers are examples, and fit no real place. */
 import { type Template, wholeTemplate } from '../design/template.ts'
+import { exampleSteps } from './example-steps.ts'
 import { indexText, type TermSheet } from './schema.ts'
 
 const example = (title: string, design: TermSheet): Template => {
@@ -19,7 +20,7 @@ const afterSowing = (name: string, start: string, dekads: number, trigger: numbe
   pays: `${trigger} mm: 0 MWK, ${exit} mm: 6000 MWK`,
 })
 
-export const exampleSheets: Readonly<Record<string, Template>> = {
+const RELEASED: Readonly<Record<string, Template>> = {
   'crop-weather': example('heat, little rain, dry spells and cold under one limit', {
     limit: '100000 INR',
     phases: [
@@ -136,3 +137,14 @@ export const exampleSheets: Readonly<Record<string, Template>> = {
     phases: [{ season: '01-01..02-29', index: 'min(rolling(rain, 14, sum))', pays: 'up to 2 mm: 100000 USD' }],
   }),
 }
+
+function withSteps(id: string, template: Template): Template {
+  const { design } = template
+  if (design === undefined) return template
+  const phases = design.phases.map((phase, n) => ({ ...phase, ...exampleSteps[id]?.[n] }))
+  return { ...template, namedDesign: { ...design, phases } }
+}
+
+export const exampleSheets: Readonly<Record<string, Template>> = Object.fromEntries(
+  Object.entries(RELEASED).map(([id, template]) => [id, withSteps(id, template)]),
+)

@@ -1,8 +1,10 @@
 import { formula, payoutAt } from '@nexus/cover/terms/formula'
 import { expect } from 'chai'
 import fc from 'fast-check'
-import { run } from '../../../../oracles/models/expression/index.ts'
+import { run as runFirst } from '../../../../oracles/models/expression/index.ts'
 import { clamp, findLowest, formatPayout, readPayout } from '../../../../oracles/models/expression/payout.ts'
+import { exactNumber, traceDataset } from '../../../../oracles/models/expression/trace.ts'
+import { run } from '../../../../oracles/models/expression/v2/index.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { dataset, days, firstDays, RAIN } from './support.ts'
 
@@ -18,7 +20,7 @@ const drySpells = (x: number[]) =>
 const descending = (x: number[]) => x.toSorted((a, b) => b - a)
 
 /** Each beside plain arithmetic on 20 days. */
-const EXPRESSIONS = Object.entries<(rain: number[]) => number>({
+const OF_BOTH_VERSIONS = Object.entries<(rain: number[]) => number>({
   'sum(rain)': sum,
   'mean(abs(rain - 7)) / -3': x => sum(x.map(mm => Math.abs(mm - 7))) / -60,
   'max(runs(rain < 2.5 mm))': x => Math.max(0, ...drySpells(x)),
@@ -52,6 +54,18 @@ const EXPRESSIONS = Object.entries<(rain: number[]) => number>({
   },
 })
 
+const NORMALS = Array.from({ length: 20 }, (_, n) => n)
+const EXPRESSIONS = OF_BOTH_VERSIONS.concat(
+  Object.entries<(rain: number[]) => number>({
+    'last(rain > 20) - first(rain > 20)': x => x.findLastIndex(mm => mm > 20) - x.findIndex(mm => mm > 20),
+    'e = last(rain >= 25, 9); sum(slice(rain, e + 1, 4))': x =>
+      sum(x.slice(x.slice(0, 9).findLastIndex(mm => mm >= 25) + 1).slice(0, 4)),
+    'sum(resample(rain, fortnight, sum) / [40, 20] mm)': x => sum(x.slice(0, 14)) / 40 + sum(x.slice(14)) / 20,
+    'max(resample(rain, halfmonth, mean))': x => Math.max(sum(x.slice(0, 15)) / 15, sum(x.slice(15)) / 5),
+    [`count(rain > daily([${NORMALS}] mm))`]: x => x.filter((mm, n) => mm > n).length,
+  }),
+)
+
 const twenty = <T>(item: fc.Arbitrary<T>) => fc.array(item, { minLength: 20, maxLength: 20 })
 const rain = twenty(
   fc.oneof(
@@ -77,16 +91,68 @@ describe('expressions, for any data', () => {
       )
     })
 
+  const sources = fc.array(fc.tuple(rain, gaps), { minLength: 2, maxLength: 4 })
+  const gauges = (all: [number[], number[]][]) =>
+    dataset(all.flatMap(([values, hidden], n) => days(hide(values, hidden), n ? { station: n } : { fallback: true })))
+  const day = fc.oneof(fc.constant(20), fc.integer({ min: 1, max: 19 }))
+
+  it('gives the results of the first version', () => {
+    fc.assert(
+      fc.property(fc.constantFrom(...OF_BOTH_VERSIONS), sources, day, ([expression], all, until) => {
+        const input = [
+          gauges(all),
+          { ...RAIN, expression, payout: '0:0/0/0 500:1/1/1', lastDay: '06-20' },
+          firstDays(until),
+        ] as const
+        expect(run(...input)).to.deep.equal(runFirst(...input))
+      }),
+      { numRuns: 200, seed: 1 },
+    )
+  })
+
+  it('pays by a table what the first version pays by the same knots, with gaps, gauges and early', () => {
+    const knots = '3:0.3/0/0 9:0/0/0.25 60:0.25/0.5/0.5 160:1/1/1'
+    const pays = formula('down', 2, readPayout(knots, 2).knots)
+    fc.assert(
+      fc.property(fc.constantFrom(...OF_BOTH_VERSIONS), sources, day, ([expression], all, until) => {
+        const params = { ...RAIN, expression, lastDay: '06-20', tolerance: 3 }
+        const { scaled } = runFirst(gauges(all), { ...params, payout: knots }, firstDays(until)).index
+        const { index, range } = run(
+          gauges(all),
+          { ...params, table: knots, payout: '0:0/0/0 100:1/1/1', decimals: 3 },
+          firstDays(until),
+        )
+        expect(index.scaled && BigInt(index.scaled) * 10n ** 13n).to.equal(
+          scaled && payoutAt(pays, BigInt(scaled)).payoutWad,
+        )
+        expect(Number(index.value)).to.be.within(Number(range.low), Number(range.high))
+      }),
+      { numRuns: 200, seed: 2 },
+    )
+  })
+
+  it("traces the model's own range, and counts no hidden day", () => {
+    fc.assert(
+      fc.property(fc.constantFrom(...EXPRESSIONS), rain, gaps, ([expression], values, hidden) => {
+        const [params, data] = [{ ...RAIN, expression, decimals: 6 }, dataset(days(hide(values, hidden)))]
+        const { main } = traceDataset({ modelVersion: '2.0.0', params }, data, firstDays(20))
+        const { range } = run(data, params, firstDays(20))
+        for (const end of ['low', 'high'] as const)
+          expect(exactNumber(main.index[end])).to.be.closeTo(Number(range[end]), 1e-6)
+        for (const { low, spans } of main.columns.values()) expect(spans).to.have.length(low.length)
+        for (const { to: time } of hidden.map(firstDays))
+          expect(main.counted.filter(({ from, to }) => from <= time && time < to)).to.deep.equal([])
+      }),
+      { numRuns: 200, seed: 3 },
+    )
+  })
+
   it('never takes back what was certain, whatever gauges, gaps and fallback follow', () => {
     const expressions = fc.constantFrom(...EXPRESSIONS.map(([text]) => text))
-    const sources = fc.array(fc.tuple(rain, gaps), { minLength: 2, maxLength: 4 })
     fc.assert(
       fc.property(expressions, sources, fc.integer({ min: 1, max: 19 }), (expression, all, day) => {
-        const rows = all.flatMap(([values, hidden], n) =>
-          days(hide(values, hidden), n ? { station: n } : { fallback: true }),
-        )
         const params = { ...RAIN, expression, payout: '0:0/0/0 500:1/1/1', lastDay: '06-20', tolerance: 3 }
-        const paid = (until: number) => Number(run(dataset(rows), params, firstDays(until)).index.value)
+        const paid = (until: number) => Number(run(gauges(all), params, firstDays(until)).index.value)
         expect(paid(day)).to.be.at.most(paid(20))
       }),
       { numRuns: 200 },
@@ -116,7 +182,20 @@ describe('expressions, for any data', () => {
 
   it('evaluates any text, or refuses it at a place', () => {
     const texts = EXPRESSIONS.map(([text]) => text.match(/[\w.]+|[<>=!]+|\S/g) ?? [])
-    const odd = ['years', 'spi', 'neg', 'constructor', '__proto__', 'wind', '0', '999999999999999', '']
+    const odd = [
+      'years',
+      'normal',
+      'hours',
+      'hour',
+      'spi',
+      'neg',
+      'constructor',
+      '__proto__',
+      'wind',
+      '0',
+      '999999999999999',
+      '',
+    ]
     const token = fc.oneof(fc.constantFrom(...texts.flat()), fc.constantFrom(...odd), fc.string({ unit: 'binary' }))
     const edits = fc.array(fc.tuple(fc.nat(), token), { minLength: 1, maxLength: 2 })
     const data = dataset(days([0, 30, null, 1, 0, 7], { variable: 'rain' }))

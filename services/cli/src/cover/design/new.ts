@@ -218,7 +218,10 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
     const own = options.index === undefined && { seasons: options.season, pays: options.pays }
     if (Object.values(builtInTemplates).includes(template))
       asked.notes.push('This is an example: change its dates, thresholds and amounts to fit your place')
-    return { ...written, ...applyTemplate(template.design, { limit: written.limit, settings, ...own }) }
+    return {
+      ...written,
+      ...applyTemplate(template.namedDesign ?? template.design, { limit: written.limit, settings, ...own }),
+    }
   }
   return template === null
     ? {
