@@ -9,7 +9,7 @@ const root = path.resolve(import.meta.dirname, '..')
 export const BROWSER_ENTRY = 'services/lib/src/actions.ts'
 
 /** A replacement in services/lib/src/browser for the few functions of Node that the packages use. */
-export const standIn = (name: 'buffer' | 'crypto' | 'fflate' | 'zlib'): string =>
+export const standIn = (name: 'buffer' | 'crypto' | 'fflate' | 'zip' | 'zlib'): string =>
   path.join(root, 'services/lib/src/browser', `${name}.ts`)
 
 /** Browsers get `NAME.browser.ts` in place of `NAME.ts`, where both exist. The web app's build uses this too. */
@@ -22,6 +22,11 @@ export const browserFiles = {
       const file = id.replace(/\.ts$/, '.browser.ts')
       return existsSync(file) ? `export * from './${path.basename(file)}'` : null
     },
+  },
+  // The web app's alias for fflate would come before any `resolveId`.
+  transform: {
+    filter: { id: /\/write-excel-file\// },
+    handler: (code: string) => code.replace("from 'fflate'", `from ${JSON.stringify(standIn('zip'))}`),
   },
 }
 

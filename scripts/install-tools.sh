@@ -8,9 +8,10 @@ if [ $# -gt 0 ] && [ "$*" != --deep ]; then
 fi
 has() { PATH=$PATH:/usr/sbin command -v "$1" > /dev/null; }
 
-# The web pages are tested in Chromium, files for banks with xmllint and OpenSSH, gateways with Mosquitto, code for boards with Mbed TLS, and the public log with Go.
+# The web pages are tested in Chromium, files for banks with xmllint and OpenSSH, gateways with Mosquitto, code for boards with Mbed TLS, workbooks with LibreOffice, and the public log with Go.
 packages=()
 has chromium-headless-shell || has chromium || packages+=(chromium-headless-shell)
+has soffice || packages+=(libreoffice-calc-nogui)
 has xmllint || packages+=(libxml2-utils)
 [ -x /usr/sbin/sshd ] || packages+=(openssh-server)
 has mosquitto_pub || packages+=(mosquitto mosquitto-clients)

@@ -22,6 +22,12 @@ export {
   createOffers,
 } from './actions/create-offers.ts'
 export {
+  type CreateWorkbookErrorCode,
+  type CreateWorkbookParameters,
+  type CreateWorkbookReturnType,
+  createWorkbook,
+} from './actions/create-workbook.ts'
+export {
   type PriceCoverErrorCode,
   type PriceCoverParameters,
   type PriceCoverReturnType,

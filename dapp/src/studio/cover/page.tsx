@@ -47,11 +47,21 @@ export function CoverStudio() {
       () => compute('saveDesign', state, view),
       bytes => saveFile(`${slug(state.name || 'design')}.zip`, bytes),
     )
+  const saveWorkbook = () =>
+    run(
+      () => compute('saveWorkbook', state, view),
+      ({ place = '', bytes }) => saveFile(`${slug(`${state.name || 'design'} ${place}`.trim())}.xlsx`, bytes),
+    )
   const actions = history && (
     <>
       <button type="button" onClick={save}>
         {say('file.save-design')}
       </button>
+      {state.step !== 'data' && (
+        <button type="button" onClick={saveWorkbook}>
+          {say('file.save-workbook')}
+        </button>
+      )}
       {reviewed && (
         <button type="button" onClick={() => change({ ...renew(reviewed), step: 'data' })}>
           {say('renew.start', { year: `${reviewed.year + 1}` })}

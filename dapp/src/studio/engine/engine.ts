@@ -41,6 +41,12 @@ export function createEngine() {
       const priced = await price(cover, view).catch(() => null)
       return packDesign(cover, history, priced?.design ?? null)
     },
+    /** Of the place whose figures are shown. */
+    async saveWorkbook(draft: CoverDraft, view: View) {
+      const { price } = current()
+      const { design, place } = await price(draft, view)
+      return { place, bytes: await price.workbook(design, place) }
+    },
     openDesign: (site: Site, file: { name: string; bytes: Uint8Array }) =>
       unpackDesign(file, async id => {
         const isNamed = (template: OfferedTemplate) => template.id === id

@@ -119,7 +119,7 @@ export function openHistory(history: HistoryFile) {
       seasons: sold.flatMap(one => (one.report ? listSeasons(one.report) : [])),
     }
   }
-  return Object.assign(price, { listStations })
+  return Object.assign(price, { listStations, workbook: studies.workbook })
 }
 
 /** A history of one station is one place without a name. */

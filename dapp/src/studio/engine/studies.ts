@@ -8,6 +8,7 @@ import { MAX_OFFERS } from '@nexus/cover/design/offers'
 import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { designVersions } from '@nexus/cover/design/versions'
 import { fitToHistory } from '@nexus/cover/sheet/fit-history'
+import { designWorkbook } from '@nexus/cover/workbook/design'
 import { getCatalogue } from '@nexus/lib/catalogue'
 import type { PlaceDraft } from './draft.ts'
 
@@ -34,9 +35,12 @@ export function openStudies(history: Uint8Array) {
     variables,
     phases?.map(one => [one.season, one.index]),
   ]
+  const backtest = (design: WrittenDesign, losses?: FileContent) =>
+    results(['backtest', design, `${losses}`], async () => backtestEveryPlace(await open(design, losses)))
   return {
-    backtest: (design: WrittenDesign, losses?: FileContent) =>
-      results(['backtest', design, `${losses}`], async () => backtestEveryPlace(await open(design, losses))),
+    backtest,
+    workbook: async (design: WrittenDesign, place: string | undefined) =>
+      designWorkbook(await open(design), { kind: 'portfolio', places: await backtest(design) }, place),
     /** As `nexus cover new` does. A dragged trigger changes nothing here. */
     async fit(design: WrittenDesign): Promise<WrittenDesign> {
       const study = await open(design)

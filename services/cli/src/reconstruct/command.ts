@@ -1,6 +1,6 @@
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { writeFileDurably } from '@nexus/kit/durable'
-import { ExitCode, inputError } from '@nexus/kit/errors'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { encodeProof } from '@nexus/kit/proof-file'
 import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
 import { checkByUrl, prove, type ReconstructOptions } from '@nexus/payout/reconstruct/reconstruct'
@@ -9,10 +9,11 @@ import { renderReconstruction } from '@nexus/payout/reconstruct/text'
 import type { Command } from 'commander'
 import { action, build } from '../shared/define.ts'
 import { flag, type Input, jsonOption, optional, required } from '../shared/fields.ts'
-import { requireAbsent } from '../shared/files.ts'
+import { requireAbsent, writeBytes } from '../shared/files.ts'
 import { lastManifest, lastStores, runAt, withLastChain } from '../shared/last-run.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
+import { workbookField } from '../shared/workbook-file.ts'
 
 const options = {
   rpc: rpcField('JSON-RPC URL of the chain (default: the chain of the last `nexus up` run)'),
@@ -26,6 +27,7 @@ const options = {
   },
   proof: optional('file|url', "The payout's proof file (default: the one that a store publishes, or else a scan)"),
   writeProof: optional('file', 'Write a proof file with the packs, so that others need no store and no scan'),
+  workbook: workbookField("Write an Excel workbook whose formulas compute the payout from the packs' data"),
   scan: { ...flag("Use no published proof file: scan the chain's events"), conflicts: 'proof' },
   dir: optional('folder', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)'),
   ...jsonOption,
@@ -54,14 +56,16 @@ async function run(tx: string, options: Options, self: Command): Promise<void> {
   const [rpc, manifestFile] = [given('rpc'), given('manifest')]
   const kept = runAt(options.dir)
   if (options.writeProof) await requireAbsent(options.writeProof)
+  if (options.workbook) await requireAbsent(options.workbook)
   const manifest = manifestFile ? readManifest(manifestFile) : rpc ? undefined : lastManifest(kept)
   const proof = options.proof === undefined ? undefined : await readProofFile(options.proof)
   const stores = options.store ? [options.store] : await defaultStores(rpc ? manifest : undefined, kept, options)
   const check = async (rpcUrl: string) => {
     const request = { tx, rpcUrl, packs: firstOf(stores.map(packSource)), proof, scan: options.scan, manifest }
-    const { result, describe } = await (options.writeProof
+    const { result, describe, workbook } = await (options.writeProof
       ? writeProof(options.writeProof, request)
       : checkByUrl(request))
+    if (options.workbook) await writeWorkbook(options.workbook, workbook(manifest))
     return { result, payout: await describe(manifest) }
   }
   const { result, payout } = rpc ? await check(rpc) : await withLastChain(check, kept)
@@ -77,6 +81,18 @@ async function defaultStores(manifest: Manifest | undefined, run: ReturnType<typ
     if (!manifest) throw error
     throw inputError('no-last-run', 'the manifest lists no "publicStores": give --store or --proof')
   })
+}
+
+/** A workbook that cannot be written must not hide the verdict. */
+async function writeWorkbook(file: string, bytes: Promise<Uint8Array>): Promise<void> {
+  try {
+    await writeBytes(file, await bytes)
+    process.stderr.write(`wrote ${file}\n`)
+  } catch (error) {
+    if (!(error instanceof NexusError)) throw error
+    process.stderr.write(`did not write ${file}: ${error.message}\n`)
+    process.exitCode = error.exitCode
+  }
 }
 
 async function writeProof(file: string, options: ReconstructOptions) {

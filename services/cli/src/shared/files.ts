@@ -68,6 +68,10 @@ export async function requireAbsent(file: string): Promise<void> {
 
 /** Whole or not at all. @throws NexusError `not-written` */
 export const writeJson = (file: string, document: unknown): Promise<void> =>
-  writeFileDurably(file, new TextEncoder().encode(`${JSON.stringify(document, null, 2)}\n`)).catch(cause => {
+  writeBytes(file, new TextEncoder().encode(`${JSON.stringify(document, null, 2)}\n`))
+
+/** Whole or not at all. @throws NexusError `not-written` */
+export const writeBytes = (file: string, bytes: Uint8Array): Promise<void> =>
+  writeFileDurably(file, bytes).catch(cause => {
     throw inputError('not-written', `${file} cannot be written: ${(cause as Error).message}`, { file }, cause)
   })

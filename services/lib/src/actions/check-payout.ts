@@ -24,6 +24,8 @@ export type CheckPayoutParameters = NetworkParameters & {
   proof?: Uint8Array | undefined
   /** `true` ignores published proof files and scans all events. `false` never scans. By default it scans if no proof file helps. */
   scan?: boolean | undefined
+  /** Also returns an Excel workbook that computes the payout from the packs' data. */
+  workbook?: boolean | undefined
 } & (
     | {
         /** A transaction that settled a cover, or in which a holder collected. */
@@ -69,6 +71,8 @@ export interface CheckPayoutReturnType extends PayoutDescription {
   /** True only if every step holds. */
   ok: boolean
   steps: readonly PayoutStep[]
+  /** The bytes of an Excel file (.xlsx), if it was asked for. */
+  workbook?: Uint8Array
 }
 
 export type CheckPayoutErrorCode =
@@ -89,6 +93,10 @@ export type CheckPayoutErrorCode =
   | 'no-proof'
   | 'no-such-store'
   | 'store-unreachable'
+  | 'no-evidence'
+  | 'no-pack'
+  | 'bad-pack'
+  | 'unknown-code'
 
 /**
  * Recomputes a payout from the chain and its evidence packs, compares each step with what was paid, and describes it.
@@ -102,6 +110,7 @@ export type CheckPayoutErrorCode =
 export async function checkPayout(client: Client, parameters: CheckPayoutParameters): Promise<CheckPayoutReturnType> {
   requireClientAndManifest(client, parameters?.manifest)
   requireBoolean('scan', parameters.scan)
+  requireBoolean('workbook', parameters.workbook)
   const { manifest, scan } = parameters
   const packs = [parameters.packs ?? manifest.publicStores ?? []].flat()
   const proof = parameters.proof && parseProof(parameters.proof, 'the proof file')
@@ -111,13 +120,18 @@ export async function checkPayout(client: Client, parameters: CheckPayoutParamet
   if (proof) requireProofOf(proof, chain, hash)
   const deps = { chain, evidence, transaction: await settlementsOf(chain, hash), book: trustedBooks(manifest) }
   const source = proof ?? (scan === undefined ? 'published-or-scan' : scan ? 'scan' : 'published')
-  const { result, describe } = await checkTransaction(deps, source)
+  const { result, describe, workbook } = await checkTransaction(deps, source)
   const steps = result.steps.map(({ policyId, chainId: _, ...step }) => ({
     coverId: policyId,
     ...step,
     verdict: stepVerdict(step),
   }))
-  return { ...(await describe(manifest)), ok: result.ok, steps }
+  return {
+    ...(await describe(manifest)),
+    ok: result.ok,
+    steps,
+    ...(parameters.workbook && { workbook: await workbook(manifest) }),
+  }
 }
 
 async function findHash(chain: ChainReader, { manifest, hash, coverId, holder }: CheckPayoutParameters): Promise<Hex> {

@@ -5,7 +5,7 @@ import type { ProofFile } from '@nexus/kit/proof-file'
 import { type Address, toHex } from 'viem'
 import { openLegacySettlement } from '../legacy/reconstruct/settlement.ts'
 import { describePayout, type PayoutDescription, type SettledCover } from './describe.ts'
-import { describeSettlement, explainRefund, listPayments } from './describe-settlement.ts'
+import { describeSettlement, explainRefund, listPayments, readTotals } from './describe-settlement.ts'
 import { poolChainFactsOf } from './pool-chain-facts.ts'
 import { openOutcomes, poolStepsWith } from './pool-chain-steps.ts'
 import type { PoolSettlement } from './pool-settlement.ts'
@@ -23,6 +23,8 @@ export interface CheckedPayout {
   result: Reconstruction
   /** @param manifest names the tokens of the deployment */
   describe(manifest?: Manifest): Promise<PayoutDescription>
+  /** An Excel file that computes the payout from the packs' data. @throws NexusError `no-evidence`, `no-pack`, `bad-pack`, `unknown-code` */
+  workbook(manifest?: Manifest): Promise<Uint8Array>
 }
 
 /** Where the events of a payout are looked for: in the blocks that a proof file names, or in all blocks. */
@@ -64,6 +66,7 @@ export async function checkSettlements(deps: CheckDeps): Promise<CheckedPayout> 
       ...(chain.hinted ? { byProof: true } : {}),
     },
     describe: manifest => describePayout({ chain, manifest, transaction, covers, steps }),
+    workbook: async manifest => (await import('./workbook.ts')).writeWorkbook(deps, covers, manifest),
   }
 }
 
@@ -78,6 +81,7 @@ function openPoolSettlement(
     contract: settlement.book,
     ...listPayments(settlement),
     settlement: () => describeSettlement(facts),
+    totals: () => readTotals(facts),
     refund: () => explainRefund(facts),
     steps: () => poolStepsWith(evidence.steps, facts, transaction, outcomes),
     asset: async () => (await facts.pool()).terms.asset,

@@ -15,21 +15,26 @@ export function listPayments({ events }: PoolSettlement): Pick<PaidCover, 'paidA
 }
 
 /** What a transaction decided about the cover of a pool. Null if it only paid holders. */
-export async function describeSettlement({
-  chain,
-  settlement,
-  eventsUpTo,
-  context,
-}: PoolChainFacts): Promise<CoverSettlement | null> {
-  const { book, coverId, events } = settlement
+export async function describeSettlement(facts: PoolChainFacts): Promise<CoverSettlement | null> {
+  const { events } = facts.settlement
   if (events.every(({ eventName }) => eventName === 'Collected')) return null
+  const { payoutWad, cover } = await readCover(facts)
+  return summarizeSettlement(events, payoutWad, cover)
+}
+
+export async function readTotals(facts: PoolChainFacts): Promise<{ sumInsuredAssets: bigint; payoutAssets: bigint }> {
+  const { payoutWad, cover } = await readCover(facts)
+  return { sumInsuredAssets: cover.soldAssets, payoutAssets: payoutOf(cover.soldAssets, payoutWad) }
+}
+
+async function readCover({ chain, settlement: { book, coverId }, eventsUpTo, context }: PoolChainFacts) {
   const readings = (await eventsUpTo((await context()).last)).filter(log => log.eventName === 'ReadingCounted')
   const payoutWad = readings.findLast(({ args }) => args.coverId === coverId)?.args.payoutWad ?? 0n
   // Sales and cancellations end before any settlement, so the latest block has the amounts of that time.
   const cover = await chain.ask('state of the cover', () =>
     chain.client.readContract({ address: book, abi: coverPoolsAbi, functionName: 'coverOf', args: [coverId] }),
   )
-  return summarizeSettlement(events, payoutWad, cover)
+  return { payoutWad, cover }
 }
 
 /** What a cover owes all its holders after these events. */

@@ -79,6 +79,8 @@ export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | '
   steps(): Promise<NamedStep[]>
   asset(): Promise<Address>
   settlement(): Promise<CoverSettlement | null>
+  /** Of a pool's cover, for all holders together. */
+  totals?(): Promise<{ sumInsuredAssets: bigint; payoutAssets: bigint }>
   refund?(): Promise<string | null>
   evidence(): Promise<readonly (ChainFacts & { part?: BasketPart | undefined })[]>
 }

@@ -41,6 +41,7 @@ export interface StatedPayout extends CoverSettlement, Period, Pick<PaidCover, '
   payoutWad: bigint
   /** Null for a single product. */
   combine: Combine | null
+  partCount: number
   /** For each part with evidence, the reading that pays most. */
   readings: StatedReading[]
 }
@@ -119,6 +120,7 @@ export async function readStatedPayout(
     sumInsuredAssets: cover.soldAssets,
     payoutWad,
     combine: covered.isBasket ? covered.combine : null,
+    partCount: covered.parts.length,
     readings: (await Promise.all(covered.parts.map(decidingReading))).flat(),
   }
 }

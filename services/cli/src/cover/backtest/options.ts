@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { flag, type Input, optional, optionalList, repeated, required } from '../../shared/fields.ts'
+import { workbookField } from '../../shared/workbook-file.ts'
 
 export const historyArgs = {
   file: required(
@@ -64,6 +65,11 @@ const technicalOptions = {
   ),
 }
 
+const workbookOptions = {
+  workbook: workbookField('Write an Excel workbook with live formulas, from the data to the burning cost'),
+  place: optional('name', 'With --workbook and several places: the place that it shows'),
+}
+
 const json = flag('Print all results as one JSON document')
 
 export const backtestOptions = {
@@ -79,7 +85,8 @@ export const backtestOptions = {
     'folder',
     'Write the page and the table there, and also the wording, tables for reinsurers and a certificate (default: page and table beside the file; with --json, none)',
   ),
-  overwrite: flag('Replace files of the same name that this command did not write'),
+  ...workbookOptions,
+  overwrite: flag('Replace files of the same name that this command did not write, and a workbook'),
 }
 export type BacktestInput = Input<typeof historyArgs & typeof backtestOptions>
 
@@ -91,5 +98,7 @@ export const priceOptions = {
     'loading',
     'What the premium also has to pay, by name: an amount, or a share of the loss, the limit or the premium, such as "commission: 15 % of premium"; repeat for several',
   ),
+  ...workbookOptions,
+  overwrite: flag('Replace a workbook of the same name'),
 }
 export type PriceInput = Input<typeof historyArgs & typeof priceOptions>

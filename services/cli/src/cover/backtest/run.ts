@@ -23,6 +23,7 @@ import { type BacktestInput, coverOptions, type PriceInput } from './options.ts'
 import { readOutlines } from './outlines.ts'
 import { backtestDocument, backtestText, placesSummary, placesText, pricesText, priceText } from './print.ts'
 import { readStudy } from './study.ts'
+import { prepareWorkbook } from './workbook.ts'
 import { writeOutputs } from './write.ts'
 
 export async function backtest(input: BacktestInput): Promise<void> {
@@ -32,18 +33,20 @@ export async function backtest(input: BacktestInput): Promise<void> {
     input,
     folder !== null || input.year !== undefined,
   )
-  if (overwrite && json && folder === null)
+  if (overwrite && json && folder === null && input.workbook === undefined)
     throw inputError(
       'usage',
       '--overwrite has no effect with --json, which writes no files: add --out, or leave it out',
     )
   if (folder !== null && settings.some(text => !text.includes('=')))
     throw inputError('usage', '--out certifies one file with measurements: join them into one first')
+  const writeWorkbook = await prepareWorkbook(study, input)
   const write = async (reports: readonly Report[], own: () => readonly Output[]) => {
-    if (folder === null && json) return []
+    if (folder === null && json) return writeWorkbook(result)
     const more =
       folder === null ? [] : (await import('@nexus/cover/backtest/node/dossier')).dossier(study, reports, folder)
-    return writeOutputs({ file, folder, overwrite }, [...own(), ...more])
+    const files = await writeOutputs({ file, folder, overwrite }, [...own(), ...more])
+    return [...files, ...(await writeWorkbook(result))]
   }
   const result = await runWithProgress(study)
   if (result.kind === 'portfolio') {
@@ -77,17 +80,23 @@ export async function price(input: PriceInput): Promise<void> {
   const { file, settings = [], add, json = false } = input
   const { design, ...history } = choosePrice(await readStudy(file, settings, input), input, true)
   const loadings = [...design.loadings, ...add.map(text => parseLoading(text, design.limit))]
-  const result = await runWithProgress({ ...history, design: { ...design, loadings } })
+  const study = { ...history, design: { ...design, loadings } }
+  if (input.overwrite && input.workbook === undefined)
+    throw inputError('usage', '--overwrite has no effect without --workbook: leave it out')
+  const writeWorkbook = await prepareWorkbook(study, input)
+  const result = await runWithProgress(study)
+  const files = await writeWorkbook(result)
+  if (!json) for (const path of files) process.stderr.write(`wrote ${path}\n`)
   if (result.kind === 'portfolio') {
     const { places } = result
     const table = json ? null : pricesText(places)
     if (table !== null) return emit(false, null, () => table)
     const portfolio = aggregatePortfolio(places, null)
-    return emitPlaces(json, places, [], portfolio, null)
+    return emitPlaces(json, places, files, portfolio, null)
   }
   const { report } = result
   const premium = requirePremium(report)
-  emit(json, backtestDocument(report, []), () => priceText(report, premium))
+  emit(json, backtestDocument(report, files), () => priceText(report, premium))
 }
 
 function choosePrice(

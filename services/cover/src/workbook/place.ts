@@ -1,0 +1,77 @@
+/** Finds the one place of a back-test that a workbook shows, and reads its seasons again. */
+import { inputError } from '@nexus/kit/errors'
+import type { Params } from '@nexus/kit/observation'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { countsMissingDays } from '../backtest/history/seasons.ts'
+import { findSetting, stationTables } from '../backtest/history/station-tables.ts'
+import { tableBytes } from '../backtest/history/stations.ts'
+import type { Measured } from '../backtest/measured.ts'
+import type { Report } from '../backtest/report.ts'
+import type { BacktestResult } from '../backtest/run.ts'
+import type { Study } from '../backtest/study.ts'
+import { capitalise } from '../sheet/feed-words.ts'
+import { sealed, toWindow } from '../sheet/rule.ts'
+import { readModelRun } from './from-model.ts'
+import { readTrace } from './from-trace.ts'
+import type { PhaseSeason } from './phase.ts'
+
+const MAX_NAMES = 5
+
+/** @throws NexusError `which-place` */
+export function choosePlace<Place extends { name: string }>(places: readonly Place[], name: string | undefined): Place {
+  const [only, second] = places
+  const found = name === undefined ? !second && only : places.find(place => plainName(place.name) === plainName(name))
+  if (found) return found
+  const names = places.slice(0, MAX_NAMES).map(place => `"${place.name}"`)
+  const problem =
+    name === undefined ? `a workbook shows one place, and there are ${places.length}` : `no place is called "${name}"`
+  throw inputError('which-place', `${problem}: choose one with \`place\`, such as ${names.join(', ')}`)
+}
+
+/** @throws NexusError `which-place`, `no-result` */
+export function chooseReport(result: BacktestResult, name: string | undefined): Report {
+  if (result.kind === 'single') {
+    const { design } = result.report
+    choosePlace([{ name: design.place ?? findSetting(design, 'station') ?? design.name }], name)
+    return result.report
+  }
+  const place = choosePlace(result.places, name)
+  if (place.report) return place.report
+  throw inputError('no-result', `${place.name} has no result, so it has no workbook: ${place.problem}`)
+}
+
+/** A report keeps no measurements. Its design has the place's own terms, and the versions that read them. */
+export async function reopenStudy(study: Study, { design, station }: Report): Promise<Study> {
+  const own = study.design.station === null && study.design.places.find(({ name }) => name === design.name)
+  if (own) return { ...study, ...(await study.host.readHistory(own.station, design.file ?? study.file)), design }
+  const name = station ?? (study.parts && findSetting(design, 'station'))
+  const table = name ? (await stationTables(study)).get(plainName(name)) : undefined
+  return {
+    ...study,
+    design,
+    ...(table && { bytes: tableBytes(table) }),
+    ...(table && station !== null && { station, stationColumn: table.column }),
+  }
+}
+
+/** @param phase from 0 */
+export async function listSeasons({ catalogue }: Study, measured: Measured, phase: number): Promise<PhaseSeason[]> {
+  const { cover, dataset, facts, trace } = measured
+  const { code, design } = facts
+  const model = catalogue.model(code.model.id, code.model.version)
+  const runner = await model.load()
+  const readParams = (): Params =>
+    model.normaliseParams({
+      ...code.params,
+      ...design.phases[phase]?.params,
+      ...(countsMissingDays(model) && design.maxMissingDays > 0 && { maxMissingDays: design.maxMissingDays }),
+    })
+  return (cover.phases[phase]?.seasons ?? []).map(season => {
+    const { year, x, reason } = season
+    const about = { label: year, x, ...(x === null && { note: capitalise(reason) }) }
+    if (trace) return { ...readTrace(trace(phase, year)), ...about }
+    const [params, window] = [readParams(), toWindow(season)]
+    const result = sealed(() => runner.run(dataset, params, window))
+    return { ...readModelRun({ model: model.id, params, dataset, window, result }), measured: x, ...about }
+  })
+}
