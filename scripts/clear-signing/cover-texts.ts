@@ -2,6 +2,7 @@ import { describeOffers } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { openedPools } from '@nexus/cover/onchain/pools/read'
 import type { Readable } from '@nexus/cover/onchain/reading'
+import { isKnownPeril } from '@nexus/cover/terms/peril'
 
 const day = (seconds: number) =>
   new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' }).format(seconds * 1000)
@@ -14,7 +15,8 @@ export async function coverTexts(network: Readable): Promise<Record<string, stri
     if (pool.state === 'ended') continue
     for (const { coverId, parts, windowStartsAt, windowEndsAt, premiumPpm } of await describeOffers(network, pool)) {
       if (parts.some(({ untrusted }) => !untrusted)) continue
-      const peril = [...new Set(parts.map(({ untrusted }) => untrusted?.peril))].join(' and ')
+      const perils = new Set(parts.map(({ untrusted }) => untrusted?.peril ?? ''))
+      const peril = [...perils].map(one => (isKnownPeril(one) ? one : JSON.stringify(one))).join(' and ')
       const time = `${day(windowStartsAt)} to ${day(windowEndsAt - 1)}`
       texts[`${BigInt(coverId)}`] = `${peril}, ${time}, costs ${premiumPpm / 10_000} % of the sum insured`
     }

@@ -2,11 +2,15 @@ import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { startObservatory } from '@nexus/evidence/observatory/observatory'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { startRelayer } from '@nexus/evidence/relayer/relayer'
+import { describeTriggers } from '@nexus/payments/sms/cover'
+import { smsLength } from '@nexus/payments/sms/length'
+import { createVoice } from '@nexus/payments/sms/phrases'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { configurationOf } from '@nexus/payout/keeper/create'
 import { startKeeper } from '@nexus/payout/keeper/keeper'
@@ -30,6 +34,7 @@ import { silentLog as log } from '@nexus/runtime/log'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { toHex } from 'viem'
+import { readWorkings } from '../../services/payments/src/sms/workings.ts'
 import { type RecordsWorld, startRecords } from '../services/cli/records.ts'
 import { auditJson } from '../services/reconstruct/auditor.ts'
 import { listDates, makeWeather, weatherTable } from '../services/sheet/weather.ts'
@@ -49,12 +54,17 @@ const DESIGN = {
     {
       name: 'heat',
       season: '04-01..04-30',
-      index: 'max(runs(tmax > 43.7))',
+      peril: 'heat',
+      index: [
+        { name: 'hot', formula: 'tmax > 43.7', says: 'Leaves <b>scorch</b> on such days.' },
+        { name: 'heat wave', formula: 'max(runs(hot))' },
+      ],
       pays: 'from 5 days: 1500 INR, from 10 days: 3500 INR',
     },
     {
       name: 'little rain',
       season: '04-11..04-30',
+      peril: 'wilting',
       index: 'sum(rain)',
       pays: '50 INR per mm from 200 to 150, then 80 INR per mm to 100',
     },
@@ -213,6 +223,26 @@ describe('a term sheet of two perils, with real operators', () => {
     }
   })
 
+  it('states its perils, and texts which days counted', async () => {
+    const id = toHex(coverId, { size: 32 })
+    expect((await world.nexus(holder, 'pool', 'show', id)).stdout).to.match(
+      /heat, measured by.*wilting"?, measured by/s,
+    )
+    const cover = await describeCover({ client: world.rpc.client, manifest: world.manifest }, id)
+    const workings = await readWorkings({ publicStores: relayers }, cover)
+    expect(describeTriggers(createVoice('en'), cover, workings))
+      .to.match(/^Heat: most days in a row.* These days counted: 2 April to 12 April\. The index counts as 11 days\./)
+      .and.match(/Wilting: total rain.* These days counted: 11 April to 30 April\. The index was 140 mm\.$/)
+    for (const language of ['en', 'es', 'fr', 'sw'] as const)
+      expect(smsLength(describeTriggers(createVoice(language), cover, workings)).max, language).to.equal(160)
+
+    const errors: unknown[] = []
+    const partReadings = cover.partReadings.map(one => one && { ...one, value: one.value + 1n })
+    const none = await readWorkings({ publicStores: relayers }, { ...cover, partReadings }, error => errors.push(error))
+    expect(errors, 'packs that give another index').to.have.length(2)
+    expect(describeTriggers(createVoice('en'), cover, none)).to.include('Measured: 10 days or more.')
+  })
+
   it("is checked by the payout's page, explained in the reader's language, and designed in the studio", async function () {
     const browser = await sharedBrowser(this)
     const config = { rpcUrls: [world.chain.url], manifest: world.manifest, relayers }
@@ -231,10 +261,15 @@ describe('a term sheet of two perils, with real operators', () => {
       return page
     }
     for (const { transactionHash } of (await listPayments()).slice(-1)) {
-      const page = await open('en-KE', `payout/${transactionHash}`)
+      const page = await open('en-KE', `payout/${transactionHash}?for=${holder.address}`)
       await page.locator('.checks ol:not(:has(.checking))').first().waitFor()
       expect([...new Set(await page.locator('.checks .verdict').allInnerTexts())]).to.deep.equal(['Checked'])
       await page.getByText('Most days in a row with maximum temperature above 43.7 °C').first().waitFor()
+      expect(await page.locator('.statement:not(:has(.loading))').textContent())
+        .to.include('Leaves <b>scorch</b> on such days.')
+        .and.include('These days counted: 2 April to 12 April.')
+        .and.include('The index was 140 mm.')
+        .and.match(/Your amount.*3,300/s)
     }
     const page = await open('sw-KE', `cover/${toHex(coverId, { size: 32 })}`)
     await page.getByText('Vipimo vikikosekana').first().waitFor()

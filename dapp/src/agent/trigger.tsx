@@ -1,6 +1,7 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { isKnownPeril } from '@nexus/cover/terms/peril'
 import { type Part, partsOf } from '@nexus/cover/terms/trigger'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { Fragment } from 'react'
@@ -65,11 +66,11 @@ function Payouts({ part }: { part: PartDescription }) {
   )
 }
 
-/** The agent may have published the feed, so only its numbers and the name of a known model are shown. */
+/** The agent may have published the feed, so only its numbers and the name of a known model or peril are shown. */
 function withoutWords({ feed, peril }: NonNullable<PartDescription['untrusted']>): FeedSpec {
   const params = Object.entries(feed.params).map(([name, value]) => [
     name,
-    Number.isFinite(Number(value)) ? value : '?',
+    Number.isFinite(Number(value)) || (name === 'peril' && isKnownPeril(`${value}`.toLowerCase())) ? value : '?',
   ])
   return { ...feed, model: peril === feed.model ? '?' : feed.model, params: Object.fromEntries(params) }
 }

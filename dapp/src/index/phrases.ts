@@ -12,7 +12,7 @@ import type { Trigger } from './trigger.ts'
 /** The name of an index with its place, such as "Strongest earthquake within 50 km, near Hualien City (Taiwan)". */
 export function indexName(words: Words, feed: FeedSpec): string {
   const sheet = feed.params['expression'] === undefined ? null : askSheetWords()
-  const name = sheet?.capitalise(sheet.indexWords(feed.params, words.language)) ?? indexKind(words.say, feed)
+  const name = sheet?.indexHeading(feed.params, words.language) ?? indexKind(words.say, feed)
   const place = placeOf(words.locale, feed)
   return place === null ? name : words.say('index.near', { name, place })
 }
@@ -26,8 +26,12 @@ export const indexTitle = (words: Words, feed: FeedSpec | null): string =>
       : indexName(words, feed)
 
 /** The unit of a feed's index, as its pack or its source spells it. */
-export const indexUnit = ({ model, source, params }: FeedSpec): string =>
-  model === 'series' && 'members' in params ? 'percent' : unitOfIndex(unitOf(model), { ...source.options, ...params })
+export function indexUnit({ model, source, params }: FeedSpec): string {
+  if (params['expression'] !== undefined) return askSheetWords()?.indexUnit(params) ?? ''
+  return model === 'series' && 'members' in params
+    ? 'percent'
+    : unitOfIndex(unitOf(model), { ...source.options, ...params })
+}
 
 /** Units that browsers write in the reader's language. */
 const INTL_UNITS = new Map(

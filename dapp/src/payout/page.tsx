@@ -21,6 +21,7 @@ import { type CoverPayout, readPayoutTransaction } from './transaction.ts'
 import { useProofWords } from './words.ts'
 
 const PolicyPayoutView = lazy(async () => ({ default: (await import('./policy-view.tsx')).PolicyPayoutView }))
+const Statement = lazy(async () => ({ default: (await import('../statement/statement.tsx')).Statement }))
 const CoverChecks = lazy(async () => ({ default: (await import('./proof-checks.tsx')).CoverChecks }))
 
 /** The amount of the link's holder, or else of the reader, comes first. */
@@ -100,6 +101,11 @@ function CoverPayoutView({
       <Figures payout={payout} />
       <Split aside={checks}>
         {readings.length === 0 && <Empty>{say('paid.no-reading')}</Empty>}
+        {readings.some(({ feed }) => feed.model === 'expression') && (
+          <Suspense fallback={<Loading />}>
+            <Statement payout={payout} own={own && `${title} ${lead}`} />
+          </Suspense>
+        )}
         {readings.map(reading => (
           <Measurement
             key={reading.part}

@@ -62,8 +62,12 @@ function PayoutTable({ offer, part }: { offer: OfferDescription; part: PartDescr
   }
   const rules =
     feed?.model === 'expression' && askSheetWords()?.feedWords(feed, isCumulative(part.windows), words.language)
+  const method = feed?.model === 'expression' ? askSheetWords()?.methodWords(feed.params, words.language) : []
   return (
     <>
+      {method?.map(text => (
+        <p key={text}>{text}</p>
+      ))}
       <Table
         label={say('pays.title')}
         rows={payoutSteps(part.formula)}

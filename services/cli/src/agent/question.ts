@@ -7,6 +7,7 @@ import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { premiumOf } from '@nexus/cover/onchain/pools/shares'
 import { checkSale } from '@nexus/cover/sale/check-sale'
 import { type Finding, findingSummary } from '@nexus/cover/sale/findings'
+import { isKnownPeril } from '@nexus/cover/terms/peril'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import type { Mandate } from '@nexus/governance/agents/mandate'
@@ -82,12 +83,12 @@ function triggerRows(offer: OfferDescription): Row[] {
   ]
 }
 
-/** A feed can name its own model and unit. An unknown model is left out, and so is a unit that could be a word. */
+/** A feed can name its own model, peril and unit. An unknown model or peril is left out, and so is a unit that could be a word. */
 function triggerText(part: PartDescription): string {
   const { untrusted } = part
   // Readings have the feed's decimals, whatever the product says.
   const formula = { ...part.formula, xDecimals: untrusted?.feed.decimals ?? part.formula.xDecimals }
-  const peril = untrusted && untrusted.peril !== untrusted.feed.model ? untrusted.peril : 'an unknown index'
+  const peril = untrusted && isKnownPeril(untrusted.peril) ? untrusted.peril : 'an unknown index'
   const unit = untrusted && unitOfFeed(untrusted.feed)
   return `${peril}, ${windowText(part)}: ${triggerOf(formula, unit && /^\S{1,4}$/.test(unit) ? unit : null)}`
 }

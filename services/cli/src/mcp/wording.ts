@@ -14,7 +14,7 @@ import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import * as offerDocument from '@nexus/cover/terms/offer-document'
 import * as percent from '@nexus/cover/terms/percent'
-import { isKnownModel, perilOf } from '@nexus/cover/terms/peril'
+import { isKnownModel, isKnownPeril, perilOf } from '@nexus/cover/terms/peril'
 import { RULES } from '@nexus/evidence/stations/rules'
 import type { SignedMandate } from '@nexus/governance/agents/mandate'
 import { MISSING_ASSESSMENT } from '@nexus/governance/assessment'
@@ -44,7 +44,7 @@ import * as legacyCover from '../legacy/cover/text.ts'
 import { poolRows } from '../legacy/pool/text.ts'
 import * as terms from '../pool/terms-text.ts'
 import * as pools from '../pool/text.ts'
-import { type OthersWords, othersName } from './others-words.ts'
+import { type OthersWords, othersName, othersWords } from './others-words.ts'
 import type { Own } from './own-words.ts'
 import type { World } from './tool.ts'
 
@@ -145,10 +145,15 @@ export const windowsText = vouched(terms.windowsText)
 export const readingText = (part: PartDescription, reading: CoverReading | null): Own =>
   vouch(pools.partReadingText(part, reading, false))
 
-/** Anyone can name a model, and `perilOf` returns a name that it does not know. */
-export function perilText(model: string, formula: Parameters<typeof perilOf>[1]): Own | OthersWords {
-  const peril = perilOf(model, formula)
-  return peril === model ? othersName(model) : vouch(peril)
+/** Anyone can name a model or state a peril, and `perilOf` returns a name that it does not know. */
+export function perilText(
+  model: string,
+  formula: Parameters<typeof perilOf>[1],
+  params: Parameters<typeof perilOf>[2] = {},
+): Own | OthersWords {
+  const peril = perilOf(model, formula, params)
+  if (peril === model) return othersName(model)
+  return isKnownPeril(peril) ? vouch(peril) : othersWords(peril)
 }
 
 /** Anyone can publish a feed with a model of any name. */

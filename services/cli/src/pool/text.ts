@@ -9,6 +9,7 @@ import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { type OfferDocument, rehearsalText } from '@nexus/cover/terms/offer-document'
 import { percentOf } from '@nexus/cover/terms/percent'
+import { isKnownPeril } from '@nexus/cover/terms/peril'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { unscaleDecimal } from '@nexus/kit/decimal'
@@ -49,8 +50,8 @@ export const priceText = ({ premiumPpm }: Pick<OfferDescription, 'premiumPpm'>):
 
 function productText({ untrusted, feedId }: Pick<ProductDescription, 'untrusted' | 'feedId'>): string {
   if (!untrusted) return `feed ${feedId}`
-  const { peril, place, feed } = untrusted
-  return `${peril === feed.model ? quoted(peril) : peril}, measured by ${quoted(place)}`
+  const { peril, place } = untrusted
+  return `${isKnownPeril(peril) ? peril : quoted(peril)}, measured by ${quoted(place)}`
 }
 
 const subjectText = (offer: OfferDescription): string =>

@@ -27,5 +27,6 @@ export interface Measured {
     | 'fallback'
     | 'readers'
     | 'gaps'
+    | 'example'
   >
 }

@@ -10,6 +10,7 @@ import type { Risk } from '../pricing/simulate.ts'
 import type { TechnicalPrice } from '../pricing/technical-price.ts'
 import type { VariableSummary } from '../pricing/variables.ts'
 import type { GapResult, Reader } from '../sheet/schema.ts'
+import type { WorkedYear } from '../sheet/worked-year.ts'
 import { WAD } from '../terms/formula.ts'
 import type { Coordinates } from '../terms/offer-document.ts'
 import { triggerOf } from '../terms/trigger.ts'
@@ -42,6 +43,8 @@ export interface Report extends Backtest {
   /** Of a term sheet: how each variable was read, and the phases that had gaps. */
   readers?: Readonly<Record<string, Reader>>
   gaps?: readonly GapResult[]
+  /** The past year that its wording works through. */
+  example?: WorkedYear | null
   /** What its design must name to keep this result. */
   versions?: Versions
   /** Known weaknesses of that code, a sentence each. */

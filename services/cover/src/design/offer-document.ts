@@ -1,9 +1,18 @@
 import { describeProduct } from '@nexus/evidence/packs/grid-origin'
+import { canonicalBytes } from '@nexus/kit/canonical'
 import type { Windows } from '@nexus/runtime/pools/windows'
 import { offerWording } from '../backtest/documents/wording.ts'
 import { burningCostAssets } from '../backtest/price.ts'
 import type { Report } from '../backtest/report.ts'
-import { MAX_LISTED_YEARS, type OfferDraft, renderPart } from '../terms/offer-document.ts'
+import { DETAILS, sheetWording } from '../sheet/wording.ts'
+import {
+  MAX_DOCUMENT_BYTES,
+  MAX_LISTED_YEARS,
+  MAX_PARAGRAPH_CHARACTERS,
+  MAX_PARAGRAPHS,
+  type OfferDraft,
+  renderPart,
+} from '../terms/offer-document.ts'
 import type { TermsDocument } from '../terms/terms.ts'
 import type { Design } from './design.ts'
 import { gridOfReport } from './grid.ts'
@@ -27,7 +36,7 @@ export function draftDocument(
   const ofGrid = latitude === undefined || longitude === undefined ? null : { latitude, longitude }
   const backtest = summarise(report)
   const price = statePrice(report, backtest)
-  return {
+  const draft: OfferDraft = {
     version: 1,
     name: whole.name,
     place: { ...place, coordinates: place.coordinates ?? ofGrid },
@@ -35,10 +44,30 @@ export function draftDocument(
     combine: design.combination,
     limit: `${design.limit.assets}`,
     parts: parts.map(part => renderPart(part.name, part, part.windows ?? null)),
-    wording: offerWording(report),
+    wording: [],
     backtest,
     ...(price && { price }),
   }
+  return { ...draft, wording: design.sheet ? fitWording(report, draft) : offerWording(report) }
+}
+
+/** For the seller, the hash of the clauses and the rehearsal, which are added when the pool opens. */
+const RESERVED_BYTES = 512
+/** As much as fits, up to the end of a sentence if there is one. */
+const PARAGRAPH = new RegExp(
+  `\\S.{0,${MAX_PARAGRAPH_CHARACTERS - 2}}(?:$|\\.(?= ))|\\S.{0,${MAX_PARAGRAPH_CHARACTERS - 1}}`,
+  'gs',
+)
+
+/** The fullest wording that a document has room for. The feeds always have every step, and pages show them from there. */
+function fitWording(report: Report, draft: OfferDraft): string[] {
+  let wording: string[] = []
+  for (const detail of DETAILS) {
+    wording = sheetWording(report, undefined, detail).flatMap(text => text.match(PARAGRAPH) ?? [])
+    const bytes = canonicalBytes({ ...draft, wording }).length + RESERVED_BYTES
+    if (wording.length <= MAX_PARAGRAPHS && bytes <= MAX_DOCUMENT_BYTES) break
+  }
+  return wording
 }
 
 /** The back-test of one place among many has the name of that place. */

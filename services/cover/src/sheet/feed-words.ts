@@ -1,20 +1,126 @@
 /** The wording that follows from a feed alone, so a page can show it without trusting the seller. */
 
+import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import type { Params } from '@nexus/kit/observation'
-import { readRule } from '../../../../oracles/models/expression/rule.ts'
+import type { Rule } from '../../../../oracles/models/expression/v2/rule.ts'
+import { readAnyRule } from '../../../../oracles/models/expression/versions.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { type Formula, payoutAt } from '../terms/formula.ts'
-import { type Language, quantityText, sentence } from './language.ts'
-import { describeExpression } from './phrases.ts'
+import { statedPeril } from '../terms/peril.ts'
+import { partsOf } from '../terms/trigger.ts'
+import { type Language, lookUp, quantityText, quote, sentence, WORDS } from './language.ts'
+import { outlineIndex } from './outline.ts'
+import { describeSteps, describeVariable, type StepWords } from './phrases.ts'
 
-/** The expression itself stands in where words cannot. */
-export function indexWords(params: Params, language: Language): string {
+const rules = new WeakMap<Params, Rule>()
+
+/** Strangers write feeds. Null for one that the model refuses. */
+function findRule(params: Params): Rule | null {
   try {
-    return describeExpression(readRule(params), language) ?? `${params['expression']}`
+    const rule = rules.get(params) ?? readAnyRule(params)
+    rules.set(params, rule)
+    return rule
   } catch (error) {
-    if (error instanceof Refusal) return `${params['expression']}`
+    if (error instanceof Refusal) return null
     throw error
   }
+}
+
+const MAX_CHARACTERS = 1_200
+
+/**
+ * What is measured, on one line and in generated words only: one phrase, or else all its steps.
+ * @param maxCharacters of the steps. Beyond it, only the variables are named
+ */
+export function indexWords(params: Params, language: Language, maxCharacters = MAX_CHARACTERS): string {
+  const rule = findRule(params)
+  if (!rule) return `${params['expression']}`
+  const steps = describeSteps(rule, language, outlineIndex(rule, []))
+  if (steps.length === 1 && steps[0] && steps[0].text.length <= MAX_CHARACTERS) return steps[0].text
+  const all = steps.map(({ label, text }) => capitalise(sentence(language, 'labelled', { label, text }))).join('. ')
+  if (all.length <= maxCharacters) return all
+  const variables = [...rule.variables.keys()].map(name => describeVariable(rule, language, name))
+  return sentence(language, 'indexOf', { text: variables.join(', ') })
+}
+
+/** The stated peril: translated, or else in its author's words. Empty if none is stated. */
+export function perilWords(params: Params, language: Language): string {
+  const peril = statedPeril(params)
+  return lookUp(WORDS[language].perils, peril) ?? peril
+}
+
+/** Such as "Drought: total rain". */
+export function withPeril(params: Params, language: Language, text: string): string {
+  const label = perilWords(params, language)
+  return capitalise(label ? sentence(language, 'labelled', { label, text }) : text)
+}
+
+/** A heading for the number that is anchored. */
+export function indexHeading(params: Params, language: Language): string {
+  const text = indexWords(params, language, 0)
+  return withPeril(params, language, findRule(params)?.table ? sentence(language, 'byTable', { text }) : text)
+}
+
+/** Pages load it with these words. */
+export { expressionUnit as indexUnit } from '@nexus/evidence/packs/expression-unit'
+
+/** The generated rule comes first, so an author's sentence can never stand in its place. */
+export function stepWords({ label, text, says, unit }: StepWords, language: Language): string {
+  return [
+    `${capitalise(sentence(language, 'labelled', { label, text }))}.`,
+    ...(unit ? [sentence(language, 'unit', { unit })] : []),
+    ...(says ? [sentence(language, 'says', { text: quote(language, says) })] : []),
+  ].join(' ')
+}
+
+/** A paragraph for each step. None where the one phrase of `indexWords` says it all. */
+export function stepParagraphs(params: Params, language: Language): string[] {
+  const rule = findRule(params)
+  const steps = rule ? describeSteps(rule, language) : []
+  const hasSentences = steps.some(({ says }) => says !== '')
+  if (steps.length === 1 && !hasSentences && steps[0]?.text === indexWords(params, language)) return []
+  return [...steps.map(step => stepWords(step, language)), ...(hasSentences ? [sentence(language, 'stepsDecide')] : [])]
+}
+
+/** The time zone, for an index of readings with a time of day. */
+export function clockWords(params: Params, language: Language): string[] {
+  const rule = findRule(params)
+  if (!rule || ![...rule.variables.values()].some(({ calendar }) => /^hour$|min$/.test(calendar))) return []
+  const offset = new Date(Math.abs(rule.zoneSeconds) * 1_000).toISOString().slice(11, 16)
+  return [sentence(language, 'clock', { zone: `UTC${rule.zoneSeconds < 0 ? '-' : '+'}${offset}` })]
+}
+
+/** The author's payout rule, if it has too many steps for a contract. The anchored index is then its result. */
+export function findTable(params: Params): { formula: Formula; unit: string } | null {
+  const table = findRule(params)?.table
+  const [first, ...others] = table?.payout.knots ?? []
+  if (!table || !first) return null
+  return { formula: { rounding: 'down', xDecimals: table.decimals, knots: [first, ...others] }, unit: table.unit }
+}
+
+/** A sentence for each stretch of a payout rule. */
+export function curveWords(
+  { formula, unit }: { formula: Formula; unit: string },
+  language: Language,
+  pays: (wad: bigint) => string,
+): string[] {
+  const value = (x = 0n) => quantityText(language, trimDecimal(unscaleDecimal(x, formula.xDecimals)), unit)
+  return partsOf(formula).map(({ from, to, first, last }) => {
+    const inner = from === to ? 'exactly' : first === last ? 'level' : 'slope'
+    const key = from === undefined ? 'orLess' : to === undefined ? 'orMore' : inner
+    return sentence(language, key, { from: value(from), to: value(to), first: pays(first), last: pays(last) })
+  })
+}
+
+/** Paragraphs with all that `indexHeading` leaves out. */
+export function methodWords(params: Params, language: Language): string[] {
+  const table = findTable(params)
+  const percent = (wad: bigint) => quantityText(language, trimDecimal(unscaleDecimal(wad / 10n ** 14n, 2)), '%')
+  return [
+    ...stepParagraphs(params, language),
+    ...clockWords(params, language),
+    ...(table ? [curveWords(table, language, percent).join(' ')] : []),
+  ]
 }
 
 export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -43,8 +43,18 @@ export function quantityText(language: Language, decimal: string, unit: string):
   return `${n} ${unit === 'percent' ? '%' : unit}`.trim()
 }
 
+/** Numbers of one unit. Semicolons part them, since a comma can be the decimal mark. */
+export const listText = (language: Language, decimals: readonly string[], unit: string): string =>
+  decimals.map((decimal, n) => quantityText(language, decimal, n === decimals.length - 1 ? unit : '')).join('; ')
+
+/** An author's text. It cannot close its quotation marks, and so pass for a generated one. */
+export const quote = (language: Language, text: string): string =>
+  sentence(language, 'quoted', { text: text.replace(/["“”«»]/g, "'") })
+
+export const dateLocale = (language: Language): string => (language === 'en' ? 'en-GB' : `${language}-u-nu-latn`)
+
 export const dateText = (language: Language, { month, day }: { month: number; day: number }): string =>
-  new Date(Date.UTC(2000, month - 1, day)).toLocaleDateString(language === 'en' ? 'en-GB' : `${language}-u-nu-latn`, {
+  new Date(Date.UTC(2000, month - 1, day)).toLocaleDateString(dateLocale(language), {
     day: 'numeric',
     month: 'long',
     timeZone: 'UTC',

@@ -27,6 +27,7 @@ import { compile, sealed, toWindow } from './rule.ts'
 import { EXPRESSION, type GapResult, type Sheet } from './schema.ts'
 import { decideSeasons, fillParams, listYears } from './seasons.ts'
 import { chooseGapDays, phaseSource } from './sources.ts'
+import { workYear } from './worked-year.ts'
 
 /** The indexes of a term sheet at one place. Its design gets the long-term means and the waits that its feeds will state. */
 export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured> {
@@ -109,6 +110,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
       fallback,
       readers,
       gaps,
+      example: workYear(cover, trace),
     },
   }
 }

@@ -1,18 +1,37 @@
 /** The policy wording of a term sheet. */
-import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { payoutOf, payoutTogether } from '../backtest/backtest.ts'
 import type { Money } from '../backtest/money.ts'
 import type { Report } from '../backtest/report.ts'
 import type { Design } from '../design/design.ts'
 import { describeGrid, gridOfReport } from '../design/grid.ts'
 import type { DesignPhase } from '../design/phase.ts'
 import { WAD } from '../terms/formula.ts'
-import { partsOf } from '../terms/trigger.ts'
-import { capitalise, gapWords, gaugeWords, indexWords } from './feed-words.ts'
-import { dateText, type Language, quantityText, sentence } from './language.ts'
+import {
+  capitalise,
+  clockWords,
+  curveWords,
+  gapWords,
+  gaugeWords,
+  indexUnit,
+  indexWords,
+  perilWords,
+  stepParagraphs,
+} from './feed-words.ts'
+import { dateText, type Language, sentence } from './language.ts'
 import { lastingMinutes } from './sources.ts'
+import { describeWorking } from './statement.ts'
 
-/** Paragraphs that say what is measured, where, what it pays and when, and what a gap does. */
-export function sheetWording(report: Report, language: Language = report.design.sheet?.language ?? 'en'): string[] {
+/** From the longest to the shortest: with a worked year, without it, and with each index on one line. */
+export const DETAILS = ['example', 'steps', 'brief'] as const
+export type Detail = (typeof DETAILS)[number]
+
+/** Paragraphs that say what is measured, where, what it pays and when, and what a gap does. A past year is worked through. */
+export function sheetWording(
+  report: Report,
+  language: Language = report.design.sheet?.language ?? 'en',
+  detail: Detail = 'example',
+): string[] {
   const { design } = report
   const { phases, gauges, fallback } = design
   const limit = moneyWords(language, design.limit.assets, design.limit)
@@ -24,11 +43,19 @@ export function sheetWording(report: Report, language: Language = report.design.
   return [
     sentence(language, 'where', { place: placeWords(report), source: sourceWords(report) }),
     sentence(language, 'amounts', { limit }),
-    ...phases.flatMap((phase, n) => [label([n]) + measureWords(design, phase, language), payoutWords(phase, language)]),
+    ...phases.flatMap((phase, n) => {
+      const steps = detail === 'brief' ? [] : stepParagraphs(phase.params, language)
+      return [
+        label([n]) + measureWords(design, phase, language, steps.length > 0),
+        ...steps,
+        payoutWords(phase, language),
+      ]
+    }),
     ...(phases.length > 1 ? [sentence(language, design.combination, { limit })] : []),
     ...(gauges ? gaugeWords(gauges.sites.length, lastingMinutes(gauges), language) : []),
     ...[...gapRules].map(([text, numbers]) => label(numbers) + text),
     sentence(language, 'excluded'),
+    ...(detail === 'example' ? exampleWords(report, language) : []),
   ]
 }
 
@@ -54,22 +81,58 @@ function sourceWords(report: Report): string {
   )
 }
 
-function measureWords({ written }: Design, { name, season, params }: DesignPhase, language: Language): string {
+function measureWords(
+  { written }: Design,
+  { name, season, params }: DesignPhase,
+  language: Language,
+  hasSteps: boolean,
+): string {
   const dates = { from: dateText(language, season.from), to: dateText(language, season.to) }
-  const text = sentence(language, 'phase', { ...dates, index: indexWords(params, language) })
+  const peril = perilWords(params, language)
   const isNamed = language === (written.language ?? 'en') && written.phases?.some(phase => phase.name === name)
-  return isNamed ? `${capitalise(name)}. ${text}` : text
+  return [
+    ...(isNamed && name.toLowerCase() !== peril.toLowerCase() ? [`${capitalise(name)}.`] : []),
+    ...(peril ? [sentence(language, 'peril', { peril })] : []),
+    sentence(language, 'phase', { ...dates, index: indexWords(params, language, hasSteps ? 0 : undefined) }),
+    ...clockWords(params, language),
+    ...(hasSteps ? [sentence(language, 'inSteps')] : []),
+  ].join(' ')
 }
 
-function payoutWords({ formula, limit, index, isEarly }: DesignPhase, language: Language): string {
-  const value = (x = 0n) => quantityText(language, trimDecimal(unscaleDecimal(x, formula.xDecimals)), index?.unit ?? '')
+function payoutWords({ formula, limit, params, isEarly }: DesignPhase, language: Language): string {
   const money = (wad: bigint) => moneyWords(language, (limit.assets * wad) / WAD, limit)
-  const steps = partsOf(formula).map(({ from, to, first, last }) => {
-    const inner = from === to ? 'exactly' : first === last ? 'level' : 'slope'
-    const key = from === undefined ? 'orLess' : to === undefined ? 'orMore' : inner
-    return sentence(language, key, { from: value(from), to: value(to), first: money(first), last: money(last) })
-  })
+  const steps = curveWords({ formula, unit: indexUnit(params) }, language, money)
   return [...steps, sentence(language, isEarly ? 'early' : 'late')].join(' ')
+}
+
+const MAX_EXAMPLE_SPANS = 8
+
+function exampleWords({ design, example }: Report, language: Language): string[] {
+  if (!example) return []
+  const money = ({ assets }: { assets: bigint }) => ({ money: moneyWords(language, assets, design.limit) })
+  const parts = design.phases.flatMap((phase, n) => {
+    const working = example.phases[n]
+    if (!working) return []
+    const { steps, days, index, notes } = describeWorking(phase.params, working, language, MAX_EXAMPLE_SPANS)
+    const results = steps
+      .slice(0, -1)
+      .flatMap(({ label, result }) => (result ? `${sentence(language, 'labelled', { label, text: result })}.` : []))
+    const payout = payoutOf(phase, working.x)
+    return { payout, text: [...results, days, ...notes, index].join(' ') }
+  })
+  const heading = sentence(language, 'example', { year: example.year })
+  const total = money(
+    payoutTogether(
+      design,
+      parts.map(({ payout }) => payout),
+    ),
+  )
+  if (parts.length === 1) return [`${heading} ${parts[0]?.text} ${sentence(language, 'wouldPay', total)}`]
+  return [
+    heading,
+    ...parts.map(({ text, payout }, n) => `(${n + 1}) ${text} ${sentence(language, 'wouldPay', money(payout))}`),
+    sentence(language, 'wouldPayInAll', total),
+  ]
 }
 
 function moneyWords(language: Language, assets: bigint, { decimals, currency }: Money): string {

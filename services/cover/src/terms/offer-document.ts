@@ -12,6 +12,8 @@ import { type Formula, formula, formulaId, MOST_DECIMALS, MOST_KNOTS } from './f
 import type { TermsDocument } from './terms.ts'
 
 export const MAX_DOCUMENT_BYTES = 16_384
+export const MAX_PARAGRAPHS = 64
+export const MAX_PARAGRAPH_CHARACTERS = 2_000
 export const MAX_LISTED_YEARS = 200
 /** As in ProductCatalogue.sol. */
 const MAX_PARTS = 32
@@ -71,7 +73,7 @@ export const offerDocumentSchema = z.strictObject({
   combine: z.enum(combinations),
   limit: limit.describe('Stands for the sum insured. The unit can be any.'),
   parts: z.array(part).min(1).max(MAX_PARTS),
-  wording: z.array(text(2_000)).min(1).max(64).describe('Paragraphs of plain text.'),
+  wording: z.array(text(MAX_PARAGRAPH_CHARACTERS)).min(1).max(MAX_PARAGRAPHS).describe('Paragraphs of plain text.'),
   wordingHash: hash.optional().describe('The keccak256 hash of its clauses: see clauses.md.'),
   backtest: z
     .strictObject({

@@ -1,5 +1,5 @@
 import type { FeedSpec } from '@nexus/kit/feed'
-import { capitalise, indexWords } from '../sheet/feed-words.ts'
+import { indexWords, withPeril } from '../sheet/feed-words.ts'
 import { indexKind } from './index-kind.ts'
 // The pages load one language at a time, from files of their own. A test keeps these equal to them.
 import words from './index-words.json' with { type: 'json' }
@@ -13,10 +13,11 @@ function choosePlural(language: string, count: string, forms: string): string {
   return (new RegExp(`(?:${category}|other) \\{([^}]*)`).exec(forms)?.[1] ?? '#').replace('#', count)
 }
 
-/** The name of an index, such as "Rain of the whole period". It is English in a language that has none. */
-export function nameIndex(feed: FeedSpec, wanted: string): string {
+/** The name of an index, such as "Rain of the whole period". It is English in a language that has none. A short one has no steps. */
+export function nameIndex(feed: FeedSpec, wanted: string, isShort = false): string {
   const language = hasWords(wanted) ? wanted : 'en'
-  if (feed.params['expression'] !== undefined) return capitalise(indexWords(feed.params, language))
+  if (feed.params['expression'] !== undefined)
+    return withPeril(feed.params, language, indexWords(feed.params, language, isShort ? 0 : undefined))
   return indexKind(
     (key, values = {}) =>
       words[language][key]

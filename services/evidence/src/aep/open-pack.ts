@@ -23,12 +23,12 @@ export interface Pack {
  * @returns null when no operator has it
  * @throws the first failure when one could not be reached or sent something else, and no other has it
  */
-export async function fetchPack(relayers: readonly string[], aepId: Hex): Promise<Pack | null> {
+export async function fetchPack(relayers: readonly string[], aepId: Hex, timeoutMs = 60_000): Promise<Pack | null> {
   let failure: unknown
   for (const relayer of relayers) {
     const url = `${relayer.replace(/\/+$/, '')}/packs/${aepId}.zip`
     try {
-      const response = await fetch(url, { signal: AbortSignal.timeout(60_000) })
+      const response = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) })
       if (response.status === 404) continue
       if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`)
       return openPack(url, await readBody(response, MAX_PACK_BYTES), aepId)

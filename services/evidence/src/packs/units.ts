@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { unitOfIndex } from '@nexus/kit/index-unit'
+import { expressionUnit } from './expression-unit.ts'
 import type { PackManifest } from './manifest.ts'
 
 export { unitOfIndex }
@@ -20,5 +21,6 @@ export function unitOfModel(id: string, version: string): string | null {
 /** As above, for a feed. */
 export function unitOfFeed({ model, modelVersion, params, source }: FeedSpec): string | null {
   const unit = unitOfModel(model, modelVersion)
+  if (unit !== null && model === 'expression' && 'unit' in params) return expressionUnit(params)
   return unit === null ? null : unitOfIndex(unit, { ...source.options, ...params })
 }

@@ -16,15 +16,18 @@ import { describeTriggers } from '../sms/cover.ts'
 import { deliverOnce, orderTextId } from '../sms/order-outbox.ts'
 import { createVoice } from '../sms/phrases.ts'
 import { languageOf, type Sender, type SmsEvent, type SmsLanguage, smsText } from '../sms/text.ts'
+import { readWorkings, type Workings } from '../sms/workings.ts'
 import { parseOrder } from './batches.ts'
 import { readOrders } from './chain.ts'
 import type { PayoutDeps } from './follow.ts'
+
+type ExplainedCover = CoverDescription & { workings: Workings }
 
 /** @returns a function that finds the covers behind an order: those that paid into her account since her last order that did not come back */
 async function coverFinder(
   network: Network,
   news: readonly OrderNews[],
-): Promise<(orderId: Hex) => Promise<CoverDescription[]>> {
+): Promise<(orderId: Hex) => Promise<ExplainedCover[]>> {
   const { client, manifest } = network
   if (!manifest.contracts?.['CoverPools']) return async () => []
   const orders = await readOrders(network)
@@ -40,9 +43,10 @@ async function coverFinder(
   const recipientIds = [...new Set(news.map(({ order }) => order.recipientId))]
   const inboxes = await readInboxes(network, recipientIds)
   const received = new Map(inboxes.map((inbox, n) => [recipientIds[n], byInbox.get(inbox)]))
-  const described = new Map<bigint, Promise<CoverDescription>>()
+  const described = new Map<bigint, Promise<ExplainedCover>>()
+  const explain = async (cover: CoverDescription) => ({ ...cover, workings: await readWorkings(manifest, cover) })
   const describe = (id: bigint) => {
-    const cover = described.get(id) ?? describeCover(network, tokenIdText(id))
+    const cover = described.get(id) ?? describeCover(network, tokenIdText(id)).then(explain)
     described.set(id, cover)
     return cover
   }
@@ -117,7 +121,7 @@ export async function writeOrderTexts(
     if (!covers) continue
     const voice = createVoice(languageOf(contact.language ?? '') ?? language)
     const reasons = covers.flatMap(cover => [
-      describeTriggers(voice, cover),
+      describeTriggers(voice, cover, cover.workings),
       ...(cover.refundAssets > 0n ? [voice.say('noEvidence')] : []),
     ])
     const money = moneyText(order.amount, currencyCode(order.currency))

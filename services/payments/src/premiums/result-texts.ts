@@ -8,6 +8,7 @@ import { describeResult, describeTriggers } from '../sms/cover.ts'
 import { orderTextId } from '../sms/order-outbox.ts'
 import { createVoice } from '../sms/phrases.ts'
 import { languageOf, messageText } from '../sms/text.ts'
+import { readWorkings, type Workings } from '../sms/workings.ts'
 import type { SellerDeps } from './deps.ts'
 import { findSales } from './sales.ts'
 
@@ -43,6 +44,7 @@ export async function resultMessages(deps: SellerDeps): Promise<Sms[]> {
     )
       continue
     const suffix = `:result:${cover.payoutWad ?? 0n}`
+    let workings: Workings | undefined
     for (const sale of findSales(
       store,
       `state = 'covered' AND cover = ? AND ${isUnsent('sales.id || ?')}`,
@@ -52,8 +54,14 @@ export async function resultMessages(deps: SellerDeps): Promise<Sms[]> {
       const contact = findContact(deps, sale.payee)
       if (!contact) continue
       const { phone, voice } = contact
+      workings ??= await readWorkings(deps.network.manifest, cover, error =>
+        log.warn(
+          { cover: id, ...errorFields(error) },
+          'evidence cannot be read, so the text does not say which days counted',
+        ),
+      )
       const result = describeResult(voice, cover, sale.sumAmount, sale.currency)
-      const text = `${seller}: ${sale.name}. ${describeTriggers(voice, cover)} ${result} ${voice.say('questions', { ask })}`
+      const text = `${seller}: ${sale.name}. ${describeTriggers(voice, cover, workings)} ${result} ${voice.say('questions', { ask })}`
       messages.push({ id: sale.id + suffix, phone, text })
     }
   }

@@ -2,6 +2,10 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import type { ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import { minOf, WAD } from '@nexus/cover/onchain/pools/shares'
+import { findTable } from '@nexus/cover/sheet/feed-words'
+import { LANGUAGES } from '@nexus/cover/sheet/language'
+import { describeWorking } from '@nexus/cover/sheet/statement'
+import type { Formula } from '@nexus/cover/terms/formula'
 import { payoutSteps } from '@nexus/cover/terms/payout-steps'
 import { triggerOf } from '@nexus/cover/terms/threshold'
 import { nameIndex } from '@nexus/cover/wording/index-name'
@@ -10,15 +14,24 @@ import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { preferGsm } from './length.ts'
 import type { Voice } from './phrases.ts'
 import { localMoney } from './text.ts'
+import type { Workings } from './workings.ts'
 
 export const dayText = (seconds: number): string => new Date(seconds * 1_000).toISOString().slice(0, 10)
 
 /** Finding a unit reads the packs from the disk. */
 const units = new Map<string, string>()
 
-function valueText(voice: Voice, { feedId, formula, untrusted }: ProductDescription, x: bigint): string {
+interface Curve {
+  formula: Formula
+  unit: string
+}
+
+function curveOf({ feedId, formula, untrusted }: ProductDescription): Curve {
   if (untrusted && !units.has(feedId)) units.set(feedId, unitOfFeed(untrusted.feed) ?? '')
-  const unit = units.get(feedId) ?? ''
+  return { formula, unit: units.get(feedId) ?? '' }
+}
+
+function valueText(voice: Voice, { formula, unit }: Curve, x: bigint): string {
   const value = localMoney(voice.language, trimDecimal(unscaleDecimal(x, formula.xDecimals)))
   return unit === 'days' ? voice.say('days', { value }) : `${value} ${unit === 'percent' ? '%' : unit}`.trim()
 }
@@ -27,18 +40,18 @@ function valueText(voice: Voice, { feedId, formula, untrusted }: ProductDescript
  * Where it begins to pay, and where it pays most. A curve without one trigger gives all its steps.
  * @param toPercent turns the product's payout into per cent of the sum insured, which is the only amount that she knows
  */
-function ruleText(voice: Voice, product: ProductDescription, toPercent: (payoutWad: bigint) => bigint): string {
-  const trigger = triggerOf(product.formula)
-  const steps = payoutSteps(product.formula)
+function ruleText(voice: Voice, curve: Curve, toPercent: (payoutWad: bigint) => bigint): string {
+  const trigger = triggerOf(curve.formula)
+  const steps = payoutSteps(curve.formula)
   const share = (payoutWad: bigint, x: bigint) =>
-    voice.say('share', { share: `${toPercent(payoutWad)}`, value: valueText(voice, product, x) })
+    voice.say('share', { share: `${toPercent(payoutWad)}`, value: valueText(voice, curve, x) })
   if (trigger.kind === 'other')
     return steps
       .flatMap(({ from, to, payoutWad }) =>
         [...new Set([from, to])].flatMap(x => (x === null ? [] : share(payoutWad, x))),
       )
       .join(', ')
-  const start = voice.say(trigger.kind, { value: valueText(voice, product, trigger.x) })
+  const start = voice.say(trigger.kind, { value: valueText(voice, curve, trigger.x) })
   const end = steps.at(trigger.kind === 'below' || trigger.kind === 'up-to' ? 0 : -1)
   if (!end) return start
   if (steps.length > 2) return `${start}, ${share(end.payoutWad, end.to ?? end.from ?? 0n)}`
@@ -48,7 +61,7 @@ function ruleText(voice: Voice, product: ProductDescription, toPercent: (payoutW
 
 /** An expression anchors one value for a whole stretch with the same payout, so only that stretch is known. */
 function readingText(voice: Voice, product: ProductDescription, x: bigint): string {
-  const text = (value: bigint) => valueText(voice, product, value)
+  const text = (value: bigint) => valueText(voice, curveOf(product), value)
   const steps = product.untrusted?.feed.model === 'expression' ? payoutSteps(product.formula) : []
   const { from, to } = steps.find(step => (step.from ?? x) <= x && x <= (step.to ?? x)) ?? { from: x, to: x }
   if (from === null) return voice.say('orLess', { value: text(to ?? x) })
@@ -56,7 +69,10 @@ function readingText(voice: Voice, product: ProductDescription, x: bigint): stri
   return from === to ? text(x) : `${text(from)} - ${text(to)}`
 }
 
-/** One sentence for each part, followed by its reading if there is one. */
+/** A text message lists so many stretches of days. */
+const MAX_SPANS = 3
+
+/** One sentence for each part, followed by its reading if there is one. With its working, also by the days that counted. */
 export function describeTriggers(
   voice: Voice,
   {
@@ -64,17 +80,29 @@ export function describeTriggers(
     basket,
     partReadings = [],
   }: Pick<CoverDescription, 'parts' | 'basket'> & Partial<Pick<CoverDescription, 'partReadings'>>,
+  workings: Workings = new Map(),
 ): string {
   const sentences = parts.map((part, n) => {
     const reading = partReadings[n]
     const product = part.fallbacks.find(({ productId }) => productId === reading?.productId) ?? part
-    const name = product.untrusted ? `${nameIndex(product.untrusted.feed, voice.language)}, ` : ''
+    const feed = product.untrusted?.feed
+    // Half a season's rain would read like a drought.
+    const isMeasured = reading?.isFinal === true && reading.payoutWad !== null
+    const table = feed?.model === 'expression' ? findTable(feed.params) : null
+    const name = feed ? `${nameIndex(feed, voice.language, isMeasured)}, ` : ''
     const period = voice.say('period', { from: dayText(part.windowStartsAt), to: dayText(part.windowEndsAt - 1) })
     const toPercent = (wad: bigint) =>
       minOf(100n, basket ? (wad * 100n * part.limit) / (basket.limit * WAD) : (wad * 100n) / WAD)
-    const rule = `${name}${period}: ${ruleText(voice, product, toPercent)}.`
-    // Half a season's rain would read like a drought.
-    if (!reading?.isFinal || reading.payoutWad === null) return rule
+    const rule = `${name}${period}: ${ruleText(voice, table ?? curveOf(product), toPercent)}.`
+    if (!isMeasured) return rule
+    const working = workings.get(reading.aepId)
+    const language = LANGUAGES.find(one => one === voice.language)
+    if (feed && working && language) {
+      const { days, index } = describeWorking(feed.params, working, language, MAX_SPANS)
+      return `${rule} ${days} ${index}`
+    }
+    // The chain has only what the table pays, which is no measurement.
+    if (table) return rule
     return `${rule} ${voice.say('measured', { value: readingText(voice, product, reading.value) })}`
   })
   return preferGsm(sentences.join(' '))

@@ -15,7 +15,7 @@ export function feedAnswer({ model, params, source }: FeedSpec, formula: Formula
   const longitude = numberOf(given['lon'])
   const radiusKm = numberOf(given['radiusKm'])
   return {
-    peril: perilText(model, formula),
+    peril: perilText(model, formula, params),
     place: /\s/.test(source.dataset) ? othersWords(source.dataset) : othersName(source.dataset),
     ...(Math.abs(latitude) <= 90 && Math.abs(longitude) <= 360 && { coordinates: { latitude, longitude } }),
     ...(radiusKm > 0 && { radiusKm }),

@@ -1,0 +1,82 @@
+import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { indexWords, methodWords, withPeril } from '@nexus/cover/sheet/feed-words'
+import { readWorking } from '@nexus/cover/sheet/pack-working'
+import { describeWorking } from '@nexus/cover/sheet/statement'
+import { useSuite } from '../chain/suite.tsx'
+import { indexName } from '../index/phrases.ts'
+import type { CoverPayout } from '../payout/transaction.ts'
+import { Card } from '../ui/layout.tsx'
+import { Loading } from '../ui/loading.tsx'
+import { messageOf } from '../ui/message.ts'
+import { useRead } from '../ui/read.ts'
+import * as formats from '../words/formats.ts'
+import { requirePack } from './pack.ts'
+import { useStatementWords } from './words.ts'
+
+type Reading = CoverPayout['readings'][number]
+
+/** These days counted, this was the index, this is your amount. @param own the reader's amount in words, if she has one */
+export function Statement({ payout, own }: { payout: CoverPayout; own: string | null }) {
+  const words = useStatementWords()
+  const { say, locale, language } = words
+  const { readings, payoutWad, payoutAssets, asset, combine } = payout
+  const percent = (wad: bigint) => ({ percent: formats.percent(locale, wad) })
+  return (
+    <Card title={say('statement.title')} className="statement">
+      {readings.map(reading => {
+        const { model, params } = reading.feed
+        return (
+          <div key={reading.part}>
+            <h3>
+              {model === 'expression'
+                ? withPeril(params, language, indexWords(params, language, 0))
+                : indexName(words, reading.feed)}
+            </h3>
+            {model === 'expression' && <Steps reading={reading} />}
+            {combine && <p>{say('statement.part', percent((reading.payoutWad * reading.shareWad) / WAD))}</p>}
+          </div>
+        )
+      })}
+      <h3>{say(own ? 'statement.own' : 'statement.amount')}</h3>
+      <p>{say('statement.total', { ...percent(payoutWad), amount: formats.about(locale, payoutAssets, asset) })}</p>
+      {own && (
+        <p>
+          <strong>{own}</strong>
+        </p>
+      )}
+    </Card>
+  )
+}
+
+function Steps({ reading: { aepId, feed, anchor } }: { reading: Reading }) {
+  const { say, language } = useStatementWords()
+  const { relayers } = useSuite().config
+  const { data, error } = useRead(`working ${aepId}`, async () =>
+    readWorking(await requirePack(relayers, aepId), feed, anchor.value),
+  )
+  if (data === undefined && !error) return <Loading />
+  if (!data)
+    return (
+      <>
+        {methodWords(feed.params, language).map(text => (
+          <p key={text}>{text}</p>
+        ))}
+        <p>{say('statement.unread')}</p>
+        {error !== undefined && <pre>{messageOf(error)}</pre>}
+      </>
+    )
+  const { steps, days, index, notes } = describeWorking(feed.params, data, language)
+  return (
+    <>
+      {methodWords(feed.params, language).length > 0 &&
+        steps.map(({ label, rule, result }) => (
+          <p key={label}>
+            {rule} {result && <strong>{say('statement.result', { result })}</strong>}
+          </p>
+        ))}
+      <p>
+        {[days, ...notes].join(' ')} <strong>{index}</strong>
+      </p>
+    </>
+  )
+}
