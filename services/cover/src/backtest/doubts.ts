@@ -9,7 +9,7 @@ import { dayOfYear } from './season.ts'
 import type { YearResult } from './year-result.ts'
 
 /** Units of instruments that measure each day. */
-const DAILY = ['mm', '°C', 'm']
+const DAILY = ['mm', '°C', '°F', 'K', 'm']
 /** So many doubtful days make a season doubtful. */
 const MIN_DAYS = 7
 

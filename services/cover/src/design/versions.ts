@@ -5,6 +5,8 @@ import { EXPRESSION, isSheet } from '../sheet/schema.ts'
 import { RAIN, type WrittenDesign } from './schema.ts'
 import { START_MODEL } from './starts.ts'
 
+export const UPGRADE_ADVICE = 'To move it to the exact reader, run `nexus cover backtest` with --upgrade'
+
 /** The catalogue's versions of a design's model, and of each adapter that can read its history or its feed. */
 export function designVersions(catalogue: Catalogue, design: Partial<WrittenDesign>): Versions {
   if (isSheet(design)) return currentVersions(catalogue, [EXPRESSION], [VARIABLES])

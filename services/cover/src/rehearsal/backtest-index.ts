@@ -29,7 +29,8 @@ export interface BacktestIndexInput {
 export async function backtestIndex(input: BacktestIndexInput): Promise<string | null> {
   const { catalogue, feed } = input
   const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
-  const newest = await computeIndex(input)
+  // A term sheet is priced with the code that its feeds name, and its seller is told of that code's faults.
+  const newest = feed.model === EXPRESSION ? null : await computeIndex(input)
   const versions = { models: { [feed.model]: feed.modelVersion }, sources: { [source.adapter]: source.version } }
   return newest ?? computeIndex({ ...input, catalogue: withVersions(catalogue, versions) })
 }

@@ -2,25 +2,16 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { VARIABLES, variablesSource } from '@nexus/evidence/packs/feed-sources'
+import { isExactReader } from '@nexus/evidence/packs/reader-faults'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset } from '@nexus/kit/observation'
 import { readPlainDays } from '../backtest/history/plain-days.ts'
-import { checkRainUnit, detectAdapter } from '../backtest/history/seasons.ts'
-import { lookUp } from './language.ts'
+import { checkRainUnit } from '../backtest/history/seasons.ts'
+import { forStation, listReaders, SERIES, TABLE, type Table } from './readers.ts'
 import type { Reader, Variable } from './schema.ts'
+import { pinUnit, requirePlausibleUnit, unitAdvice } from './units.ts'
 
-/** The measurements of one station. */
-export interface Table {
-  file: string
-  bytes: Uint8Array
-  format: string | null
-  /** How to read it: `name=value`. */
-  settings: readonly string[]
-  /** If it was cut from a file of several. Without a `column` of names, each station has its own. */
-  station?: { name: string; column: string | null } | undefined
-  /** Time counts, since there are many such tables. */
-  isOneOfMany?: boolean
-}
+export type { Table }
 
 export interface ReadVariable {
   dataset: Dataset
@@ -29,82 +20,47 @@ export interface ReadVariable {
   reader: Reader
 }
 
-const SERIES = 'series'
-/** These know the exports of weather services and river gauges. */
-const OWN_READERS: Readonly<Record<string, string>> = {
-  tmax: 'temperature-csv',
-  level: 'river-csv',
-}
-const REGION = ['south', 'area', 'gate']
+/** Any other refusal is about the data, and a more lenient layout must not hide it. */
+const NOT_ITS_FORM = ['no-column', 'unknown-param', 'bad-param']
+/** Only the layout `series` knows hours, weeks, and rows that `where` chooses. */
+const NO_TABLE_OF_DAYS = ['duplicate-date', 'bad-date', 'several-stations', 'no-station']
+const OF_UNIT = ['ambiguous-unit', 'unknown-unit', 'doubtful-unit', 'implausible']
 
-/** @throws NexusError of the reader that came farthest */
+/** @throws NexusError of the layout that came farthest */
 export async function readVariable(
   catalogue: Catalogue,
   table: Table,
   name: string,
   variable: Variable,
 ): Promise<ReadVariable> {
+  const source = catalogue.source(VARIABLES)
   const errors: NexusError[] = []
   for (const reader of await listReaders(catalogue, table, name, variable))
     try {
       const { options } = variablesSource({ [name]: { ...reader, dataset: 'history' } })
-      const inputs = [{ name: `${name}.txt`, bytes: table.bytes }]
-      const asked = { source: catalogue.source(VARIABLES), options, inputs }
+      const asked = { source, options, inputs: [{ name: `${name}.txt`, bytes: table.bytes }] }
       const { dataset, read } = (table.isOneOfMany && (await readPlainDays(asked))) || (await parseInputs(asked))
       const understood = read.map(one => one.understood).join('; ')
-      if (reader.adapter === 'csv') checkRainUnit(dataset, understood, reader.options)
-      return { dataset, understood, reader: forStation(reader, table) }
+      if (reader.adapter === TABLE && variable.quantity === 'rain') checkRainUnit(dataset, understood, reader.options)
+      if (isExactReader(source)) requirePlausibleUnit({ name, dataset, understood }, variable)
+      return { dataset, understood, reader: forStation(pinUnit(reader, understood), table, variable) }
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
-      // Only the reader of rain knows a column that numbers the pentads of a month.
-      const mayBeNumbered = reader.adapter === SERIES && error.code === 'duplicate-time'
-      if (!mayBeNumbered && !NOT_ITS_FORM.includes(error.code)) throw error
+      const { code } = error
+      if (isExactReader(source) && OF_UNIT.includes(code)) throw withAdvice(error, unitAdvice(name))
+      // Only the layout `csv` knows a column that numbers the pentads of a month.
+      const mayBeNumbered = reader.adapter === SERIES && code === 'duplicate-time'
+      const mayBeSeries = reader.adapter === TABLE && variable.quantity !== 'rain' && NO_TABLE_OF_DAYS.includes(code)
+      if (!mayBeNumbered && !mayBeSeries && !NOT_ITS_FORM.includes(code)) throw error
       errors.push(error)
     }
   const error =
-    errors.find(({ code }) => code === 'duplicate-time') ?? errors.find(({ code }) => code === 'no-column') ?? errors[0]
+    errors.find(({ code }) => !NOT_ITS_FORM.includes(code)) ??
+    errors.find(({ code }) => code === 'no-column') ??
+    errors[0]
   if (error?.code !== 'no-column') throw error
-  const advice = `A design names the column in "variables": { "${name}": { "column": "…" } }`
-  throw inputError(error.code, `${error.message}. ${advice}`, error.details, error)
+  throw withAdvice(error, `A design names the column in "variables": { "${name}": { "column": "…" } }`)
 }
 
-/** Any other refusal is about the data, and a more lenient reader must not hide it. */
-const NOT_ITS_FORM = ['no-column', 'unknown-param', 'bad-param']
-
-async function listReaders(catalogue: Catalogue, table: Table, name: string, variable: Variable): Promise<Reader[]> {
-  const { column, calendar = 'day', unit, quantity } = variable
-  const given: Reader['options'] = {
-    ...Object.fromEntries(table.settings.map(text => text.split(/=(.*)/s))),
-    ...(column && { value: column }),
-    ...variable.settings,
-  }
-  function createReader(adapter: string): Reader {
-    if (adapter !== SERIES) return { adapter, options: given }
-    // In every other reader, `unit` is that of the file.
-    const { unit: sourceUnit, date: time, station, placeColumn = 'station', ...others } = given
-    const step = lookUp({ event: 'events', dekad: 'dekad', pentad: 'pentad' }, calendar)
-    const where = station === undefined ? undefined : `${placeColumn}=${station}`
-    const stated = Object.entries({ value: name, unit, sourceUnit, time, step, where, ...others })
-    return {
-      adapter,
-      options: Object.fromEntries(stated.flatMap(([key, value]) => (value === undefined ? [] : [[key, value]]))),
-    }
-  }
-  const format = variable.format ?? table.format ?? (REGION.some(key => key in given) ? 'storms' : null)
-  if (format !== null) return [createReader(format)]
-  if (quantity === 'rain' && (name === 'rain' || column) && ['day', 'month'].includes(calendar)) {
-    const found = await detectAdapter({ ...table, catalogue }, catalogue.model('rain-sum'))
-    return [found, SERIES].map(createReader)
-  }
-  if (name === 'rain') return [SERIES, 'csv'].map(createReader)
-  const own = calendar === 'day' ? lookUp(OWN_READERS, name) : undefined
-  return [own ?? [], SERIES].flat().map(createReader)
-}
-
-function forStation({ adapter, options }: Reader, { station }: Table): Reader {
-  if (station === undefined) return { adapter, options }
-  const { name, column } = station
-  if (adapter !== SERIES) return { adapter, options: { ...options, station: name } }
-  if (column === null) return { adapter, options: { ...options, value: name } }
-  return { adapter, options: { ...options, where: [options['where'] ?? [], `${column}=${name}`].flat().join('; ') } }
-}
+const withAdvice = (error: NexusError, advice: string): NexusError =>
+  inputError(error.code, `${error.message}. ${advice}`, error.details, error)

@@ -1,5 +1,6 @@
 import { VARIABLES } from '@nexus/evidence/packs/feed-sources'
 import { gridOfTable } from '@nexus/evidence/packs/grid-origin'
+import { isExactReader } from '@nexus/evidence/packs/reader-faults'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import type { Dataset } from '@nexus/kit/observation'
 import type { Data, Readings } from '../../../../oracles/models/expression/data.ts'
@@ -22,11 +23,13 @@ import { narrowGrid } from '../design/grid.ts'
 import type { DesignPhase } from '../design/phase.ts'
 import { designVersions } from '../design/versions.ts'
 import { warnOfUnreadFlags } from './flags.ts'
+import { warnOfMisreading } from './misread.ts'
 import { type Past, readPast } from './past.ts'
 import { compile, sealed, toWindow } from './rule.ts'
 import { EXPRESSION, type GapResult, type Sheet } from './schema.ts'
 import { decideSeasons, fillParams, listYears } from './seasons.ts'
 import { chooseGapDays, phaseSource } from './sources.ts'
+import { inUsualUnit, warnOfUnstatedUnits } from './units.ts'
 import { workYear } from './worked-year.ts'
 
 /** The indexes of a term sheet at one place. Its design gets the long-term means and the waits that its feeds will state. */
@@ -97,7 +100,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
     facts: {
       design: { ...design, phases },
       understood: past.parts.map(({ understood }) => understood).join('; '),
-      ...memo(['inspection', key], () => inspectPast(past)),
+      ...memo(['inspection', key], () => inspectPast(past, sheet)),
       unused: [],
       code: {
         source: { adapter: source.adapter, version: source.version, codeHash: source.codeHash },
@@ -106,7 +109,11 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
         params: {},
       },
       versions: designVersions(catalogue, design.written),
-      codeWarnings: [...warnSeller({ ...design, phases }, past), ...warnOfUnreadFlags(study.bytes, past.parts)],
+      codeWarnings: [
+        ...warnSeller({ ...design, phases }, past),
+        ...warnOfUnreadFlags(study.bytes, past.parts),
+        ...(isExactReader(source) ? warnOfUnstatedUnits(past.parts) : await warnOfMisreading(study, sheet, past.parts)),
+      ],
       fallback,
       readers,
       gaps,
@@ -142,7 +149,8 @@ function readColumns({ variables }: Rule, dataset: Dataset, series: Past['series
   return { source, gauges: [], fallback: new Map() }
 }
 
-function inspectPast({ parts }: Past) {
+function inspectPast(past: Past, { variables }: Sheet) {
+  const parts = past.parts.map(part => ({ ...part, dataset: inUsualUnit(part.dataset, variables[part.name]) }))
   const all = parts.filter(({ name }) => name !== 'pet').map(({ dataset }) => inspectData(dataset))
   const rain = parts.find(({ name, reader }) => name === 'rain' && reader.adapter !== 'series')
   const { stuck = [], unitOfData = '' } = all.find(one => one.stuck.length > 0) ?? all[0] ?? {}

@@ -152,6 +152,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/usgs-geojson/v2/parse.ts'),
   '0x50e54123ff217ff1e7f1ab670db36ace2f271b2a6e0fb47e9a40a80bfa8e0404': () =>
     import('../../../../oracles/sources/variables/parse.ts'),
+  '0x4df806a13cdd511247157b5a1c9d0ba87125346a1a09521ad175b6accba0f77c': () =>
+    import('../../../../oracles/sources/variables/v2/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),
   '0x19adcb79073c4a30f83f8a955037f499a81fbd6bffbdcb63c29b82cb5b89b005': () =>

@@ -1,4 +1,5 @@
 import { type Computed, type NamedInput, parseInputs } from '@nexus/evidence/packs/compute'
+import { isExactReader } from '@nexus/evidence/packs/reader-faults'
 import { NexusError } from '@nexus/kit/errors'
 import type { Observation } from '@nexus/kit/observation'
 import { isFinalQuality } from '../../../../../oracles/models/expression/data.ts'
@@ -6,6 +7,8 @@ import { formatDay, monthOfDay } from '../../../../../oracles/shared/calendar.ts
 import { decimalsOf, scale } from '../../../../../oracles/shared/decimal.ts'
 import { areFew } from '../../../../../oracles/shared/guards/wild.ts'
 import { thousands } from '../../../../../oracles/shared/intake/describe.ts'
+import { findInputPart } from '../../../../../oracles/sources/variables/names.ts'
+import { areFaults } from '../../../../../oracles/sources/variables/v2/values.ts'
 import { layoutsOf, type PlainColumn, type PlainRows, scanRows } from './plain-rows.ts'
 import { COLUMN_DECIMALS, lazyDataset, PER_MM, withColumns } from './rain-columns.ts'
 import { joinBytes } from './stations.ts'
@@ -23,9 +26,14 @@ const UNDERSTOOD: Readonly<Record<string, RegExp>> = {
   'temperature-csv': /^\w+: table, .* in °C$/,
   series: /^\w+: (?!.*the file has)/,
 }
+/** The same for the exact reader, which converts no unit. Known exports have flags, or units that depend on all rows. */
+const UNDERSTOOD_EXACTLY: typeof UNDERSTOOD = {
+  csv: /^\w+: table, (?!.*prcp)/i,
+  series: /^\w+: (?!.*(?:the file has|by its digits))/,
+}
 const COUNTS = /^(.*), ([\d,]+) (days|months|values), ([\d,]+) missing( \((?:[\d,]+ )?impossible.*\))?$/
 /** With these options, a plain amount is still itself. */
-const OPTIONS = ['date', 'time', 'value', 'unit', 'missing', 'reader', 'dataset']
+const OPTIONS = ['date', 'time', 'value', 'unit', 'missing', 'reader', 'dataset', 'quantity', 'defaultUnit']
 /** A code for a missing value that could be written as a plain amount. */
 const LIKE_AN_AMOUNT = /^ *(?!999|-99)-?\d{1,3}(?:\.\d*)? *$/
 
@@ -46,21 +54,24 @@ export async function readPlainTable(asked: Asked): Promise<{ reading: Reading; 
   // the scan was never compared with earlier versions
   const isTable = source.adapter === 'csv' && Number.parseInt(source.version, 10) >= 4
   const reader = source.adapter === 'variables' ? `${own['reader']}` : isTable ? 'csv' : ''
-  if (input === undefined || others.length > 0 || !Object.hasOwn(UNDERSTOOD, reader)) return null
+  const forms = isExactReader(source) ? UNDERSTOOD_EXACTLY : UNDERSTOOD
+  if (input === undefined || others.length > 0 || !Object.hasOwn(forms, reader)) return null
+  const quantity = isExactReader(source) ? `${own['quantity'] ?? findInputPart(input.name)}` : null
   if (Object.keys(own).some(name => !OPTIONS.includes(name))) return null
   const codes = `${own['missing'] ?? ''}`
     .split(',')
     .filter(code => LIKE_AN_AMOUNT.test(code))
     .map(Number)
-  for (const rows of scanTable(input.bytes)) {
+  for (const scan of scanTable(input.bytes)) {
+    const rows = quantity === 'humidity' ? { ...scan, columns: scan.columns.map(withOvershoots) } : scan
     const { starts } = rows
     const sampled = sampledRows(rows)
     const lines = sampled.map(row => input.bytes.subarray(starts[row], starts[row + 1]))
     const sample = { ...input, bytes: joinBytes([input.bytes.subarray(0, starts[0]), ...lines]) }
     const known = await readSample({ source, options, inputs: [sample] })
-    if (known === null || !UNDERSTOOD[reader]?.test(COUNTS.exec(known.read[0]?.understood ?? '')?.[1] ?? '')) continue
+    if (known === null || !forms[reader]?.test(COUNTS.exec(known.read[0]?.understood ?? '')?.[1] ?? '')) continue
     const [found, second] = rows.columns.flatMap(column => {
-      const reading = extended(known, sampled, rows, column)
+      const reading = extended(known, sampled, rows, column, quantity)
       return reading ? [{ reading, column }] : []
     })
     if (found === undefined || second !== undefined) continue
@@ -85,6 +96,19 @@ function* scanTable(bytes: Uint8Array): Generator<PlainRows> {
     if (rows.columns.length > 1) scanned.set(bytes, rows)
     yield rows
   }
+}
+
+/** Humidity above 100 % is no plain amount, so the adapter says what each such cell means. */
+function withOvershoots(column: PlainColumn): PlainColumn {
+  if (column.max <= 100 * PER_MM) return column
+  const { amounts, decimals } = column
+  const odd = new Map(column.odd)
+  for (let row = 0; row < amounts.length; row++) {
+    if (!((amounts[row] ?? 0) > 100 * PER_MM)) continue
+    const text = ((amounts[row] ?? 0) / PER_MM).toFixed(decimals[row])
+    if (!odd.get(text)?.push(row)) odd.set(text, [row])
+  }
+  return { ...column, odd }
 }
 
 function sampledRows({ days, columns }: PlainRows): number[] {
@@ -117,6 +141,8 @@ function extended(
   sampled: readonly number[],
   rows: PlainRows,
   column: PlainColumn,
+  /** Null for the earlier readers. */
+  quantity: string | null,
 ): Reading | null {
   const { days, isMonthly } = rows
   const { decimals } = column
@@ -161,8 +187,10 @@ function extended(
   const countsOnlyRows = lacking === thousands(dataset.observations.filter(({ value }) => value === null).length)
   const missing = (countsOnlyRows ? 0 : span - days.length) + valueless
   // A reader that marks impossible values counts their rows, of which the sample has too few.
-  const wild = [...odd.values()].filter(({ quality }) => quality === 'impossible').length
-  if (wild > 0 && !areFew(wild, days.length - valueless + wild)) return null
+  const marked = [...odd.values()].filter(({ quality }) => quality === 'impossible')
+  const [wild, possible] = [marked.length, days.length - valueless]
+  const counts = { rows: wild, texts: new Set(marked).size, possible }
+  if (wild > 0 && !(quantity === null ? areFew(wild, possible + wild) : areFaults(quantity, counts))) return null
   const remark = impossible.replace(/^ \([\d,]+/, ` (${thousands(wild)}`)
   const all = lazyDataset(dataset.coverage, () => Array.from(days, (_, row) => observationAt(row)))
   return {

@@ -1,0 +1,100 @@
+/** Chooses the layouts in which a variable's history may be, and their options. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { VARIABLES } from '@nexus/evidence/packs/feed-sources'
+import { isExactReader } from '@nexus/evidence/packs/reader-faults'
+import { unitNamed } from '../../../../oracles/shared/guards/units.ts'
+import { defaultQuantity, QUANTITIES } from '../../../../oracles/sources/variables/v2/quantities.ts'
+import { detectAdapter } from '../backtest/history/seasons.ts'
+import { lookUp } from './language.ts'
+import type { Reader, Variable } from './schema.ts'
+
+/** The measurements of one station. */
+export interface Table {
+  file: string
+  bytes: Uint8Array
+  format: string | null
+  /** How to read it: `name=value`. */
+  settings: readonly string[]
+  /** If it was cut from a file of several. Without a `column` of names, each station has its own. */
+  station?: { name: string; column: string | null } | undefined
+  /** Time counts, since there are many such tables. */
+  isOneOfMany?: boolean
+}
+
+export const [SERIES, TABLE] = ['series', 'csv']
+const REGION = ['south', 'area', 'gate']
+/** In the first version of the adapter, the name of a daily variable chose its reader. */
+const FIRST_READERS: Readonly<Record<string, string>> = { tmax: 'temperature-csv', level: 'river-csv' }
+
+/** In the order in which they are tried. */
+export async function listReaders(
+  catalogue: Catalogue,
+  table: Table,
+  name: string,
+  variable: Variable,
+): Promise<Reader[]> {
+  const isExact = isExactReader(catalogue.source(VARIABLES))
+  const given: Reader['options'] = {
+    ...Object.fromEntries(table.settings.map(text => text.split(/=(.*)/s))),
+    ...(variable.column && { value: variable.column }),
+    ...variable.settings,
+  }
+  const format = variable.format ?? table.format ?? (REGION.some(key => key in given) ? 'storms' : null)
+  const layouts = format === null ? await listLayouts(catalogue, table, name, variable, isExact) : [format]
+  return layouts.map(adapter => {
+    const stated = {
+      ...(isExact && [SERIES, TABLE].includes(adapter) && describeVariable(adapter, name, variable, given)),
+      ...(adapter === SERIES ? seriesOptions(name, variable, given) : given),
+    }
+    const options = Object.entries(stated).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]]))
+    return { adapter, options: Object.fromEntries(options) }
+  })
+}
+
+const isRainTable = (name: string, { quantity, column, calendar = 'day' }: Variable): boolean =>
+  quantity === 'rain' && (name === 'rain' || column !== undefined) && ['day', 'month'].includes(calendar)
+
+async function listLayouts(catalogue: Catalogue, table: Table, name: string, variable: Variable, isExact: boolean) {
+  const { calendar = 'day', unit = '' } = variable
+  if (isRainTable(name, variable))
+    return [await detectAdapter({ ...table, catalogue }, catalogue.model('rain-sum')), SERIES]
+  if (name === 'rain') return [SERIES, TABLE]
+  if (!isExact) return [(calendar === 'day' && lookUp(FIRST_READERS, name)) || [], SERIES].flat()
+  return unitNamed(unit)?.per === null && ['day', 'month'].includes(calendar) ? [TABLE, SERIES] : [SERIES]
+}
+
+function seriesOptions(name: string, { unit, calendar = 'day' }: Variable, given: Reader['options']) {
+  // In every other layout, `unit` is that of the file.
+  const { unit: sourceUnit, date: time, station, placeColumn = 'station', ...others } = given
+  const step = lookUp({ event: 'events', dekad: 'dekad', pentad: 'pentad' }, calendar)
+  const where = station === undefined ? undefined : `${placeColumn}=${station}`
+  return { value: name, unit, sourceUnit, time, step, where, ...others }
+}
+
+/** What the exact reader cannot tell from the variable's name. */
+function describeVariable(adapter: string, name: string, variable: Variable, given: Reader['options']) {
+  const { quantity = name, unit, min, max, calendar = 'day' } = variable
+  const usual = QUANTITIES.get(quantity)
+  const isKnown = usual !== undefined || QUANTITIES.has(defaultQuantity(name))
+  // A design's own bounds can be wider than those of the quantity.
+  const bounds = usual && (min !== usual.min || max !== usual.max) && (min ?? max) !== undefined && { min, max }
+  // Tables of rain, highs and levels that state no unit have always been metric, whatever the variable's unit is.
+  const hasOwnTable =
+    isRainTable(name, variable) || name === 'rain' || (calendar === 'day' && lookUp(FIRST_READERS, name))
+  const isMetric = usual && (unit === usual.unit || (hasOwnTable && !('min' in given || 'max' in given)))
+  return {
+    quantity: isKnown && quantity !== defaultQuantity(name) ? quantity : undefined,
+    defaultUnit: adapter === TABLE && !isMetric ? unit : undefined,
+    ...((adapter === SERIES || !isMetric || unit === usual?.unit) && bounds),
+  }
+}
+
+/** How operators find a station's values in the whole file. */
+export function forStation({ adapter, options }: Reader, { station }: Table, { quantity }: Variable): Reader {
+  if (station === undefined) return { adapter, options }
+  const { name, column } = station
+  const isByValue = adapter === SERIES || (adapter === TABLE && quantity !== 'rain')
+  if (column === null && isByValue) return { adapter, options: { ...options, value: name } }
+  if (adapter !== SERIES) return { adapter, options: { ...options, station: name } }
+  return { adapter, options: { ...options, where: [options['where'] ?? [], `${column}=${name}`].flat().join('; ') } }
+}
