@@ -205,6 +205,7 @@ export type NexusErrorCode =
   | 'has-credential'
   | 'history-differs'
   | 'history-incomplete'
+  | 'history-not-compared'
   | 'history-unreadable'
   | 'holidays'
   | 'id'

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { variablesSource } from '@nexus/evidence/packs/feed-sources'
+import { withVersions } from '@nexus/evidence/packs/versions'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
@@ -77,13 +78,35 @@ describe('the quick way to read tables by day', () => {
         const { options } = variablesSource({
           x: { adapter, dataset: 'say', options: adapter === 'series' ? { value } : {} },
         })
-        const asked = { source: loadCatalogue().source('variables'), options, inputs: [{ name: 'x.txt', bytes }] }
+        const asked = {
+          source: withVersions(loadCatalogue()).source('variables'),
+          options,
+          inputs: [{ name: 'x.txt', bytes }],
+        }
         const [quick, slow] = [await readPlainDays(asked), await parseInputs(asked).catch(() => null)]
         expect(quick?.read, adapter).to.deep.equal(slow?.read)
         const values = (one: typeof quick) => one?.dataset.observations.map(({ attributes: _, ...value }) => value)
         expect(values(quick)).to.deep.equal(values(slow))
         expect(quick === null).to.equal(adapter === 'series' && every === 5)
       }
+  })
+
+  it('reads overshoots, codes and other units as the exact reader does', async () => {
+    const odd = {
+      'humidity (%)': ['100.4', '103', '107.5'],
+      'rain (in)': ['-0.0', '-999', 'T'],
+      'tmax (°F)': ['-999', 'M', '90'],
+    }
+    for (const [header, cells] of Object.entries(odd)) {
+      const [name = ''] = header.split(' ')
+      const lines = rows.map((row, n) => (n % 5 === 4 ? `Say,${dates[n]},${cells[n % 3]}` : row))
+      const inputs = [{ name: `${name}.txt`, bytes: Buffer.from(`station,date,${header}\n${lines.join('\n')}\n`) }]
+      const { options } = variablesSource({ [name]: { adapter: 'csv', dataset: 'say', options: {} } })
+      const asked = { source: loadCatalogue().source('variables'), options, inputs }
+      const [quick, slow] = [await readPlainDays(asked), await parseInputs(asked)]
+      expect(quick?.read).to.deep.equal(slow.read)
+      expect(quick?.dataset.observations).to.deep.equal(slow.dataset.observations)
+    }
   })
 
   it('gives what the adapter gives, or nothing, for any table', async () => {
@@ -153,7 +176,7 @@ describe('the quick way to read tables by day', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-plain-'))
     writeFileSync(path.join(folder, 'weather.csv'), 'date,rain\n')
     writeFileSync(path.join(folder, 'winter.json'), JSON.stringify(design))
-    const study = await readStudy(path.join(folder, 'winter.json'), [], {}).finally(() =>
+    const stored = await readStudy(path.join(folder, 'winter.json'), [], {}).finally(() =>
       rmSync(folder, { recursive: true }),
     )
 
@@ -166,7 +189,8 @@ describe('the quick way to read tables by day', () => {
     const faults = fc.array(fc.tuple(fc.nat(79), fc.nat(2), odd), { maxLength: 3 })
     let quickly = 0
     await fc.assert(
-      fc.asyncProperty(weather, faults, async (days, changes) => {
+      fc.asyncProperty(weather, faults, fc.constantFrom('1.0.0', '2.0.0'), async (days, changes, variables) => {
+        const study = { ...stored, design: { ...stored.design, versions: { sources: { variables } } } }
         const lines = days.map((cells, day) => {
           const own = cells.map((cell, n) => changes.find(([row, column]) => row === day && column === n)?.[2] ?? cell)
           return own.includes('no row') ? '' : `Say,${dates[day]},${own}\n`

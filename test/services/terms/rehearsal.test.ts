@@ -9,6 +9,7 @@ import { readPlan } from '@nexus/cover/plan/read'
 import { type OffersInput, rehearseOffers, type SoldFeed } from '@nexus/cover/rehearsal/pool'
 import { rehearsalLines, requireNoFailure, toStatement, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { type FeedSpecInput, feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
 import { THIRD_RELEASE, withVersions } from '@nexus/evidence/packs/versions'
@@ -275,8 +276,40 @@ describe('the rehearsal of a pool', () => {
     answer = () => rain('2026-01-01', '2026-06-01', 0.24).replace('(mm)', '(in)')
     expect((await onService(history)).text).to.include('10 values agree with the priced history')
     expect((await onService(history.replace('01-04,6.1', '01-04,6.2'))).text).to.include('1 of 10 shared values')
-    expect((await onService(rain('2020-01-01', '2020-01-10'))).text).to.include('not compared')
+    expect((await onService(rain('2020-01-01', '2020-01-10'))).causes).to.deep.equal(['history-not-compared'])
+    expect((await onService('date,rain (mm)\n2026-01,9\n2026-02,9\n2026-03,9\n')).text).to.include('not compared')
     expect((await onService('when,what\n2026-03-01,x\n')).causes).to.deep.equal(['history-unreadable'])
+  })
+
+  it('compares a history of several variables with the source, variable by variable', async () => {
+    const table = (cells: string, unit = '°C', year = 2026) =>
+      `date,rain (mm),tmax (${unit})\n${daysOf(`${year}-01-01`, `${year}-06-01`)
+        .map(day => `${day},${cells}\n`)
+        .join('')}`
+    const part = { adapter: 'csv', dataset: 'rain', options: {} }
+    const { adapter, options } = variablesSource({ rain: part, tmax: part })
+    const reader = { adapter, options, codeHash: catalogue.source(adapter).codeHash }
+    const phase = (expression: string, units: Record<string, string>) =>
+      feed({
+        model: 'expression',
+        params: {
+          expression,
+          ...Object.fromEntries(Object.entries(units).map(([name, unit]) => [`${name}.unit`, unit])),
+        },
+        ...variablesSource(Object.fromEntries(Object.keys(units).map(name => [name, part]))),
+      })
+    const [drought, both] = [
+      phase('sum(rain)', { rain: 'mm' }),
+      phase('count(rain < 1 and tmax > 9)', { rain: 'mm', tmax: '°C' }),
+    ]
+    const compare = async (spec: typeof both, data: string) =>
+      (await rehearse(sold(spec), { rain: table('20,30') }, { histories: [{ dataset: 'rain', data, reader }] })).text
+    expect(await compare(both, table('20,86', '°F'))).to.include('304 values agree')
+    expect(await compare(drought, table('20,35'))).to.include('152 values agree')
+    expect(await compare(drought, table('30,30'))).to.include('rain of rain differs')
+    expect(await compare(both, table('30,20'))).to.include('it gives 20 mm, and the history 30 mm')
+    const lateRain = table('20,').replace(/^.*\n/, table('20,30', '°C', 2020))
+    expect(await compare(both, lateRain)).to.include('tmax of rain shares no value')
   })
 
   it('compares each place with its own rows of a shared history', async () => {

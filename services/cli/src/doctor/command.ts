@@ -4,6 +4,7 @@ import { flag, jsonOption, optional, repeated } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { compareChains } from './chains.ts'
+import { examineDesigns } from './designs.ts'
 import { examineJournal } from './journal.ts'
 import { showKeys } from './keys.ts'
 import { openAndExamine } from './network.ts'
@@ -11,7 +12,7 @@ import { examineRelease } from './release.ts'
 
 const doctor = action({
   description:
-    'Say what a network still needs before covers, rounds and complaints work, and the weaknesses of contracts of earlier releases. It also checks that the software on this computer is what was released, and says where chains of the same institutions differ. It changes nothing; exit status 3 if something is wrong, 75 if a part of the network could not be checked. `nexus node doctor` checks your services.',
+    'Say what a network still needs before covers, rounds and complaints work, and the weaknesses of contracts and readers of earlier releases. It also checks that the software on this computer is what was released, and says where chains of the same institutions differ. It changes nothing; exit status 3 if something is wrong, 75 if a part of the network could not be checked. `nexus node doctor` checks your services.',
   example: '--rpc $RPC_URL --manifest manifest.json',
   options: {
     ...networkOptions,
@@ -28,6 +29,10 @@ const doctor = action({
       'Contacts of a watcher, to find whom nobody tells of their duties (default: those of the node beside the manifest)',
     ),
     ledger: optional('folder', 'Ledger of payments whose journal to check (default: yours, if you name nothing else)'),
+    designs: optional(
+      'folder',
+      'Folder with designs of covers, to name those whose reader has known faults (default: the current one)',
+    ),
     keys: flag('Check nothing; list each account of the network that has a power, and the worst that it can do alone'),
     ...jsonOption,
   },
@@ -35,13 +40,15 @@ const doctor = action({
     if (options.keys) return showKeys(options)
     const isTyped = ['rpc', 'manifest'].some(name => self.getOptionValueSource(name) === 'cli')
     // NEXUS_RPC alone does not add the network to a question about something else
-    const isOnlySubject = options.rpc !== undefined && options.chain.length === 0 && options.release === undefined
+    const isOnlySubject =
+      options.rpc !== undefined && options.chain.length === 0 && (options.release ?? options.designs) === undefined
     const release = await examineRelease(options)
     const network = isTyped || isOnlySubject ? await openAndExamine(options) : []
     const chains = await compareChains(options.chain)
-    const hasOtherSubject = network.length + chains.length > 0 || options.release !== undefined
+    const hasOtherSubject = network.length + chains.length > 0 || (options.release ?? options.designs) !== undefined
     const journal = options.ledger === undefined && hasOtherSubject ? [] : await examineJournal(options.ledger)
-    emitFindings(options.json === true, [...release, ...network, ...chains, ...journal], {
+    const designs = await examineDesigns(options.designs)
+    emitFindings(options.json === true, [...release, ...network, ...chains, ...journal, ...designs], {
       isComplete: network.every(({ state }) => state !== 'unknown'),
     })
   },

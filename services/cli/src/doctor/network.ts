@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { checkContacts, findNodeContacts } from '@nexus/deploy/doctor/contacts'
 import { examineNetwork, notChecked } from '@nexus/deploy/doctor/examine'
+import { checkReaders } from '@nexus/deploy/doctor/readers'
 import { readContacts } from '@nexus/governance/watch/contacts'
 import type { Finding } from '@nexus/runtime/finding'
 import { type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
@@ -13,8 +14,12 @@ async function examineContacts(network: Network, { contacts: file, manifest }: O
   return [await reading(() => checkContacts(network, contacts)).catch(error => notChecked('contacts', error))]
 }
 
+const examineReaders = (network: Network): Promise<Finding[]> =>
+  reading(() => checkReaders(network)).catch(error => [notChecked('readers', error)])
+
 export const openAndExamine = (options: Options): Promise<Finding[]> =>
   openNetwork(options).then(
-    async network => (await Promise.all([examineNetwork(network), examineContacts(network, options)])).flat(),
+    async network =>
+      (await Promise.all([examineNetwork(network), examineReaders(network), examineContacts(network, options)])).flat(),
     (error: unknown) => [notChecked('network', error)],
   )

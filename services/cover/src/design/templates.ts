@@ -45,7 +45,7 @@ export const templates: Readonly<Record<string, Template>> = {
   ...exampleSheets,
 }
 
-/** The simple models under their own names. Their designs are term sheets, with the rule for gaps and early payment. */
+/** The simple models under their own names. */
 export const modelTemplates: Readonly<Record<string, Template>> = {
   ...Object.fromEntries(
     ['drought', 'excess-rain', 'heat', 'flood'].flatMap(name => templates[name] ?? []).map(one => [one.index, one]),

@@ -1,5 +1,6 @@
 /** One pool file from several designs on disk. */
 import { dirname, relative, resolve, sep } from 'node:path'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { DAY, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
@@ -8,6 +9,7 @@ import type { OnPlace, Study } from '../backtest/study.ts'
 import type { Design } from '../design/design.ts'
 import { listHistorySources, listPricedHistories } from '../design/history-sources.ts'
 import { createPoolFile, type DesignOffers, type Offer, type OfferBasis, offerDesign } from '../design/offers.ts'
+import { describeFeedFaults, listOfferedFeeds, upgradeAdvice } from '../design/reader-faults.ts'
 import type { SaleOptions } from '../design/sale.ts'
 import { allocateWorstYears, type JointRisk } from '../pricing/joint.ts'
 import { findLoading } from '../pricing/premium-table.ts'
@@ -117,9 +119,12 @@ function joinSources(sources: readonly { dataset: string; data: string }[]): Rec
   return Object.fromEntries(files)
 }
 
-function listNotes(design: Design, { offers: [offer], basis: [basis] }: DesignOffers, startsAt: number): string[] {
+function listNotes(design: Design, { offers, basis: [basis] }: DesignOffers, startsAt: number): string[] {
+  const [offer] = offers
   const { pricing = {}, operatorsPercent } = design.written
   const notes = operatorsPercent ? [`Operators get ${operatorsPercent} % of each premium`] : []
+  for (const faults of describeFeedFaults(loadCatalogue(), listOfferedFeeds(offers)))
+    notes.push(`${design.file ?? design.name} sells ${faults}. ${upgradeAdvice(design)}`)
   if (!offer || !basis?.technicalPrice)
     return [...notes, `${design.name} is priced at its burning cost. For a technical price, add "pricing": {} to it`]
   notes.push(

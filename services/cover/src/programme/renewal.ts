@@ -1,10 +1,12 @@
 /** The pool file of the next season: the same designs and terms, at a new price. */
 import { dirname, relative, resolve, sep } from 'node:path'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
 import type { OnPlace, Study } from '../backtest/study.ts'
+import { describeFeedFaults, listOfferedFeeds } from '../design/reader-faults.ts'
 import { addressSchema } from '../onchain/pools/offer-file.ts'
 import { offerDocumentSchema } from '../terms/offer-document.ts'
 import { addYears, compareQuotes, quoteOffer } from './next-season.ts'
@@ -83,6 +85,8 @@ export async function renewProgramme(renewal: Renewal, studies: readonly Study[]
     [...earlier].map(([name, offer]) => [name, quoteOffer(offer)]),
     offers.map(offer => [offerName(offer.document), quoteOffer(offer)]),
   )
+  for (const faults of describeFeedFaults(loadCatalogue(), listOfferedFeeds(expiring.offers)))
+    notes.push(`The expiring pool keeps ${faults}. Look for such values in its season`)
   const sources = { ...keptSources(renewal, file), ...programme.pool.sources, ...keptAddresses(renewal) }
   const histories = expiring.histories?.length === 0 ? [] : programme.pool.histories
   const pool = { ...expiring, ...programme.pool, sources, histories, offers }

@@ -5,11 +5,10 @@ import type { Sources } from '@nexus/evidence/packs/sources-config'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, Window } from '@nexus/kit/observation'
-import { decimalsOf } from '../../../../oracles/shared/decimal.ts'
-import { convert, unitNamed } from '../../../../oracles/shared/guards/units.ts'
 import { givenAccess, listDatasets } from './access.ts'
 import { expected, readPeriod, type Stage } from './attempt.ts'
 import { narrowToStation } from './own-rows.ts'
+import { haveSameStep, type Pair, pairUp } from './pairs.ts'
 import { listRecent, listSeasons, type Sold, valueSpan } from './periods.ts'
 import { type Failed, failed, type PricedHistory } from './result.ts'
 
@@ -23,7 +22,7 @@ export interface Comparing {
   now: number
 }
 
-/** @returns how many values the two share, if all of these agree */
+/** Each variable is compared by itself. @returns how many values the two share, if all of these agree */
 export async function compareWithHistory(
   stage: Stage,
   history: PricedHistory,
@@ -32,27 +31,71 @@ export async function compareWithHistory(
   const { sold, rehearsed, now } = comparing
   const priced = await readHistory(stage, history, comparing)
   if ('status' in priced) return priced
-  const span = valueSpan(priced)
-  const held = span && { ...span, to: Math.min(span.to, now) }
-  // A service gives only the days that it is asked for, and the history may end before the rehearsed ones.
-  const latest = held && (listSeasons(sold, held)[0] ?? listRecent(sold, held)[0])
   const sources = await alone(stage.feed, history.dataset, stage.sources[history.dataset], comparing)
-  for (const window of [rehearsed ?? [], latest ?? []].flat()) {
-    const read = await readPeriod({ ...stage, sources }, window, now)
-    if (read.kind === 'failed') return read.failure
-    if (read.kind !== 'read') continue
-    const pairs = pairUp(priced.observations, ownValues(stage, read.dataset, history.dataset))
-    const differing = pairs.filter(({ agrees }) => !agrees)
-    const last = differing.at(-1)
-    if (last)
+  const ofHistory = groupByVariable(stage.feed, history.dataset, priced.observations)
+  if (ofHistory.size === 0)
+    return failed(
+      'history-unreadable',
+      `the history of ${history.dataset} has none of the variables that this feed reads`,
+    )
+  const reads = new Map<string, ReturnType<typeof readPeriod>>()
+  let shared = 0
+  for (const [variable, observations] of ofHistory) {
+    const subject = variable === '' ? history.dataset : `${variable} of ${history.dataset}`
+    const span = valueSpan({ ...priced, observations })
+    const held = span && { ...span, to: Math.min(span.to, now) }
+    // A service gives only the days that it is asked for, and the history may end before the rehearsed ones.
+    const latest = held ? [listSeasons(sold, held)[0], listRecent(sold, held)[0]] : []
+    let [pairs, isComparable]: [Pair[], boolean] = [[], false]
+    for (const window of [rehearsed, ...latest]) {
+      if (!window || pairs.length > 0) continue
+      const key = `${window.from} ${window.to}`
+      const reading = reads.get(key) ?? readPeriod({ ...stage, sources }, window, now)
+      reads.set(key, reading)
+      const read = await reading
+      if (read.kind === 'failed') return read.failure
+      if (read.kind !== 'read') continue
+      const live =
+        groupByVariable(stage.feed, history.dataset, ownValues(stage, read.dataset, history.dataset)).get(variable) ??
+        []
+      pairs = pairUp(observations, live)
+      isComparable ||= haveSameStep(observations, live)
+    }
+    if (pairs.length === 0 && isComparable)
       return failed(
-        'history-differs',
-        `${history.dataset} differs from the history that was priced in ${differing.length} of ${pairs.length} shared values: ` +
-          `for ${last.time} it gives ${last.live}, and the history ${last.priced}`,
+        'history-not-compared',
+        `${subject} shares no value with the history that was priced, which ends on ${observations.at(-1)?.time.slice(0, 10)}: extend the history, or write "histories": [] if you priced on other data on purpose`,
       )
-    if (pairs.length > 0) return pairs.length
+    const failure = findDifference(subject, pairs)
+    if (failure) return failure
+    shared += pairs.length
   }
-  return 0
+  return shared
+}
+
+function findDifference(subject: string, pairs: readonly Pair[]): Failed | null {
+  const differing = pairs.filter(({ agrees }) => !agrees)
+  const last = differing.at(-1)
+  if (last === undefined) return null
+  return failed(
+    'history-differs',
+    `${subject} differs from the history that was priced in ${differing.length} of ${pairs.length} shared values: ` +
+      `for ${last.time} it gives ${last.live}, and the history ${last.priced}`,
+  )
+}
+
+/** Only those that the feed reads from this dataset: a history also has those of other phases. A plain series has no name. */
+function groupByVariable(feed: FeedSpec, dataset: string, observations: Observations): Map<string, Observations> {
+  const names = listDatasets(feed).flatMap(one => (one.dataset === dataset && one.part) || [])
+  if (names.length === 0)
+    return Map.groupBy(observations, ({ attributes }) =>
+      feed.source.options['variables'] ? `${attributes['place']}` : '',
+    )
+  const groups = Map.groupBy(
+    observations,
+    ({ attributes }) => `${attributes['variable'] ?? (names.length === 1 ? names[0] : '')}`,
+  )
+  return new Map([...groups].filter(([name]) => names.includes(name)))
 }
 
 /** The feed's other sources are empty, so that none of them is asked for days that it no longer has. */
@@ -92,34 +135,3 @@ const ownValues = ({ feed }: Stage, { observations }: Dataset, dataset: string):
   observations.filter(
     ({ value, attributes }) => value !== null && (feed.source.adapter !== PLAN || attributes['source'] === dataset),
   )
-
-/** Values of the same time. Where a time has several, as for several places, both sides need as many, and they are paired by size. */
-function pairUp(priced: Observations, live: Observations) {
-  const byTime = (observations: Observations) =>
-    Map.groupBy(
-      observations.toSorted((a, b) => Number(a.value) - Number(b.value)),
-      ({ time }) => time,
-    )
-  const ofHistory = byTime(priced)
-  return [...byTime(live)]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([time, values]) => {
-      const others = ofHistory.get(time)
-      if (others?.length !== values.length) return []
-      return values.map((one, n) => {
-        const other = others[n] ?? one
-        return { time, live: amountText(one), priced: amountText(other), agrees: agree(one, other) }
-      })
-    })
-}
-
-const amountText = ({ value, unit }: Observations[number]): string => `${value} ${unit}`.trim()
-
-/** One may be the other, rounded to fewer decimals. */
-function agree(live: Observations[number], priced: Observations[number]): boolean {
-  const [from, to] = [unitNamed(live.unit), unitNamed(priced.unit)]
-  const a = from && to && from.dimension === to.dimension ? convert(`${live.value}`, from, to) : `${live.value}`
-  const b = `${priced.value}`
-  const halfDigit = 0.5 * 10 ** -Math.min(decimalsOf(a), decimalsOf(b))
-  return a === b || Math.abs(Number(a) - Number(b)) <= halfDigit * (1 + 1e-6)
-}

@@ -10,6 +10,7 @@ import type { Study } from '../backtest/study.ts'
 import { describeIndex } from '../design/describe-index.ts'
 import { type Design, readDesign } from '../design/design.ts'
 import { RAIN, type WrittenDesign } from '../design/schema.ts'
+import { designVersions } from '../design/versions.ts'
 import { readVariable } from './history.ts'
 import { measureSheet } from './measure.ts'
 import { compile } from './rule.ts'
@@ -24,10 +25,14 @@ export interface Fitted {
   notes: readonly string[]
 }
 
-/** Reads a design that names no table of places. @throws NexusError `bad-design` */
+/** Reads a new design that names no table of places. Unless it names versions, a term sheet has the newest code. @throws NexusError `bad-design` */
 export function readWritten(catalogue: Catalogue, written: WrittenDesign): Design {
+  const versions = written.versions ?? (isSheet(written) ? designVersions(catalogue, written) : undefined)
   try {
-    return readDesign(JSON.stringify(written), 'design', { indexOf: describeIndex(catalogue), tableIn: () => '' })
+    return readDesign(JSON.stringify({ ...written, versions }), 'design', {
+      indexOf: describeIndex(catalogue),
+      tableIn: () => '',
+    })
   } catch (error) {
     if (error instanceof NexusError) error.message = error.message.replace(/^design(?:, |:\n)|line 1: /g, '')
     throw error

@@ -7,6 +7,8 @@ import { EXPRESSION } from './schema.ts'
 
 /** The first with named steps. Stored files without versions rely on it, so it never changes. */
 const WITH_STEPS = '2.0.0'
+/** The reader that came with it. */
+const EXACT_READER = '2.0.0'
 
 /**
  * A term sheet that names no version has the first that can compute it.
@@ -27,5 +29,8 @@ export function chooseVersions(
     const feature = hasLongTable ? 'a table of more than 16 steps' : hasPeril ? 'a stated peril' : 'this index'
     throw refuse(`versions: ${feature} needs a newer model: write "${EXPRESSION}": "${WITH_STEPS}"`)
   }
-  return { models: { ...named?.models, [EXPRESSION]: WITH_STEPS }, sources: { ...named?.sources } }
+  return {
+    models: { ...named?.models, [EXPRESSION]: WITH_STEPS },
+    sources: { variables: EXACT_READER, ...named?.sources },
+  }
 }

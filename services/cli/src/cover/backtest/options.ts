@@ -72,6 +72,10 @@ const workbookOptions = {
 
 const json = flag('Print all results as one JSON document')
 
+export const upgrade = flag(
+  "First move the design to the exact reader and the rule for gaps. This rewrites the design's file",
+)
+
 export const backtestOptions = {
   ...coverOptions,
   ...technicalOptions,
@@ -87,6 +91,7 @@ export const backtestOptions = {
   ),
   ...workbookOptions,
   overwrite: flag('Replace files of the same name that this command did not write, and a workbook'),
+  upgrade,
 }
 export type BacktestInput = Input<typeof historyArgs & typeof backtestOptions>
 

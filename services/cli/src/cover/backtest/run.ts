@@ -28,6 +28,7 @@ import { writeOutputs } from './write.ts'
 
 export async function backtest(input: BacktestInput): Promise<void> {
   const { file, settings = [], out: folder = null, overwrite = false, json = false, retain = null } = input
+  if (input.upgrade) await (await import('../design/upgrade.ts')).upgradeDesigns([file])
   const study = choosePrice(
     await readStudy(file, settings, input, input),
     input,

@@ -123,19 +123,10 @@ function ownTemplate({ index, season, pays, limit, template, table, pack }: NewO
   }
 }
 
-async function fitted(design: WrittenDesign, { file, options, catalogue, notes }: Asked): Promise<WrittenDesign> {
-  // Scripts rely on the designs of the earlier names. Only their index of gauges was wrong.
-  const isNamed = (options.template ?? options.table) !== undefined
-  if (isNamed && !isSheet(design) && !design.gauges && !Object.hasOwn(modelTemplates, `${options.template}`)) {
-    const model = `${design.index ?? RAIN}`
-    const remedy = options.table === undefined ? `use --template ${model}` : 'add "gaps": {} to it'
-    if (Object.hasOwn(modelTemplates, model))
-      notes.push(`Warning: this design pays nothing for a season with a missing day. For a rule for gaps, ${remedy}`)
-    return design
-  }
+async function fitted(design: WrittenDesign, { file, catalogue, notes }: Asked): Promise<WrittenDesign> {
+  if (!isSheet(design) && !isSimpleModel(`${design.index ?? RAIN}`)) return design
   const station = resolve(dirname(file), `${design.station}`)
-  if (!isSheet(design) && !existsSync(station))
-    return isSimpleModel(`${design.index ?? RAIN}`) ? { ...design, gaps: {} } : design
+  if (!isSheet(design) && !existsSync(station)) return { ...design, gaps: {} }
   const found = await fitToHistory(design, { ...(await readHistoryFiles([station])), host: nodeHost, catalogue })
   notes.push(...found.notes.map(printable))
   if (design.source === undefined)

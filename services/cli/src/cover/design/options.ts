@@ -2,6 +2,7 @@ import { modelTemplates, shapes, templates } from '@nexus/cover/design/templates
 import { inputError } from '@nexus/kit/errors'
 import { flag, type Input, jsonOption, optional, repeated, required, withDefault } from '../../shared/fields.ts'
 import { networkOptions } from '../../shared/network-options.ts'
+import { upgrade } from '../backtest/options.ts'
 
 export const newOptions = {
   ...networkOptions,
@@ -82,6 +83,7 @@ export const poolOptions = {
     'amount',
     'Bond of the manager for complaints, such as "500 nxUSD"; needed if the manager has none yet',
   ),
+  upgrade,
   sponsor: optional('address=percent', 'Account that pays this part of every premium, such as 0x…=50'),
   out: optional('file', 'The file to write (default: beside the design, with the year in its name)'),
   ...jsonOption,
@@ -92,6 +94,7 @@ export const renewOptions = {
   year: optional('year', 'Year in which the new cover begins (default: the next)', parseWhole),
   startsAt: optional('time', 'When deposits end and sales begin, in UTC (default: the same day of that year)'),
   offline: flag('Price the histories as they are, and ask no publisher for the latest data'),
+  upgrade,
   mirror: newOptions.mirror,
   login: newOptions.login,
   out: optional('file', 'The file to write (default: beside the old one, with the new year in its name)'),

@@ -16,6 +16,7 @@ import { lineProgress } from '../../shared/progress.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { readDesignStudy } from '../backtest/study.ts'
 import type { PoolInput, RenewInput } from './options.ts'
+import { upgradeDesigns } from './upgrade.ts'
 
 const stem = (file: string) => basename(file, extname(file))
 
@@ -27,7 +28,7 @@ function parseSponsor(text: string | undefined) {
 }
 
 export async function writePoolFile(input: PoolInput): Promise<void> {
-  const { design, more = [], asset, complaintBond, manager, startsAt, sponsor, out, json, ...sale } = input
+  const { design, more = [], asset, complaintBond, manager, startsAt, sponsor, upgrade, out, json, ...sale } = input
   const file = out ?? join(dirname(design), `${stem(design)}-${sale.year}-pool.json`)
   const pool = {
     file,
@@ -39,6 +40,7 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
     sale,
   }
   await requireAbsent(file) // people add to a pool file by hand
+  if (upgrade) await upgradeDesigns([design, ...more])
   const studies = await Promise.all([design, ...more].map(path => readDesignStudy(path)))
   const progress = lineProgress(process.stderr)
   const { pool: written, ...programme } = await createProgramme(studies, pool, progress.show).finally(progress.end)
@@ -63,6 +65,7 @@ export async function renewPoolFile(input: RenewInput): Promise<void> {
   const fetched = input.offline
     ? []
     : await (await import('./update-histories.ts')).updateHistories(renewal.designs, input)
+  if (input.upgrade) await upgradeDesigns(renewal.designs)
   const studies = await Promise.all(renewal.designs.map(path => readDesignStudy(path)))
   const progress = lineProgress(process.stderr)
   const { pool, ...programme } = await renewProgramme(renewal, studies, file, progress.show).finally(progress.end)

@@ -1,0 +1,31 @@
+import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { describeFeedFaults } from '@nexus/cover/design/reader-faults'
+import { feedSpecOf, unlessUnreadable } from '@nexus/cover/onchain/feed'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { fromHex } from '@nexus/kit/canonical'
+import { readEvents } from '@nexus/runtime/events'
+import { type Finding, warning } from '@nexus/runtime/finding'
+import type { Network } from '../network/network.ts'
+
+const MAX_NAMED = 20
+const REMEDY =
+  'Sold covers keep this code: look for such values in their data, and make up a lost payout. Renew with `nexus cover renew --upgrade`.'
+
+/** The published feeds whose reader has known faults, the newest first. */
+export async function checkReaders({ client, manifest }: Network): Promise<Finding[]> {
+  const published = await readEvents(client, {
+    address: manifest.termsStore,
+    abi: termsStoreAbi,
+    eventName: 'FeedPublished',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  const feeds = published.toReversed().flatMap(({ args }) => {
+    try {
+      return feedSpecOf(args.feedId, fromHex(args.specification))
+    } catch (error) {
+      return unlessUnreadable(error) ?? []
+    }
+  })
+  return describeFeedFaults(loadCatalogue(), feeds, MAX_NAMED).map(found => warning('readers', found, REMEDY))
+}
