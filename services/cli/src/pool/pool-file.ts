@@ -1,10 +1,12 @@
 import path from 'node:path'
 import type { OfferDefinition, PartDefinition, PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
+import type { Excerpt } from '@nexus/cover/rehearsal/large-table'
 import type { PricedHistory, RehearsalSource } from '@nexus/cover/rehearsal/result'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { readBytes, readJson } from '../shared/files.ts'
+import { z } from 'zod'
+import { readBytes, readJson, sizeOf } from '../shared/files.ts'
 
 /** Reads a pool file, and the files that its offers and their parts name. The SDK checks the content. */
 export async function readPoolFile(file: string): Promise<PoolDefinition> {
@@ -24,6 +26,27 @@ export async function readPoolFile(file: string): Promise<PoolDefinition> {
   })
   return { ...pool, offers: await Promise.all(offers) }
 }
+
+/** Reads a history once. If it is too large for a reader, it gives only the stations that the readers name. */
+async function openHistory(file: string): Promise<(readers: Parameters<Excerpt>[0]) => Promise<Uint8Array>> {
+  if ((await sizeOf(file)) <= MAX_INPUT_BYTES) {
+    const bytes = await readBytes(file, MAX_INPUT_BYTES)
+    return async () => bytes
+  }
+  const excerpt = await (await import('@nexus/cover/rehearsal/large-table')).openLargeTable(file)
+  return async readers => excerpt(readers) ?? readBytes(file, MAX_INPUT_BYTES)
+}
+
+const partSchema = z.object({
+  terms: z.object({ feed: z.object({ source: z.object({ options: z.record(z.string(), z.unknown()) }) }) }),
+})
+
+/** The options with which the feeds of a pool read their sources. */
+const listReaders = ({ offers }: PoolDefinition) =>
+  [offers]
+    .flat()
+    .flatMap<unknown>(offer => offer?.parts ?? offer)
+    .flatMap(part => partSchema.safeParse(part).data?.terms.feed.source.options ?? [])
 
 const IS_URL = /^https?:\/\//
 
@@ -51,7 +74,12 @@ export async function readPoolSources(
     const [only = '', second] = places
     sources.set(name, second === undefined ? (only === 'none' ? null : only) : places)
   }
-  for (const [name, one] of sources) if (isPath(one)) sources.set(name, await readBytes(one, MAX_INPUT_BYTES))
+  for (const [name, one] of sources) {
+    if (!isPath(one)) continue
+    // The priced history only stands in for the operators' file. Any other must be small enough for them.
+    const isPriced = [pool?.histories].flat().some(own => path.resolve(path.dirname(file), `${own?.data}`) === one)
+    sources.set(name, await (isPriced ? (await openHistory(one))(listReaders(pool)) : readBytes(one, MAX_INPUT_BYTES)))
+  }
   return Object.fromEntries(sources)
 }
 
@@ -78,9 +106,14 @@ export async function readPoolHistories(file: string, pool: PoolDefinition): Pro
       { file },
     )
   // All places of a design can share one large file.
-  const contents = new Map<string, Uint8Array>()
-  for (const name of new Set(written.map(({ data }) => `${data}`))) contents.set(name, await read(name))
-  return written.map(one => ({ ...one, data: contents.get(`${one.data}`) ?? one.data }))
+  const opened = new Map<unknown, Awaited<ReturnType<typeof openHistory>>>()
+  const histories: PricedHistory[] = []
+  for (const one of written) {
+    const readFor = opened.get(one.data) ?? (await openHistory(path.resolve(path.dirname(file), `${one.data}`)))
+    opened.set(one.data, readFor)
+    histories.push({ ...one, data: await readFor(one.reader?.options ? [one.reader.options] : listReaders(pool)) })
+  }
+  return histories
 }
 
 export function parseNamed(flag: string, text: string): [name: string, place: string] {

@@ -43,3 +43,9 @@ export function askingOf(
     throw inputError('usage', `invalid --mirror "${mirror}": expected an address such as https://mirror.example/api`)
   return { catalogue, clock, mirror, login, interactive: { onProgress: downloadProgress() } }
 }
+
+/** For several places, whose count is on the terminal's line: it shows only the waits of downloads. */
+export function showingOnlyWaits(asking: Asking): Asking {
+  const show = asking.interactive?.onProgress
+  return { ...asking, interactive: { onProgress: progress => progress.kind === 'retrying' && show?.(progress) } }
+}

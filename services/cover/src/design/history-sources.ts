@@ -24,7 +24,7 @@ export function listHistorySources(
 /** The files that were priced, with their paths as `data`. Field stations have none: their price rests on another station's past. */
 export function listPricedHistories(
   design: Design,
-  { offers, basis, readers }: DesignOffers,
+  { offers, basis, readers }: Pick<DesignOffers, 'offers' | 'basis' | 'readers'>,
 ): (PricedHistory & { data: string })[] {
   if (readers.length === 0)
     return [...filesFor(design, listTables(offers))].map(([dataset, data]) => ({ dataset, data }))
@@ -36,12 +36,14 @@ export function listPricedHistories(
   })
 }
 
-const listTables = (offers: readonly Offer[]): FeedDataset[] =>
+export const listOfferDatasets = (offers: readonly Offer[]): FeedDataset[] =>
   offers
     .flatMap<{ terms: unknown }>(offer => offer.parts ?? [offer])
     .flatMap(({ terms }) => parseTerms(terms).feed ?? [])
     .flatMap(listDatasets)
-    .filter(({ adapter }) => adapter !== SIGNED_SOURCE)
+
+const listTables = (offers: readonly Offer[]): FeedDataset[] =>
+  listOfferDatasets(offers).filter(({ adapter }) => adapter !== SIGNED_SOURCE)
 
 function filesFor(
   { station, places, fallback, written }: Design,

@@ -13,32 +13,56 @@ const DEFAULT_YEARS_IN_PARTS = 15
 /** Beyond its usual delay, a source is late after so many days. Those of months need two. */
 const MAX_LATE_DAYS = 93
 
-export interface NamedHistory {
-  table: string
+export interface HistorySpan {
   first: string
   last: string
   /** The places whose values end long ago, with the time of the newest. */
   stopped: { name: string; last: string }[]
 }
 
+export interface NamedHistory extends HistorySpan {
+  table: string
+}
+
+export interface PlaceHistory extends HistorySpan {
+  /** Lines of CSV: the time, and a value for each column. */
+  rows: string
+}
+
+export interface HistoryPlace {
+  name: string
+  choices: Choices
+}
+
+export interface HistoryColumn {
+  name: string
+  /** Default: that of the place's choices. */
+  variable?: string
+}
+
+export interface HistoryRequest extends Asking {
+  /** The first month, such as `1991-01`. */
+  from: string | undefined
+  columns: readonly HistoryColumn[]
+}
+
 /**
- * Reads each place with the operators' code, and keeps the values that are final.
- * @param from the first month, such as `1991-01`
+ * Reads a place with the operators' code, and keeps the values that are final.
  * @throws NexusError `usage`, `no-data`, and as `readNamed`
  */
-export async function fetchHistory(
+export async function fetchPlace(
   source: NamedSource,
-  places: readonly { name: string; choices: Choices }[],
-  { from, column, ...asking }: Asking & { from: string | undefined; column: string },
-): Promise<NamedHistory> {
+  { name, choices: ofPlace }: HistoryPlace,
+  { from, columns, ...asking }: HistoryRequest,
+): Promise<PlaceHistory> {
   const to = Math.floor(asking.clock.nowSeconds() / SECONDS_PER_DAY) * SECONDS_PER_DAY
   const window = { from: startOf(source, from, to), to }
-  const isSeveral = places.length > 1
-  const lines = [`${isSeveral ? 'station,' : ''}date,${column}`]
-  const times: string[] = []
-  const stopped: NamedHistory['stopped'] = []
   const due = to - source.service.delayDays * SECONDS_PER_DAY
-  for (const { name, choices } of places) {
+  const stopped: HistorySpan['stopped'] = []
+  /** Events can share a time, so it has a list of rows. */
+  const byTime = new Map<string, string[][]>()
+  for (const [n, { variable }] of columns.entries()) {
+    const choices = { ...ofPlace, ...(variable !== undefined && { variable }) }
     const dataset = await readNamed(source, choices, window, asking).catch(error => {
       if (!(error instanceof NexusError) || error.code !== 'no-rows') throw error
       throw noData(source, name, error)
@@ -48,15 +72,56 @@ export async function fetchHistory(
     if (hasStopped) stopped.push({ name, last: newest })
     // The parser counts the days for revisions from the newest value. Here they have passed by the calendar.
     const openDays = Number(bindSource(source, choices).options['finalAfterDays'] ?? 0)
-    const rows = finalRows(dataset, window.from, hasStopped ? due - openDays * SECONDS_PER_DAY : -Infinity)
-    if (rows.length === 0) throw noData(source, name)
-    const station = isSeveral ? `${quoted(name)},` : ''
-    for (const { time, value } of rows) lines.push(`${station}${time},${value ?? ''}`)
-    times.push(rows[0]?.time ?? '', rows.at(-1)?.time ?? '')
+    const found = finalRows(dataset, window.from, hasStopped ? due - openDays * SECONDS_PER_DAY : -Infinity)
+    if (found.length === 0) throw noData(source, name)
+    for (const { time, value } of found) {
+      const rows = byTime.get(time) ?? []
+      const free = rows.find(row => row[n] === undefined)
+      const row = free ?? new Array<string>(columns.length)
+      row[n] = value ?? ''
+      if (!free) byTime.set(time, [...rows, row])
+    }
   }
-  times.sort()
-  return { table: `${lines.join('\n')}\n`, first: times[0] ?? '', last: times.at(-1) ?? '', stopped }
+  const times = [...byTime.keys()].sort()
+  const rows = times.flatMap(time => byTime.get(time)?.map(row => `${time},${row.join()}`) ?? []).join('\n')
+  return { rows, first: times[0] ?? '', last: times.at(-1) ?? '', stopped }
 }
+
+export const tableHeader = (places: readonly HistoryPlace[], columns: readonly HistoryColumn[]): string =>
+  `${places.length > 1 ? 'station,' : ''}date,${columns.map(({ name }) => name).join()}\n`
+
+export function tableRows(places: readonly HistoryPlace[], { name }: HistoryPlace, { rows }: PlaceHistory): string {
+  const station = places.length > 1 ? `${quoted(name)},` : ''
+  return `${station}${rows.split('\n').join(`\n${station}`)}\n`
+}
+
+export function joinSpans(spans: readonly HistorySpan[]): HistorySpan {
+  const times = spans.flatMap(({ first, last }) => [first, last]).sort()
+  return { first: times[0] ?? '', last: times.at(-1) ?? '', stopped: spans.flatMap(({ stopped }) => stopped) }
+}
+
+/** The table in memory. For many places, see history-file.ts. @throws NexusError as `fetchPlace` */
+export async function fetchTable(
+  source: NamedSource,
+  places: readonly HistoryPlace[],
+  request: HistoryRequest,
+): Promise<NamedHistory> {
+  let table = tableHeader(places, request.columns)
+  const spans: HistorySpan[] = []
+  for (const place of places) {
+    const history = await fetchPlace(source, place, request)
+    table += tableRows(places, place, history)
+    spans.push(history)
+  }
+  return { table, ...joinSpans(spans) }
+}
+
+/** The same for one column. */
+export const fetchHistory = (
+  source: NamedSource,
+  places: readonly HistoryPlace[],
+  { column, ...asking }: Omit<HistoryRequest, 'columns'> & { column: string },
+): Promise<NamedHistory> => fetchTable(source, places, { ...asking, columns: [{ name: column }] })
 
 function startOf({ id, service }: NamedSource, from: string | undefined, now: number): number {
   const since = service.since === null ? -Infinity : secondsAt(service.since)

@@ -205,7 +205,7 @@ export function createPoolFile(pool: {
   if (offers.length > MAX_OFFERS)
     throw inputError(
       'too-many-offers',
-      `a pool has at most ${MAX_OFFERS} offers, and the design needs ${offers.length}: split its places over several designs and pools`,
+      `a pool has at most ${MAX_OFFERS} offers, and the design needs ${offers.length}: use \`nexus cover pool\`, which writes several pools`,
     )
   const parts = offers.flatMap<{ terms: TermsJson }>(offer => offer.parts ?? [offer])
   const buyBy = Math.min(...parts.map(({ terms }) => parseUtcSeconds(terms.window.from) - terms.waitingSeconds))

@@ -4,6 +4,8 @@ import { z } from 'zod'
 export const originSchema = z.strictObject({
   /** Relative to the pool file. */
   designs: z.array(z.string().min(1)).min(1).max(100),
+  /** If the programme has several pool files: all of them, relative to this one. They are renewed together. */
+  pools: z.array(z.string().min(1)).exactOptional(),
   year: z.int(),
   waitingDays: z.int().exactOptional(),
   minEql: z.int().exactOptional(),

@@ -1,6 +1,7 @@
-/** One pool file from several designs on disk. */
+/** Pool files from designs on disk. All places are priced together, however many pools they need. */
 import { dirname, relative, resolve, sep } from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { DAY, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
@@ -11,10 +12,11 @@ import { listHistorySources, listPricedHistories } from '../design/history-sourc
 import { createPoolFile, type DesignOffers, type Offer, type OfferBasis, offerDesign } from '../design/offers.ts'
 import { describeFeedFaults, listOfferedFeeds, upgradeAdvice } from '../design/reader-faults.ts'
 import type { SaleOptions } from '../design/sale.ts'
-import { allocateWorstYears, type JointRisk } from '../pricing/joint.ts'
+import { allocateWorstYears, type Exposure, type JointRisk } from '../pricing/joint.ts'
 import { findLoading } from '../pricing/premium-table.ts'
 import { DAYS_BEFORE_SEASON } from '../pricing/settings.ts'
 import type { PoolOrigin } from './origin.ts'
+import { numberedFile, poolCapacity, splitEvenly } from './split.ts'
 
 type PoolFields = Parameters<typeof createPoolFile>[0]
 
@@ -34,64 +36,157 @@ export interface ProgrammeOffer extends OfferBasis {
   shareOfWorstYears: number | null
 }
 
-export interface Programme extends Pick<DesignOffers, 'implausible' | 'skipped'> {
+export interface ProgrammePool {
+  file: string
   pool: ReturnType<typeof createPoolFile> & { origin: PoolOrigin }
   offers: ProgrammeOffer[]
   /** Null unless there are several offers, all with a technical price. */
   together: JointRisk | null
+}
+
+export interface ProgrammeReview extends Pick<DesignOffers, 'implausible' | 'skipped'> {
   notes: string[]
 }
 
-/** @throws NexusError `same-name`, and as `offerDesign` and `createPoolFile` */
+export interface Programme extends ProgrammeReview, Omit<ProgrammePool, 'file'> {}
+
+/** An offer that has no pool yet. */
+export interface PricedOffer {
+  study: Study
+  offer: Offer
+  basis: OfferBasis
+  reader: DesignOffers['readers'][number] | undefined
+  exposure: Exposure | undefined
+}
+
+/** As many pools as the offers need. If there are several, `file` gets their numbers. @throws NexusError as `priceOffers` and `buildPool` */
+export async function createPools(
+  studies: readonly Study[],
+  input: ProgrammeInput,
+  onPlace?: OnPlace,
+): Promise<ProgrammeReview & { pools: ProgrammePool[] }> {
+  const { priced, ...review } = await priceOffers(studies, input, onPlace)
+  const groups = splitEvenly(priced, poolCapacity(priced))
+  const files = groups.map((_, n) => (groups.length > 1 ? numberedFile(input.file, n) : input.file))
+  const pools = groups.map((own, n) => buildPool(own, { ...input, file: files[n] ?? input.file }, { studies, files }))
+  return { ...review, pools }
+}
+
+/** The same for a programme that must fit one pool. @throws NexusError `too-many-offers` */
 export async function createProgramme(
   studies: readonly Study[],
   input: ProgrammeInput,
   onPlace?: OnPlace,
 ): Promise<Programme> {
-  const { asset, manager, startsAt, complaintBond, sponsor, sale } = input
-  const fromPoolFile = (path: string) => relative(dirname(input.file), path).replaceAll(sep, '/')
+  return requireOnePool(await createPools(studies, input, onPlace))
+}
+
+/** @throws NexusError `too-many-offers` */
+export function requireOnePool<T>({ pools, ...review }: ProgrammeReview & { pools: T[] }): ProgrammeReview & T {
+  const [only, second] = pools
+  if (only && !second) return { ...review, ...only }
+  throw inputError('too-many-offers', `the offers need ${pools.length} pools: use createPools or renewPools`)
+}
+
+/** @throws NexusError `same-name`, and as `offerDesign` */
+export async function priceOffers(
+  studies: readonly Study[],
+  { sale, startsAt }: Pick<ProgrammeInput, 'sale' | 'startsAt'>,
+  onPlace?: OnPlace,
+): Promise<ProgrammeReview & { priced: PricedOffer[] }> {
   // A pool has one share for operators, so every price must bear it.
   const operatorsPercent = Math.max(...studies.map(({ design }) => design.written.operatorsPercent ?? 0)) || undefined
   const parts = []
-  for (const study of studies) {
-    const design = { ...study.design, written: { ...study.design.written, operatorsPercent } }
-    const offered = await offerDesign({ ...study, design }, sale, onPlace).catch(cause => {
+  for (const given of studies) {
+    const design = { ...given.design, written: { ...given.design.written, operatorsPercent } }
+    const study = { ...given, design }
+    const offered = await offerDesign(study, sale, onPlace).catch(cause => {
       if (studies.length === 1 || !(cause instanceof NexusError)) throw cause
       const { exitCode, code, message, details } = cause
       throw new NexusError(exitCode, code, `${design.file}: ${message}`, { details, cause })
     })
-    const locate = (name: string) => fromPoolFile(resolve(dirname(design.file ?? ''), name))
-    const standIns = [...listHistorySources(study.catalogue, design, offered.offers)]
-    const sources = standIns.map(([dataset, name]) => ({ dataset, data: locate(name) }))
-    const histories = listPricedHistories(design, offered).map(one => ({ ...one, data: locate(one.data) }))
-    parts.push({ design, offered, sources, histories })
+    parts.push({ study, design, offered })
   }
-  const offers = parts.flatMap(({ offered }) => offered.offers.map(one => ({ ...one, ...(sponsor && { sponsor }) })))
-  if (studies.length > 1) requireDistinctNames(offers)
-  const sources = joinSources(parts.flatMap(part => part.sources))
-  const histories = [...new Map(parts.flatMap(part => part.histories).map(one => [JSON.stringify(one), one])).values()]
-  const exposures = parts.flatMap(({ offered }) => offered.exposures ?? []).map(one => ({ ...one, limit: 1 }))
-  const joint = exposures.length === offers.length ? allocateWorstYears(exposures) : null
-  const origin = { designs: parts.map(({ design }) => fromPoolFile(design.file ?? '')), ...sale }
-  const pool = createPoolFile({ asset, manager, startsAt, complaintBond, operatorsPercent, sources, histories, offers })
+  const priced = parts.flatMap(({ study, offered: { offers, basis, readers, exposures } }) =>
+    offers.flatMap((offer, n) =>
+      basis[n] ? { study, offer, basis: basis[n], reader: readers[n], exposure: exposures?.[n] } : [],
+    ),
+  )
+  if (studies.length > 1) {
+    requireDistinctNames(priced.map(({ offer }) => offer))
+    listFiles(priced, path => relative('.', path)) // datasets must differ across pools too
+  }
   return {
-    pool: { ...pool, origin },
-    offers: parts
-      .flatMap(({ design, offered }) =>
-        offered.basis.map(one => ({ ...one, design: design.name, limit: design.limit })),
-      )
-      .map((one, n) => ({
-        ...one,
-        premiumPercent: offers[n]?.premiumPercent ?? 0,
-        shareOfWorstYears: joint?.shares[n] ?? null,
-      })),
-    together: joint?.together ?? null,
+    priced,
     implausible: parts.flatMap(({ design, offered }) =>
       offered.implausible.map(text => (studies.length > 1 ? `${design.name}: ${text}` : text)),
     ),
     skipped: parts.flatMap(({ offered }) => offered.skipped),
-    notes: [...new Set(parts.flatMap(({ design, offered }) => listNotes(design, offered, startsAt)))],
+    notes: [
+      ...new Set(parts.flatMap(({ design, offered }) => listNotes(design, offered, startsAt))),
+      ...studies.flatMap(warnOfLargeTable),
+    ],
   }
+}
+
+/** @param whole the designs and pool files of its programme @throws NexusError as `createPoolFile` */
+export function buildPool(
+  priced: readonly PricedOffer[],
+  { file, sponsor, sale, ...fields }: ProgrammeInput,
+  whole: { studies: readonly Study[]; files: readonly string[] },
+): ProgrammePool {
+  const fromPoolFile = (path: string) => relative(dirname(file), path).replaceAll(sep, '/')
+  const pool = createPoolFile({
+    ...fields,
+    ...listFiles(priced, fromPoolFile),
+    operatorsPercent: priced[0]?.study.design.written.operatorsPercent,
+    offers: priced.map(({ offer }) => ({ ...offer, ...(sponsor && { sponsor }) })),
+  })
+  const origin = {
+    designs: whole.studies.map(({ design }) => fromPoolFile(design.file ?? '')),
+    ...(whole.files.length > 1 && { pools: whole.files.map(fromPoolFile) }),
+    ...sale,
+  }
+  const exposures = priced.flatMap(({ exposure }) => (exposure ? { ...exposure, limit: 1 } : []))
+  const joint = exposures.length === priced.length ? allocateWorstYears(exposures) : null
+  return {
+    file,
+    pool: { ...pool, origin },
+    offers: priced.map(({ study: { design }, offer, basis }, n) => ({
+      ...basis,
+      design: design.name,
+      limit: design.limit,
+      premiumPercent: offer.premiumPercent,
+      shareOfWorstYears: joint?.shares[n] ?? null,
+    })),
+    together: joint?.together ?? null,
+  }
+}
+
+/** The files that the rehearsal of these offers reads. */
+function listFiles(priced: readonly PricedOffer[], toPath: (path: string) => string) {
+  const parts = [...Map.groupBy(priced, ({ study }) => study)].map(([{ catalogue, design }, own]) => {
+    const locate = (name: string) => toPath(resolve(dirname(design.file ?? ''), name))
+    const offers = own.map(({ offer }) => offer)
+    const offered = { offers, basis: own.map(({ basis }) => basis), readers: own.flatMap(({ reader }) => reader ?? []) }
+    const standIns = [...listHistorySources(catalogue, design, offers)]
+    return {
+      sources: standIns.map(([dataset, name]) => ({ dataset, data: locate(name) })),
+      histories: listPricedHistories(design, offered).map(one => ({ ...one, data: locate(one.data) })),
+    }
+  })
+  return {
+    sources: joinSources(parts.flatMap(part => part.sources)),
+    histories: [...new Map(parts.flatMap(part => part.histories).map(one => [JSON.stringify(one), one])).values()],
+  }
+}
+
+/** A rehearsal reads only its own places from a large history. Operators cannot. */
+function warnOfLargeTable({ parts, design }: Study): string[] {
+  if (parts === undefined || design.written.feed || design.written.grid) return []
+  return [
+    `Warning: operators read at most ${MAX_INPUT_BYTES / 2 ** 20} MiB, and ${design.station} is larger. Give them a table without the past years`,
+  ]
 }
 
 /** How buyers, and a renewal, tell offers apart. */

@@ -16,11 +16,18 @@ function splitOnce(bytes: Uint8Array): ReadonlyMap<string, StationTable> {
   return tables
 }
 
+export type ReaderOptions = Readonly<Record<string, unknown>>
+
+/** The stations that a reader chooses. In `where`, the back-test puts the station last. */
+export const listStations = (options: ReaderOptions): string[] =>
+  Object.entries(options).flatMap(([name, value]) => {
+    if (/(^|\.)where$/.test(name)) return /(?:^|;)[^=;!<>]+=([^;]+)$/.exec(`${value}`)?.[1] ?? []
+    return /(^|\.)station$/.test(name) && value !== null ? `${value}` : []
+  })
+
 /** All places share a fetched history. This gives a reader its station's rows, so that not each place parses all. Other files stay whole. */
-export function narrowToStation(bytes: Uint8Array, options: Readonly<Record<string, unknown>> = {}): Uint8Array {
-  const [station, other] = new Set(
-    Object.entries(options).flatMap(([name, value]) => (/(^|\.)station$/.test(name) ? `${value}` : [])),
-  )
+export function narrowToStation(bytes: Uint8Array, options: ReaderOptions = {}): Uint8Array {
+  const [station, other] = new Set(listStations(options))
   const isFetched = new TextDecoder().decode(bytes.subarray(0, FETCHED_HEADER.length)) === FETCHED_HEADER
   const table = isFetched && station && other === undefined && splitOnce(bytes).get(plainName(station))
   return table ? tableBytes(table) : bytes

@@ -19,6 +19,7 @@ import { inputError } from '@nexus/kit/errors'
 import { nameFlags } from '../../shared/flag-names.ts'
 import { emit, jsonText } from '../../shared/output.ts'
 import { lineProgress } from '../../shared/progress.ts'
+import { overPlaces, removeCheckpoints, resumable } from '../many-places.ts'
 import { type BacktestInput, coverOptions, type PriceInput } from './options.ts'
 import { readOutlines } from './outlines.ts'
 import { backtestDocument, backtestText, placesSummary, placesText, pricesText, priceText } from './print.ts'
@@ -49,7 +50,7 @@ export async function backtest(input: BacktestInput): Promise<void> {
     const files = await writeOutputs({ file, folder, overwrite }, [...own(), ...more])
     return [...files, ...(await writeWorkbook(result))]
   }
-  const result = await runWithProgress(study)
+  const result = await runWithProgress(study, input)
   if (result.kind === 'portfolio') {
     const { places } = result
     const portfolio = aggregatePortfolio(places, retain)
@@ -128,9 +129,19 @@ async function emitPlaces(
   await write(`],${jsonText(placesSummary(files, portfolio, risk)).slice(1)}\n`)
 }
 
-async function runWithProgress(study: Study): Promise<BacktestResult> {
-  const progress = lineProgress(process.stderr)
-  const result = await runBacktest(study, progress.show).finally(progress.end)
+/** A plain back-test is too quick to need checkpoints. */
+async function runPlaces(study: Study, output: Pick<BacktestInput, 'json'>): Promise<BacktestResult> {
+  if (study.design.written.pricing === undefined) {
+    const progress = lineProgress(process.stderr)
+    return runBacktest(study, progress.show).finally(progress.end)
+  }
+  const result = await overPlaces('Pricing', output, onPlace => runBacktest(resumable(study), onPlace))
+  removeCheckpoints([study.design.file])
+  return result
+}
+
+async function runWithProgress(study: Study, output: Pick<BacktestInput, 'json'>): Promise<BacktestResult> {
+  const result = await runPlaces(study, output)
   if (result.kind === 'single') return result
   const places = result.places.map(place => ({ ...place, problem: nameFlags(coverOptions, place.problem) }))
   const [first] = places

@@ -2,14 +2,13 @@
 
 import { rm } from 'node:fs/promises'
 import { extname } from 'node:path'
+import { fetchHistoryFile, isFromInterruptedRun } from '@nexus/cover/design/history-file'
 import { bindFeed, describeFeed, takesPoint } from '@nexus/cover/design/named-feed'
-import { fetchHistory } from '@nexus/cover/design/named-history'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/templates'
 import { gridSources } from '@nexus/cover/grid/products'
 import { applyTemplate, listSheetVariables } from '@nexus/cover/sheet/from-template'
-import { fetchVariables } from '@nexus/cover/sheet/named-history'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { variableColumns } from '@nexus/cover/sheet/named-history'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import {
   bindSource,
@@ -28,7 +27,8 @@ import { requireAbsent } from '../../shared/files.ts'
 import { withFlagNames } from '../../shared/flag-names.ts'
 import { readPracticeClock } from '../../shared/practice.ts'
 import type { Questions } from '../../shared/questions.ts'
-import { askingOf, readChoices, splitSetting } from '../../source/asking.ts'
+import { askingOf, readChoices, showingOnlyWaits, splitSetting } from '../../source/asking.ts'
+import { overPlaces } from '../many-places.ts'
 import { type NewOptions, newOptions } from './options.ts'
 
 export interface Asked {
@@ -43,6 +43,9 @@ export interface Asked {
   /** Notes about the design for the user. */
   notes: string[]
 }
+
+/** Where the fetched history of a design goes. */
+export const historyBeside = (design: string): string => `${design.slice(0, -extname(design).length)}.csv`
 
 const SERIES = 'series'
 
@@ -142,16 +145,21 @@ export async function namedDesign(
   const useless = Object.keys(settings).find(name => name !== 'unit' && ofParser.includes(name))
   if (useless !== undefined)
     throw inputError('usage', `${useless}= has no effect with --source ${id}, whose description says how it is read`)
-  const table = `${file.slice(0, -extname(file).length)}.csv`
+  const table = historyBeside(file)
+  if (await isFromInterruptedRun(table)) await rm(table)
   await requireAbsent(table)
   const column = isSeries ? feed.variable : `${feed.variable} (${unit})`
   const asking = askingOf(catalogue, options, await readPracticeClock(options))
+  const request = {
+    ...(bound.length > 1 ? showingOnlyWaits(asking) : asking),
+    from: options.from,
+    columns: variables ? variableColumns(source, bound, variables) : [{ name: column }],
+  }
   const history = await withFlagNames(newOptions, () =>
-    variables
-      ? fetchVariables(source, bound, variables, { ...asking, from: options.from })
-      : fetchHistory(source, bound, { ...asking, from: options.from, column }),
+    overPlaces('Fetching', options, onPlace => fetchHistoryFile(table, source, bound, { ...request, onPlace })),
   )
-  await writeFileDurably(table, new TextEncoder().encode(history.table))
+  await history.write()
+  if (history.resumed > 0) notes.push(`An earlier run had fetched ${history.resumed} of ${bound.length} places`)
   for (const { name, last } of history.stopped)
     notes.push(
       `Warning: ${id} has nothing for ${printable(name)} after ${last}. The price lacks the years since, and if the source has stopped, no cover on it can be settled`,

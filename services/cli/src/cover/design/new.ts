@@ -43,8 +43,9 @@ import { emit } from '../../shared/output.ts'
 import { terminalQuestions } from '../../shared/questions.ts'
 import { readCoverFile } from '../../shared/terms-file.ts'
 import { splitSetting } from '../../source/asking.ts'
+import { removeCheckpoints } from '../many-places.ts'
 import { fetchGridHistory, gridFields, gridOfHistory } from './grid.ts'
-import { type Asked, namedDesign, seriesSource, withoutSource } from './named.ts'
+import { type Asked, historyBeside, namedDesign, seriesSource, withoutSource } from './named.ts'
 import type { NewOptions } from './options.ts'
 
 /** Writes a design that is ready for a backtest. */
@@ -94,6 +95,7 @@ export async function newDesign(file: string, settings: readonly string[], given
     const text = designText(design)
     readDesign(text, file, designSources(file, catalogue)) // what is wrong with it shows now
     await writeFileDurably(file, new TextEncoder().encode(text))
+    removeCheckpoints([historyBeside(file)])
     emit(options.json === true, { file, design, notes }, () =>
       [
         text.trimEnd(),

@@ -85,7 +85,10 @@ export const poolOptions = {
   ),
   upgrade,
   sponsor: optional('address=percent', 'Account that pays this part of every premium, such as 0x…=50'),
-  out: optional('file', 'The file to write (default: beside the design, with the year in its name)'),
+  out: optional(
+    'file',
+    'The file to write (default: beside the design, with the year in its name). Above 100 offers, several files get a number each',
+  ),
   ...jsonOption,
 }
 export type PoolInput = Input<typeof poolOptions> & { design: string; more?: readonly string[] }

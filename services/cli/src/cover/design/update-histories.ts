@@ -1,16 +1,20 @@
 import { readStart } from '@nexus/cover/backtest/node/history-files'
 import { recordedArea } from '@nexus/cover/grid/cells'
 import { sourceOfProduct } from '@nexus/cover/grid/products'
-import { historyPath, keepingCopy, updateNamedHistory } from '@nexus/cover/programme/update-history'
+import { historyPath, keepingCopy, updateResumably } from '@nexus/cover/programme/update-history'
 import { downloadCells } from '../../grid/download.ts'
 import { readPracticeClock } from '../../shared/practice.ts'
-import { askingOf } from '../../source/asking.ts'
+import { askingOf, showingOnlyWaits } from '../../source/asking.ts'
 import { readDesignStudy } from '../backtest/study.ts'
+import { overPlaces } from '../many-places.ts'
 import { gridOfHistory } from './grid.ts'
 import type { RenewInput } from './options.ts'
 
 /** Fetches the new season of each history that came from a publisher. @returns notes for the seller */
-export async function updateHistories(designs: readonly string[], { mirror, login }: RenewInput): Promise<string[]> {
+export async function updateHistories(
+  designs: readonly string[],
+  { mirror, login, json }: RenewInput,
+): Promise<string[]> {
   const notes: string[] = []
   const clock = await readPracticeClock({ mirror })
   const done = new Set<string>()
@@ -26,9 +30,15 @@ export async function updateHistories(designs: readonly string[], { mirror, logi
       // The first row has a date, or a year and a month.
       const [, year, month] = /^[^#\n]*?,(\d{4})[-,](\d\d?)\b/m.exec(start) ?? []
       const from = month && `${year}-${month.padStart(2, '0')}`
-      const asked = { source, from, areas: grid.places.map(recordedArea), variable: grid.variable, mirror, login }
+      // A table of very many places does not list them.
+      const { places } = grid.places.length > 0 ? grid : (design.written.grid ?? grid)
+      const asked = { source, from, areas: places.map(recordedArea), variable: grid.variable, mirror, login }
       notes.push(await keepingCopy(path, () => downloadCells(path, asked)))
-    } else notes.push(...(await updateNamedHistory(design, askingOf(catalogue, { mirror, login }, clock))))
+    } else {
+      const asking = askingOf(catalogue, { mirror, login }, clock)
+      const own = design.places.length > 1 ? showingOnlyWaits(asking) : asking
+      notes.push(...(await overPlaces('Fetching', { json }, onPlace => updateResumably(design, own, onPlace))))
+    }
   }
   return notes
 }

@@ -57,15 +57,15 @@ export async function readStart(file: string): Promise<{ file: string; bytes: Ui
   return { file, bytes: new Uint8Array() }
 }
 
-async function largeHistory(files: Files): Promise<History> {
+/** SHA-256 of their bytes, in hex digits. */
+export async function hashFiles(files: readonly string[]): Promise<string> {
   const hash = createHash('sha256')
-  let start: Uint8Array | null = null
-  for (const file of files)
-    for await (const piece of streamBytes(file)) {
-      start ??= new Uint8Array(piece.subarray(0, PIECE))
-      hash.update(piece)
-    }
-  const bytes = start ?? new Uint8Array()
+  for (const file of files) for await (const piece of streamBytes(file)) hash.update(piece)
+  return hash.digest('hex')
+}
+
+async function largeHistory(files: Files): Promise<History> {
+  const bytes = new Uint8Array((await readStart(files[0])).bytes)
   if (isParquet(bytes))
     throw inputError(
       'input-too-large',
@@ -73,7 +73,7 @@ async function largeHistory(files: Files): Promise<History> {
       { files },
     )
   if (isZip(bytes)) return readHistoryFile(files[0]) // which says that a workbook is too large
-  return { file: files[0], bytes, historyHash: hash.digest('hex'), parts: files }
+  return { file: files[0], bytes, historyHash: await hashFiles(files), parts: files }
 }
 
 /** The text of a history, in pieces if it is large. */

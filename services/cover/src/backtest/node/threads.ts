@@ -33,27 +33,53 @@ export interface ThreadPlace extends Omit<Place, 'report'> {
     | null
 }
 
+/** Results on disk, by the number of their place. */
+export interface SavedPlaces {
+  read(n: number): ThreadPlace | undefined
+  write(n: number, place: ThreadPlace): void
+}
+
+interface Task {
+  n: number
+  input: PlaceInput
+}
+
 /** The results of `backtestPlace` for all places, in their order, from several threads if the work is worth them. */
 export async function backtestInThreads(
   study: Study,
   all: readonly PlaceInput[],
   onPlace: OnPlace,
   minWorkMs = MIN_WORK_MS,
+  saved?: SavedPlaces,
 ): Promise<Place[]> {
   const places: Place[] = []
-  const began = process.cpuUsage()
-  for (const [n, one] of all.entries()) {
-    const usedMs = process.cpuUsage(began).user / 1_000
-    const leftMs = (Math.max(0, usedMs - WARM_UP_MS) / Math.max(1, n)) * (all.length - n)
-    if (leftMs >= minWorkMs) break
-    onPlace(one.place.name, n, all.length)
-    places.push(placeFrom(study, one.place, await packedPlace(study, one)))
+  const tasks: Task[] = []
+  for (const [n, input] of all.entries()) {
+    const known = saved?.read(n)
+    if (known) places[n] = placeFrom(study, input.place, known)
+    else tasks.push({ n, input })
   }
-  let next = places.length
-  if (next === all.length) return places
+  let next = 0
+  const take = (): Task | undefined => {
+    const task = tasks[next]
+    if (task) onPlace(task.input.place.name, all.length - tasks.length + next++, all.length)
+    return task
+  }
+  const finish = ({ n, input }: Task, answer: ThreadPlace) => {
+    saved?.write(n, answer)
+    places[n] = placeFrom(study, input.place, answer)
+  }
+  const began = process.cpuUsage()
+  const leftMs = () =>
+    (Math.max(0, process.cpuUsage(began).user / 1_000 - WARM_UP_MS) / Math.max(1, next)) * (tasks.length - next)
+  while (leftMs() < minWorkMs) {
+    const task = take()
+    if (task === undefined) return places
+    finish(task, await packedPlace(study, task.input))
+  }
   const { host: _host, catalogue: _catalogue, bytes: _bytes, ...asked } = study
-  const { places: _places, ...written } = study.design.written
-  const workerData: ThreadStudy = { ...asked, design: { ...study.design, places: [], written } }
+  // Each task brings its place, so one is enough to say that the design has places. Their feeds need the coordinates in `written`.
+  const workerData: ThreadStudy = { ...asked, design: { ...study.design, places: study.design.places.slice(0, 1) } }
   const threads = Array.from(
     { length: Math.min(Math.max(1, availableParallelism() - 1), MAX_THREADS) },
     () => new Worker(fileURLToPath(import.meta.resolve('./place-thread.ts')), { workerData, resourceLimits: LIMITS }),
@@ -61,19 +87,20 @@ export async function backtestInThreads(
   const work = (thread: Worker) =>
     new Promise<void>((resolve, reject) => {
       /** The thread answers in this order. */
-      const waiting: { n: number; place: PlaceInput['place'] }[] = []
+      const waiting: Task[] = []
       const ask = () => {
-        for (let one = all[next]; one !== undefined && waiting.length < QUEUE; one = all[++next]) {
-          onPlace(one.place.name, next, all.length)
-          waiting.push({ n: next, place: one.place })
-          thread.postMessage(one)
+        while (waiting.length < QUEUE) {
+          const task = take()
+          if (task === undefined) break
+          waiting.push(task)
+          thread.postMessage(task.input)
         }
         if (waiting.length === 0) resolve()
       }
       thread.on('message', (answer: ThreadPlace) => {
         try {
-          const asked = waiting.shift()
-          if (asked !== undefined) places[asked.n] = placeFrom(study, asked.place, answer)
+          const task = waiting.shift()
+          if (task !== undefined) finish(task, answer)
           ask()
         } catch (error) {
           reject(error)
@@ -83,9 +110,8 @@ export async function backtestInThreads(
       ask()
     })
   const workHere = async () => {
-    for (let n = next++, one = all[n]; one !== undefined; n = next++, one = all[n]) {
-      onPlace(one.place.name, n, all.length)
-      places[n] = placeFrom(study, one.place, await packedPlace(study, one))
+    for (let task = take(); task !== undefined; task = take()) {
+      finish(task, await packedPlace(study, task.input))
       await setImmediate() // lets the other threads hand in their results
     }
   }
@@ -93,7 +119,7 @@ export async function backtestInThreads(
     await Promise.all([...threads.map(work), workHere()])
     return places
   } finally {
-    next = all.length
+    next = tasks.length
     await Promise.all(threads.map(thread => thread.terminate()))
   }
 }
