@@ -3,31 +3,24 @@ import { Refusal } from '../../shared/refusal.ts'
 import type { Params } from '../../types.ts'
 import { type Data, readData as readRounded } from './data.ts'
 import { type Rule as FirstRule, readRule as readFirst } from './rule.ts'
-import { listNodes, type Node, parseExpression as parseFirst } from './syntax.ts'
+import { listNodes } from './syntax.ts'
 import { readData } from './v2/data.ts'
 import { type Rule, readRule } from './v2/rule.ts'
 import { listSteps } from './v2/steps.ts'
-import { parseExpression } from './v2/syntax.ts'
 
 export const FIRST_VERSION = '1.0.0'
 
-function unlessRefused<T>(read: () => T): T | null {
+/** Null if the first version refuses the parameters. */
+export function readFirstRule(params: Params): FirstRule | null {
   try {
-    return read()
+    return readFirst(params)
   } catch (error) {
     if (error instanceof Refusal) return null
     throw error
   }
 }
 
-/** Null if the first version refuses the parameters. */
-export const readFirstRule = (params: Params): FirstRule | null => unlessRefused(() => readFirst(params))
-
-/** @throws Refusal of the newest version */
-export const parseAnyExpression = (text: string): Node =>
-  unlessRefused(() => parseExpression(text)) ?? unlessRefused(() => parseFirst(text)) ?? parseExpression(text)
-
-/** A few texts suit only the first version, such as one that defines `fortnight`. @throws Refusal of the newest version */
+/** Only the first version lets a definition hide a declared variable. @throws Refusal of the newest version */
 export function readAnyRule(params: Params): Rule {
   try {
     return readRule(params)

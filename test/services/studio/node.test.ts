@@ -113,6 +113,14 @@ describe('a node for the studio', () => {
     expect(await compareSeasons(nodes, feed, seasons)).to.equal(4)
   })
 
+  it('compares the rain of a long table, not its share', async () => {
+    const pays = Array.from({ length: 20 }, (_, n) => `under ${400 - 10 * n} mm: ${5 * n + 5} %`).join(', ')
+    const sheet = { limit: '200 USD', phases: [{ season: '03-01..05-31', index: 'sum(rain)', pays }] }
+    const { feed, seasons } = await sell(ownFile(rain.csv), { sheet })
+    expect(feed.params).to.have.property('table')
+    expect(await compareSeasons(nodes, feed, seasons)).to.equal(4)
+  })
+
   it('shows that a file differs in one day of an old season', async () => {
     const { feed, seasons } = await sell(ownFile(rain.csv.replace(/2023-04-02.*/, '2023-04-02,99.0')))
     await assert.rejects(compareSeasons(nodes, feed, seasons), { code: 'history-differs', message: /1 of 4 seasons/ })

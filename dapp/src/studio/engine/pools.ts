@@ -1,4 +1,5 @@
 /** The pool of a cover or a plan. Its manager is left open: the account that publishes it. */
+
 import type { CoverData } from '@nexus/cover/backtest/from-data'
 import { stationTables } from '@nexus/cover/backtest/history/station-tables'
 import { tableBytes } from '@nexus/cover/backtest/history/stations'
@@ -9,6 +10,7 @@ import { totalBudgetAssets } from '@nexus/cover/plan/budget'
 import { createPlanPool } from '@nexus/cover/plan/pool'
 import { readPlan } from '@nexus/cover/plan/read'
 import { type NamedQuote, quoteOffer } from '@nexus/cover/programme/next-season'
+import { isLongTable } from '@nexus/cover/sheet/long-table'
 import type { PricedSeason } from '@nexus/cover/studio/rehearse'
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
@@ -55,7 +57,10 @@ export async function draftCoverPool(
       offers: offers.map(offer => (sponsor ? { ...offer, sponsor } : offer)),
     },
     seasons: history.publisher ? [] : priced.seasons,
-    unit: priced.backtest.phases.some(({ index }) => index && index.unit !== unit) ? '' : unit,
+    // The contract of a long table takes a share, not the index.
+    unit: priced.backtest.phases.some(({ index, formula }) => isLongTable(formula) || (index && index.unit !== unit))
+      ? ''
+      : unit,
     warnings: [
       ...skipped.map(({ place, problem }) => `${place} is not offered: ${problem}`),
       ...implausible,

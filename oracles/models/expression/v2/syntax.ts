@@ -1,7 +1,6 @@
 /** Parses the text of an index. */
 import { isDecimal } from '../../../shared/decimal.ts'
 import { errorAt, MAX_DEPTH, MAX_NODES, type Node } from '../syntax.ts'
-import { RESAMPLED } from './calendars.ts'
 
 export interface Parsed {
   root: Node
@@ -14,7 +13,7 @@ export interface Parsed {
 /** Room for two years of normals by day. */
 export const MAX_LENGTH = 6_000
 
-const WORDS = [...RESAMPLED, 'sum', 'mean', 'min', 'max']
+const WORDS = ['hour', 'day', 'week', 'pentad', 'dekad', 'month', 'sum', 'mean', 'min', 'max']
 const KEYWORDS = ['and', 'or', 'not']
 /** Fixed ranges, because Unicode's own classes differ between engines. */
 const LETTERS = 'A-Za-zÀ-ÖØ-öø-\u024f\u0386-\u052f\u0621-\u065f\u0671-\u06d3\u0900-\u135a\u1e00-\u1eff\u3041-\ud7a3'
@@ -97,10 +96,17 @@ export function parse(text: string): Parsed {
     return digits
   }
 
-  function separated<T>(item: () => T): T[] {
-    const items = [item()]
-    while (take(/^,/)) items.push(item())
+  function separated<T>(item: (index: number) => T): T[] {
+    const items = [item(0)]
+    while (take(/^,/)) items.push(item(items.length))
     return items
+  }
+
+  /** These are words only here, because texts of the first version use them as names. */
+  function period(): Node {
+    const at = skipBlanks()
+    const name = take(/^(?:fortnight|halfmonth)(?=\s*,)/)
+    return name ? { kind: 'word', at, name } : expression()
   }
 
   function operand(): Node {
@@ -123,7 +129,7 @@ export function parse(text: string): Parsed {
     const name = expect(NAME, 'a number, a variable or a function')
     if (KEYWORDS.includes(name)) throw errorAt(text, at, `expected a value before "${name}"`)
     if (take(/^\(/)) {
-      const args = separated(expression)
+      const args = separated(n => (name === 'resample' && n === 1 ? period() : expression()))
       expect(/^\)/, '"," or ")"')
       return call(name, at, args)
     }

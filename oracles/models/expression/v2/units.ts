@@ -45,6 +45,10 @@ export function isRatio(product: Call, powersOf: (node: Node) => Powers): boolea
   }
   collect(product)
   const isBare = (node: Node) => powersOf(node) === null
+  // The unit of a ratio is unknown, so that of its multiples is too.
+  const hasLostUnit = (node: Node) =>
+    node.kind === 'call' && ['*', '/'].includes(node.name) && isBare(node) && !node.args.every(isBare)
+  if (product.args.some(arg => isBare(arg) && listNodes(arg).some(hasLostUnit))) return true
   const last = argument(product, 1)
   if (product.name === '/' && isBare(last) && listNodes(last).some(({ kind }) => kind === 'list')) return true
   const hasHundred = factors.some(node => node.kind === 'number' && Number(node.text) === 100 && isBare(node))

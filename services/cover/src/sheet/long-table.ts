@@ -10,7 +10,7 @@ type Payout = Pick<DesignPhase, 'params' | 'formula'>
 export const maxKnots = (design: Parameters<typeof isSheet>[0]): number =>
   isSheet(design) ? MAX_TABLE_KNOTS : MOST_KNOTS
 
-export const isLongTable = ({ knots }: Formula): boolean => knots.length > MOST_KNOTS
+export const isLongTable = ({ knots }: Pick<Formula, 'knots'>): boolean => knots.length > MOST_KNOTS
 
 /** The feed's parameters and the contract's formula. With a long table, operators anchor the share in per cent, and the contract pays it. */
 export function asSold(phase: Payout): Payout {

@@ -3,7 +3,8 @@ import { canPayEarly, checkPeriod } from '../../../../oracles/models/expression/
 import { formatPayout } from '../../../../oracles/models/expression/payout.ts'
 import type { Rule } from '../../../../oracles/models/expression/rule.ts'
 import { listVariables, type Node } from '../../../../oracles/models/expression/syntax.ts'
-import { parseAnyExpression, readFirstRule } from '../../../../oracles/models/expression/versions.ts'
+import { parseExpression } from '../../../../oracles/models/expression/v2/syntax.ts'
+import { readFirstRule } from '../../../../oracles/models/expression/versions.ts'
 import type { IndexUnit } from '../backtest/pays.ts'
 import { type Season, seasonDays } from '../backtest/season.ts'
 import type { DesignIndex } from '../design/phase.ts'
@@ -37,7 +38,7 @@ export function readSheetIndex(
   const simple = isExpression(written) ? null : expandModel(indexText(written), design.settings)
   const expression = simple?.expression ?? indexText(written)
   const ofSteps = stepParams(written)
-  const names = namingSteps(written, () => sealed(() => listVariables(parseAnyExpression(expression))))
+  const names = namingSteps(written, () => sealed(() => listVariables(parseExpression(expression))))
   const variables = names.map(name => [name, inLocalTime(requireVariable(name, design.variables), design)] as const)
   const peril = phase.peril ?? design.peril
   const stated = {

@@ -30,6 +30,13 @@ export interface PricedSeason extends Window {
   value: string
 }
 
+/** A back-test has the value that a long table looks up, and not the share that its feed gives. */
+function withoutTable(feed: FeedSpec): FeedSpec {
+  const { table, tableDecimals, payout: _, ...params } = feed.params
+  const decimals = Number(tableDecimals)
+  return table ? { ...feed, decimals, params: { ...params, decimals, payout: table } } : feed
+}
+
 /** @returns how many seasons the node's source shares with the back-test @throws NexusError `history-differs` */
 export async function compareSeasons(
   nodeUrls: readonly string[],
@@ -39,7 +46,7 @@ export async function compareSeasons(
   const seasons = priced.slice(-MAX_SEASONS)
   if (seasons.length === 0) return 0
   const values = await askNodePatiently(nodeUrls, 'seasons', {
-    feed,
+    feed: withoutTable(feed),
     windows: seasons.map(({ from, to }) => ({ from, to })),
   })
   const shared = seasons.flatMap((season, n) => {

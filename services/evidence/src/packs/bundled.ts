@@ -17,7 +17,7 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/dry-spell/v3/index.ts'),
   '0xccaf2d70e6d26d99e6cc9a321297c188b633c4863d57c55a989614af002c7d6f': () =>
     import('../../../../oracles/models/expression/index.ts'),
-  '0x6984c5c71ff2697e58f510d25374f2da8a0201665fd49400fe35bce39e2b2dc8': () =>
+  '0xc7f8a5f8480e7f57e2701338338c031a16f694a046612f571cc3479e80e63b5e': () =>
     import('../../../../oracles/models/expression/v2/index.ts'),
   '0x9bc5e06eba43e806f9d3d7736e88dc068846a6310c24363f50517624744de725': () =>
     import('../../../../oracles/models/hot-days/index.ts'),

@@ -26,6 +26,7 @@ describe('expression 2.0.0', () => {
       'sum(rain / [90, 95] mm)': '',
       '100 * sum(rain) / 385': '',
       'sum(rain) / 385 * 100': '',
+      'sum(rain / [1, 2]) / max(rain)': '',
       'sum(rain * [1, 2]) / 3': 'mm',
       'count(resample(rain, fortnight, sum) < [9, 9] mm)': 'fortnights',
     }
@@ -49,8 +50,10 @@ describe('expression 2.0.0', () => {
     for (const [text, params, problem] of refused) expect(() => rule(text, params), text).to.throw(problem)
   })
 
-  it('still reads a sold feed that uses a new word as a name', () => {
-    expect(trace('fortnight = sum(rain); fortnight', days([1, 2]), firstDays(2), {}, '1.0.0').decision.scaled).to.equal(
+  it('still reads the names of sold feeds', () => {
+    const expression = 'fortnight = resample(rain, fortnight, sum); max(fortnight)'
+    expect(run(dataset(days([1, 2])), { ...RAIN, expression }, firstDays(2)).index.value).to.equal('3.00')
+    expect(trace('t = sum(rain); t', days([1, 2]), firstDays(2), { 't.unit': 'K' }, '1.0.0').decision.scaled).to.equal(
       300n,
     )
   })
