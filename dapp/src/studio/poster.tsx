@@ -9,6 +9,7 @@ import { encodeQR } from 'qr'
 import { useState } from 'react'
 import type { Hex } from 'viem'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
+import { askSheetWords } from '../index/sheet-words.ts'
 import { triggerOf } from '../index/trigger.ts'
 import { readOffer } from '../pools/read.ts'
 import { nameOffer } from '../pools/titles.ts'
@@ -119,6 +120,9 @@ function PartRule({ part, paid }: { part: PartDescription; paid(wad: bigint): st
       <p>
         {indexName(words, feed)}. {triggerText(words, feed, triggerOf(part.formula))}
       </p>
+      {feed.params['table'] !== undefined && (
+        <p>{askSheetWords()?.methodWords(feed.params, words.language).join(' ')}</p>
+      )}
       <Facts
         isAmounts
         rows={samplePoints(part.formula).map(x => [

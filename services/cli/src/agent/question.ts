@@ -7,6 +7,7 @@ import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { premiumOf } from '@nexus/cover/onchain/pools/shares'
 import { checkSale } from '@nexus/cover/sale/check-sale'
 import { type Finding, findingSummary } from '@nexus/cover/sale/findings'
+import { findTable } from '@nexus/cover/sheet/feed-words'
 import { isKnownPeril } from '@nexus/cover/terms/peril'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
@@ -90,5 +91,8 @@ function triggerText(part: PartDescription): string {
   const formula = { ...part.formula, xDecimals: untrusted?.feed.decimals ?? part.formula.xDecimals }
   const peril = untrusted && isKnownPeril(untrusted.peril) ? untrusted.peril : 'an unknown index'
   const unit = untrusted && unitOfFeed(untrusted.feed)
-  return `${peril}, ${windowText(part)}: ${triggerOf(formula, unit && /^\S{1,4}$/.test(unit) ? unit : null)}`
+  const short = (text: string | null) => (text && /^\S{1,4}$/.test(text) ? text : null)
+  const table = findTable(untrusted?.feed.params ?? {})
+  const byTable = table ? `; the index is ${triggerOf(table.formula, short(table.unit))}` : ''
+  return `${peril}, ${windowText(part)}: ${triggerOf(formula, short(unit))}${byTable}`
 }

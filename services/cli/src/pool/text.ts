@@ -7,6 +7,7 @@ import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer
 import type { PartDescription, ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { findTable } from '@nexus/cover/sheet/feed-words'
 import { type OfferDocument, rehearsalText } from '@nexus/cover/terms/offer-document'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { isKnownPeril } from '@nexus/cover/terms/peril'
@@ -128,13 +129,19 @@ function partText(offer: OfferDescription, part: PartDescription): string {
 }
 
 /** Options of the feed can name its unit, so it may be a stranger's text. */
-function safeUnit({ untrusted }: ProductDescription): string | null {
-  const unit = untrusted && unitOfFeed(untrusted.feed)
-  return unit && /^[^\s"]{1,12}$/.test(unit) ? unit : null
-}
+const safeUnit = ({ untrusted }: ProductDescription): string | null =>
+  plainUnit(untrusted && unitOfFeed(untrusted.feed))
 
-const paysText = (part: PartDescription): string =>
-  `${triggerOf(part.formula, safeUnit(part))}${part.paysAnyReading ? `; ${windowsText(part.windows)}` : ''}`
+const plainUnit = (unit: string | null): string | null => (unit && /^[^\s"]{1,12}$/.test(unit) ? unit : null)
+
+function paysText(part: PartDescription): string {
+  const table = findTable(part.untrusted?.feed.params ?? {})
+  return [
+    triggerOf(part.formula, safeUnit(part)),
+    ...(table ? [`the index is ${triggerOf(table.formula, plainUnit(table.unit))}`] : []),
+    ...(part.paysAnyReading ? [windowsText(part.windows)] : []),
+  ].join('; ')
+}
 
 export function nextText(next: CoverStep | null): string {
   if (!next) return 'nothing: the cover is closed'
