@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
@@ -33,6 +33,7 @@ import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { silentLog as log } from '@nexus/runtime/log'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
+import { unzipSync } from 'fflate'
 import { toHex } from 'viem'
 import { readWorkings } from '../../services/payments/src/sms/workings.ts'
 import { type RecordsWorld, startRecords } from '../services/cli/records.ts'
@@ -270,6 +271,12 @@ describe('a term sheet of two perils, with real operators', () => {
         .and.include('These days counted: 2 April to 12 April.')
         .and.include('The index was 140 mm.')
         .and.match(/Your amount.*3,300/s)
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('button', { name: /Excel/ }).click(),
+      ])
+      const sheets = Buffer.concat(Object.values(unzipSync(readFileSync(await download.path())))).toString()
+      expect(sheets).to.include(transactionHash).and.include('<v>44.1</v>').and.include('<v>6800</v>')
     }
     const page = await open('sw-KE', `cover/${toHex(coverId, { size: 32 })}`)
     await page.getByText('Vipimo vikikosekana').first().waitFor()

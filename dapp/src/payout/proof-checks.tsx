@@ -13,9 +13,10 @@ import { messageOf } from '../ui/message.ts'
 import { OpenFile } from '../ui/open-file.tsx'
 import { useRead } from '../ui/read.ts'
 import { Check, Source } from './check.tsx'
+import { useCheckWords } from './check-words.ts'
 import { describeSteps } from './step-texts.ts'
 import type { CoverPayout } from './transaction.ts'
-import { useProofWords } from './words.ts'
+import { WorkbookButton } from './workbook-button.tsx'
 
 const Voided = lazy(async () => ({ default: (await import('../evidence/voided.tsx')).Voided }))
 
@@ -56,7 +57,7 @@ function useMethod(tx: Hex) {
 
 /** Checks each step of a pool's payout, with the code of `nexus reconstruct`. */
 export function CoverChecks({ payout }: { payout: CoverPayout }) {
-  const { say } = useProofWords()
+  const { say } = useCheckWords()
   const { chain, config } = useSuite()
   const { tx, blockNumber } = payout
   const { chosen, open, scan } = useMethod(tx)
@@ -65,6 +66,7 @@ export function CoverChecks({ payout }: { payout: CoverPayout }) {
     <Card title={say('checks.title')} className="checks proof">
       <p className="source">{say('checks.intro')}</p>
       <Results tx={tx} payout={payout} method={chosen?.method ?? first} id={chosen?.id ?? 0} scan={scan} />
+      {payout.readings.length > 0 && <WorkbookButton payout={payout} />}
       <Yourself tx={tx} open={open}>
         <Source hash={tx} href={config.explorerUrl?.replace('{tx}', tx)} />
       </Yourself>
@@ -92,7 +94,7 @@ function Yourself({
   open(text: string, bytes: Uint8Array): void
   children?: ReactNode
 }) {
-  const { say } = useProofWords()
+  const { say } = useCheckWords()
   const command = `nexus reconstruct ${tx}`
   return (
     <details>
@@ -130,7 +132,7 @@ interface ResultsProps {
 }
 
 function Results({ tx, payout, method, id, scan }: ResultsProps) {
-  const words = useProofWords()
+  const words = useCheckWords()
   const { say } = words
   const suite = useSuite()
   const { data, error } = useRead(`proof ${tx} ${id}`, () => check(suite, tx, method))

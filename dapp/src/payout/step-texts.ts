@@ -2,11 +2,11 @@ import { datasetTitle } from '../index/catalogue.ts'
 import { indexValue, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
 import * as formats from '../words/formats.ts'
+import type { useCheckWords } from './check-words.ts'
 import type { CoverPayout } from './transaction.ts'
-import type { useProofWords } from './words.ts'
 
 /** What the chain states at each step of a payout, by the step's title. Only the verdict beside it says whether that holds. */
-export function describeSteps(words: ReturnType<typeof useProofWords>, payout: CoverPayout) {
+export function describeSteps(words: ReturnType<typeof useCheckWords>, payout: CoverPayout) {
   const { say, locale } = words
   const { readings, combine, paidAssets, payoutAssets, refundAssets } = payout
   const amount = (assets: bigint) => formats.amount(locale, assets, payout.asset)
