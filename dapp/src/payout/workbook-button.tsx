@@ -20,9 +20,11 @@ export function WorkbookButton({ payout }: { payout: CoverPayout }) {
   }
   return (
     <>
-      <button type="button" disabled={isBusy} onClick={download}>
-        {say('proof.workbook')}
-      </button>
+      <p>
+        <button type="button" disabled={isBusy} onClick={download}>
+          {say('proof.workbook')}
+        </button>
+      </p>
       {problem && <pre role="alert">{problem}</pre>}
     </>
   )

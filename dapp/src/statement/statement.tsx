@@ -3,7 +3,7 @@ import { indexWords, methodWords, withPeril } from '@nexus/cover/sheet/feed-word
 import { readWorking } from '@nexus/cover/sheet/pack-working'
 import { describeWorking } from '@nexus/cover/sheet/statement'
 import { useSuite } from '../chain/suite.tsx'
-import { indexName } from '../index/phrases.ts'
+import { indexName, indexValue } from '../index/phrases.ts'
 import type { CoverPayout } from '../payout/transaction.ts'
 import { Card } from '../ui/layout.tsx'
 import { Loading } from '../ui/loading.tsx'
@@ -49,7 +49,8 @@ export function Statement({ payout, own }: { payout: CoverPayout; own: string | 
 }
 
 function Steps({ reading: { aepId, feed, anchor } }: { reading: Reading }) {
-  const { say, language } = useStatementWords()
+  const words = useStatementWords()
+  const { say, language } = words
   const { relayers } = useSuite().config
   const { data, error } = useRead(`working ${aepId}`, async () =>
     readWorking(await requirePack(relayers, aepId), feed, anchor.value),
@@ -75,7 +76,8 @@ function Steps({ reading: { aepId, feed, anchor } }: { reading: Reading }) {
           </p>
         ))}
       <p>
-        {[days, ...notes].join(' ')} <strong>{index}</strong>
+        {[days, ...notes].join(' ')} <strong>{index}</strong>{' '}
+        {data.measured !== anchor.value && say('statement.recorded', { value: indexValue(words, feed, anchor.value) })}
       </p>
     </>
   )

@@ -44,7 +44,7 @@ describe('the wording of a term sheet', () => {
     expect(await word({ peril: 'Frost', index, pays: '0: 0 %, 20: 100 %' }))
       .to.include('Insured against: frost. From 1 April to 30 April')
       .and.include(
-        "Step 1 “frost”: for each of the days, 1 with minimum temperature of -2 °C or less; otherwise 0. In the seller’s words: “Frost is 5 °C.' It pays double.”",
+        "Step 1 “frost”: for each of the days, count 1 with minimum temperature of -2 °C or less; otherwise 0. In the seller’s words: “Frost is 5 °C.' It pays double.”",
       )
       .and.include('Step 2 “last frost”: position of the last of the days with “frost”, or 0. Unit: days.')
       .and.include(

@@ -9,10 +9,10 @@ import { outlineIndex } from './outline.ts'
 /** Decimal texts, equal if the value is known. Null is no bound. */
 export type Bounds = readonly [low: string | null, high: string | null]
 
+/** `held` and `many` count only the values that are known. */
 export type StepResult =
   | { kind: 'listed'; values: readonly Bounds[]; on?: Window }
   | { kind: 'held'; count: number; total: number }
-  /** Of the values that are known. */
   | { kind: 'many'; count: number; bounds: Bounds }
 
 export interface Working {
@@ -58,13 +58,13 @@ function summariseStep({ rule, main }: Trace, node: Node): StepResult | null {
   const ranges = column.low
     .map((low, n) => ({ low, high: column.high[n] ?? low }))
     .filter((_, n) => (column.occurs?.[n] ?? 'once') === 'once')
+  const known = ranges.flatMap(({ low, high }) => (compare(low, high) === 0 ? [low] : []))
   if (type.isCondition && type.shape !== 'number')
-    return { kind: 'held', count: ranges.filter(({ low }) => low !== 0).length, total: ranges.length }
+    return { kind: 'held', count: known.filter(holds => holds !== 0).length, total: known.length }
   if (ranges.length <= MAX_LISTED) {
     const on = node.kind === 'call' && ['first', 'last'].includes(node.name) && column.spans[0]
     return { kind: 'listed', values: ranges.map(({ low, high }) => [text(low), text(high)]), ...(on && { on }) }
   }
-  const known = ranges.flatMap(({ low, high }) => (compare(low, high) === 0 ? [low] : []))
   if (known.length === 0) return { kind: 'listed', values: [[null, null]] }
   return { kind: 'many', count: known.length, bounds: [text(known.reduce(min)), text(known.reduce(max))] }
 }

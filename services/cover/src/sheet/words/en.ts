@@ -162,7 +162,7 @@ export const en = {
     quoted: '“{text}”',
     resultOf: 'result of step {n}',
     holdsIn: 'a 1 in step {n}',
-    test: '1 with {text}; otherwise 0',
+    test: 'count 1 with {text}; otherwise 0',
     each: 'for each of the {periods}, {text}',
     list: '{values} in turn',
     longList: '{n} fixed values between {from} and {to}, published with the terms',
