@@ -110,9 +110,11 @@ describe('a term sheet with steps', () => {
 
   it('says which step is wrong, and what to do', () => {
     const wet = { name: 'wet day', formula: 'rain > 1' }
+    const misspelt = { ...wet, sentence: 'Wet.' }
     const refused: [Partial<WrittenDesign>, string | RegExp][] = [
       [{ index: [wet, { name: 'n', formula: 'count(wet day)' }] }, /step "n", at "day\)".*write wet_day/],
       [{ index: [wet, { name: 'n', formula: 'sum(rain)' }] }, /step "wet day".*never used/],
+      [{ index: [misspelt] }, 'step 1 has an unknown field "sentence": use name, formula, unit, says'],
       [{ index: [wet] }, /step "wet day".*one number/],
       [{ index: [{ name: '3-day', formula: 'sum(rain)' }] }, 'begins with a letter'],
       [{ index: [{ name: 'n', formula: 'sum(rain)', unit: 'days' }] }, 'is in mm, not in days'],

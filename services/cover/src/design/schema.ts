@@ -12,6 +12,7 @@ import {
   phaseSchema as phase,
   ruleSchema as rule,
   settingsSchema,
+  stepSchema,
   utcOffsetSchema,
   variableSchema,
   variablesSchema,
@@ -119,12 +120,11 @@ export function checkFields(json: JsonText, problems: Problems): Written {
   for (const [n, text] of explainIssues(parsed.error, json.value).entries()) {
     const issue = parsed.error.issues[n]
     const path = issue?.path ?? []
-    const place = text.replace(
-      /^(phase|place)s\.(\d+)(\.?)/,
-      (_, part, at, dot) => `${part} ${Number(at) + 1}${dot && ': '}`,
-    )
+    const place = text
+      .replace(/^(phase|place)s\.(\d+)(\.?)/, (_, part, at, dot) => `${part} ${Number(at) + 1}${dot && ': '}`)
+      .replace(/\bindex\.(\d+)/, (_, at) => `step ${Number(at) + 1}`)
     if (issue?.code === 'unrecognized_keys') {
-      const { shape } = PARTS[path[0] as keyof typeof PARTS] ?? schema
+      const { shape } = path.at(-2) === 'index' ? stepSchema : (PARTS[path[0] as keyof typeof PARTS] ?? schema)
       problems.add(json.lineOf([...path, issue.keys[0] ?? '']), `${place}: use ${Object.keys(shape).join(', ')}`)
     } else problems.add(json.lineOf(path), place)
   }
