@@ -89,8 +89,9 @@ describe('the main job, with the installed package and no script', () => {
     holder = await network.person('holder')
     await network.mint(holder, 99n * USD)
     write('kisumu.csv', HISTORY)
-    const drought = '--season 03-01..03-31 --pays "100 mm: 0 %, 20 mm: 100 %"'
-    await nexus(`cover new gauge.json --template drought --station kisumu.csv ${drought} --limit "100 USD"`)
+    // A model's feed names no payout, so other terms can use it below.
+    const drought = { season: '03-01..03-31', pays: '100 mm: 0 %, 20 mm: 100 %', limit: '100 USD' }
+    write('gauge.json', { name: 'gauge', station: 'kisumu.csv', ...drought })
     const sale = `--year 2027 --asset USDC --manager ${seller} --starts-at 2027-02-02T00:00:00Z`
     await nexus(`cover pool gauge.json ${sale} --out priced.json`)
     // The designed terms, for a round premium.

@@ -31,10 +31,8 @@ describe('nexus cover new', () => {
       name: 'my drought',
       pricing: { capitalPercent: 10 },
       operatorsPercent: 2,
-      versions: {
-        models: { 'rain-sum': '1.1.0' },
-        sources: { csv: '6.0.0', 'csv-or-fallback': '3.0.0', 'ghcn-daily': '2.0.0' },
-      },
+      gaps: {},
+      versions: { models: { expression: '2.0.0' }, sources: { variables: '2.0.0' } },
       station: 'rain.csv',
       limit: '200 USD',
       season: '03-10..03-19',
@@ -160,7 +158,7 @@ describe('nexus cover new', () => {
     const { years } = JSON.parse((await run('backtest', 'heat.json', '--json', '--out', 'heat')).stdout)
     expect(years[3].phases[0].index).to.equal('23')
     expect(readFileSync(path.join(folder, 'heat/heat-wording.html'), 'utf8'))
-      .to.include('there are too many hot days')
+      .to.include('30 °C or more')
       .and.not.include('in proportion') // a step
   })
 

@@ -116,7 +116,7 @@ describe('nexus with a named source', () => {
     ).to.deep.equal([500_000, 0])
     const { dataset, options } = measured[1]?.feed.source ?? {}
     expect(dataset).to.equal('nasa-power')
-    expect(options?.['address']).to.match(/^https:\/\/power\.larc\.nasa\.gov\/.*latitude=14&longitude=5\.25&/)
+    expect(options?.['rain.address']).to.match(/^https:\/\/power\.larc\.nasa\.gov\/.*latitude=14&longitude=5\.25&/)
   })
 
   it('fetches each variable of a term sheet for two places, and measures what its back-test says', async () => {

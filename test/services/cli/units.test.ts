@@ -155,6 +155,10 @@ describe('a stored design with an earlier reader', () => {
     expect(await run('cover backtest heat.json'))
       .to.include('6 of 12')
       .and.not.include('reader')
+    write('terms.json', JSON.stringify(read('new.json').offers[0].terms))
+    const build = 'aep build --feed terms.json --input weather.csv --from 2020-07-01 --to 2020-08-01 --out pack.zip'
+    expect(await run(build)).to.match(/index +5/)
+    expect(JSON.parse(await run('aep recompute pack.zip --json'))).to.include({ ok: true })
     expect(await run('doctor')).to.include('none has a reader with known faults')
   })
 

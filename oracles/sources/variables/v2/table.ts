@@ -18,6 +18,7 @@ import type { Row } from '../../series/rows.ts'
 import { withMonthParts } from '../../series/v5/absent.ts'
 import { type Column, describeColumn } from './column.ts'
 import { type DatedRows, dateRows } from './dates.ts'
+import { findExport } from './exports.ts'
 import { type Layout, readLayout } from './layout.ts'
 import { judgeLevel, keepHighest } from './levels.ts'
 import { QUANTITIES } from './quantities.ts'
@@ -83,7 +84,9 @@ function withKnownUnit({ document, columns, rows }: Layout, isRain: boolean, sai
   const asked = unitNames.find(name => parseUnit(name)?.text === parseUnit(said)?.text) ?? null
   // NOAA's digits tell the unit also after a spreadsheet has saved them with commas.
   const digits =
-    columns.from?.unit === 'by-digits' ? rows.map(row => ({ ...row, value: row.value.replace(',', '.') })) : rows
+    columns.from?.unit === 'by-digits' && findExport(document.rows, 'prcp')
+      ? rows.map(row => ({ ...row, value: row.value.replace(',', '.') }))
+      : rows
   const ofRain = isRain ? rainUnit(columns, digits, asked) : null
   const ofCode = /^(?:\d+[ _])?00065(?:[ _]\d{5})?$/.test(columns.valueName) ? 'ft' : null
   const unit = ofRain?.stated && columns.from ? ofRain.unit : (columns.unit ?? ofCode)

@@ -7,7 +7,7 @@ import { unanchoredEql } from '@nexus/evidence/aep/eql'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
-import { fallbackOf } from '@nexus/evidence/packs/feed-sources'
+import { nameInputs } from '@nexus/evidence/packs/feed-sources'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { readIntactFile } from '@nexus/evidence/packs/intact-file'
 import { pinnedDatasetOf } from '@nexus/evidence/packs/provenance'
@@ -47,9 +47,7 @@ export async function build(options: BuildOptions): Promise<void> {
   const feed = feedOf(catalogue, options.feed, feedIn(await readJson(options.feed)))
   const window = { from: parseUtcSeconds(options.from), to: parseUtcSeconds(options.to) }
   const read = await Promise.all(options.input.map(file => readInput(catalogue, file, options)))
-  // as operators name them: the station's comes first, and then that of its fallback
-  const inputs =
-    fallbackOf(feed) === null ? read : read.map((input, n) => ({ ...input, name: `${n + 1}-${input.name}` }))
+  const inputs = nameInputs(feed, read)
   const { dataset, result } = await computeIndex({ catalogue, feed, window, inputs })
   const pack = buildPack({
     feed,

@@ -54,6 +54,24 @@ export function readableAlone(source: SourceSpec): SourceSpec {
   return { ...source, ...variablesSource({ [`${part}`]: { adapter: `${reader}`, dataset: source.dataset, options } }) }
 }
 
+/**
+ * Names a user's files as operators name their inputs: a station's comes before its fallback's, and a variable's begins with its part.
+ * A file with another name serves all variables of the dataset that it is named after, or of the only one.
+ */
+export function nameInputs<Input extends { name: string }>(feed: FeedSpec, files: readonly Input[]): readonly Input[] {
+  if (fallbackOf(feed) !== null) return files.map((file, n) => ({ ...file, name: `${n + 1}-${file.name}` }))
+  if (feed.source.adapter !== VARIABLES) return files
+  const parts = listDatasets(feed)
+  const isOnly = parts.every(({ dataset }) => dataset === feed.source.dataset)
+  const named = new Set(files.map(({ name }) => findInputPart(name)))
+  return files.flatMap(file => {
+    const stem = findInputPart(file.name)
+    const served = parts.filter(({ part = '', dataset }) => !named.has(part) && (isOnly || dataset === stem))
+    if (served.length === 0 || parts.some(({ part }) => part === stem)) return [file]
+    return served.map(({ part }) => ({ ...file, name: `${part}.${file.name}` }))
+  })
+}
+
 /** The datasets whose inputs are readings that devices signed. */
 export const listSignedDatasets = (feed: FeedSpec): FeedDataset[] =>
   listDatasets(feed).filter(({ adapter }) => adapter === 'stations')
