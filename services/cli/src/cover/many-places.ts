@@ -7,19 +7,19 @@ import { limitHeapGrowth } from '../shared/lean-heap.ts'
 
 /** A log gets a line for every so many places. */
 const LOG_STEP = 100
-/** From so many places on, garbage would fill a gigabyte. */
+/** With the results of so many places, the heap would grow to a gigabyte. A fetch keeps none. */
 const LEAN_PLACES = 500
 
 /** Shows progress: on a terminal in one line, and in a log now and then. With `json`, a log gets only the error. */
 export async function overPlaces<T>(
-  verb: string,
+  verb: 'Fetching' | 'Pricing',
   { json }: { json?: boolean | undefined },
   work: (onPlace: OnPlace) => Promise<T>,
 ): Promise<T> {
   const { stderr } = process
   let [pass, last] = [1, -1]
   const onPlace: OnPlace = (name, n, all) => {
-    if (all >= LEAN_PLACES) limitHeapGrowth()
+    if (verb === 'Pricing' && all >= LEAN_PLACES) limitHeapGrowth()
     if (n <= last) pass++
     const text = `${verb}${pass > 1 ? `, pass ${pass}:` : ''} ${n + 1} of ${all}: ${printable(name)}`
     if (stderr.isTTY) stderr.write(`\r\u001b[K${text.slice(0, (stderr.columns || 80) - 1)}`)

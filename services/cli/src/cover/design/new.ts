@@ -39,6 +39,7 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { requireAbsent } from '../../shared/files.ts'
+import { keepHeapLean } from '../../shared/lean-heap.ts'
 import { emit } from '../../shared/output.ts'
 import { terminalQuestions } from '../../shared/questions.ts'
 import { readCoverFile } from '../../shared/terms-file.ts'
@@ -324,6 +325,7 @@ async function fromTemplate(
   if (losses !== undefined && !canFit)
     throw inputError('usage', '--losses fits a cover against drought with one --season: use --template drought')
   const history = { ...(await readPast()), catalogue: code }
+  keepHeapLean(history.bytes)
   if (losses !== undefined && season !== undefined) {
     const fitted = await fitRules(history, { season, badYears: await readBadYearsFile(losses), file: losses })
     asked.notes.push(...fitNotes(fitted))
