@@ -86,9 +86,9 @@ describe('the exact reader of variables', () => {
     }
   })
 
-  it('reads any table of rain that the first version reads, apart from -0.0, noise and nines that stand alone', () => {
+  it('reads any table of rain that the first version reads, apart from -0.0 and nines that stand alone', () => {
     const compare = ({ bytes, options }: { bytes: Uint8Array; options: Params }) => {
-      fc.pre(!/e-\d\d|[,;|\s"](?:-0(?:[.,]0+)?(?![.,]?\d)|999|99[.,]99)/.test(Buffer.from(bytes).toString()))
+      fc.pre(!/[,;|\s"](?:-(?:0?[.,])?0+(?![.,]?\d)|999|99[.,]99)/.test(Buffer.from(bytes).toString()))
       let first: unknown
       try {
         first = rain(bytes, options, parseFirst)

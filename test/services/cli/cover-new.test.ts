@@ -159,7 +159,7 @@ describe('nexus cover new', () => {
     expect(years[3].phases[0].index).to.equal('23')
     expect(readFileSync(path.join(folder, 'heat/heat-wording.html'), 'utf8'))
       .to.include('30 °C or more')
-      .and.not.include('in proportion') // a step
+      .and.not.include('pays in proportion') // a step
   })
 
   it('measures an earthquake near a place', async () => {

@@ -158,7 +158,7 @@ describe('a stored design with an earlier reader', () => {
     write('terms.json', JSON.stringify(read('new.json').offers[0].terms))
     const build = 'aep build --feed terms.json --input weather.csv --from 2020-07-01 --to 2020-08-01 --out pack.zip'
     expect(await run(build)).to.match(/index +5/)
-    expect(JSON.parse(await run('aep recompute pack.zip --json'))).to.include({ ok: true })
+    expect(JSON.parse(await run('aep verify pack.zip --json'))).to.include({ ok: true })
     expect(await run('doctor')).to.include('none has a reader with known faults')
   })
 
@@ -182,7 +182,7 @@ describe('a stored design with an earlier reader', () => {
     )
     const line = 'cover new flood.json --template flood --station river.csv --season 07-01..07-31'
     await nexus([...line.split(' '), '--limit', '100 USD', '--pays', 'from 6 m: 100 %'], { cwd })
-    expect(read('flood.json')).to.deep.include({ index: 'river-level', gaps: {} })
+    expect(read('flood.json')).to.deep.include({ index: 'river-level', gaps: {}, peril: 'flood' })
     expect(await run('cover backtest flood.json')).to.include('1 of 1')
   })
 })

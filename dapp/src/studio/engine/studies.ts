@@ -8,6 +8,7 @@ import { MAX_OFFERS } from '@nexus/cover/design/offers'
 import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { designVersions } from '@nexus/cover/design/versions'
 import { fitToHistory } from '@nexus/cover/sheet/fit-history'
+import { isSheet } from '@nexus/cover/sheet/schema'
 import { designWorkbook } from '@nexus/cover/workbook/design'
 import { getCatalogue } from '@nexus/lib/catalogue'
 import type { PlaceDraft } from './draft.ts'
@@ -45,8 +46,9 @@ export function openStudies(history: Uint8Array) {
     async fit(design: WrittenDesign): Promise<WrittenDesign> {
       const study = await open(design)
       const key = ['fit', reading(design), study.design.places[0]?.station]
-      const { gaps, variables } = (await results(key, () => fitToHistory(design, study))).design
-      return { ...design, ...(gaps && { gaps }), ...(variables && { variables }) }
+      const { gaps, variables, peril } = (await results(key, () => fitToHistory(design, study))).design
+      const implied = peril && !isSheet(design) && { peril }
+      return { ...design, ...implied, ...(gaps && { gaps }), ...(variables && { variables }) }
     },
     /** None if this design reads the file as one place. */
     async listStations(design: WrittenDesign): Promise<PlaceDraft[]> {

@@ -100,10 +100,12 @@ function withoutUnit({ value, unit }: Cell): string {
 function readText({ value, unit }: Cell, mark: DecimalMark, isCode: (text: string) => boolean, guards: Guards): Value {
   if (guards.quantity === 'rain' && TRACE.test(value)) return { number: '0', kind: 'trace' }
   const plain = NEARLY_ZERO.test(value) ? '0' : plainNumber(value, mark)
-  if (plain !== null && isCode(plain)) return { number: null, kind: 'missing' }
+  if (plain !== null && isCode(withoutMinusZero(plain))) return { number: null, kind: 'missing' }
   const number = plain && shorten(movePoint(plain, unit.shift))
   return { number, kind: number === null ? 'impossible' : 'as-given' }
 }
+
+const withoutMinusZero = (number: string): string => number.replace(/^-(?=[0.]+$)/, '')
 
 function movePoint(number: string, shift: number): string {
   const [whole = '', decimals = ''] = number.split('.')
@@ -130,7 +132,7 @@ function markImpossible(entries: readonly (Cell & Value)[], unit: PublishedUnit,
     if (entry.number === null) continue
     const isCode =
       codes.has(entry.number) || (quantity === 'rain' && period === 'day' && /^999(?:\.9*0*)?$/.test(entry.number))
-    let number = (unit.scale?.(entry.number) ?? entry.number).replace(/^-(?=[0.]+$)/, '')
+    let number = withoutMinusZero(unit.scale?.(entry.number) ?? entry.number)
     if (quantity === 'humidity' && Number(number) > 100 && Number(number) <= MAX_SATURATED) number = '100'
     const isPossible = !isCode && isDecimal(number) && Number(number) >= min && Number(number) <= max
     entry.number = isPossible ? number : null

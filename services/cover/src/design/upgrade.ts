@@ -1,6 +1,6 @@
 import { NexusError } from '@nexus/kit/errors'
 import type { Study } from '../backtest/study.ts'
-import { fitToHistory } from '../sheet/fit-history.ts'
+import { fitToHistory, toTermSheet } from '../sheet/fit-history.ts'
 import { canUpgrade } from './reader-faults.ts'
 import type { WrittenDesign } from './schema.ts'
 import { designVersions } from './versions.ts'
@@ -11,10 +11,10 @@ import { designVersions } from './versions.ts'
  */
 export async function planUpgrade(
   study: Study,
-): Promise<Pick<WrittenDesign, 'versions' | 'gaps' | 'variables'> | null> {
+): Promise<Pick<WrittenDesign, 'versions' | 'gaps' | 'peril' | 'variables'> | null> {
   const { design, catalogue } = study
   if (!canUpgrade(design)) return null
-  const changes = { ...(!design.sheet && { gaps: {} }), versions: designVersions(catalogue, { gaps: {} }) }
+  const changes = { ...(!design.sheet && toTermSheet(design)), versions: designVersions(catalogue, { gaps: {} }) }
   const [file] = design.station === null ? design.places.map(({ station }) => station) : []
   try {
     const history = file === undefined ? {} : await study.host.readHistory(file, design.file ?? study.file)

@@ -11,7 +11,9 @@ import { describeIndex } from '../design/describe-index.ts'
 import { type Design, readDesign } from '../design/design.ts'
 import { RAIN, type WrittenDesign } from '../design/schema.ts'
 import { designVersions } from '../design/versions.ts'
+import { perilOf } from '../terms/peril.ts'
 import { readVariable } from './history.ts'
+import { lookUp } from './language.ts'
 import { measureSheet } from './measure.ts'
 import { compile } from './rule.ts'
 import { isSheet } from './schema.ts'
@@ -47,7 +49,7 @@ export async function fitToHistory(written: WrittenDesign, past: Past): Promise<
   if (isSheet(written)) return trySheet(written, past)
   if (!isSimpleModel(`${written.index ?? RAIN}`)) return { design: written, notes: [] }
   try {
-    return await trySheet({ ...written, gaps: {} }, past)
+    return await trySheet({ ...written, ...toTermSheet(readWritten(past.catalogue, written)) }, past)
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
     return {
@@ -55,6 +57,18 @@ export async function fitToHistory(written: WrittenDesign, past: Past): Promise<
       notes: [`This design is no term sheet, so a season with gaps may have no result (${error.message})`],
     }
   }
+}
+
+/** The side on which these models pay for their peril. Rain's peril follows from the expression. */
+const PERIL_SIDES: Readonly<Record<string, string>> = { 'hot-days': 'high', 'river-level': 'high', 'area-yield': 'low' }
+
+/** The fields that make a term sheet of a simple model's design. It keeps the peril that the model's name implied. */
+export function toTermSheet({ index: { model }, phases }: Design): Pick<WrittenDesign, 'gaps' | 'peril'> {
+  const [first] = phases
+  const isUsual = phases.every(
+    ({ formula }) => lookUp(PERIL_SIDES, `${model}`) === (formula.knots[0].below > 0n ? 'low' : 'high'),
+  )
+  return { gaps: {}, ...(first && isUsual && { peril: perilOf(`${model}`, first.formula) }) }
 }
 
 async function trySheet(written: WrittenDesign, past: Past): Promise<Fitted> {

@@ -152,7 +152,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/usgs-geojson/v2/parse.ts'),
   '0x50e54123ff217ff1e7f1ab670db36ace2f271b2a6e0fb47e9a40a80bfa8e0404': () =>
     import('../../../../oracles/sources/variables/parse.ts'),
-  '0x8f8df52ffa11634bf5b622efe4cb9c892df2404b51c18486b1ebeb71d1cce7d8': () =>
+  '0xe128e35771dfebafc0e930d4155f4c965eed8c07d9a2bc56a1c48291c3a54742': () =>
     import('../../../../oracles/sources/variables/v2/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),
