@@ -19,6 +19,7 @@ import { loadStudy } from '@nexus/cover/backtest/node/load-study'
 import { withCheckpoint } from '@nexus/cover/backtest/node/resume'
 import type { Study } from '@nexus/cover/backtest/study'
 import { type Offer, offerDesign } from '@nexus/cover/design/offers'
+import { poolCapacity } from '@nexus/cover/programme/split'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { expect } from 'chai'
 import { backtestInThreads } from '../../../services/cover/src/backtest/node/threads.ts'
@@ -184,6 +185,15 @@ describe('a design of many places', () => {
       expect(JSON.stringify(readJson(second).histories).match(/Ward \d+/g)).to.deep.equal(names.slice(51))
       expect(existsSync(at('all.json.partial'))).to.equal(false)
       expect((await refusal(...pool)).code).to.equal('file-exists')
+    })
+
+    it('gives a pool no more offers than a transaction can open, or a command can read', () => {
+      const [offer] = readJson(first).offers
+      const capacity = (change: object) => poolCapacity([{ offer }, { offer: { ...offer, ...change } }], true)
+      expect(capacity({ parts: Array(3).fill({}) })).to.equal(100)
+      // Measured on the practice chain: the first offer with the pool, and each further one.
+      expect(358_054 + 179_039 * (capacity({ parts: Array(12).fill({}) }) - 1)).to.be.within(2 ** 23, 2 ** 24)
+      expect(capacity({ terms: 'x'.repeat(2 ** 20) })).to.be.within(8, 15)
     })
 
     it('completes the files of an interrupted run, and overwrites no edit (deep)', async () => {

@@ -66,7 +66,7 @@ export async function createPools(
   onPlace?: OnPlace,
 ): Promise<ProgrammeReview & { pools: ProgrammePool[] }> {
   const { priced, ...review } = await priceOffers(studies, input, onPlace)
-  const groups = splitEvenly(priced, poolCapacity(priced))
+  const groups = splitEvenly(priced, poolCapacity(priced, input.sponsor !== undefined))
   const files = groups.map((_, n) => (groups.length > 1 ? numberedFile(input.file, n) : input.file))
   const pools = groups.map((own, n) => buildPool(own, { ...input, file: files[n] ?? input.file }, { studies, files }))
   return { ...review, pools }

@@ -145,7 +145,8 @@ export async function renewProgramme(renewal: Renewal, studies: readonly Study[]
 
 /** A place stays in its pool, whose investors may roll over. New places fill the last pool, and then further ones on its terms. */
 function assignPools(renewals: Renewals, priced: readonly PricedOffer[]) {
-  const capacity = poolCapacity(priced)
+  const isSponsored = renewals.some(({ expiring }) => expiring.offers.some(offer => offer['sponsor']))
+  const capacity = poolCapacity(priced, isSponsored)
   const last = renewals.at(-1) ?? renewals[0]
   const homes = new Map(renewals.flatMap(renewal => nameOffers(renewal).map(([name]) => [name, renewal] as const)))
   const isNew = ({ offer }: PricedOffer) => Number(!homes.has(offerName(offer.document)))

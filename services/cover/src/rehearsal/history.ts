@@ -20,6 +20,8 @@ export interface Comparing {
   rehearsed: Window | null
   folder: string
   now: number
+  /** A cache of its own, so that the phases of an offer parse their history once. */
+  parseHistory?: Stage['parse']
 }
 
 /** Each variable is compared by itself. @returns how many values the two share, if all of these agree */
@@ -122,7 +124,8 @@ async function readHistory(stage: Stage, history: PricedHistory, comparing: Comp
     const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data
     const sources = await alone(feed, dataset, narrowToStation(bytes, reader?.options), comparing)
     const only = fallbackOf(feed) === null ? null : stage.only
-    const read = await readPeriod({ ...stage, feed, sources, only }, comparing.sold, comparing.now)
+    const parse = comparing.parseHistory ?? stage.parse
+    const read = await readPeriod({ ...stage, feed, sources, only, parse }, comparing.sold, comparing.now)
     if (read.kind !== 'read') return unreadable(read.kind === 'empty' ? 'it has no values' : read.failure.reason)
     const observations = ownValues(stage, read.dataset, dataset)
     return observations.length > 0 ? { ...read.dataset, observations } : unreadable('it has no values')

@@ -97,7 +97,12 @@ export async function rehearseOffers(input: OffersInput): Promise<Rehearsal[]> {
   const unread = Object.keys({ ...sources, ...loginFiles }).find(name => !read.has(name))
   if (unread !== undefined)
     throw inputError('bad-pool', `no offer reads the source "${unread}"; use one of: ${[...read].join(', ')}`)
-  const run = { ...input, parse: parseOnce(), folder: await mkdtemp(path.join(tmpdir(), 'nexus-rehearsal-')) }
+  const run = {
+    ...input,
+    parse: parseOnce(),
+    parseHistory: parseOnce(),
+    folder: await mkdtemp(path.join(tmpdir(), 'nexus-rehearsal-')),
+  }
   // Offers that differ only in their payout or price share a feed.
   const known = new Map<string, Outcome[]>()
   const rehearsals: Rehearsal[] = []
@@ -124,7 +129,7 @@ export async function rehearseOffers(input: OffersInput): Promise<Rehearsal[]> {
   return rehearsals
 }
 
-type Run = OffersInput & { parse: ReturnType<typeof parseOnce>; folder: string }
+type Run = OffersInput & Record<'parse' | 'parseHistory', Stage['parse']> & { folder: string }
 
 /** A station and its fallback are rehearsed one by one: each would hide that the other is broken. */
 async function rehearseFeed(run: Run, sold: SoldFeed, feed: SoldFeed['feed']): Promise<Outcome[]> {
@@ -157,7 +162,7 @@ async function rehearseFeed(run: Run, sold: SoldFeed, feed: SoldFeed['feed']): P
 /** Fails a feed whose source differs from the history that was priced. */
 async function withHistories(run: Run, stage: Stage, sold: SoldFeed, outcome: Outcome): Promise<Outcome> {
   if (outcome.status === 'failed') return outcome
-  const { histories = [], sources, folder, times } = run
+  const { histories = [], sources, folder, times, parseHistory } = run
   const feedId = feedIdOf(sold.feed)
   const read = listDatasets(stage.feed).filter((_, n) => stage.only === null || n === stage.only)
   const own = histories.filter(
@@ -169,7 +174,7 @@ async function withHistories(run: Run, stage: Stage, sold: SoldFeed, outcome: Ou
   const rehearsed = outcome.status === 'passed' ? { from: outcome.windowStartsAt, to: outcome.windowEndsAt } : null
   let sharedValues = 0
   for (const history of own) {
-    const compared = await compareWithHistory(stage, history, { sold, rehearsed, folder, now: times[0] })
+    const compared = await compareWithHistory(stage, history, { sold, rehearsed, folder, parseHistory, now: times[0] })
     if (typeof compared !== 'number') return compared
     sharedValues += compared
   }
