@@ -56,7 +56,7 @@ describe('the exact reader of variables', () => {
     ['tmean', 'STATIONS_ID;MESS_DATUM; TMK;eor\n1;20240301;-999;eor\n1;20240302;2.1;eor', '?,2.1 °C'],
     ['tmax', '-BEGIN HEADER-\nT2M_MAX  Maximum (F)\n-END HEADER-\nYEAR,DOY,T2M_MAX\n2024,61,50.5', '50.5 °F'],
     ['tmax', 'date,Max TemperatureF\n2024-03-01,50', '50 °F'],
-    ['tmax', 'date,tmax\n,°F\n2024-03-01,50', '50 °F'],
+    ['tmax', 'date,tmax\n,°F\n2024-03-01,50\n,50', '50 °F'],
     ['level', 'datetime,1_00065\n2024-03-01 01:00,3.5\n2024-03-01 02:00,3.1\n2024-03-02 01:00,9', '3.5 ft'],
     ['rain', daily('STATION,PRCP', '99999900001,0.20', '99999900001,99.99'), '0.20 in,?'],
   ]

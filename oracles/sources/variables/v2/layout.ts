@@ -75,8 +75,10 @@ export function readLayout(bytes: Uint8Array, wanted: Wanted): Layout {
   // These have taken the table's rain for the variable.
   if (!wanted.isRain && (form?.conversion || table.columns.from)) throw noColumn()
   const all = isRewritten ? table.rows.map(row => ({ ...row, line: tidy.lineOf(row.line) })) : table.rows
-  const rows = all.filter(({ date, value }, n) => n > 0 || /\d/.test(date) || !parseUnit(value.replace(/[()[\]]/g, '')))
-  const below = rows.length < all.length ? (all[0]?.value.replace(/[()[\]]/g, '') ?? null) : null
+  const first = all[0]?.value.replace(/[()[\]]/g, '') ?? ''
+  const below = !/\d/.test(all[0]?.date ?? '') && parseUnit(first) ? first : null
+  // A row of totals has no date.
+  const rows = all.slice(below === null ? 0 : 1).filter(({ date }) => wanted.isRain || date !== '')
   const whole = readOtherCells(text, table.columns.valueName, rows, wanted)
   const document = { ...whole, unitOf: (field: string) => below ?? whole.unitOf(field) }
   return withGsod({ text, sheet, form, columns: table.columns, rows, document })

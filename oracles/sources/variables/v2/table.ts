@@ -64,7 +64,7 @@ export function parseTable(bytes: Uint8Array, options: Params, quantity: string,
   const understood = describe({
     name: columns.from?.name ?? column.exportName ?? (sheet === null ? 'table' : `table of sheet "${excerpt(sheet)}"`),
     column: excerpt(withoutBrackets((ofGrid && form?.valueName) || columns.valueName)),
-    unit: ofGrid?.unit ?? units.map(unit => unit.text.replace(/\bin$/, 'inches')).join(' and '),
+    unit: ofGrid?.unit ?? (units.map(unit => unit.text.replace(/\bin$/, 'inches')).join(' and ') || fallback),
     stated: true,
     kind: dated.kind,
     span: parts ? observations.length : (dated.rows.at(-1)?.position ?? -1) - (dated.rows[0]?.position ?? 0) + 1,
@@ -81,7 +81,7 @@ export function parseTable(bytes: Uint8Array, options: Params, quantity: string,
 
 /** The layouts of rain know its unit in their exports. The USGS names a gauge height by its code. */
 function withKnownUnit({ document, columns, rows }: Layout, isRain: boolean, said: string): Layout['document'] {
-  const asked = unitNames.find(name => parseUnit(name)?.text === parseUnit(said)?.text) ?? null
+  const asked = (said && unitNames.find(name => parseUnit(name)?.text === parseUnit(said)?.text)) || null
   // NOAA's digits tell the unit also after a spreadsheet has saved them with commas.
   const digits =
     columns.from?.unit === 'by-digits' && findExport(document.rows, 'prcp')

@@ -86,7 +86,7 @@ export async function price(input: PriceInput): Promise<void> {
   if (input.overwrite && input.workbook === undefined)
     throw inputError('usage', '--overwrite has no effect without --workbook: leave it out')
   const writeWorkbook = await prepareWorkbook(study, input)
-  const result = await runWithProgress(study)
+  const result = await runWithProgress(study, input)
   const files = await writeWorkbook(result)
   if (!json) for (const path of files) process.stderr.write(`wrote ${path}\n`)
   if (result.kind === 'portfolio') {

@@ -26,9 +26,9 @@ const UNDERSTOOD: Readonly<Record<string, RegExp>> = {
   'temperature-csv': /^\w+: table, .* in °C$/,
   series: /^\w+: (?!.*the file has)/,
 }
-/** The same for the exact reader, which converts no unit. Known exports have flags, or units that depend on all rows. */
+/** The same for the exact reader, which converts no unit. An export's unit can depend on all rows, but one decimal proves NOAA's °C. */
 const UNDERSTOOD_EXACTLY: typeof UNDERSTOOD = {
-  csv: /^\w+: table, (?!.*prcp)/i,
+  csv: /^\w+: (?:table, (?!.*prcp)|NOAA export, .* in °C)/i,
   series: /^\w+: (?!.*(?:the file has|by its digits))/,
 }
 const COUNTS = /^(.*), ([\d,]+) (days|months|values), ([\d,]+) missing( \((?:[\d,]+ )?impossible.*\))?$/
