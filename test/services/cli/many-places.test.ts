@@ -153,6 +153,11 @@ describe('a design of many places', () => {
       expect(await price({ ...study, host: { ...study.host, backtestInParallel } })).to.deep.equal(plain)
     })
 
+    it('by `cover price`, which leaves no checkpoint', async () => {
+      expect((await run('cover', 'price', 'some.json')).stdout).to.include('Ward 24')
+      expect(existsSync(at('some.json.partial'))).to.equal(false)
+    })
+
     it('from where it stopped, unless the design or the data have changed', async () => {
       const saving = (study: Study) => withCheckpoint(study, openCheckpoint(at('some.json')))
       const stopFrom = (first: number, study: Study) =>

@@ -46,7 +46,7 @@ const listReaders = ({ offers }: PoolDefinition) =>
   [offers]
     .flat()
     .flatMap<unknown>(offer => offer?.parts ?? offer)
-    .flatMap(part => partSchema.safeParse(part).data?.terms.feed.source.options ?? [])
+    .map(part => partSchema.safeParse(part).data?.terms.feed.source.options ?? {})
 
 const IS_URL = /^https?:\/\//
 
