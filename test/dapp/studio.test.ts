@@ -1,4 +1,5 @@
 /** The studio's worker in a browser. test/deep/studio.test.ts has the whole journey. */
+import { readFile } from 'node:fs/promises'
 import { priceCover } from '@nexus/lib/actions/price-cover'
 import { expect } from 'chai'
 import { strToU8, zipSync } from 'fflate'
@@ -6,6 +7,7 @@ import { parquetWriteBuffer } from 'hyparquet-writer'
 import type { Page } from 'playwright-core'
 import { districtHistory } from '../services/studio/districts.ts'
 import { rainHistory } from '../support/rain-history.ts'
+import { openWorkbook } from '../support/spreadsheet.ts'
 import { barriers } from './support/barriers.ts'
 import { desktop } from './support/screens.ts'
 import { startDemoSession } from './support/session.ts'
@@ -91,6 +93,13 @@ describe('the studio', () => {
       await page.getByRole('textbox', { name: 'Exit' }).fill('101')
       expect(await amounts()).to.deep.equal(expected)
     })
+
+  it('saves a workbook with the typed trigger and the shown premium', async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), button('Save as an Excel workbook').click()])
+    const { values, figure } = openWorkbook(await readFile(await download.path()))
+    expect(values('Payout rules', 'Index')).to.deep.equal([101, 400.5])
+    expect(figure('Premium')[1]).to.equal(Number.parseFloat(`${expected[0]}`))
+  })
 
   it('does not go on with a number that it cannot read', async () => {
     await page.getByLabel('Sum insured').fill('0,500')

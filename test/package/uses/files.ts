@@ -1,4 +1,4 @@
-import { appendFileSync, copyFileSync } from 'node:fs'
+import { appendFileSync, copyFileSync, readFileSync } from 'node:fs'
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
@@ -6,6 +6,8 @@ import { expect } from 'chai'
 import { fixture } from '../../releases/run-folder.ts'
 import { type MadeUp, writeGeoTiff, writeNetCdf3, writeNetCdf4 } from '../../services/cli/grid/made-up.ts'
 import { WITHIN_MS } from '../../support/process.ts'
+import { rainHistory } from '../../support/rain-history.ts'
+import { openWorkbook } from '../../support/spreadsheet.ts'
 import type { Use } from './use.ts'
 
 /** Tasks that need no chain and no server. */
@@ -21,6 +23,16 @@ export const withFiles: readonly Use[] = [
       expect(JSON.stringify(checks)).to.contain('recompute')
       await nexus('aep show rain.zip --html rain.html')
       expect(read('rain.html')).to.contain('<svg')
+    },
+  },
+  {
+    title: 'writes a workbook that is large enough to be packed in a thread',
+    loads: ['write-excel-file'],
+    async run({ at, nexus, write }) {
+      write('days.csv', rainHistory(2001, 2008).csv)
+      const cover = '--season 01-01..11-30 --pays "900 mm: 0 %, 100 mm: 100 %" --limit "200 USD"'
+      await nexus(`cover backtest days.csv ${cover} --workbook days.xlsx --json`)
+      expect(openWorkbook(readFileSync(at('days.xlsx'))).values('1 data', 'rain')).to.have.length(8 * 334 + 2)
     },
   },
   {

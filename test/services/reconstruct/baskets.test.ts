@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
@@ -39,6 +39,7 @@ import {
 } from 'viem'
 import { partReadingText } from '../../../services/cli/src/pool/text.ts'
 import { nexus } from '../../support/nexus.ts'
+import { needsLibreOffice, recalculate } from '../../support/spreadsheet.ts'
 import { memoryState } from '../relayer/support/parts.ts'
 import { audit, auditJson } from './auditor.ts'
 import { byProof, expectSameByProof } from './by-proof.ts'
@@ -375,6 +376,24 @@ describe('a pool with a basket, a sponsor and premium shares', () => {
     expect(basket).to.include({ amount: '719.6', peril: 'drought' })
     expect(unnamed, 'its document came later').not.to.have.property('name')
     expect(tables.covers.map(row => row['name'])).to.deep.equal([undefined, undefined, 'Dry start', undefined])
+  })
+
+  it('exports workbooks in which LibreOffice finds the same payouts (long)', async function () {
+    needsLibreOffice.call(this)
+    const file = path.join(empty, 'payout.xlsx')
+    const run = (hash: Hex) =>
+      nexus(['reconstruct', hash, '--rpc', world.url, '--store', world.store, '--workbook', file])
+    const refund = await run(tx.cutOff)
+    expect(refund.stderr).to.contain('no evidence counted')
+    expect(refund.stdout).to.contain('premium')
+    const { status, stderr } = await run(tx.paid)
+    expect(status, stderr).to.equal(0)
+    const { workbook } = await checkByUrl({ tx: tx.highest, rpcUrl: world.url, packs: packSource(world.store) })
+    const [basket, highest] = await recalculate([await readFile(file), await workbook()])
+    expect(basket?.figure('2: part 2: measured index')).to.deep.equal([8.8, 8.8, 0])
+    expect(basket?.column('2 index', 'Index')[0]?.formula).to.be.a('string')
+    expect(basket?.figure('Payout to all holders')).to.deep.equal([680.400001, 680.400001, 0])
+    expect(highest?.figure('Payout to all holders')).to.deep.equal([85, 85, 0])
   })
 
   it('shows shares and the sponsor in nexus pool audit (long)', async () => {

@@ -385,11 +385,13 @@ describe('a settlement (long)', () => {
 
   it('is re-derived from the command line, which says by its status what came out', async () => {
     const run = (...args: string[]) => nexus(['reconstruct', ...args, '--rpc', world.url], { cwd: folder })
-    const held = await run(paid, '--store', world.store, '--json')
+    const held = await run(paid, '--store', world.store, '--json', '--workbook', 'held.xlsx')
     expect(held.status, held.stderr).to.equal(0)
+    expect(held.stderr).to.contain('wrote held.xlsx')
     expect(compared(JSON.parse(held.stdout))).to.deep.equal(compared(await here(paid)))
     const store = await storeWith(editing('inputs/rain.csv', '0.4', '0.3'))
-    const changed = await run(paid, '--store', store)
+    const changed = await run(paid, '--store', store, '--workbook', 'changed.xlsx')
+    expect(changed.stderr).to.contain('did not write changed.xlsx')
     expect(changed.status).to.equal(3)
     expect(changed.stdout)
       .to.match(/✗ root/)

@@ -15,6 +15,9 @@ function toUnits(amount: string, limit: Money): string {
 export const roundAmount = (amount: string, limit: Money, rounding: Formula['rounding']): string =>
   `${rounding === 'up' ? 'ROUNDUP' : 'ROUNDDOWN'}(${toUnits(amount, limit)},0)/${10 ** shownDecimals(limit)}`
 
+/** A long table gives the contract its share in per cent, rounded up. */
+export const percentUp = (share: string, decimals: number): string => `ROUNDUP(ROUND(100*${share},12),${decimals})`
+
 /** Whether it has a slope between plain percentages. A rule in money lifts its slopes, so that cutting a share costs nothing. */
 export const cutsShares = ({ knots, rounding }: Formula): boolean =>
   rounding === 'down' &&

@@ -6,7 +6,9 @@ import type { BacktestResult } from '../backtest/run.ts'
 import type { Study } from '../backtest/study.ts'
 import type { Design } from '../design/design.ts'
 import { type DesignPhase, phaseIndex } from '../design/phase.ts'
-import { COMBINE, cutsShares, lostUnit, roundAmount, shownDecimals } from './amount.ts'
+import { isLongTable } from '../sheet/long-table.ts'
+import { MOST_DECIMALS } from '../terms/formula.ts'
+import { COMBINE, cutsShares, lostUnit, percentUp, roundAmount, shownDecimals } from './amount.ts'
 import { type Book, decimalFormat, formula, NOTE, withUnit } from './book.ts'
 import { PERCENT } from './curve.ts'
 import { type PhaseSeason, writePhase } from './phase.ts'
@@ -53,9 +55,10 @@ function writePayouts(
   )
   const { unit } = phaseIndex(design, phase)
   const { table, written } = writePhase(book, { number: n + 1, title, unit, formula: rule, seasons })
-  const cuts = cutsShares(rule)
-    ? table.column(moneyHeading(design, 'Lost by rounding', 'A share such as 1/3 is cut after 18 decimals'))
-    : null
+  const cuts =
+    !isLongTable(rule) && cutsShares(rule)
+      ? table.column(moneyHeading(design, 'Lost by rounding', 'A share such as 1/3 is cut after 18 decimals'))
+      : null
   const payouts = table.column(moneyHeading(design, 'Payout', `rounded ${rule.rounding}`))
   const ours = table.column(moneyHeading(design, 'Payout by Nexus'))
   const years = written.map(({ share, isFixed, note }, row) => {
@@ -65,7 +68,8 @@ function writePayouts(
     table.column(NOTE).set(row, note)
     if (share === null || isFixed) return { address: payouts.set(row, our, { mark: 'constant' }), isFixed, note }
     const lost = cuts ? `-${cuts.set(row, formula(lostUnit(share, limitCell, limit)))}` : ''
-    const amount = roundAmount(`${limitCell}*${share}`, limit, rule.rounding)
+    const sold = isLongTable(rule) ? `${percentUp(share, MOST_DECIMALS)}/100` : share
+    const amount = roundAmount(`${limitCell}*${sold}`, limit, rule.rounding)
     return { address: payouts.set(row, formula(amount + lost)), isFixed, note }
   })
   return { title, years }

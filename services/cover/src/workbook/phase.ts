@@ -1,6 +1,7 @@
 /** The sheets of one index: its data and steps, and a row for each season that ends with the share of the limit. */
 import { listNodes } from '../../../../oracles/models/expression/syntax.ts'
 import { type Formula, payoutAt } from '../terms/formula.ts'
+import { percentUp } from './amount.ts'
 import { type Book, decimalFormat, formula, type Table, withUnit } from './book.ts'
 import { PERCENT, WAD_DECIMALS, writeCurve } from './curve.ts'
 import { cellAt, type Frame, openFrame, rangeOf, type Scope } from './frame.ts'
@@ -64,7 +65,7 @@ function requireData(frames: readonly Frame[], index: string): string {
   return count === 0 ? index : `IF(COUNT(${inputs.map(cells => rangeOf(cells)).join()})<${count},NA(),${index})`
 }
 
-/** A long table is the index's last step. Its share, in per cent and rounded up, goes into the contract's formula. */
+/** A long table is the index's last step. The contract's formula follows it. */
 function openShares({ book, rule, title }: Scope, { formula: { knots, xDecimals }, unit }: Phase, table: Table) {
   const byTable = rule.table && writeCurve(book, { ...rule.table, of: title, knots: rule.table.payout.knots })
   const byFormula = writeCurve(book, {
@@ -75,7 +76,7 @@ function openShares({ book, rule, title }: Scope, { formula: { knots, xDecimals 
   })
   return (row: number, index: string): string => {
     if (!byTable) return byFormula(table, row, index, SHARE)
-    const percent = `ROUNDUP(ROUND(100*${byTable(table, row, index, 'Share by the table')},12),${xDecimals})`
+    const percent = percentUp(byTable(table, row, index, 'Share by the table'), xDecimals)
     return byFormula(table, row, table.column('In per cent, rounded up').set(row, formula(percent)), SHARE)
   }
 }

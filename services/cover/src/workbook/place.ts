@@ -1,8 +1,9 @@
 /** Finds the one place of a back-test that a workbook shows, and reads its seasons again. */
 import { inputError } from '@nexus/kit/errors'
-import type { Params } from '@nexus/kit/observation'
 import { plainName } from '@nexus/kit/tables/dialect'
-import { countsMissingDays } from '../backtest/history/seasons.ts'
+import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
+import { splitSeasons } from '../backtest/history/by-model.ts'
+import { missingDaysParam } from '../backtest/history/seasons.ts'
 import { findSetting, stationTables } from '../backtest/history/station-tables.ts'
 import { tableBytes } from '../backtest/history/stations.ts'
 import type { Measured } from '../backtest/measured.ts'
@@ -14,6 +15,7 @@ import { sealed, toWindow } from '../sheet/rule.ts'
 import { readModelRun } from './from-model.ts'
 import { readTrace } from './from-trace.ts'
 import type { PhaseSeason } from './phase.ts'
+import type { Reading } from './reading.ts'
 
 const MAX_NAMES = 5
 
@@ -54,24 +56,34 @@ export async function reopenStudy(study: Study, { design, station }: Report): Pr
   }
 }
 
-/** @param phase from 0 */
-export async function listSeasons({ catalogue }: Study, measured: Measured, phase: number): Promise<PhaseSeason[]> {
-  const { cover, dataset, facts, trace } = measured
+type PastSeason = Measured['cover']['phases'][number]['seasons'][number]
+
+async function openModel({ catalogue }: Study, { cover, dataset: history, facts }: Measured, phase: number) {
   const { code, design } = facts
   const model = catalogue.model(code.model.id, code.model.version)
   const runner = await model.load()
-  const readParams = (): Params =>
-    model.normaliseParams({
-      ...code.params,
-      ...design.phases[phase]?.params,
-      ...(countsMissingDays(model) && design.maxMissingDays > 0 && { maxMissingDays: design.maxMissingDays }),
-    })
+  const params = model.normaliseParams({
+    ...code.params,
+    ...design.phases[phase]?.params,
+    ...missingDaysParam(model, design.maxMissingDays),
+  })
+  // A later phase can begin in the year after that of its cover.
+  const ownYear = ({ first }: PastSeason) => civilFromDays(first).year
+  const seasons = (cover.phases[phase]?.seasons ?? []).map(season => ({ ...season, year: ownYear(season) }))
+  const dataOf = splitSeasons(history, seasons, model, params)
+  return (season: PastSeason): Reading => {
+    const [dataset, window] = [dataOf(ownYear(season)), toWindow(season)]
+    const result = sealed(() => runner.run(dataset, params, window))
+    return { ...readModelRun({ model: model.id, params, dataset, window, result }), measured: season.x }
+  }
+}
+
+/** @param phase from 0 */
+export async function listSeasons(study: Study, measured: Measured, phase: number): Promise<PhaseSeason[]> {
+  const { cover, trace } = measured
+  const read = trace ? ({ year }: PastSeason) => readTrace(trace(phase, year)) : await openModel(study, measured, phase)
   return (cover.phases[phase]?.seasons ?? []).map(season => {
     const { year, x, reason } = season
-    const about = { label: year, x, ...(x === null && { note: capitalise(reason) }) }
-    if (trace) return { ...readTrace(trace(phase, year)), ...about }
-    const [params, window] = [readParams(), toWindow(season)]
-    const result = sealed(() => runner.run(dataset, params, window))
-    return { ...readModelRun({ model: model.id, params, dataset, window, result }), measured: x, ...about }
+    return { ...read(season), label: year, x, ...(x === null && { note: capitalise(reason) }) }
   })
 }

@@ -1,6 +1,6 @@
 import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
 import { reasonsOf } from '@nexus/evidence/packs/waiting'
-import type { Dataset, Observation } from '@nexus/kit/observation'
+import type { Dataset, Observation, Params } from '@nexus/kit/observation'
 import { civilFromDays, SECONDS_PER_DAY } from '../../../../../oracles/shared/calendar.ts'
 import type { SeasonDays } from '../season.ts'
 import type { SeasonIndex } from '../season-total.ts'
@@ -18,22 +18,10 @@ export async function indexByModel(
 ): Promise<(season: SeasonDays) => SeasonIndex> {
   const runner = await model.load()
   const normalised = model.normaliseParams(params)
-  const byYear = new Map(seasons.map(season => [season.year, { season, observations: [] as Observation[] }]))
-  for (const observation of dataset.observations) {
-    const day = observationDay(observation.time)
-    const { year } = civilFromDays(day)
-    // a season that crosses New Year began in the year before
-    const found = [year, year - 1].map(one => byYear.get(one)).find(one => one && holds(one.season, day))
-    found?.observations.push(observation)
-  }
+  const dataOf = splitSeasons(dataset, seasons, model, normalised)
   return ({ year, first, end }) => {
-    // an index that compares with other years needs these too
-    const observations =
-      normalised['normal'] === undefined && model.id !== 'spi'
-        ? (byYear.get(year)?.observations ?? [])
-        : dataset.observations
     const window = { from: first * SECONDS_PER_DAY, to: end * SECONDS_PER_DAY }
-    const result = runner.run({ ...dataset, observations }, normalised, window)
+    const result = runner.run(dataOf(year), normalised, window)
     const { index, quality } = result
     return {
       x: index.scaled === null ? null : BigInt(index.scaled),
@@ -42,6 +30,26 @@ export async function indexByModel(
       reason: index.scaled === null ? [...reasonsOf(result), ...quality.flags.map(words)].join('; ') : '',
     }
   }
+}
+
+/** @returns the data that a model gets for the season of a year */
+export function splitSeasons(
+  dataset: Dataset,
+  seasons: readonly SeasonDays[],
+  model: CatalogueModel,
+  params: Params,
+): (year: number) => Dataset {
+  // an index that compares with other years needs these too
+  if (params['normal'] !== undefined || model.id === 'spi') return () => dataset
+  const byYear = new Map(seasons.map(season => [season.year, { season, observations: [] as Observation[] }]))
+  for (const observation of dataset.observations) {
+    const day = observationDay(observation.time)
+    const { year } = civilFromDays(day)
+    // a season that crosses New Year began in the year before
+    const found = [year, year - 1].map(one => byYear.get(one)).find(one => one && holds(one.season, day))
+    found?.observations.push(observation)
+  }
+  return year => ({ ...dataset, observations: byYear.get(year)?.observations ?? [] })
 }
 
 const holds = ({ first, end }: SeasonDays, day: number): boolean => first <= day && day < end

@@ -214,7 +214,7 @@ function daysCovered(dataset: Dataset): [from: number, end: number] {
 export const countsMissingDays = ({ paramSchema }: CatalogueModel): boolean =>
   Object.hasOwn(paramSchema.properties ?? {}, 'maxMissingDays')
 
-const missingDaysParam = (model: CatalogueModel, maxMissingDays: number) =>
+export const missingDaysParam = (model: CatalogueModel, maxMissingDays: number) =>
   maxMissingDays > 0 && countsMissingDays(model) ? { maxMissingDays } : {}
 
 function refusing<T>(work: () => T): T {
