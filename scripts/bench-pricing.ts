@@ -1,40 +1,27 @@
-/** Prints the table of docs/explanation/pricing.md. Its optional argument is a CSV file with region, year and the rain of twelve months. */
-import { readFileSync } from 'node:fs'
-import { type Mode, tryRegions, trySeeded } from '../test/support/pricing-trial.ts'
+/** Prints the table on seeded weather of docs/explanation/pricing.md. Its optional argument is another seed. */
+import { type Trial, trySeeded } from '../test/support/pricing-trial.ts'
 
-function print(name: string, mode: Mode, { burn, technical }: ReturnType<typeof trySeeded>): void {
-  const points = (share: number) => (100 * share).toFixed(2)
-  const cells = [
-    name,
-    mode,
-    `${points(technical.error)} / ${points(burn.error)}`,
-    `${points(technical.bias)} ± ${points(technical.biasError)} / ${points(burn.bias)}`,
-    `${technical.lossRatio.toFixed(2)} / ${burn.lossRatio.toFixed(2)}`,
-  ]
-  console.log(`| ${cells.join(' | ')} |`)
-}
+const seed = Number(process.argv[2] ?? 2)
+const trials: Pick<Trial, 'cover' | 'perDecade' | 'losesDays' | 'years'>[] = [
+  ...[0, -0.03, -0.08, 0.05].map(perDecade => ({ cover: 'drought', perDecade }) as const),
+  ...[0, -0.08].map(perDecade => ({ cover: 'dry spell', perDecade }) as const),
+  ...[0, 0.05].map(perDecade => ({ cover: 'downpour', perDecade }) as const),
+  ...[0, 0.15, 0.4].map(perDecade => ({ cover: 'heat', perDecade }) as const),
+  { cover: 'heat in whole degrees', perDecade: 0.4 },
+  ...(['drought', 'dry spell', 'heat'] as const).map(cover => ({ cover, perDecade: 0, losesDays: true })),
+  { cover: 'drought', perDecade: 0, years: 20 },
+]
 
-/** June to September, of the regions that have every year. */
-function readMonsoons(file: string) {
-  const regions = new Map<string, Map<number, number>>()
-  for (const line of readFileSync(file, 'utf8').trim().split('\n').slice(1)) {
-    const [region = '', year, ...months] = line.split(',')
-    const total = months.slice(5, 9).reduce((sum, rain) => sum + Number.parseFloat(rain), 0)
-    if (!Number.isNaN(total)) regions.set(region, (regions.get(region) ?? new Map()).set(Number(year), total))
-  }
-  const longest = Math.max(...[...regions.values()].map(({ size }) => size))
-  return [...regions.values()].filter(({ size }) => size === longest)
+let maxError = 0
+for (const trial of trials) {
+  const { cover, perDecade, losesDays, years } = trial
+  const alone = await trySeeded({ ...trial, places: 1, runs: 600, seed })
+  const together = await trySeeded({ ...trial, places: 6, runs: 200, seed })
+  const name = `${cover}${losesDays ? ', 5 % of days lost' : ''}${years ? `, ${years} years` : ''}`
+  const trend = `${perDecade > 0 ? '+' : ''}${cover.startsWith('heat') ? `${perDecade} °C` : `${100 * perDecade} %`}`
+  const scores = [alone.burn, alone.technical, together.technical]
+  const cells = scores.map(({ ratio, error }) => `${ratio.toFixed(2)} (${error.toFixed(2)})`)
+  maxError = Math.max(maxError, ...scores.map(({ ratioError }) => ratioError))
+  console.log(`| ${[name, perDecade === 0 ? 'none' : trend, ...cells].join(' | ')} |`)
 }
-
-const [file] = process.argv.slice(2)
-const regions = file === undefined ? [] : readMonsoons(file)
-for (const mode of ['together', 'together, detrend', 'alone'] as const) {
-  for (const percentPerDecade of [0, -3, -8, 5]) {
-    const name = `seeded, ${percentPerDecade === 0 ? 'no trend' : `${percentPerDecade} % a decade`}`
-    print(name, mode, trySeeded({ regions: 150, percentPerDecade, mode, seed: 2 }))
-  }
-  for (const maxYears of file === undefined ? [] : [30, Infinity]) {
-    const name = `${regions.length} real regions, ${maxYears === 30 ? 'last 30' : 'all earlier'} years`
-    print(name, mode, tryRegions(regions, { maxYears, mode }))
-  }
-}
+console.log(`The standard error of a mean is at most ${maxError.toFixed(2)}`)

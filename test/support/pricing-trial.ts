@@ -1,71 +1,10 @@
-/** Prices each year from the years before it, with the product's own statistics, and scores that beside the burning cost. */
-
-import { parsePays } from '../../services/cover/src/backtest/pays.ts'
-import { estimateLosses } from '../../services/cover/src/pricing/expected-loss.ts'
-import { clamp, mean, type Yearly } from '../../services/cover/src/pricing/statistics.ts'
-import { fitTrends, moveValue } from '../../services/cover/src/pricing/trend.ts'
-import { weighYears } from '../../services/cover/src/pricing/weights.ts'
-
-/** A drought cover on a season's total, in whole mm. */
-interface Cover {
-  past: Yearly
-  trigger: number
-  exit: number
-}
-
-const pay = ({ trigger, exit }: Cover, rain: number) => clamp((trigger - rain) / (trigger - exit), 0, 1)
-const mapValues = (values: Yearly, to: (value: number, year: number) => number): Yearly =>
-  new Map([...values].map(([year, value]) => [year, to(value, year)]))
-
-export type Mode = 'together' | 'together, detrend' | 'alone'
-
-function priceTotals(covers: readonly Cover[], year: number, isForced = false): number[] {
-  const levels = covers.map(({ past }) => ({ kind: 'ratio', isTemperature: false, levels: past }) as const)
-  const trends = fitTrends(levels, year, isForced)
-  const risks = covers.map((cover, n) => {
-    const trend = trends[n]
-    const indexes = mapValues(cover.past, (rain, at) => Math.round(10 * (trend ? moveValue(trend, at, rain) : rain)))
-    const formula = parsePays(`${cover.trigger}: 0 %, ${cover.exit}: 100 %`, { unit: 'mm', decimals: 1 })
-    const payouts = mapValues(indexes, tenths => pay(cover, tenths / 10))
-    return {
-      payouts,
-      ...weighYears(payouts, {}, true),
-      combination: 'sum',
-      phases: [{ formula, shareOfLimit: 1, indexes }],
-    } as const
-  })
-  return estimateLosses(risks, {}).map(({ expectedLoss }) => expectedLoss)
-}
-
-type Case = Record<'truth' | 'burn' | 'technical', number>
-
-function compare(covers: readonly (Cover & { truth: number })[], year: number, mode: Mode): Case[] {
-  const prices =
-    mode === 'alone'
-      ? covers.flatMap(cover => priceTotals([cover], year))
-      : priceTotals(covers, year, mode !== 'together')
-  return covers.map((cover, n) => ({
-    truth: cover.truth,
-    burn: mean([...cover.past.values()].map(rain => pay(cover, rain))),
-    technical: prices[n] ?? Number.NaN,
-  }))
-}
-
-/** @param batches independent of each other, which gives the standard error of the bias */
-function score(batches: readonly Case[][]) {
-  const cases = batches.flat()
-  const judge = (method: 'burn' | 'technical') => {
-    const biases = batches.map(batch => mean(batch.map(one => one[method] - one.truth)))
-    const bias = mean(biases)
-    return {
-      error: Math.sqrt(mean(cases.map(one => (one[method] - one.truth) ** 2))),
-      bias,
-      biasError: Math.sqrt(mean(biases.map(one => (one - bias) ** 2)) / (biases.length - 1)),
-      lossRatio: mean(cases.map(one => one.truth)) / mean(cases.map(one => one[method])),
-    }
-  }
-  return { burn: judge('burn'), technical: judge('technical') }
-}
+/** Prices seeded daily weather by the product's method, and compares that with the true expected loss. */
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { type Basis, planRegion, priceRegion } from '../../services/cover/src/pricing/method.ts'
+import { measurePlans, summarisePhase } from '../../services/cover/src/pricing/phase-past.ts'
+import { clamp, mean, sum, variance } from '../../services/cover/src/pricing/statistics.ts'
+import type { PhaseWeather } from '../../services/cover/src/pricing/weather.ts'
+import { readWritten } from '../../services/cover/src/sheet/fit-history.ts'
 
 export function seededNormal(seed: number): () => number {
   let state = seed
@@ -78,42 +17,123 @@ export function seededNormal(seed: number): () => number {
   return () => Math.sqrt(-2 * Math.log(uniform())) * Math.cos(2 * Math.PI * uniform())
 }
 
-const YEARS = 40
-const CORRELATION = 0.3
+const DAYS = 60
 
-/** Regions of 20 stations with one rule. Rain is log-normal, and each station has its own median, spread and trend. */
-export function trySeeded(options: { regions: number; percentPerDecade: number; mode: Mode; seed: number }) {
-  const normal = seededNormal(options.seed)
-  const regions = Array.from({ length: options.regions }, () => {
-    const weather = Array.from({ length: YEARS }, normal)
-    const covers = Array.from({ length: 20 }, () => {
-      const median = 500 * Math.exp(0.06 * normal())
-      const spread = 0.22 * Math.exp(0.15 * normal())
-      const slope = (options.percentPerDecade / 1000) * (1 + 0.2 * normal())
-      const rain = (year: number, z: number) => median * Math.exp(slope * (year - YEARS) + spread * z)
-      const local = (shared: number) => Math.sqrt(CORRELATION) * shared + Math.sqrt(1 - CORRELATION) * normal()
-      const cover = { past: new Map(weather.map((z, year) => [year, rain(year, local(z))])), trigger: 415, exit: 350 }
-      let truth = 0
-      for (let z = -6; z < 6; z += 0.02)
-        truth += (pay(cover, rain(YEARS, z)) * Math.exp(-(z ** 2) / 2) * 0.02) / Math.sqrt(2 * Math.PI)
-      return { ...cover, truth }
-    })
-    return compare(covers, YEARS, options.mode)
+/** @param wetness the logarithm of a factor, of which half makes rain heavier and half more frequent */
+export function drawRain(normal: () => number, wetness: number): Float64Array {
+  let front = normal()
+  return new Float64Array(DAYS).map(() => {
+    front = 0.5 * front + 0.866 * normal()
+    return front + wetness / 2 < 0.25 ? 0 : Math.round(80 * Math.exp(wetness / 2 + 0.7 * normal())) / 10
   })
-  return score(regions)
 }
 
-/** Each region's cover starts at the 1-in-5 year of its first 30, and is complete at the 1-in-20. The truth is what each later year paid. */
-export function tryRegions(regions: readonly Yearly[], options: { maxYears: number; mode: Mode }) {
-  const years = [...(regions[0]?.keys() ?? [])].slice(30)
-  const batches = years.map(year => {
-    const covers = regions.map(totals => {
-      const driest = [...totals.values()].slice(0, 30).sort((a, b) => a - b)
-      const past = new Map([...totals].filter(([at]) => at < year && at >= year - options.maxYears))
-      const cover = { past, trigger: Math.ceil(driest[5] ?? 0), exit: Math.floor(driest[1] ?? 0) }
-      return { ...cover, truth: pay(cover, totals.get(year) ?? Number.NaN) }
-    })
-    return compare(covers, year, options.mode)
+/** In °C, read to a tenth. Hot days follow each other. */
+export function drawHeat(normal: () => number, warming: number): Float64Array {
+  let front = normal()
+  return new Float64Array(DAYS).map(() => {
+    front = 0.6 * front + 0.8 * normal()
+    return Math.round(10 * (32 + warming + 2.5 * front)) / 10
   })
-  return score(batches)
+}
+
+function longestDrySpell(days: Float64Array): number {
+  let [run, longest] = [0, 0]
+  for (const mm of days) {
+    run = mm < 1 ? run + 1 : 0
+    longest = Math.max(longest, run)
+  }
+  return longest
+}
+
+/** `spread` is how much years differ, beyond the chance of their days. */
+const RAIN = { unit: 'mm', draw: drawRain, spread: 0.15 }
+const HEAT = { unit: '°C', draw: drawHeat, spread: 0.7 }
+const countHot = (days: Float64Array) => days.filter(degrees => degrees >= 35).length
+
+/** Each begins to pay about once in 5 years, and pays all once in 20. */
+const COVERS = {
+  drought: { ...RAIN, index: sum, trigger: 185, exit: 135 },
+  'dry spell': { ...RAIN, index: longestDrySpell, trigger: 13, exit: 19 },
+  downpour: { ...RAIN, index: (days: Float64Array) => Math.max(...days), trigger: 42, exit: 60 },
+  heat: { ...HEAT, index: countHot, trigger: 12, exit: 18 },
+  'heat in whole degrees': {
+    ...HEAT,
+    draw: (normal: () => number, warming: number) => drawHeat(normal, warming).map(Math.floor),
+    index: countHot,
+    trigger: 12,
+    exit: 18,
+  },
+}
+
+export interface Trial {
+  cover: keyof typeof COVERS
+  /** In °C, or as the logarithm of a factor on rain. */
+  perDecade: number
+  places: number
+  /** Independent histories. */
+  runs: number
+  seed: number
+  years?: number
+  /** One day in 20 is lost. */
+  losesDays?: boolean
+}
+
+const TRUE_SEASONS = 20_000
+const truths = new Map<string, number>()
+
+/** Prices and burning costs as multiples of the truth: their mean, its standard error, and the root mean square error of a single one. */
+export async function trySeeded({ cover, perDecade, places, runs, seed, years: count = 40, losesDays }: Trial) {
+  const { unit, draw, spread, index, trigger, exit } = COVERS[cover]
+  const pay = (days: Float64Array) => clamp((index(days) - trigger) / (exit - trigger), 0, 1)
+  // In a region, the places have three climates.
+  const climates = Array.from({ length: places }, (_, n) => (((n + 1) % 3) - 1) * 0.5 * spread)
+  const truth = climates.map(climate => {
+    const [key, normal] = [`${cover} ${climate}`, seededNormal(1_000)]
+    const season = () => pay(draw(normal, climate + spread * normal()))
+    truths.set(key, truths.get(key) ?? mean(Array.from({ length: TRUE_SEASONS }, season)))
+    return Number(truths.get(key))
+  })
+  const written = {
+    name: cover,
+    station: 'seeded',
+    season: '06-01..07-30',
+    limit: '100 USD',
+    pays: `${trigger}: 0 %, ${exit}: 100 %`,
+  }
+  const design = readWritten(loadCatalogue(), written)
+  const years = Array.from({ length: count }, (_, n) => 2030 - count + n)
+  const basis: Basis = { year: 2030, before: null, detrend: undefined, kind: undefined, shifts: [], settings: {} }
+  const [normal, luck] = [seededNormal(seed), seededNormal(-seed)]
+  const lose = (days: Float64Array) => (losesDays ? days.map(value => (luck() > 1.645 ? Number.NaN : value)) : days)
+  const toWeather = (seasons: Float64Array[]): PhaseWeather => ({
+    years,
+    tracks: [{ name: '', unit, bounds: { min: 0, max: Infinity }, seasons: seasons.map(lose) }],
+    canFill: true,
+    canMove: true,
+    hasEvents: false,
+    measure: async ([track]) =>
+      (track?.seasons ?? []).map(days => Math.round(10 * index(days.map(x => Math.round(1e4 * x) / 1e4)))),
+  })
+  const [technical, burn]: [number[][], number[][]] = [[], []]
+  for (let run = 0; run < runs; run++) {
+    const shared = years.map(year => (perDecade * (year - basis.year)) / 10 + spread * normal())
+    const seasons = climates.map(climate => shared.map(anomaly => draw(normal, climate + anomaly)))
+    const region = await Promise.all(
+      seasons.map(toWeather).map(async weather => ({ design, weather, phases: [await summarisePhase(weather)] })),
+    )
+    const plans = planRegion(region, basis)
+    const measured = region.map(async (place, n) => {
+      const [moved = []] = await measurePlans([place.weather], plans.slice(n, n + 1))
+      return { ...place, moves: plans[n]?.moves ?? [], moved }
+    })
+    technical.push(priceRegion(await Promise.all(measured), basis).map(one => Number(one?.estimate.expectedLoss)))
+    burn.push(seasons.map(own => mean(own.map(pay))))
+  }
+  const score = (prices: number[][]) => ({
+    ratio: mean(prices.flat()) / mean(truth),
+    ratioError: Math.sqrt(variance(prices.map(mean)) / runs) / mean(truth),
+    error: Math.sqrt(mean(prices.flatMap(run => run.map((price, n) => (price - Number(truth[n])) ** 2)))) / mean(truth),
+  })
+  return { truth: mean(truth), technical: score(technical), burn: score(burn) }
 }

@@ -26,7 +26,7 @@ export async function backtestHistory(study: Study): Promise<Report> {
   // A technical price needs all places, so `priceReports` sets it afterwards.
   if (design.written.pricing) {
     const { cover: counted, found } = await backtestForPrice(study, measured)
-    return { ...found, ...about, unadjusted: null, premium: null, fittedLoss: secondOpinion(counted) }
+    return { ...found, ...about, unadjusted: null, premium: null, fittedLoss: counted && secondOpinion(counted) }
   }
   const asItWas = backtest(cover)
   const { detrend: isDetrended = false, climateChange } = design.written

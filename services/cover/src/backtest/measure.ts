@@ -2,6 +2,7 @@ import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import { inputError } from '@nexus/kit/errors'
 import { designVersions } from '../design/versions.ts'
+import { readModelWeather } from '../pricing/model-weather.ts'
 import { measureSheet } from '../sheet/measure.ts'
 import { isSimpleModel } from '../sheet/simple-models.ts'
 import { codeWarnings, skipsMissingDays } from './earlier-code.ts'
@@ -69,6 +70,8 @@ export async function measureHistory(study: Study): Promise<Measured> {
       const data = { ...history, dataset: transform(history.dataset) }
       return (await complete(data, await indexPhases(data, asIndexed, design.maxMissingDays))).cover
     },
+    weather: () =>
+      asIndexed.map((phase, n) => readModelWeather(history, design, phase, cover.phases[n]?.seasons ?? [])),
     facts: {
       design,
       understood: history.understood,

@@ -1,5 +1,6 @@
 import type { Dataset } from '@nexus/kit/observation'
 import type { Trace } from '../../../../oracles/models/expression/trace.ts'
+import type { PhaseWeather } from '../pricing/weather.ts'
 import type { BacktestInput } from './backtest.ts'
 import type { Report } from './report.ts'
 
@@ -11,6 +12,8 @@ export interface Measured {
   dataset: Dataset
   /** The indexes of a changed history, such as a detrended one, by the same code. The fallback's history stays as it is. */
   replay(transform: (dataset: Dataset) => Dataset): Promise<BacktestInput>
+  /** Of each phase, for a technical price. */
+  weather(): PhaseWeather[]
   facts: Pick<
     Report,
     | 'design'

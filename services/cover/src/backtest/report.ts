@@ -6,9 +6,12 @@ import type { Params } from '@nexus/kit/observation'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
 import type { Design, DesignPhase } from '../design/design.ts'
 import { phaseIndex } from '../design/phase.ts'
+import type { PhasePast, PlannedIndexes } from '../pricing/phase-past.ts'
+import type { ReplayedYear } from '../pricing/replay.ts'
 import type { Risk } from '../pricing/simulate.ts'
 import type { TechnicalPrice } from '../pricing/technical-price.ts'
 import type { VariableSummary } from '../pricing/variables.ts'
+import type { PhaseWeather } from '../pricing/weather.ts'
 import type { GapResult, Reader } from '../sheet/schema.ts'
 import type { WorkedYear } from '../sheet/worked-year.ts'
 import { WAD } from '../terms/formula.ts'
@@ -72,7 +75,12 @@ export interface Report extends Backtest {
   price?: TechnicalPrice
   /** The inputs of that price. */
   variables?: readonly VariableSummary[]
+  past?: readonly PhasePast[]
+  weather?: readonly PhaseWeather[]
+  planned?: PlannedIndexes
   risk?: Risk
+  /** Past years at the price that each would have had. A large design replays only some places. */
+  replayed?: readonly ReplayedYear[]
 }
 
 /** The effect of a design's fallback on its past. */

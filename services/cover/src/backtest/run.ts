@@ -2,7 +2,7 @@ import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { narrowGrid, withGrid } from '../design/grid.ts'
-import { placeKey } from '../pricing/moves.ts'
+import { placeKey } from '../pricing/place.ts'
 import { priceReports } from '../pricing/price.ts'
 import { withCertainPayouts } from '../sheet/certain-payouts.ts'
 import { backtestHistory } from './backtest-history.ts'
@@ -45,7 +45,7 @@ export async function requireSinglePlace(study: Study): Promise<Report> {
 
 /** Null if there are many: places in the design, or stations in the file of which none was chosen. */
 export async function backtestSinglePlace(study: Study): Promise<Report | null> {
-  const report = await runSinglePlace(study)
+  const report = await runSinglePlace({ ...study, keepsWeather: true })
   await priceReports(study, [report], async moved => [await runSinglePlace(moved)])
   return report
 }
@@ -110,7 +110,12 @@ function requireEffect(report: Report, others: readonly Report[] = []): Report {
 export async function backtestPlaces(study: Study, onPlace: OnPlace): Promise<Place[]> {
   const places = await runPlaces(study, onPlace)
   const toReports = (all: readonly Place[]) => all.map(({ report }) => report)
-  await priceReports(study, toReports(places), async moved => toReports(await runPlaces(moved, onPlace)))
+  await priceReports(
+    study,
+    toReports(places),
+    async moved => toReports(await runPlaces(moved, onPlace)),
+    places.map(({ coordinates }) => coordinates),
+  )
   return places
 }
 
@@ -146,7 +151,7 @@ async function backtestEachPlace(given: Study, onPlace: OnPlace): Promise<Place[
   const places =
     all.length >= MIN_PARALLEL_PLACES && study.host.backtestInParallel
       ? await study.host.backtestInParallel(study, all, onPlace)
-      : await oneByOne(study, all, onPlace)
+      : await oneByOne({ ...study, keepsWeather: all.length < MIN_PARALLEL_PLACES }, all, onPlace)
   const [first, ...others] = places.flatMap(({ report }) => report ?? [])
   if (first) requireEffect(first, others)
   const written = Array.isArray(design.written.places) ? design.written.places : []
@@ -171,7 +176,8 @@ const MIN_PARALLEL_PLACES = 24
 export async function backtestPlace(study: Omit<Study, 'bytes'>, { place, table }: PlaceInput): Promise<Place> {
   const { design, file } = study
   const { name, station, phases, limit } = place
-  if (study.moves && !study.moves.has(placeKey({ design: place, station: table?.name ?? null })))
+  const asked = study.plans ?? study.moves
+  if (asked && !asked.has(placeKey({ design: place, station: table?.name ?? null })))
     return { name, report: null, problem: 'nothing moves here, so the first run stands' }
   try {
     if (design.station !== null && table === null) throw noStation(file, station)

@@ -3,7 +3,8 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { requireIntact } from '@nexus/kit/tables/archive'
 import type { Design, DesignPlace } from '../design/design.ts'
-import type { Move } from '../pricing/variables.ts'
+import type { Plan } from '../pricing/phase-past.ts'
+import type { Move } from '../pricing/v1/move-dataset.ts'
 import type { StationTable } from './history/stations.ts'
 import type { Losses } from './losses.ts'
 import type { Memo } from './memo.ts'
@@ -38,7 +39,12 @@ export interface Study extends History {
   memo?: Memo
   /** For a technical price: so many days before the season, sales end. */
   waitingDays?: number
-  /** For its second run: how the variables of each place move. */
+  /** The places are few, so each keeps its weather for the price. */
+  keepsWeather?: boolean
+  /** For the second run over many places: what the price asks of each. */
+  plans?: ReadonlyMap<string, readonly Plan[]>
+  /** Only to repeat a certificate of the first method, and for its second run. */
+  pricingMethod?: 1
   moves?: ReadonlyMap<string, readonly Move[]>
 }
 

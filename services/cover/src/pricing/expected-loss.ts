@@ -1,25 +1,16 @@
-/** From the past of each place to its expected loss. All losses are shares of the place's limit. */
+/** From the past of one place to its expected loss. All losses are shares of its limit. */
 import type { PricingSettings } from './settings.ts'
-import { createSimulator, pairYears, type Risk } from './simulate.ts'
-import {
-  clamp,
-  MIN_PLACES,
-  mean,
-  meanByYear,
-  returnLevel,
-  sum,
-  variance,
-  weightedMean,
-  type Yearly,
-} from './statistics.ts'
+import { createPayer, createSimulator, pairYears, type Risk, type RiskPhase } from './simulate.ts'
+import { clamp, returnLevel, sum, type Weighted, weightedMean, type Yearly } from './statistics.ts'
+import { weighYears } from './weights.ts'
 
 export interface LossEstimate {
-  /** The mean of the weighted past years, and of the simulated ones. */
+  /** The mean of the weighted past years, and of those simulated from the place's own weather. */
   weighted: number
   simulated: number
   /** 0 if the index allows no simulation. */
   simulatedYears: number
-  /** The weight of the place's own years. The rest goes to the years of all places. */
+  /** The weight of the place's own years. The rest goes to the weather of its region. */
   credibility: number
   expectedLoss: number
   standardError: number
@@ -27,57 +18,61 @@ export interface LossEstimate {
   oneIn200: number
 }
 
-export function estimateLosses(risks: readonly Risk[], settings: PricingSettings): LossEstimate[] {
-  const places = risks.map(risk => estimateAlone(risk, settings))
-  const count = places.length
-  if (settings.neighbours === false || count < MIN_PLACES) return places.map(({ estimate }) => estimate)
-  const means = places.map(({ estimate }) => estimate.simulated)
-  const collective = weightedMean(places.map(({ estimate, years }) => ({ value: estimate.simulated, weight: years })))
-  // Bühlmann's two variances. A year that is bad everywhere says nothing about how places differ, so it is taken out first.
-  const common = meanByYear(risks.map(({ payouts }) => payouts))
-  const departures = risks.map(({ payouts }) => [...payouts].map(([year, value]) => value - (common.get(year) ?? 0)))
-  const within = (mean(departures.map(variance)) * count * (count - 3)) / (count - 1) ** 2
-  const between = Math.max(0, variance(means) - within * mean(places.map(({ years }) => 1 / years)))
-  const commonError = summarise(common, meanByYear(risks.map(({ weights }) => weights))).standardError
-  return places.map(({ estimate, years }) => {
-    const { simulated, standardError } = estimate
-    const gap = collective - simulated
-    const borrowed = within === 0 ? 0 : within / (within + years * between)
-    // A place that really differs moves by one standard error at most.
-    const credibility = 1 - Math.min(borrowed, standardError / Math.abs(gap))
-    return {
-      ...estimate,
-      credibility,
-      expectedLoss: clamp(simulated + (1 - credibility) * gap, 0, 1),
-      standardError: Math.sqrt(credibility * standardError ** 2 + (1 - credibility) * commonError ** 2),
-    }
-  })
+type Sample = Pick<Risk, 'phases' | 'combination' | 'weights'>
+
+export function simulateLosses(risk: Sample, settings: PricingSettings): Weighted[] {
+  const years = [...risk.weights.keys()]
+  const simulate = createSimulator(risk, settings)
+  const pay = simulate ?? createPayer(risk)
+  const pairs = simulate ? pairYears(years, settings.seed ?? 1) : years.map(year => ({ year, partner: year }))
+  return pairs.map(pair => ({ value: pay(pair), weight: risk.weights.get(pair.year) ?? 0 }))
 }
 
-function estimateAlone(risk: Risk, settings: PricingSettings): { estimate: LossEstimate; years: number } {
-  const { past, weighted, years, standardError } = summarise(risk.payouts, risk.weights)
-  const simulate = settings.simulate === false ? null : createSimulator(risk)
-  const losses = simulate
-    ? pairYears([...risk.payouts.keys()], settings.seed ?? 1).map(pair => ({
-        value: simulate(pair),
-        weight: risk.weights.get(pair.year) ?? 0,
-      }))
-    : past
-  const simulated = weightedMean(losses)
-  const estimate = {
-    weighted,
-    simulated,
-    simulatedYears: simulate ? losses.length : 0,
-    credibility: 1,
-    expectedLoss: simulated,
-    standardError,
+/**
+ * Phases are simulated together in the years that they share. Each must still cost what it costs alone, in all its years and with its own
+ * weights: otherwise a further phase with a short record could lower the price.
+ */
+function findExpectedLoss(risk: Risk, settings: PricingSettings): number {
+  const { phases, weights, halfLifeYears, combination } = risk
+  const together = weightedMean(simulateLosses(risk, settings))
+  if (phases.every(one => one.indexes.size === weights.size && (one.halfLifeYears ?? null) === halfLifeYears))
+    return together
+  const cost = (phase: RiskPhase, years: Yearly) =>
+    weightedMean(simulateLosses({ phases: [phase], combination, weights: years }, settings)) || 0
+  const alone = phases.map(one => cost(one, weighYears([...one.indexes.keys()], settings, one.halfLifeYears ?? null)))
+  const shared = sum(phases.map(one => cost(one, weights)))
+  if (combination === 'smallest') return shared === 0 ? 0 : Math.min((together * sum(alone)) / shared, ...alone)
+  return clamp(sum(alone) * (shared === 0 ? 1 : together / shared), Math.max(...alone), 1)
+}
+
+/** What a premium needs. */
+export const estimateLoss = (risk: Risk, settings: PricingSettings) => ({
+  expectedLoss: findExpectedLoss(risk, settings),
+  standardError: summarise(risk.payouts, risk.weights).standardError,
+})
+
+/** With the steps that led to the estimate, and the rare losses. */
+export function explainLoss(
+  risk: Risk,
+  estimate: ReturnType<typeof estimateLoss>,
+  settings: PricingSettings,
+): LossEstimate {
+  const { phases, payouts, weights } = risk
+  const losses = simulateLosses(risk, settings)
+  const borrowed = weightedMean(phases.map(one => ({ value: one.borrowed?.share ?? 0, weight: one.shareOfLimit })))
+  const alone = { ...risk, phases: phases.map(({ borrowed: _, ...phase }) => phase) }
+  return {
+    weighted: summarise(payouts, weights).weighted,
+    simulated: borrowed > 0 ? findExpectedLoss(alone, settings) : estimate.expectedLoss,
+    simulatedYears: losses.length > payouts.size ? losses.length : 0,
+    credibility: 1 - borrowed,
+    ...estimate,
     oneIn20: returnLevel(losses, 20),
     oneIn200: returnLevel(losses, 200),
   }
-  return { estimate, years }
 }
 
-function summarise(payouts: Yearly, weights: Yearly) {
+export function summarise(payouts: Yearly, weights: Yearly) {
   const past = [...payouts].map(([year, value]) => ({ value, weight: weights.get(year) ?? 0 }))
   const weighted = weightedMean(past)
   // Unequal weights are worth fewer years.

@@ -24,7 +24,7 @@ export function simulateTogether(exposures: readonly Exposure[]) {
       known.set(year, total)
     }
   const past = [...known].flatMap(([year, total]) => (2 * total.limit > limit ? year : [])).sort((a, b) => a - b)
-  const simulators = exposures.map(({ risk, settings }) => (settings.simulate === false ? null : createSimulator(risk)))
+  const simulators = exposures.map(({ risk, settings }) => createSimulator(risk, settings))
   const pairs = simulators.some(Boolean)
     ? pairYears(past, exposures[0]?.settings.seed ?? 1)
     : past.map(year => ({ year, partner: year }))

@@ -1,46 +1,89 @@
-/** Decides how each variable of each place moves to the climate of the cover's year. */
-import type { Report } from '../backtest/report.ts'
-import type { Design } from '../design/design.ts'
-import { combineShifts, isTemperatureUnit, parseShifts, requireEffect } from './shift.ts'
-import { fitTrends, type Levels } from './trend.ts'
-import type { Move } from './variables.ts'
+/** Moves the measurements of each phase to the climate of the cover's year. */
+import { combineShifts, isTemperatureUnit, type Shift } from './shift.ts'
+import { clamp, evenFraction, MIN_PLACES, type Yearly } from './statistics.ts'
+import { type Credit, fitTrends, type Levels, moveValue, type TrendLine } from './trend.ts'
+import type { Track } from './weather.ts'
 
-export const placeKey = ({ design, station }: { design: { name: string }; station?: string | null }): string =>
-  JSON.stringify([design.name, station ?? null])
+/** One variable on the days of one phase. */
+export interface PhaseVariable {
+  name: string
+  unit: string
+  hasNegatives: boolean
+  /** Its mean in each season. */
+  levels: Yearly
+}
+
+export interface PhaseMove {
+  name: string
+  unit: string
+  trend: TrendLine | null
+  /** Of the climate change, which follows the trend. */
+  factor: number
+  offset: number
+}
+
+export interface Climate {
+  year: number
+  /** Undefined: a trend counts as far as the data show it. */
+  detrend: boolean | undefined
+  kind: Levels['kind'] | undefined
+  shifts: readonly Shift[]
+}
 
 /** A level's zero is arbitrary, so a ratio of two levels means nothing. */
-const LEVEL_UNITS = ['m', 'cm', 'ft', 'hPa']
+export const LEVEL_UNITS = ['m', 'cm', 'ft', 'hPa']
 
-/** Such an index would move its own yardstick too. */
-const comparesYears = ({ code, design }: Report): boolean =>
-  ['spi', 'rain-of-normal'].includes(code.model.id) ||
-  [code.params, ...design.phases.map(({ params }) => params)].some(
-    params => Boolean(params['normal']) || /\b(years|spi)\s*\(/.test(`${params['expression']}`),
-  )
+/** For the same variable and phase at each place of a region. Null: it stays as it is. */
+export function planMoves(places: readonly PhaseVariable[], climate: Climate, credit?: Credit): (PhaseMove | null)[] {
+  const isTemperature = places.some(({ unit }) => isTemperatureUnit(unit))
+  const hasNoZero = isTemperature || places.some(({ hasNegatives }) => hasNegatives)
+  const isLevel = places.some(({ name, unit }) => name !== 'rain' && LEVEL_UNITS.includes(unit))
+  const kind = hasNoZero ? 'difference' : (climate.kind ?? (isLevel ? 'difference' : 'ratio'))
+  const all = places.map(({ levels }): Levels => ({ kind, isTemperature, levels }))
+  const regions = places.length < MIN_PLACES ? all.map(one => [one]) : [all]
+  const { year, detrend } = climate
+  const trends = detrend === false ? [] : regions.flatMap(region => fitTrends(region, year, detrend === true, credit))
+  return places.map(({ name, unit }, n) => {
+    const { factor, offset } = combineShifts(climate.shifts, { name, unit })
+    const trend = trends[n] ?? null
+    return trend === null && factor === 1 && offset === 0 ? null : { name, unit, trend, factor, offset }
+  })
+}
 
-/** By `placeKey`, for the places at which anything moves. @throws NexusError `bad-change` */
-export function planMoves({ written }: Design, reports: readonly Report[], year: number): Map<string, Move[]> {
-  const { detrend, climateChange, pricing = {} } = written
-  const shifts = climateChange === undefined ? [] : parseShifts(`${climateChange}`)
-  const all = reports
-    .filter(report => !comparesYears(report))
-    .flatMap(report => (report.variables ?? []).map(variable => ({ ...variable, key: placeKey(report) })))
-  requireEffect(shifts, all)
-  const moves = new Map<string, Move[]>()
-  for (const same of Map.groupBy(all, ({ name, unit }) => `${name} ${unit}`).values()) {
-    const isTemperature = same.some(({ unit }) => isTemperatureUnit(unit))
-    const hasNoZero = isTemperature || same.some(({ hasNegatives }) => hasNegatives)
-    const usual = same.some(({ unit }) => LEVEL_UNITS.includes(unit)) ? 'difference' : 'ratio'
-    const kind = hasNoZero ? 'difference' : (pricing.trend ?? usual)
-    const places = same.map(({ levels }): Levels => ({ kind, isTemperature, levels }))
-    const trends = detrend === false ? [] : fitTrends(places, year, detrend === true)
-    for (const [n, variable] of same.entries()) {
-      const { key, name, isAnnual, bounds } = variable
-      const { factor, offset } = combineShifts(shifts, variable)
-      const trend = trends[n] ?? null
-      if (trend === null && factor === 1 && offset === 0) continue
-      moves.set(key, [...(moves.get(key) ?? []), { name, isAnnual, bounds, trend, factor, offset }])
+export function moveTrack(track: Track, years: readonly number[], { trend, factor, offset }: PhaseMove): Track {
+  const { min, max } = track.bounds
+  const seasons = track.seasons.map((values, season) => {
+    const year = years[season] ?? 0
+    const move = (value: number) => (trend ? moveValue(trend, year, value) : value) * factor + offset
+    const [zero, slope] = [move(0), move(1) - move(0)]
+    const step = findResolution(values, track.unit)
+    const moved = new Float64Array(values.length)
+    for (let n = 0; n < values.length; n++) {
+      const value = values[n] ?? Number.NaN
+      const change = zero + (slope - 1) * value
+      // A station that reports whole degrees will do so next year. A move to 89.9 °F must not end every day of "90 °F or more".
+      const reported = step === 0 ? change : step * Math.floor(change / step + evenFraction(367 * year + n))
+      moved[n] = clamp(value + reported, min, max)
     }
-  }
-  return moves
+    return moved
+  })
+  return { ...track, seasons }
+}
+
+/** Whole and half units, and the whole degrees of the other scale. */
+const COARSE_STEPS = { degrees: [1.8, 1, 0.9, 5 / 9, 0.5], other: [1, 0.5] }
+/** Fewer different values can lie on a step by chance. */
+const MIN_VALUES = 5
+const resolutions = new WeakMap<Float64Array, number>()
+
+/** 0 unless the values are coarse. */
+function findResolution(values: Float64Array, unit: string): number {
+  let step = resolutions.get(values)
+  if (step !== undefined) return step
+  const known = [...new Set(values)].filter(value => !Number.isNaN(value))
+  const isWhole = (steps: number) => Math.abs(steps - Math.round(steps)) < 0.02
+  const steps = known.length < MIN_VALUES ? [] : COARSE_STEPS[isTemperatureUnit(unit) ? 'degrees' : 'other']
+  step = steps.find(one => known.every(value => isWhole((value - (known[0] ?? 0)) / one))) ?? 0
+  resolutions.set(values, step)
+  return step
 }

@@ -8,8 +8,12 @@ import type { YearResult } from '../backtest/year-result.ts'
 import { DEFAULT_WAITING_DAYS } from '../design/sale.ts'
 import { countsFrom } from '../sale/first-day.ts'
 import { compile, toWindow } from '../sheet/rule.ts'
-import { placeKey } from './moves.ts'
-import { moveDataset, type Series, splitSeries, summariseSeries } from './variables.ts'
+import { measurePlans, summarisePhase } from './phase-past.ts'
+import { moveDataset } from './v1/move-dataset.ts'
+import { EVENT_MODELS, type Series, splitSeries, summariseSeries } from './variables.ts'
+
+export const placeKey = ({ design, station }: { design: { name: string }; station?: string | null }): string =>
+  JSON.stringify([design.name, station ?? null])
 
 /** The back-test of one place, as a technical price needs it: first with a summary of its variables, then with these moved. */
 export async function backtestForPrice(study: Study, measured: Measured) {
@@ -19,13 +23,17 @@ export async function backtestForPrice(study: Study, measured: Measured) {
     const cover = await measured.replay(dataset => moveDataset(dataset, asItWas.years, moves))
     return { cover, found: backtest(cover) }
   }
+  const plans = study.plans?.get(placeKey(study))
+  if (plans) return { cover: null, found: { ...asItWas, planned: await measurePlans(measured.weather(), plans) } }
   const { waitingDays = DEFAULT_WAITING_DAYS, design } = study
   const fromYear = design.written.pricing?.fromYear ?? 0
   const counted = asItWas.years.filter(({ year, payout }) => payout !== null && year >= fromYear)
   const earlier = counted[0] ? daysCountedEarlier(measured, counted[0]) : 0
   const seasons = counted.map(({ year, first, end }) => ({ year, first: first - earlier, end }))
   const variables = listSeries(measured).map(series => summariseSeries(series, seasons, waitingDays))
-  return { cover: measured.cover, found: { ...asItWas, variables } }
+  const weather = study.pricingMethod === 1 ? [] : measured.weather()
+  const past = await Promise.all(weather.map(summarisePhase))
+  return { cover: measured.cover, found: { ...asItWas, variables, past, ...(study.keepsWeather && { weather }) } }
 }
 
 /** An index such as SPI counts days before its season, and sales end before those. */
@@ -37,9 +45,6 @@ function daysCountedEarlier({ facts: { code, design } }: Measured, { first, phas
   })
   return Math.max(0, first - Math.floor(Math.min(...starts) / DAY))
 }
-
-/** The mean size of events is no climate: how often they come matters as much. */
-const EVENT_MODELS = ['quake-max-magnitude', 'storm-pressure']
 
 function listSeries({ dataset, facts: { code, design } }: Measured): Series[] {
   if (EVENT_MODELS.includes(code.model.id)) return []

@@ -1,18 +1,38 @@
 /** The technical price: the back-test once more, over years that are moved, weighted, simulated and borrowed. */
 
-import { inputError } from '@nexus/kit/errors'
+import { fittedLoss } from '../backtest/fitted.ts'
 import type { Report } from '../backtest/report.ts'
 import type { Study } from '../backtest/study.ts'
-import { estimateLosses } from './expected-loss.ts'
-import { allocateWorstYears, type Exposure } from './joint.ts'
-import { placeKey, planMoves } from './moves.ts'
+import type { Coordinates } from '../terms/offer-document.ts'
+import { explainLoss } from './expected-loss.ts'
+import { allocateWorstYears } from './joint.ts'
+import { type Basis, type PlacePast, planRegion, priceRegion } from './method.ts'
+import type { PhasePast, Plan, PlannedIndexes } from './phase-past.ts'
+import { measurePlans } from './phase-past.ts'
+import { placeKey } from './place.ts'
 import { technicalPremium } from './premium-table.ts'
-import { type Signal, testSelection } from './selection.ts'
-import { DAYS_AFTER_SEASON, DAYS_BEFORE_SEASON, type PricingSettings, yearTable, yearWeight } from './settings.ts'
-import { createPayer, type Risk } from './simulate.ts'
-import { clamp, mean } from './statistics.ts'
-import type { TechnicalPrice } from './technical-price.ts'
-import { weighYears } from './weights.ts'
+import {
+  applyPrice,
+  burningCost,
+  countLockedDays,
+  describeTrend,
+  impossibleMove,
+  listExposures,
+  listPriceable,
+  listSignals,
+  results,
+  rounded,
+  toAssets,
+} from './price-report.ts'
+import { splitRegions } from './regions.ts'
+import { findOutcome, listOutcomes, listReplays, type Replay, sampleRegions, summariseReplay } from './replay.ts'
+import { testSelection } from './selection.ts'
+import { parseShifts, requireEffect } from './shift.ts'
+import type { Risk } from './simulate.ts'
+import { mean } from './statistics.ts'
+import { priceByFirstMethod } from './v1/price.ts'
+
+export { listExposures }
 
 /** The study with a technical price, for this year of the cover. */
 export function withPricing(study: Study, year: number | undefined): Study {
@@ -29,6 +49,19 @@ export const sellsAtTechnicalPrice = ({ design }: Study): boolean =>
 export const withSalePrice = (study: Study, year?: number): Study =>
   sellsAtTechnicalPrice(study) ? withPricing(study, year) : study
 
+type Repeat = (study: Study) => Promise<readonly (Report | null)[]>
+
+interface PricedPlace extends PlacePast {
+  name: string
+  coordinates: Coordinates | undefined
+  report: Report
+  /** Among all reports. */
+  position: number
+  /** The first is for the price that is sold. The others are for replayed years. */
+  plans: Plan[]
+  planned: PlannedIndexes
+}
+
 /**
  * Gives the reports of a design with `pricing` their expected loss and premium. It changes them in place, so packed years stay packed.
  * @param repeat runs the same back-test on another study, with the places in the same order
@@ -37,148 +70,165 @@ export const withSalePrice = (study: Study, year?: number): Study =>
 export async function priceReports(
   study: Study,
   all: readonly (Report | null)[],
-  repeat: (study: Study) => Promise<readonly (Report | null)[]>,
+  repeat: Repeat,
+  coordinates: readonly (Coordinates | undefined)[] = [],
 ): Promise<void> {
-  const settings = study.design.written.pricing
+  const { pricing: settings, detrend, climateChange } = study.design.written
   if (settings === undefined) return
-  const reports = listPriceable(all, settings)
-  if (reports.length === 0) return
-  const year = settings.year ?? 1 + reports.reduce((last, one) => Math.max(last, results(one).at(-1)?.year ?? 0), 0)
-  const moves = planMoves(study.design, reports, year)
-  const repeated = moves.size === 0 ? all : await repeat({ ...study, moves })
-  const movedReports = new Map(all.map((report, n) => [report, repeated[n]]))
-  const { detrend, climateChange } = study.design.written
-  for (const report of reports) {
-    const moved = moves.has(placeKey(report)) ? movedReports.get(report) : report
-    report.risk = toRisk(report, moved, settings)
-    // As without `pricing`, the second opinion follows only a change of climate that the design states.
-    if (detrend === true || climateChange !== undefined) report.fittedLoss = moved?.fittedLoss ?? null
+  if (study.pricingMethod === 1) return priceByFirstMethod(study, all, repeat)
+  const priceable = new Set(listPriceable(all, settings))
+  const places = all.flatMap((report, position): PricedPlace[] => {
+    if (!report || !priceable.has(report)) return []
+    const { design } = report
+    const phases = readPast(report)
+    return [
+      {
+        name: design.name,
+        coordinates: coordinates[position],
+        design,
+        phases,
+        report,
+        position,
+        plans: [],
+        planned: [],
+      },
+    ]
+  })
+  if (places.length === 0) return
+  const shifts = climateChange === undefined ? [] : parseShifts(`${climateChange}`)
+  requireEffect(
+    shifts,
+    places.flatMap(({ phases }) => phases.flatMap(({ variables }) => variables)),
+  )
+  const year = settings.year ?? 1 + places.reduce((last, place) => Math.max(last, findLastYear(place)), 0)
+  const basis: Basis = { year, before: null, detrend, kind: settings.trend, shifts, settings }
+
+  const regions = splitRegions(places)
+  const sample = sampleRegions(regions)
+  const replays = listReplays(
+    sample.flat().map(place => listOutcomes(place, settings.fromYear)),
+    basis,
+  )
+  for (const region of regions)
+    for (const one of sample.includes(region) ? [basis, ...replays] : [basis])
+      for (const [n, plan] of planRegion(region, one).entries()) region[n]?.plans.push(plan)
+  await measurePlaces(study, places, repeat)
+
+  const replay = summariseReplay(sample.flatMap(region => replayRegion(region, replays)))
+  for (const region of regions) sellRegion(region, basis, { replay, places: places.length })
+  const sold = places.flatMap(({ report }) => (report.price ? report : []))
+  const joint = rounded(allocateWorstYears(listExposures(sold)))
+  for (const [n, { price }] of sold.entries())
+    if (price && joint) Object.assign(price, { together: joint.together, shareOfWorstYears: joint.shares[n] })
+  for (const report of all) if (report) Object.assign(report, { past: [], weather: [] })
+}
+
+/** Gaps that no year can fill leave a phase no exact index. It then has those of the back-test. */
+const readPast = (report: Report): PhasePast[] =>
+  (report.past ?? []).map((past, n) => {
+    if (past.indexes.size > 0) return past
+    const indexes = report.years.flatMap(({ year, phases }) => {
+      const x = phases[n]?.x ?? null
+      return x === null ? [] : [[year, Number(x)] as const]
+    })
+    return { ...past, indexes: new Map(indexes), variables: [] }
+  })
+
+const findLastYear = (place: PricedPlace): number =>
+  Math.max(results(place.report).at(-1)?.year ?? 0, ...listOutcomes(place).keys())
+
+/** A few places have kept their weather. Many read it again, one at a time. */
+async function measurePlaces(study: Study, places: readonly PricedPlace[], repeat: Repeat): Promise<void> {
+  const changes = ({ before, moves }: Plan) => before !== null || moves.some(own => own.length > 0)
+  const unread = places.filter(({ report, plans }) => !report.weather && plans.some(changes))
+  const plans = new Map(unread.map(place => [placeKey(place.report), place.plans]))
+  const repeated = plans.size === 0 ? [] : await repeat({ ...study, plans })
+  for (const place of places.filter(one => one.plans.some(changes))) {
+    const { report, position } = place
+    const planned = report.weather ? await measurePlans(report.weather, place.plans) : repeated[position]?.planned
+    if (!planned || planned[0]?.some(indexes => indexes?.size === 0)) throw impossibleMove(report)
+    place.planned = planned
   }
-  const exposures = listExposures(reports)
-  const risks = exposures.map(({ risk }) => risk)
-  const joint = allocateWorstYears(exposures)
-  for (const [n, estimate] of estimateLosses(risks, settings).entries()) {
-    const report = reports[n]
-    if (!report?.risk) throw new Error(`there is no place ${n}`)
-    const { payouts } = report.risk
-    const trends = (moves.get(placeKey(report)) ?? []).flatMap(({ name, trend }) => (trend ? { name, trend } : []))
-    const leverage = Math.max(0, ...trends.map(({ trend }) => trend.leverage))
-    const seasonDays = Math.min(...results(report).map(({ first, end }) => end - first))
+}
+
+const pricePlan = (region: readonly PricedPlace[], basis: Basis, n: number) =>
+  priceRegion(
+    region.map(({ design, phases, plans, planned }) => ({
+      design,
+      phases,
+      moves: plans[n]?.moves ?? [],
+      moved: planned[n] ?? [],
+    })),
+    basis,
+  )
+
+function replayRegion(region: readonly PricedPlace[], replays: readonly Basis[]) {
+  const estimates = replays.map((basis, n) => pricePlan(region, basis, n + 1).map(priced => priced?.estimate))
+  return region.map((place, position) => {
+    const { report, design } = place
+    const settings = design.written.pricing ?? {}
+    const outcomes = listOutcomes(place, settings.fromYear)
+    const lockedDays = countLockedDays(report, settings)
+    const limit = Number(design.limit.assets)
+    report.replayed = replays.flatMap(({ year }, n) => {
+      const [outcome, estimate] = [findOutcome(outcomes, year), estimates[n]?.[position]]
+      if (!outcome || !estimate) return []
+      const { expectedLoss, standardError } = rounded(estimate)
+      const premium = technicalPremium(design, toAssets(design.limit.assets, expectedLoss), {
+        standardError,
+        lockedDays,
+      })
+      return rounded({ ...outcome, expectedLoss, premium: Number(premium.assets) / limit })
+    })
+    return { limit, years: report.replayed }
+  })
+}
+
+function sellRegion(
+  region: readonly PricedPlace[],
+  basis: Basis,
+  whole: { replay: Replay | null; places: number },
+): void {
+  const { year, settings } = basis
+  const prices = pricePlan(region, basis, 0)
+  for (const [n, { report, design, phases }] of region.entries()) {
+    const priced = prices[n]
+    if (!priced) continue
+    const { risk, moves, estimate } = priced
+    const { payouts } = risk
+    report.risk = risk
+    // As without `pricing`, the second opinion follows only a change of climate that the design states.
+    if (report.fittedLoss !== null && (basis.detrend || basis.shifts.length > 0))
+      report.fittedLoss = fitMoved(report, risk)
+    const inPhase = (at: number) => (design.phases.length > 1 ? { phase: design.phases[at]?.name ?? '' } : {})
     applyPrice(report, {
+      method: 2,
       year,
       pastYears: payouts.size,
+      filledYears: [...payouts.keys()].filter(at => phases.some(({ filledYears }) => filledYears.includes(at))).length,
       burningCost: burningCost(report),
-      trends: trends.map(({ name, trend }) => ({
-        variable: name,
-        unit: trend.kind === 'ratio' ? '%' : (report.variables?.find(one => one.name === name)?.unit ?? ''),
-        kind: trend.kind,
-        perDecade: trend.kind === 'ratio' ? (1000 * trend.slope) / trend.level : 10 * trend.slope,
-        toYear: trend.toYear,
-      })),
+      trends: moves.flatMap((own, at) =>
+        own.flatMap(({ name, unit, trend }) => (trend ? { ...inPhase(at), ...describeTrend(name, unit, trend) } : [])),
+      ),
       moved: mean([...payouts.values()]),
-      halfLifeYears: report.risk.halfLifeYears,
-      ...estimate,
-      // Recent weights have widened the error already.
-      standardError: estimate.standardError * Math.sqrt(report.risk.halfLifeYears === null ? 1 + leverage : 1),
-      lockedDays: settings.lockedDays ?? DAYS_BEFORE_SEASON + seasonDays + DAYS_AFTER_SEASON,
-      selection: testSelection(payouts, listSignals(report, settings), reports.length),
-      together: joint?.together ?? null,
-      shareOfWorstYears: joint?.shares[n] ?? null,
+      halfLifeYears: risk.halfLifeYears,
+      ...explainLoss(risk, estimate, settings),
+      lockedDays: countLockedDays(report, settings),
+      selection: testSelection(payouts, listSignals(report, settings), whole.places),
+      together: null,
+      shareOfWorstYears: null,
+      replay: whole.replay,
     })
   }
 }
 
-/** Of the reports that have a technical price. */
-export const listExposures = (reports: readonly Report[]): Exposure[] =>
-  reports.flatMap(({ risk, design }) =>
-    risk ? { risk, limit: Number(design.limit.assets), settings: design.written.pricing ?? {} } : [],
-  )
-
-const results = ({ years }: Report) => years.filter(({ payout }) => payout !== null)
-const toShare = (wad = 0n) => Number(wad) / 1e18
-
-/** A place none of whose years count has no premium. */
-function listPriceable(all: readonly (Report | null)[], settings: PricingSettings): Report[] {
-  const counts = ({ year }: { year: number }) => year >= (settings.fromYear ?? 0) && yearWeight(settings, year) > 0
-  const measured = all.flatMap(report => (report?.counted ? report : []))
-  const priceable = measured.filter(report => results(report).some(counts))
-  if (measured.length > 0 && priceable.length === 0)
-    throw inputError(
-      'no-result',
-      'pricing leaves no year with a result: lower its fromYear, or give more years a weight',
-    )
-  return priceable
-}
-
-function toRisk(report: Report, moved: Report | null | undefined, settings: PricingSettings): Risk {
-  const { fromYear = 0 } = settings
-  const { name, phases, combination, limit } = report.design
-  const past = results(report).filter(({ year }) => year >= fromYear)
-  if (!moved?.counted)
-    throw inputError(
-      'no-result',
-      `${name}: the trend or the climate change gives impossible values: write "detrend": false, or a smaller climateChange`,
-    )
-  const byYear = new Map(results(moved).map(result => [result.year, result]))
-  // A season with gaps can lose its result by the move. It then counts as it was.
-  const years = past.map(result => byYear.get(result.year) ?? result)
-  const cover = {
-    combination,
-    phases: phases.map((phase, n) => ({
-      formula: phase.formula,
-      shareOfLimit: Number(phase.limit.assets) / Number(limit.assets),
-      indexes: new Map(
-        years.flatMap(result => {
-          const x = result.phases[n]?.x ?? null
-          return x === null ? [] : [[result.year, Number(x)] as const]
-        }),
-      ),
-    })),
-  }
-  const pay = createPayer(cover)
-  const payouts = new Map(
-    years.map(({ year, payout, phases }) => [
-      year,
-      phases.some(phase => phase.payout === null) ? pay({ year, partner: year }) : toShare(payout?.wad),
-    ]),
-  )
-  return { ...cover, payouts, ...weighYears(payouts, settings, report.design.written.detrend !== false) }
-}
-
-function burningCost(report: Report): TechnicalPrice['burningCost'] {
-  const shares = results(report).map(({ payout }) => toShare(payout?.wad))
-  const last = (count: number) => (shares.length < count ? null : mean(shares.slice(-count)))
-  return { last10: last(10), last20: last(20), all: mean(shares) }
-}
-
-function listSignals({ variables = [] }: Report, settings: PricingSettings): Signal[] {
-  const { weight: _weight, ...columns } = yearTable(settings)
-  const waitingDays = variables[0]?.known[0]?.waitingDays ?? 0
-  return [
-    ...variables.map(({ name, known }) => ({ name: `the latest ${name || 'measurements'}`, known })),
-    ...Object.entries(columns).map(([name, byYear]) => ({
-      name: `the column ${name}`,
-      known: [{ waitingDays, values: new Map(Object.entries(byYear).map(([year, value]) => [Number(year), value])) }],
-    })),
-  ]
-}
-
-/** Six decimals, so that a certificate does not depend on the last bit of a float. */
-const rounded = <T>(value: T): T =>
-  JSON.parse(JSON.stringify(value, (_, one) => (typeof one === 'number' ? Number(one.toFixed(6)) : one)))
-
-function applyPrice(report: Report, exact: TechnicalPrice): void {
-  const price = rounded(exact)
-  const share = price.expectedLoss
-  // Rounded up: the pool must not earn less than it expects to pay.
-  const assets = (report.design.limit.assets * BigInt(Math.round(share * 1e6)) + 999_999n) / 1_000_000n
-  const margin = 1.645 * price.standardError
-  report.price = price
-  report.expectedLoss = {
-    assets,
-    share,
-    interval: { low: clamp(share - margin, 0, 1), high: clamp(share + margin, 0, 1) },
-  }
-  report.premium = technicalPremium(report.design, assets, price)
-  report.variables = []
+function fitMoved({ design, years }: Report, risk: Risk): number | null {
+  const phases = design.phases.map((phase, n) => ({
+    ...phase,
+    seasons: years.map(season => {
+      const x = risk.phases[n]?.indexes.get(season.year)
+      return { ...season, x: x === undefined ? null : BigInt(x) }
+    }),
+  }))
+  return fittedLoss({ ...design, phases, losses: null })
 }

@@ -4,18 +4,27 @@
  */
 import type { CoverLimits } from '../terms/covers/formula.ts'
 import type { Formula } from '../terms/formula.ts'
-import { mean, variance, type Yearly } from './statistics.ts'
+import type { PricingSettings } from './settings.ts'
+import { evenFraction, mean, variance, type Yearly } from './statistics.ts'
 
 /** One place's cover, with its past in the climate of the cover's year. */
 export interface Risk {
-  /** As shares of the limit, exactly as the back-test has them, unless a phase's premium returns. */
+  /** As shares of the limit. */
   payouts: Yearly
   /** Of the same years. Their mean is 1. */
   weights: Yearly
   halfLifeYears: number | null
   combination: CoverLimits['combination']
-  /** A phase has no index in a year in which its premium returns. */
-  phases: readonly { formula: Formula; shareOfLimit: number; indexes: Yearly }[]
+  phases: readonly RiskPhase[]
+}
+
+export interface RiskPhase {
+  formula: Formula
+  shareOfLimit: number
+  indexes: Yearly
+  halfLifeYears?: number | null
+  /** This share of the simulated years takes its index from the places of the region, among which this one has `position`. */
+  borrowed?: { share: number; region: readonly Yearly[]; position: number }
 }
 
 export interface SimulatedYear {
@@ -39,16 +48,44 @@ export function pairYears(years: readonly number[], seed: number): SimulatedYear
   return pairs
 }
 
-/** Gives the payout of a simulated year, as a share of the limit. Null if no index of this risk can be nudged. */
-export function createSimulator(risk: Risk): ((pair: SimulatedYear) => number) | null {
-  const nudges = risk.phases.map(({ indexes }) => createNudge(indexes))
-  return nudges.every(nudge => nudge === null) ? null : createPayer(risk, nudges)
+/** The index of a simulated year. Undefined: that of its past year stands. */
+type Draw = (pair: SimulatedYear) => number | undefined
+
+/** Gives the payout of a simulated year, as a share of the limit. Null if no index of this risk is nudged or borrowed. */
+export function createSimulator(
+  risk: Pick<Risk, 'phases' | 'combination'>,
+  { simulate = true }: PricingSettings,
+): ((pair: SimulatedYear) => number) | null {
+  const draws = risk.phases.map(phase => createDraw(phase, simulate ? findNudge : () => null))
+  return draws.every(draw => draw === null) ? null : createPayer(risk, draws)
+}
+
+function createDraw({ indexes, borrowed }: RiskPhase, toNudge: (indexes: Yearly) => Draw | null): Draw | null {
+  const own = toNudge(indexes)
+  if (!borrowed) return own
+  const { share, region, position } = borrowed
+  const others = region.map(toNudge)
+  return pair => {
+    const { year, partner } = pair
+    if (evenFraction(367 * year + partner) >= share) return own?.(pair)
+    // All places pass their weather on in a circle, so the region's year stays as bad as it was.
+    const lender = (position + year + partner) % region.length
+    return others[lender]?.(pair) ?? region[lender]?.get(year) ?? own?.(pair)
+  }
+}
+
+/** Each neighbour asks for the same ones. */
+const knownNudges = new WeakMap<Yearly, Draw | null>()
+
+function findNudge(indexes: Yearly): Draw | null {
+  if (!knownNudges.has(indexes)) knownNudges.set(indexes, createNudge(indexes))
+  return knownNudges.get(indexes) ?? null
 }
 
 /** A phase whose premium returns earns nothing, so that year must not lower the price: it counts at the phase's mean payout. */
 export function createPayer(
   { phases, combination }: Pick<Risk, 'phases' | 'combination'>,
-  nudges: readonly ReturnType<typeof createNudge>[] = [],
+  nudges: readonly (Draw | null)[] = [],
 ): (pair: SimulatedYear) => number {
   const parts = phases.map((phase, n) => {
     const curve = toCurve(phase.formula)
@@ -66,12 +103,21 @@ export function createPayer(
   }
 }
 
-function createNudge(indexes: Yearly): ((pair: SimulatedYear) => number | undefined) | null {
+/** An index such as a number of storms often has the same value. A nudge would invent events. */
+export function canSmooth(indexes: Yearly): boolean {
+  const sorted = [...indexes.values()].sort((a, b) => a - b)
+  const quarter = Math.floor(sorted.length / 4)
+  return sorted.length >= MIN_YEARS && sorted.every((value, n) => value !== sorted[n + quarter])
+}
+
+/** Whole days stay whole, which matters at a step of the payout. */
+export const findStep = (indexes: Yearly): number => [...indexes.values()].reduce(commonDivisor)
+
+function createNudge(indexes: Yearly): Draw | null {
+  if (!canSmooth(indexes)) return null
   const sorted = [...indexes.values()].sort((a, b) => a - b)
   const count = sorted.length
   const quarter = Math.floor(count / 4)
-  // An index such as a number of storms often has the same value. A nudge would invent events.
-  if (count < MIN_YEARS || sorted.some((value, n) => value === sorted[n + quarter])) return null
   // Rain is skewed, and its cube root is nearly symmetric.
   const isRoot = sorted.every(value => value >= 0) && skewness(sorted.map(Math.cbrt)) < skewness(sorted)
   const toScale = (value: number) => (isRoot ? Math.cbrt(value) : value)
@@ -81,13 +127,14 @@ function createNudge(indexes: Yearly): ((pair: SimulatedYear) => number | undefi
   // Silverman's rule, in standard deviations.
   const width = 0.9 * Math.min(1, middleHalf / 1.34 / Math.sqrt(variance(scaled))) * count ** -0.2
   const shrink = Math.sqrt(1 + width ** 2)
-  // Whole days stay whole, which matters at a step of the payout.
-  const step = sorted.reduce(commonDivisor)
-  const anomalies = new Map([...indexes].map(([year, value]) => [year, toScale(value) - centre]))
+  const step = findStep(indexes)
+  const first = Math.min(...indexes.keys())
+  const anomalies = new Float64Array(Math.max(...indexes.keys()) - first + 1).fill(Number.NaN)
+  for (const [year, value] of indexes) anomalies[year - first] = toScale(value) - centre
   return ({ year, partner }) => {
-    const own = anomalies.get(year)
-    const other = anomalies.get(partner)
-    if (own === undefined || other === undefined) return undefined
+    const own = anomalies[year - first] ?? Number.NaN
+    const other = anomalies[partner - first] ?? Number.NaN
+    if (Number.isNaN(own + other)) return undefined
     const value = centre + (own + width * other) / shrink
     return step * Math.round((isRoot ? Math.max(0, value * value * value) : value) / step)
   }

@@ -63,3 +63,16 @@ export function meanByYear(places: readonly Yearly[]): Yearly {
     }
   return new Map([...years].map(([year, values]) => [year, mean(values)]))
 }
+
+const GOLDEN = 0.618_033_988_749_895
+
+/** From 0 to 1. Consecutive numbers give fractions that are spread more evenly than random ones. */
+export const evenFraction = (n: number): number => n * GOLDEN - Math.floor(n * GOLDEN)
+
+/** The mean of the worst one in so many years. */
+export function tailMean(losses: readonly Weighted[], oneInYears: number): number {
+  const edge = returnLevel(losses, oneInYears)
+  return (
+    edge + oneInYears * weightedMean(losses.map(({ value, weight }) => ({ value: Math.max(0, value - edge), weight })))
+  )
+}

@@ -24,12 +24,37 @@ export interface TrendLine {
 
 const MIN_TREND_YEARS = 10
 
+/** The part of a slope that counts. `score` is its size in standard errors. */
+export interface Credit {
+  shared(score: number, about: { isWarming: boolean; isRegion: boolean }): number
+  /** @param scores of the departures of all places */
+  own(score: number, scores: readonly number[]): number
+}
+
+/** It grows from 0 to 1 between two scores. */
+export const ramp = (score: number, from: number, to: number): number => clamp((score - from) / (to - from), 0, 1)
+
+/** A slope of one standard error changes the loss of a 1-in-10 layer by half, so a price cannot wait for significance. */
+const CREDIT: Credit = {
+  shared: score => ramp(score, 0.5, 1.5),
+  // Chance alone gives a mean square below 1. The rest shows that the places really differ.
+  own: (score, scores) => Math.max(ramp(score, 2, 4), 1 - 1 / mean(scores.map(one => one ** 2))),
+}
+
+/** For what is left in an index after its variables have moved. It begins above what `CREDIT` can leave, so no slope counts twice. */
+export const INDEX_CREDIT: Credit = { shared: score => ramp(score, 0.75, 1.75), own: score => ramp(score, 2, 4) }
+
 /**
  * The trend of one variable at each place: the slope that all share, plus the place's own departure from it. Each counts as far as the
- * data prove it, because a fitted slope quadruples the variance of a price. Null: the past stays as it is.
+ * data show it, because a fitted slope quadruples the variance of a price. Null: the past stays as it is.
  * @param isForced the region's slope counts in full, or that of each place if they are few
  */
-export function fitTrends(places: readonly Levels[], coverYear: number, isForced: boolean): (TrendLine | null)[] {
+export function fitTrends(
+  places: readonly Levels[],
+  coverYear: number,
+  isForced: boolean,
+  credit = CREDIT,
+): (TrendLine | null)[] {
   const fits = places.map(({ kind, levels }) => {
     const scale = kind === 'ratio' ? mean([...levels.values()]) : 1
     if (levels.size < MIN_TREND_YEARS || !(scale > 0)) return null
@@ -41,15 +66,14 @@ export function fitTrends(places: readonly Levels[], coverYear: number, isForced
   const shared = sum(lines.map(({ slope, spread }) => slope * spread)) / sum(spreads)
   // Neighbours have the same weather, so the error comes from their mean and not from their number.
   const sharedError = slopeError(meanByYear(lines.map(({ residuals }) => residuals)), mean(spreads))
-  // Warming is known from elsewhere, and a region's slope has a smaller error: both need less proof.
   const isWarming = shared > 0 && places.every(({ isTemperature }) => isTemperature)
   const isRegion = lines.length >= MIN_PLACES
-  const sharedCredit = isForced ? 1 : credit(shared, sharedError, isWarming || isRegion ? 1 : 2, 3)
+  const sharedCredit = isForced ? 1 : credit.shared(toScore(shared, sharedError), { isWarming, isRegion })
+  const scores = lines.map(({ slope, residuals, spread }) => toScore(slope - shared, slopeError(residuals, spread)))
   return fits.map(fit => {
     if (fit === null) return null
     const { kind, scale, line, lastYear } = fit
-    const ownCredit =
-      isForced && !isRegion ? 1 : credit(line.slope - shared, slopeError(line.residuals, line.spread), 2, 4)
+    const ownCredit = isForced && !isRegion ? 1 : credit.own(scores[lines.indexOf(line)] ?? 0, scores)
     const slope = sharedCredit * shared + ownCredit * (line.slope - shared)
     if (Math.abs(slope) < NO_SLOPE) return null
     const count = line.residuals.size
@@ -65,9 +89,7 @@ const NO_SLOPE = 1e-12
 const slopeError = (residuals: Yearly, spread: number): number =>
   Math.sqrt(sum([...residuals.values()].map(value => value ** 2)) / (residuals.size - 2) / spread)
 
-/** It grows from 0 to 1 between two numbers of standard errors. */
-const credit = (slope: number, error: number, from: number, to: number): number =>
-  Math.abs(slope) < NO_SLOPE ? 0 : clamp((Math.abs(slope) / error - from) / (to - from), 0, 1)
+const toScore = (slope: number, error: number): number => (Math.abs(slope) < NO_SLOPE ? 0 : Math.abs(slope) / error)
 
 /** A straight line can reach 0, where a ratio has no meaning. */
 const MIN_LEVEL = 0.2
@@ -81,11 +103,11 @@ export function moveValue(line: TrendLine, year: number, value: number): number 
 }
 
 /**
- * The years in which a past year's weight halves, if payouts still have a clear trend after their variables were moved: extremes can
+ * The years in which a past year's weight halves, if values that cannot be moved still have a clear trend: extremes can
  * change faster than means. Null: all years weigh the same.
  */
-export function findHalfLife(payouts: Yearly): number | null {
-  if (payouts.size < 2 * MIN_TREND_YEARS) return null
-  const { slope, residuals, spread } = fitLine(payouts)
-  return credit(slope, slopeError(residuals, spread), 3, 4) > 0 ? Math.round(payouts.size / 5) : null
+export function findHalfLife(values: Yearly): number | null {
+  if (values.size < 2 * MIN_TREND_YEARS) return null
+  const { slope, residuals, spread } = fitLine(values)
+  return toScore(slope, slopeError(residuals, spread)) > 3 ? Math.round(values.size / 5) : null
 }

@@ -1,24 +1,12 @@
-/** The part of a price that needs a place's measurements: it summarises them by season, and moves them. */
+/** The part of a price that needs a place's measurements: it summarises them by season. */
 import type { Dataset, Observation } from '@nexus/kit/observation'
 import { civilFromDays, daysFromCivil } from '../../../../oracles/shared/calendar.ts'
 import { observationDay } from '../backtest/history/day-of.ts'
-import {
-  columnsOf,
-  findVariableColumns,
-  lazyDataset,
-  PER_MM,
-  type RainColumns,
-  withColumns,
-} from '../backtest/history/rain-columns.ts'
+import { columnsOf, findVariableColumns, PER_MM } from '../backtest/history/rain-columns.ts'
 import type { SeasonDays } from '../backtest/season.ts'
 import type { Signal } from './selection.ts'
-import { clamp, type Yearly } from './statistics.ts'
-import { moveValue, type TrendLine } from './trend.ts'
-
-interface Bounds {
-  min: number
-  max: number
-}
+import type { Yearly } from './statistics.ts'
+import type { Bounds } from './weather.ts'
 
 export interface VariableSummary {
   /** Empty if the history has only one. */
@@ -34,17 +22,6 @@ export interface VariableSummary {
   known: Signal['known']
 }
 
-export interface Move {
-  name: string
-  isAnnual: boolean
-  /** A possible value stays within them, and any other stays as it is. */
-  bounds: Bounds
-  trend: TrendLine | null
-  /** Of the climate change, which follows the trend. */
-  factor: number
-  offset: number
-}
-
 /** In the order of time. An unknown value is NaN. */
 export interface Series {
   name: string
@@ -57,7 +34,15 @@ export interface Series {
 const EARLIER_ENDS = [30, 60, 90, 120, 180]
 const MONTH = 31
 
-const variableName = ({ attributes }: Observation) => `${attributes['variable'] ?? attributes['place'] ?? ''}`
+/** The mean size of events is no climate: how often they come matters as much. */
+export const EVENT_MODELS = ['quake-max-magnitude', 'storm-pressure']
+
+export const guessBounds = ({ unit, values }: Series): Bounds => ({
+  min: -Infinity,
+  max: unit === '%' && !values.some(value => value > 100) ? 100 : Infinity,
+})
+
+export const variableName = ({ attributes }: Observation) => `${attributes['variable'] ?? attributes['place'] ?? ''}`
 
 export function splitSeries(dataset: Dataset): Series[] {
   const single = columnsOf(dataset)
@@ -97,10 +82,7 @@ export function summariseSeries(series: Series, seasons: readonly SeasonDays[], 
   return {
     name,
     unit,
-    bounds: series.bounds ?? {
-      min: -Infinity,
-      max: unit === '%' && !values.some(value => value > 100) ? 100 : Infinity,
-    },
+    bounds: series.bounds ?? guessBounds(series),
     hasNegatives: values.some(value => value < 0),
     isAnnual,
     levels: meanWithin(series, isAnnual ? seasons.map(calendarYear) : seasons),
@@ -117,7 +99,7 @@ function shortestStep(days: ArrayLike<number>): number {
   return step
 }
 
-function calendarYear({ year, end }: SeasonDays): SeasonDays {
+export function calendarYear({ year, end }: SeasonDays): SeasonDays {
   const last = civilFromDays(end - 1).year
   return { year, first: daysFromCivil(last, 1, 1), end: daysFromCivil(last + 1, 1, 1) }
 }
@@ -139,44 +121,4 @@ function meanWithin({ days, values }: Series, spans: readonly SeasonDays[]): Yea
   const usual = found.map(({ count }) => count).sort((a, b) => a - b)[found.length >> 1] ?? 0
   const enough = found.filter(({ count }) => count > 0 && 2 * count >= usual)
   return new Map(enough.map(({ year, total, count }) => [year, total / count]))
-}
-
-/** Days between two seasons move with the later one. */
-function createMover({ isAnnual, bounds, trend, factor, offset }: Move, all: readonly SeasonDays[]) {
-  const seasons = isAnnual ? all.map(calendarYear) : all
-  let at = 0
-  return (day: number, value: number): number => {
-    if (value === 0 && offset === 0 && trend?.kind !== 'difference') return 0
-    if (!(value >= bounds.min && value <= bounds.max)) return value
-    if (at > 0 && day < (seasons[at - 1]?.end ?? day)) at = 0
-    while (at < seasons.length - 1 && day >= (seasons[at]?.end ?? day)) at++
-    const moved = (trend ? moveValue(trend, seasons[at]?.year ?? trend.toYear, value) : value) * factor + offset
-    return Math.round(clamp(moved, bounds.min, bounds.max) * 1e4) / 1e4
-  }
-}
-
-/** The history in the climate of the cover's year. */
-export function moveDataset(dataset: Dataset, seasons: readonly SeasonDays[], moves: readonly Move[]): Dataset {
-  const movers = new Map(moves.map(move => [move.name, createMover(move, seasons)]))
-  const moveRows = () =>
-    dataset.observations.map(observation => {
-      const move = movers.get(variableName(observation)) ?? movers.get('')
-      if (move === undefined || observation.value === null) return observation
-      return { ...observation, value: `${move(observationDay(observation.time), Number(observation.value))}` }
-    })
-  const moveColumns = (name: string, columns: RainColumns): RainColumns => {
-    const move = movers.get(name)
-    if (move === undefined) return columns
-    const amounts = columns.amounts.map((one, row) => Math.round(move(columns.days[row] ?? 0, one / PER_MM) * PER_MM))
-    return { ...columns, amounts }
-  }
-  const single = columnsOf(dataset)
-  if (single) return withColumns(lazyDataset(dataset.coverage, moveRows), moveColumns('', single))
-  const named = findVariableColumns(dataset)
-  if (named === undefined) return { ...dataset, observations: moveRows() }
-  return lazyDataset(
-    dataset.coverage,
-    moveRows,
-    new Map([...named].map(([name, one]) => [name, moveColumns(name, one)])),
-  )
 }

@@ -22,6 +22,7 @@ import type { Design } from '../design/design.ts'
 import { narrowGrid } from '../design/grid.ts'
 import type { DesignPhase } from '../design/phase.ts'
 import { designVersions } from '../design/versions.ts'
+import { readSheetWeather } from '../pricing/sheet-weather.ts'
 import { warnOfUnreadFlags } from './flags.ts'
 import { warnOfMisreading } from './misread.ts'
 import { type Past, readPast } from './past.ts'
@@ -95,6 +96,8 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
   return {
     trace,
     cover,
+    weather: () =>
+      design.phases.map(phase => readSheetWeather(compile(phase.params), ownData(phase), listSeasons(phase))),
     dataset: past.dataset,
     replay: async transform => decideAll(dataReader(past, transform(past.dataset), version)),
     facts: {

@@ -15,7 +15,7 @@ import { sealed, toWindow } from './rule.ts'
 const STEPS = [undefined, 'certain', 'fallback', 'filled', 'lowest'] as const
 
 /** From the source's first row to the end of its data, or of its fallback's. */
-function findSpan({ source, gauges, fallback }: Data): Window {
+export function findSpan({ source, gauges, fallback }: Data): Window {
   const own: Readings[] = [source, ...gauges].flatMap(one => [...one.values()])
   return {
     from: Math.min(...own.map(({ from, times }) => Math.min(from, times[0] ?? Infinity))),

@@ -21,13 +21,24 @@ export async function checkCertificate(json: unknown, file: string): Promise<Cer
   const study = await loadStudy(JSON.stringify(besideCertificate(file, known.design)), file)
   const losses = lossesIn(file, known, study)
   const design = { ...study.design, versions: certifiedVersions(known, study) }
-  const repeated = createCertificate(known.design, await backtestReports({ ...study, design, losses }), losses)
+  const method = hasFirstMethod(known) && ({ pricingMethod: 1 } as const)
+  const repeated = createCertificate(
+    known.design,
+    await backtestReports({ ...study, ...method, design, losses }),
+    losses,
+  )
   const found = differences(known, JSON.parse(JSON.stringify(repeated)))
   if (found.length === 0) return known
   throw verificationError('differs', [`${file} cannot be repeated:`, ...found.slice(0, MAX_SHOWN)].join('\n'), {
     differences: found,
   })
 }
+
+const hasFirstMethod = ({ covers }: Pick<Certificate, 'covers'>): boolean =>
+  covers.some(cover => cover?.technicalPrice && cover.technicalPrice.method === undefined)
+
+const FIRST_METHOD =
+  'Its price is by an earlier method, which can be far too low with gaps, trends or neighbours. Price the design again with nexus cover price'
 
 /** Code that is unknown here, or that contradicts the design, is left out, and so shows as a difference. */
 function certifiedVersions({ covers }: Certificate, { catalogue, design }: Study): Versions {
@@ -43,7 +54,10 @@ function certifiedVersions({ covers }: Certificate, { catalogue, design }: Study
 /** Whoever writes a certificate chooses its code, so its reader learns of that code's weaknesses. */
 export function certificateWarnings({ covers }: Certificate): string[] {
   const catalogue = loadCatalogue()
-  return [...new Set(covers.flatMap(cover => codeWarnings(catalogue, cover)))]
+  return [
+    ...new Set(covers.flatMap(cover => codeWarnings(catalogue, cover))),
+    ...(hasFirstMethod({ covers }) ? [FIRST_METHOD] : []),
+  ]
 }
 
 function parseCertificate(file: string, json: unknown): Certificate {
