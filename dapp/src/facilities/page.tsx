@@ -3,6 +3,7 @@ import { describeFacility } from '@nexus/cover/onchain/facilities/read'
 import type { Address } from 'viem'
 import { BrakeNote } from '../pools/brake.tsx'
 import { ppmToWad, roundPercent } from '../pools/percent.ts'
+import { PriceTest } from '../pools/price-test.tsx'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { usePoolsWords } from '../pools/words.ts'
 import { YearBars } from '../pools/year-bars.tsx'
@@ -112,7 +113,7 @@ function Outlook({ outlook, isFunding }: { outlook: FacilityOutlook; isFunding: 
           <LayerReturns key={`${layer.layer} ${layer.expectedReturnWad}`} layer={layer} />
         ))}
       </Card>
-      {outlook.pools.map(({ poolId, weightBps, seller, isUnderpriced, paysDuringDispute }, n) => (
+      {outlook.pools.map(({ poolId, weightBps, seller, isUnderpriced, replay, paysDuringDispute }, n) => (
         <Card key={poolId}>
           <h2>
             <a href={`#/pool/${poolId}`}>
@@ -121,6 +122,7 @@ function Outlook({ outlook, isFunding }: { outlook: FacilityOutlook; isFunding: 
           </h2>
           <Facts rows={[seller && [pools.say('document.seller'), <Account key="seller" address={seller} />]]} />
           {isUnderpriced && <p role="alert">{say('underpriced')}</p>}
+          <PriceTest replay={replay} />
           {paysDuringDispute && <p role="note">{pools.say('pool.disputes')}</p>}
         </Card>
       ))}

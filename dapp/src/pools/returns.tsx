@@ -5,12 +5,14 @@ import {
   replayYears,
   soldOutPortfolio,
 } from '@nexus/cover/onchain/pools/returns'
+import { findWorstReplay } from '@nexus/cover/sale/check-price'
 import { useState } from 'react'
 import { Choices } from '../ui/form.tsx'
 import { Card } from '../ui/layout.tsx'
 import { Stats } from '../ui/stats.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { roundPercent } from './percent.ts'
+import { PriceTest } from './price-test.tsx'
 import { usePoolsWords } from './words.ts'
 import { YearBars } from './year-bars.tsx'
 
@@ -25,10 +27,15 @@ export function Returns({ whole }: { whole: PoolWithOffers }) {
   if (portfolio.covers.every(cover => cover.sumInsuredAssets === 0n)) return null
   if (layers.length === 0 && pool.state !== 'funding') return null
   const underpriced = findUnderpriced(offers).length
-  const warning = underpriced > 0 && (
-    <p role="note">
-      <strong>{say('returns.underpriced', { count: underpriced, all: offers.length })}</strong>
-    </p>
+  const warning = (
+    <>
+      {underpriced > 0 && (
+        <p role="note">
+          <strong>{say('returns.underpriced', { count: underpriced, all: offers.length })}</strong>
+        </p>
+      )}
+      <PriceTest replay={findWorstReplay(offers)} />
+    </>
   )
   if (layers.length === 0)
     return (

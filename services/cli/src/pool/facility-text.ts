@@ -2,6 +2,7 @@ import { type Asset, amountText } from '@nexus/cover/onchain/asset'
 import { describeDueRoll } from '@nexus/cover/onchain/facilities/invest'
 import type { FacilityOutlook, LayerOutlook } from '@nexus/cover/onchain/facilities/outlook'
 import type { FacilityDescription, FacilityHolding, FacilityTerms } from '@nexus/cover/onchain/facilities/read'
+import { statedReplayText } from '@nexus/cover/sale/check-price'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { GetFacilityReturnType } from '@nexus/lib/actions/get-facility'
 import { listed, type Row, rows } from '../shared/output.ts'
@@ -13,10 +14,18 @@ const layerRow = ({ layer, expectedReturnWad, unsoldReturnWad, worst, years }: L
   `${signed(expectedReturnWad)} a season; worst of ${years.length} years ${signed(worst.returnWad)} (${worst.year}); without sales ${signed(unsoldReturnWad)}`,
 ]
 
-const poolLine = ({ poolId, weightBps, seller, isUnderpriced, paysDuringDispute }: FacilityOutlook['pools'][number]) =>
+const poolLine = ({
+  poolId,
+  weightBps,
+  seller,
+  isUnderpriced,
+  replay,
+  paysDuringDispute,
+}: FacilityOutlook['pools'][number]) =>
   [
     `${weightBps / 100} % in ${poolId}, sold by ${seller}`,
     ...(isUnderpriced ? ['PRICED BELOW ITS EXPECTED LOSS'] : []),
+    ...(replay?.isLosing ? [`WARNING: ${statedReplayText(replay)}`] : []),
     ...(paysDuringDispute ? ['pays during disputes'] : []),
   ].join('; ')
 

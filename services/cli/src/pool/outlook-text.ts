@@ -1,6 +1,6 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { listingAdvice } from '@nexus/cover/onchain/pools/listing'
-import { underpricingText } from '@nexus/cover/sale/check-price'
+import { statedReplayText, underpricingText } from '@nexus/cover/sale/check-price'
 import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'
 import type { Row } from '../shared/output.ts'
 
@@ -10,8 +10,9 @@ const signed = (wad: bigint) => `${wad > 0n ? '+' : ''}${percent(wad)}`
 /** What depositors can expect, and what they got. */
 export function outlookRows(pool: GetPoolReturnType): Row[] {
   if (!pool.outlook) return []
-  const { underpriced, losses, layers, isListed, season } = pool.outlook
+  const { underpriced, replay, losses, layers, isListed, season } = pool.outlook
   const lines = underpriced.map((one): Row => ['WARNING', underpricingText(one)])
+  if (replay) lines.push([replay.isLosing ? 'WARNING' : 'price test', statedReplayText(replay)])
   if (losses)
     lines.push([
       'expected',

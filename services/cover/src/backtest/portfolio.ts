@@ -15,6 +15,8 @@ export interface Portfolio {
   /** The most that all places can cost in a year. */
   limit: Money
   expectedLoss: bigint
+  /** With a technical price, which states the 1-in-20 loss itself. */
+  isPriced?: true
   /** The payouts of a reinsurer who takes each year's loss above a sum; null if nobody asked. */
   above: { retained: Money; expectedLoss: bigint; years: number } | null
 }
@@ -72,6 +74,7 @@ export function aggregatePortfolio(
     expectedLoss: reports.some(({ price }) => price)
       ? reports.reduce((sum, { expectedLoss }) => sum + expectedLoss.assets, 0n)
       : mean(years.map(({ assets }) => assets)),
+    ...(reports.some(({ price }) => price?.together) && { isPriced: true }),
     above: retained && {
       retained,
       expectedLoss: mean(ceded),
@@ -108,7 +111,7 @@ export function portfolioText(portfolio: Portfolio): string[] {
       : [`Left out, because too few places have a result: ${yearsLeftOut.join(', ')}`]),
     worst.assets === 0n
       ? 'No year would have cost anything'
-      : `Worst year ${worst.name}: ${money(worst.assets)}, paid in ${worst.places} ${worst.places === 1 ? 'place' : 'places'}${rare === null ? '' : `; 1 in 20 years costs ${money(rare)} or more`}`,
+      : `Worst year ${worst.name}: ${money(worst.assets)}, paid in ${worst.places} ${worst.places === 1 ? 'place' : 'places'}${rare === null || portfolio.isPriced ? '' : `; 1 in 20 years costs ${money(rare)} or more`}`,
     ...(above === null
       ? []
       : [

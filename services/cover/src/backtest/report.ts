@@ -20,7 +20,7 @@ import { triggerOf } from '../terms/trigger.ts'
 import type { StuckSpan } from './anomalies.ts'
 import type { Backtest, PhaseYear } from './backtest.ts'
 import type { RainScale } from './history/rain-scale.ts'
-import { amountText, moneyText } from './money.ts'
+import { amountText, type Money, moneyText } from './money.ts'
 import type { Premium } from './premium.ts'
 import type { Spike } from './spikes.ts'
 import type { Payout } from './year-result.ts'
@@ -129,6 +129,10 @@ export function yearName({ years }: Report, year: number): string {
 export const indexText = ({ design }: Report, { x }: Pick<PhaseYear, 'x'>, phase = 0): string =>
   x === null ? '' : unscaleDecimal(x, phaseIndex(design, design.phases[phase]).decimals)
 
+/** Rounded down, unless only the last bits of the float are missing. */
+export const shareAssets = ({ assets }: Money, share: number): bigint =>
+  (assets * BigInt(Math.round(share * 1e15)) + 10n ** 12n) / 10n ** 15n
+
 /** A share of the limit in money, without its currency. */
 export const shareAmountText = ({ design: { limit } }: Report, share: number): string =>
   amountText((limit.assets * BigInt(Math.round(share * 1e9))) / 1_000_000_000n, limit)
@@ -199,12 +203,14 @@ export function methodText(report: Report, isPortfolio = false): string[] {
     design.sheet
       ? `${phases.map(({ when, params }) => `${when}: ${params['expression']}`).join('. ')}. Dates are month and day, both included.${named}`
       : `${index.title}, ${phases.map(({ when }) => when).join(' and ')} (month and day, both included), in ${index.unit}.${named}`,
-    `${missing} Seasons without a result are in none of the figures.`,
+    `${missing} Seasons without a result are ${report.price ? 'not in the burning cost' : 'in none of the figures'}.`,
     `Payout: ${rules}. ${together === null ? '' : `It pays ${together}. `}Exact, then rounded down to the smallest unit of ${limit.currency}, as a policy with this formula pays.`,
     report.price
-      ? 'Expected loss: the measurements are moved along a proven trend to the year of the cover, and paid again. Each pair of these years gives a simulated year (a smoothed bootstrap), and four places or more borrow from each other (credibility). The range in brackets is 1.645 standard errors to each side. The table of years shows them as they were.'
+      ? 'Expected loss: gaps are filled from the same days of similar years. The measurements of each phase are moved along their trend to the year of the cover, and paid again. Each pair of these years gives a simulated year (a smoothed bootstrap), and four places or more borrow weather from each other (credibility). The range in brackets is 1.645 standard errors to each side. The table of years shows them as they were.'
       : 'Expected loss: the mean payout of all years with a result. The range in brackets holds the true mean in 9 of 10 cases, if years are independent and the climate stays the same. It is a bootstrap that also considers one year without a payout, or with a full one, that has not been seen yet (Gaffke 2005). It gives the same range each time.',
-    'Value at risk at 95 %: 95 % of the years pay no more than this. Expected shortfall: the mean of the worst 5 %. Both are taken from the years as they were, and need at least 20 years, or 100 years at 99 %.',
+    report.price
+      ? 'The 1-in-20 loss is the value at risk at 95 %. It and the exceedance curve come from the same simulated years as the expected loss.'
+      : 'Value at risk at 95 %: 95 % of the years pay no more than this. Expected shortfall: the mean of the worst 5 %. Both are taken from the years as they were, and need at least 20 years, or 100 years at 99 %.',
     ...(design.written.detrend && !report.price
       ? [
           'Detrended: the index of each year is moved along its trend (Sen 1968) to the level of the last year. All figures are of these indexes.',

@@ -81,12 +81,24 @@ function placeOf({ name, place, places, written }: Design, report: Report): Offe
 
 function statePrice({ price, risk, design }: Report, past: OfferDraft['backtest']): OfferDraft['price'] {
   if (!price || !risk) return undefined
-  const expectedLossPpm = Math.round(price.expectedLoss * 1e6)
+  const toPpm = (share: number) => Math.round(share * 1e6)
+  const stated: OfferDraft['price'] = { expectedLossPpm: toPpm(price.expectedLoss) }
+  if (price.replay?.lossRatio) {
+    const {
+      firstYear,
+      lastYear,
+      lossRatio: { value, low, high },
+    } = price.replay
+    stated.replay = { firstYear, lastYear, lossRatioPpm: toPpm(value), lowPpm: toPpm(low), highPpm: toPpm(high) }
+  }
   const isChanged =
-    price.trends.length > 0 || design.written.climateChange !== undefined || price.pastYears !== past?.years
-  if (!isChanged || !past?.payoutsPpm) return { expectedLossPpm }
+    price.trends.length > 0 ||
+    Boolean(price.filledYears) ||
+    design.written.climateChange !== undefined ||
+    price.pastYears !== past?.years
+  if (!isChanged || !past?.payoutsPpm) return stated
   const shares = past.payoutsPpm.map((_, n) => risk.payouts.get(past.firstYear + n))
-  return { expectedLossPpm, payoutsPpm: shares.map(share => (share === undefined ? null : Math.round(share * 1e6))) }
+  return { ...stated, payoutsPpm: shares.map(share => (share === undefined ? null : toPpm(share))) }
 }
 
 function summarise(report: Report): OfferDraft['backtest'] {

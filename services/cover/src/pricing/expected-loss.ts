@@ -55,10 +55,10 @@ export const estimateLoss = (risk: Risk, settings: PricingSettings) => ({
 export function explainLoss(
   risk: Risk,
   estimate: ReturnType<typeof estimateLoss>,
+  losses: readonly Weighted[],
   settings: PricingSettings,
 ): LossEstimate {
   const { phases, payouts, weights } = risk
-  const losses = simulateLosses(risk, settings)
   const borrowed = weightedMean(phases.map(one => ({ value: one.borrowed?.share ?? 0, weight: one.shareOfLimit })))
   const alone = { ...risk, phases: phases.map(({ borrowed: _, ...phase }) => phase) }
   return {

@@ -24,6 +24,8 @@ export function fillGaps(track: Track): Track {
   const ofSeasons = variance(levels) || 1
   const ofDays =
     ofSeasons + mean(known.map((own, n) => summariseKnown(own.map(x => (x - (levels[n] ?? 0)) ** 2)).level))
+  // If all dry years took a day from the same year, its luck would be in the price many times.
+  const uses = seasons.map(() => new Map<number, number>())
 
   function fill(values: Float64Array, season: number): Float64Array {
     const own = scaled[season] ?? values
@@ -37,17 +39,18 @@ export function fillGaps(track: Track): Track {
       let end = first
       while (Number.isNaN(filled[end])) end++
       const edges = [first - 1, end].filter(day => Number.isFinite(own[day]))
-      let [donor, nearest] = [values, Infinity]
+      let [donor, nearest] = [season, Infinity]
       for (const [n, other] of scaled.entries()) {
         if (Number.isNaN(valueAt(other, first))) continue
-        let distance = distances[n] ?? Infinity
+        let distance = (distances[n] ?? Infinity) + UNRELATED * (uses[n]?.get(first) ?? 0)
         for (const day of edges) {
           const apart = (valueAt(own, day) - valueAt(other, day)) ** 2 / ofDays
           distance += Number.isNaN(apart) ? UNRELATED : apart
         }
-        if (distance < nearest) [donor, nearest] = [seasons[n] ?? values, distance]
+        if (distance < nearest) [donor, nearest] = [n, distance]
       }
-      for (let day = first; day < end; day++) filled[day] = valueAt(donor, day)
+      for (let day = first; day < end; day++) filled[day] = valueAt(seasons[donor] ?? values, day)
+      uses[donor]?.set(first, 1 + (uses[donor].get(first) ?? 0))
     }
     return hasGaps(filled) ? values : filled
   }

@@ -31,7 +31,8 @@ function phaseKey({ phases }: Design, n: number): string {
   return `${n} ${phase?.when} ${phase?.params['expression']} ${phase && toRiskFormula(phase).xDecimals}`
 }
 
-const toRiskFormula = (phase: Design['phases'][number]) => phase.formula
+/** A long table is a payout rule, although the index applies it. */
+const toRiskFormula = (phase: Design['phases'][number]) => (phase.table ?? phase).formula
 
 /** The first step, after which each place measures its moved weather. */
 export function planRegion(places: readonly PlacePast[], basis: Basis): Plan[] {
@@ -88,7 +89,7 @@ export function priceRegion(places: readonly MovedPlace[], basis: Basis) {
     return toCover(design, indexes).phases.map(
       (phase, n): Draft => ({
         key: phaseKey(design, n),
-        unit: phaseIndex(design, design.phases[n]).unit,
+        unit: phaseIndex(design, design.phases[n]?.table ?? design.phases[n]).unit,
         hasEvents: phases[n]?.hasEvents ?? false,
         phase,
         moves: [...(moves[n] ?? [])],

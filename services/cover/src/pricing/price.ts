@@ -1,13 +1,13 @@
 /** The technical price: the back-test once more, over years that are moved, weighted, simulated and borrowed. */
 
 import { fittedLoss } from '../backtest/fitted.ts'
-import type { Report } from '../backtest/report.ts'
+import { type Report, shareAssets } from '../backtest/report.ts'
 import type { Study } from '../backtest/study.ts'
 import type { Coordinates } from '../terms/offer-document.ts'
-import { explainLoss } from './expected-loss.ts'
+import { explainLoss, simulateLosses } from './expected-loss.ts'
 import { allocateWorstYears } from './joint.ts'
 import { type Basis, type PlacePast, planRegion, priceRegion } from './method.ts'
-import type { PhasePast, Plan, PlannedIndexes } from './phase-past.ts'
+import type { Plan, PlannedIndexes } from './phase-past.ts'
 import { measurePlans } from './phase-past.ts'
 import { placeKey } from './place.ts'
 import { technicalPremium } from './premium-table.ts'
@@ -29,7 +29,7 @@ import { findOutcome, listOutcomes, listReplays, type Replay, sampleRegions, sum
 import { testSelection } from './selection.ts'
 import { parseShifts, requireEffect } from './shift.ts'
 import type { Risk } from './simulate.ts'
-import { mean } from './statistics.ts'
+import { mean, returnLevel, tailMean } from './statistics.ts'
 import { priceByFirstMethod } from './v1/price.ts'
 
 export { listExposures }
@@ -80,7 +80,7 @@ export async function priceReports(
   const places = all.flatMap((report, position): PricedPlace[] => {
     if (!report || !priceable.has(report)) return []
     const { design } = report
-    const phases = readPast(report)
+    const phases = report.past ?? []
     return [
       {
         name: design.name,
@@ -122,17 +122,6 @@ export async function priceReports(
     if (price && joint) Object.assign(price, { together: joint.together, shareOfWorstYears: joint.shares[n] })
   for (const report of all) if (report) Object.assign(report, { past: [], weather: [] })
 }
-
-/** Gaps that no year can fill leave a phase no exact index. It then has those of the back-test. */
-const readPast = (report: Report): PhasePast[] =>
-  (report.past ?? []).map((past, n) => {
-    if (past.indexes.size > 0) return past
-    const indexes = report.years.flatMap(({ year, phases }) => {
-      const x = phases[n]?.x ?? null
-      return x === null ? [] : [[year, Number(x)] as const]
-    })
-    return { ...past, indexes: new Map(indexes), variables: [] }
-  })
 
 const findLastYear = (place: PricedPlace): number =>
   Math.max(results(place.report).at(-1)?.year ?? 0, ...listOutcomes(place).keys())
@@ -196,7 +185,17 @@ function sellRegion(
     if (!priced) continue
     const { risk, moves, estimate } = priced
     const { payouts } = risk
+    const losses = simulateLosses(risk, settings)
     report.risk = risk
+    report.tails = report.tails.map(({ level, oneInYears }) => {
+      const amount = (share: number) => (losses.length < oneInYears ? null : shareAssets(design.limit, share))
+      return {
+        level,
+        oneInYears,
+        valueAtRisk: amount(returnLevel(losses, oneInYears)),
+        expectedShortfall: amount(tailMean(losses, oneInYears)),
+      }
+    })
     // As without `pricing`, the second opinion follows only a change of climate that the design states.
     if (report.fittedLoss !== null && (basis.detrend || basis.shifts.length > 0))
       report.fittedLoss = fitMoved(report, risk)
@@ -212,7 +211,7 @@ function sellRegion(
       ),
       moved: mean([...payouts.values()]),
       halfLifeYears: risk.halfLifeYears,
-      ...explainLoss(risk, estimate, settings),
+      ...explainLoss(risk, estimate, losses, settings),
       lockedDays: countLockedDays(report, settings),
       selection: testSelection(payouts, listSignals(report, settings), whole.places),
       together: null,

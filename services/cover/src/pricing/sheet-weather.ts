@@ -3,10 +3,10 @@ import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import { listPeriods } from '../../../../oracles/models/expression/calendars.ts'
 import type { Data, Readings, Source } from '../../../../oracles/models/expression/data.ts'
-import { decide } from '../../../../oracles/models/expression/decide.ts'
 import { compare, type Exact, ONE } from '../../../../oracles/models/expression/exact.ts'
-import { findNeeds } from '../../../../oracles/models/expression/needs.ts'
-import type { Rule } from '../../../../oracles/models/expression/rule.ts'
+import { decide } from '../../../../oracles/models/expression/v2/decide.ts'
+import { findNeeds } from '../../../../oracles/models/expression/v2/needs.ts'
+import type { Rule } from '../../../../oracles/models/expression/v2/rule.ts'
 import type { Variable } from '../../../../oracles/models/expression/variables.ts'
 import type { SeasonDays } from '../backtest/season.ts'
 import { sealed, toWindow } from '../sheet/rule.ts'
@@ -45,8 +45,8 @@ export function readSheetWeather(rule: Rule, data: Data, seasons: readonly Seaso
       return { position, times, track: { name, unit, bounds, seasons: values } }
     })
   })
-  // Without its payout, the rule gives an index or none whatever the season pays. Gauges need it to settle their differences.
-  const measuring = hasGauges || hasEvents ? rule : { ...rule, payout: null }
+  // Without its payout, the rule gives an index or none whatever the season pays.
+  const exact = { ...rule, payout: null, table: null, decimals: (rule.table ?? rule).decimals }
 
   function lay(tracks: readonly Track[], base: readonly Track[] | null) {
     const laid = events.map(own => new Map(own))
@@ -56,7 +56,7 @@ export function readSheetWeather(rule: Rule, data: Data, seasons: readonly Seaso
       laid[position]?.set(track.name, toReadings(times, layers, fractions))
     }
     const [source = new Map(), fallback = new Map(), ...gauges] = laid
-    return (window: Window) =>
+    return (window: Window, measuring = rule) =>
       sealed(() => decide(measuring, { source, fallback, gauges }, delay(window, base ? LATER : 0)))
   }
 
@@ -80,10 +80,14 @@ export function readSheetWeather(rule: Rule, data: Data, seasons: readonly Seaso
     hasEvents,
     async measure(changed, count, base) {
       const decideIn = lay(isFixed && !canMove ? base : changed, isFixed && canMove ? base : null)
-      return windows.slice(0, count).map((window, n) => {
-        const index = isReached[n] ? decideIn(window).unclamped : null
-        return index === null ? null : Number(index)
-      })
+      const list = (measuring: Rule) =>
+        windows.slice(0, count).map((window, n) => {
+          const index = isReached[n] ? decideIn(window, measuring).measured : null
+          return index === null ? null : Number(index)
+        })
+      // Only the payout settles gauges that differ, unknown events, and gaps that no year can fill.
+      const indexes = hasGauges || hasEvents ? [] : list(exact)
+      return indexes.some(index => index !== null) ? indexes : list(rule)
     },
   }
 }

@@ -2,6 +2,7 @@
 import { percent, type Report } from '../backtest/report.ts'
 import type { JointRisk } from './joint.ts'
 import { findLoading } from './premium-table.ts'
+import { type LossRatio, MIN_REPLAY_HISTORY } from './replay.ts'
 import { DEFAULT_CAPITAL_PERCENT, DEFAULT_UNCERTAINTY_PERCENT, yearTable } from './settings.ts'
 import type { TechnicalPrice } from './technical-price.ts'
 
@@ -25,6 +26,7 @@ export function priceBasisText(report: Report): string[] {
   const lines = [
     `Burning cost: ${costs.join(', ')}`,
     `Expected loss for ${price.year}: ${stepsText(report, price).join('; ')}`,
+    ...replayText(price),
     tailText(price),
   ]
   if (!findLoading(design, 'uncertainty'))
@@ -42,23 +44,60 @@ export function priceBasisText(report: Report): string[] {
   return lines
 }
 
+const ratioText = ({ value, low, high }: LossRatio): string =>
+  `${value.toFixed(2)} (${low.toFixed(2)} to ${high.toFixed(2)})`
+
+function replayText({ replay }: TechnicalPrice): string[] {
+  if (!replay) return [`Walk-forward test: not run. It needs ${MIN_REPLAY_HISTORY} years with a result`]
+  const { firstYear, lastYear, places, lossRatio, beforeLoadings, atBurningCost } = replay
+  const ratios = [
+    lossRatio ? `loss ratio ${ratioText(lossRatio)}` : 'the premiums were 0',
+    ...(beforeLoadings ? [`before loadings ${ratioText(beforeLoadings)}`] : []),
+    ...(atBurningCost ? [`at the burning cost ${atBurningCost.value.toFixed(2)}`] : []),
+  ]
+  return [
+    `Walk-forward test, ${firstYear} to ${lastYear}${places > 1 ? ` at ${places} places` : ''}, each year priced only from earlier ones: ${ratios.join('; ')}. Brackets are 90 % intervals`,
+  ]
+}
+
+/** It is about all places of the design. */
+export function replayWarnings({ replay }: Pick<TechnicalPrice, 'replay'>): string[] {
+  if (!replay) return []
+  const { firstYear, lastYear, lossRatio, beforeLoadings } = replay
+  const advice = 'Add a loading, or set "fromYear" in the design\'s "pricing" if the climate has changed'
+  if (lossRatio && lossRatio.value > 1)
+    return [
+      `Warning: priced this way, the design would have lost money from ${firstYear} to ${lastYear}, with a loss ratio of ${ratioText(lossRatio)}. ${lossRatio.low > 1 ? 'Chance hardly explains that' : 'That can be chance'}, and investors are told. ${advice}`,
+    ]
+  if (beforeLoadings && beforeLoadings.low > 1)
+    return [
+      `Warning: from ${firstYear} to ${lastYear}, payouts were ${ratioText(beforeLoadings)} times the expected loss, and used up loadings. ${advice}`,
+    ]
+  return []
+}
+
 function stepsText({ design }: Report, price: TechnicalPrice): string[] {
   const { climateChange, pricing = {} } = design.written
   const moves = price.trends.map(
-    ({ variable, unit, perDecade }) =>
-      `a trend${variable && ` in ${variable}`} of ${perDecade > 0 ? '+' : ''}${Number(perDecade.toPrecision(2))} ${unit} in ten years`,
+    ({ phase, variable, unit, perDecade }) =>
+      `a trend${variable && ` in ${variable}`}${phase ? ` (${phase})` : ''} of ${perDecade > 0 ? '+' : ''}${Number(perDecade.toPrecision(2))} ${unit} in ten years`,
   )
   if (climateChange !== undefined) moves.push(`a climate change of ${climateChange}`)
   const since = pricing.fromYear === undefined ? '' : ` from ${pricing.fromYear} on`
-  const steps = [`${percent(price.moved)}${since} with ${moves.join(' and ') || 'no trend'}`]
+  const filled = price.filledYears
+    ? `, after gaps in ${price.filledYears} of the years were filled from other years`
+    : ''
+  const steps = [`${percent(price.moved)}${since} with ${moves.join(' and ') || 'no trend'}${filled}`]
   if (price.halfLifeYears !== null)
     steps.push(
-      `${percent(price.weighted)} with weights that halve every ${price.halfLifeYears} years, since the payouts still have a trend`,
+      `${percent(price.weighted)} with weights that halve every ${price.halfLifeYears} years, since the index still has a trend`,
     )
   else if (yearTable(pricing).weight) steps.push(`${percent(price.weighted)} with the weights of years`)
   if (price.simulatedYears > 0) steps.push(`${percent(price.simulated)} in simulated years`)
   if (price.credibility < 1)
-    steps.push(`${percent(price.expectedLoss)} with a weight of ${percent(1 - price.credibility)} for all places`)
+    steps.push(
+      `${percent(price.expectedLoss)} with a weight of ${percent(1 - price.credibility)} for its neighbours' weather`,
+    )
   return steps
 }
 
@@ -75,7 +114,12 @@ export const togetherText = (together: JointRisk): string =>
   `Together: the worst 5 % of years cost ${percent(together.expectedShortfall)} on average; ${tailText(together)}`
 
 /** Reasons not to sell at this price. */
-export function priceWarnings({ price, premium, design, trends }: Report): string[] {
+export const priceWarnings = (report: Report): string[] => [
+  ...replayWarnings(report.price ?? {}),
+  ...placeWarnings(report),
+]
+
+function placeWarnings({ price, premium, design, trends }: Report): string[] {
   if (!price || !premium) return []
   const rate = Number(premium.assets) / Number(design.limit.assets)
   const { selection, burningCost, year } = price
@@ -91,7 +135,9 @@ export function priceWarnings({ price, premium, design, trends }: Report): strin
       `Adverse selection: when sales end, ${signal} can predict the payout (correlation ${correlation.toFixed(2)} in ${years} years). Whoever buys only in the worst-looking third of years ${gain}. ${advice}`,
     )
   }
-  if (price.trends.length === 0 && burningCost.last20 !== null && burningCost.last20 > rate)
+  // A clear trend explains why the past cost more. A weak one, which the price also follows, does not.
+  const isExplained = price.trends.length > 0 && trends.some(trend => trend?.isSignificant)
+  if (!isExplained && burningCost.last20 !== null && burningCost.last20 > rate)
     warnings.push(
       `The last 20 years cost ${percent(burningCost.last20)}, which is more than the premium. If the climate has changed, set "fromYear" in the design's "pricing"`,
     )
@@ -99,7 +145,7 @@ export function priceWarnings({ price, premium, design, trends }: Report): strin
   if (short) warnings.push(`The history ends long before ${year}, so its trend is followed only to ${short.toYear}`)
   if (price.trends.length === 0 && design.written.detrend)
     warnings.push(
-      'Nothing was detrended: that needs 10 years of a series, and an index that compares with no other years',
+      'Nothing was detrended: that needs 10 years of a series, and an index that does not compare with the years just before',
     )
   else if (
     price.trends.length === 0 &&
@@ -118,6 +164,8 @@ export function portfolioPriceText(reports: readonly Report[]): string[] {
   return [
     `Technical price for ${price.year}, with a trend at ${moved} of ${reports.length} places`,
     ...(price.together ? [togetherText(price.together)] : []),
-    ...reports.flatMap(report => priceWarnings(report).map(text => `${report.design.name}: ${text}`)),
+    ...replayText(price),
+    ...replayWarnings(price),
+    ...reports.flatMap(report => placeWarnings(report).map(text => `${report.design.name}: ${text}`)),
   ]
 }

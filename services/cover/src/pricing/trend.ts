@@ -36,7 +36,7 @@ export const ramp = (score: number, from: number, to: number): number => clamp((
 
 /** A slope of one standard error changes the loss of a 1-in-10 layer by half, so a price cannot wait for significance. */
 const CREDIT: Credit = {
-  shared: score => ramp(score, 0.5, 1.5),
+  shared: score => ramp(score, 0.25, 1.25),
   // Chance alone gives a mean square below 1. The rest shows that the places really differ.
   own: (score, scores) => Math.max(ramp(score, 2, 4), 1 - 1 / mean(scores.map(one => one ** 2))),
 }

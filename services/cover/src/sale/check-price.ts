@@ -31,3 +31,25 @@ export const underpricingText = ({ offer, netPremiumPpm, expectedLossPpm }: Unde
   expectedLossPpm === 0
     ? `offer ${offer} earns depositors no premium, although it can pay`
     : `offer ${offer} is priced below its expected loss: depositors earn ${netPremiumPpm / 10_000} % of the sum insured, and can expect to pay ${expectedLossPpm / 10_000} %`
+
+/** The walk-forward test of a price, as its offer states it. */
+export type StatedReplay = NonNullable<NonNullable<OfferDocument['price']>['replay']> & { isLosing: boolean }
+
+/** The highest loss ratio among these offers. Null if none states one. */
+export function findWorstReplay(offers: readonly { untrustedDocument: Stated }[]): StatedReplay | null {
+  const replays = offers.flatMap(({ untrustedDocument }) => untrustedDocument?.price?.replay ?? [])
+  const [worst] = replays.sort((a, b) => b.lossRatioPpm - a.lossRatioPpm)
+  return worst ? { ...worst, isLosing: worst.lossRatioPpm > 1_000_000 } : null
+}
+
+export function statedReplayText({
+  firstYear,
+  lastYear,
+  lossRatioPpm,
+  lowPpm,
+  highPpm,
+  isLosing,
+}: StatedReplay): string {
+  const [ratio, low, high] = [lossRatioPpm, lowPpm, highPpm].map(ppm => (ppm / 1e6).toFixed(2))
+  return `${isLosing ? "the seller's pricing would have lost money: " : ''}payouts were ${ratio} (${low} to ${high}) times the premiums from ${firstYear} to ${lastYear}, each year priced only from earlier ones`
+}

@@ -100,6 +100,18 @@ export const offerDocumentSchema = z.strictObject({
         .max(MAX_LISTED_YEARS)
         .optional()
         .describe("The years of the back-test, moved to the climate of the cover's year. Absent if nothing was moved."),
+      replay: z
+        .strictObject({
+          firstYear: year,
+          lastYear: year,
+          lossRatioPpm: z.int().min(0),
+          lowPpm: z.int().min(0),
+          highPpm: z.int().min(0),
+        })
+        .optional()
+        .describe(
+          "Payouts over premiums at the design's places, each year priced only from earlier ones, with a 90 % interval.",
+        ),
     })
     .optional()
     .describe('Absent if the offer has no technical price.'),

@@ -16,11 +16,11 @@ export interface BarChart {
   bars: readonly Bar[]
 }
 
-const SIZE = { width: 960, height: 240 }
-const PLOT = { left: 56, right: 950, top: 24, bottom: 206 }
+export const SIZE = { width: 960, height: 240 }
+export const PLOT = { left: 56, right: 950, top: 24, bottom: 206 }
 const MAX_NAMES = 12
 
-const round = (value: number): number => Math.round(value * 10) / 10
+export const round = (value: number): number => Math.round(value * 10) / 10
 
 /** One bar for each year. */
 export function barChart({ title, unit, max, bars }: BarChart): Markup {

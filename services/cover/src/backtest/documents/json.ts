@@ -73,6 +73,8 @@ export function describeBacktest(report: Report) {
     fittedLoss: report.fittedLoss && { amount: ofLimit(report.fittedLoss), shareOfLimit: report.fittedLoss },
     /** Only for a design with `pricing`: what its expected loss rests on. */
     ...(report.price && { technicalPrice: report.price }),
+    /** Its walk-forward test at this place, in shares of the limit. */
+    ...(report.replayed && { replayedYears: report.replayed }),
     loadings: (report.premium?.loadings ?? []).map(({ name, assets }) => ({ name, assets, amount: money(assets) })),
     premium: report.premium && { assets: report.premium.assets, amount: money(report.premium.assets) },
     tails: report.tails.map(({ valueAtRisk, expectedShortfall, ...tail }) => ({

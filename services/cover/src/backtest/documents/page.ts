@@ -2,14 +2,17 @@ import { STYLE } from '@nexus/evidence/aep/page-style'
 import { html, Markup, nothing } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
 import { phaseIndex } from '../../design/phase.ts'
+import { simulateLosses } from '../../pricing/expected-loss.ts'
+import { replayWarnings } from '../../pricing/text.ts'
 import { type BasisRisk, basisRisk } from '../basis-risk.ts'
 import { implausibleText } from '../implausible.ts'
-import { amountText, exactText, moneyText } from '../money.ts'
+import { exactText, moneyText } from '../money.ts'
 import { indexText, methodText, percent, premiumParts, type Report, shareText, spanText, yearName } from '../report.ts'
-import type { Payout } from '../year-result.ts'
 import { barChart } from './chart.ts'
+import { exceedanceSection } from './exceedance-curve.ts'
 import { findings, rulesText } from './findings.ts'
 import { payoutCurve } from './payout-curve.ts'
+import { yearsSection } from './years-section.ts'
 import { yearNote } from './years-table.ts'
 
 /** Tells that this command wrote a page. */
@@ -19,6 +22,10 @@ const MORE_STYLE = `
 svg .bar{fill:var(--line)}svg .none{fill:var(--rule)}svg .pays .bar{fill:var(--index)}svg text{fill:var(--soft)}
 .implausible{border:2px solid var(--index);padding:.6em .8em;font-weight:600}
 td.number,th.number{text-align:right}.years tbody th{width:auto}
+.years{font-size:.875rem}.years th,.years td{overflow-wrap:normal}.years thead th{white-space:normal;vertical-align:bottom}
+.years th[colspan]{text-align:center;color:var(--ink);font-weight:600;border-inline:1px solid var(--rule);padding-inline:.4rem}
+.years .paid{background:var(--card)}.years td:last-child:not(:empty,.number){min-width:10rem}figure+.plot{margin-top:1.2rem}
+@media print{.plot{overflow:visible}.years{font-size:.7rem}}
 .reading+.reading{margin-top:.5rem}.reading+.reading strong{font-size:1.7rem}
 `
 
@@ -67,9 +74,13 @@ export function backtestPage(report: Report): string {
   const { limit, phases, name: title } = design
   const isOne = phases.length === 1
   const results = years.map(result => ({ result, name: yearName(report, result.year), note: yearNote(report, result) }))
-  const head = (text: string) => html`<th scope="col" class="number">${text}</th>`
   const number = (text: string) => html`<td class="number">${text}</td>`
-  const amount = (payout: Payout | null) => (payout === null ? '' : amountText(payout.assets, limit))
+  const past = results.flatMap(({ name, result: { payout } }) =>
+    payout ? { name, share: Number(payout.assets) / Number(limit.assets) } : [],
+  )
+  const losses = report.risk
+    ? simulateLosses(report.risk, design.written.pricing ?? {})
+    : past.map(({ share }) => ({ value: share, weight: 1 }))
   const main = html`<main>
 <section><h2>Cover</h2><ul>${rulesText(report).map(line => html`<li>${line}</li>`)}</ul></section>
 ${phases.map(
@@ -114,12 +125,8 @@ ${
           html`<tr><th scope="row">${name}</th>${number(`${exactText(assets, limit)} ${limit.currency}`)}${number(`${percent(Number(assets) / Number(limit.assets))} of the limit`)}</tr>`,
       )}</tbody></table></section>`
 }
-<section><h2>Years</h2>
-<table class="years"><thead><tr><th scope="col">year</th>${phases.map(({ name, index = design.index }) => html`${head(isOne ? `index (${index.unit})` : `${name} (${index.unit})`)}${isOne ? nothing : head(`${name} (${limit.currency})`)}`)}${head('missing days')}${head('payout')}${head(limit.currency)}<th scope="col">note</th></tr></thead>
-<tbody>${results.map(
-    ({ result, name, note }) =>
-      html`<tr><th scope="row">${name}</th>${result.phases.map((phase, n) => html`${number(indexText(report, phase, n))}${isOne ? nothing : number(amount(phase.payout))}`)}${number(`${result.missingDays}`)}${number(result.payout ? shareText(result.payout.wad) : '')}${number(amount(result.payout))}<td>${note}</td></tr>`,
-  )}</tbody></table></section>
+${exceedanceSection({ losses, past, limit })}
+${yearsSection(report)}
 <section><h2>Data</h2><p>${`${source}: ${understood}`}</p></section>
 <section><h2>Method</h2><ul>${methodText(report).map(line => html`<li>${line}</li>`)}</ul></section>
 </main>`
@@ -133,6 +140,6 @@ ${
       basisRisk: report.losses && basisRisk([report.losses]),
     },
     main,
-    implausibleText(report),
+    [...implausibleText(report), ...replayWarnings(report.price ?? {})],
   )
 }

@@ -2,10 +2,7 @@ import { html, type Markup } from '@nexus/evidence/aep/html'
 import type { DesignIndex, DesignPhase } from '../../design/design.ts'
 import { WAD } from '../../terms/formula.ts'
 import type { PhaseYear } from '../backtest.ts'
-import { tickStep } from './chart.ts'
-
-const SIZE = { width: 960, height: 240 }
-const PLOT = { left: 56, right: 950, top: 24, bottom: 206 }
+import { PLOT, round, SIZE, tickStep } from './chart.ts'
 
 /** The payout of a phase against its index, with a dot for each year. */
 export function payoutCurve(
@@ -21,7 +18,6 @@ export function payoutCurve(
   const margin = (high - low || 10 ** decimals) * 0.05
   const from = low >= 0 ? Math.max(0, low - margin) : low - margin
   const to = high + margin
-  const round = (value: number) => Math.round(value * 10) / 10
   const px = (x: number) => round(PLOT.left + ((PLOT.right - PLOT.left) * (x - from)) / (to - from))
   const py = (wad: bigint) => round(PLOT.bottom - (PLOT.bottom - PLOT.top) * (Number(wad) / Number(WAD)))
   const points = [

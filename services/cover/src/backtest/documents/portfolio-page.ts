@@ -1,15 +1,18 @@
 import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { phaseIndex } from '../../design/phase.ts'
+import { simulateTogether } from '../../pricing/joint.ts'
+import { listExposures } from '../../pricing/price-report.ts'
 import { PRICES_CAPTION, priceRows } from '../../pricing/tables.ts'
-import { portfolioPriceText } from '../../pricing/text.ts'
+import { portfolioPriceText, replayWarnings } from '../../pricing/text.ts'
 import { basisRisk, type PortfolioBasisRisk } from '../basis-risk.ts'
 import { implausiblePlacesText } from '../implausible.ts'
-import { amountText, moneyText } from '../money.ts'
+import { amountText, exactText, moneyText } from '../money.ts'
 import { type Portfolio, portfolioText } from '../portfolio.ts'
 import { methodText, type Place, percent, type Report, shareAmountText } from '../report.ts'
 import { basisRiskText, portfolioBasisRiskText } from './basis-risk.ts'
 import { barChart } from './chart.ts'
+import { exceedanceSection } from './exceedance-curve.ts'
 import { MAP_STYLE, type MapPlace, type Outlines, placesMap } from './map.ts'
 import { renderPage } from './page.ts'
 import { attachmentAndExhaustion, placeNote } from './places.ts'
@@ -62,7 +65,9 @@ ${
           value: Number(unscaleDecimal(assets, limit.decimals)),
           text: `${moneyText(assets, limit)} in ${paid} places`,
         })),
-      })}</div><figcaption>What all places together would have cost</figcaption></figure>`
+      })}</div><figcaption>What all places together would have cost</figcaption></figure>
+${jointExceedance(reports, portfolio)}
+${yearsByPhase(reports, portfolio)}`
 }
 ${risk === null ? nothing : html`<section><h2>Payouts and reported losses</h2><ul>${portfolioBasisRiskText(risk).map(line => html`<li>${line}</li>`)}</ul></section>`}
 ${
@@ -88,11 +93,44 @@ ${priceSection(reports)}<section><h2>Data</h2><p>${`${first.source}, first place
           : sumOf(({ expectedLoss }) => expectedLoss.assets),
       most: sumOf(({ design }) => design.limit.assets),
       basisRisk: risk,
-      style: `${MAP_STYLE}figure+.plot{margin-top:1.2rem}.years tbody th{min-width:8rem}.years thead th{white-space:normal;overflow-wrap:normal}.years td:last-child:not(:empty){min-width:10rem}`,
+      style: `${MAP_STYLE}.years tbody th{min-width:8rem}`,
     },
     main,
-    implausiblePlacesText(places),
+    [...implausiblePlacesText(places), ...replayWarnings(reports.find(({ price }) => price)?.price ?? {})],
   )
+}
+
+function jointExceedance(reports: readonly Report[], { years, limit }: Portfolio): Markup {
+  const past = years.map(({ name, assets }) => ({ name, share: Number(assets) / Number(limit.assets) }))
+  const exposures = listExposures(reports)
+  if (exposures.length === 0)
+    return exceedanceSection({ losses: past.map(({ share }) => ({ value: share, weight: 1 })), past, limit })
+  const joint = simulateTogether(exposures)
+  const losses = joint.years.map(({ value, weight }) => ({ value: value / joint.limit, weight }))
+  return exceedanceSection({ losses, past, limit: { ...limit, assets: BigInt(joint.limit) } })
+}
+
+/** What each phase paid at all places, before the limit that phases share. */
+function yearsByPhase(reports: readonly Report[], { years, limit }: Portfolio): Markup {
+  const phases = reports[0]?.design.phases ?? []
+  const names = phases.length > 1 ? phases.map(({ name }) => name) : []
+  const totals = new Map(years.map(({ year }) => [year, names.map(() => 0n)]))
+  for (const report of names.length > 0 ? reports : [])
+    for (const result of report.years) {
+      const own = totals.get(result.year) ?? []
+      for (const [n, assets] of own.entries()) own[n] = assets + (result.phases[n]?.payout?.assets ?? 0n)
+    }
+  const heads = [
+    ...[...names, 'whole cover'].map(name => `${name} (${limit.currency})`),
+    'places paid',
+    'without a result',
+  ]
+  const rows = years.map(({ year, name, assets, places, missing }) => {
+    const amounts = [...(totals.get(year) ?? []), assets].map(amount => exactText(amount, limit))
+    return html`<tr><th scope="row">${name}</th>${[...amounts, places, missing].map(text => html`<td class="number">${text}</td>`)}</tr>`
+  })
+  return html`<section><h2>Years</h2><div class="plot" tabindex="0" role="group" aria-label="Years"><table class="years"><thead><tr><th scope="col">year</th>${heads.map(text => html`<th scope="col" class="number">${text}</th>`)}</tr></thead>
+<tbody>${rows}</tbody></table></div></section>`
 }
 
 function priceSection(reports: readonly Report[]): Markup {

@@ -1,5 +1,6 @@
 /** What each layer of a facility can expect, from what the sellers of its pools have published. */
 import type { Address } from 'viem'
+import { findWorstReplay, type StatedReplay } from '../../sale/check-price.ts'
 import { hasFunction } from '../has-function.ts'
 import { readClock } from '../history.ts'
 import type { Layer } from '../pools/deposit.ts'
@@ -30,7 +31,12 @@ export interface FacilityOutlook {
   isCouponFromPremium: boolean
   /** Empty if return and risk are unknown: the pools do not all state their payouts for the same past years. */
   layers: LayerOutlook[]
-  pools: (Allocation & { seller: Address | null; isUnderpriced: boolean; paysDuringDispute: boolean })[]
+  pools: (Allocation & {
+    seller: Address | null
+    isUnderpriced: boolean
+    replay: StatedReplay | null
+    paysDuringDispute: boolean
+  })[]
   /** When the last capital returns. Null if no cover holds any, or still can. */
   maturity: Maturity | null
   /** What each layer has got back. Null until the last cover has closed. Late compensation can raise it. */
@@ -136,6 +142,7 @@ export async function readOutlook(
       ...allocation,
       seller: pool.seller,
       isUnderpriced: findUnderpriced(offers).length > 0,
+      replay: findWorstReplay(offers),
       paysDuringDispute: pool.paysDuringDispute,
     })),
     maturity,

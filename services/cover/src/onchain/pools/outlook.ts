@@ -1,4 +1,4 @@
-import type { Underpricing } from '../../sale/check-price.ts'
+import { findWorstReplay, type StatedReplay, type Underpricing } from '../../sale/check-price.ts'
 import type { Readable } from '../reading.ts'
 import type { OfferDescription } from './describe-offer.ts'
 import type { PoolDescription } from './describe-pool.ts'
@@ -8,9 +8,11 @@ import { readOpening } from './read.ts'
 import { type LayerReturns, replayYears, soldOutPortfolio } from './returns.ts'
 import { readSeasonReport, type SeasonReport } from './season-report.ts'
 
-/** What an investor asks about a pool. `underpriced`, `losses` and `layers` rest on the seller's figures. */
+/** What an investor asks about a pool. `underpriced`, `replay`, `losses` and `layers` rest on the seller's figures. */
 export interface PoolOutlook {
   underpriced: Underpricing[]
+  /** The worst walk-forward test among its offers. */
+  replay: StatedReplay | null
   losses: PoolLosses | null
   /** The past years of each layer, if the pool fills and sells out. */
   layers: LayerReturns[]
@@ -29,6 +31,7 @@ export async function readOutlook(
   const [isListed, season] = await Promise.all([readIsListed(network, pool.poolId), readSeasonReport(network, whole)])
   return {
     underpriced: findUnderpriced(offers),
+    replay: findWorstReplay(offers),
     losses: poolLosses(whole),
     layers: replayYears(soldOutPortfolio(whole, true)),
     isListed,
