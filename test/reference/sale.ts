@@ -89,6 +89,7 @@ async function buyByUssd(world: World, member: Member, redials = 20): Promise<vo
   const { phone, district, sumInsured } = member
   const session = { sessionId: randomUUID(), phoneNumber: `+${phone}` }
   const answers: string[] = []
+  let earlier = ''
   for (;;) {
     const body = new URLSearchParams({ ...session, text: answers.join('*') })
     const screen = await (
@@ -96,7 +97,9 @@ async function buyByUssd(world: World, member: Member, redials = 20): Promise<vo
     ).text()
     if (screen.includes('dial again') && redials > 0) return buyByUssd(world, member, redials - 1)
     if (!screen.startsWith('CON') || answers.length > 30)
-      return void expect(screen).to.match(/Enter your mobile money PIN|^END.*90 mm/s)
+      return void expect(screen + earlier).to.match(/Enter your mobile money PIN|^END.*\b90\s/s)
+    // The terms can break between two screens at any word.
+    earlier = ` ${screen}`
     const [, choice] = new RegExp(`^(?:CON )?(\\d+) (Buy cover|.*${district}.*|Continue|Pay)$`, 'm').exec(screen) ?? []
     answers.push(choice ?? (screen.includes('Sum to insure') ? `${sumInsured}` : '99'))
   }

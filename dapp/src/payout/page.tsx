@@ -21,7 +21,7 @@ import { type CoverPayout, readPayoutTransaction } from './transaction.ts'
 import { useProofWords } from './words.ts'
 
 const PolicyPayoutView = lazy(async () => ({ default: (await import('./policy-view.tsx')).PolicyPayoutView }))
-const Statement = lazy(async () => ({ default: (await import('../statement/statement.tsx')).Statement }))
+const Statement = lazy(async () => (await import('../statement/load.ts')).loadStatement())
 const CoverChecks = lazy(async () => ({ default: (await import('./proof-checks.tsx')).CoverChecks }))
 
 /** The amount of the link's holder, or else of the reader, comes first. */

@@ -170,7 +170,10 @@ describe('the example term sheets', () => {
 
   for (const name of ['crop-weather', 'sowing-phases', 'water-balance', 'threshold-yield'])
     it(`${name} equals them as named steps too`, async () => {
-      const { years, design } = await backtest(name, 'namedDesign')
+      const named = await backtest(name, 'namedDesign')
+      const { years, design } = named
+      for (const language of LANGUAGES)
+        expect(sheetWording(named, language).join(' ')).not.to.match(/[{}<>=]|\([^)]*\(|undefined/)
       expect(design.phases.map(({ peril }) => peril)).not.to.include(undefined)
       for (const year of YEARS)
         expect(Number(years.find(one => one.year === year)?.payout?.assets)).to.equal(REFERENCES[name]?.[1](year))
