@@ -1,10 +1,11 @@
 /** Has LibreOffice compute workbooks, and reads their cells. */
 import { execFile, spawnSync } from 'node:child_process'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
+import { expect } from 'chai'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 
 export interface SheetCell {
@@ -23,7 +24,25 @@ export function needsLibreOffice(this: Mocha.Context): void {
 const ENTITIES: Record<string, string> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'", '#10': '\n' }
 const plain = (xml: string) => xml.replace(/<[^>]+>/g, '').replace(/&([#\w]+);/g, (all, name) => ENTITIES[name] ?? all)
 
-export function openWorkbook(bytes: Uint8Array) {
+/** The values of a sheet by their addresses. LibreOffice quotes each text. */
+function readCsv(text: string): Map<string, string | number> {
+  const values = new Map<string, string | number>()
+  const letters = (n: number): string =>
+    (n < 26 ? '' : letters(Math.floor(n / 26) - 1)) + String.fromCharCode(65 + (n % 26))
+  let [row, column] = [1, 0]
+  for (const [, quoted, bare = '', end] of text.matchAll(/(?:"((?:[^"]|"")*)"|([^\t\n]*))([\t\n])/g)) {
+    const value = quoted?.replaceAll('""', '"') ?? (/^-?[\d.]+(E.*)?$/.test(bare) ? Number(bare) : bare)
+    values.set(`${letters(column++)}${row}`, value)
+    if (end === '\n') [row, column] = [row + 1, 0]
+  }
+  return values
+}
+
+/** Each sheet as a file, with tabs, in UTF-8, unformatted. That takes half the time of an Excel file. */
+const ALL_SHEETS = 'csv:Text - txt - csv (StarCalc):9,34,76,1,,0,true,true,false,false,false,-1'
+
+/** @param computed a sheet as LibreOffice exported it, whose values replace the stored ones */
+export function openWorkbook(bytes: Uint8Array, computed?: (sheet: string) => string) {
   const files = unzipSync(bytes)
   const read = (name: string) => strFromU8(files[`xl/${name}.xml`] ?? new Uint8Array())
   const names = [...read('workbook').matchAll(/<sheet [^>]*?name="([^"]+)"/g)].map(([, name = '']) => name)
@@ -32,7 +51,7 @@ export function openWorkbook(bytes: Uint8Array) {
     if (!names.includes(sheet)) throw new Error(`no sheet "${sheet}" among ${names.join(', ')}`)
     return `worksheets/sheet${names.indexOf(sheet) + 1}`
   }
-  const cells = (sheet: string): SheetCell[] =>
+  const storedCells = (sheet: string): SheetCell[] =>
     [...read(fileOf(sheet)).matchAll(/<c r="(\w+)"([^>/]*)>(.*?)<\/c>/gs)].map(
       ([, address = '', about = '', xml = '']) => {
         const [stored, formula] = [/<v>(.*?)<\/v>/s.exec(xml)?.[1], /<f[^>]*>(.*?)<\/f>/s.exec(xml)?.[1]]
@@ -41,6 +60,10 @@ export function openWorkbook(bytes: Uint8Array) {
         return { address, value, formula: formula && plain(formula) }
       },
     )
+  function cells(sheet: string): SheetCell[] {
+    const values = computed && readCsv(computed(sheet))
+    return storedCells(sheet).map(cell => (values ? { ...cell, value: values.get(cell.address) } : cell))
+  }
   /** The cells below a heading, which is given without its unit. */
   function column(sheet: string, title: string): (SheetCell | undefined)[] {
     const all = cells(sheet)
@@ -81,10 +104,22 @@ export async function recalculate(workbooks: readonly Uint8Array[]): Promise<Wor
     const names = workbooks.map((_, n) => `${n}.xlsx`)
     await Promise.all(workbooks.map((bytes, n) => writeFile(path.join(cwd, `${n}.xlsx`), bytes)))
     const profile = `-env:UserInstallation=${pathToFileURL(path.join(cwd, 'profile'))}`
-    await promisify(execFile)('soffice', [profile, '--headless', '--convert-to', 'xlsx', '--outdir', 'out', ...names], {
-      cwd,
-    })
-    return await Promise.all(names.map(async name => openWorkbook(await readFile(path.join(cwd, 'out', name)))))
+    await promisify(execFile)(
+      'soffice',
+      [profile, '--headless', '--convert-to', ALL_SHEETS, '--outdir', 'out', ...names],
+      {
+        cwd,
+      },
+    )
+    const sheets = new Map<string, string>()
+    for (const file of await readdir(path.join(cwd, 'out')))
+      sheets.set(file, await readFile(path.join(cwd, 'out', file), 'utf8'))
+    return workbooks.map((bytes, n) =>
+      openWorkbook(
+        bytes,
+        sheet => sheets.get(`${n}-${sheet}.csv`) ?? expect.fail(`LibreOffice did not export "${sheet}"`),
+      ),
+    )
   } finally {
     await rm(cwd, { recursive: true })
   }

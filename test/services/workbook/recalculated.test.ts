@@ -138,7 +138,7 @@ describe('workbooks, computed by LibreOffice (long)', () => {
 
   it('was given no stored result, and only functions that Excel 2016 has', () => {
     const formulas = [...written.values()]
-      .map(openWorkbook)
+      .map(bytes => openWorkbook(bytes))
       .flatMap(({ names, cells }) => names.flatMap(cells))
       .filter(({ formula }) => formula)
     expect(formulas.filter(({ value }) => value !== undefined)).to.deep.equal([])

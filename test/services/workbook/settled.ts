@@ -12,6 +12,7 @@ import { sealPack } from '../../../services/lib/src/testing/seal-pack.ts'
 export async function settledWorkbook(data: CoverData, until: string): Promise<Uint8Array> {
   const { offers } = await offerDesign(createStudy(loadCatalogue(), data), { year: 2030 })
   const { feed, formula } = parseTerms(offers[0]?.terms)
+  if (!feed) throw new Error('the offer has no feed')
   const window = { from: Date.parse('2019-03-01') / 1_000, to: Date.parse(until) / 1_000 }
   const retrievedAt = Date.parse('2024-01-01') / 1_000
   const { report, zip } = await sealPack({
