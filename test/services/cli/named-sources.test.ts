@@ -51,7 +51,7 @@ describe('nexus with a named source', () => {
     const login = name === 'dhis2' && { loginFile: join(cwd, 'token') }
     const access = { kind: 'http', baseUrl: publishers.at(name), licence: 'unknown', ...login } as const
     const measured: { feed: FeedSpec; index: string | null }[] = []
-    for (const { terms } of offers) {
+    for (const { terms } of offers.flatMap((offer: { parts?: object[] }) => offer.parts ?? offer)) {
       const { feed } = terms
       const { inputs } = await obtainSource({
         catalogue,
@@ -127,6 +127,31 @@ describe('nexus with a named source', () => {
     const backtest = await run('cover', 'backtest', 'two.json')
     expect(measured[0]?.index).to.equal('496.00')
     expect(backtest.places[0].years[1].payout.amount).to.equal('75.20')
+  })
+
+  it('compares each peril with its own variable of the priced history', async () => {
+    const phases = ['sum(rain)', 'sum(tmax)'].map(index => ({
+      season: '03-01..03-31',
+      index,
+      pays: 'under 500: 40 KES',
+    }))
+    writeFileSync(join(cwd, 'perils.json'), JSON.stringify({ limit: '100 KES', phases }))
+    await run(
+      'cover',
+      'new',
+      'both.json',
+      '--template',
+      'perils.json',
+      '--place',
+      'Niamey 13.5, 2.1',
+      ...from('nasa-power'),
+    )
+    const table = join(cwd, 'both.csv')
+    writeFileSync(
+      table,
+      readFileSync(table, 'utf8').replace(/(?<=-\d\d,)[\d.]+/g, rain => `${1.5 * Number(rain)}`),
+    )
+    expect(await sellAndMeasure('both.json', 'nasa-power').catch(String)).to.include('rain of nasa-power differs')
   })
 
   it("takes an underwriter's own term sheet to two places, with a sponsor for each", async () => {
