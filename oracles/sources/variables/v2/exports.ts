@@ -81,9 +81,11 @@ export interface ExportedColumn {
 /** Null unless a known service writes such a column. */
 export function findExport(rows: readonly Row[], column: string): ExportedColumn | null {
   const [first] = rows
+  if (first === undefined) return null
+  const own = plainName(column)
   for (const service of SERVICES) {
-    const [unit] = Object.entries(service.units).find(([, names]) => names.split(' ').includes(plainName(column))) ?? []
-    if (unit === undefined || first === undefined || !service.fits(first)) continue
+    const [unit] = Object.entries(service.units).find(([, names]) => names.split(' ').includes(own)) ?? []
+    if (unit === undefined || !service.fits(first)) continue
     return {
       name: `${service.name} export`,
       missing: service.missing ?? [],

@@ -121,13 +121,12 @@ function nameColumns(text: string, wanted: Wanted): NamedColumns | null {
     if (found.length === 0)
       dialectOf(start, names => {
         const dates = [wanted.date, wanted.date ?? names.find(name => OTHER_DATES.test(name)) ?? null]
-        for (const value of listValueColumns(names, wanted))
-          found.push(
-            ...dates
-              .map(date => ({ date, value }))
-              .filter(named => formOf(names, named))
-              .slice(0, 1),
+        for (const value of listValueColumns(names, wanted)) {
+          const date = dates.find(
+            one => (one === null && names.includes('date')) || formOf(names, { date: one, value }),
           )
+          if (date !== undefined) found.push({ date, value })
+        }
         return found.length > 0
       })
   if (found.length < 2) return found[0] ?? null
@@ -144,7 +143,7 @@ function listValueColumns(names: readonly string[], { value, variable }: Wanted)
     (name: string) => stem(name) === bareName(own),
     (name: string) => usual?.test(stem(name)) || (usual && names.includes('frshtt') && `t${name}` === variable),
   ]
-  return tests.map(test => names.filter(test)).find(fitting => fitting.length > 0) ?? []
+  return names.filter(tests.find(test => names.some(test)) ?? (() => false))
 }
 
 /** A column's name without its unit. */
@@ -158,18 +157,28 @@ function stem(name: string): string {
 /** Most tables of rain have nothing more to say, and are not read again. */
 function readOtherCells(text: string, column: string, rows: readonly RainRow[], { isRain }: Wanted): Document {
   const own = plainName(column)
-  const isHeader = (names: readonly string[]) => names.includes(own) && (!isRain || own === 'prcp' || hasRemarks(names))
+  let header: readonly string[] = []
+  function isHeader(names: readonly string[]): boolean {
+    header = names
+    return names.length > 1 && names.includes(own)
+  }
   const head = text.split('\n', (rows[0]?.line ?? 1) - 1)
   // Lines above the header can look like one.
-  const at = head.findLastIndex(line => dialectOf(line, isHeader) !== null)
-  const missing = statedCodes(head.join('\n'))
-  if (at < 0) return { rows: [], names: [column], page: WHOLE, missing, unitOf: () => null, zone: null }
-  let header = ''
-  dialectOf(head[at] ?? '', names => {
-    header = names.join()
-    return isHeader(names)
+  const isFound = head.toReversed().some(line => dialectOf(line, isHeader) !== null)
+  if (!isFound || (isRain && own !== 'prcp' && !hasRemarks(header)))
+    return {
+      rows: [],
+      names: [column],
+      page: WHOLE,
+      missing: statedCodes(head.join('\n')),
+      unitOf: () => null,
+      zone: null,
+    }
+  const document = tableDocument(text, {
+    rows: '',
+    needed: [column],
+    isHeader: names => names.join() === header.join(),
   })
-  const document = tableDocument(text, { rows: '', needed: [column], isHeader: names => names.join() === header })
   const lines = new Set(rows.map(({ line }) => line))
   return { ...document, rows: document.rows.filter(({ line }) => lines.has(line)) }
 }

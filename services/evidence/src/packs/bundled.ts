@@ -152,7 +152,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/usgs-geojson/v2/parse.ts'),
   '0x50e54123ff217ff1e7f1ab670db36ace2f271b2a6e0fb47e9a40a80bfa8e0404': () =>
     import('../../../../oracles/sources/variables/parse.ts'),
-  '0xd10a000866ed4b5fab45bd13999e78f8b9e6aadbeb4ddf3a052dd6b2c5f9d0f9': () =>
+  '0xa440cbbe4fae98b9764831dc60febcbc6cc24a43b54e916b5378c25778bf335d': () =>
     import('../../../../oracles/sources/variables/v2/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),
