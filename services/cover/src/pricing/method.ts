@@ -42,6 +42,7 @@ export function planRegion(places: readonly PlacePast[], basis: Basis): Plan[] {
       phase.variables.map(variable => ({
         ...variable,
         levels: counted(variable.levels, basis),
+        wetShares: counted(variable.wetShares ?? new Map(), basis),
         key: `${n} ${design.phases[n]?.when} ${variable.name} ${variable.unit}`,
         moves: plans[place]?.moves[n],
       })),

@@ -1,7 +1,7 @@
 /** Moves the measurements of each phase to the climate of the cover's year. */
 import { combineShifts, isTemperatureUnit, type Shift } from './shift.ts'
 import { clamp, evenFraction, MIN_PLACES, type Yearly } from './statistics.ts'
-import { type Credit, fitTrends, type Levels, moveValue, type TrendLine } from './trend.ts'
+import { type Credit, fitTrends, INDEX_CREDIT, type Levels, moveValue, type TrendLine } from './trend.ts'
 import type { Track } from './weather.ts'
 
 /** One variable on the days of one phase. */
@@ -11,12 +11,16 @@ export interface PhaseVariable {
   hasNegatives: boolean
   /** Its mean in each season. */
   levels: Yearly
+  /** Of rain by the day or hour: the share of each season's values above 0. */
+  wetShares?: Yearly
 }
 
 export interface PhaseMove {
   name: string
   unit: string
   trend: TrendLine | null
+  /** The part of a falling trend that comes from fewer wet days. */
+  byFrequency: number
   /** Of the climate change, which follows the trend. */
   factor: number
   offset: number
@@ -39,23 +43,38 @@ export function planMoves(places: readonly PhaseVariable[], climate: Climate, cr
   const hasNoZero = isTemperature || places.some(({ hasNegatives }) => hasNegatives)
   const isLevel = places.some(({ name, unit }) => name !== 'rain' && LEVEL_UNITS.includes(unit))
   const kind = hasNoZero ? 'difference' : (climate.kind ?? (isLevel ? 'difference' : 'ratio'))
-  const all = places.map(({ levels }): Levels => ({ kind, isTemperature, levels }))
-  const regions = places.length < MIN_PLACES ? all.map(one => [one]) : [all]
   const { year, detrend } = climate
-  const trends = detrend === false ? [] : regions.flatMap(region => fitTrends(region, year, detrend === true, credit))
+  function fit(values: readonly Yearly[], isForced: boolean, rule: Credit | undefined) {
+    const all = values.map((levels): Levels => ({ kind, isTemperature, levels }))
+    const regions = all.length < MIN_PLACES ? all.map(one => [one]) : [all]
+    return regions.flatMap(region => fitTrends(region, year, isForced, rule))
+  }
+  const levels = places.map(place => place.levels)
+  const wetShares = places.map(place => place.wetShares ?? new Map())
+  const trends = detrend === false ? [] : fit(levels, detrend === true, credit)
+  const wetTrends = trends.some(isDrying) ? fit(wetShares, false, INDEX_CREDIT) : []
   return places.map(({ name, unit }, n) => {
     const { factor, offset } = combineShifts(climate.shifts, { name, unit })
-    const trend = trends[n] ?? null
-    return trend === null && factor === 1 && offset === 0 ? null : { name, unit, trend, factor, offset }
+    const [trend = null, wet] = [trends[n], wetTrends[n]]
+    const byFrequency = wet && isDrying(trend) ? clamp(wet.slope / wet.level / (trend.slope / trend.level), 0, 1) : 0
+    return trend === null && factor === 1 && offset === 0 ? null : { name, unit, trend, byFrequency, factor, offset }
   })
 }
 
-export function moveTrack(track: Track, years: readonly number[], { trend, factor, offset }: PhaseMove): Track {
+const isDrying = (trend: TrendLine | null): trend is TrendLine => trend?.kind === 'ratio' && trend.slope < 0
+
+export function moveTrack(
+  track: Track,
+  years: readonly number[],
+  { trend, byFrequency, factor, offset }: PhaseMove,
+): Track {
   const { min, max } = track.bounds
   const seasons = track.seasons.map((values, season) => {
     const year = years[season] ?? 0
     const move = (value: number) => (trend ? moveValue(trend, year, value) : value) * factor + offset
-    const [zero, slope] = [move(0), move(1) - move(0)]
+    // Rarer rain varies more than lighter rain with the same total, and has longer dry spells.
+    const staysWet = trend && byFrequency > 0 ? Math.min(1, moveValue(trend, year, 1)) ** byFrequency : 1
+    const [zero, slope] = [move(0), (move(1) - move(0)) / staysWet]
     const step = findResolution(values, track.unit)
     const moved = new Float64Array(values.length)
     for (let n = 0; n < values.length; n++) {
@@ -63,7 +82,8 @@ export function moveTrack(track: Track, years: readonly number[], { trend, facto
       const change = zero + (slope - 1) * value
       // A station that reports whole degrees will do so next year. A move to 89.9 °F must not end every day of "90 °F or more".
       const reported = step === 0 ? change : step * Math.floor(change / step + evenFraction(367 * year + n))
-      moved[n] = clamp(value + reported, min, max)
+      const driesUp = staysWet < 1 && value > 0 && ((367 * year + n) * Math.SQRT2) % 1 >= staysWet
+      moved[n] = clamp(driesUp ? zero : value + reported, min, max)
     }
     return moved
   })

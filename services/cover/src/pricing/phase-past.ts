@@ -1,6 +1,7 @@
 /** From the weather of a phase to its numbers by year. Only these are kept for thousands of places. */
 import { canBeFilled, fillGaps } from './fill-gaps.ts'
 import { moveTrack, type PhaseMove, type PhaseVariable } from './moves.ts'
+import { isTemperatureUnit } from './shift.ts'
 import { meanByYear, type Yearly } from './statistics.ts'
 import { type PhaseWeather, summariseKnown, type Track } from './weather.ts'
 
@@ -30,6 +31,11 @@ function byYear(years: readonly number[], values: readonly (number | null)[]): Y
   return found
 }
 
+/** A season of a few values says nothing about how often it rains. */
+const MIN_DAYS = 20
+const hasWetDays = ({ unit, seasons }: Track): boolean =>
+  !isTemperatureUnit(unit) && (seasons[0]?.length ?? 0) >= MIN_DAYS
+
 export async function summarisePhase(weather: PhaseWeather): Promise<PhasePast> {
   const { years, tracks, canMove, hasEvents } = weather
   const filled = fill(weather, tracks)
@@ -38,11 +44,15 @@ export async function summarisePhase(weather: PhaseWeather): Promise<PhasePast> 
     const { count, level } = summariseKnown(values)
     return indexes.has(years[n] ?? 0) && count > 0 && 3 * count >= 2 * values.length ? level : null
   }
+  const toWetShare = (values: Float64Array, n: number) => toLevel(values.map(Math.sign), n)
   const variables = [...Map.groupBy(canMove ? tracks : [], ({ name }) => name)].map(([name, gauges]) => ({
     name,
     unit: gauges[0]?.unit ?? '',
     hasNegatives: gauges.some(({ seasons }) => seasons.some(values => values.some(value => value < 0))),
     levels: meanByYear(gauges.map(({ seasons }) => byYear(years, seasons.map(toLevel)))),
+    ...(gauges.every(hasWetDays) && {
+      wetShares: meanByYear(gauges.map(({ seasons }) => byYear(years, seasons.map(toWetShare)))),
+    }),
   }))
   return { indexes, filledYears: listFilledYears(weather).filter(year => indexes.has(year)), variables, hasEvents }
 }

@@ -188,7 +188,7 @@ function sellRegion(
     const losses = simulateLosses(risk, settings)
     report.risk = risk
     report.tails = report.tails.map(({ level, oneInYears }) => {
-      const amount = (share: number) => (losses.length < oneInYears ? null : shareAssets(design.limit, share))
+      const amount = (share: number) => (report.counted < oneInYears ? null : shareAssets(design.limit, share))
       return {
         level,
         oneInYears,
