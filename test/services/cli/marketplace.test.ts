@@ -139,6 +139,7 @@ describe('the marketplace (long)', function () {
 
   it("opens a pool with the author's share, and sells nothing of one without it", async () => {
     await run(`cover new lake.json --pack lakes@1.0.0 ${DESIGN}`)
+    writeFileSync(world.file('lake.json'), JSON.stringify({ ...read('lake.json'), detrend: false }))
     await run(`cover pool lake.json ${SALE} --out pool.json`)
     const pool = read('pool.json')
     // Two of twelve years pay half. The author and the operators each get 2 % of the premium.

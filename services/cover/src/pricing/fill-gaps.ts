@@ -50,7 +50,7 @@ export function fillGaps(track: Track): Track {
         if (distance < nearest) [donor, nearest] = [n, distance]
       }
       for (let day = first; day < end; day++) filled[day] = valueAt(seasons[donor] ?? values, day)
-      uses[donor]?.set(first, 1 + (uses[donor].get(first) ?? 0))
+      uses[donor]?.set(first, 1 + (uses[donor]?.get(first) ?? 0))
     }
     return hasGaps(filled) ? values : filled
   }

@@ -28,11 +28,8 @@ const counted = (values: Yearly, { before, settings: { fromYear = 0 } }: Basis):
 /** Places share a trend or their weather only for the same index on the same days. */
 function phaseKey({ phases }: Design, n: number): string {
   const phase = phases[n]
-  return `${n} ${phase?.when} ${phase?.params['expression']} ${phase && toRiskFormula(phase).xDecimals}`
+  return `${n} ${phase?.when} ${phase?.params['expression']} ${phase?.formula.xDecimals}`
 }
-
-/** A long table is a payout rule, although the index applies it. */
-const toRiskFormula = (phase: Design['phases'][number]) => (phase.table ?? phase).formula
 
 /** The first step, after which each place measures its moved weather. */
 export function planRegion(places: readonly PlacePast[], basis: Basis): Plan[] {
@@ -63,7 +60,7 @@ export const toCover = ({ phases, combination, limit }: Design, indexes: readonl
   combination,
   phases: phases.map(
     (phase, n): RiskPhase => ({
-      formula: toRiskFormula(phase),
+      formula: phase.formula,
       shareOfLimit: Number(phase.limit.assets) / Number(limit.assets),
       indexes: indexes[n] ?? new Map(),
     }),
@@ -90,7 +87,7 @@ export function priceRegion(places: readonly MovedPlace[], basis: Basis) {
     return toCover(design, indexes).phases.map(
       (phase, n): Draft => ({
         key: phaseKey(design, n),
-        unit: phaseIndex(design, design.phases[n]?.table ?? design.phases[n]).unit,
+        unit: phaseIndex(design, design.phases[n]).unit,
         hasEvents: phases[n]?.hasEvents ?? false,
         phase,
         moves: [...(moves[n] ?? [])],

@@ -46,7 +46,7 @@ export function readSheetWeather(rule: Rule, data: Data, seasons: readonly Seaso
     })
   })
   // Without its payout, the rule gives an index or none whatever the season pays.
-  const exact = { ...rule, payout: null, table: null, decimals: (rule.table ?? rule).decimals }
+  const exact = { ...rule, payout: null }
 
   function lay(tracks: readonly Track[], base: readonly Track[] | null) {
     const laid = events.map(own => new Map(own))
