@@ -61,7 +61,7 @@ describe('pricing with the SDK', () => {
     const [asItWas, drier] = [await opinion({}), await opinion({ climateChange: '-20 %' })]
     expect(drier).to.be.above(asItWas * 1.2)
     expect(await opinion({ pricing: {} })).to.equal(asItWas)
-    expect(await opinion({ pricing: {}, climateChange: '-20 %' })).to.be.closeTo(drier, 0.5)
+    expect(await opinion({ pricing: {}, detrend: false, climateChange: '-20 %' })).to.be.closeTo(drier, 0.5)
   })
 
   it('back-tests a cover from text or bytes, and measures its basis risk', async () => {
