@@ -65,6 +65,34 @@ describe('the endpoints of a page', () => {
     expect(hangs.bodies).to.have.length(1)
   })
 
+  describe('that time out', () => {
+    const realFetch = globalThis.fetch
+    afterEach(() => {
+      globalThis.fetch = realFetch
+    })
+    /** The line loses the first requests. It answers the others without a socket, so a busy machine cannot lose them too. */
+    async function askAfterLosses(lost: number, method: string) {
+      let sent = 0
+      globalThis.fetch = async (_, init) => {
+        if (++sent <= lost)
+          await new Promise((_, reject) => init?.signal?.addEventListener('abort', () => reject(init.signal?.reason)))
+        return Response.json([{ jsonrpc: '2.0', id: JSON.parse(`${init?.body}`)[0].id, result: '0x1' }])
+      }
+      const { request } = endpoints(['http://127.0.0.1:1'], undefined, 20)({})
+      return { answer: await request({ method }).catch(error => error.name), sent }
+    }
+
+    it('are asked again', async () => {
+      expect(await askAfterLosses(2, 'eth_call')).to.deep.equal({ answer: '0x1', sent: 3 })
+    })
+    it('fail after four attempts', async () => {
+      expect(await askAfterLosses(9, 'eth_call')).to.deep.equal({ answer: 'TimeoutError', sent: 4 })
+    })
+    it('get a transaction only once', async () => {
+      expect(await askAfterLosses(1, 'eth_sendRawTransaction')).to.deep.equal({ answer: 'TimeoutError', sent: 1 })
+    })
+  })
+
   it('are asked first if they have newer blocks', async () => {
     const [old, current] = await Promise.all([serve(() => '0x10'), serve(() => '0x100')])
     const ask = open(old, current)

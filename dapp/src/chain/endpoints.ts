@@ -6,6 +6,7 @@ import { type Ask, type RpcRequest, withEvents } from './events.ts'
 /** After this time without an answer, the next endpoint is asked too. */
 const PATIENCE_MS = 3_000
 const TIMEOUT_MS = 10_000
+const MAX_ATTEMPTS = 4
 const MOST_TOGETHER = 50
 const FEW_BLOCKS = 1_000
 
@@ -17,8 +18,8 @@ function isLong({ method, params }: RpcRequest): boolean {
 }
 
 /** Sends the requests of one moment together; one by one to an endpoint that cannot read several. */
-function askOf(url: string): Ask {
-  const limits = { timeout: TIMEOUT_MS, retryCount: 0 }
+function askOf(url: string, timeoutMs: number): Ask {
+  const limits = { timeout: timeoutMs, retryCount: 0 }
   const one = http(url, limits)({}).request as Ask
   const together = http(url, { ...limits, batch: { batchSize: MOST_TOGETHER } })({}).request as Ask
   let takesMany = true
@@ -48,6 +49,19 @@ function slowingDown(ask: Ask): Ask {
     })
 }
 
+/** A form reads dozens of values, and one stall of the line must not end it. A transaction may have arrived, so it is sent once. */
+function retryingTimeouts(ask: Ask): Ask {
+  return async request => {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await ask(request)
+      } catch (error) {
+        if (attempt === MAX_ATTEMPTS || !isTimeOut(error) || request.method.startsWith('eth_send')) throw error
+      }
+    }
+  }
+}
+
 /** An endpoint can answer well and be behind. So often, all of them are asked for their newest block. */
 const COMPARE_EVERY_MS = 60_000
 const FEW_BEHIND = 5
@@ -55,8 +69,8 @@ const FEW_BEHIND = 5
 /**
  * Asks the endpoint that answered last. The next one is asked at once if that fails or does not have something, and soon if it hangs.
  */
-export function endpoints(urls: readonly string[], deployedAtBlock?: number): Transport {
-  const all = urls.map(url => withEvents(slowingDown(askOf(url)), url, deployedAtBlock))
+export function endpoints(urls: readonly string[], deployedAtBlock?: number, timeoutMs = TIMEOUT_MS): Transport {
+  const all = urls.map(url => withEvents(slowingDown(askOf(url, timeoutMs)), url, deployedAtBlock))
   let preferred = 0
   let comparedAt = 0
   async function compare(): Promise<void> {
@@ -108,5 +122,5 @@ export function endpoints(urls: readonly string[], deployedAtBlock?: number): Tr
       askNext()
     })
   }
-  return custom({ request }, { retryCount: 0 })
+  return custom({ request: retryingTimeouts(request) }, { retryCount: 0 })
 }

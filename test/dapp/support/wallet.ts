@@ -2,6 +2,7 @@ import { withGasMargin } from '@nexus/runtime/gas-margin'
 import type { BrowserContext } from 'playwright-core'
 import { createWalletClient, type Hex, http, keccak256, numberToHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { WITHIN_MS } from '../../support/process.ts'
 
 export interface TestWallet {
   /** Whose key it has; change it as people choose another account. */
@@ -93,7 +94,7 @@ export async function installWallet(
         if (wallet.chainId !== 31_337) return keccak256('0x') // it went to the other chain
         if (wallet.leavesChain) wallet.chainId = 1
         const { to, data, gas } = params[0] as { to: Hex; data: Hex; gas?: Hex }
-        const client = createWalletClient({ account, transport: withGasMargin(http(rpcUrl)) })
+        const client = createWalletClient({ account, transport: withGasMargin(http(rpcUrl, { timeout: WITHIN_MS })) })
         const asked = { to, data, chain: null, type: 'eip1559', ...(gas && { gas: BigInt(gas) }) } as const
         const first = await client.prepareTransactionRequest(asked)
         await wallet.meanwhile?.()
