@@ -41,7 +41,8 @@ const history = ['date,rain (mm)']
   )
   .join('\n')
 
-describe('complaints and hearings, in the browser', () => {
+describe('complaints and hearings, in the browser', function () {
+  this.bail(true) // after a failure, each later step would wait for what never comes
   let browser: Browser | null
   let site: GovernedSite
   let court: ReturnType<typeof grievanceContracts>

@@ -37,7 +37,8 @@ const history = ['date,rain (mm)']
   )
   .join('\n')
 
-describe('a lie in the browser', () => {
+describe('a lie in the browser', function () {
+  this.bail(true) // after a failure, each later step would wait for what never comes
   let browser: Browser
   let site: GovernedSite
   let frame: Awaited<ReturnType<typeof serveFrame>>

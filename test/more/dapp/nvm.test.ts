@@ -30,7 +30,8 @@ const seat = (n: number) => accounts.seats[n] ?? expect.fail(`no seat ${n}`)
 const hash = (text: string) => keccak256(stringToHex(text))
 const SAFE_SEAT = 5
 
-describe('the seats of the NVM', () => {
+describe('the seats of the NVM', function () {
+  this.bail(true) // after a failure, each later step would wait for what never comes
   let browser: Browser | null
   let site: GovernedSite
   let frame: Awaited<ReturnType<typeof serveFrame>>

@@ -27,7 +27,8 @@ See [the offer](https://builders.example/offer).
 
 <img src=x onerror=alert(1)> <b>bold</b> [press](javascript:alert(1)) ![photo](https://tracker.example/1.png)`
 
-describe('a rail in the browser', () => {
+describe('a rail in the browser', function () {
+  this.bail(true) // after a failure, each later step would wait for what never comes
   let browser: Browser | null
   let site: GovernedSite
   let rail: Rail

@@ -35,7 +35,8 @@ function matchOf(title: keyof typeof GIFTS): number {
   return Math.min(cap, Math.max(share, POOL - cap))
 }
 
-describe('a funding round in the browser', () => {
+describe('a funding round in the browser', function () {
+  this.bail(true) // after a failure, each later step would wait for what never comes
   let browser: Browser | null
   let site: GovernedSite
   let page: Page

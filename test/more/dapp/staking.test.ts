@@ -28,7 +28,8 @@ const seat = (n: number) => seats[n] ?? expect.fail(`no seat ${n}`)
 const hash = (text: string) => keccak256(stringToHex(text))
 const FEED = hash('rain')
 
-describe('staking in the browser', () => {
+describe('staking in the browser', function () {
+  this.bail(true) // after a failure, each later step would wait for what never comes
   let browser: Browser | null
   let site: GovernedSite
   let page: Page
