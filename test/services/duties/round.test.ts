@@ -1,5 +1,7 @@
 /** Each duty of a round appears with its contract's deadline, is done by its own action, and is gone. */
+import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
+import { rm, writeFile } from 'node:fs/promises'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
@@ -106,7 +108,12 @@ describe('the duties of a funding round', () => {
     await doDuty(roof, 'rejected', { text: 'A roof for the school' })
     expect(await refusal(reviewer, 'accept', { ...action.input, reason: 'Fine' })).to.include('decided or replaced')
     await act(wells, 'apply', { text: 'Wells' })
-    await world.act(reviewer, 'round', 'accept', round, wells.address, '--reason', 'Needed', '--publish-reason')
+    const pipe = world.file('reason')
+    execFileSync('mkfifo', [pipe])
+    await Promise.all([
+      writeFile(pipe, 'Needed').then(() => rm(pipe)),
+      world.act(reviewer, 'round', 'accept', round, wells.address, '--reason-file', pipe, '--publish-reason'),
+    ])
     await doDuty(reviewer, 'review', { reason: 'Clear now' })
     await act(seed, 'apply', { text: 'Seed' })
     await doDuty(reviewer, 'review', { reason: 'Tried before' })

@@ -3,10 +3,9 @@ import { planReason } from '@nexus/cover/onchain/actions/reasons'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { flag } from '../shared/fields.ts'
-import { readText } from '../shared/files.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import type { Network } from '../shared/network.ts'
-import { type ReasonOptions, reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import { type ReasonOptions, reasonHashOf, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import type { Plan } from '../shared/write.ts'
 
 export const publicReasonOptions = {
@@ -27,7 +26,7 @@ export async function planWithReason(
       'usage',
       '--as-calls sends nothing: leave out --publish-reason, and give the same text to `nexus nvm open --reason`, which publishes it',
     )
-  const { calls, warnings } = await planReason(network, options.reason ?? (await readText(`${options.reasonFile}`)))
+  const { calls, warnings } = await planReason(network, await reasonTextOf(options))
   const lastCalls = calls.map(call => ({ ...call, afterOthers: true as const }))
   const note = warnings.map(messageText).join(' ') || 'The text of the reason becomes public for ever.'
   return 'title' in plan

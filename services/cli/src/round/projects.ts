@@ -135,7 +135,7 @@ export const planDecision =
   (functionName: 'disqualify' | 'release', title: string) =>
   async (input: ProjectInput & ReasonOptions & { evidence?: string }, deps: Deps): Promise<NamedPlan> => {
     const { evidence } = input
-    const reason = evidence === undefined ? await reasonTextOf(input) : '' // once: its file can be a pipe
+    const reason = evidence === undefined ? await reasonTextOf(input) : ''
     const hash = evidence === undefined ? hashReason(reason) : parseHash(evidence, '--evidence')
     const { round } = input
     return planStep(deps.network, round, async view => {

@@ -17,8 +17,17 @@ export const publishOption = {
   publishReason: flag('Also publish the text of the reason on chain, where it stays public for ever'),
 }
 
-/** @throws NexusError `no-reason` */
-export async function reasonTextOf({ reason, reasonFile }: ReasonOptions): Promise<string> {
+/** The file can be a pipe, and the text that is published must be the one that was hashed. */
+const readReasons = new WeakMap<ReasonOptions, Promise<string>>()
+
+/** Reads the reason of one command once. @throws NexusError `no-reason` */
+export function reasonTextOf(options: ReasonOptions): Promise<string> {
+  const text = readReasons.get(options) ?? readReason(options)
+  readReasons.set(options, text)
+  return text
+}
+
+async function readReason({ reason, reasonFile }: ReasonOptions): Promise<string> {
   if ((reason === undefined) === (reasonFile === undefined))
     throw inputError('no-reason', 'a reason is required: give either --reason TEXT or --reason-file FILE')
   const text = reason ?? (await readText(`${reasonFile}`))
