@@ -1,9 +1,11 @@
+import { planAction } from '@nexus/governance/rail/actions/plan'
+import { findRail } from '@nexus/governance/rail/read'
 import { findConsentNotices } from '@nexus/governance/watch/rail'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds } from '@nexus/practice/local/scenario'
 import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
-import { type Address, keccak256, toHex, zeroHash } from 'viem'
+import { type Address, type Hex, keccak256, toHex, zeroHash } from 'viem'
 import { dutiesIn, planDuty } from '../../support/duties.ts'
 import { anchorReport } from './anchor-report.ts'
 import { DAY, type RailCommands, type RailsWorld, railFile, startRails, terms, UNIT } from './rail-world.ts'
@@ -191,6 +193,19 @@ describe('the ready-made proposals of a rail (long)', () => {
       .and.include(`project ${insurer.address} in the round ${address}: no name found on chain`)
     await act(ana, 'rail', 'cancel', review, ...rail.of)
     expect((await rail.refused('review', address, '--accept', ana.address)).code).to.equal('not-applied')
+    const network = { client: world.rpc.client, manifest: world.manifest }
+    const acceptAsRead = async (read: Hex) => {
+      const action = {
+        kind: 'review',
+        round: address,
+        accept: [insurer.address],
+        reject: [],
+        dossiers: { [insurer.address]: read },
+      } as const
+      return planAction(network, await findRail(network, '1'), action, 'Needed').catch(error => error.message)
+    }
+    expect(await acceptAsRead(`0x${'11'.repeat(32)}`)).to.have.length(1)
+    expect(await acceptAsRead(`0x${'22'.repeat(32)}`)).to.include('has replaced the application')
     expect(await rail.pass('review', address, '--accept', builder.address, '--reject', insurer.address)).to.deep.equal([
       `accept the project ${builder.address} in the round ${address}`,
       `reject the project ${insurer.address} in the round ${address}`,

@@ -22,6 +22,7 @@ const TRANSLATED = [
   'no-seller',
   'bad-seller',
   'bad-terms',
+  'not-applied',
   'bad-calls',
   'no-such-contract',
   'no-rationale',

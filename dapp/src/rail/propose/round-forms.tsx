@@ -158,7 +158,8 @@ export function ReviewForm(props: FormProps) {
       waiting.filter(one => typed(nameOf(one)) === verdict).map(({ applicant }) => applicant)
     const [accept, reject] = [having('accept'), having('reject')]
     if (accept.length + reject.length === 0) throw new Impossible(say('form.choose'))
-    return { kind: 'review', round: address, accept, reject } as const
+    const dossiers = Object.fromEntries(waiting.map(one => [one.applicant, one.dossierHash]))
+    return { kind: 'review', round: address, accept, reject, dossiers } as const
   }
   return (
     <ActionForm {...props} instead={missing} action={action}>

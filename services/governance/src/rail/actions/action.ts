@@ -38,7 +38,14 @@ export type RailAction =
   | { kind: 'nameNextFacility'; facility: Address; next: Address }
   | { kind: 'openRound'; terms: RailRoundTerms; assets: bigint }
   | { kind: 'fundRound'; round: Address; assets: bigint }
-  | { kind: 'review'; round: Address; accept: readonly Address[]; reject: readonly Address[] }
+  | {
+      kind: 'review'
+      round: Address
+      accept: readonly Address[]
+      reject: readonly Address[]
+      /** The application that was read, for each applicant. Left out, the newest ones are reviewed. */
+      dossiers?: Readonly<Record<Address, Hex>>
+    }
   | { kind: 'release'; round: Address; projectId: number }
   /** The next milestone of each. */
   | { kind: 'releaseMany'; round: Address; projectIds: readonly number[] }

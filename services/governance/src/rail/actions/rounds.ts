@@ -89,6 +89,9 @@ export async function planReview(
   const { contributeFrom } = await readReviewedTerms(network, rail, round)
   await requireTime(network, rail, contributeFrom, 'the review of applications ends')
   const contract = { address: round, abi: quadraticRoundAbi } as const
+  const read = new Map(
+    Object.entries(action.dossiers ?? {}).map(([one, hash]) => [getAddress(one), hash.toLowerCase()]),
+  )
   return Promise.all(
     applicants.map(async (applicant, n) => {
       const dossierHash = await network.client.readContract({
@@ -98,6 +101,8 @@ export async function planReview(
       })
       if (dossierHash === zeroHash)
         throw inputError('not-applied', `${applicant} has no open application in round ${round}`, { applicant })
+      if (action.dossiers && read.get(applicant) !== dossierHash)
+        throw inputError('not-applied', `${applicant} has replaced the application: read the new one`, { applicant })
       const args = [applicant, dossierHash, n < accept.length, reasonHash] as const
       return { to: round, value: 0n, data: encodeFunctionData({ ...contract, functionName: 'review', args }) }
     }),
