@@ -41,7 +41,12 @@ const TIERS: [Tier, string][] = [
   ['deep', 'package/parts'], // package/install
   ['deep', 'e2e/{build-page,up-killed}'], // e2e/main-job, services/cli/design-pool
   ['deep', 'e2e/{indexer,subgraph,subgraph-mappings,subgraph-seats}'], // e2e/subgraph-directory
-  ['deep', 'dapp/rail-proposals'], // dapp/rails, services/cli/rail-actions
+  ['deep', 'more/first-run'], // e2e/main-job, package/install
+  ['deep', 'dapp/{rail-proposals,rails}'], // more/dapp/rail, services/cli/rail-actions
+  ['deep', 'dapp/{complaints,decisions,evidence}'], // more/dapp/{complaint,nvm,dispute}
+  ['deep', 'dapp/{build,journeys,packs,people,supervision}'], // dapp/{pages,pools,screens}
+  ['deep', 'dapp/agents'], // services/cli/agent
+  ['deep', 'services/cli/{complaint-page,complaint-status,rounds-page}'], // services/cli/{grievance,round}
   ['deep', 'dapp/{sale-checks,term-sheet}'], // services/sale/sale, dapp/paying
   ['deep', 'dapp/{credentials,endpoint,idle}'],
   ['deep', 'services/reconstruct/{carriers,reconstruct}'], // services/reconstruct/pools, releases/stored

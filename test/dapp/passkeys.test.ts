@@ -255,7 +255,7 @@ describe('people with a passkey and no wallet', () => {
     expect(await ana.shownAccount()).to.equal(account)
   })
 
-  describe('who lose their phone', () => {
+  describe('who lose their phone (deep)', () => {
     /** Trusted people: Ben has a passkey account, and Cem a wallet. */
     let ben: Phone
     let cem: Phone
