@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { backtestPage } from '@nexus/cover/backtest/documents/page'
+import { createMemo } from '@nexus/cover/backtest/memo'
 import { certificateWarnings, checkCertificate } from '@nexus/cover/backtest/node/check-certificate'
 import { openStudy } from '@nexus/cover/backtest/open-study'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
@@ -76,6 +77,18 @@ describe('the expected loss', () => {
     expect(await anomaly('mean(tmax) - mean(years(mean(tmax), 2000, 2009))')).to.equal(written)
     expect(await anomaly('mean(tmax - normal(tmax, 2000, 2009))')).to.equal(written)
   })
+
+  for (const index of ['sum(rain)', 'rain-sum'])
+    it(`of ${index} is the same after an edit, with what the studio has kept`, async () => {
+      const [memo, history] = [createMemo(), table(loseDays(drawRows(9, 16)))]
+      for (const edit of [{}, { pays: '70: 0 %, 20: 100 %' }, { season: wet.season }, { climateChange: '-10 %' }]) {
+        const design = { ...dry, index, pays: '50: 0 %, 10: 100 %', limit: '1000 USD', pricing: {}, ...edit }
+        const study = await openStudy(loadCatalogue(), { design, history })
+        expect((await requireSinglePlace({ ...study, memo })).price).to.deep.equal(
+          (await requireSinglePlace(study)).price,
+        )
+      }
+    })
 
   it('keeps the dry seasons that lost a day', async () => {
     const [rows, more] = [drawRows(5, 60), { detrend: false }]

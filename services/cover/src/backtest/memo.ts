@@ -18,3 +18,13 @@ export function createMemo(maxEntries = MAX_ENTRIES): Memo {
     return value
   }
 }
+
+/** A cache for each object, which is freed with it. */
+export function createMemos(maxEntries: number): (owner: object) => Memo {
+  const memos = new WeakMap<object, Memo>()
+  return owner => {
+    const memo = memos.get(owner) ?? createMemo(maxEntries)
+    memos.set(owner, memo)
+    return memo
+  }
+}

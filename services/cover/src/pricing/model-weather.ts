@@ -5,6 +5,7 @@ import type { BacktestPhase } from '../backtest/backtest.ts'
 import { observationDay } from '../backtest/history/day-of.ts'
 import { lazyDataset, PER_MM, withColumns } from '../backtest/history/rain-columns.ts'
 import { countsMissingDays, type HistoryData, indexPhases } from '../backtest/history/seasons.ts'
+import { createMemos } from '../backtest/memo.ts'
 import type { SeasonDays } from '../backtest/season.ts'
 import type { Design, DesignPhase } from '../design/design.ts'
 import { EVENT_MODELS, guessBounds, type Series, splitSeries, variableName } from './variables.ts'
@@ -16,7 +17,16 @@ interface Layout {
   toDataset(tracks: readonly Track[]): Dataset
 }
 
-export function readModelWeather(
+const memoOf = createMemos(8)
+
+/** A trigger that is dragged in the studio gets the same weather. */
+export const readModelWeather: typeof layWeather = (history, design, phase, seasons) => {
+  const past = seasons.map(({ year, first, end, x }) => [year, first, end, `${x}`])
+  const key = [phase.params, design.maxMissingDays, design.fallback?.history, past]
+  return memoOf(history)(key, () => layWeather(history, design, phase, seasons))
+}
+
+function layWeather(
   history: HistoryData,
   { maxMissingDays, fallback }: Design,
   phase: DesignPhase,

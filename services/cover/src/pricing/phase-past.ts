@@ -1,4 +1,5 @@
 /** From the weather of a phase to its numbers by year. Only these are kept for thousands of places. */
+import { createMemos } from '../backtest/memo.ts'
 import { canBeFilled, fillGaps } from './fill-gaps.ts'
 import { moveTrack, type PhaseMove, type PhaseVariable } from './moves.ts'
 import { isTemperatureUnit } from './shift.ts'
@@ -36,7 +37,12 @@ const MIN_DAYS = 20
 const hasWetDays = ({ unit, seasons }: Track): boolean =>
   !isTemperatureUnit(unit) && (seasons[0]?.length ?? 0) >= MIN_DAYS
 
-export async function summarisePhase(weather: PhaseWeather): Promise<PhasePast> {
+const memoOf = createMemos(2)
+
+export const summarisePhase = (weather: PhaseWeather): Promise<PhasePast> =>
+  memoOf(weather)([], () => summarise(weather))
+
+async function summarise(weather: PhaseWeather): Promise<PhasePast> {
   const { years, tracks, canMove, hasEvents } = weather
   const filled = fill(weather, tracks)
   const indexes = byYear(years, await weather.measure(filled, years.length, filled))
@@ -63,27 +69,35 @@ export type PlannedIndexes = readonly (readonly (Yearly | null)[])[]
 export async function measurePlans(phases: readonly PhaseWeather[], plans: readonly Plan[]): Promise<PlannedIndexes> {
   const results = plans.map((): (Yearly | null)[] => [])
   for (const [phase, weather] of phases.entries()) {
-    const { years, tracks } = weather
-    const whole = fill(weather, tracks)
-    const [firstFilled = Infinity] = listFilledYears(weather)
-    for (const [n, plan] of plans.entries()) {
-      const { before } = plan
-      const moves = plan.moves[phase] ?? []
-      // A replayed price must not fill a gap from a year that has not come.
-      const fillsAgain = before !== null && firstFilled < before
-      if (moves.length === 0 && !fillsAgain) {
-        results[n]?.push(null)
-        continue
-      }
-      const count = years.filter(year => before === null || year < before).length
-      const earlier = (all: readonly Track[]) =>
-        all.map(track => ({ ...track, seasons: track.seasons.slice(0, count) }))
-      const moved = (fillsAgain ? fill(weather, earlier(tracks)) : earlier(whole)).map(track => {
-        const move = moves.find(({ name }) => name === track.name)
-        return move ? moveTrack(track, years, move) : track
-      })
-      results[n]?.push(byYear(years, await weather.measure(moved, count, whole)))
+    const own = plans.map(({ before, moves }) => ({ before, moves: moves[phase] ?? [] }))
+    const found = await memoOf(weather)([own], () => measurePhase(weather, own))
+    for (const [n, indexes] of found.entries()) results[n]?.push(indexes)
+  }
+  return results
+}
+
+async function measurePhase(
+  weather: PhaseWeather,
+  plans: readonly { before: number | null; moves: readonly PhaseMove[] }[],
+) {
+  const results: (Yearly | null)[] = []
+  const { years, tracks } = weather
+  const whole = fill(weather, tracks)
+  const [firstFilled = Infinity] = listFilledYears(weather)
+  for (const { before, moves } of plans) {
+    // A replayed price must not fill a gap from a year that has not come.
+    const fillsAgain = before !== null && firstFilled < before
+    if (moves.length === 0 && !fillsAgain) {
+      results.push(null)
+      continue
     }
+    const count = years.filter(year => before === null || year < before).length
+    const earlier = (all: readonly Track[]) => all.map(track => ({ ...track, seasons: track.seasons.slice(0, count) }))
+    const moved = (fillsAgain ? fill(weather, earlier(tracks)) : earlier(whole)).map(track => {
+      const move = moves.find(({ name }) => name === track.name)
+      return move ? moveTrack(track, years, move) : track
+    })
+    results.push(byYear(years, await weather.measure(moved, count, whole)))
   }
   return results
 }

@@ -1,5 +1,5 @@
 /** The weather of a phase of a term sheet, as the operators' model has read it. */
-import type { Window } from '@nexus/kit/observation'
+import type { Params, Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import { listPeriods } from '../../../../oracles/models/expression/calendars.ts'
 import type { Data, Readings, Source } from '../../../../oracles/models/expression/data.ts'
@@ -8,8 +8,9 @@ import { decide } from '../../../../oracles/models/expression/v2/decide.ts'
 import { findNeeds } from '../../../../oracles/models/expression/v2/needs.ts'
 import type { Rule } from '../../../../oracles/models/expression/v2/rule.ts'
 import type { Variable } from '../../../../oracles/models/expression/variables.ts'
+import { createMemos } from '../backtest/memo.ts'
 import type { SeasonDays } from '../backtest/season.ts'
-import { sealed, toWindow } from '../sheet/rule.ts'
+import { compile, sealed, toWindow } from '../sheet/rule.ts'
 import { findSpan } from '../sheet/seasons.ts'
 import type { PhaseWeather, Track } from './weather.ts'
 
@@ -20,7 +21,19 @@ const delay = ({ from, to }: Window, seconds: number): Window => ({ from: from +
 const toNumber = (x: Exact): number => (typeof x === 'number' ? x / ONE : Number(x.n) / Number(x.d))
 const fractionKey = (value: number): number => Math.round(value * 1e9)
 
-export function readSheetWeather(rule: Rule, data: Data, seasons: readonly SeasonDays[]): PhaseWeather {
+const memoOf = createMemos(8)
+
+/** A trigger that is dragged in the studio gets the same weather, unless an index has depended on the payout. */
+export function readSheetWeather(params: Params, data: Data, seasons: readonly SeasonDays[]): PhaseWeather {
+  const read = () => {
+    const use = { ofPayout: false }
+    return { use, weather: layWeather(compile(params), data, seasons, use) }
+  }
+  const kept = memoOf(data)([{ ...params, payout: '' }, seasons], read)
+  return (kept.use.ofPayout ? read() : kept).weather
+}
+
+function layWeather(rule: Rule, data: Data, seasons: readonly SeasonDays[], use: { ofPayout: boolean }): PhaseWeather {
   const span = findSpan(data)
   const windows = seasons.map(toWindow)
   const needs = windows.map(window => findNeeds(rule, window))
@@ -28,6 +41,7 @@ export function readSheetWeather(rule: Rule, data: Data, seasons: readonly Seaso
   const hasGauges = data.gauges.length > 0
   const isEvent = (name: string) => rule.variables.get(name)?.calendar === 'event'
   const hasEvents = [...rule.variables.keys()].some(isEvent)
+  use.ofPayout = hasGauges || hasEvents
   const sources = [data.source, data.fallback, ...data.gauges]
   const events = sources.map(source => [...source].filter(([name]) => isEvent(name)))
   // A float cannot hold 90 °F in °C, and a value on a threshold must stay on it.
@@ -87,7 +101,9 @@ export function readSheetWeather(rule: Rule, data: Data, seasons: readonly Seaso
         })
       // Only the payout settles gauges that differ, unknown events, and gaps that no year can fill.
       const indexes = hasGauges || hasEvents ? [] : list(exact)
-      return indexes.some(index => index !== null) ? indexes : list(rule)
+      if (indexes.some(index => index !== null)) return indexes
+      use.ofPayout = true
+      return list(rule)
     },
   }
 }

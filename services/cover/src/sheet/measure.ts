@@ -96,8 +96,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
   return {
     trace,
     cover,
-    weather: () =>
-      design.phases.map(phase => readSheetWeather(compile(phase.params), ownData(phase), listSeasons(phase))),
+    weather: () => design.phases.map(phase => readSheetWeather(phase.params, ownData(phase), listSeasons(phase))),
     dataset: past.dataset,
     replay: async transform => decideAll(dataReader(past, transform(past.dataset), version)),
     facts: {
