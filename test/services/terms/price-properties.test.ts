@@ -90,6 +90,35 @@ describe('the expected loss', () => {
       }
     })
 
+  it('is the same for thresholds that count the same days, in whatever unit the readings are published', async () => {
+    const lossOf = async (column: string, publish: (tmax: number) => string, index: string) => {
+      const rows = drawRows(3, 14).map(row => `${row.split(',')[1]},${publish(Number(row.split(',')[2]))}`)
+      const design = { ...sheet([{ ...hot, index, pays: '0: 0 USD, 20: 1000 USD' }]), detrend: true }
+      const history = [`date,${column}`, ...rows].join('\n')
+      return Number((await backtestCover({ design, history })).expectedLoss.amount)
+    }
+    for (const [name, unit, step, above, from] of [
+      ['tmax', '°C', 5 / 9, 32.2, 32.8],
+      ['wind', 'm/s', 1852 / 3600, 32.4, 32.9],
+      ['rain', 'mm', 0.254, 32.5, 32.8],
+    ] as const) {
+      const inTenths = (value: number) => (step * Math.round(value / step)).toFixed(1)
+      const count = (rule: string) => lossOf(`${name} (${unit})`, inTenths, `count(${name} ${rule})`)
+      const published = await count(`> ${above}`)
+      expect(await count(`>= ${from}`), name).to.equal(published)
+      if (name !== 'tmax') continue
+      const asRead = await lossOf('tmax (°F)', value => `${Math.round(1.8 * value) + 32}`, 'count(tmax > 32.5)')
+      expect(published).to.be.closeTo(asRead, 5)
+    }
+  })
+
+  it('keeps the years that lie together on a step', async () => {
+    const rows = Array.from({ length: 36 }, (_, n) => `A,${1990 + n}-06-01,30,${n % 5 ? 5 + ((n * 7) % 31) / 10 : 72}`)
+    const storm = { ...wet, season: '06-01..06-01', pays: 'from 72 mm: 1000 USD' }
+    for (const more of [{}, { climateChange: '+0.1 %' }])
+      expect(await loss([storm], rows, more)).to.be.closeTo((1000 * 8) / 36, 0.02)
+  })
+
   it('keeps the dry seasons that lost a day', async () => {
     const [rows, more] = [drawRows(5, 60), { detrend: false }]
     const whole = await loss([dry], rows, more)
@@ -170,6 +199,23 @@ describe('the documents of a price', () => {
     expect(backtestPage(report))
       .to.include(`>${amount.toLocaleString('en')}`)
       .and.not.include('<b>wet')
+  })
+
+  it('count the filled years, also in the second opinion, and say if that lacks the trend', async () => {
+    const rows = drawRows(5, 60)
+    const read = async (some: string[], more: object) => {
+      const design = { ...sheet([dry]), gaps: { maxFilled: 0 }, ...more }
+      return requireSinglePlace(await openStudy(loadCatalogue(), { design, history: table(some) }))
+    }
+    const whole = await read(rows, {})
+    const lost = await read(
+      rows.filter((_, n) => n % 40 !== 5),
+      { detrend: false },
+    )
+    expect(lost.counted).to.be.below(55)
+    expect(Number(lost.fittedLoss) / Number(whole.fittedLoss)).to.be.within(0.9, 1.1)
+    expect(backtestPage(lost)).to.include('of the limit, from 60 years').and.not.include('without the trend')
+    expect(backtestPage(whole)).to.include('as it fell, without the trend')
   })
 
   it('still check if the first method wrote them', async () => {

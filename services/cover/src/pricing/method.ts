@@ -6,7 +6,7 @@ import { type Climate, type PhaseMove, planMoves } from './moves.ts'
 import { findBorrowedShares } from './neighbours.ts'
 import type { PhasePast, Plan } from './phase-past.ts'
 import type { PricingSettings } from './settings.ts'
-import { canSmooth, createPayer, findStep, type Risk, type RiskPhase } from './simulate.ts'
+import { canSmooth, createPayer, findStep, hasPointMass, type Risk, type RiskPhase } from './simulate.ts'
 import type { Yearly } from './statistics.ts'
 import { findHalfLife, INDEX_CREDIT, moveValue } from './trend.ts'
 import { weighYears } from './weights.ts'
@@ -89,7 +89,8 @@ export function priceRegion(places: readonly MovedPlace[], basis: Basis) {
         key: phaseKey(design, n),
         unit: phaseIndex(design, design.phases[n]).unit,
         hasEvents: phases[n]?.hasEvents ?? false,
-        phase,
+        // The slightest trend parts equal values, so they are counted as they were.
+        phase: { ...phase, hasPointMass: hasPointMass(counted(phases[n]?.indexes ?? phase.indexes, basis)) },
         moves: [...(moves[n] ?? [])],
       }),
     )
@@ -116,7 +117,7 @@ const INDEX = 'the index'
 
 /** Spells and extremes can change while the mean does not, so an index can still have a trend after its variables have moved. */
 function followIndexTrends(drafts: readonly Draft[], basis: Basis): void {
-  const smooth = drafts.filter(({ phase, hasEvents }) => !hasEvents && canSmooth(phase.indexes))
+  const smooth = drafts.filter(({ phase, hasEvents }) => !hasEvents && !phase.hasPointMass && canSmooth(phase.indexes))
   const variables = smooth.map(({ phase: { indexes }, unit }) => ({
     name: INDEX,
     unit,

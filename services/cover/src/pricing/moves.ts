@@ -1,4 +1,5 @@
 /** Moves the measurements of each phase to the climate of the cover's year. */
+import { findRoundings } from './resolution.ts'
 import { combineShifts, isTemperatureUnit, type Shift } from './shift.ts'
 import { clamp, evenFraction, MIN_PLACES, type Yearly } from './statistics.ts'
 import { type Credit, fitTrends, INDEX_CREDIT, type Levels, moveValue, type TrendLine } from './trend.ts'
@@ -69,41 +70,24 @@ export function moveTrack(
   { trend, byFrequency, factor, offset }: PhaseMove,
 ): Track {
   const { min, max } = track.bounds
+  const roundings = findRoundings(track)
   const seasons = track.seasons.map((values, season) => {
     const year = years[season] ?? 0
     const move = (value: number) => (trend ? moveValue(trend, year, value) : value) * factor + offset
     // Rarer rain varies more than lighter rain with the same total, and has longer dry spells.
     const staysWet = trend && byFrequency > 0 ? Math.min(1, moveValue(trend, year, 1)) ** byFrequency : 1
     const [zero, slope] = [move(0), (move(1) - move(0)) / staysWet]
-    const step = findResolution(values, track.unit)
+    const addChange = roundings[season]
     const moved = new Float64Array(values.length)
     for (let n = 0; n < values.length; n++) {
       const value = values[n] ?? Number.NaN
       const change = zero + (slope - 1) * value
-      // A station that reports whole degrees will do so next year. A move to 89.9 °F must not end every day of "90 °F or more".
-      const reported = step === 0 ? change : step * Math.floor(change / step + evenFraction(367 * year + n))
+      // A move to 89.9 °F must not end every day of "90 °F or more".
+      const reported = addChange ? addChange(value, change, evenFraction(367 * year + n)) : value + change
       const driesUp = staysWet < 1 && value > 0 && ((367 * year + n) * Math.SQRT2) % 1 >= staysWet
-      moved[n] = clamp(driesUp ? zero : value + reported, min, max)
+      moved[n] = clamp(driesUp ? zero : reported, min, max)
     }
     return moved
   })
   return { ...track, seasons }
-}
-
-/** Whole and half units, and the whole degrees of the other scale. */
-const COARSE_STEPS = { degrees: [1.8, 1, 0.9, 5 / 9, 0.5], other: [1, 0.5] }
-/** Fewer different values can lie on a step by chance. */
-const MIN_VALUES = 5
-const resolutions = new WeakMap<Float64Array, number>()
-
-/** 0 unless the values are coarse. */
-function findResolution(values: Float64Array, unit: string): number {
-  let step = resolutions.get(values)
-  if (step !== undefined) return step
-  const known = [...new Set(values)].filter(value => !Number.isNaN(value))
-  const isWhole = (steps: number) => Math.abs(steps - Math.round(steps)) < 0.02
-  const steps = known.length < MIN_VALUES ? [] : COARSE_STEPS[isTemperatureUnit(unit) ? 'degrees' : 'other']
-  step = steps.find(one => known.every(value => isWhole((value - (known[0] ?? 0)) / one))) ?? 0
-  resolutions.set(values, step)
-  return step
 }

@@ -28,8 +28,7 @@ import { splitRegions } from './regions.ts'
 import { findOutcome, listOutcomes, listReplays, type Replay, sampleRegions, summariseReplay } from './replay.ts'
 import { testSelection } from './selection.ts'
 import { parseShifts, requireEffect } from './shift.ts'
-import type { Risk } from './simulate.ts'
-import { mean, returnLevel, tailMean } from './statistics.ts'
+import { mean, returnLevel, tailMean, type Yearly } from './statistics.ts'
 import { priceByFirstMethod } from './v1/price.ts'
 
 export { listExposures }
@@ -197,8 +196,9 @@ function sellRegion(
       }
     })
     // As without `pricing`, the second opinion follows only a change of climate that the design states.
-    if (report.fittedLoss !== null && (basis.detrend || basis.shifts.length > 0))
-      report.fittedLoss = fitMoved(report, risk)
+    const isMoved = basis.detrend || basis.shifts.length > 0
+    if (report.fittedLoss !== null && (isMoved || phases.some(({ filledYears }) => filledYears.length > 0)))
+      report.fittedLoss = fitIndexes(report, isMoved ? risk.phases : phases)
     const inPhase = (at: number) => (design.phases.length > 1 ? { phase: design.phases[at]?.name ?? '' } : {})
     applyPrice(report, {
       method: 2,
@@ -221,11 +221,11 @@ function sellRegion(
   }
 }
 
-function fitMoved({ design, years }: Report, risk: Risk): number | null {
+function fitIndexes({ design, years }: Report, past: readonly { indexes: Yearly }[]): number | null {
   const phases = design.phases.map((phase, n) => ({
     ...phase,
     seasons: years.map(season => {
-      const x = risk.phases[n]?.indexes.get(season.year)
+      const x = past[n]?.indexes.get(season.year)
       return { ...season, x: x === undefined ? null : BigInt(x) }
     }),
   }))

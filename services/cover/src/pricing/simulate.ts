@@ -23,6 +23,8 @@ export interface RiskPhase {
   shareOfLimit: number
   indexes: Yearly
   halfLifeYears?: number | null
+  /** See `hasPointMass`. Such an index is not nudged. */
+  hasPointMass?: boolean
   /** This share of the simulated years takes its index from the places of the region, among which this one has `position`. */
   borrowed?: { share: number; region: readonly Yearly[]; position: number }
 }
@@ -56,7 +58,7 @@ export function createSimulator(
   risk: Pick<Risk, 'phases' | 'combination'>,
   { simulate = true }: PricingSettings,
 ): ((pair: SimulatedYear) => number) | null {
-  const draws = risk.phases.map(phase => createDraw(phase, simulate ? findNudge : () => null))
+  const draws = risk.phases.map(phase => createDraw(phase, simulate && !phase.hasPointMass ? findNudge : () => null))
   return draws.every(draw => draw === null) ? null : createPayer(risk, draws)
 }
 
@@ -108,6 +110,28 @@ export function canSmooth(indexes: Yearly): boolean {
   const sorted = [...indexes.values()].sort((a, b) => a - b)
   const quarter = Math.floor(sorted.length / 4)
   return sorted.length >= MIN_YEARS && sorted.every((value, n) => value !== sorted[n + quarter])
+}
+
+const NEAREST_YEARS = 5
+const MAX_TIE_CHANCE = 1e-6
+
+/**
+ * Whether more years share one value than rounding explains, as at a cap or a class of storms. Nudges would take half of them off a
+ * step there. 0 does not count: it is the usual floor of a deficit or of degree days.
+ */
+export function hasPointMass(indexes: Yearly): boolean {
+  const all = [...indexes.values()]
+  return [...Map.groupBy(all, value => value)].some(([value, { length: ties }]) => {
+    if (value === 0 || ties < 3) return false
+    const distances = all.map(other => Math.abs(other - value)).sort((a, b) => a - b)
+    const reach = distances[ties + NEAREST_YEARS - 1]
+    if (reach === undefined) return false
+    // Poisson's chance of so many ties, with as many years for each value as lie nearby.
+    const expected = (NEAREST_YEARS * findStep(indexes)) / reach
+    let chance = all.length
+    for (let n = 1; n < ties; n++) chance *= expected / n
+    return chance < MAX_TIE_CHANCE
+  })
 }
 
 /** Whole days stay whole, which matters at a step of the payout. */

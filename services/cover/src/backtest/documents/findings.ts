@@ -78,7 +78,7 @@ function riskText(report: Report): string[] {
   const isKnown = ({ valueAtRisk }: Tail) => valueAtRisk !== null
   const unknown = tails.find(tail => !isKnown(tail))
   return [
-    `Expected loss ${moneyText(assets, limit)} a year (${shareAmountText(report, interval.low)} to ${shareAmountText(report, interval.high)}), ${percent(share)} of the limit, from ${yearsText(counted)}`,
+    `Expected loss ${moneyText(assets, limit)} a year (${shareAmountText(report, interval.low)} to ${shareAmountText(report, interval.high)}), ${percent(share)} of the limit, from ${yearsText(report.price?.pastYears ?? counted)}`,
     `Pays in ${percent(attachment.probability)} of years (${percent(chance.low)} to ${percent(chance.high)})`,
     ...fittedText(report),
     ...tails
@@ -115,7 +115,10 @@ function fallbackText(report: Report): string[] {
 export function fittedText(report: Report): string[] {
   if (report.fittedLoss === null) return []
   const amount = `${shareAmountText(report, report.fittedLoss)} ${report.design.limit.currency}`
-  return [`Second opinion: ${amount}, from a gamma distribution fitted to the rain`]
+  const { detrend, climateChange } = report.design.written
+  const lacksTrend = Boolean(report.price?.trends.length) && !detrend && climateChange === undefined
+  const basis = lacksTrend ? ' as it fell, without the trend. Compare it with the burning cost' : ''
+  return [`Second opinion: ${amount}, from a gamma distribution fitted to the rain${basis}`]
 }
 
 function trendText({ trends, design }: Report): string[] {
