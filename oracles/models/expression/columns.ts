@@ -14,7 +14,7 @@ import type { Variable } from './variables.ts'
 export interface Column extends Values {
   /** The time of each value: its day, window, run or event. Of `max`, `min`, `first` and `last`, the time that they found. */
   spans: (Window | null)[]
-  /** For each value, the positions in the first argument that it comes from; none where gaps hide them. Of `normal`, the position in each other year. */
+  /** For each value, the positions in the first argument that it comes from; none where gaps hide them. Of `normal`, the position in each other season, or -1. */
   members?: number[][]
   /** Of a variable: the positions that the source lacks, even if they are filled. */
   gaps?: number[]

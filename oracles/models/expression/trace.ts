@@ -12,7 +12,8 @@ import { argument, type Call, type Node } from './syntax.ts'
 import { readsOtherYears } from './v2/check.ts'
 import { type Decision, decide } from './v2/decide.ts'
 import { evaluate, openFrame, tryOutcomes } from './v2/evaluate.ts'
-import { matchPeriods } from './v2/normal.ts'
+import { matchBase } from './v2/normal.ts'
+import { listBaseSeasons, viewOfBase } from './v2/normal-years.ts'
 import type { NamedStep, Rule } from './v2/rule.ts'
 import { readAnyRule, readDataOf } from './versions.ts'
 
@@ -76,13 +77,23 @@ function fillWorksheet({ root, steps }: Rule, view: View, season: Window, source
   for (const [node, column] of columns) {
     if (node.kind !== 'call' || !readsOtherYears(node)) continue
     const inner = argument(node, 0)
-    const others = listWindows(node, season).map(other => ({
+    const open = (own: View, other: Window) => ({
       season: other,
-      columns: listColumns(view, other, inner, [openFrame(view, other)]),
-    }))
+      columns: listColumns(own, other, inner, [openFrame(own, other)]),
+    })
+    if (node.name !== 'normal') {
+      otherYears.set(
+        node,
+        listWindows(node, season).map(other => open(view, other)),
+      )
+      continue
+    }
+    const bases = listBaseSeasons(view.rule, node, season)
+    const others = bases.map(base => open(viewOfBase(view, base), base.window))
     otherYears.set(node, others)
-    if (node.name !== 'normal') continue
-    const positions = others.map(other => matchPeriods(column.periods ?? [], other.columns.get(inner)?.periods ?? []))
+    const positions = bases.map((base, n) =>
+      matchBase(column.periods ?? [], base, others[n]?.columns.get(inner)?.periods ?? []),
+    )
     column.members = column.low.map((_, n) => positions.map(year => year[n] ?? 0))
   }
   const result = columns.get(root)

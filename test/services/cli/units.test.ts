@@ -8,6 +8,7 @@ import { createStudy } from '../../../services/cover/src/backtest/from-data.ts'
 import { backtestSinglePlace } from '../../../services/cover/src/backtest/run.ts'
 import type { WrittenDesign } from '../../../services/cover/src/design/schema.ts'
 import { designVersions } from '../../../services/cover/src/design/versions.ts'
+import { readVariable } from '../../../services/cover/src/sheet/history.ts'
 import { ACCOUNT } from '../../releases/kept/inputs.ts'
 import { nexus } from '../../support/nexus.ts'
 
@@ -57,6 +58,28 @@ const FILES: Write[] = [
     `Our station\n\nyear,month,day,${name},unit\n${lines(cells, (day, cell) => `${day.split('-')},"${cell}",${unit}`)}`,
   (name, unit, cells) => JSON.stringify(cells.map((cell, n) => ({ date: july(2023, n), [name]: cell, unit }))),
 ]
+
+describe('a history of summers', () => {
+  const rows = [2021, 2022, 2023].flatMap(year => Array.from({ length: 31 }, (_, n) => `${july(year, n)},41\n`))
+  const read = (text: string, calendar = 'day') =>
+    readVariable(catalogue, { file: 'a.csv', bytes: Buffer.from(text), format: null, settings: [] }, 'tmin', {
+      quantity: 'temperature',
+      unit: '°F',
+      calendar,
+    })
+
+  it('misses only days of the summer, and names a row without a date', async () => {
+    const { understood } = await read(`date,tmin (°F)\n${rows.with(5, ',41\n').join('')}`)
+    expect(understood).to.include('93 days, 1 missing; left out for lack of a date: line 7')
+    const hours = await read('time,tmin (°F)\n2023-07-01T00:00Z,41\n,42\n2023-07-01T02:00Z,43\n', 'hour')
+    expect(hours.understood).to.include('lack of a date: line 3')
+  })
+
+  it('does not take the unit of the index for that of a NOAA export', async () => {
+    const text = `STATION,DATE,TMIN\n${rows.map(row => `USC00000001,${row}`).join('')}`
+    expect(await read(text).catch(String)).to.include('°F, is only that of the index')
+  })
+})
 
 describe('the units of a history', () => {
   it('do not change a payout, nor does their spelling, also with values on the threshold', async () => {
@@ -160,6 +183,14 @@ describe('a stored design with an earlier reader', () => {
     expect(await run(build)).to.match(/index +5/)
     expect(JSON.parse(await run('aep verify pack.zip --json'))).to.include({ ok: true })
     expect(await run('doctor')).to.include('none has a reader with known faults')
+  })
+
+  it('is named in a note on capital, if its pool has several designs', async () => {
+    for (const name of ['a', 'b']) write(`${name}.json`, JSON.stringify({ ...read('heat.json'), name, pricing: {} }))
+    const sale = `--year 2040 --asset nxUSD --manager ${ACCOUNT} --starts-at 2040-01-02T00:00:00Z --out both.json`
+    expect(await run(`cover pool a.json b.json ${sale}`))
+      .to.include('in the "pricing" of a.json')
+      .and.include('in the "pricing" of b.json')
   })
 
   it('becomes a term sheet, or stays unchanged if the exact reader refuses its history', async () => {

@@ -216,7 +216,7 @@ describe('a term sheet', () => {
 
   for (const [changes, problem] of [
     [{ index: 'sum(rian)' }, 'unknown variable "rian"'],
-    [{ index: 'count(tmax > 100 °F)' }, 'the units differ'],
+    [{ index: 'count(tmax > 100 °F)' }, 'To compute in °F, write "variables": { "tmax": { "unit": "°F" } }'],
     [{ pays: 'under 5 mm: 200 USD' }, 'above the limit'],
     [{ pays: 'under 5 mm: 20 EUR' }, 'the limit is in USD'],
     [{ pays: '1 USD per cm from 9 to 1' }, 'the index is in mm'],

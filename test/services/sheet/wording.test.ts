@@ -47,6 +47,7 @@ describe('the wording of a term sheet', () => {
         "Step 1 “frost”: for each of the days, count 1 with minimum temperature of -2 °C or less; otherwise 0. In the seller’s words: “Frost is 5 °C.' It pays double.”",
       )
       .and.include('Step 2 “last frost”: position of the last of the days with “frost”, or 0. Unit: days.')
+      .and.include('A position stands for a date: day 1 is 1 April; day 20 is 20 April.')
       .and.include(
         '2022. Step 1 “frost”: met in 3 of 30. These days counted: 9 April. The index was 9 days. That would have paid 45 USD.',
       )
@@ -60,6 +61,32 @@ describe('the wording of a term sheet', () => {
       .and.include('2022. Step 1: 20; 20; 20 mm. Step 2: 200; 50; 25. Step 3: 125; 50; 25. Step 4: 25; 20; 10.')
       .and.include('The index was 55. That would have paid 25 USD.')
       .and.not.include('Insured against')
+  })
+
+  it('gives no date that a leap year or a moved series makes false', async () => {
+    const pays = '5: 0 %, 50: 100 %'
+    expect(await word({ season: '02-20..04-30', index: 'last(tmin < 0)', pays })).to.include('day 5 is 24 February.')
+    expect(await word({ index: 'last(slice(tmin, 3, 20) < 0)', pays })).not.to.include('day 1 is')
+  })
+
+  it('adds up long spells in plain words', async () => {
+    const index = [
+      { name: 'frosts', formula: 'runs(tmin < 0)' },
+      { name: 'long', formula: 'sum(where(frosts >= 2, frosts, 0))' },
+    ]
+    expect(await word({ index, pays: 'from 2: 100 %' }))
+      .to.include('total length of the spells in “frosts” that last 2 days or more')
+      .and.include('2 days; 1 day.')
+  })
+
+  it('names the years of a season across New Year', async () => {
+    const index = [
+      { name: 'share', formula: 'min(100 * sum(rain) / mean(years(sum(rain), 2021, 2022)), 150)', unit: '%' },
+    ]
+    expect(await word({ season: '12-01..01-31', index, pays: 'from 110: 100 %' }))
+      .to.include('in the seasons that begin in the years 2021 to 2022')
+      .and.include('counted up to 150 %')
+      .and.include('An example from the past: 2022/2023.')
   })
 
   it('does not call an index with gaps measured', async () => {

@@ -158,6 +158,10 @@ export const KINDS = Object.entries({
     'sum(rolling(rain, 3, max) - rolling(rain, 3, min))',
     'count(runs(rain < 1) >= 3) * sum(cumsum([1, 2, 3]))',
   ]),
+  'normals across New Year': phases(WEATHER, '12-20..01-10', [
+    'sum(max(tmax - normal(tmax, 2019, 2021), 0))',
+    'max(normal(cumsum(rain), 2020, 2020)) - sum(rain)',
+  ]),
   'hours of the day': phases(
     table('time,air (°C)', HOURS, () => tenths(10, 30)),
     '06-01..06-03',

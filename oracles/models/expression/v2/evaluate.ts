@@ -10,6 +10,7 @@ import { spi } from '../spi.ts'
 import { argument, type Call, errorAt, integerArgument, type Node, wordArgument } from '../syntax.ts'
 import { readsOtherYears } from './check.ts'
 import { normal } from './normal.ts'
+import { listBaseSeasons, viewOfBase } from './normal-years.ts'
 import { daily, hourOfDay, hours, listLasts, resample } from './series.ts'
 
 /** So many outcomes of `first`, `last` and `runs` are tried one by one, which gives a narrower range than taking them together. */
@@ -98,7 +99,11 @@ function apply(frame: Frame, call: Call): Values {
       tally: { total: 0, unknown: 0, used: new Set<never>() },
     }
     const { periods = [] } = compute(openFrame(blank, season), argument(call, 0))
-    return normal(periods, listOtherSeasons(call, season).map(during), view.fills)
+    const years = listBaseSeasons(view.rule, call, season).map(base => ({
+      ...base,
+      values: compute(openFrame(viewOfBase(view, base), base.window), argument(call, 0)),
+    }))
+    return normal(periods, years, view.fills)
   }
   if (name === 'spi') {
     const { own, calibration } = listSpiWindows(call, season)

@@ -2,14 +2,23 @@
 import { civilFromDays, SECONDS_PER_DAY as DAY } from '../../../shared/calendar.ts'
 import type { Window } from '../../../types.ts'
 import { compare, spend } from '../exact.ts'
-import { fromRanges, rangeAt, type Values } from '../ranges.ts'
+import { fromRanges, type Range, rangeAt, type Values } from '../ranges.ts'
 import { aggregate } from '../series.ts'
+import type { BaseSeason } from './normal-years.ts'
 import { secondOfDay } from './series.ts'
 
 const FEBRUARY_29 = 229
 
+/** For each period, its position among those of a base season; -1 if that season does not count for it. */
+export function matchBase(own: readonly Window[], { serves, isCut }: BaseSeason, other: readonly Window[]): number[] {
+  const isServed = ({ from }: Window) => from >= serves.from && from < serves.to
+  const positions = matchPeriods(isCut ? own.filter(isServed) : own, other)
+  const skipped = isCut ? own.findIndex(isServed) : 0
+  return own.map((period, n) => (isServed(period) ? (positions[n - skipped] ?? -1) : -1))
+}
+
 /** For each period, the position of the same one in another year. 29 February takes 28 February in a common year. */
-export function matchPeriods(own: readonly Window[], other: readonly Window[]): number[] {
+function matchPeriods(own: readonly Window[], other: readonly Window[]): number[] {
   const [first] = own
   const byPosition = (n: number) => Math.min(n, other.length - 1)
   if (
@@ -35,11 +44,19 @@ function listDates(periods: readonly Window[]): number[] {
 }
 
 /** A gap leaves the normal of its date a range, unless such years may be left out and four in five remain. */
-export function normal(periods: readonly Window[], years: readonly Values[], skipsYears: boolean): Values {
+export function normal(
+  periods: readonly Window[],
+  years: readonly (BaseSeason & { values: Values })[],
+  skipsYears: boolean,
+): Values {
   spend(4 * periods.length * years.length)
-  const positions = years.map(year => matchPeriods(periods, year.periods ?? []))
+  const positions = years.map(year => matchBase(periods, year, year.values.periods ?? []))
   const means = periods.map((_, n) => {
-    const all = years.map((year, y) => rangeAt(year, positions[y]?.[n] ?? 0))
+    const all: Range[] = []
+    for (const [y, { values }] of years.entries()) {
+      const position = positions[y]?.[n] ?? -1
+      if (position >= 0) all.push(rangeAt(values, position))
+    }
     const known = skipsYears ? all.filter(({ low, high }) => compare(low, high) === 0) : all
     return rangeAt(aggregate(fromRanges(5 * known.length >= 4 * all.length ? known : all), 'mean'), 0)
   })

@@ -52,5 +52,11 @@ export function dateRows(
   return { kind, rows: dated, isStampedAtEnd }
 }
 
+/** A remark on rows that have a value and no date. */
+export function describeUndated([first, ...others]: readonly { line: number }[]): string {
+  if (first === undefined) return ''
+  return `; left out for lack of a date: line ${first.line}${others.length > 0 ? ` and ${others.length} more` : ''}`
+}
+
 const refuse = ({ line, date }: { line: number; date: string }, code: string, problem: string): Refusal =>
   new Refusal(code, `line ${line}: "${excerpt(date)}" ${problem}`, { line })

@@ -40,7 +40,9 @@ export interface Layout {
   columns: RainColumns
   /** With the lines of the file. */
   rows: readonly RainRow[]
-  /** The same rows with all their cells, if other cells can matter. */
+  /** Left out, since they have a value and no date. */
+  undated: readonly RainRow[]
+  /** The dated rows with all their cells, if other cells can matter. */
   document: Document
 }
 
@@ -78,10 +80,12 @@ export function readLayout(bytes: Uint8Array, wanted: Wanted): Layout {
   const first = all[0]?.value.replace(/[()[\]]/g, '') ?? ''
   const below = !/\d/.test(all[0]?.date ?? '') && parseUnit(first) ? first : null
   // A row of totals has no date.
-  const rows = all.slice(below === null ? 0 : 1).filter(({ date }) => wanted.isRain || date !== '')
+  const body = all.slice(below === null ? 0 : 1)
+  const rows = body.filter(({ date }) => wanted.isRain || date !== '')
+  const undated = rows.length === body.length ? [] : body.filter(({ date }) => date === '')
   const whole = readOtherCells(text, table.columns.valueName, rows, wanted)
   const document = { ...whole, unitOf: (field: string) => below ?? whole.unitOf(field) }
-  return withGsod({ text, sheet, form, columns: table.columns, rows, document })
+  return withGsod({ text, sheet, form, columns: table.columns, rows, undated, document })
 }
 
 function readText(bytes: Uint8Array, wanted: Wanted): Pick<Layout, 'text' | 'sheet'> {

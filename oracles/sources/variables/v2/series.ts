@@ -6,6 +6,7 @@ import { excerpt, Refusal } from '../../../shared/refusal.ts'
 import { findJoinedUnit } from '../../../shared/table/v2/headers.ts'
 import { detectParts } from '../../../shared/table/v2/month-parts.ts'
 import type { Observation, Params } from '../../../types.ts'
+import { holds } from '../../series/conditions.ts'
 import type { Row } from '../../series/rows.ts'
 import { readCells } from '../../series/v3/cells.ts'
 import type { Document } from '../../series/v3/document.ts'
@@ -16,6 +17,7 @@ import { type Conversion, conversions } from '../../series/v3/units.ts'
 import { listAnsweredPeriods, withMonthParts } from '../../series/v5/absent.ts'
 import { numberEvents, readCompleteness } from '../../series/v5/events.ts'
 import { describeColumn, isEarly } from './column.ts'
+import { describeUndated } from './dates.ts'
 import type { PublishedUnit } from './units.ts'
 import { readBounds, readValues } from './values.ts'
 
@@ -30,6 +32,13 @@ export function parseSeries(bytes: Uint8Array, options: Params, quantity: string
   const { document, cells } = readCells(table, settings)
   const times = readTimes(isEvents ? cells.map((cell, n) => ({ ...cell, place: `${n}` })) : cells, document, settings)
   const rows = cells.map(({ row }) => row)
+  const dated = new Set(rows)
+  const undated = document.rows.filter(
+    row =>
+      !dated.has(row) &&
+      settings.where.every(condition => holds(condition, row)) &&
+      /^[-+.,]*\d/.test(row.cell(settings.value) ?? ''),
+  )
   requireOneCurrency(rows, settings)
   const column = describeColumn({ ...document, rows }, settings.value, {
     said: settings.sourceUnit,
@@ -67,7 +76,7 @@ export function parseSeries(bytes: Uint8Array, options: Params, quantity: string
   const input = {
     observations,
     coverage: ONE_INPUT,
-    understood: `${excerpt(settings.value)}${shown && ` in ${shown}`}, ${thousands(all.length)} values, ${thousands(missing)} missing${remark}`,
+    understood: `${excerpt(settings.value)}${shown && ` in ${shown}`}, ${thousands(all.length)} values, ${thousands(missing)} missing${remark}${describeUndated(undated)}`,
     part: {
       name,
       settings,

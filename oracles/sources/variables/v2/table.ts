@@ -17,7 +17,7 @@ import { withoutSums } from '../../csv/v2/accumulated.ts'
 import type { Row } from '../../series/rows.ts'
 import { withMonthParts } from '../../series/v5/absent.ts'
 import { type Column, describeColumn } from './column.ts'
-import { type DatedRows, dateRows } from './dates.ts'
+import { type DatedRows, dateRows, describeUndated } from './dates.ts'
 import { findExport } from './exports.ts'
 import { type Layout, readLayout } from './layout.ts'
 import { judgeLevel, keepHighest } from './levels.ts'
@@ -44,7 +44,7 @@ export function parseTable(bytes: Uint8Array, options: Params, quantity: string,
     conversion,
     hasOwnUnit: text('unit') !== '',
   })
-  const { columns, form, sheet } = layout
+  const { columns, form, sheet, undated } = layout
   const dated = dateRows(layout, quantity, { dates: text('dates'), stamp: text('stamp') })
   const fallback = read.text('defaultUnit', QUANTITIES.get(quantity)?.unit ?? '')
   const said = conversion ? '' : text('unit')
@@ -75,6 +75,7 @@ export function parseTable(bytes: Uint8Array, options: Params, quantity: string,
     remark,
     days === dataset ? '' : '; the highest of each day',
     dated.isStampedAtEnd ? '; each time is the end of its day' : '',
+    describeUndated(undated),
   ]
   return { observations, coverage, understood: remarks.join('') }
 }

@@ -123,7 +123,7 @@ export async function priceOffers(
     ),
     skipped: parts.flatMap(({ offered }) => offered.skipped),
     notes: [
-      ...new Set(parts.flatMap(({ design, offered }) => listNotes(design, offered, startsAt))),
+      ...new Set(parts.flatMap(({ design, offered }) => listNotes(design, offered, startsAt, parts.length > 1))),
       ...studies.flatMap(warnOfLargeTable),
     ],
   }
@@ -214,7 +214,12 @@ function joinSources(sources: readonly { dataset: string; data: string }[]): Rec
   return Object.fromEntries(files)
 }
 
-function listNotes(design: Design, { offers, basis: [basis] }: DesignOffers, startsAt: number): string[] {
+function listNotes(
+  design: Design,
+  { offers, basis: [basis] }: DesignOffers,
+  startsAt: number,
+  isOneOfMany: boolean,
+): string[] {
   const [offer] = offers
   const { pricing = {}, operatorsPercent } = design.written
   const notes = operatorsPercent ? [`Operators get ${operatorsPercent} % of each premium`] : []
@@ -229,7 +234,7 @@ function listNotes(design: Design, { offers, basis: [basis] }: DesignOffers, sta
   const unpaidDays = Math.round(daysBefore - DAYS_BEFORE_SEASON)
   if (unpaidDays > 14 && pricing.lockedDays === undefined && !findLoading(design, 'cost of capital'))
     notes.push(
-      `The pool locks capital ${unpaidDays} days longer than the price assumes: start it later, or write "lockedDays": ${basis.technicalPrice.lockedDays + unpaidDays} in the design's "pricing"`,
+      `The pool locks capital ${unpaidDays} days longer than the price assumes: start it later, or write "lockedDays": ${basis.technicalPrice.lockedDays + unpaidDays} in ${isOneOfMany ? `the "pricing" of ${design.file ?? design.name}` : `the design's "pricing"`}`,
     )
   return notes
 }

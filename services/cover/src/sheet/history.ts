@@ -7,6 +7,7 @@ import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset } from '@nexus/kit/observation'
 import { readPlainDays } from '../backtest/history/plain-days.ts'
 import { checkRainUnit } from '../backtest/history/seasons.ts'
+import { withoutOffSeason } from './off-season.ts'
 import { forStation, listReaders, SERIES, TABLE, type Table } from './readers.ts'
 import type { Reader, Variable } from './schema.ts'
 import { pinUnit, requirePlausibleUnit, unitAdvice } from './units.ts'
@@ -43,10 +44,18 @@ export async function readVariable(
       const understood = read.map(one => one.understood).join('; ')
       if (reader.adapter === TABLE && variable.quantity === 'rain') checkRainUnit(dataset, understood, reader.options)
       if (isExactReader(source)) requirePlausibleUnit({ name, dataset, understood }, variable)
-      return { dataset, understood, reader: forStation(pinUnit(reader, understood), table, variable) }
+      const shown =
+        isExactReader(source) && variable.quantity !== 'rain' ? withoutOffSeason(understood, dataset) : understood
+      return { dataset, understood: shown, reader: forStation(pinUnit(reader, understood), table, variable) }
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
       const { code } = error
+      // NOAA's 41 can be °F or tenths of °C, whichever unit the index uses.
+      if (isExactReader(source) && code === 'ambiguous-unit' && variable.unit)
+        throw withAdvice(
+          error,
+          `${unitAdvice(name)}. The variable's own unit, ${variable.unit}, is only that of the index`,
+        )
       if (isExactReader(source) && OF_UNIT.includes(code)) throw withAdvice(error, unitAdvice(name))
       // Only the layout `csv` knows a column that numbers the pentads of a month.
       const mayBeNumbered = reader.adapter === SERIES && code === 'duplicate-time'

@@ -44,8 +44,13 @@ export function quantityText(language: Language, decimal: string, unit: string):
 }
 
 /** Numbers of one unit. Semicolons part them, since a comma can be the decimal mark. */
-export const listText = (language: Language, decimals: readonly string[], unit: string): string =>
-  decimals.map((decimal, n) => quantityText(language, decimal, n === decimals.length - 1 ? unit : '')).join('; ')
+export function listText(language: Language, decimals: readonly string[], unit: string): string {
+  // "3; 1 day" would give the whole list a singular.
+  const repeatsUnit = decimals.at(-1) === '1' && INTL_UNITS.includes(unit.replace(/s$/, ''))
+  return decimals
+    .map((decimal, n) => quantityText(language, decimal, repeatsUnit || n === decimals.length - 1 ? unit : ''))
+    .join('; ')
+}
 
 /** An author's text. It cannot close its quotation marks, and so pass for a generated one. */
 export const quote = (language: Language, text: string): string =>

@@ -44,6 +44,12 @@ const PATTERNS: readonly (readonly [phrase: Phrase, pattern: string])[] = [
   ['count', 'count(c)'],
   ['count', 'sum(c)'],
   ['points', 'sum(v)'],
+  ['spellsFrom', 'sum(where(x >= a, x, 0))'],
+  ['spellsFrom', 'sum(x * (x >= a))'],
+  ['spellsFrom', 'sum((x >= a) * x)'],
+  ['spellsOver', 'sum(where(x > a, x, 0))'],
+  ['spellsOver', 'sum(x * (x > a))'],
+  ['spellsOver', 'sum((x > a) * x)'],
   ['totalWith', 'sum(where(c, y, 0))'],
   ['totalWith', 'sum(c * y)'],
   ['totalWith', 'sum(y * c)'],
@@ -111,6 +117,8 @@ const PATTERNS: readonly (readonly [phrase: Phrase, pattern: string])[] = [
 
 /** These speak of the periods in which a condition holds, so it must have many values. */
 const BY_PERIOD: readonly Phrase[] = ['totalWith', 'totalWithout', 'perPeriod']
+/** Their `x` must be the lengths of runs. */
+const OF_RUNS: readonly Phrase[] = ['spellsFrom', 'spellsOver']
 
 let parsed: { phrase: Phrase; pattern: Node }[] | undefined
 
@@ -137,6 +145,8 @@ export function findPhrase(rule: Rule, call: Call, named: ReadonlySet<Node>): Ma
   const found = parsed.flatMap(({ phrase, pattern }) => {
     const holes = new Map<string, Node>()
     if (!matches(pattern, call, holes)) return []
+    const x = holes.get('x')
+    if (OF_RUNS.includes(phrase) && !(x?.kind === 'call' && x.name === 'runs')) return []
     return BY_PERIOD.includes(phrase) && isOneNumber(rule, holes.get('c')) ? [] : [{ phrase, holes }]
   })
   // "Rain above 5 mm" reads better than "5 below rain".

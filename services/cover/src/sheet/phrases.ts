@@ -34,6 +34,8 @@ const VALUE_BY_VALUE: readonly Phrase[] = [
   'where',
   'onlyWith',
 ]
+/** Their bounds have the unit of their result. */
+const BOUNDED: readonly Phrase[] = ['capped', 'floored', 'clip']
 /** A year of dekads. */
 const MAX_LISTED = 36
 
@@ -90,7 +92,9 @@ function describe(telling: Telling, node: Node, unitMet = ''): string {
   if (node.kind === 'list') return describeList(language, node.items, unit)
   if (node.kind === 'variable') return describeVariable(rule, language, node.name)
   const match = matches.get(node)
-  return match ? fill(telling, WORDS[language].indexes[match.phrase], match) : periodsText(language, node.name)
+  return match
+    ? fill(telling, WORDS[language].indexes[match.phrase], match, BOUNDED.includes(match.phrase) ? unit : '')
+    : periodsText(language, node.name)
 }
 
 function describeList(language: Language, items: readonly string[], unit: string): string {
@@ -100,7 +104,8 @@ function describeList(language: Language, items: readonly string[], unit: string
   return sentence(language, 'longList', { n: items.length, from: value(0), to: value(-1) })
 }
 
-function fill(telling: Telling, template: string, match: Match): string {
+/** @param ownUnit of the numbers beside a subject that has none */
+function fill(telling: Telling, template: string, match: Match, ownUnit = ''): string {
   const { rule, language, steps, named } = telling
   const subject = match.holes.get('x') ?? match.holes.get('c')
   const period = findPeriod(rule, subject)
@@ -113,7 +118,7 @@ function fill(telling: Telling, template: string, match: Match): string {
       return fill(telling, lookUp(WORDS[language].indexes, node.name) ?? '', match)
     const n = steps.indexOf(node) + 1
     if (n === 0 || node.kind === 'number')
-      return describe(telling, node, subject && 'abh'.includes(hole) ? rule.types.get(subject)?.unit : '')
+      return describe(telling, node, subject && 'abh'.includes(hole) ? rule.types.get(subject)?.unit || ownUnit : '')
     const title = named.find(step => step.node === node)?.title
     return title ? quote(language, title) : sentence(language, 'ce'.includes(hole) ? 'holdsIn' : 'resultOf', { n })
   })

@@ -1,10 +1,12 @@
 /** Reads what is particular to a term sheet: its variables, and the index and payout of each phase. */
+import { NexusError } from '@nexus/kit/errors'
 import { canPayEarly, checkPeriod } from '../../../../oracles/models/expression/design.ts'
 import { formatPayout } from '../../../../oracles/models/expression/payout.ts'
 import type { Rule } from '../../../../oracles/models/expression/rule.ts'
 import { listVariables, type Node } from '../../../../oracles/models/expression/syntax.ts'
 import { parseExpression } from '../../../../oracles/models/expression/v2/syntax.ts'
 import { readFirstRule } from '../../../../oracles/models/expression/versions.ts'
+import { unitNamed } from '../../../../oracles/shared/guards/units.ts'
 import type { IndexUnit } from '../backtest/pays.ts'
 import { type Season, seasonDays } from '../backtest/season.ts'
 import type { DesignIndex } from '../design/phase.ts'
@@ -48,7 +50,7 @@ export function readSheetIndex(
     ...zoneParams(design),
     ...(peril && { peril }),
   }
-  const rule = namingSteps(written, () => compile(stated))
+  const rule = advisingOnUnits(variables, () => namingSteps(written, () => compile(stated)))
   const decimals = phase.decimals ?? simple?.decimals ?? (isWhole(rule, rule.root) ? 0 : rule.decimals)
   const unit = simple?.unit ?? rule.unit
   return {
@@ -62,6 +64,25 @@ export function readSheetIndex(
     variables: Object.fromEntries(variables),
     ruleUnit: { unit: simple?.unit ?? readFirstRule(stated)?.unit ?? unit, decimals },
     taken: simple?.taken ?? [],
+  }
+}
+
+/** A formula in °F meets a variable that is in °C by default, whatever its file has. */
+function advisingOnUnits<T>(variables: readonly (readonly [string, Variable])[], read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    if (!(error instanceof NexusError)) throw error
+    const [a, b] = (/the units differ: (\S+) and ([^\s.]+)/.exec(error.message) ?? [])
+      .slice(1)
+      .map(unit => unitNamed(unit))
+    if (!a || !b || a.dimension !== b.dimension) throw error
+    const namesIn = (wanted: string) =>
+      variables.flatMap(([name, { unit = '' }]) => (unitNamed(unit)?.name === wanted ? [name] : []))
+    const [from, to] = namesIn(a.name).length > 0 ? ([a, b] as const) : ([b, a] as const)
+    const fields = namesIn(from.name).map(name => `"${name}": { "unit": "${to.name}" }`)
+    if (fields.length > 0) error.message += `. To compute in ${to.name}, write "variables": { ${fields.join(', ')} }`
+    throw error
   }
 }
 

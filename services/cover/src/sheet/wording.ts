@@ -2,7 +2,7 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { payoutOf, payoutTogether } from '../backtest/backtest.ts'
 import type { Money } from '../backtest/money.ts'
-import type { Report } from '../backtest/report.ts'
+import { type Report, yearName } from '../backtest/report.ts'
 import type { Design } from '../design/design.ts'
 import { describeGrid, gridOfReport } from '../design/grid.ts'
 import type { DesignPhase } from '../design/phase.ts'
@@ -19,6 +19,7 @@ import {
   stepParagraphs,
 } from './feed-words.ts'
 import { dateText, type Language, sentence } from './language.ts'
+import { positionWords } from './position-words.ts'
 import { lastingMinutes } from './sources.ts'
 import { describeWorking } from './statement.ts'
 
@@ -48,7 +49,7 @@ export function sheetWording(
       return [
         label([n]) + measureWords(design, phase, language, steps.length > 0),
         ...steps,
-        payoutWords(phase, language),
+        [...positionWords(phase, language), payoutWords(phase, language)].join(' '),
       ]
     }),
     ...(phases.length > 1 ? [sentence(language, design.combination, { limit })] : []),
@@ -107,7 +108,8 @@ function payoutWords({ formula, limit, params, isEarly }: DesignPhase, language:
 
 const MAX_EXAMPLE_SPANS = 8
 
-function exampleWords({ design, example }: Report, language: Language): string[] {
+function exampleWords(report: Report, language: Language): string[] {
+  const { design, example } = report
   if (!example) return []
   const money = ({ assets }: { assets: bigint }) => ({ money: moneyWords(language, assets, design.limit) })
   const parts = design.phases.flatMap((phase, n) => {
@@ -120,7 +122,7 @@ function exampleWords({ design, example }: Report, language: Language): string[]
     const payout = payoutOf(phase, working.x)
     return { payout, text: [...results, days, ...notes, index].join(' ') }
   })
-  const heading = sentence(language, 'example', { year: example.year })
+  const heading = sentence(language, 'example', { year: yearName(report, example.year) })
   const total = money(
     payoutTogether(
       design,

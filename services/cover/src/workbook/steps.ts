@@ -63,7 +63,9 @@ function writeOverYears(frame: Frame, call: Call): Cells | null {
     return put(frame, call, numberedRows(frame, cells.length), n => `${cells[n]}`)
   }
   const members = frame.data.members(call)
-  const sameDays = (n: number) => others.map((other, year) => cellAt(other, members[n]?.[year]))
+  // Across New Year, the first and the last season each count only for some dates.
+  const sameDays = (n: number) =>
+    others.flatMap((other, year) => (members[n]?.[year] === -1 ? [] : cellAt(other, members[n]?.[year])))
   return put(frame, call, calendarRows(frame, call), n => `AVERAGE(${sameDays(n).join()})`)
 }
 

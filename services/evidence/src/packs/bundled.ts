@@ -17,7 +17,7 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/dry-spell/v3/index.ts'),
   '0xccaf2d70e6d26d99e6cc9a321297c188b633c4863d57c55a989614af002c7d6f': () =>
     import('../../../../oracles/models/expression/index.ts'),
-  '0xc7f8a5f8480e7f57e2701338338c031a16f694a046612f571cc3479e80e63b5e': () =>
+  '0x0bf964cc317a7e2d8c73735a70ab1b7981edf00c75721ae7a11a638d27662239': () =>
     import('../../../../oracles/models/expression/v2/index.ts'),
   '0x9bc5e06eba43e806f9d3d7736e88dc068846a6310c24363f50517624744de725': () =>
     import('../../../../oracles/models/hot-days/index.ts'),
@@ -152,7 +152,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/usgs-geojson/v2/parse.ts'),
   '0x50e54123ff217ff1e7f1ab670db36ace2f271b2a6e0fb47e9a40a80bfa8e0404': () =>
     import('../../../../oracles/sources/variables/parse.ts'),
-  '0xa440cbbe4fae98b9764831dc60febcbc6cc24a43b54e916b5378c25778bf335d': () =>
+  '0x4884d044341f178c2a8d446d3edb2eb540d673cde3f7a9186f557c48a262cb0a': () =>
     import('../../../../oracles/sources/variables/v2/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),

@@ -94,6 +94,24 @@ describe('expression 2.0.0', () => {
       expect(findNeeds(rule(text), season(2024)).all).to.deep.equal(between('2018-02-28', '2024-03-03'))
     })
 
+    it('take calendar years across New Year, and need no day outside them', () => {
+      // Each day has its year's last two digits, and 1 March has 100 more.
+      const rows = Array.from({ length: 6 * 365 }, (_, n) => {
+        const date = new Date(Date.UTC(2019, 0, 1 + n)).toISOString().slice(0, 10)
+        return row(date, Number(date.slice(2, 4)) + (date.endsWith('03-01') ? 100 : 0))
+      })
+      const winter = between('2023-12-30', '2024-03-02')
+      const ends = (normal: string) => {
+        const { main, decision } = trace(`n = ${normal}; sum(n)`, rows, winter)
+        expect(decision.unknown).to.equal(0)
+        return [0, 2, -2, -1].map(n => exactText(main.steps[0]?.low.at(n) ?? 0)).join()
+      }
+      expect(ends('normal(rain, 2019, 2021)')).to.equal('20,20,20,120')
+      expect(ends('normal(rain, -2, -1)')).to.equal('21.5,22.5,22.5,122.5')
+      expect(ends('normal(cumsum(rain), 2021, 2021)')).to.equal(`21,61,${40 + 59 * 21},${140 + 60 * 21}`)
+      expect(findNeeds(rule('sum(normal(rain, 2019, 2021))'), winter).all.from).to.equal(seconds('2019-01-01'))
+    })
+
     it('leave out one year in five, and only after the wait for gaps', () => {
       const decide = (lost: number[]) => run(dataset(history(lost)), { ...RAIN, expression: text }, season(2023))
       expect(decide([2022])).to.deep.include({ step: 3, range: { low: '-396.20', high: '3.80' } })
