@@ -108,7 +108,7 @@ describe('a design', () => {
       ),
     ).to.deep.equal([
       'line 3: phase 1: season is missing',
-      'line 3: phase 1 has an unknown field "seson": use name, season, index, decimals, pays, limit, early, tolerance',
+      'line 3: phase 1 has an unknown field "seson": use name, season, peril, index, decimals, pays, limit, early, tolerance',
     ])
   })
 
