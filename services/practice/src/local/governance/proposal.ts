@@ -41,6 +41,7 @@ export async function winVote(deps: GovernanceDeps, { governor: rail, descriptio
   await shell.send(opponent, `rail vote ${id} against`, { rail })
   for (const member of [proposer, second, third]) await shell.send(member, `rail vote ${id} for`, { rail })
   const { state } = await show()
-  must(state === 'succeeded', 'a proposal did not succeed with three quarters for it', { state })
+  // The keeper may have queued it already.
+  must(state === 'succeeded' || state === 'queued', 'a proposal did not succeed with three quarters for it', { state })
   return { id, proposer, show }
 }
