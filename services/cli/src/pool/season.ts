@@ -1,6 +1,7 @@
 /** `nexus pool show --season`: how far each cover of a pool is measured and paid. */
 import { amountText } from '@nexus/cover/onchain/asset'
 import { type CoverDescription, describeCover, hasUncollected } from '@nexus/cover/onchain/pools/describe-cover'
+import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -22,7 +23,9 @@ export async function showSeason(network: Network, poolId: string | undefined): 
   )
   const results = readings.filter(one => one && one.payoutWad !== null)
   let waiting = 0
-  for (const cover of covers) if (cover.next?.kind === 'settle' || (await hasUncollected(network, cover))) waiting++
+  // The payout is read again: a cover that a keeper settled while it was described has neither a step nor its new payout.
+  for (const { next, coverId } of covers)
+    if (next?.kind === 'settle' || (await hasUncollected(network, await describeOffer(network, coverId)))) waiting++
   const counts = {
     ended: readings.length,
     measured: results.length,
