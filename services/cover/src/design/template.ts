@@ -1,4 +1,9 @@
-import type { TermSheet } from '../sheet/schema.ts'
+import { indexText, type TermSheet } from '../sheet/schema.ts'
+
+/** Each index is one text, as callers of the SDK expect. */
+type PlainTermSheet = Omit<TermSheet, 'phases'> & {
+  phases: (Omit<TermSheet['phases'][number], 'index'> & { index: string })[]
+}
 
 /** A peril, and the index that measures it. */
 export interface Template {
@@ -15,10 +20,15 @@ export interface Template {
   /** The side on which it pays. */
   side: 'less' | 'more'
   /** A whole term sheet. Its phases have their own indexes, dates and payouts. */
-  design?: TermSheet
+  design?: PlainTermSheet
   /** The same with perils and named steps, for new designs. A released template's `design` keeps its form. */
   namedDesign?: TermSheet
 }
+
+export const templateDesigns = (design: TermSheet): Pick<Template, 'design' | 'namedDesign'> => ({
+  design: { ...design, phases: design.phases.map(phase => ({ ...phase, index: indexText(phase.index) })) },
+  ...(design.phases.some(({ index }) => typeof index !== 'string') && { namedDesign: design }),
+})
 
 export const wholeTemplate = (title: string, design: TermSheet): Template => ({
   title,
@@ -26,7 +36,7 @@ export const wholeTemplate = (title: string, design: TermSheet): Template => ({
   settings: {},
   needs: [],
   side: 'more',
-  design,
+  ...templateDesigns(design),
 })
 
 /** Warns of seasons for which a template was not made. @param seasons such as `03-01..04-30` */

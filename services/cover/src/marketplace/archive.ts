@@ -6,6 +6,7 @@ import { explainIssues } from '@nexus/kit/issues'
 import { printable } from '@nexus/kit/printable'
 import { decodeText } from '@nexus/kit/tables/text'
 import { readJsonText } from '../design/json-text.ts'
+import { templateDesigns } from '../design/template.ts'
 import { findProblems } from './check.ts'
 import { type MarketManifest, manifestSchema, type Pack } from './manifest.ts'
 
@@ -110,7 +111,7 @@ function fillTemplates({ templates }: MarketManifest, readText: (file: string) =
           `template ${name}: its settings have over ${MAX_SETTINGS_BYTES} bytes, too many for a transaction`,
         )
     }
-    return [name, { ...template, settings }]
+    return [name, { ...template, ...(template.design && templateDesigns(template.design)), settings }]
   })
   return Object.fromEntries(filled)
 }

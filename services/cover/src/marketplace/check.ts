@@ -32,7 +32,7 @@ export function findProblems(pack: Pack, catalogue: Catalogue | null): string[] 
     ...pack.datasets.flatMap(source => attempt(`source ${source.id}`, () => checkSource(source, pack, catalogue))),
     ...Object.entries(pack.templates).flatMap(([name, template]) =>
       attempt(`template ${name}`, () => {
-        if (template.design) return checkTermSheet(template, template.design, pack, catalogue)
+        if (template.design) return checkTermSheet(template, template.namedDesign ?? template.design, pack, catalogue)
         checkSettings(template, catalogue)
         checkFit(template, pack, catalogue)
       }),
