@@ -45,6 +45,8 @@ const TIERS: [Tier, string][] = [
   ['deep', 'dapp/{rail-proposals,rails}'], // more/dapp/rail, services/cli/rail-actions
   ['deep', 'dapp/{complaints,decisions,evidence}'], // more/dapp/{complaint,nvm,dispute}
   ['deep', 'dapp/{build,journeys,packs,people,supervision}'], // dapp/{pages,pools,screens}
+  ['deep', 'dapp/{older-browsers,pictures}'],
+  ['deep', 'services/cli/{charter,nip,node-add,seat-notices,station-gateway-page}'],
   ['deep', 'dapp/agents'], // services/cli/agent
   ['deep', 'services/cli/{complaint-page,complaint-status,rounds-page}'], // services/cli/{grievance,round}
   ['deep', 'dapp/{sale-checks,term-sheet}'], // services/sale/sale, dapp/paying
