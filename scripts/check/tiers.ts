@@ -40,11 +40,14 @@ const TIERS: [Tier, string][] = [
   ['deep', 'services/cli/deploy-page'], // more/network/apply, services/cli/deployed-network
   ['deep', 'package/parts'], // package/install
   ['deep', 'e2e/{build-page,up-killed}'], // e2e/main-job, services/cli/design-pool
-  ['deep', 'e2e/{indexer,subgraph,subgraph-mappings,subgraph-seats}'], // e2e/subgraph-directory
+  ['deep', 'e2e/{indexer,subgraph,subgraph-directory,subgraph-mappings,subgraph-seats}'],
   ['deep', 'more/first-run'], // e2e/main-job, package/install
   ['deep', 'dapp/{rail-proposals,rails}'], // more/dapp/rail, services/cli/rail-actions
-  ['deep', 'dapp/{complaints,decisions,evidence}'], // more/dapp/{complaint,nvm,dispute}
+  ['deep', 'dapp/{complaints,decisions,evidence}'], // more/dapp/{complaint,dispute}
   ['deep', 'dapp/{build,journeys,packs,people,supervision}'], // dapp/{pages,pools,screens}
+  ['deep', 'more/dapp/nvm'], // more/dapp/dispute, services/cli/{commons,nvm}
+  ['deep', 'more/releases/run-folder'], // releases/stored, more/releases/{network,pools,programme}
+  ['deep', 'dapp/rounds'], // more/dapp/round, more/releases/rounds
   ['deep', 'dapp/{older-browsers,pictures}'],
   ['deep', 'services/cli/{charter,nip,node-add,seat-notices,station-gateway-page}'],
   ['deep', 'dapp/agents'], // services/cli/agent
