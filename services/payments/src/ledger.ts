@@ -5,6 +5,8 @@ import { isPostgresUrl, openPostgres } from '@nexus/runtime/postgres'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { agentsMigration } from './agent-drafts.ts'
 import { approversMigration } from './approvers.ts'
+import { bridgeOnlyMigrations } from './book/bridge-tables.ts'
+import { bookMigrations } from './book/migrations.ts'
 import { cashMigration, missingListsMigration } from './cash/tables.ts'
 import { cashStepsMigration, deskMigration } from './desk/tables.ts'
 import { convert } from './encryption/convert.ts'
@@ -132,7 +134,9 @@ const namesMigration = `
     name TEXT NOT NULL, destination TEXT NOT NULL, bank TEXT NOT NULL, result TEXT NOT NULL, found TEXT NOT NULL,
     PRIMARY KEY (name, destination, bank)
   ) STRICT`
-export const migrations = [
+// A later one must go to `bookMigrations`.
+const outboxMigration = outboxMigrations.slice(0, 2).join(';')
+const listMigrations = [
   ...ledgerMigrations,
   namesMigration,
   wavesMigration,
@@ -147,7 +151,7 @@ export const migrations = [
   identityMigration,
   listsMigration,
   screeningsMigration,
-  outboxMigrations.slice(0, 2).join(';'), // a later one must go to the end of this list
+  outboxMigration,
   wholeFileMigration,
   handoversMigration,
   limitsMigration,
@@ -162,6 +166,14 @@ export const migrations = [
   payoutsMigration,
   cashStepsMigration,
   payeesMigration,
+]
+export const migrations = [...listMigrations, ...bridgeOnlyMigrations, ...bookMigrations]
+
+/** Continues the released migrations of a bridge's own database, so that it has the book's tables. */
+export const withBookTables = (released: readonly string[]): string[] => [
+  ...released,
+  ...listMigrations.filter(one => one !== outboxMigration && !released.includes(one)),
+  ...bookMigrations,
 ]
 
 const FILE = 'payments.db'

@@ -10,16 +10,7 @@ import { findSales } from '../premiums/sales.ts'
 import { createVoice } from '../sms/phrases.ts'
 import type { SmsLanguage } from '../sms/text.ts'
 
-export const complaintsMigration = `
-  CREATE TABLE complaints (
-    reference TEXT PRIMARY KEY, phone TEXT NOT NULL, words TEXT NOT NULL, language TEXT NOT NULL, sale TEXT NOT NULL,
-    madeAtMs INTEGER NOT NULL
-  ) STRICT;
-  CREATE TABLE complaint_answers (
-    number INTEGER PRIMARY KEY AUTOINCREMENT, reference TEXT NOT NULL, answer TEXT NOT NULL, officer TEXT NOT NULL,
-    answeredAtMs INTEGER NOT NULL
-  ) STRICT;
-  CREATE UNIQUE INDEX complaint_answers_once ON complaint_answers (reference, answer)`
+export { complaintsMigration } from '../book/bridge-tables.ts'
 
 const MAX_OPEN = 3
 const KEPT_MS = 365 * 86_400_000

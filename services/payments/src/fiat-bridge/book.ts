@@ -33,13 +33,7 @@ export interface KnownOrder {
 
 export type OpenedOrder = Pick<KnownOrder, 'orderId' | 'order'>
 
-export const bookMigration = `
-  CREATE TABLE fiat_orders (
-    order_id TEXT PRIMARY KEY, payment_id TEXT NOT NULL UNIQUE, provider TEXT NOT NULL, terms TEXT NOT NULL, state TEXT NOT NULL,
-    is_reported INTEGER NOT NULL DEFAULT 0, has_bond INTEGER NOT NULL DEFAULT 0, since INTEGER NOT NULL,
-    sent_at TEXT, is_handed INTEGER NOT NULL DEFAULT 0, aep_id TEXT
-  ) STRICT;
-  CREATE INDEX fiat_orders_state ON fiat_orders (state)`
+export { bookMigration } from '../book/bridge-tables.ts'
 
 interface Row {
   order_id: Hex

@@ -25,7 +25,7 @@ import { ledgerHistory } from '../history.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
 import { openBridgeJournal } from '../journal/bridge.ts'
 import { journalMigration } from '../journal/tables.ts'
-import { ledgerMigrations } from '../ledger.ts'
+import { ledgerMigrations, withBookTables } from '../ledger.ts'
 import { mayStart } from '../premiums/buy.ts'
 import { prepaidMigration, salesMigration } from '../premiums/sales.ts'
 import { startSeller } from '../premiums/seller.ts'
@@ -54,8 +54,8 @@ import { countLate, reconcileOrders } from './reconcile.ts'
 import { createScreen, screeningsMigration } from './screen.ts'
 import { createVaultKey, openVault } from './vault.ts'
 
-/** Applied in order; never edit one that was released. */
-export const bridgeMigrations = [
+/** Of a bridge's own database. New ones go to `bookMigrations`. */
+export const bridgeMigrations = withBookTables([
   ...[callsMigration, followMigration, registryMigration],
   ...ledgerMigrations,
   ...[answerFilesMigration, bookMigration, packsMigration, batchesMigration, noticesMigration],
@@ -71,7 +71,7 @@ export const bridgeMigrations = [
   openSubsidyMigration,
   paymentIndexesMigration,
   holdsMigration,
-]
+])
 
 /** Half of the time after which a bridge without a pass is not ready. */
 const MAX_IDLE_MS = 30_000

@@ -22,8 +22,7 @@ import type { Rail } from './rail.ts'
 export type Reply = { signature: Hex } | { unconfirmed: Hex[] }
 const replySchema = z.union([z.object({ signature: z.custom<Hex>(isHex) }), z.object({ unconfirmed: z.array(hash) })])
 
-export const packsMigration = `
-  CREATE TABLE answer_packs (aep_id TEXT PRIMARY KEY, sequence INTEGER NOT NULL, answers TEXT NOT NULL, state TEXT NOT NULL) STRICT`
+export { packsMigration } from '../book/bridge-tables.ts'
 
 /** `asking` → `done`, once all its orders are answered; → `denied` if members do not confirm it; → `dropped` if it lost its number, or a ruling voids it. */
 type PackState = 'asking' | 'done' | 'denied' | 'dropped'

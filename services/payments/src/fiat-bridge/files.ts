@@ -15,6 +15,7 @@ import { type Exchange, lastPart, providerAnswers } from './provider-answers.ts'
 import type { Rail, Transfer } from './rail.ts'
 import type { Payee } from './vault.ts'
 
+export { answerFolderMigration } from '../book/bridge-tables.ts'
 export {
   answerFilesMigration,
   answerVersionsMigration,
@@ -23,9 +24,6 @@ export {
   type ProviderAnswers,
   providerAnswers,
 } from './provider-answers.ts'
-
-/** The folder in which the files of this database lie. */
-export const answerFolderMigration = 'CREATE TABLE answer_folder (id TEXT PRIMARY KEY) STRICT'
 
 /** As orders name it. */
 export const railOf = (template: Template): string =>

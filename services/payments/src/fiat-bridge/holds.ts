@@ -2,10 +2,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
 
-export const holdsMigration = `
-  CREATE TABLE held_orders (
-    order_id TEXT PRIMARY KEY, reason TEXT NOT NULL, since_ms INTEGER NOT NULL, due_ms INTEGER NOT NULL, tries INTEGER NOT NULL
-  ) STRICT`
+export { holdsMigration } from '../book/bridge-tables.ts'
 
 export const holdReasons = {
   silent: 'too few members of the committee answer',

@@ -1,15 +1,13 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { channelsOf } from '@nexus/runtime/alerts/channels'
-import { alertsMigration, openJournal } from '@nexus/runtime/alerts/journal'
+import { openJournal } from '@nexus/runtime/alerts/journal'
 import { createTeller } from '@nexus/runtime/alerts/teller'
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../currency.ts'
 import type { BridgeConfig } from './config.ts'
 import { currencyCode } from './order.ts'
 
-/** `told_orders`: states of orders that staff know of, or will learn from the journal. */
-export const noticesMigration = `${alertsMigration};
-  CREATE TABLE told_orders (order_id TEXT NOT NULL, state TEXT NOT NULL, PRIMARY KEY (order_id, state)) STRICT`
+export { noticesMigration } from '../book/bridge-tables.ts'
 
 type Notices = NonNullable<BridgeConfig['notices']>
 

@@ -17,13 +17,7 @@ import { isBank, type Template } from '../template.ts'
 import { verdictOf } from '../verdict.ts'
 import type { RailAnswer } from './rail.ts'
 
-/** Beside the ledger of payments. */
-export const answerFilesMigration = 'CREATE TABLE answer_files (name TEXT PRIMARY KEY) STRICT'
-/** Some providers write a report anew under the same name. Empty for files that were read before there were versions. */
-export const answerVersionsMigration = "ALTER TABLE answer_files ADD COLUMN version TEXT NOT NULL DEFAULT ''"
-export const paymentIndexesMigration = `
-  CREATE INDEX payments_part ON payments (part);
-  CREATE INDEX payments_state ON payments (state)`
+export { answerFilesMigration, answerVersionsMigration, paymentIndexesMigration } from '../book/bridge-tables.ts'
 
 /** Where files are exchanged with a provider, and what they look like. */
 export interface Exchange {

@@ -5,14 +5,8 @@ import { withoutNames } from '../sanctions/records.ts'
 import type { Screened, Screening } from '../screening.ts'
 import type { KeptCheck, VaultEntry } from './vault.ts'
 
+export { screeningsMigration } from '../book/bridge-tables.ts'
 export { decidePayee, type PayeeHit, screenPayees } from '../register/screen.ts'
-
-/** Each check of an order. It has the IDs of the entries that were found, and no names. */
-export const screeningsMigration = `
-  CREATE TABLE fiat_screenings (
-    order_id TEXT NOT NULL, at TEXT NOT NULL, service TEXT NOT NULL, version TEXT NOT NULL, result TEXT NOT NULL, matches TEXT NOT NULL
-  ) STRICT;
-  CREATE INDEX fiat_screenings_order ON fiat_screenings (order_id)`
 
 const findDecision = ({ sanctions }: VaultEntry, found: readonly string[]) =>
   findAnswer(sanctions?.decisions ?? [], found)

@@ -63,21 +63,7 @@ export interface Sale {
   payer?: string
 }
 
-export const salesMigration = `
-  CREATE TABLE sales (
-    id TEXT PRIMARY KEY, cover TEXT NOT NULL, holder TEXT NOT NULL, recipientId TEXT NOT NULL, attempt INTEGER NOT NULL,
-    payee TEXT NOT NULL, phoneKey TEXT NOT NULL, network TEXT NOT NULL, name TEXT NOT NULL, currency TEXT NOT NULL,
-    asset TEXT NOT NULL, sumAmount TEXT NOT NULL, sumAssets TEXT NOT NULL, priceAmount TEXT NOT NULL, priceAssets TEXT NOT NULL,
-    paidAmount TEXT NOT NULL, state TEXT NOT NULL, reason TEXT NOT NULL, sinceMs INTEGER NOT NULL, dueMs INTEGER,
-    heard TEXT NOT NULL, purchase TEXT NOT NULL, failedPurchases INTEGER NOT NULL, failedRefunds INTEGER NOT NULL, told TEXT NOT NULL
-  ) STRICT;
-  CREATE UNIQUE INDEX sales_recipient ON sales (recipientId, cover, attempt);
-  CREATE INDEX sales_phone ON sales (phoneKey);
-  CREATE INDEX sales_state ON sales (state, dueMs);
-  CREATE INDEX sales_purchase ON sales (purchase);
-`
-
-export const prepaidMigration = "ALTER TABLE sales ADD COLUMN payer TEXT NOT NULL DEFAULT ''"
+export { prepaidMigration, salesMigration } from '../book/bridge-tables.ts'
 
 type Amount = 'sumAmount' | 'sumAssets' | 'priceAmount' | 'priceAssets' | 'paidAmount'
 type SaleRow = Omit<Sale, Amount> & Record<Amount, string>

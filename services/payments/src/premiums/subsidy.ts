@@ -3,10 +3,7 @@ import type { SellerDeps } from './deps.ts'
 import { deriveRecipientId, isRegistered, phoneKeyOf } from './person.ts'
 import { findSales, isEnded } from './sales.ts'
 
-/** A seller of an earlier release sold sponsored offers to anyone, and goes on until its configuration says otherwise. */
-export const openSubsidyMigration = `
-  CREATE TABLE earlier_defaults (setting TEXT NOT NULL) STRICT;
-  INSERT INTO earlier_defaults (setting) SELECT 'shop.sponsored' FROM sales LIMIT 1`
+export { openSubsidyMigration } from '../book/bridge-tables.ts'
 
 /** Whether the shop sells sponsored offers. */
 export const isSubsidyOpen = ({ store, config }: Pick<SellerDeps, 'store' | 'config'>): boolean =>
