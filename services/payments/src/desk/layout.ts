@@ -15,8 +15,15 @@ export const readStylesheet = (): string =>
 export const READERS: readonly Role[] = ['officer', 'approver', 'auditor']
 export const LOG_READERS: readonly Role[] = ['approver', 'auditor', 'administrator']
 
+/** With `needsSeller`, a section is only for an insurer's desk, or only for the others. */
 const SECTIONS = [
-  { href: '/', label: 'Payments', roles: READERS },
+  { href: '/', label: 'Payments', roles: READERS, needsSeller: false },
+  { href: '/', label: 'Season', roles: READERS, needsSeller: true },
+  { href: '/sell', label: 'Sell', roles: ['officer'], needsSeller: true },
+  { href: '/farmers', label: 'Farmers', roles: READERS, needsSeller: true },
+  { href: '/complaints', label: 'Complaints', roles: READERS, needsSeller: true },
+  { href: '/payouts', label: 'Payouts', roles: READERS, needsSeller: true },
+  { href: '/months', label: 'Month-end', roles: READERS, needsSeller: true },
   { href: '/register', label: 'Register', roles: READERS },
   { href: '/rules', label: 'Rules', roles: ROLES },
   { href: '/sealing', label: 'Sealing', roles: ['officer'] },
@@ -48,6 +55,8 @@ export interface Page {
 export interface Frame {
   user?: Login
   forms?: Forms
+  /** Whether this is an insurer's desk. */
+  isSeller?: boolean
   /** What the last action did. */
   done?: Content | undefined
   /** Why the last action failed. */
@@ -64,12 +73,15 @@ function stepper({ current, reached, links }: Stepper): Markup {
   return html`<nav aria-label="Steps"><ol class="stepper">${STEPS.map(item)}</ol></nav>`
 }
 
-function header({ user, forms }: Frame, section: string): Markup {
+function header({ user, forms, isSeller = false }: Frame, section: string): Markup {
   const home = html`<a class="home" href="/">Nexus</a>`
   if (!user) return html`<header>${home}</header>`
-  const links = SECTIONS.filter(({ roles }) => roles.some(role => role === user.role)).map(
-    ({ href, label }) => html`<a href="${href}"${href === section ? html` aria-current="page"` : nothing}>${label}</a>`,
-  )
+  const links = SECTIONS.filter(({ roles }) => roles.some(role => role === user.role))
+    .filter(one => !('needsSeller' in one) || one.needsSeller === isSeller)
+    .map(
+      ({ href, label }) =>
+        html`<a href="${href}"${href === section ? html` aria-current="page"` : nothing}>${label}</a>`,
+    )
   const signOut = user.password === null ? nothing : (forms?.form('/sign-out', button('Sign out')) ?? nothing)
   return html`<header>${home}<nav class="tabs" aria-label="Sections">${links}</nav>
 <div class="who"><span>${text(user.name)} <small>${user.role}</small></span>${signOut}</div></header>`

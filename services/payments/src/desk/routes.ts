@@ -93,7 +93,7 @@ export const NO_ACCESS = shortPage(
 )
 
 /** Where to go after signing in: a page of this site, or the first one. */
-export const nextPage = (asked: string): string => (/^(\/\w+)+$/.test(asked) ? asked : '/')
+export const nextPage = (asked: string): string => (/^(\/[\w-]+)+$/.test(asked) ? asked : '/')
 
 export const signInPage = ({ name }: Login, { form, field }: Forms, next: string): Page => ({
   title: 'Sign in',
@@ -129,6 +129,7 @@ export function readNumber(id: string): number {
 
 export function createRoutes(server: FastifyInstance, desk: Desk) {
   const { withLedger, now, sessions, settings, background } = desk
+  const isSeller = settings.readProgramme !== undefined
   const notices = new Map<number, Content>()
   server.addContentTypeParser('application/x-www-form-urlencoded', { parseAs: 'string' }, (_, body, done) =>
     done(null, new Submission(new URLSearchParams(`${body}`))),
@@ -168,7 +169,7 @@ export function createRoutes(server: FastifyInstance, desk: Desk) {
     if (!roles.includes(user.role)) {
       const logged = /^(\d{1,6}|N[0-9A-F]{19})$/.test(id) ? id : ':id' // anything else could name a payee
       log('denied', `tried ${request.method} ${request.routeOptions.url?.replace(':id', logged)}`)
-      return refuse(403, shortPage('Not for your role', `This is for: ${roles.join(', ')}.`), { user, forms })
+      return refuse(403, shortPage('Not for your role', `This is for: ${roles.join(', ')}.`), { user, forms, isSeller })
     }
     const query = new URLSearchParams(request.url.split('?')[1])
     const change = <T>(what: string, work: () => T): T =>
@@ -194,7 +195,7 @@ export function createRoutes(server: FastifyInstance, desk: Desk) {
         .send(Buffer.from(outcome.body))
     const done = notices.get(user.number)
     notices.delete(user.number)
-    return sendPage(reply, 200, outcome, { user, forms, done })
+    return sendPage(reply, 200, outcome, { user, forms, isSeller, done })
   }
 
   const serve =
@@ -205,7 +206,7 @@ export function createRoutes(server: FastifyInstance, desk: Desk) {
         withLedger(async store => {
           const visit = admit(store, request, reply, roles)
           if (!visit) return reply
-          frame = { user: visit.user, forms: visit.forms }
+          frame = { user: visit.user, forms: visit.forms, isSeller }
           return finish(visit, await work(visit))
         })
       return visiting(handler, (visit, outcome) => respond(reply, visit, outcome)).catch(error => {

@@ -9,6 +9,7 @@ import { connectionKind, providerKind } from '../provider-kind.ts'
 import { smsLanguages } from '../sms/text.ts'
 import { readJson, readTemplate, type Template } from '../template.ts'
 import { type OpenNetwork, type PayoutSettings, payoutsSchema, readPayoutSettings } from './payout-settings.ts'
+import { createProgrammeReader, type Programme } from './programme.ts'
 
 const name = z.string().min(1)
 const schema = z.strictObject({
@@ -47,6 +48,8 @@ export interface Settings {
   sms: { gateway: ReturnType<typeof readGateway>; env: NodeJS.ProcessEnv } | undefined
   syncSeconds: number
   payouts?: PayoutSettings | undefined
+  /** Only an insurer's desk has it: one whose own bridge sells covers. */
+  readProgramme?: (() => Programme) | undefined
   /** Whether an approval also sends the import, and in which words people are then texted. */
   automatic?: boolean | Wording
 }
@@ -93,5 +96,9 @@ export function readSettings(file: string, env: NodeJS.ProcessEnv, openNetwork?:
       `${file}: "payouts" needs a connection to the chain: start it with \`nexus pay serve\``,
       { file },
     )
-  return { ...settings, payouts: readPayoutSettings(payouts, { file, providers: settings.providers, openNetwork }) }
+  return {
+    ...settings,
+    payouts: readPayoutSettings(payouts, { file, providers: settings.providers, openNetwork }),
+    readProgramme: payouts.bridge === undefined ? undefined : createProgrammeReader(at(payouts.bridge)),
+  }
 }

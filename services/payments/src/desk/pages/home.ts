@@ -30,6 +30,7 @@ import { waitingCard } from './approval.ts'
 import { importPath, openImport } from './import-frame.ts'
 import { payoutsCard } from './payouts.ts'
 import { countOpenHits } from './sanctions.ts'
+import { tasksCard } from './tasks.ts'
 import { confirmationCards, teamNews } from './team.ts'
 
 const MAX_WAITING = 5
@@ -149,6 +150,7 @@ function homePage(visit: Visit): Outcome {
         ),
       ),
       confirmationCards(visit),
+      when(visit.settings.readProgramme, () => tasksCard(visit)),
       payoutsCard(visit),
       when(user.role === 'officer', () => officerCards(visit)),
       when(user.role === 'approver', () => approverCards(visit)),

@@ -29,6 +29,7 @@ import {
 import { connectPayouts } from '../payouts.ts'
 import { describeFailure, type Routes, readNumber, type Visit } from '../routes.ts'
 import { approvalPage } from './approval.ts'
+import { readSignatures } from './signature.ts'
 import { walletRequests } from './wallet.ts'
 
 const MAX_PROBLEMS = 5
@@ -110,8 +111,6 @@ function payoutsPage(visit: Visit): Page {
     ],
   }
 }
-
-const readSignatures = ({ sent }: Visit): string[] => sent.fields.get('signatures')?.match(/0x[0-9a-fA-F]*/g) ?? []
 
 async function askLimits({ store, settings }: Visit, number: number): Promise<void> {
   const connection = findProvider(store, settings, number)?.connection

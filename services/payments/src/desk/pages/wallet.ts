@@ -1,13 +1,13 @@
 /** The steps of a batch that need an officer's wallet. */
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
-import { encodeFunctionData, getTypesForEIP712Domain, toHex } from 'viem'
+import { encodeFunctionData, toHex } from 'viem'
 import { importOf } from '../../ledger.ts'
 import { bigintJson, listPending, requireBatch } from '../../payouts/batches.ts'
 import { listMessages, planOpening } from '../../payouts/messages.ts'
-import { button, hidden } from '../forms.ts'
-import { actions, type Content, folded, link, quiet } from '../parts.ts'
+import { type Content, link, quiet } from '../parts.ts'
 import { type Download, readNumber, type Visit } from '../routes.ts'
+import { signatureForm, typedDataRequests } from './signature.ts'
 
 const STEPS = {
   sign: { role: 'officer', label: 'Sign in your wallet', waits: 'An officer signs it first.' },
@@ -32,22 +32,8 @@ export function walletForm(visit: Visit, number: number): Content {
   const elsewhere =
     step === 'open'
       ? html`<p>Load ${link(`${path}/requests?file`, 'the next transaction')} into the Safe's Transaction Builder, until none is left.</p>`
-      : forms.form(
-          `${path}/${step}`,
-          html`<p>Sign ${link(`${path}/requests?file`, 'the message')} as typed data (EIP-712).</p>`,
-          forms.field('signatures', 'Signature'),
-          actions(button('Add the signature')),
-        )
-  return [
-    forms.form(
-      `${path}/${step}`,
-      hidden('signatures', ''),
-      actions(html`<button type="button" class="main" data-requests="${path}/requests">${label}</button>`),
-      html`<p role="status"></p>`,
-    ),
-    folded('With a Safe or another device', elsewhere),
-    html`<script type="module" src="/wallet.js"></script>`,
-  ]
+      : undefined
+  return signatureForm(forms, { action: `${path}/${step}`, requests: `${path}/requests`, label, elsewhere })
 }
 
 /** The next step as requests to a wallet; with `?file`, as a file for another device. */
@@ -59,30 +45,16 @@ export function walletRequests(visit: Visit): Download {
     throw inputError('outdated', `import ${number} does not wait for your wallet`)
   const { chainId } = requireBatch(store, number)
   const { signer, messages } = listMessages(store, number, step === 'sign' ? 'initiator' : 'approver')
-  const answer = (file: unknown, requests: unknown[]) => ({
-    name: `${step}-${number}.json`,
-    body: bigintJson(query.has('file') ? file : { signer, chainId: toHex(chainId), requests }),
-  })
-  if (step === 'open') {
-    const calls = planOpening(store, number).map(({ call }) => ({ to: call.address, data: encodeFunctionData(call) }))
-    const transactions = calls.slice(0, 1).map(call => ({ ...call, value: '0' })) // a Safe would join more into one that is too large
-    return answer(
-      {
-        version: '1.0',
-        chainId: `${chainId}`,
-        createdAt: Date.parse(visit.at),
-        meta: { name: `Import ${number}` },
-        transactions,
-      },
-      calls.map(call => ({ method: 'eth_sendTransaction', params: [{ from: signer, ...call }] })),
-    )
+  const name = `${step}-${number}.json`
+  if (step !== 'open') return typedDataRequests(visit, { name, signer, chainId, messages })
+  const calls = planOpening(store, number).map(({ call }) => ({ to: call.address, data: encodeFunctionData(call) }))
+  const requests = calls.map(call => ({ method: 'eth_sendTransaction', params: [{ from: signer, ...call }] }))
+  const file = {
+    version: '1.0',
+    chainId: `${chainId}`,
+    createdAt: Date.parse(visit.at),
+    meta: { name: `Import ${number}` },
+    transactions: calls.slice(0, 1).map(call => ({ ...call, value: '0' })), // a Safe would join more into one that is too large
   }
-  const typed = messages.map(one => ({
-    ...one,
-    types: { EIP712Domain: getTypesForEIP712Domain({ domain: one.domain }), ...one.types },
-  }))
-  return answer(
-    typed.length === 1 ? typed[0] : typed,
-    typed.map(one => ({ method: 'eth_signTypedData_v4', params: [signer, bigintJson(one)] })),
-  )
+  return { name, body: bigintJson(query.has('file') ? file : { signer, chainId: toHex(chainId), requests }) }
 }

@@ -1,0 +1,20 @@
+/** What waits for whom. */
+import { html } from '@nexus/kit/markup'
+import { badge, type Content, card, link, quiet } from '../parts.ts'
+import type { Visit } from '../routes.ts'
+import type { Task, TaskSource } from '../tasks.ts'
+
+const TASKS: readonly TaskSource[] = [
+  // In the order of a season.
+]
+
+export function tasksCard(visit: Visit): Content {
+  const isOwn = ({ role }: Task) => role === visit.user.role
+  const tasks = TASKS.flatMap(list => list(visit)).sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)))
+  if (tasks.length === 0) return card('To do', quiet('Nothing waits.'))
+  const item = (task: Task) =>
+    isOwn(task)
+      ? html`<li>${link(task.href, task.text)} ${badge('for you', 'warm')}</li>`
+      : html`<li><span>${task.text}</span> ${badge(`for an ${task.role}`)}</li>`
+  return card('To do', html`<ul class="rows">${tasks.map(item)}</ul>`, tasks.some(isOwn) ? 'warm' : 'plain')
+}

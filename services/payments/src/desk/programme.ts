@@ -1,0 +1,69 @@
+/** What the pages of an insurer need beside the book: its bridge, its people and its date. */
+import { reading } from '@nexus/cover/onchain/reading'
+import { inputError } from '@nexus/kit/errors'
+import { localUrl } from '@nexus/runtime/listen-address'
+import { httpTransport } from '@nexus/runtime/transport'
+import { type Connection, readConnection } from '../connection.ts'
+import { type BridgeConfig, readBridgeConfig } from '../fiat-bridge/config.ts'
+import type { OpenVault } from '../fiat-bridge/vault.ts'
+import { connectSales, type SalesClient } from '../premiums/client.ts'
+import type { PremiumsConfig } from '../premiums/config.ts'
+import { readTemplate, type Template } from '../template.ts'
+import type { Visit } from './routes.ts'
+
+export interface Programme {
+  bridge: BridgeConfig
+  premiums: PremiumsConfig
+  template: Template
+  connection: Connection
+}
+
+type WithSettings = Pick<Visit, 'settings'>
+
+const sellsNothing = () =>
+  inputError('no-such-page', 'this desk sells no covers: name a bridge with "premiums" in payouts.bridge')
+
+/** @returns undefined if the bridge sells nothing. The reader takes the file as it is then, so a new offer signs nobody out */
+export function createProgrammeReader(bridgeFile: string): (() => Programme) | undefined {
+  if (!readBridgeConfig(bridgeFile).premiums) return undefined
+  return () => {
+    const bridge = readBridgeConfig(bridgeFile)
+    const { premiums, payments } = bridge
+    if (!premiums || payments.connection === undefined) throw sellsNothing()
+    const connection = readConnection(payments.connection)
+    return { bridge, premiums, template: readTemplate(payments.template), connection }
+  }
+}
+
+/** @throws NexusError `no-such-page` */
+export function requireProgramme({ settings }: WithSettings): Programme {
+  if (!settings.readProgramme) throw sellsNothing()
+  return settings.readProgramme()
+}
+
+/** @throws NexusError `no-such-page` */
+export function openPeople({ settings }: Pick<Visit, 'settings' | 'store'>): OpenVault {
+  if (!settings.payouts) throw sellsNothing()
+  return settings.payouts.openVault()
+}
+
+/** Calls the running bridge. @throws NexusError `bad-config`, and what the bridge refuses */
+export async function withSales<T>(visit: WithSettings, use: (client: SalesClient) => Promise<T>): Promise<T> {
+  const { bridge, premiums } = requireProgramme(visit)
+  const url = localUrl(bridge)
+  if (!url) throw inputError('bad-config', 'the desk cannot find the bridge: give it a fixed port in "listen"')
+  const transport = httpTransport(bridge.tls)
+  try {
+    return await use(connectSales(transport, url, premiums.tokenFile))
+  } finally {
+    transport.close()
+  }
+}
+
+/** The time by which covers run. A practice chain is ahead of the wall clock. */
+export async function readProgrammeTime({ settings, at }: Pick<Visit, 'settings' | 'at'>): Promise<string> {
+  if (!settings.payouts) return at
+  const { network } = await settings.payouts.connect()
+  const { timestamp } = await reading(() => network.client.getBlock())
+  return new Date(Math.max(Date.parse(at), Number(timestamp) * 1_000)).toISOString()
+}
