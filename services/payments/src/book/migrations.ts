@@ -1,7 +1,10 @@
+import { calendarMigration } from '../accounts/calendar.ts'
+
 /**
  * Migrations since a ledger and a bridge's database have the same tables. Both apply them, in order: append yours, and never edit one that was released.
  * Keep each in a file that does not import the ledger, which imports this one.
  */
 export const bookMigrations: readonly string[] = [
   // one a line
+  calendarMigration,
 ]

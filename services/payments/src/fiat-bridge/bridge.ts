@@ -3,7 +3,7 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { type Call, callsMigration, openCalls } from '@nexus/runtime/calls'
-import { connectChain, headOf, readChain, requireChainId, standsStill } from '@nexus/runtime/chain'
+import { connectChain, headOf, isDevelopmentChain, readChain, requireChainId, standsStill } from '@nexus/runtime/chain'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { followMigration } from '@nexus/runtime/follow'
 import { startService } from '@nexus/runtime/frame'
@@ -17,6 +17,7 @@ import { createServer } from '@nexus/runtime/server'
 import { createSubmit } from '@nexus/runtime/submit'
 import { httpTransport } from '@nexus/runtime/transport'
 import { encodeFunctionData, isHash } from 'viem'
+import { noteChainTime } from '../accounts/calendar.ts'
 import { voucherRail } from '../cash/rail.ts'
 import { complaintsMigration } from '../complaints/complaints.ts'
 import { paymentFeesMigration } from '../fees.ts'
@@ -203,6 +204,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       }
       isChecked = true
       const head = await headOf(chain)
+      if (isDevelopmentChain(chainId)) noteChainTime(store, head.timestamp, clock.nowMs())
       await registry.sync()
       await book.sync(head, final =>
         reopenLostCalls({ chain, store, calls, log }, [fiatOrders, registryAddress], final),
