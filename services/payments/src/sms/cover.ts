@@ -1,6 +1,6 @@
 /** A cover's triggers, readings and payout in few words, from its terms on chain. */
-import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
-import type { ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
+import type { CoverDescription, CoverReading } from '@nexus/cover/onchain/pools/describe-cover'
+import type { PartDescription, ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import { minOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { findTable } from '@nexus/cover/sheet/feed-words'
 import { LANGUAGES } from '@nexus/cover/sheet/language'
@@ -11,6 +11,7 @@ import { triggerOf } from '@nexus/cover/terms/threshold'
 import { nameIndex } from '@nexus/cover/wording/index-name'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { periodDates } from './dates.ts'
 import { preferGsm } from './length.ts'
 import type { Voice } from './phrases.ts'
 import { localMoney } from './text.ts'
@@ -72,6 +73,54 @@ function readingText(voice: Voice, product: ProductDescription, x: bigint): stri
 /** A text message lists so many stretches of days. */
 const MAX_SPANS = 3
 
+/** A phase of a cover in one language. */
+export interface PhaseWords {
+  /** The index, without its steps. */
+  name: string
+  /** Such as "pays below 20 mm, 100% at 0 mm". */
+  rule: string
+  /** A sentence with the index, its dates and its rule. */
+  trigger: string
+  /** The reading, such as "5 mm", also before it is final. Empty if it is unknown. */
+  value: string
+  /** The final reading in sentences, with the days that counted where they are known. Empty until then. */
+  measured: string
+}
+
+interface Phase {
+  part: PartDescription
+  basket: CoverDescription['basket']
+  reading: CoverReading | null | undefined
+}
+
+export function describePhase(voice: Voice, { part, basket, reading }: Phase, workings: Workings): PhaseWords {
+  const product = part.fallbacks.find(({ productId }) => productId === reading?.productId) ?? part
+  const feed = product.untrusted?.feed
+  // Half a season's rain would read like a drought.
+  const counted = reading?.payoutWad === null ? null : reading
+  const isFinal = counted?.isFinal === true
+  const table = feed?.model === 'expression' ? findTable(feed.params) : null
+  const toPercent = (wad: bigint) =>
+    minOf(100n, basket ? (wad * 100n * part.limit) / (basket.limit * WAD) : (wad * 100n) / WAD)
+  const rule = ruleText(voice, table ?? curveOf(product), toPercent)
+  const period = voice.say('period', periodDates(voice.language, part.windowStartsAt, part.windowEndsAt))
+  // The chain has only what a table pays, which is no measurement.
+  const value = counted && !table ? readingText(voice, product, counted.value) : ''
+  const working = counted && workings.get(counted.aepId)
+  const language = LANGUAGES.find(one => one === voice.language)
+  const statement = feed && working && language && describeWorking(feed.params, working, language, MAX_SPANS)
+  const measured = statement ? `${statement.days} ${statement.index}` : value && voice.say('measured', { value })
+  return {
+    name: feed ? nameIndex(feed, voice.language, true) : '',
+    rule,
+    trigger: `${feed ? `${nameIndex(feed, voice.language, isFinal)}, ` : ''}${period}: ${rule}.`,
+    value,
+    measured: isFinal ? measured : '',
+  }
+}
+
+export const phaseText = ({ trigger, measured }: PhaseWords): string => `${trigger} ${measured}`.trimEnd()
+
 /** One sentence for each part, followed by its reading if there is one. With its working, also by the days that counted. */
 export function describeTriggers(
   voice: Voice,
@@ -82,30 +131,8 @@ export function describeTriggers(
   }: Pick<CoverDescription, 'parts' | 'basket'> & Partial<Pick<CoverDescription, 'partReadings'>>,
   workings: Workings = new Map(),
 ): string {
-  const sentences = parts.map((part, n) => {
-    const reading = partReadings[n]
-    const product = part.fallbacks.find(({ productId }) => productId === reading?.productId) ?? part
-    const feed = product.untrusted?.feed
-    // Half a season's rain would read like a drought.
-    const isMeasured = reading?.isFinal === true && reading.payoutWad !== null
-    const table = feed?.model === 'expression' ? findTable(feed.params) : null
-    const name = feed ? `${nameIndex(feed, voice.language, isMeasured)}, ` : ''
-    const period = voice.say('period', { from: dayText(part.windowStartsAt), to: dayText(part.windowEndsAt - 1) })
-    const toPercent = (wad: bigint) =>
-      minOf(100n, basket ? (wad * 100n * part.limit) / (basket.limit * WAD) : (wad * 100n) / WAD)
-    const rule = `${name}${period}: ${ruleText(voice, table ?? curveOf(product), toPercent)}.`
-    if (!isMeasured) return rule
-    const working = workings.get(reading.aepId)
-    const language = LANGUAGES.find(one => one === voice.language)
-    if (feed && working && language) {
-      const { days, index } = describeWorking(feed.params, working, language, MAX_SPANS)
-      return `${rule} ${days} ${index}`
-    }
-    // The chain has only what the table pays, which is no measurement.
-    if (table) return rule
-    return `${rule} ${voice.say('measured', { value: readingText(voice, product, reading.value) })}`
-  })
-  return preferGsm(sentences.join(' '))
+  const phases = parts.map((part, n) => describePhase(voice, { part, basket, reading: partReadings[n] }, workings))
+  return preferGsm(phases.map(phaseText).join(' '))
 }
 
 /** What a sum insured gets. Empty while the cover is open and has paid nothing. */

@@ -1,6 +1,6 @@
 import { moneyText } from '../currency.ts'
 import phrases from './phrases.json' with { type: 'json' }
-import { localMoney, type SmsLanguage } from './text.ts'
+import { localMoney, type SmsLanguage, smsLanguages } from './text.ts'
 
 export type Phrase = keyof typeof phrases.en
 
@@ -16,3 +16,6 @@ export const createVoice = (language: SmsLanguage): Voice => ({
   say: (phrase, values = {}) => phrases[language][phrase].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? ''),
   money: (units, currency) => localMoney(language, moneyText(units, currency)),
 })
+
+export const inEachLanguage = <T>(write: (voice: Voice) => T): Record<SmsLanguage, T> =>
+  Object.fromEntries(smsLanguages.map(one => [one, write(createVoice(one))])) as Record<SmsLanguage, T> // it has each

@@ -1,0 +1,109 @@
+/** Keeps the book's offers equal to the chain. */
+import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
+import { coverOutcome } from '@nexus/cover/onchain/pools/outcome'
+import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { coverStatuses, type PoolCover } from '@nexus/cover/onchain/pools/settle'
+import { type Head, headOf, readChain } from '@nexus/runtime/chain'
+import { readEvents } from '@nexus/runtime/events'
+import { permanentBlock } from '@nexus/runtime/finality'
+import { follow, LATE_BLOCKS } from '@nexus/runtime/follow'
+import { errorFields } from '@nexus/runtime/log'
+import { readMulticall } from '@nexus/runtime/multicall'
+import type { Hex } from 'viem'
+import type { SellerDeps } from '../premiums/deps.ts'
+import { readWorkings, type Workings } from '../sms/workings.ts'
+import { toOfferRecord } from './describe.ts'
+import { findOffer, type OfferRecord, saveOffer } from './records.ts'
+
+type FollowDeps = Pick<SellerDeps, 'store' | 'chain' | 'network' | 'clock' | 'log'> & {
+  config: Pick<SellerDeps['config'], 'confirmMs' | 'lateMs'>
+}
+
+const isUnchanged = (offer: OfferRecord, cover: PoolCover): boolean =>
+  offer.outcome === coverOutcome(coverStatuses[cover.status] ?? 'open', cover.payoutWad) &&
+  offer.payoutWad === cover.payoutWad &&
+  offer.compensationAssets === cover.compensationAssets
+
+/** Compensation can come at any time. One query of events finds it for all closed offers. */
+async function reopenCompensated({ store, chain, network }: FollowDeps): Promise<void> {
+  const first = store.get<{ block: number | null }>('SELECT min(changedBlock) AS block FROM offers WHERE isClosed = 1')
+  if (typeof first?.block !== 'number') return
+  const query = { ...coverPoolsOf(network.manifest), eventName: 'CoverCompensated', strict: true } as const
+  const config = { ...chain.config, confirmations: Math.max(chain.config.confirmations, LATE_BLOCKS) }
+  await follow({ ...chain, config }, store, await headOf(chain), {
+    name: 'offer-compensations',
+    fromBlock: first.block,
+    read: (fromBlock, toBlock) => readChain(() => readEvents(chain.client, { ...query, fromBlock, toBlock })),
+    forget() {}, // an event only makes us read the offer again
+    apply({ args, blockNumber }) {
+      const block = Number(blockNumber)
+      const sql = 'UPDATE offers SET isClosed = 0, changedBlock = ? WHERE cover = ? AND changedBlock < ?'
+      store.run(sql, block, tokenIdText(args.coverId), block)
+    },
+  })
+}
+
+/**
+ * A newly sold offer is read at once. One call then watches the results of all open offers, and their readings are read less often.
+ * @returns one pass. It throws the first failure after the other offers are read
+ */
+export function createOfferFollower(deps: FollowDeps): () => Promise<void> {
+  const { store, chain, network, clock, config, log } = deps
+  const readingsMs = Math.ceil(config.lateMs / 4)
+  const resultsMs = Math.min(3 * config.confirmMs, readingsMs)
+  const workings = new Map<Hex, Workings>()
+  const doneAtMs = new Map<string, number>()
+  const isDue = (work: string, everyMs: number) =>
+    Math.abs(clock.nowMs() - (doneAtMs.get(work) ?? Number.NEGATIVE_INFINITY)) >= everyMs
+
+  async function every(work: string, everyMs: number, run: () => Promise<void>): Promise<void> {
+    if (!isDue(work, everyMs)) return
+    await run()
+    doneAtMs.set(work, clock.nowMs())
+  }
+
+  async function read(id: Hex): Promise<void> {
+    const cover = await describeCover(network, id)
+    const known: Workings = workings.get(id) ?? new Map()
+    const partReadings = cover.partReadings.map(one => (one && known.has(one.aepId) ? null : one))
+    const fresh = await readWorkings(network.manifest, { ...cover, partReadings }, error =>
+      log.warn({ cover: id, ...errorFields(error) }, 'evidence cannot be read, so texts do not say which days counted'),
+    )
+    workings.set(id, new Map([...known, ...fresh]))
+    const { number } = await headOf(chain)
+    saveOffer(store, toOfferRecord(cover, workings.get(id)), clock.nowMs(), Number(number))
+    doneAtMs.set(id, clock.nowMs())
+  }
+
+  async function check(offer: OfferRecord, cover: PoolCover | undefined, head: Head): Promise<void> {
+    const id = offer.cover
+    if (!cover || !isUnchanged(offer, cover)) return read(id)
+    if (offer.outcome === 'open') return isDue(id, readingsMs) ? read(id) : undefined
+    const final = Number(await permanentBlock(chain, head))
+    store.run('UPDATE offers SET isClosed = 1 WHERE cover = ? AND changedBlock <= ?', id, final)
+  }
+
+  async function checkOpen(onError: (error: unknown) => void): Promise<void> {
+    const open = store
+      .all<{ cover: Hex }>('SELECT cover FROM offers WHERE isClosed = 0')
+      .flatMap(({ cover }) => findOffer(store, cover) ?? [])
+    if (open.length === 0) return
+    const head = await headOf(chain)
+    const pools = coverPoolsOf(network.manifest)
+    const calls = open.map(({ cover }) => ({ ...pools, functionName: 'coverOf', args: [BigInt(cover)] }))
+    const covers = await readMulticall<PoolCover>(chain, head, calls)
+    for (const [n, offer] of open.entries()) await check(offer, covers[n], head).catch(onError)
+  }
+
+  return async () => {
+    const failures: unknown[] = []
+    const note = (error: unknown) => void failures.push(error)
+    const unread = store.all<{ cover: Hex }>(
+      'SELECT cover FROM (SELECT DISTINCT cover FROM sales) AS sold WHERE cover NOT IN (SELECT cover FROM offers)',
+    )
+    for (const { cover } of unread) await read(cover).catch(note)
+    await every('compensations', readingsMs, () => reopenCompensated(deps)).catch(note)
+    await every('results', resultsMs, () => checkOpen(note)).catch(note)
+    if (failures.length > 0) throw failures[0]
+  }
+}
