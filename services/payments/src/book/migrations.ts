@@ -1,4 +1,5 @@
 import { calendarMigration } from '../accounts/calendar.ts'
+import { offersMigration } from '../offers/tables.ts'
 
 /**
  * Migrations since a ledger and a bridge's database have the same tables. Both apply them, in order: append yours, and never edit one that was released.
@@ -7,4 +8,5 @@ import { calendarMigration } from '../accounts/calendar.ts'
 export const bookMigrations: readonly string[] = [
   // one a line
   calendarMigration,
+  offersMigration,
 ]

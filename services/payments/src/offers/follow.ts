@@ -1,4 +1,5 @@
 /** Keeps the book's offers equal to the chain. */
+
 import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
@@ -10,6 +11,7 @@ import { follow, LATE_BLOCKS } from '@nexus/runtime/follow'
 import { errorFields } from '@nexus/runtime/log'
 import { readMulticall } from '@nexus/runtime/multicall'
 import type { Hex } from 'viem'
+import { bookNowMs } from '../accounts/calendar.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { readWorkings, type Workings } from '../sms/workings.ts'
 import { toOfferRecord } from './describe.ts'
@@ -45,9 +47,13 @@ async function reopenCompensated({ store, chain, network }: FollowDeps): Promise
 
 /**
  * A newly sold offer is read at once. One call then watches the results of all open offers, and their readings are read less often.
+ * @param listOnSale offers that are read once even before their first sale
  * @returns one pass. It throws the first failure after the other offers are read
  */
-export function createOfferFollower(deps: FollowDeps): () => Promise<void> {
+export function createOfferFollower(
+  deps: FollowDeps,
+  listOnSale = async (): Promise<{ cover: Hex }[]> => [],
+): () => Promise<void> {
   const { store, chain, network, clock, config, log } = deps
   const readingsMs = Math.ceil(config.lateMs / 4)
   const resultsMs = Math.min(3 * config.confirmMs, readingsMs)
@@ -71,7 +77,7 @@ export function createOfferFollower(deps: FollowDeps): () => Promise<void> {
     )
     workings.set(id, new Map([...known, ...fresh]))
     const { number } = await headOf(chain)
-    saveOffer(store, toOfferRecord(cover, workings.get(id)), clock.nowMs(), Number(number))
+    saveOffer(store, toOfferRecord(cover, workings.get(id)), bookNowMs(store, clock.nowMs()), Number(number))
     doneAtMs.set(id, clock.nowMs())
   }
 
@@ -85,7 +91,9 @@ export function createOfferFollower(deps: FollowDeps): () => Promise<void> {
 
   async function checkOpen(onError: (error: unknown) => void): Promise<void> {
     const open = store
-      .all<{ cover: Hex }>('SELECT cover FROM offers WHERE isClosed = 0')
+      .all<{ cover: Hex }>(
+        'SELECT cover FROM offers WHERE isClosed = 0 AND EXISTS (SELECT 1 FROM sales WHERE sales.cover = offers.cover)',
+      )
       .flatMap(({ cover }) => findOffer(store, cover) ?? [])
     if (open.length === 0) return
     const head = await headOf(chain)
@@ -104,6 +112,10 @@ export function createOfferFollower(deps: FollowDeps): () => Promise<void> {
     for (const { cover } of unread) await read(cover).catch(note)
     await every('compensations', readingsMs, () => reopenCompensated(deps)).catch(note)
     await every('results', resultsMs, () => checkOpen(note)).catch(note)
+    await every('catalogue', resultsMs, async () => {
+      const known = new Set(store.all<{ cover: Hex }>('SELECT cover FROM offers').map(({ cover }) => cover))
+      for (const { cover } of await listOnSale()) if (!known.has(cover)) await read(cover).catch(note)
+    }).catch(note)
     if (failures.length > 0) throw failures[0]
   }
 }

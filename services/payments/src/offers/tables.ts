@@ -9,4 +9,5 @@ export const offersMigration = `
   CREATE TABLE offer_results (
     cover TEXT NOT NULL, number INTEGER NOT NULL, result TEXT NOT NULL, readAt INTEGER NOT NULL, seenAtMs INTEGER NOT NULL,
     PRIMARY KEY (cover, number)
-  ) STRICT`
+  ) STRICT;
+  CREATE INDEX sales_offer ON sales (cover)`

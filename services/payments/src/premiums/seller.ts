@@ -15,6 +15,7 @@ import { openComplaints } from '../complaints/complaints.ts'
 import { readConnection } from '../connection.ts'
 import { setAlarm } from '../fiat-bridge/alarms.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
+import { createOfferFollower } from '../offers/follow.ts'
 import { deliverOnce } from '../sms/order-outbox.ts'
 import { type Sent, sendAll } from '../sms/outbox.ts'
 import { isBank, paysPhones, type Template } from '../template.ts'
@@ -130,6 +131,9 @@ export function startSeller(
   if (config.ussd) serveUssd(server, { ...deps, complaints, enqueue }, readUssdSecret(config.ussd.secretFile, token))
   // A pool's terms take longer to read than a caller can wait.
   if (config.ussd) repeat('catalogue', CATALOGUE_MS, async () => void (await listSold(deps)))
+
+  const followOffers = createOfferFollower(deps, () => listSold(deps))
+  repeat('offers', config.confirmMs, async () => void (await followOffers()))
 
   const waiting = new Set<string>()
   const repeatTexts = (name: string, everyMs: number, send: () => Promise<Sent>) =>
