@@ -6,7 +6,15 @@ export interface Listen {
 }
 
 /** Ports of a node's services, counted from that of its status page. */
-export const portOffsets = { relayers: 21, site: 10, keeper: 11, payments: 12, observatories: 60, members: 80 } as const
+export const portOffsets = {
+  relayers: 21,
+  site: 10,
+  keeper: 11,
+  payments: 12,
+  desk: 13,
+  observatories: 60,
+  members: 80,
+} as const
 
 export const isLoopback = (url: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(url).hostname)
 

@@ -14,6 +14,7 @@ import { etherText, FEE_MARGIN } from '../network/requirements.ts'
 import { limitFees, readGasPrice } from './fee-limit.ts'
 import { type Folder, names, openFolder } from './folder.ts'
 import { readNetworkFile } from './network-file.ts'
+import { findDeskUrl } from './payments/desk.ts'
 import type { Item, Step } from './step.ts'
 import { planArbiters } from './steps/arbiters.ts'
 import { planCommittee } from './steps/committee.ts'
@@ -58,6 +59,8 @@ export interface NetworkPlan {
   admin: Address
   /** The bridge's account, once it has one. */
   provider: Address | undefined
+  /** Where the team works, once the node has a desk. */
+  deskUrl?: string | undefined
   changes: string[]
   permanent: string[]
   waits: string[]
@@ -139,6 +142,7 @@ async function createPlan(world: World): Promise<NetworkPlan> {
     chainId: world.file.chain.id,
     admin: world.file.admin,
     provider: world.provider,
+    deskUrl: findDeskUrl(world),
     changes: texts('change'),
     permanent: texts('permanent'),
     waits: texts('wait'),

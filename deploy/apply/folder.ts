@@ -15,6 +15,7 @@ export const names = {
   published: 'network',
   keeper: 'keeper',
   payments: 'payments',
+  desk: 'desk',
   watcher: 'watcher',
   /** In the watcher's folder: what apply read from the contacts file. */
   contacts: 'contacts.json',

@@ -6,6 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { DAY } from '@nexus/kit/time'
+import { deskSchema } from '@nexus/payments/desk/settings'
 import { bridgeSchema, memberSchema } from '@nexus/payments/fiat-bridge/config'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { z } from 'zod'
@@ -100,6 +101,7 @@ function findSecrets(value: unknown, place: readonly string[]): string[] {
 
 const MANAGED =
   /^(operator|account|sources|publish|tls|relayerConfig|providers|contactsFile|manifestFile|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|rpcUrls))(\.|$)/
+const MANAGED_ON_DESK = /^payouts\.(bridge|account)(\.|$)/
 
 /** Checks a part of a configuration with the service's own schema. */
 function checkSettings(file: NetworkFile, name: string, settings: Record<string, unknown>): string[] {
@@ -109,6 +111,7 @@ function checkSettings(file: NetworkFile, name: string, settings: Record<string,
     ['relayer', relayerSchema],
     ['observatory', observatorySchema],
     ['payments', bridgeSchema],
+    ['desk', deskSchema],
     ['payment-member', memberSchema],
   ])
   for (const own of listOwnOperators(file))
@@ -123,7 +126,7 @@ function checkSettings(file: NetworkFile, name: string, settings: Record<string,
   const placed = issues.map(issue => ({ ...issue, path: ['settings', name, ...issue.path] }))
   const managed = listLeaves(settings)
     .map(path => path.join('.'))
-    .filter(path => MANAGED.test(path))
+    .filter(path => (schema === deskSchema ? MANAGED_ON_DESK : MANAGED).test(path))
   return [
     ...(placed.length > 0 ? explainIssues(new z.ZodError(placed), file) : []),
     ...managed.map(path => `apply writes settings.${name}.${path}: remove it`),

@@ -1,6 +1,7 @@
 /** One service of your node. */
 import { createHash } from 'node:crypto'
 import { watcher } from '@nexus/governance/watch/role'
+import { desk } from '@nexus/payments/desk/role'
 import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
 import { allNamedFiles, namedFiles, readSettings } from '@nexus/runtime/backup/named-files'
 import type { Role } from '@nexus/runtime/node/role'
@@ -10,7 +11,7 @@ import type { NetworkFile } from './schema.ts'
 
 export interface Service {
   name: string
-  role: 'relayer' | 'observatory' | 'keeper' | 'payments' | 'payment-member' | 'watcher'
+  role: 'relayer' | 'observatory' | 'keeper' | 'payments' | 'payment-member' | 'desk' | 'watcher'
   /** The relayer that an observatory belongs to. */
   operator?: string
   settings: Settings
@@ -23,6 +24,7 @@ const roles: Record<Service['role'], Pick<Role, 'command' | 'file' | 'files'>> =
   keeper: { command: ['keeper'], file: 'keeper.json' },
   payments,
   'payment-member': paymentMember,
+  desk,
   watcher: { command: watcher.command, file: watcher.file },
 }
 
@@ -46,7 +48,7 @@ export function readPresent(folder: Folder, service: Named): Settings {
   return folder.has(file) ? readSettings(file) : {}
 }
 
-/** The files that a bridge or member reads when it starts: connection, gateway, keys and tokens. */
+/** The files that a bridge, member or desk reads when it starts: connection, gateway, keys and tokens. */
 export function listStartFiles(folder: Folder, { name, role, settings }: Service): string[] {
   const { files } = roles[role]
   return (files ? namedFiles(settings, files, folder.at(names.node, name)) : [])
@@ -60,10 +62,13 @@ export function listStartFiles(folder: Folder, { name, role, settings }: Service
 /** Changes whenever the service must start again. Services follow their `network` while they run. */
 export function computeRevision(folder: Folder, service: Service, all: readonly Service[]): string {
   const relayer = all.find(({ name }) => name === service.operator)
+  // A restart signs the team out. The desk reads offers and rates anew for each page.
+  const bridge = service.role === 'desk' ? all.find(({ role }) => role === 'payments')?.settings : undefined
   const inputs = [
     { ...service.settings, network: null },
     { ...relayer?.settings, network: null, publish: null, signedElsewhere: null },
     listStartFiles(folder, service).map(file => folder.read(file)),
+    ...(bridge ? [mergeSettings(bridge, { accepts: [], members: [], premiums: { offers: [] } })] : []),
   ]
   return createHash('sha256').update(JSON.stringify(inputs)).digest('hex').slice(0, 12)
 }

@@ -12,6 +12,7 @@ import { listConsent, listenFor, portOffsets, siteRole } from './addresses.ts'
 import { names } from './folder.ts'
 import { badNetwork } from './network-file.ts'
 import { readPath, type Settings } from './overlay.ts'
+import { describeDesk } from './payments/desk.ts'
 import { listSignedElsewhere } from './payments/member.ts'
 import { describePayments } from './payments/services.ts'
 import type { Channels, NetworkFile, OwnOperator } from './schema.ts'
@@ -132,6 +133,7 @@ export function describeNode(world: World) {
 
   const operators = relayers.map(({ name }) => ({ name, number: byAge.indexOf(name) }))
   const payments = describePayments(world, operators, from('../..'))
+  payments.push(...describeDesk(world, [...relayers, ...observatories, keeper, ...payments]))
   for (const name of payments.flatMap(one => listStartFiles(folder, one)))
     if (!isInside(folder.at(names.node), name)) outside.add(name)
 

@@ -35,5 +35,6 @@ export const paymentsSchema = z.strictObject({
     })
     .optional()
     .describe('Sells covers for mobile money'),
+  desk: z.boolean().optional().describe('With premiums, the node runs a desk for your team, unless this is false'),
 })
 export type Payments = z.infer<typeof paymentsSchema>

@@ -2,9 +2,12 @@ import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { mined } from '@nexus/runtime/create2'
+import { addressIn } from '@nexus/runtime/keystore'
 import { type Hex, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { names } from '../folder.ts'
+import { findKeystore } from '../members.ts'
+import { hasDesk } from '../payments/desk.ts'
 import { type Item, type Step, send, warning } from '../step.ts'
 
 const GAS = 100_000n
@@ -49,6 +52,10 @@ export const planFunds: Step = async world => {
   for (const { name, registration } of own) await fund(name, registration?.operator, disputeAssets)
   await fund(names.keeper, world.keeper, 0n)
   if (file.payments) await fund(names.payments, world.provider, 0n, file.payments.funding.gas)
+  if (hasDesk(world)) {
+    const desk = folder.has(names.node, names.desk) ? await addressIn(findKeystore(folder, names.desk)) : undefined
+    await fund(names.desk, desk, 0n)
+  }
   for (const { card, sponsored } of partners) {
     const address = card.operator
     const name = `${address} ("${card.organisation}")`

@@ -10,6 +10,7 @@ import { listenFor, portOffsets } from '../addresses.ts'
 import { readOwnCard } from '../cards.ts'
 import { names } from '../folder.ts'
 import { findKeystore } from '../members.ts'
+import { hasDesk } from '../payments/desk.ts'
 import { configName } from '../service.ts'
 import { describeFollowing, storeUrl } from '../services.ts'
 import { type Item, type Step, warning } from '../step.ts'
@@ -54,6 +55,11 @@ export const planKeys: Step = async world => {
     createKeeper({ ...shared, folder: place, port: file.port + portOffsets.keeper, relayers: [] }),
   )
   if (file.payments) planKey(names.payments, place => newFolder(place, writeAccount))
+  // This key only pays gas. A lost one can be made again, so the lock file does not have it.
+  if (hasDesk(world) && !folder.has(names.node, names.desk)) {
+    const run = () => newFolder(folder.at(names.node, names.desk), writeAccount)
+    changes.push({ kind: 'change', text: `make the key of ${names.desk}`, run })
+  }
   return changes
 }
 

@@ -14,6 +14,7 @@ import { erc20Abi } from 'viem'
 import { names } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { readPath } from '../overlay.ts'
+import { whyNoDesk } from '../payments/desk.ts'
 import { isTemplateFile } from '../payments/member.ts'
 import type { Payments } from '../payments/schema.ts'
 import { BRIDGE, findVault, getMaxRate, secretFiles } from '../payments/services.ts'
@@ -126,7 +127,11 @@ function listWarnings({ file, folder, partners }: World, payments: Payments): It
     )
   const earlierRate = readPath(readPresent(folder, BRIDGE), ['accepts', 0, 'rate'])
   if (payments.premiums?.offers.length && Number(earlierRate) > Number(getMaxRate(payments)))
-    warnings.push(`the bridge will refuse payouts at ${earlierRate}: give the offers that were sold at it that "rate"`)
+    warnings.push(
+      `the bridge will refuse payouts at ${earlierRate} for covers without a published rate: give their offers that "rate"`,
+    )
+  const obstacle = whyNoDesk({ file, folder })
+  if (obstacle) warnings.push(`the node gets no desk, because ${obstacle}. To go without, set payments.desk to false`)
   if (file.run === 'helm')
     warnings.push('in Kubernetes, payments need PostgreSQL, and only Prometheus reports their alarms')
   return warnings.map(warning)

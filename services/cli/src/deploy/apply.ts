@@ -41,8 +41,11 @@ async function openDeps(options: { rpc?: string; maxFee?: number }): Promise<App
 const section = (title: string, lines: readonly string[]) =>
   lines.length > 0 ? [title, ...lines.map(line => `  ${printable(line)}`)] : []
 
-const notes = ({ waits, warnings, provider }: NetworkPlan) => [
+const notes = ({ waits, warnings, provider, deskUrl }: NetworkPlan) => [
   ...(provider ? [`Your bridge's account, for --seller and --provider: ${provider}`] : []),
+  ...(deskUrl
+    ? [`Your desk: ${deskUrl}. Until it has an administrator, the node prints a link for one at each start`]
+    : []),
   ...section('Waits', waits),
   ...section('Warnings', warnings),
 ]

@@ -5,7 +5,7 @@ import { restoreBackup } from '@nexus/runtime/backup/restore'
 import { missingText } from '@nexus/runtime/backup/restored'
 import { readNodeConfig } from '@nexus/runtime/node/config'
 import { emit } from '../shared/output.ts'
-import { roleOf, roles, servicesOf, wordsFor } from './roles.ts'
+import { nodeRoles, roleOf, servicesOf, wordsFor } from './roles.ts'
 
 interface Options {
   dir: string
@@ -49,7 +49,7 @@ export async function restoreNode(
   { dir, json, passphrase }: Options & { passphrase?: string },
 ): Promise<void> {
   const { folder, service, missing, left } = await restoreBackup(backup, dir, {
-    roles: Object.values(roles),
+    roles: nodeRoles,
     ...(passphrase === undefined ? { servicesOf: knownServices } : { passphraseFile: passphrase }),
   })
   const passphrases = missing.filter(({ setting }) => setting.endsWith('passphraseFile')).map(({ file }) => file)

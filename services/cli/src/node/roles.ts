@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { gateway } from '@nexus/edge-bridge/role'
 import { inputError } from '@nexus/kit/errors'
+import { desk } from '@nexus/payments/desk/role'
 import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
 import { gasPayer } from '@nexus/payments/passkeys/role'
 import { keeper } from '@nexus/payout/keeper/role'
@@ -24,6 +25,9 @@ export const roles: Readonly<Record<string, Role>> = {
   'payment-member': paymentMember,
 }
 
+/** With the desk, which reads its bridge's files, and so runs only beside it. */
+export const nodeRoles: readonly Role[] = [...Object.values(roles), desk]
+
 /** A setting that each service must have, and none of those after it has. */
 const SIGNS: readonly (readonly [setting: string, role: Role])[] = [
   ['operator', relayer],
@@ -32,6 +36,7 @@ const SIGNS: readonly (readonly [setting: string, role: Role])[] = [
   ['contactsFile', watcher],
   ['manifestFile', indexer],
   ['vault', payments],
+  ['payouts', desk],
   ['providers', paymentMember],
   ['chain.termsStore', keeper],
   ['chain.accounts', gasPayer],
@@ -62,8 +67,10 @@ export const wordsFor = (role: Role, configFile: string): string[] => [
 /** The services of a node. Their roles are known by the words of their commands; any other command has none. */
 export const servicesOf = (dir: string, config: NodeConfig) =>
   Object.entries(config.roles).map(([name, words]) => {
-    const role = Object.values(roles).find(({ command }) => command.every((word, i) => words[i] === word))
+    const role = nodeRoles.find(({ command }) => command.every((word, i) => words[i] === word))
     const at = role && words[words.indexOf(optionOf(role)) + 1]
-    if (!role || at === undefined) return { name, words }
+    // Other options of a desk can name a ledger, which its role does not know.
+    const isOtherDesk = role === desk && `${words}` !== `${wordsFor(desk, at ?? '')}`
+    if (!role || at === undefined || isOtherDesk) return { name, words }
     return { name, words, role, configFile: path.resolve(dir, at, role.isFolder ? role.file : '') }
   })

@@ -71,8 +71,10 @@ export const screenOptions = {
   by: byField,
 }
 
+export const DEFAULT_LISTEN = '127.0.0.1:7440'
+
 export const serveOptions = {
-  listen: withDefault(optional('host:port', 'Where browsers reach it'), '127.0.0.1:7440'),
+  listen: withDefault(optional('host:port', 'Where browsers reach it'), DEFAULT_LISTEN),
   url: optional('url', 'Address of the page, as people reach it, for the link of the first administrator'),
   config: optional(
     'file',

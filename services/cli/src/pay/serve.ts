@@ -1,16 +1,19 @@
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { desk } from '@nexus/payments/desk/role'
 import { shareLedger } from '@nexus/payments/desk/shared-ledger'
 import { inviteFirstAdministrator, inviteFromTerminal, revoke } from '@nexus/payments/desk/team'
 import { hasLedger, ledgerKeyFile, openLedger } from '@nexus/payments/ledger'
+import { requireRestored } from '@nexus/runtime/backup/restored'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
+import { listenHost } from '@nexus/runtime/listen-address'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import { addressOf } from '../shared/address.ts'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { loadApp } from './cash/app.ts'
 import { keyNotice } from './encrypt.ts'
-import type { inviteOptions, serveOptions } from './fields.ts'
+import { DEFAULT_LISTEN, type inviteOptions, type serveOptions } from './fields.ts'
 import { folderOf, lines, now, openLedgerOf, using, withLedgerOf } from './shared.ts'
 
 type ServeOptions = Input<typeof serveOptions>
@@ -19,7 +22,7 @@ const joinLink = (url: string, secret: string): string => `${url.replace(/\/+$/,
 
 /** Serves the finance officer's page, and follows payments until it is stopped. */
 export async function servePage(options: ServeOptions): Promise<void> {
-  const { host, port } = addressOf('--listen', options.listen)
+  const given = addressOf('--listen', options.listen)
   const [{ addDesk }, { readSettings }, { createServer }, { createMetrics }, { createLog, errorFields }] =
     await Promise.all([
       import('@nexus/payments/desk/desk'),
@@ -28,6 +31,7 @@ export async function servePage(options: ServeOptions): Promise<void> {
       import('@nexus/runtime/metrics'),
       import('@nexus/runtime/log'),
     ])
+  if (options.config !== undefined) await requireRestored(desk, options.config)
   const settings =
     options.config === undefined
       ? undefined
@@ -40,6 +44,8 @@ export async function servePage(options: ServeOptions): Promise<void> {
   const keyFile = using(openLedger(folder, settings ? { encryptIfNew: true } : {}), ledgerKeyFile)
   if (isNew) console.error(`new ledger: ${printable(folder)}. Keep it, because it knows who was paid`)
   if (keyFile !== null && (isNew || isPostgresUrl(folder))) console.error(keyNotice(keyFile))
+  const configured = options.listen === DEFAULT_LISTEN ? settings?.listen : undefined
+  const { host, port } = configured ? { ...configured, host: listenHost(configured.host) } : given
   const stopped = terminationSignal()
   const log = createLog('pay', 'warn')
   const server = createServer(log, createMetrics('nexus_pay'), {
@@ -54,16 +60,11 @@ export async function servePage(options: ServeOptions): Promise<void> {
   const { addCashRoutes } = await import('@nexus/payments/cash/routes')
   addCashRoutes(server, { withLedger, now, loadApp })
   const url = await server.listen({ host, port }).catch(cause => {
-    throw inputError(
-      'not-started',
-      `the page cannot start at ${options.listen}: ${cause.message}`,
-      { host, port },
-      cause,
-    )
+    throw inputError('not-started', `the page cannot start at ${host}:${port}: ${cause.message}`, { host, port }, cause)
   })
   try {
     const secret = withLedger(store => store.atomically(() => inviteFirstAdministrator(store, now())))
-    const administratorLink = secret === null ? null : joinLink(options.url ?? url, secret)
+    const administratorLink = secret === null ? null : joinLink(options.url ?? settings?.url ?? url, secret)
     void background.run()
     emit(options.json === true, { url, administratorLink }, () =>
       lines(

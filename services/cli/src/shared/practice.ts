@@ -28,7 +28,10 @@ const SHORT_WAITS = {
 }
 
 /** Fields for a new network file. */
-export const draftPracticeFields = () => (isPractice() ? { settings: SHORT_WAITS } : {})
+export function draftPracticeFields() {
+  const desk = { syncSeconds: 10, practiceWallet: process.env['NEXUS_PRACTICE_WALLET'] }
+  return isPractice() ? { settings: { ...SHORT_WAITS, desk } } : {}
+}
 
 /** Its rules on the world's chain. That clock runs ahead of drand, so blocks draw the arbiters; `nexus clock` mines them. */
 export const draftPracticeRules = () => (isPractice() ? { draws: 'blocks', blockTime: '1 hour' } : {})

@@ -75,8 +75,14 @@ export function addDesk(server: FastifyInstance, deps: DeskDeps): Background {
   const stylesheet = readStylesheet()
   const headers = { ...HEADERS }
   if (settings.payouts) {
-    const script = readFileSync(new URL('../../data/wallet.js', import.meta.url), 'utf8')
+    const { practiceWallet } = settings
+    const source = readFileSync(new URL('../../data/wallet.js', import.meta.url), 'utf8')
+    const script = source.replace(
+      'PRACTICE_WALLET = null',
+      `PRACTICE_WALLET = ${JSON.stringify(practiceWallet ?? null)}`,
+    )
     headers['content-security-policy'] += "; script-src 'self'; connect-src 'self'"
+    if (practiceWallet) headers['content-security-policy'] += ` ${practiceWallet}`
     server.get('/wallet.js', async (_, reply) => reply.type('text/javascript; charset=utf-8').send(script))
   }
   server.addHook('onRequest', async (_, reply) => void reply.headers(headers))

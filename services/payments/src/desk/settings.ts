@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { parseConfig, resolveFrom } from '@nexus/runtime/config'
+import { listenSchema, parseConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { readGateway } from '@nexus/runtime/notify/sms'
 import { z } from 'zod'
 import { type Connection, readConnection } from '../connection.ts'
@@ -12,7 +12,13 @@ import { type OpenNetwork, type PayoutSettings, payoutsSchema, readPayoutSetting
 import { createProgrammeReader, type Programme } from './programme.ts'
 
 const name = z.string().min(1)
-const schema = z.strictObject({
+export const deskSchema = z.strictObject({
+  listen: listenSchema.optional(),
+  url: url.optional(),
+  practiceWallet: z
+    .string()
+    .regex(/^http:\/\/127\.0\.0\.1:\d+\/wallet$/, 'the wallet of `nexus up --world`')
+    .optional(),
   providers: z
     .record(
       name,
@@ -44,6 +50,11 @@ export interface Provider {
 
 /** What only the person who starts the server can set: where money and personal data may go. */
 export interface Settings {
+  listen?: { host: string; port: number } | undefined
+  /** As people reach the desk. */
+  url?: string | undefined
+  /** Where browsers have messages signed in the practice world, in place of their own wallets. */
+  practiceWallet?: string | undefined
   providers: Provider[]
   sms: { gateway: ReturnType<typeof readGateway>; env: NodeJS.ProcessEnv } | undefined
   syncSeconds: number
@@ -62,7 +73,15 @@ export const defaultSettings = (): Settings => ({
 
 /** Reads all files that it names, so that a mistake shows at the start. @throws NexusError `bad-config` */
 export function readSettings(file: string, env: NodeJS.ProcessEnv, openNetwork?: OpenNetwork): Settings {
-  const { providers = {}, payouts, automatic, screening, sms, syncSeconds } = parseConfig(readJson(file), schema, file)
+  const {
+    providers = {},
+    payouts,
+    automatic,
+    screening,
+    sms,
+    syncSeconds,
+    ...addresses
+  } = parseConfig(readJson(file), deskSchema, file)
   const at = resolveFrom(file)
   if (screening !== undefined) readConnection(at(screening))
   if (!payouts && Object.keys(providers).length === 0)
@@ -70,6 +89,7 @@ export function readSettings(file: string, env: NodeJS.ProcessEnv, openNetwork?:
   if (typeof automatic === 'object' && sms === undefined)
     throw inputError('bad-config', `${file}: the texts of "automatic" need a gateway in "sms"`, { file })
   const settings: Settings = {
+    ...addresses,
     automatic,
     providers: Object.entries(providers).map(([name, { template, connection, ...changes }]) => {
       const read = chooseTemplate(/\.json$/i.test(template) ? at(template) : template, changes)

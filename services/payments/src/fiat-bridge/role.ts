@@ -1,18 +1,24 @@
-import { type FileRules, payingServiceFiles } from '@nexus/runtime/backup/named-files'
+import { type FileRule, type FileRules, payingServiceFiles } from '@nexus/runtime/backup/named-files'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
 
 /** Tokens and keys that open a bank account are secrets. */
-const connection = {
+export const connectionFiles = {
   kind: 'settings',
   files: { 'tls.certFile': 'fixed', 'tls.caFile': 'fixed', 'token.keystoreFile': 'fixed' },
 } as const
 
+export const templateFiles: FileRule = {
+  kind: 'settings',
+  when: name => /\.json$/i.test(name),
+  files: { screening: connectionFiles },
+}
+
 /** The files of the setting `payments`. Its folder is never copied: it has names, and files that a bank must not get again. */
 const paymentFiles = (at: string): FileRules => ({
-  [`${at}.template`]: { kind: 'settings', when: name => /\.json$/i.test(name), files: { screening: connection } },
-  [`${at}.connection`]: connection,
+  [`${at}.template`]: templateFiles,
+  [`${at}.connection`]: connectionFiles,
   [`${at}.folder`]: 'external',
 })
 

@@ -15,6 +15,8 @@ const formatScript = (folder: string, { chain, weather }: WorldUrls, examples: s
     `export NEXUS_RPC=${chain} NEXUS_MANIFEST=manifest.json`,
     "# Commands take the chain's date for today, new networks poll often, and the weather has no rate limit or cache.",
     'export NEXUS_PRACTICE=on NEXUS_LOCAL_RATE_LIMIT=off NEXUS_DOWNLOAD_CACHE=off',
+    "# The desk of a new network has the officers' messages signed here.",
+    `export NEXUS_PRACTICE_WALLET=${weather}/wallet`,
     '# Invented people stay out of your real vault and ledger.',
     `export NEXUS_HOME=${quote(path.join(folder, 'home'))}`,
     `export WEATHER=${weather} FORGED_WEATHER=${weather}/forged TOKEN=${TOKEN} EXAMPLES=${quote(examples)}`,

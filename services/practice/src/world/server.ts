@@ -1,12 +1,14 @@
-/** Serves the weather, a forgery of it, the choice of it, and the faucet. */
+/** Serves the weather, a forgery of it, the choice of it, the faucet, and wallets for a browser. */
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { createServer, type IncomingMessage } from 'node:http'
+import { text } from 'node:stream/consumers'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { isAddress } from 'viem'
 import { z } from 'zod'
 import type { LocalRpc } from '../local/rpc.ts'
+import { signForBrowser } from './browser-wallet.ts'
 import { archiveQuery, type Choice, readArchive, readForgedArchive } from './open-meteo.ts'
 import { GIFT, giveFunds } from './wallets.ts'
 import { isOutlook, OUTLOOKS } from './weather.ts'
@@ -39,11 +41,14 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string) {
     return [200, `Sent ${GIFT} to ${address}.`]
   }
 
-  async function answer({ method, url: target = '/' }: IncomingMessage): Promise<Reply> {
+  async function answer(request: IncomingMessage): Promise<Reply> {
+    const { method, url: target = '/' } = request
     const { pathname, searchParams } = new URL(target, url)
     const [, route, argument = ''] = pathname.split('/')
     if (method === 'POST' && route === 'weather') return choose(argument)
     if (method === 'POST' && route === 'faucet') return give(argument)
+    if (method === 'POST' && route === 'wallet')
+      return signForBrowser(await text(request), await rpc.client.getChainId())
     const read = ARCHIVES.get(pathname)
     if (!read) return [404, 'the practice world mirrors only the source open-meteo']
     const { data, error } = archiveQuery.safeParse(Object.fromEntries(searchParams))
@@ -56,6 +61,7 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string) {
   const server = createServer((request, response) => {
     queue = queue.then(async () => {
       const [status, body] = await answer(request).catch((error: Error): Reply => [503, error.message])
+      if (request.url === '/wallet') response.setHeader('access-control-allow-origin', '*')
       if (typeof body === 'string') response.writeHead(status, { 'content-type': 'text/plain' }).end(`${body}\n`)
       else response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
     })

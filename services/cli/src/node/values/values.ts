@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { desk } from '@nexus/payments/desk/role'
 import { readNodeConfig } from '@nexus/runtime/node/config'
 import { roles, servicesOf } from '../roles.ts'
 import { resourceName } from './addresses.ts'
@@ -20,7 +21,9 @@ export function createValues({ dir, secrets }: { dir: string; secrets: boolean }
   const listed = servicesOf(dir, config)
   const sites = listed.filter(({ words }) => words[0] === 'node' && words[1] === 'site')
   for (const { name } of sites) say(`${name}: the chart does not serve it. Publish its folder with a web server`)
-  const services = listed.filter(one => !sites.includes(one)).map(readService)
+  const desks = listed.filter(({ role }) => role === desk)
+  for (const { name } of desks) say(`${name}: the chart does not run it. See docs/how-to/desk.md`)
+  const services = listed.filter(one => !sites.includes(one) && !desks.includes(one)).map(readService)
   const node = { folder: dir, services, alerts: config.alerts, nowSeconds: Math.floor(Date.now() / 1_000) }
   const all: Record<string, ServiceValues> = {}
   const sharedFiles = new Map<string, string>()

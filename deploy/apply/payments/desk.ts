@@ -1,0 +1,55 @@
+/** The desk that an insurer's node runs beside its bridge. */
+import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import { deskSchema } from '@nexus/payments/desk/settings'
+import { readSettings } from '@nexus/runtime/backup/named-files'
+import { NODE_FILE } from '@nexus/runtime/config'
+import { localUrl } from '@nexus/runtime/listen-address'
+import { portOffsets } from '../addresses.ts'
+import type { Given } from '../deployment.ts'
+import { names } from '../folder.ts'
+import { readPath } from '../overlay.ts'
+import { listOwnOperators } from '../schema.ts'
+import { configName, createService, getCommand, readPresent, type Service } from '../service.ts'
+import { BRIDGE } from './services.ts'
+
+export const DESK = { name: names.desk, role: 'desk' } as const
+
+type Place = Pick<Given, 'file' | 'folder'>
+
+const wantsDesk = ({ file }: Place): boolean => file.payments?.premiums !== undefined && file.payments.desk !== false
+
+/** Why a network that sells gets no desk, although its file does not say so. */
+export function whyNoDesk(place: Place): string | null {
+  const { file, folder } = place
+  if (!wantsDesk(place)) return null
+  if (file.run === 'helm') return 'the chart does not run it'
+  if (Object.hasOwn(folder.lock.keys, DESK.name) || listOwnOperators(file).some(({ name }) => name === DESK.name))
+    return `an operator has the name ${DESK.name}`
+  const node = folder.has(names.node, NODE_FILE) ? readSettings(folder.at(names.node, NODE_FILE)) : {}
+  const words = readPath(node, ['roles', DESK.name])
+  const hasOtherCommand = words !== undefined && `${words}` !== `${getCommand(DESK)}`
+  const hasOtherFolder = folder.has(names.node, DESK.name) && !folder.has(names.node, DESK.name, operatorFiles.keystore)
+  if (hasOtherCommand) return `the node has a service "${DESK.name}" that apply did not make`
+  return hasOtherFolder ? `${names.node}/${DESK.name} has no key of apply's: move that folder away` : null
+}
+
+export const hasDesk = (place: Place): boolean => wantsDesk(place) && whyNoDesk(place) === null
+
+/** @param others the node's other services. A file of an earlier release may have given one the desk's usual port */
+export function describeDesk(place: Place, others: readonly Service[]): Service[] {
+  if (!hasDesk(place)) return []
+  const { file } = place
+  const taken = new Set([
+    file.site.listen?.port,
+    ...others.map(({ settings }) => readPath(settings, ['listen', 'port'])),
+  ])
+  let port = file.port + portOffsets.desk
+  while (taken.has(port)) port++
+  const account = { keystoreFile: operatorFiles.keystore, passphraseFile: operatorFiles.passphrase }
+  return [createService(file, DESK, { listen: { port }, payouts: { bridge: `../${configName(BRIDGE)}`, account } })]
+}
+
+export function findDeskUrl(place: Place): string | undefined {
+  const settings = hasDesk(place) ? deskSchema.safeParse(readPresent(place.folder, DESK)).data : undefined
+  return settings && (settings.url ?? localUrl(settings))
+}
