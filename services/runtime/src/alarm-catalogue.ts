@@ -293,6 +293,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'Make sure that a keeper runs. Then the first officer runs `nexus fiat order`, and the second `nexus fiat approve`.',
     },
+    'offer-rate-altered': {
+      when: "Within the last day, the book did not have an offer's rate as the seller signed it.",
+      remedy:
+        'Find out who wrote to the book, and prepare waiting orders again. If the bridge has not repaired the rate, restore the book.',
+    },
     'complaints-open': {
       when: "Buyers' complaints have no answer.",
       remedy: 'List them with `nexus fiat sales --complaints`, and answer each.',

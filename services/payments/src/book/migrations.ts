@@ -1,5 +1,6 @@
 import { calendarMigration } from '../accounts/calendar.ts'
 import { offersMigration } from '../offers/tables.ts'
+import { shillingsMigration } from '../shillings/tables.ts'
 
 /**
  * Migrations since a ledger and a bridge's database have the same tables. Both apply them, in order: append yours, and never edit one that was released.
@@ -9,4 +10,5 @@ export const bookMigrations: readonly string[] = [
   // one a line
   calendarMigration,
   offersMigration,
+  shillingsMigration,
 ]

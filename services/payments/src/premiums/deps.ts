@@ -8,6 +8,7 @@ import type { Sender } from '@nexus/runtime/sender'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
 import type { Deposits } from '../../providers/pawapay/deposits.ts'
+import type { PublishedRates } from '../shillings/publish.ts'
 import type { Buyers } from './buyers.ts'
 import type { PremiumsConfig } from './config.ts'
 import type { Offers } from './offer.ts'
@@ -22,6 +23,7 @@ export interface SellerDeps {
   buyers: Buyers
   provider: Deposits
   offers: Offers
+  rates?: PublishedRates | undefined
   network: Readable
   chain: Chain
   /** Pays the premiums in tokens. */
