@@ -1,5 +1,6 @@
 import { calendarMigration } from '../accounts/calendar.ts'
 import { offersMigration } from '../offers/tables.ts'
+import { policiesMigration } from '../policies/tables.ts'
 import { shillingsMigration } from '../shillings/tables.ts'
 
 /**
@@ -11,4 +12,5 @@ export const bookMigrations: readonly string[] = [
   calendarMigration,
   offersMigration,
   shillingsMigration,
+  policiesMigration,
 ]

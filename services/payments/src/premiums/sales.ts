@@ -1,9 +1,15 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
+import { bookNowMs } from '../accounts/calendar.ts'
+import { causeOf } from '../policies/causes.ts'
+import { addEvent } from '../policies/events.ts'
+import type { Reason } from '../policies/reasons.ts'
+import { insertRow, updateRow } from '../policies/rows.ts'
+import { updateStatus } from '../policies/status.ts'
 
 /**
  * `new` (priced) → `asked` (the provider may have the request) → `paid` → `buying` (a transaction may be on its way) → `covered`.
- * `new | asked` → `declined`: she paid nothing. `buying` → `paid` once the transaction can never succeed.
+ * `new | asked` → `declined`: she paid nothing. `declined` → `paid`: she paid late. `buying` → `paid` once the transaction can never succeed.
  * `asked | paid | declined` → `refunding` ↔ `refunded`. Nothing leads from `buying` or `covered` to `refunding`, or back (INV-PREM-1).
  * `unclear`: a person must look, and then marks it `closed`. Neither moves money.
  */
@@ -61,12 +67,32 @@ export interface Sale {
   told: string
   /** Who paid the seller for her. Her phone is then not asked, and gets no refund: `new` → `paid` → `buying | declined`. */
   payer?: string
+  /** Its policy's number. A sale of an earlier release gets this and the following fields from `adoptSales`. */
+  policy?: string
+  /** The policy's sum with this sale. It exceeds `sumAmount` in a top-up. */
+  totalAmount?: bigint
+  /** The price plus the sponsor's part. Both are null until an earlier release's offer has been read. */
+  grossAmount?: bigint | null
+  subsidyAmount?: bigint | null
+  /** These four are in the book's time. */
+  createdMs?: number | null
+  paidMs?: number | null
+  boughtMs?: number | null
+  refundedMs?: number | null
+  /** The phone company's receipts, or empty. */
+  receipt?: string
+  refundReceipt?: string
+  /** Why it ended without a cover. */
+  cause?: Reason | ''
+  /** An officer, `ussd` or `shop`. */
+  soldBy?: string
 }
 
 export { prepaidMigration, salesMigration } from '../book/bridge-tables.ts'
 
 type Amount = 'sumAmount' | 'sumAssets' | 'priceAmount' | 'priceAssets' | 'paidAmount'
-type SaleRow = Omit<Sale, Amount> & Record<Amount, string>
+type LaterAmount = 'totalAmount' | 'grossAmount' | 'subsidyAmount'
+type SaleRow = Omit<Sale, Amount | LaterAmount> & Record<Amount, string> & Record<LaterAmount, string | null>
 
 const toSale = (row: SaleRow): Sale => ({
   ...row,
@@ -75,31 +101,59 @@ const toSale = (row: SaleRow): Sale => ({
   priceAmount: BigInt(row.priceAmount),
   priceAssets: BigInt(row.priceAssets),
   paidAmount: BigInt(row.paidAmount),
+  totalAmount: BigInt(row.totalAmount ?? row.sumAmount),
+  grossAmount: row.grossAmount ? BigInt(row.grossAmount) : null,
+  subsidyAmount: row.subsidyAmount ? BigInt(row.subsidyAmount) : null,
 })
-const toValue = (value: Sale[keyof Sale]) => (typeof value === 'bigint' ? `${value}` : (value ?? null))
 
 /** @param where SQL, which may end with an order and a limit */
 export const findSales = (store: Store, where: string, ...values: (string | number)[]): Sale[] =>
   store.all<SaleRow>(`SELECT * FROM sales WHERE ${where}`, ...values).map(toSale)
 
+/** Oldest first. */
+export const policySales = (store: Store, policy: string): Sale[] =>
+  findSales(store, 'policy = ? ORDER BY attempt', policy)
+
 export function addSale(store: Store, sale: Sale): void {
-  const names = Object.keys(sale)
-  store.run(
-    `INSERT INTO sales (${names.join(', ')}) VALUES (${names.map(() => '?').join(', ')})`,
-    ...Object.values(sale).map(toValue),
-  )
+  const { id, policy, state, soldBy = '' } = sale
+  store.atomically(() => {
+    insertRow(store, 'sales', sale)
+    if (!policy) return
+    const atMs = sale.createdMs ?? sale.sinceMs
+    addEvent(store, { policy, sale: id, kind: state, officer: soldBy, atMs })
+    updateStatus(store, policy, policySales(store, policy), atMs)
+  })
 }
 
 export type Change = Partial<Sale>
 
-/** Changes a sale, unless it has left the state in which it was read. A new state is due at once. */
+/** What the book keeps of a sale's step into another state. */
+function stampStep(sale: Sale, { state, paidAmount, reason = '' }: Change, atMs: number): Change {
+  const facts: Change = paidAmount ? { paidMs: sale.paidMs ?? atMs } : {}
+  if (state === 'paid') facts.cause = ''
+  if (state === 'covered') facts.boughtMs = atMs
+  if (state === 'refunded') facts.refundedMs = atMs
+  if (state === 'refunding' && sale.state === 'refunded') facts.refundedMs = null
+  else if (state === 'refunding' || state === 'declined') facts.cause = causeOf(reason)
+  return facts
+}
+
+/** Changes a sale and its policy, unless the sale has left the state in which it was read. A new state is due at once. */
 export function changeSale(store: Store, sale: Sale, change: Change, nowMs: number): boolean {
-  const isMoved = change.state !== undefined && change.state !== sale.state
-  const all: Change = isMoved ? { reason: '', sinceMs: nowMs, dueMs: nowMs, heard: '', ...change } : change
-  const columns = Object.keys(all).map(name => `${name} = ?`)
-  const values = Object.values(all).map(toValue)
-  const sql = `UPDATE sales SET ${columns.join(', ')} WHERE id = ? AND state = ?`
-  return store.run(sql, ...values, sale.id, sale.state).changes === 1
+  const { id, policy } = sale
+  const { state = sale.state } = change
+  const write = (fields: Change) => updateRow(store, 'sales', { id, state: sale.state }, fields)
+  if (state === sale.state) return write(change)
+  const step = { reason: '', sinceMs: nowMs, dueMs: nowMs, heard: '', ...change }
+  if (!policy) return write(step)
+  return store.atomically(() => {
+    const atMs = bookNowMs(store, nowMs)
+    const all = { ...stampStep(sale, change, atMs), ...step }
+    if (!write(all)) return false
+    addEvent(store, { policy, sale: id, kind: state, reason: all.cause ?? '', atMs })
+    updateStatus(store, policy, policySales(store, policy), atMs)
+    return true
+  })
 }
 
 /** She has neither a cover nor a claim, so she may be asked again. */

@@ -1,0 +1,15 @@
+import type { Reason } from './reasons.ts'
+
+const OF_SELLER: readonly (readonly [RegExp, Reason])[] = [
+  [/sold out|budget is empty/, 'sold-out'],
+  [/^the sale (has|is|closes) |^sales are paused|^all sales have ended/, 'sale-closed'],
+  [/^the payment arrived after/, 'paid-late'],
+  [/which is not the price/, 'wrong-amount'],
+]
+
+/** The type of the reason for which a sale ended: a provider's code, or the seller's words, which are all that earlier releases kept. */
+export function causeOf(reason: string): Reason {
+  const own = OF_SELLER.find(([words]) => words.test(reason))
+  if (own) return own[1]
+  return /^[A-Z_]+$/.test(reason) ? 'payment-failed' : 'not-bought'
+}

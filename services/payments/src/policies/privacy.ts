@@ -1,0 +1,23 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import { policySales } from '../premiums/sales.ts'
+import { applicationsOf, removeApplication } from './applications.ts'
+import { policyEvents } from './events.ts'
+import { changePolicy, policiesOf } from './policies.ts'
+
+/** Her policies stay in the accounts, and no longer say whose they are. A receipt would lead to her phone. */
+export function erasePolicies(store: Store, person: string): void {
+  for (const { number } of policiesOf(store, person)) {
+    changePolicy(store, number, { person: '', nationalId: '' })
+    store.run("UPDATE sales SET receipt = '', refundReceipt = '' WHERE policy = ?", number)
+  }
+  for (const { id } of applicationsOf(store, { person })) removeApplication(store, id)
+}
+
+export const exportPolicies = (store: Store, person: string) => ({
+  policies: policiesOf(store, person).map(policy => ({
+    ...policy,
+    sales: policySales(store, policy.number),
+    events: policyEvents(store, policy.number),
+  })),
+  applications: applicationsOf(store, { person }),
+})
