@@ -4,10 +4,11 @@ import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { findOpening } from '@nexus/cover/onchain/pools/read'
 import { NexusError } from '@nexus/kit/errors'
 import { leastQuorum } from '@nexus/kit/report'
+import { whyNoPremiums } from '@nexus/payments/capabilities'
 import { readConnection } from '@nexus/payments/connection'
 import { depositCalls, ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { createKeyFile } from '@nexus/payments/key-file'
-import { isBank, paysPhones, readTemplate } from '@nexus/payments/template'
+import { readTemplate } from '@nexus/payments/template'
 import { readEvents } from '@nexus/runtime/events'
 import { readGateway } from '@nexus/runtime/notify/sms'
 import { erc20Abi } from 'viem'
@@ -37,8 +38,8 @@ async function requireUsable(world: World, { template: name, connection: file, p
   const template = readTemplate(isTemplateFile(name) ? folder.at(name) : name)
   const connection = readConnection(folder.at(file))
   if (!premiums) return
-  if (!connection.pawapay || isBank(template) || !paysPhones(template))
-    throw badNetwork(fileName, `payments.premiums needs pawaPay: use its template, and add "pawapay": {} to ${file}`)
+  const problem = whyNoPremiums(connection, template)
+  if (problem) throw badNetwork(fileName, `payments.${problem}. Now they are ${name} and ${file}`)
   readGateway(folder.at(premiums.sms.gateway))
   for (const { pool } of premiums.offers)
     if (contracts || !(await findOpening(world, pool)))

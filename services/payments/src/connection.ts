@@ -7,20 +7,17 @@ import { milliseconds, readConfig, resolveFrom, resolveTls, tlsSchema, url } fro
 import { requirePrivate } from '@nexus/runtime/private-file'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { pawaPayAsker, pawapaySchema } from '../providers/pawapay/client.ts'
-import { type Memory, pawaPay } from '../providers/pawapay/counterpart.ts'
-import { withReportedRefusals } from '../providers/pawapay/old-reports.ts'
-import { tokenPayments, tokenSchema } from '../providers/token/counterpart.ts'
 import { asker, type Balance, type Counterpart, type Skipped } from './counterpart.ts'
 import { readFileCurrency } from './file-currency.ts'
 import { fileServer } from './file-server.ts'
 import { type History, isClosedFile, NO_HISTORY } from './history.ts'
 import { checkName, NAME_TIMEOUT_MS, type NameCheck, type Named, UNKNOWN_NAME } from './name-check.ts'
 import { folderNotes } from './notes.ts'
+import type { Account, Memory } from './provider.ts'
+import { connectionProvider, providerFields } from './provider-kind.ts'
 import { watchmanSchema } from './sanctions/watchman.ts'
 import { yenteSchema } from './sanctions/yente.ts'
 import { sftpFolders, sftpSchema } from './sftp.ts'
-import { stellarPlatform, stellarSchema } from './stellar.ts'
 import { dayOfFile } from './waves.ts'
 
 const AGAIN_MS = 15 * 60_000
@@ -36,11 +33,7 @@ const schema = z.strictObject({
   /** Certificate and key for mutual TLS, and the authority of the bank's certificate. */
   tls: tlsSchema.optional(),
   timeoutMs: milliseconds.default(30_000),
-  /** If this is a Stellar Disbursement Platform. */
-  stellar: stellarSchema.optional(),
-  pawapay: pawapaySchema.optional(),
-  /** If the URL is the JSON-RPC endpoint of a chain. */
-  token: tokenSchema.optional(),
+  ...providerFields(),
   /** With a URL such as `sftp://relief@files.example.org`. */
   sftp: sftpSchema.optional(),
   /** If this is a service for sanctions. */
@@ -50,10 +43,12 @@ const schema = z.strictObject({
 /** How to reach a bank or provider that takes files over HTTP or SFTP. */
 export type Connection = z.infer<typeof schema>
 
-/** Without a password or a query. The path of a chain's endpoint can hold a key, so the chain and the payer name it. */
-export function connectionName({ name, url, token }: Connection): string {
+/** Without a password or a query. */
+export function connectionName(connection: Connection): string {
+  const { name, url } = connection
   if (name !== undefined) return name
-  if (token) return `${token.payer.toLowerCase()} on chain ${token.chainId}`
+  const provider = connectionProvider(connection)
+  if (provider?.accountName) return provider.accountName(connection[provider.name])
   const { protocol, username, host, pathname } = new URL(url)
   const user = protocol === 'sftp:' ? `${username}@` : ''
   return `${protocol}//${user}${host}${pathname.replace(/\/$/, '')}`
@@ -65,7 +60,7 @@ export function readConnection(file: string): Connection {
   const at = resolveFrom(file)
   const tokenFile = config.tokenFile === undefined ? undefined : at(config.tokenFile)
   if (tokenFile !== undefined) requirePrivate(tokenFile)
-  const { sftp, token } = config
+  const { sftp } = config
   if (config.url.startsWith('sftp:') !== (sftp !== undefined))
     throw inputError('bad-config', `${file}: a URL with sftp:// needs the field "sftp", and others have none`, { file })
   const secrets = Object.fromEntries(
@@ -74,20 +69,13 @@ export function readConnection(file: string): Connection {
     ),
   )
   for (const secret of Object.values(secrets)) requirePrivate(secret)
-  const keys = Object.fromEntries(
-    (['keystoreFile', 'passphraseFile'] as const).flatMap(name =>
-      token?.[name] === undefined ? [] : [[name, at(token[name])]],
-    ),
-  )
-  const signing = config.pawapay?.signing && { ...config.pawapay.signing, keyFile: at(config.pawapay.signing.keyFile) }
-  if (signing) requirePrivate(signing.keyFile)
+  const provider = connectionProvider(config)
   return {
     ...config,
-    ...(signing ? { pawapay: { ...config.pawapay, signing } } : {}),
+    ...(provider?.resolveFiles && { [provider.name]: provider.resolveFiles(config[provider.name], at) }),
     ...(tokenFile === undefined ? {} : { tokenFile }),
     ...resolveTls(config, at),
     ...(sftp ? { sftp: { ...sftp, ...secrets } } : {}),
-    ...(token ? { token: { ...token, ...keys } } : {}),
   }
 }
 
@@ -133,16 +121,16 @@ export function openLink(
   clock: () => number = Date.now,
   history: History = NO_HISTORY,
 ): Link {
-  const { stellar, pawapay, token } = connection
+  const provider = connectionProvider(connection)
   const [incoming, taken, outgoing] = ['in', 'sent', 'out'].map(name => path.join(folder, name)) as [
     string,
     string,
     string,
   ]
-  const reports = () => namesIn(outgoing).map(name => path.join(outgoing, name))
   const counterpart = openCounterpart(connection, transport, clock, {
     notes: folderNotes(folder),
-    history: pawapay ? withReportedRefusals(history, reports) : history,
+    history,
+    reportFiles: () => namesIn(outgoing).map(name => path.join(outgoing, name)),
   })
   const move = async (name: string, target: string) => {
     await mkdir(target, { recursive: true, mode: 0o700 })
@@ -172,7 +160,7 @@ export function openLink(
     !existsSync(path.join(outgoing, name)) || !readFileSync(path.join(outgoing, name)).equals(bytes)
   // Only banks know names.
   const check = async (payee: Named): Promise<NameCheck> =>
-    stellar || pawapay || token ? UNKNOWN_NAME : checkName(asker(transport, connection, NAME_TIMEOUT_MS), payee)
+    provider ? UNKNOWN_NAME : checkName(asker(transport, connection, NAME_TIMEOUT_MS), payee)
   return {
     async exchange(today = new Date().toLocaleDateString('sv')) {
       // where the officer is: Sweden writes dates as ISO 8601 does
@@ -182,9 +170,8 @@ export function openLink(
           done.waiting.push(name)
           continue
         }
-        // pawaPay leaves out single payments. Stellar has results only for files in `sent/`.
-        if (!pawapay && isClosedFile(history, readFileSync(path.join(incoming, name)))) {
-          await move(name, stellar ? taken : path.join(folder, 'withheld'))
+        if (provider?.withholds !== 'payment' && isClosedFile(history, readFileSync(path.join(incoming, name)))) {
+          await move(name, provider?.followsWithheld ? taken : path.join(folder, 'withheld'))
           done.withheld = [...(done.withheld ?? []), name]
           continue
         }
@@ -235,12 +222,18 @@ export function openCounterpart(
   clock: () => number,
   memory: Memory,
 ): Counterpart {
-  const { url, timeoutMs, stellar, pawapay, token, sftp } = connection
+  const { url, timeoutMs, sftp } = connection
   if (sftp) return sftpFolders(url, sftp, memory.notes, timeoutMs)
-  const ask = asker(transport, connection, timeoutMs)
-  if (stellar) return stellarPlatform(ask, stellar, clock)
-  if (token) return tokenPayments(ask, token, clock)
-  return pawapay ? pawaPay(pawaPayAsker(transport, connection, clock), pawapay, clock, memory) : fileServer(ask)
+  const account = openAccount(connection, transport, clock)
+  return connectionProvider(connection)?.payouts(account, memory) ?? fileServer(account.ask)
+}
+
+/** What the provider of a connection gets to work with. */
+export function openAccount(connection: Connection, transport: Transport, clock = Date.now): Account<unknown> {
+  const { url, timeoutMs } = connection
+  const provider = connectionProvider(connection)
+  const settings = provider && connection[provider.name]
+  return { settings, ask: asker(transport, connection, timeoutMs), url, timeoutMs, transport, clock }
 }
 
 const namesIn = (folder: string): string[] =>

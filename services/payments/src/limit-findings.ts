@@ -1,6 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Finding } from './finding.ts'
-import { providerKind } from './provider-kind.ts'
+import { templateProvider } from './provider-kind.ts'
 import type { Template } from './template.ts'
 
 /** What the last check of an import against its provider's limits found, as JSON. It names rows, never people. */
@@ -25,5 +25,5 @@ export function keepLimitFindings(store: Store, number: number, findings: readon
 export function needsLimitCheck(store: Store, number: number): boolean {
   const found = store.get<{ template: string }>('SELECT template FROM imports WHERE number = ?', number)
   if (!found || limitFindings(store, number) !== null) return false
-  return providerKind(JSON.parse(found.template) as Template) === 'pawapay' // written by `importPeople`
+  return templateProvider(JSON.parse(found.template) as Template)?.checkLimits !== undefined // written by `importPeople`
 }

@@ -1,6 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { importOf } from './ledger.ts'
-import { providerKind } from './provider-kind.ts'
+import { templateProvider } from './provider-kind.ts'
 
 export interface Reason {
   state: 'refused' | 'unknown'
@@ -33,8 +33,8 @@ export const isFileRejected = (store: Store, number: number): boolean =>
 export const FILE_REJECTED =
   'the bank rejected the whole file. Ask it whether it had the file before, and read all its answers, before you pay these people again'
 
-/** The reasons of an import where they say what to do: pawaPay's codes, and a bank's rejection of a whole file. Null for others. */
+/** The reasons of an import where they say what to do: those of a provider's own reports, and a bank's rejection of a whole file. Null for others. */
 export function adviceIn(store: Store, number: number): Reason[] | null {
-  if (providerKind(importOf(store, number).layout) === 'pawapay') return reasonsIn(store, number)
+  if (templateProvider(importOf(store, number).layout)?.applyReport) return reasonsIn(store, number)
   return isFileRejected(store, number) ? reasonsIn(store, number) : null
 }

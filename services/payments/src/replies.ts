@@ -4,7 +4,6 @@ import { formatDay } from '@nexus/kit/tables/days'
 import { type Dialect, plainName } from '@nexus/kit/tables/dialect'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/sqlite'
-import { applyPawaPayReport } from '../providers/pawapay/report.ts'
 import { requireDay } from './day.ts'
 import { sourceOf } from './heard.ts'
 import { attempt, countStates, importOf, type PaymentState } from './ledger.ts'
@@ -26,7 +25,7 @@ import {
   sampleColumns,
 } from './replies/table.ts'
 import { type Applied, byReference, type Taken, takeReply } from './replies/take.ts'
-import { takeResults } from './results.ts'
+import { applyOwnReport, takeResults } from './results.ts'
 import { isBank, type Template } from './template.ts'
 
 export { MATCH_BY, type ReplyChoice } from './replies/choice.ts'
@@ -80,7 +79,7 @@ export function readReply(store: Store, request: ReplyRequest): ReplyOutcome {
         choice,
       }
     }
-    const reported = applyPawaPayReport(store, number, bytes)
+    const reported = applyOwnReport(store, number, bytes)
     if (reported) return applied(reported, null)
     const text = replyText(bytes)
     const known = knownChoice(store, layout, text)

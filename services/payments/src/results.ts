@@ -1,8 +1,8 @@
 import { Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/sqlite'
-import { applyPawaPayReport } from '../providers/pawapay/report.ts'
 import { sourceOf } from './heard.ts'
 import { importOf } from './ledger.ts'
+import { templateProvider } from './provider-kind.ts'
 import { amountReader } from './replies/amounts.ts'
 import { usualColumn } from './replies/choice.ts'
 import { findHeader, readHeader, replyRows, replyText } from './replies/table.ts'
@@ -22,7 +22,7 @@ export function applyResults(
   bytes: Uint8Array,
   reasonOf = (reason: string): string => reason,
 ): Applied {
-  const reported = applyPawaPayReport(store, number, bytes, reasonOf)
+  const reported = applyOwnReport(store, number, bytes, reasonOf)
   if (reported) return reported
   const { unmatched, unanswered, contradictions, problems } = takeResults(store, number, bytes, { reasonOf })
   return { unmatched, unanswered, contradictions, problems }
@@ -62,4 +62,15 @@ export function takeResults(
     'no-match',
     `no row has the reference of a payment of import ${number}: look whether these are the results of another import`,
   )
+}
+
+/** @returns null unless the import's provider reads this file itself @throws Refusal */
+export function applyOwnReport(
+  store: Store,
+  number: number,
+  bytes: Uint8Array,
+  reasonOf = (reason: string): string => reason,
+): Applied | null {
+  const { layout, currency, importedAt } = importOf(store, number)
+  return templateProvider(layout)?.applyReport?.(store, { number, currency, importedAt }, bytes, reasonOf) ?? null
 }

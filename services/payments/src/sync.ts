@@ -18,7 +18,7 @@ import { sourceOf } from './heard.ts'
 import { CLOSED_FILE, isAnsweredFile, isClosedFile, ledgerHistory, paymentIdsIn } from './history.ts'
 import { describeHeld, recordHandover, requireJournal } from './journal/payments.ts'
 import { countStates, importOf, type PaymentState } from './ledger.ts'
-import { connectionKind } from './provider-kind.ts'
+import { connectionProvider } from './provider-kind.ts'
 import { FILE_REJECTED, isFileRejected, type Reason, reasonsIn } from './reasons.ts'
 import { heldTexts, screenBeforeSend } from './screen-import.ts'
 import { type ProviderFile, providerFiles, requireApproved } from './send.ts'
@@ -151,8 +151,8 @@ async function sync(run: Run): Promise<Synced> {
   const due =
     number === undefined ? unboundImports(store, connection).filter(one => belongsTo(store, one, connection)) : [number]
   const starting = options.fetchOnly ? [] : due
-  // A late answer can show that a replacement must not leave. pawaPay is asked for each one as it is sent.
-  const mustAskFirst = !connection.pawapay && starting.some(one => hasUnsentReplacements(store, one))
+  // A late answer can show that a replacement must not leave.
+  const mustAskFirst = !sendsSingly(connection) && starting.some(one => hasUnsentReplacements(store, one))
   if (!mustAskFirst || (await trying(run, '', () => fetchAnswers(run))))
     for (const one of starting)
       if (number === undefined) await trying(run, `import ${one}: `, () => start(run, one))
@@ -189,6 +189,9 @@ async function trying({ done }: Run, where: string, step: () => Promise<void>): 
   }
 }
 
+/** Such a provider checks each payment as it leaves, and can have a part of a file. */
+const sendsSingly = (connection: Connection): boolean => connectionProvider(connection)?.withholds === 'payment'
+
 const hasUnsentReplacements = (store: Store, number: number): boolean =>
   store.get("SELECT id FROM payments WHERE import = ? AND state = 'approved' AND replaces IS NOT NULL", number) !==
   undefined
@@ -219,11 +222,11 @@ async function handOver(run: Run, handover: Handover): Promise<void> {
   if ((dayOfFile(file) ?? '') > new Date(run.now()).toLocaleDateString('sv')) return void done.waiting.push(about)
   const { text } = planned
   if (handover.state === 'waiting') recordHandover(store, handover.fileId, text)
-  if (handover.state === 'begun' && connectionKind(options.connection) === 'files' && isAnsweredFile(store, text))
+  const provider = connectionProvider(options.connection)
+  if (handover.state === 'begun' && !provider && isAnsweredFile(store, text))
     return keepHandover(store, { ...handover, state: 'taken' })
-  // pawaPay leaves out single payments.
-  if (!options.connection.pawapay && isClosedFile(ledgerHistory(store), text)) {
-    keepHandover(store, { ...handover, state: options.connection.stellar ? 'taken' : 'withheld' })
+  if (!sendsSingly(options.connection) && isClosedFile(ledgerHistory(store), text)) {
+    keepHandover(store, { ...handover, state: provider?.followsWithheld ? 'taken' : 'withheld' })
     return void done.problems.push(`${file}: ${CLOSED_FILE}`)
   }
   if (!beginHandover(store, handover)) return
@@ -243,8 +246,8 @@ async function fetchAnswers(run: Run): Promise<void> {
   const fetched = new Map(fetchedAnswers(store, name).map(one => [one.name, one]))
   const isFinal = (fetchedAt: number) => !counterpart.rewrites || run.now() - fetchedAt > REFETCHED_MS
   const known = new Set([...fetched.values()].filter(one => isFinal(one.fetchedAt)).map(one => one.name))
-  // pawaPay can have a part of a file.
-  const isFollowed = ({ state }: Handover) => state === 'taken' || (state === 'begun' && options.connection.pawapay)
+  const isFollowed = ({ state }: Handover) =>
+    state === 'taken' || (state === 'begun' && sendsSingly(options.connection))
   function* taken() {
     for (const handover of handoversIn(store, name))
       if (isFollowed(handover) && !isDone(handover.fileId, known)) yield Buffer.from(run.fileOf(handover).text)

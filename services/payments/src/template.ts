@@ -41,6 +41,10 @@ const codes = z.array(name.transform(code => code.toLowerCase())).min(1)
 /** The form of a provider's files. Each field is explained in the README of this package. */
 const schema = z.strictObject({
   title: name,
+  /** The provider whose API takes these files. A ledger keeps a copy of the template, and not its name. */
+  provider: name
+    .refine(one => existsSync(path.join(FOLDER, one, 'template.json')), 'no provider with an API has this name')
+    .optional(),
   country: z.enum(phoneCountries, 'the code of a country, such as KE'),
   currency: name,
   providerCountry: z.enum(phoneCountries, 'the code of a country, such as KE').optional(),
@@ -98,7 +102,9 @@ export function readTemplate(
   provider: string,
   changes: { country?: string; currency?: string; providerCountry?: string } = {},
 ): Template {
-  const known = readdirSync(FOLDER).map(name => path.basename(name, '.json'))
+  const known = readdirSync(FOLDER)
+    .filter(name => !name.startsWith('index.'))
+    .map(name => path.basename(name, '.json'))
   const isFile = /\.json$/i.test(provider)
   if (!isFile && !known.includes(provider))
     throw inputError(

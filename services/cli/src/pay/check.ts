@@ -2,7 +2,7 @@ import { csvText } from '@nexus/kit/csv'
 import { type Connection, openLink, readConnection } from '@nexus/payments/connection'
 import { findingText } from '@nexus/payments/finding'
 import { countStates, eachPayment, importOf, keepName, namesOf, type Payment, paymentsOf } from '@nexus/payments/ledger'
-import { checkLimits } from '@nexus/payments/limits'
+import { checkLimits, findLimitSetter } from '@nexus/payments/limits'
 import { askNames, countNames, type NameCheck, type NameCounts } from '@nexus/payments/name-check'
 import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
@@ -22,7 +22,7 @@ export async function checkNames(text: string, options: CheckOptions): Promise<v
   const number = numberOf(text)
   if (options.out) await requireAbsent(options.out)
   const connection = readConnection(options.connection)
-  if (connection.pawapay) return checkAmounts(number, connection, options)
+  if (findLimitSetter(connection)) return checkAmounts(number, connection, options)
   const read = () =>
     withLedgerOf(options, store => {
       importOf(store, number)
@@ -49,7 +49,7 @@ export async function checkNames(text: string, options: CheckOptions): Promise<v
   )
 }
 
-/** pawaPay knows no names, but it has limits. */
+/** For a provider that knows no names, but has limits. */
 async function checkAmounts(number: number, connection: Connection, options: CheckOptions): Promise<void> {
   const store = openLedgerOf(options)
   const check = async () => ({
@@ -68,7 +68,7 @@ async function checkAmounts(number: number, connection: Connection, options: Che
       ...findings.map(findingText),
       findings.length > 0
         ? `Import ${number} cannot be approved. Next: correct the list, and import it again`
-        : `All amounts are within pawaPay's limits. It cannot check names`,
+        : `All amounts are within ${findLimitSetter(connection)}'s limits. It cannot check names`,
       findings.length === 0 && `Next, by a second person: nexus pay approve ${number} --by NAME`,
     ),
   )

@@ -1,7 +1,8 @@
 import { type NexusError, tryAgainError } from '@nexus/kit/errors'
-import { type Answer, jsonOf, type Transport } from '@nexus/runtime/transport'
+import { type Answer, jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { type Ask, asker, unclear } from '../../src/counterpart.ts'
+import { type Ask, unclear } from '../../src/counterpart.ts'
+import type { Account } from '../../src/provider.ts'
 import { failureText } from './failures.ts'
 import { requestSigner, signingSchema } from './signing.ts'
 
@@ -9,27 +10,20 @@ export const pawapaySchema = z.strictObject({
   /** Whose wallet pays, as ISO 3166 with three letters, such as `KEN`, if the account has several. */
   country: z.string().length(3).optional(),
   signing: signingSchema.optional(),
+  /** Where pawaPay posts the link to a statement. By default, the account's callback for deposits. */
+  statementCallbackUrl: z.url({ protocol: /^https$/ }).optional(),
 })
 export type PawapaySettings = z.infer<typeof pawapaySchema>
-
-interface Account {
-  url: string
-  tokenFile?: string | undefined
-  timeoutMs: number
-  pawapay?: PawapaySettings | undefined
-}
 
 const MOVES_MONEY = /^\/v2\/(payouts|deposits|refunds)(\/bulk)?$/
 
 /** Sends requests to pawaPay. Those that move money are signed if the connection has a key. @throws NexusError `bad-config` */
-export function pawaPayAsker(transport: Transport, account: Account, clock: () => number = Date.now): Ask {
-  const ask = asker(transport, account, account.timeoutMs)
-  const signing = account.pawapay?.signing
+export function pawaPayAsker({ ask, url, settings: { signing }, clock }: Account<PawapaySettings>): Ask {
   if (!signing) return ask
   const headersFor = requestSigner(signing, clock)
   return async (method, route, more = {}) => {
     if (method !== 'POST' || !more.body || !MOVES_MONEY.test(route)) return ask(method, route, more)
-    const signed = await headersFor(`${account.url}${route}`, more.body)
+    const signed = await headersFor(`${url}${route}`, more.body)
     return ask(method, route, { ...more, headers: { ...more.headers, ...signed } })
   }
 }

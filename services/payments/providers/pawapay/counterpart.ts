@@ -3,11 +3,12 @@ import { NexusError } from '@nexus/kit/errors'
 import { jsonOf } from '@nexus/runtime/transport'
 import { type Ask, type Counterpart, fileIdOf } from '../../src/counterpart.ts'
 import { currencyDecimals } from '../../src/currency.ts'
-import { type History, NO_HISTORY } from '../../src/history.ts'
-import { memoryNotes, type Notes } from '../../src/notes.ts'
+import { failureCodeIn } from '../../src/failure-code.ts'
+import { NO_HISTORY } from '../../src/history.ts'
+import { memoryNotes } from '../../src/notes.ts'
+import type { Memory } from '../../src/provider.ts'
 import { CONFIRMED_AFTER_MS, firstReportAt, isDone, type Outcome, statusReport } from '../../src/status-report.ts'
 import type { PawapaySettings } from './client.ts'
-import { failureCodeIn } from './failures.ts'
 import { type Row, rowsOf, wallets } from './messages.ts'
 import { findPayout, forEachRow, requestPayout } from './payouts.ts'
 import { findWallet, type PhoneCompany, readActiveConf, WALLET_PROBLEMS } from './phone-companies.ts'
@@ -21,13 +22,6 @@ const PAUSE_MS = 60_000
 const TURNS = 3
 /** A payout on which pawaPay fails so often is given up. */
 const MAX_ERRORS = 6
-
-export interface Memory {
-  notes: Notes
-  history: History
-  /** Payments that need not be asked for again, and are left out of reports. */
-  isPaid?: ((id: string) => boolean) | undefined
-}
 
 /**
  * Pays through the Merchant API of pawaPay, version 2. We ask for the results, and take no calls from outside.

@@ -3,52 +3,14 @@ import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
 import { type Ask, unclear } from '../../src/counterpart.ts'
 import { currencyDecimals } from '../../src/currency.ts'
+import type { Deposits, Limits, Report } from '../../src/deposits.ts'
 import { answerError, failureOf, jsonBody } from './client.ts'
 import { payoutIdOf } from './payout-id.ts'
 import { findWallet, type OperationType, operationOf, type PhoneCompany, readActiveConf } from './phone-companies.ts'
-
-/** In the currency's smallest unit. Amounts are multiples of `step`. */
-export interface Limits {
-  min: bigint
-  max: bigint
-  step: bigint
-}
-
-/** The phone company of a number, and what it allows. */
-export interface Wallet {
-  network: string
-  deposit: Limits
-  refund: Limits
-  payout: Limits
-}
-
-/** `pending` also stands for a status that we do not know. A `reason` is pawaPay's failure code. */
-export type Report =
-  | { status: 'completed'; amount: bigint }
-  | { status: 'failed'; reason: string }
-  | { status: 'pending' }
-  | { status: 'not-found' }
-
-/** Every method is safe to repeat, and throws a retryable NexusError if the answer is not clear. */
-export interface Deposits {
-  /** @param network the phone company's name, or empty @returns why this number cannot pay, or else its wallet */
-  findWallet(phone: string, network: string): Promise<Wallet | string>
-  /** Makes the phone ask for the PIN. @returns the failure code of a rejection, or null */
-  requestDeposit(deposit: {
-    sale: string
-    phone: string
-    network: string
-    amount: bigint
-    message: string
-  }): Promise<string | null>
-  checkDeposit(sale: string): Promise<Report>
-  /** pawaPay sends it to the phone that paid, and never more than was paid. @returns the failure code of a rejection, or null */
-  requestRefund(refund: { sale: string; attempt: number; amount: bigint }): Promise<string | null>
-  checkRefund(sale: string, attempt: number): Promise<Report>
-}
+import { readPinPrompt } from './pin-prompt.ts'
 
 export const depositIdOf = (sale: string): string => payoutIdOf(`deposit ${sale}`)
-const refundIdOf = (sale: string, attempt: number): string => payoutIdOf(`refund ${sale} ${attempt}`)
+export const refundIdOf = (sale: string, attempt: number): string => payoutIdOf(`refund ${sale} ${attempt}`)
 
 const CONF_MS = 60_000
 const TYPES = ['DEPOSIT', 'REFUND', 'PAYOUT'] as const
@@ -65,6 +27,7 @@ const checked = z.discriminatedUnion('status', [
       status: z.string(),
       amount: z.string().regex(/^\d{1,18}(\.\d{1,4})?$/),
       currency: z.string(),
+      providerTransactionId: z.string().nullish(),
       failureReason: z.object({ failureCode: z.string().regex(/^\w{1,64}$/) }).nullish(),
     }),
   }),
@@ -88,13 +51,16 @@ export function pawaPayDeposits(ask: Ask, currency: string, clock: () => number)
     return read
   }
 
-  function limitsFor(companies: readonly PhoneCompany[], network: string, type: OperationType): Limits | string {
+  function findOperation(companies: readonly PhoneCompany[], network: string, type: OperationType) {
     const company = companies.find(({ provider }) => provider === network)
-    const operation = company && operationOf(company, type, currency)
+    return company && operationOf(company, type, currency)
+  }
+
+  function limitsFor(companies: readonly PhoneCompany[], network: string, type: OperationType): Limits | string {
+    const operation = findOperation(companies, network, type)
     if (!operation) return `your account has no ${type.toLowerCase()}s in ${currency} at ${network}: ask pawaPay`
     if (type === 'DEPOSIT' && operation.authType !== 'PROVIDER_AUTH')
       return `${network} does not ask for the PIN on the phone, and other ways to approve a payment are not supported`
-    if (type === 'DEPOSIT' && operation.status === 'CLOSED') return `${network} is offline: repeat the command later`
     const { minAmount = operation.minTransactionLimit, maxAmount = operation.maxTransactionLimit } = operation
     if (minAmount === undefined || maxAmount === undefined) return `pawaPay states no limits for ${network}: ask it`
     const places = operation.decimalsInAmount === 'TWO_PLACES' ? Math.min(2, decimals) : 0
@@ -121,7 +87,8 @@ export function pawaPayDeposits(ask: Ask, currency: string, clock: () => number)
     const units = scaleDecimal(data.amount, 4)
     if (data[`${kind}Id`] !== id || data.currency !== currency || units % PER_UNIT !== 0n)
       throw unclear(`a ${kind}, with another ID or currency,`, answer.status)
-    if (data.status === 'COMPLETED') return { status: 'completed', amount: units / PER_UNIT }
+    if (data.status === 'COMPLETED')
+      return { status: 'completed', amount: units / PER_UNIT, receipt: data.providerTransactionId ?? '' }
     if (data.status === 'FAILED') return { status: 'failed', reason: data.failureReason?.failureCode ?? data.status }
     return { status: 'pending' }
   }
@@ -138,8 +105,22 @@ export function pawaPayDeposits(ask: Ask, currency: string, clock: () => number)
       const refund = limitsFor(refunds, found.provider, 'REFUND')
       if (typeof refund === 'string') return refund
       const payout = limitsFor(payouts, found.provider, 'PAYOUT')
-      return typeof payout === 'string' ? payout : { network: found.provider, deposit, refund, payout }
+      if (typeof payout === 'string') return payout
+      // A delayed network queues payouts and refunds, and rejects deposits.
+      const status = findOperation(deposits, found.provider, 'DEPOSIT')?.status
+      return {
+        network: found.provider,
+        deposit,
+        refund,
+        payout,
+        isOffline: status === 'CLOSED' || status === 'DELAYED',
+      }
     },
+    async pinPrompt(network) {
+      const [deposits = []] = await readCompanies()
+      return readPinPrompt(findOperation(deposits, network, 'DEPOSIT') ?? {})
+    },
+    depositId: depositIdOf,
     requestDeposit({ sale, phone, network, amount, message }) {
       const customerMessage = message
         .normalize('NFD')

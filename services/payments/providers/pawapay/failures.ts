@@ -1,3 +1,5 @@
+import type { FailureCause } from '../../src/failure.ts'
+
 const RETRY = 'import the list again with --retry'
 
 /** The failure codes of https://docs.pawapay.io/v2/docs/failure_codes, and three of our own, with what to do about each. */
@@ -19,6 +21,9 @@ const FAILURES: Readonly<Record<string, string>> = {
   WALLET_LIMIT_REACHED: `the person's wallet is full: ask them to withdraw money, and ${RETRY}`,
   MANUALLY_CANCELLED: `the payout was cancelled at pawaPay: if it is still owed, ${RETRY}`,
   UNSPECIFIED_FAILURE: `the phone company gave no reason: ${RETRY}`,
+  DEPOSITS_NOT_ALLOWED: 'deposits are not enabled for this phone company: ask pawaPay',
+  REFUNDS_NOT_ALLOWED: 'refunds are not enabled for this phone company: ask pawaPay',
+  INVALID_CALLBACK_URL: 'pawaPay does not take the callback: set "pawapay.statementCallbackUrl" in the connection',
   UNKNOWN_ERROR: 'pawaPay had an error of its own',
   UNKNOWN_NETWORK: `pawaPay does not know this phone company: correct the network, and ${RETRY}`,
   NOT_FOUND: `the payout never reached pawaPay: ${RETRY}`,
@@ -29,9 +34,31 @@ const FAILURES: Readonly<Record<string, string>> = {
 export const failureText = (code: string): string =>
   `${Object.hasOwn(FAILURES, code) ? FAILURES[code] : 'ask pawaPay what this code means'} (${code})`
 
-/** `the wallet is empty (PAWAPAY_WALLET_OUT_OF_FUNDS)`, without the advice for lists. */
-export const failureCause = (code: string): string =>
-  Object.hasOwn(FAILURES, code) ? `${FAILURES[code]?.split(':')[0]} (${code})` : code || 'no reason'
-
-/** The code in a text of `failureText`, or a bare code. */
-export const failureCodeIn = (text: string): string | undefined => /(?:^|\()([A-Z]+(?:_[A-Z]+)+)\)?$/.exec(text)?.[1]
+export const CAUSES: Readonly<Record<string, FailureCause>> = {
+  PAYMENT_NOT_APPROVED: 'not-approved',
+  INSUFFICIENT_BALANCE: 'low-balance',
+  PAYMENT_IN_PROGRESS: 'phone-busy',
+  REFUND_IN_PROGRESS: 'phone-busy',
+  PAYER_NOT_FOUND: 'no-wallet',
+  RECIPIENT_NOT_FOUND: 'no-wallet',
+  INVALID_PHONE_NUMBER: 'no-wallet',
+  UNKNOWN_NETWORK: 'no-wallet',
+  PAYER_LIMIT_REACHED: 'wallet-limit',
+  WALLET_LIMIT_REACHED: 'wallet-limit',
+  PROVIDER_TEMPORARILY_UNAVAILABLE: 'network-down',
+  INVALID_AMOUNT: 'bad-amount',
+  AMOUNT_OUT_OF_BOUNDS: 'bad-amount',
+  AMOUNT_TOO_LARGE: 'bad-amount',
+  PAWAPAY_WALLET_OUT_OF_FUNDS: 'out-of-funds',
+  NO_AUTHENTICATION: 'account-setup',
+  AUTHENTICATION_ERROR: 'account-setup',
+  AUTHORISATION_ERROR: 'account-setup',
+  HTTP_SIGNATURE_ERROR: 'account-setup',
+  DEPOSITS_NOT_ALLOWED: 'account-setup',
+  PAYOUTS_NOT_ALLOWED: 'account-setup',
+  REFUNDS_NOT_ALLOWED: 'account-setup',
+  INVALID_CURRENCY: 'account-setup',
+  INVALID_PROVIDER: 'account-setup',
+  DEPOSIT_ALREADY_REFUNDED: 'already-refunded',
+  MANUALLY_CANCELLED: 'cancelled',
+}

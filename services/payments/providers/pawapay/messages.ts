@@ -20,7 +20,9 @@ export const checked = z.discriminatedUnion('status', [
 ])
 export const predicted = z.object({ provider: z.string(), phoneNumber: z.string(), country: z.string() })
 export const wallets = z.object({
-  balances: z.array(z.object({ country: z.string(), currency: z.string(), balance: z.string() })),
+  balances: z.array(
+    z.object({ country: z.string(), currency: z.string(), balance: z.string(), provider: z.string().nullish() }),
+  ),
 })
 
 /** A payment in a file for pawaPay, as `template.json` has it. */

@@ -5,10 +5,11 @@ import { z } from 'zod'
 import type { Ask } from '../../src/counterpart.ts'
 import { answerError, jsonBody } from './client.ts'
 import { predicted } from './messages.ts'
+import { pinFields } from './pin-prompt.ts'
 
 const decimal = z.string().regex(/^\d{1,18}(\.\d{1,4})?$/)
 /** pawaPay has given the limits under both pairs of names. */
-const operation = z.object({
+const operation = pinFields.extend({
   minAmount: decimal.optional(),
   maxAmount: decimal.optional(),
   minTransactionLimit: decimal.optional(),
@@ -16,6 +17,7 @@ const operation = z.object({
   decimalsInAmount: z.string().optional(),
   authType: z.string().optional(),
   status: z.string().optional(),
+  callbackUrl: z.string().nullish(),
 })
 const company = z.object({
   provider: z.string(),

@@ -4,8 +4,7 @@ import { tableText } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../../src/currency.ts'
 import { type Heard, hear, sourceOf } from '../../src/heard.ts'
-import { importOf, type Payment } from '../../src/ledger.ts'
-import { providerKind } from '../../src/provider-kind.ts'
+import type { Payment } from '../../src/ledger.ts'
 import { sentRows } from '../../src/sent-rows.ts'
 import { failureText } from './failures.ts'
 
@@ -58,17 +57,16 @@ function answerIn(cell: Cell, payment: Known, { currency, importedAt }: { curren
 
 /**
  * Takes over a report that the connection wrote of pawaPay's answers.
- * @returns null if this is another kind of file or import
+ * @returns null if this is another kind of file
  * @throws Refusal
  */
 export function applyPawaPayReport(
   store: Store,
-  number: number,
+  found: { number: number; currency: string; importedAt: string },
   bytes: Uint8Array,
-  reasonOf = (reason: string): string => reason,
+  reasonOf: (reason: string) => string,
 ) {
-  const found = importOf(store, number)
-  if (providerKind(found.layout) !== 'pawapay') return null
+  const { number } = found
   const rows = sentRows(Buffer.from(tableText(bytes, 'windows-1252')))?.map(
     (cell): Cell =>
       column =>

@@ -5,8 +5,8 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { csvLines } from '@nexus/kit/csv'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/sqlite'
-import { failureCodeIn } from '../../providers/pawapay/failures.ts'
 import { takeDecisions } from '../decisions.ts'
+import { explainFailure } from '../failure.ts'
 import { contradictionsIn, heardOf } from '../heard.ts'
 import { isReason } from '../iso20022/reasons.ts'
 import { applyBankFile } from '../iso20022/results.ts'
@@ -151,5 +151,5 @@ export async function listPayments(folder: string, payments: readonly { id: stri
 /** Of the reasons that a provider or people gave, only codes are kept: words can name the person. */
 const codeOf = (reason: string): string => {
   const code = reason.match(/\b[A-Z]{2}(?:\d\d|[A-Z]{2})\b/g)?.find(isReason)
-  return reason && (code ?? failureCodeIn(reason) ?? 'refused')
+  return reason && (code ?? (explainFailure(reason).code || 'refused'))
 }

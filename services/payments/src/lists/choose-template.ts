@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { providerKind } from '../provider-kind.ts'
+import { templateProvider } from '../provider-kind.ts'
 import { isBank, paysCash, paysPhones, readTemplate, type Template, usesValue } from '../template.ts'
 
 /** The code of any other currency begins with its country's. */
@@ -21,7 +21,7 @@ const usesCurrency = (country: string, currency: string): boolean =>
  */
 export function chooseTemplate(provider: string, changes: NonNullable<Parameters<typeof readTemplate>[1]>): Template {
   let template = readTemplate(provider, changes)
-  if (!isBank(template) && ['stellar', 'token'].includes(providerKind(template))) {
+  if (!isBank(template) && templateProvider(template)?.paysOneAsset) {
     // These pay dollars in every country. A file in another currency says so, since it can leave from a computer without the ledger.
     if (template.currency === 'USD') return template
     if (!usesValue(template, 'currency'))

@@ -1,8 +1,9 @@
 /** The side of the phone: asks for premiums, gives them back, and keeps checking what the provider says of both. */
 
 import { NexusError } from '@nexus/kit/errors'
-import type { Report } from '../../providers/pawapay/deposits.ts'
 import { moneyText } from '../currency.ts'
+import type { Report } from '../deposits.ts'
+import { explainFailure } from '../failure.ts'
 import { recordSales } from '../journal/bridge.ts'
 import { inTurns } from '../name-check.ts'
 import type { SellerDeps } from './deps.ts'
@@ -14,7 +15,6 @@ type MoneyDeps = Pick<SellerDeps, 'store' | 'provider' | 'buyers' | 'clock' | 'c
 const WATCH_MS = 30 * 86_400_000
 const MAX_PAUSE_MS = 6 * 3_600_000
 const MAX_PER_PASS = 100
-const ALREADY_REFUNDED = 'DEPOSIT_ALREADY_REFUNDED'
 
 /** One pass over the sales that are due. Safe to stop at any moment. @returns whether more are due */
 export async function followMoney(deps: MoneyDeps): Promise<boolean> {
@@ -157,7 +157,7 @@ async function followRefund(deps: MoneyDeps, sale: Sale): Promise<Change> {
   if (failure === null) return keep(deps, sale)
   const reason = noteProblem(sale, failure)
   // After a refund of ours that seemed to fail, that one has probably completed, and the provider will say so.
-  const isRefundedByOthers = failure === ALREADY_REFUNDED && sale.failedRefunds === 0
+  const isRefundedByOthers = explainFailure(failure).cause === 'already-refunded' && sale.failedRefunds === 0
   if (isRefundedByOthers || clock.nowMs() - sale.sinceMs > WATCH_MS) return confirmed({ state: 'unclear', reason })
   // The provider forgets a rejected refund, and remembers a failed one: only that needs a new ID.
   if (report.status !== 'failed') return { ...keep(deps, sale), reason }

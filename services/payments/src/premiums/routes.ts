@@ -5,7 +5,6 @@ import { hash } from '@nexus/runtime/config'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { stringify } from 'viem'
 import { z } from 'zod'
-import { depositIdOf } from '../../providers/pawapay/deposits.ts'
 import { openComplaints } from '../complaints/complaints.ts'
 import { watchSales } from './alarms.ts'
 import { listCurrent, sellsPools } from './catalogue.ts'
@@ -147,7 +146,7 @@ export function serveSales(
         currency: sale.currency,
         sumAmount: `${sale.sumAmount}`,
         priceAmount: `${sale.priceAmount}`,
-        depositId: sale.payer ? '' : depositIdOf(sale.id),
+        depositId: sale.payer ? '' : (deps.provider.depositId?.(sale.id) ?? sale.id),
         phone: buyers.entries(buyers.get(sale.payee)?.person ?? '').at(-1)?.to ?? '',
         payer: sale.payer ?? '',
       }))

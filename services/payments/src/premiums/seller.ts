@@ -9,8 +9,7 @@ import { requirePrivate } from '@nexus/runtime/private-file'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { httpTransport } from '@nexus/runtime/transport'
 import type { Hex } from 'viem'
-import { pawaPayAsker } from '../../providers/pawapay/client.ts'
-import { pawaPayDeposits } from '../../providers/pawapay/deposits.ts'
+import { openPremiums } from '../capabilities.ts'
 import { openComplaints } from '../complaints/complaints.ts'
 import { readConnection } from '../connection.ts'
 import { setAlarm } from '../fiat-bridge/alarms.ts'
@@ -18,7 +17,7 @@ import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import { createOfferFollower } from '../offers/follow.ts'
 import { deliverOnce } from '../sms/order-outbox.ts'
 import { type Sent, sendAll } from '../sms/outbox.ts'
-import { isBank, paysPhones, type Template } from '../template.ts'
+import { isBank, type Template } from '../template.ts'
 import { serveUssd } from '../ussd/routes.ts'
 import { admitSales } from './admit.ts'
 import { watchSales } from './alarms.ts'
@@ -77,8 +76,9 @@ export function startSeller(
 ): void {
   const { store, chain, clock } = parts
   const connection = bridge.payments.connection === undefined ? undefined : readConnection(bridge.payments.connection)
-  if (!connection?.pawapay || isBank(template) || !paysPhones(template))
-    throw inputError('bad-config', 'premiums need pawaPay: name its template and its connection in "payments"')
+  if (isBank(template)) throw inputError('bad-config', 'premiums need a template for phones in "payments"')
+  const transport = keep('deposits', httpTransport(connection?.tls))
+  const provider = openPremiums(connection, template, { transport, clock: () => clock.nowMs() })
   const manifest = readManifest(config.manifest)
   if (manifest.chainId !== bridge.chain.chainId || manifest.fiatOrders?.toLowerCase() !== bridge.chain.fiatOrders)
     throw inputError('bad-config', `${config.manifest} has another chainId or fiatOrders than "chain" of the bridge`)
@@ -90,7 +90,6 @@ export function startSeller(
   const deliver = httpGateway(gateway, process.env, problem => {
     smsProblem = problem
   })
-  const transport = keep('deposits', httpTransport(connection.tls))
   const { country, currency } = template
   const deps: SellerDeps = {
     ...parts,
@@ -98,7 +97,7 @@ export function startSeller(
     country,
     currency,
     buyers: openBuyers(bridge.vault.folder, bridge.vault.keyFile),
-    provider: pawaPayDeposits(pawaPayAsker(transport, connection), currency, () => clock.nowMs()),
+    provider,
     network,
     offers,
     transactions: bridge.transactions,

@@ -3,8 +3,8 @@ import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { requireNoRefusal } from '@nexus/cover/sale/findings'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
-import type { Limits, Wallet } from '../../providers/pawapay/deposits.ts'
 import { moneyText } from '../currency.ts'
+import type { Limits, Wallet } from '../deposits.ts'
 import { readPhone } from '../destination.ts'
 import { readInboxes } from '../fiat-bridge/contract.ts'
 import { inTurns } from '../name-check.ts'
@@ -315,6 +315,7 @@ async function draftSale(
   if (closed) return refused(closed)
   const wallet = await provider.findWallet(phone, buyer.network ?? '')
   if (typeof wallet === 'string') return refused(wallet)
+  if (wallet.isOffline && !request.payer) return refused(`${wallet.network} is offline: try again later`)
   const { asset } = offer.pool
   const { sumAmount } = buyer
   const step = maxOf(wallet.deposit.step, wallet.refund.step)

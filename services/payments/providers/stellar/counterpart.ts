@@ -3,9 +3,9 @@ import { parseRetryAfter } from '@nexus/evidence/packs/retry-after'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { type Ask, type Counterpart, fileIdOf, unclear } from './counterpart.ts'
-import { isDone, type Outcome, statusReport } from './status-report.ts'
-import { PAGE, readPayments } from './stellar-payments.ts'
+import { type Ask, type Counterpart, fileIdOf, unclear } from '../../src/counterpart.ts'
+import { isDone, type Outcome, statusReport } from '../../src/status-report.ts'
+import { PAGE, readPayments } from './payments.ts'
 
 /** The settings of each disbursement on a Stellar Disbursement Platform. Its dashboard and API show the IDs. */
 export const stellarSchema = z.strictObject({

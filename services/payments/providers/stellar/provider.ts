@@ -1,0 +1,12 @@
+import type { Provider } from '../../src/provider.ts'
+import { type StellarSettings, stellarPlatform, stellarSchema } from './counterpart.ts'
+
+export const stellar: Provider<StellarSettings> = {
+  title: 'Stellar Disbursement Platform',
+  settings: stellarSchema,
+  templateForm: { columns: ['paymentid', 'phone', 'amount', 'verification'], paid: 'success' },
+  paysOneAsset: true,
+  payouts: ({ ask, settings, clock }) => stellarPlatform(ask, settings, clock),
+  withholds: 'file',
+  followsWithheld: true,
+}
