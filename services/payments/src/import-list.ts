@@ -20,7 +20,7 @@ import { paysCash, type Template } from './template.ts'
 
 export interface ListRequest
   extends Omit<ListChoices, 'kept'>,
-    Pick<ImportRequest, 'template' | 'by' | 'at' | 'firstDay' | 'list' | 'rests'> {
+    Pick<ImportRequest, 'template' | 'by' | 'at' | 'firstDay' | 'list' | 'rests' | 'confirmed'> {
   bytes: Uint8Array
   /** Its name, which is the purpose unless one is given. */
   file: string
@@ -48,7 +48,7 @@ export interface ListImported extends Imported {
   purpose: string
   /** Null if the file has one sheet. */
   sheet: string | null
-  /** About the other sheets. */
+  /** About other sheets, and columns that are not read. */
   warnings: ListWarning[]
   /** The header of each column that was read. */
   columns: Mapping
@@ -100,6 +100,7 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
     firstDay,
     list: request.list,
     rests: request.rests,
+    confirmed: request.confirmed,
     source: {
       sheet,
       cooperative: request.cooperative ?? null,

@@ -37,6 +37,8 @@ export interface ImportRequest extends PeopleRead {
   /** Whether `by` is an AI agent. */
   isAgent?: boolean
   source?: ListSource
+  /** IDs whose number is right, although another ID has it. */
+  confirmed?: readonly string[] | undefined
   /** The upload on the web page that it comes from. */
   list?: number | undefined
 }
@@ -103,7 +105,7 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   const beside = unapproved.filter(one => !waiting.includes(one))
   const plan = planPayments(store, [...approved, ...beside], request)
   const { replaced: places, known, missing, problems } = plan
-  const { differences, held } = compareWithRegister(store, plan.planned, { purpose, list: request.list })
+  const { differences, held } = compareWithRegister(store, plan.planned, { purpose, list: request.list, confirmed: request.confirmed })
   const kinds = new Map(held.map(({ row, kind }) => [row, kind]))
   const planned = held.length === 0 ? plan.planned : plan.planned.filter(({ row }) => !kinds.has(row))
   const keepOrigin = (number: number | null) => {

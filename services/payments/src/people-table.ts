@@ -1,3 +1,5 @@
+import type { ListWarning } from '@nexus/kit/tables/sheets'
+import { warnOfUnread } from './lists/unread-columns.ts'
 import { hasExtraCells, tidy, visitRows } from '@nexus/kit/tables/list'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { textTable } from '@nexus/kit/tables/table'
@@ -46,6 +48,8 @@ export interface TableRow {
 
 export interface Table {
   header: Header
+  /** About columns and statuses that are not understood. */
+  findWarnings?(): ListWarning[]
   /** It can be called again: a list of many people must not be in memory as a whole. */
   eachRow(visit: (row: TableRow) => void): void
 }
@@ -71,7 +75,7 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
   const { places } = header
   const corrections = Map.groupBy(choices.corrections ?? [], ({ row }) => row)
   const leftOut = new Set(choices.leftOut)
-  const review = reviewReader(header)
+  const review = reviewReader(header, text)
   const submissionPlace = header.names.findIndex(name => /^(_uuid|(meta[-/])?instanceID)$/.test(name))
   const hasParts = NAME_PARTS.some(part => places[part].length > 0)
   let fields: readonly string[] = []
@@ -103,6 +107,7 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
   }
   return {
     header,
+    findWarnings: () => [...warnOfUnread(text, header, template, review.places), ...review.warnings],
     eachRow(visit) {
       visitRows(textTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
         if (leftOut.has(row)) return

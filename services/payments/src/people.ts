@@ -1,3 +1,4 @@
+import { readDeparture } from './lists/status.ts'
 import { printWarning } from '@nexus/kit/tables/list'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { Refusal } from '@nexus/kit/tables/refusal'
@@ -17,7 +18,7 @@ import { findOtherPhones } from './lists/other-phones.ts'
 import { readSheet, type SheetChoices } from './lists/sheets.ts'
 import type { HeldRow } from './owed/held.ts'
 import { type Cell, readTable, type Table, type TableChoices, type TableRow } from './people-table.ts'
-import { scopedId } from './register/identity.ts'
+import { readNationalId, scopedId } from './register/identity.ts'
 import { cashDestination, personKey, plainText, targetKey } from './same-person.ts'
 import { isBank, paysCash, paysPhones, paysVouchers, type Template, usesValue } from './template.ts'
 
@@ -40,6 +41,8 @@ export interface Person extends Contact {
   /** For a sanctions check: `1980-05-17` or `1980`, and a country's code of two letters. */
   birthDate?: string
   nationality?: string
+  /** As `readNationalId` spells it. */
+  nationalId?: string
   /** In the currency's smallest unit. */
   amount: bigint
 }
@@ -75,6 +78,8 @@ export interface ListChoices extends SheetChoices, TableChoices {
   decimalMark?: DecimalMark | undefined
   /** Whose IDs the list has. */
   cooperative?: string | undefined
+  /** Lets rows with the same number through. The caller must hold them until an officer confirms it. */
+  sharesPhones?: boolean | undefined
 }
 
 /** The people of a spreadsheet (CSV or Excel) who can be paid, and the rows that must be corrected first. @throws Refusal */
@@ -124,7 +129,7 @@ export function readList(
       if (isCash && row.submission) submissions.set(row.row, row.submission)
     }
   })
-  const { twice, copies } = duplicates(people, targetColumn(template), submissions)
+  const { twice, copies } = duplicates(people, targetColumn(template), submissions, choices)
   for (const { row, person, amount } of twice.size === 0 ? [] : people)
     if (twice.has(row) && !copies.has(row)) held.push({ row, person, amount, kind: 'duplicate' })
   const read = {
@@ -140,9 +145,37 @@ export function readList(
     read,
     table,
     sheet: sheet.name,
-    warnings: sheet.warnings,
+    warnings: [...sheet.warnings, ...(table.findWarnings?.() ?? [])],
     otherPhones: findOtherPhones(sheet.text, table.header, template),
   }
+}
+
+/** Whom a row with a problem is about, as typed. */
+export interface ProblemRow {
+  person: string
+  name: string
+  phone: string
+  place: string
+  nationalId: string
+  status: 'deceased' | 'withdrawn' | undefined
+}
+
+/** By row. Unlike the problems, these name people. */
+export function readProblemRows({ eachRow }: Table, problems: readonly Problem[], cooperative?: string): Map<number, ProblemRow> {
+  const wanted = new Set(problems.map(({ row }) => row))
+  const rows = new Map<number, ProblemRow>()
+  eachRow(({ row, cell, cells }) => {
+    if (!wanted.has(row)) return
+    rows.set(row, {
+      person: cell('person') && scopedId(cooperative, cell('person')),
+      name: cell('name'),
+      phone: cell('phone'),
+      place: cell('place'),
+      nationalId: readNationalId(cell('nationalId')),
+      status: cells('status').map(readDeparture).find(Boolean),
+    })
+  })
+  return rows
 }
 
 /** The column that says where the money goes. */
@@ -199,12 +232,14 @@ function rowReader(
   }
 }
 
-function readDetails(cell: Cell): Pick<Person, 'place' | 'birthDate' | 'nationality'> {
+function readDetails(cell: Cell): Pick<Person, 'place' | 'birthDate' | 'nationality' | 'nationalId'> {
+  const nationalId = readNationalId(cell('nationalId'))
   const place = cell('place')
   const birthDate = readBirthDate(cell('birthDate'))
   const [nationality, other] = /\p{L}/u.test(cell('nationality')) ? readCountry(cell('nationality')) : []
   return {
     ...(place ? { place } : {}),
+    ...(nationalId ? { nationalId } : {}),
     ...(birthDate ? { birthDate } : {}),
     ...(nationality && !other ? { nationality } : {}),
   }
@@ -249,7 +284,7 @@ function destinationOf(cell: Cell, template: Template, person: string): Destinat
 }
 
 /** Nobody can tell which of the rows is right: none of them is paid. */
-function duplicates(people: readonly Person[], target: Column, submissions: ReadonlyMap<number, string>) {
+function duplicates(people: readonly Person[], target: Column, submissions: ReadonlyMap<number, string>, { sharesPhones }: ListChoices) {
   /** All but the first row of each person. */
   const copies = new Set<number>()
   const found = new Map<number, Problem>()
@@ -265,7 +300,7 @@ function duplicates(people: readonly Person[], target: Column, submissions: Read
       if (!found.get(before)?.problem.startsWith(what)) name(before, person.row)
     }
   }
-  compare(
+  if (!sharesPhones) compare(
     ({ to, bank }) => targetKey(to, bank),
     target,
     'the same number',

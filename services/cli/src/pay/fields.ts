@@ -1,5 +1,5 @@
 import { localPortText } from '../shared/address.ts'
-import { flag, jsonOption, oneOf, optional, renamed, repeated, required, withDefault } from '../shared/fields.ts'
+import { flag, jsonOption, oneOf, optional, optionalRepeated, renamed, repeated, required, withDefault } from '../shared/fields.ts'
 import { listOptions } from './list-options.ts'
 
 export const ledgerOptions = {
@@ -51,6 +51,7 @@ export const importOptions = {
     'Pay one place a day from this day on, such as 2026-05-04, so that agents have enough cash. The spreadsheet needs the column place',
   ),
   identity: identityField,
+  confirm: optionalRepeated('id', 'An ID whose number is right, although another member has it', id => id),
   rests: flag('Pay the rest of payments of which only a part arrived'),
   retry: flag('Pay also those again whose payment was refused and whose number is still the same'),
   by: byField,

@@ -48,6 +48,7 @@ export async function importFile(given: string, options: ImportOptions): Promise
     at: now(),
     retry: options.retry,
     rests: options.rests,
+    confirmed: options.confirm,
     firstDay: options.firstDay,
     balance,
     isTrial: dryRun,

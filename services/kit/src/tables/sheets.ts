@@ -9,7 +9,7 @@ import { type Sheet, workbookSheets } from './workbook.ts'
 /** A part of a file that its user may have overlooked. It quotes no cell. */
 export interface ListWarning {
   /** `other-list`: people may be left out. `other-sheet`: a sheet has something else, such as notes. */
-  code: 'other-list' | 'other-sheet' | 'hidden-sheet' | 'hidden-rows'
+  code: 'other-list' | 'other-sheet' | 'hidden-sheet' | 'hidden-rows' | 'unread-column' | 'unknown-status'
   message: string
 }
 

@@ -6,7 +6,7 @@ import { readLimited } from '@nexus/kit/read-file'
 import { usedHeaders } from '../import-list.ts'
 import { type Column, columnsOf } from '../lists/columns.ts'
 import type { Mapping } from '../lists/header.ts'
-import { type ListChoices, readList } from '../people.ts'
+import { type ListChoices, readList, readProblemRows } from '../people.ts'
 import { paysCash, type Template } from '../template.ts'
 
 /**
@@ -33,7 +33,8 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
     mkdirSync(folder, { recursive: true, mode: 0o700 }) // a seller's vault can be on another computer
     await writeFileDurably(file, [JSON.stringify(Object.fromEntries(kept))], 0o600)
   }
-  return { read, sheet, warnings, columns: usedHeaders(table.header, template), keepColumns }
+  const problemRows = () => readProblemRows(table, read.problems, choices.cooperative)
+  return { read, problemRows, sheet, warnings, columns: usedHeaders(table.header, template), keepColumns }
 }
 
 function readMappings(file: string): Map<string, Mapping> {

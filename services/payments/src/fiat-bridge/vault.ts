@@ -47,6 +47,11 @@ export interface VaultEntry extends Payee {
   isExcluded?: boolean
   /** An officer said that the ID is this person's, although somebody else had it before. */
   isConfirmed?: boolean
+  nationalId?: string
+  /** Where she lives, as her list says. */
+  place?: string
+  /** The name and number are those of her heir. */
+  isHeir?: boolean
 }
 
 /** A sanctions check without names. */
@@ -109,6 +114,9 @@ const DETAILS = [
   'saleRate',
   'soldAt',
   'isConfirmed',
+  'nationalId',
+  'place',
+  'isHeir',
 ] as const
 
 /** The hash in an order: it says nothing without the salt, which only the vault has. */

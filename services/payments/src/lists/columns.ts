@@ -34,12 +34,20 @@ const NAMES = {
   birthDate: `date of birth, dob, birth date, birthday, year of birth, birth year, date de naissance, date naissance, fecha de nacimiento,
     fecha nacimiento, تاريخ الميلاد, تاريخ الولادة`,
   nationality: 'nationality, citizenship, nationalité, nacionalidad, الجنسية',
-  status: 'status, registration status, approval status, statut, estado, الحالة',
+  nationalId: `national id, national id no, national id number, nat id, id number, id no, id card, id card no, id card number, nin, nida, nrc,
+    kitambulisho, namba ya kitambulisho, nambari ya kitambulisho, cni, numéro cni, cédula, dni, رقم الهوية, الهوية, الرقم الوطني`,
+  status: 'status, registration status, approval status, member status, membership status, farmer status, hali, statut, estado, الحالة',
   eligible: 'eligible, is eligible, éligible, elegible, مؤهل',
-  excluded: 'excluded, exclude, exclu, excluido, مستبعد',
+  excluded: 'excluded, exclude, deceased, withdrawn, exclu, excluido, مستبعد',
 } as const
 export type Column = keyof typeof NAMES
 export const COLUMNS = Object.keys(NAMES) as Column[] // the keys of a literal
+
+/** These count only in a list without one of the headers above: beside "Name", "Member name" can be somebody else's. */
+export const FALLBACK_HEADERS: Partial<Record<Column, RegExp>> = {
+  name: /^(?:(?:(?:farmer|member|client|customer|insured|policyholder|payee|grower|producer|applicant|participant|beneficiary)s?)?(?:full)?names?|(?:full)?names?of(?:the)?(?:farmer|member|client|insured|payee)s?|(?:ma)?jina(?:kamili)?(?:[ly]a(?:mkulima|mwanachama))?|noms|nomd(?:u|el)(?:membre|producteur|agriculteur|assure)|nombredel(?:socio|productor|agricultor|asegurado)|اسم(?:المزارع|العضو))$/,
+  phone: /^(?:(?:mobile|tel|telephone|mpesa|cell)no|cellphone|(?:namba(?:ri)?ya)?simu)$/,
+}
 
 const LABELS: Partial<Record<Column, string>> = {
   person: 'ID',
@@ -48,6 +56,7 @@ const LABELS: Partial<Record<Column, string>> = {
   middleName: 'middle name',
   familyName: 'last name',
   birthDate: 'date of birth',
+  nationalId: 'national ID',
 }
 export const wordOf = (column: Column): string => LABELS[column] ?? column
 

@@ -3,7 +3,7 @@ import type { Dialect } from '@nexus/kit/tables/dialect'
 import { headerCandidates } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
 import { isBank, type Template } from '../template.ts'
-import { COLUMNS, type Column, columnsOf, headerKey, readHeader } from './columns.ts'
+import { COLUMNS, type Column, columnsOf, FALLBACK_HEADERS, headerKey, readHeader } from './columns.ts'
 import { findCurrencies } from './currencies.ts'
 import { withoutDirection, wordSet } from './letters.ts'
 
@@ -89,8 +89,23 @@ function placeColumns(fields: readonly string[], template: Template, { columns, 
     for (const part of NAME_PARTS) if (mapping[part] === undefined) places[part] = []
   if (!isBank(template)) for (const column of ['bic', 'town', 'clearing'] as const) places[column] = []
   const hasParts = places.givenName.length > 0 && places.familyName.length > 0
+  for (const column of hasParts ? (['phone'] as const) : (['phone', 'name'] as const)) {
+    if (places[column].length > 0 || mapping[column] !== undefined) continue
+    const found = plain.flatMap((name, place) => (FALLBACK_HEADERS[column]?.test(headerKey(name)) ? place : []))
+    if (found.length === 1 || required.includes(column)) places[column] = found
+  }
+  separateIds(places, plain, mapping)
   const missing = required.filter(column => places[column].length === 0 && !(column === 'name' && hasParts))
   return { names, signature, mapping, places, missing }
+}
+
+/** Beside a national ID, the list's own ID is the person's. Alone, "ID number" may be a member's number, which other lists use too. */
+function separateIds(places: Header['places'], names: readonly string[], mapping: Mapping): void {
+  const own = places.person.filter(place => !places.nationalId.includes(place))
+  if (own.length === 1) places.person = own
+  if (mapping.nationalId !== undefined) return
+  const isOwnId = (place: number) => places.person.includes(place) && /id(number|no)$/.test(headerKey(names[place] ?? '')) && !/national/i.test(names[place] ?? '')
+  places.nationalId = places.nationalId.filter(place => !isOwnId(place))
 }
 
 function numberRepeats(names: readonly string[]): string[] {

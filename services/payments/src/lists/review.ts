@@ -1,3 +1,5 @@
+import type { ListWarning } from '@nexus/kit/tables/sheets'
+import { findUsualStatus, isOrdinaryStatus, readDeparture } from './status.ts'
 import { headerKey } from './columns.ts'
 import type { Header } from './header.ts'
 import { plainWords, wordSet } from './letters.ts'
@@ -11,7 +13,7 @@ import { plainWords, wordSet } from './letters.ts'
 const isPassed = wordSet(
   ', approved, validation_status_approved, edited, received, approuvé, approuvée, aprobado, aprobada, موافق عليه, تمت الموافقة, معتمد, مقبول',
 )
-/** In other lists, `status` can mean anything, such as "married". Only these words keep a row back. */
+/** These hold a row, even if all rows have them. */
 const isHeld = wordSet(
   'rejected, not approved, on hold, has issues, hasIssues, declined, paused, suspended, deleted, ineligible, not eligible, excluded, cancelled, canceled',
   'rejeté, rejetée, refusé, refusée, non approuvé, suspendu, inéligible, non éligible, rechazado, rechazada, no aprobado, en espera, suspendido',
@@ -29,8 +31,19 @@ const isConsent = (header: string): boolean =>
   !/photo|foto|pictur|video|record|market|research/.test(header) &&
   /^(informed )?\S+( given)?$|data|shar|pay|donnee|dato|بيانات/.test(header)
 
-/** @returns a function that says why a row's review keeps it from being paid, or null */
-export function reviewReader({ names, places, mapping }: Header): (fields: readonly string[]) => string | null {
+const isRemarks = wordSet('remark, remarks, comment, comments, note, notes, maoni, observations, observaciones, ملاحظات')
+
+export interface Review {
+  /** Why a row's review or status keeps it from being paid, or null. */
+  (fields: readonly string[]): string | null
+  /** The columns that it understands. */
+  places: number[]
+  warnings: ListWarning[]
+}
+
+/** @param list the whole text, which shows the usual status */
+export function reviewReader(header: Header, list = ''): Review {
+  const { names, places, mapping } = header
   const keys = names.map(headerKey)
   const checks: { place: number; where: string; passes: (text: string) => boolean }[] = []
   for (const [place, key] of keys.entries()) {
@@ -51,23 +64,41 @@ export function reviewReader({ names, places, mapping }: Header): (fields: reado
   }
   const is121 = keys.includes('referenceid') || keys.includes('paymentamountmultiplier')
   const passes121 = (text: string) => plainWords(text) === 'included'
-  const passes = (text: string) => !isHeld(text)
-  for (const place of places.status)
+  const warnings: ListWarning[] = []
+  for (const place of places.status) {
+    const usual = is121 ? undefined : findUsualStatus(list, header, place)
+    const passes = (text: string) => isOrdinaryStatus(text) || (plainWords(text) === usual && isNotNo(text))
     checks.push(is121 ? { place, where: '121', passes: passes121 } : { place, where: 'the list', passes })
+    if (usual !== undefined && passes(usual))
+      warnings.push({ code: 'unknown-status', message: `most rows have the same unknown word in "${names[place]}", and count as active: check that they are` })
+  }
+  const understood = checks.map(({ place }) => place)
+  // "Deceased husband" is about somebody else, so only a single word counts.
+  const isHarmless = (text: string) => plainWords(text).includes(' ') || !readDeparture(text)
+  for (const [place, name] of names.entries())
+    if (isRemarks(name) && mapping.status !== '') checks.push({ place, where: 'the list', passes: isHarmless })
   const verdicts = checks.map(({ place, where, passes }) => {
     const known = new Map<string, string | null>()
     return (fields: readonly string[]) => {
       const text = fields[place] ?? ''
-      if (!known.has(text)) known.set(text, passes(text) ? null : explain(text, where, names[place] ?? ''))
+      if (!known.has(text)) known.set(text, passes(text) ? null : explain(text, where, names[place] ?? '', !is121 && places.status.includes(place)))
       return known.get(text) ?? null
     }
   })
-  return fields => verdicts.reduce<string | null>((found, verdict) => found ?? verdict(fields), null)
+  const review = (fields: readonly string[]) => verdicts.reduce<string | null>((found, verdict) => found ?? verdict(fields), null)
+  return Object.assign(review, { places: understood, warnings })
 }
 
 /** Quotes known words only: a cell may hold anything, also a name. */
-function explain(text: string, where: string, header: string): string {
+function explain(text: string, where: string, header: string, isStatus: boolean): string {
   const word = text.trim().replace('validation_status_', '').replaceAll('_', ' ')
+  const departure = readDeparture(text)
+  if (departure) {
+    const step = departure === 'deceased' ? 'record the death' : 'leave them out in the register'
+    return `${header} says "${departure}": if that is wrong, change it and import the new list. If this person is registered already, also ${step}`
+  }
+  if (isStatus && !isHeld(word))
+    return `${header} is not the usual one: if this person is to be paid, change it to "active". If the column means something else, rename it`
   const state = [isHeld, is121Status, isYes, isNo].some(isKnown => isKnown(word))
     ? `is "${word}"`
     : `is not "${where === '121' ? 'included' : 'approved'}"`

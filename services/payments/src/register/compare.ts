@@ -5,7 +5,7 @@ import type { Person, Problem } from '../people.ts'
 import { personKey } from '../same-person.ts'
 import { readNewest } from './entries.ts'
 import { exclusionFinder } from './exclusions.ts'
-import { type Identity, isOtherName, isScoped, isStranger, knownName, STRANGER } from './identity.ts'
+import { type Identity, idMatcher, isOtherName, isScoped, isStranger, knownName, OTHERS_NUMBER, readScope, STRANGER } from './identity.ts'
 
 const DIFFERENCES = ['new', 'same', 'otherNumber', 'otherName', 'otherPerson'] as const
 type Difference = (typeof DIFFERENCES)[number]
@@ -41,9 +41,10 @@ export function differencesText(counts: Differences): string | null {
 /**
  * How each person differs from her newest name and number: those of an approved payment, or of her account on chain.
  * @param purpose its own payments do not count
+ * @param visit sees each known name and number, a person's newest last
  * @returns a function of her place in the list
  */
-export function findDifferences(store: Store, people: readonly Person[], purpose = ''): (place: number) => Difference {
+export function findDifferences(store: Store, people: readonly Person[], purpose = '', visit?: (key: string, known: Identity) => void): (place: number) => Difference {
   const found = new Uint8Array(people.length)
   const imports = store.all<ImportRow>(
     'SELECT number, importedAt FROM imports WHERE approvedAt IS NOT NULL AND purpose <> ? ORDER BY number',
@@ -53,6 +54,7 @@ export function findDifferences(store: Store, people: readonly Person[], purpose
   if (imports.length + registered.size > 0 && people.length > 0) {
     const findPlace = indexByKey(people, ({ person }) => personKey(person))
     const compare = (key: string, known: Identity) => {
+      visit?.(key, known)
       const place = findPlace(key)
       const listed = people[place]
       if (listed) found[place] = DIFFERENCES.indexOf(compareIdentity(known, listed))
@@ -69,16 +71,31 @@ export function findDifferences(store: Store, people: readonly Person[], purpose
   return place => DIFFERENCES[found[place] ?? 0] ?? 'new'
 }
 
+/** Finds the rows whose number another member of their cooperative has. */
+function numberWatcher(people: readonly Person[]) {
+  const findPlace = indexByKey(people, ({ to }) => to)
+  const rows = new Map<string, number>()
+  function visit(key: string, { to }: Identity): void {
+    const listed = people[findPlace(to)]
+    if (listed && listed.person !== key && readScope(listed.person) === readScope(key)) rows.set(key, listed.row)
+    else rows.delete(key)
+  }
+  return { visit, rows }
+}
+
 /**
- * Compares people with the register and its exclusions. A stranger under a member's ID is held. Without a cooperative she is only counted: lists of
+ * Compares people with the register and its exclusions. A stranger under a member's ID or number is held. Without a cooperative she is only counted: lists of
  * different purposes may each number their rows from 1.
  */
 export function compareWithRegister(
   store: Store,
   people: readonly Person[],
-  { purpose, list }: { purpose: string; list?: number | undefined },
+  { purpose, list, confirmed = [] }: { purpose: string; list?: number | undefined; confirmed?: readonly string[] | undefined },
 ): { differences: Differences; held: Problem[] } {
-  const differenceAt = findDifferences(store, people, purpose)
+  const watcher = people.some(({ person }) => isScoped(person)) ? numberWatcher(people) : undefined
+  const differenceAt = findDifferences(store, people, purpose, watcher?.visit)
+  const taken = new Set(watcher?.rows.values())
+  const isConfirmed = idMatcher(confirmed)
   const findExclusion = exclusionFinder(store, purpose, list)
   const differences = noDifferences()
   const held: Problem[] = []
@@ -96,6 +113,13 @@ export function compareWithRegister(
         kind: 'duplicate',
         column: 'person',
         problem: `${STRANGER}: correct the ID, or spell the name as before`,
+      })
+    else if (taken.has(row) && (difference === 'new' || difference === 'otherNumber') && !isConfirmed(person.person))
+      held.push({
+        row,
+        kind: 'duplicate',
+        column: 'person',
+        problem: `${OTHERS_NUMBER}: correct the ID or the number. If both are right, use nexus pay import --confirm ID`,
       })
   }
   return { differences, held }

@@ -1,9 +1,10 @@
+import { indexByKey } from '../lists/key-index.ts'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { OpenVault, VaultEntry } from '../fiat-bridge/vault.ts'
 import type { Person, Problem } from '../people.ts'
-import { personKey } from '../same-person.ts'
+import { personKey, targetKey } from '../same-person.ts'
 import { compareIdentity, type Differences, findDifferences, noDifferences } from './compare.ts'
-import { hasCollision, isScoped, knownName, memberId, OWN_IDS, STRANGER } from './identity.ts'
+import { hasCollision, idMatcher, insuredName, isScoped, memberId, OTHERS_NUMBER, OWN_IDS, STRANGER } from './identity.ts'
 import { syncRegister } from './sync.ts'
 
 export interface Enrolment {
@@ -30,18 +31,18 @@ export interface Enrolled {
 export async function enrol(vault: OpenVault, request: Enrolment, store?: Store): Promise<Enrolled> {
   if (store && !request.isTrial) await syncRegister(store, vault)
   const differenceAt = store && findDifferences(store, request.people)
-  const confirmed = new Set(request.confirmed?.map(personKey))
+  const confirmed = idMatcher(request.confirmed ?? [])
+  const findClash = clashFinder(vault, request.people)
   const byMember = Map.groupBy(vault.people(), memberId)
   const done: Enrolled = { people: [], held: [], differences: noDifferences() }
   for (const [place, listed] of request.people.entries()) {
     const { person, row } = listed
     const entries = vault.entries(person)
     const last = entries.at(-1)
-    const lastName = entries.map(knownName).findLast(Boolean) ?? ''
     const difference = last
-      ? compareIdentity({ name: lastName, to: last.to }, listed)
+      ? compareIdentity({ name: insuredName(entries), to: last.to, nationalId: last.nationalId }, listed)
       : (differenceAt?.(place) ?? 'new')
-    const isConfirmed = confirmed.has(person) || confirmed.has(memberId(person))
+    const isConfirmed = confirmed(person)
     const isTwin = (other: string) =>
       (isScoped(other) || isScoped(person)) && vault.entries(other).at(-1)?.to === listed.to
     let problem: string | undefined
@@ -50,6 +51,7 @@ export async function enrol(vault: OpenVault, request: Enrolment, store?: Store)
     else if (!last && byMember.get(memberId(person))?.some(isTwin))
       problem =
         'this ID and number are registered under another cooperative, or under none: use --cooperative as before. For a second account, add --confirm ID'
+    else problem = findClash(listed, last)
     done.differences[difference]++
     if (problem !== undefined && !isConfirmed) {
       done.held.push({ row, kind: 'duplicate', column: 'person', problem })
@@ -64,10 +66,32 @@ export async function enrol(vault: OpenVault, request: Enrolment, store?: Store)
   return done
 }
 
+/** A renumbered list gives each ID another person's number, and without names nothing else shows it. It judges by the vault as it was before the list. */
+function clashFinder(vault: OpenVault, people: readonly Person[]) {
+  const keyOf = ({ to, bank }: Pick<Person, 'to' | 'bank'>) => targetKey(to, bank)
+  const owners = new Map<string, string[]>()
+  for (const person of vault.people()) {
+    const last = vault.entries(person).at(-1)
+    if (last) owners.set(keyOf(last), [...(owners.get(keyOf(last)) ?? []), personKey(person)])
+  }
+  const findPlace = indexByKey(people, keyOf)
+  const repeated = new Set(people.filter((one, place) => findPlace(keyOf(one)) !== place).map(keyOf))
+  return (listed: Person, last: VaultEntry | undefined): string | undefined => {
+    const key = keyOf(listed)
+    if (last && keyOf(last) === key) return undefined
+    const advice = 'correct the list. If it is right, add --confirm ID'
+    if (owners.get(key)?.some(owner => owner !== personKey(listed.person))) return `${OTHERS_NUMBER}: ${advice}`
+    if (repeated.has(key)) return `another row has the same number: ${advice}`
+    const taker = last && people[findPlace(keyOf(last))]
+    if (!taker || owners.get(keyOf(taker))?.includes(personKey(taker.person))) return undefined
+    return `row ${taker.row} has this person's number under another ID: ${advice}`
+  }
+}
+
 function toEntry(listed: Person, { consent, by, now }: Enrolment): Omit<VaultEntry, 'salt'> {
   const { person, name, to, bank, town = '', country = '' } = listed
   const entry: Omit<VaultEntry, 'salt'> = { person, name, to, bank, town, country, consent, by, at: now() }
-  for (const detail of ['phone', 'language', 'birthDate', 'nationality', 'listedName'] as const) {
+  for (const detail of ['phone', 'language', 'birthDate', 'nationality', 'listedName', 'nationalId', 'place'] as const) {
     const value = listed[detail]
     if (value) entry[detail] = value
   }

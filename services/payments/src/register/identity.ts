@@ -21,15 +21,36 @@ export const readScope = (id: string): string => id.slice(0, Math.max(0, id.inde
 /** The ID as the cooperative's own list has it. */
 export const memberId = (id: string): string => personKey(id.split(SCOPE).at(-1) ?? id)
 
+/** Whether an ID is among those that an officer typed, with or without its cooperative. */
+export function idMatcher(typed: readonly string[]): (person: string) => boolean {
+  const keys = new Set(typed.map(personKey))
+  return person => keys.has(personKey(person)) || keys.has(memberId(person))
+}
+
+/** The same for all spellings of a national ID. Empty for what many rows can have, such as `N/A`, `0000` or a spreadsheet's `1.2E+15`. */
+export function readNationalId(text: string): string {
+  if (text === '' || /E\+\d+$/i.test(text)) return ''
+  const id = plainWords(personKey(text)).replaceAll(' ', '').toUpperCase()
+  return /\d/.test(id) && !/^(.)\1*$/.test(id) ? personKey(id) : ''
+}
+
 export interface Identity {
   name: string
   /** The list's name, where the provider takes none. */
   listedName?: string | undefined
   to: string
+  nationalId?: string | undefined
+  isHeir?: boolean | undefined
 }
 
 export const knownName = ({ name, listedName }: Pick<Identity, 'name' | 'listedName'>): string =>
   name || listedName || ''
+
+/** An ID's entries without those of her heirs. */
+export const ownEntries = <T extends Identity>(entries: readonly T[]): T[] => entries.filter(({ isHeir }) => !isHeir)
+
+/** An heir changes the payee, never the insured. @param entries of one ID, oldest first */
+export const insuredName = (entries: readonly Identity[]): string => ownEntries(entries).map(knownName).findLast(Boolean) ?? ''
 
 /** Order, case, accents and an added name do not count. A missing name contradicts nothing. */
 export function isOtherName(a: string, b: string): boolean {
@@ -38,9 +59,9 @@ export function isOtherName(a: string, b: string): boolean {
   return first.some(word => !second.includes(word)) && second.some(word => !first.includes(word))
 }
 
-/** A person changes her number, or her name is corrected. Both at once is somebody else. */
+/** A person changes her number, or her name or national ID is corrected. Both at once is somebody else. */
 export const isStranger = (known: Identity, listed: Identity): boolean =>
-  known.to !== listed.to && isOtherName(knownName(known), knownName(listed))
+  known.to !== listed.to && (isOtherName(knownName(known), knownName(listed)) || Boolean(known.nationalId && listed.nationalId && known.nationalId !== listed.nationalId))
 
 /** Whether two people were kept under one ID, and nobody has said since whose it is. @param entries of one ID, oldest first */
 export function hasCollision(entries: readonly (Identity & { isConfirmed?: boolean })[]): boolean {
@@ -48,9 +69,10 @@ export function hasCollision(entries: readonly (Identity & { isConfirmed?: boole
     0,
     entries.findLastIndex(({ isConfirmed }) => isConfirmed),
   )
-  const named = entries.slice(confirmed).filter(knownName)
+  const named = ownEntries(entries.slice(confirmed)).filter(knownName)
   return named.some((entry, n) => isStranger(named[n - 1] ?? entry, entry))
 }
 
 export const STRANGER = 'this ID belongs to a person with another name and number'
 export const OWN_IDS = 'If this list has IDs of its own, name its cooperative with --cooperative'
+export const OTHERS_NUMBER = 'this number belongs to another ID'
