@@ -105,7 +105,11 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   const beside = unapproved.filter(one => !waiting.includes(one))
   const plan = planPayments(store, [...approved, ...beside], request)
   const { replaced: places, known, missing, problems } = plan
-  const { differences, held } = compareWithRegister(store, plan.planned, { purpose, list: request.list, confirmed: request.confirmed })
+  const { differences, held } = compareWithRegister(store, plan.planned, {
+    purpose,
+    list: request.list,
+    confirmed: request.confirmed,
+  })
   const kinds = new Map(held.map(({ row, kind }) => [row, kind]))
   const planned = held.length === 0 ? plan.planned : plan.planned.filter(({ row }) => !kinds.has(row))
   const keepOrigin = (number: number | null) => {

@@ -1,4 +1,3 @@
-import { readDeparture } from './lists/status.ts'
 import { printWarning } from '@nexus/kit/tables/list'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { Refusal } from '@nexus/kit/tables/refusal'
@@ -16,6 +15,7 @@ import { indexByKey } from './lists/key-index.ts'
 import { hasLostLetters, isPlaceholder, latinDigits } from './lists/letters.ts'
 import { findOtherPhones } from './lists/other-phones.ts'
 import { readSheet, type SheetChoices } from './lists/sheets.ts'
+import { readDeparture } from './lists/status.ts'
 import type { HeldRow } from './owed/held.ts'
 import { type Cell, readTable, type Table, type TableChoices, type TableRow } from './people-table.ts'
 import { readNationalId, scopedId } from './register/identity.ts'
@@ -161,7 +161,11 @@ export interface ProblemRow {
 }
 
 /** By row. Unlike the problems, these name people. */
-export function readProblemRows({ eachRow }: Table, problems: readonly Problem[], cooperative?: string): Map<number, ProblemRow> {
+export function readProblemRows(
+  { eachRow }: Table,
+  problems: readonly Problem[],
+  cooperative?: string,
+): Map<number, ProblemRow> {
   const wanted = new Set(problems.map(({ row }) => row))
   const rows = new Map<number, ProblemRow>()
   eachRow(({ row, cell, cells }) => {
@@ -284,7 +288,12 @@ function destinationOf(cell: Cell, template: Template, person: string): Destinat
 }
 
 /** Nobody can tell which of the rows is right: none of them is paid. */
-function duplicates(people: readonly Person[], target: Column, submissions: ReadonlyMap<number, string>, { sharesPhones }: ListChoices) {
+function duplicates(
+  people: readonly Person[],
+  target: Column,
+  submissions: ReadonlyMap<number, string>,
+  { sharesPhones }: ListChoices,
+) {
   /** All but the first row of each person. */
   const copies = new Set<number>()
   const found = new Map<number, Problem>()
@@ -300,12 +309,13 @@ function duplicates(people: readonly Person[], target: Column, submissions: Read
       if (!found.get(before)?.problem.startsWith(what)) name(before, person.row)
     }
   }
-  if (!sharesPhones) compare(
-    ({ to, bank }) => targetKey(to, bank),
-    target,
-    'the same number',
-    'remove one, or add both amounts up in one row',
-  )
+  if (!sharesPhones)
+    compare(
+      ({ to, bank }) => targetKey(to, bank),
+      target,
+      'the same number',
+      'remove one, or add both amounts up in one row',
+    )
   // Cash has no account that would show a person who is listed under two IDs.
   if (target === 'place') {
     const withName = (key: string | undefined, { name, row }: Person) =>

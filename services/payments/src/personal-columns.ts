@@ -20,6 +20,8 @@ export const personalColumns: Record<string, readonly string[]> = {
   policies: ['person', 'nationalId'],
   applications: ['person', 'name', 'phone', 'nationalId', 'language', 'place', 'problem'],
   sales: ['receipt', 'refundReceipt'],
+  deaths: ['diedOn'],
+  payout_decisions: ['reason'],
   held_rows: ['person'],
   rejections: ['reason'],
   screenings: ['subject', 'matches'],

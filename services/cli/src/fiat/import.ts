@@ -37,7 +37,10 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   const { folder, keyFile } = vaultFiles(options)
   const readFile = options.accounts ? readPayees : readContacts // only accounts have weights
   const { read, columns, sheet, warnings, keepColumns } = reading(file, () =>
-    readFile(folder, bytes, readTemplate(options.template), { ...listChoices(options), sharesPhones: Boolean(options.confirm?.length) }),
+    readFile(folder, bytes, readTemplate(options.template), {
+      ...listChoices(options),
+      sharesPhones: Boolean(options.confirm?.length),
+    }),
   )
   warnings.forEach(printWarning)
   const pair = staffOf(options)

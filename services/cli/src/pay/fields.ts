@@ -1,5 +1,15 @@
 import { localPortText } from '../shared/address.ts'
-import { flag, jsonOption, oneOf, optional, optionalRepeated, renamed, repeated, required, withDefault } from '../shared/fields.ts'
+import {
+  flag,
+  jsonOption,
+  oneOf,
+  optional,
+  optionalRepeated,
+  renamed,
+  repeated,
+  required,
+  withDefault,
+} from '../shared/fields.ts'
 import { listOptions } from './list-options.ts'
 
 export const ledgerOptions = {

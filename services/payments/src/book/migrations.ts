@@ -1,5 +1,6 @@
 import { calendarMigration } from '../accounts/calendar.ts'
 import { offersMigration } from '../offers/tables.ts'
+import { payeeChangesMigration } from '../payees/tables.ts'
 import { policiesMigration } from '../policies/tables.ts'
 import { shillingsMigration } from '../shillings/tables.ts'
 
@@ -13,4 +14,5 @@ export const bookMigrations: readonly string[] = [
   offersMigration,
   shillingsMigration,
   policiesMigration,
+  payeeChangesMigration,
 ]

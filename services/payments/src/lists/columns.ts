@@ -36,7 +36,8 @@ const NAMES = {
   nationality: 'nationality, citizenship, nationalité, nacionalidad, الجنسية',
   nationalId: `national id, national id no, national id number, nat id, id number, id no, id card, id card no, id card number, nin, nida, nrc,
     kitambulisho, namba ya kitambulisho, nambari ya kitambulisho, cni, numéro cni, cédula, dni, رقم الهوية, الهوية, الرقم الوطني`,
-  status: 'status, registration status, approval status, member status, membership status, farmer status, hali, statut, estado, الحالة',
+  status:
+    'status, registration status, approval status, member status, membership status, farmer status, hali, statut, estado, الحالة',
   eligible: 'eligible, is eligible, éligible, elegible, مؤهل',
   excluded: 'excluded, exclude, deceased, withdrawn, exclu, excluido, مستبعد',
 } as const

@@ -104,7 +104,10 @@ function separateIds(places: Header['places'], names: readonly string[], mapping
   const own = places.person.filter(place => !places.nationalId.includes(place))
   if (own.length === 1) places.person = own
   if (mapping.nationalId !== undefined) return
-  const isOwnId = (place: number) => places.person.includes(place) && /id(number|no)$/.test(headerKey(names[place] ?? '')) && !/national/i.test(names[place] ?? '')
+  const isOwnId = (place: number) =>
+    places.person.includes(place) &&
+    /id(number|no)$/.test(headerKey(names[place] ?? '')) &&
+    !/national/i.test(names[place] ?? '')
   places.nationalId = places.nationalId.filter(place => !isOwnId(place))
 }
 

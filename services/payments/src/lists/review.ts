@@ -1,8 +1,8 @@
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { findUsualStatus, isOrdinaryStatus, readDeparture } from './status.ts'
 import { headerKey } from './columns.ts'
 import type { Header } from './header.ts'
 import { plainWords, wordSet } from './letters.ts'
+import { findUsualStatus, isOrdinaryStatus, readDeparture } from './status.ts'
 
 /*
  * The programs that collect lists export rejected rows too:
@@ -31,7 +31,9 @@ const isConsent = (header: string): boolean =>
   !/photo|foto|pictur|video|record|market|research/.test(header) &&
   /^(informed )?\S+( given)?$|data|shar|pay|donnee|dato|بيانات/.test(header)
 
-const isRemarks = wordSet('remark, remarks, comment, comments, note, notes, maoni, observations, observaciones, ملاحظات')
+const isRemarks = wordSet(
+  'remark, remarks, comment, comments, note, notes, maoni, observations, observaciones, ملاحظات',
+)
 
 export interface Review {
   /** Why a row's review or status keeps it from being paid, or null. */
@@ -70,7 +72,10 @@ export function reviewReader(header: Header, list = ''): Review {
     const passes = (text: string) => isOrdinaryStatus(text) || (plainWords(text) === usual && isNotNo(text))
     checks.push(is121 ? { place, where: '121', passes: passes121 } : { place, where: 'the list', passes })
     if (usual !== undefined && passes(usual))
-      warnings.push({ code: 'unknown-status', message: `most rows have the same unknown word in "${names[place]}", and count as active: check that they are` })
+      warnings.push({
+        code: 'unknown-status',
+        message: `most rows have the same unknown word in "${names[place]}", and count as active: check that they are`,
+      })
   }
   const understood = checks.map(({ place }) => place)
   // "Deceased husband" is about somebody else, so only a single word counts.
@@ -81,11 +86,16 @@ export function reviewReader(header: Header, list = ''): Review {
     const known = new Map<string, string | null>()
     return (fields: readonly string[]) => {
       const text = fields[place] ?? ''
-      if (!known.has(text)) known.set(text, passes(text) ? null : explain(text, where, names[place] ?? '', !is121 && places.status.includes(place)))
+      if (!known.has(text))
+        known.set(
+          text,
+          passes(text) ? null : explain(text, where, names[place] ?? '', !is121 && places.status.includes(place)),
+        )
       return known.get(text) ?? null
     }
   })
-  const review = (fields: readonly string[]) => verdicts.reduce<string | null>((found, verdict) => found ?? verdict(fields), null)
+  const review = (fields: readonly string[]) =>
+    verdicts.reduce<string | null>((found, verdict) => found ?? verdict(fields), null)
   return Object.assign(review, { places: understood, warnings })
 }
 

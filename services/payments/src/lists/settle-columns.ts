@@ -38,7 +38,9 @@ function takesSeveral(column: Column, template: Template): boolean {
   if (column === 'phone') return isBank(template) || !paysPhones(template)
   if (column === 'country') return !isBank(template)
   if (column === 'place') return !paysCash(template)
-  return ['currency', 'status', 'eligible', 'excluded', 'language', 'network', 'clearing', 'nationalId'].includes(column)
+  return ['currency', 'status', 'eligible', 'excluded', 'language', 'network', 'clearing', 'nationalId'].includes(
+    column,
+  )
 }
 
 interface Doubt {

@@ -15,8 +15,10 @@ const isUnrelated = wordSet(
   'divorciado, divorciada, متزوج, متزوجة, أعزب, عزباء, أرمل, أرملة, مطلق, مطلقة, نازح, نازحة, لاجئ, لاجئة',
 )
 
-const DECEASED = /^(deceased|dead|died|passed (away|on)|marehemu|amefariki|alifariki|amekufa|decedee?|fallecid[oa]|متوف(ي|يه|اه))( |$)/
-const WITHDRAWN = /^(withdrawn|withdrew|resigned|exited|expelled|inactive|not active|dormant|left$|amejiondoa|amejitoa|inactif|radiee?|inactiv[oa]|منسحب)( |$)/
+const DECEASED =
+  /^(deceased|dead|died|passed (away|on)|marehemu|amefariki|alifariki|amekufa|decedee?|fallecid[oa]|متوف(ي|يه|اه))( |$)/
+const WITHDRAWN =
+  /^(withdrawn|withdrew|resigned|exited|expelled|inactive|not active|dormant|left$|amejiondoa|amejitoa|inactif|radiee?|inactiv[oa]|منسحب)( |$)/
 
 /** Reads "Deceased" and "died in May", but not "husband died". */
 export function readDeparture(text: string): 'deceased' | 'withdrawn' | undefined {
@@ -38,5 +40,7 @@ export function findUsualStatus(text: string, header: Header, place: number): st
     rows++
   })
   if (counts.keys().some(isActive)) return undefined
-  return counts.entries().find(([word, count]) => 2 * count > rows && !isOrdinaryStatus(word) && !readDeparture(word))?.[0]
+  return counts
+    .entries()
+    .find(([word, count]) => 2 * count > rows && !isOrdinaryStatus(word) && !readDeparture(word))?.[0]
 }

@@ -6,10 +6,16 @@ import { type Header, NAME_PARTS } from './header.ts'
 import { usedColumns } from './settle-columns.ts'
 
 /** What Kobo and ODK add to each submission. */
-const METADATA = /^(_|meta[-/]|(SubmissionDate|Submitter(ID|Name)|Attachments(Present|Expected)|DeviceID|Edits|FormVersion|KEY)$)/
+const METADATA =
+  /^(_|meta[-/]|(SubmissionDate|Submitter(ID|Name)|Attachments(Present|Expected)|DeviceID|Edits|FormVersion|KEY)$)/
 
 /** Names the columns that have content and are not read. @param reviewed the columns that can hold a row */
-export function warnOfUnread(text: string, header: Header, template: Template, reviewed: readonly number[]): ListWarning[] {
+export function warnOfUnread(
+  text: string,
+  header: Header,
+  template: Template,
+  reviewed: readonly number[],
+): ListWarning[] {
   const { names, places, headerLine } = header
   const used = usedColumns(template).flatMap(column =>
     column === 'currency' || column === 'country' ? places[column] : places[column].slice(0, 1),
@@ -18,7 +24,8 @@ export function warnOfUnread(text: string, header: Header, template: Template, r
   const unread = new Set<number>()
   readRecords(text, header, (fields, line) => {
     if (line <= headerLine) return
-    for (let place = 0; place < fields.length; place++) if (!known.has(place) && fields[place]?.trim()) unread.add(place)
+    for (let place = 0; place < fields.length; place++)
+      if (!known.has(place) && fields[place]?.trim()) unread.add(place)
   })
   if (unread.size === 0) return []
   const labels = [...unread]
@@ -26,6 +33,8 @@ export function warnOfUnread(text: string, header: Header, template: Template, r
     .map(place => (names[place] ? `"${excerpt(names[place])}"` : `${place + 1} (no header)`))
   const subject = labels.length === 1 ? `the column ${labels[0]} is` : `the columns ${labels.join(', ')} are`
   const hasNames = (['name', ...NAME_PARTS] as const).some(column => places[column].length > 0)
-  const advice = hasNames ? '' : '. No names were found, so nobody is checked by name: if a column has them, call it "name"'
+  const advice = hasNames
+    ? ''
+    : '. No names were found, so nobody is checked by name: if a column has them, call it "name"'
   return [{ code: 'unread-column', message: `${subject} not read${advice}` }]
 }

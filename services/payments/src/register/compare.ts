@@ -5,7 +5,17 @@ import type { Person, Problem } from '../people.ts'
 import { personKey } from '../same-person.ts'
 import { readNewest } from './entries.ts'
 import { exclusionFinder } from './exclusions.ts'
-import { type Identity, idMatcher, isOtherName, isScoped, isStranger, knownName, OTHERS_NUMBER, readScope, STRANGER } from './identity.ts'
+import {
+  type Identity,
+  idMatcher,
+  isOtherName,
+  isScoped,
+  isStranger,
+  knownName,
+  OTHERS_NUMBER,
+  readScope,
+  STRANGER,
+} from './identity.ts'
 
 const DIFFERENCES = ['new', 'same', 'otherNumber', 'otherName', 'otherPerson'] as const
 type Difference = (typeof DIFFERENCES)[number]
@@ -44,7 +54,12 @@ export function differencesText(counts: Differences): string | null {
  * @param visit sees each known name and number, a person's newest last
  * @returns a function of her place in the list
  */
-export function findDifferences(store: Store, people: readonly Person[], purpose = '', visit?: (key: string, known: Identity) => void): (place: number) => Difference {
+export function findDifferences(
+  store: Store,
+  people: readonly Person[],
+  purpose = '',
+  visit?: (key: string, known: Identity) => void,
+): (place: number) => Difference {
   const found = new Uint8Array(people.length)
   const imports = store.all<ImportRow>(
     'SELECT number, importedAt FROM imports WHERE approvedAt IS NOT NULL AND purpose <> ? ORDER BY number',
@@ -90,7 +105,11 @@ function numberWatcher(people: readonly Person[]) {
 export function compareWithRegister(
   store: Store,
   people: readonly Person[],
-  { purpose, list, confirmed = [] }: { purpose: string; list?: number | undefined; confirmed?: readonly string[] | undefined },
+  {
+    purpose,
+    list,
+    confirmed = [],
+  }: { purpose: string; list?: number | undefined; confirmed?: readonly string[] | undefined },
 ): { differences: Differences; held: Problem[] } {
   const watcher = people.some(({ person }) => isScoped(person)) ? numberWatcher(people) : undefined
   const differenceAt = findDifferences(store, people, purpose, watcher?.visit)

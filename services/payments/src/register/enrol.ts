@@ -1,10 +1,20 @@
-import { indexByKey } from '../lists/key-index.ts'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { OpenVault, VaultEntry } from '../fiat-bridge/vault.ts'
+import { indexByKey } from '../lists/key-index.ts'
+import { findDeath } from '../payees/deaths.ts'
 import type { Person, Problem } from '../people.ts'
 import { personKey, targetKey } from '../same-person.ts'
 import { compareIdentity, type Differences, findDifferences, noDifferences } from './compare.ts'
-import { hasCollision, idMatcher, insuredName, isScoped, memberId, OTHERS_NUMBER, OWN_IDS, STRANGER } from './identity.ts'
+import {
+  hasCollision,
+  idMatcher,
+  insuredName,
+  isScoped,
+  memberId,
+  OTHERS_NUMBER,
+  OWN_IDS,
+  STRANGER,
+} from './identity.ts'
 import { syncRegister } from './sync.ts'
 
 export interface Enrolment {
@@ -39,6 +49,14 @@ export async function enrol(vault: OpenVault, request: Enrolment, store?: Store)
     const { person, row } = listed
     const entries = vault.entries(person)
     const last = entries.at(-1)
+    if (last && (last.isHeir || (store && findDeath(store, vault, person)))) {
+      done.held.push({
+        row,
+        kind: 'left out',
+        problem: 'this person is recorded as deceased: name an heir, or undo the death',
+      })
+      continue
+    }
     const difference = last
       ? compareIdentity({ name: insuredName(entries), to: last.to, nationalId: last.nationalId }, listed)
       : (differenceAt?.(place) ?? 'new')
@@ -91,7 +109,15 @@ function clashFinder(vault: OpenVault, people: readonly Person[]) {
 function toEntry(listed: Person, { consent, by, now }: Enrolment): Omit<VaultEntry, 'salt'> {
   const { person, name, to, bank, town = '', country = '' } = listed
   const entry: Omit<VaultEntry, 'salt'> = { person, name, to, bank, town, country, consent, by, at: now() }
-  for (const detail of ['phone', 'language', 'birthDate', 'nationality', 'listedName', 'nationalId', 'place'] as const) {
+  for (const detail of [
+    'phone',
+    'language',
+    'birthDate',
+    'nationality',
+    'listedName',
+    'nationalId',
+    'place',
+  ] as const) {
     const value = listed[detail]
     if (value) entry[detail] = value
   }

@@ -50,7 +50,8 @@ export const knownName = ({ name, listedName }: Pick<Identity, 'name' | 'listedN
 export const ownEntries = <T extends Identity>(entries: readonly T[]): T[] => entries.filter(({ isHeir }) => !isHeir)
 
 /** An heir changes the payee, never the insured. @param entries of one ID, oldest first */
-export const insuredName = (entries: readonly Identity[]): string => ownEntries(entries).map(knownName).findLast(Boolean) ?? ''
+export const insuredName = (entries: readonly Identity[]): string =>
+  ownEntries(entries).map(knownName).findLast(Boolean) ?? ''
 
 /** Order, case, accents and an added name do not count. A missing name contradicts nothing. */
 export function isOtherName(a: string, b: string): boolean {
@@ -61,7 +62,9 @@ export function isOtherName(a: string, b: string): boolean {
 
 /** A person changes her number, or her name or national ID is corrected. Both at once is somebody else. */
 export const isStranger = (known: Identity, listed: Identity): boolean =>
-  known.to !== listed.to && (isOtherName(knownName(known), knownName(listed)) || Boolean(known.nationalId && listed.nationalId && known.nationalId !== listed.nationalId))
+  known.to !== listed.to &&
+  (isOtherName(knownName(known), knownName(listed)) ||
+    Boolean(known.nationalId && listed.nationalId && known.nationalId !== listed.nationalId))
 
 /** Whether two people were kept under one ID, and nobody has said since whose it is. @param entries of one ID, oldest first */
 export function hasCollision(entries: readonly (Identity & { isConfirmed?: boolean })[]): boolean {

@@ -5,10 +5,11 @@ import type { Hex } from 'viem'
 import { liveVouchers } from '../cash/account.ts'
 import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
 import { attempt } from '../ledger.ts'
+import { deathHoldFinder } from '../payees/deaths.ts'
 import { findDecision } from '../sanctions/records.ts'
 import { payeeHitFinder, REGISTER, takeInHits, toScreenable } from './checks.ts'
 import { exclusionFinder } from './exclusions.ts'
-import { hasCollision, knownName } from './identity.ts'
+import { hasCollision, insuredName } from './identity.ts'
 
 export interface RegisteredPayee {
   person: string
@@ -51,12 +52,14 @@ export function listPayees(store: Store, vault: Vault, unpaidVouchers = ''): Reg
   const vouchers = liveVouchers(all, unpaidVouchers)
   const hits = readHits(store, all)
   const findExclusion = exclusionFinder(store, '')
+  const findDeathHold = deathHoldFinder(store, vault)
   return [...Map.groupBy(all, ({ person }) => person)].flatMap(([person, entries]) =>
     entries.slice(-1).map(({ payee, to, saleRate }) => {
-      const name = entries.map(knownName).findLast(Boolean) ?? ''
+      const name = insuredName(entries)
       const exclusion = findExclusion?.({ person, name })
       const reasons = [
         hasCollision(entries) && COLLISION,
+        findDeathHold(person, entries),
         exclusion && `left out by ${exclusion.excludedBy}`,
         hits.get(payee) === 'confirmed' && LISTED,
       ]
