@@ -22,6 +22,11 @@ const PAUSE_MS = 60_000
 const TURNS = 3
 /** A payout on which pawaPay fails so often is given up. */
 const MAX_ERRORS = 6
+const MAX_LAG_MS = 5 * 60_000
+
+/** INV-PAY-12 compares this time with that of the import. */
+const inOurTime = (created: string, lagMs = 0): string =>
+  lagMs > 0 && Date.parse(created) > 0 ? new Date(Date.parse(created) + lagMs).toISOString() : created
 
 /**
  * Pays through the Merchant API of pawaPay, version 2. We ask for the results, and take no calls from outside.
@@ -48,7 +53,7 @@ export function pawaPay(
   }
 
   /** @returns the failure code if the payout is rejected, null if pawaPay has it, or undefined if it must wait */
-  async function pay(row: Row, attempts: Attempts): Promise<string | null | undefined> {
+  async function pay(row: Row, attempts: Attempts, progress: Progress): Promise<string | null | undefined> {
     attempts.isWaiting = undefined
     // A payout can complete after it failed. This is the last moment to find out.
     for (const earlier of history.replacedBy(row.paymentid)) {
@@ -60,7 +65,11 @@ export function pawaPay(
     if (attempts.isWaiting) return undefined
     const wallet = await findWallet(ask, companies, row)
     if (typeof wallet === 'string') return wallet
-    return requestPayout(ask, row, wallet).catch(error => {
+    const sentAt = clock()
+    const noteLag = (createdMs: number) => {
+      if (sentAt - createdMs > MAX_LAG_MS) progress.lagMs ??= sentAt - createdMs
+    }
+    return requestPayout(ask, row, wallet, noteLag).catch(error => {
       if (!(error instanceof NexusError) || error.code !== 'provider-denies') attempts.doubtAt = clock()
       throw error
     })
@@ -76,7 +85,7 @@ export function pawaPay(
     for (const { attempts } of open) attempts.isSending = true
     await saveProgress(notes, file, progress)
     const round = await forEachRow(open, async ({ row, attempts }) => {
-      const code = await pay(row, attempts)
+      const code = await pay(row, attempts, progress)
       if (code === null) delete progress.open[row.paymentid]
       else attempts.rejected = code
     })
@@ -128,7 +137,7 @@ export function pawaPay(
         reason: payout.failureReason?.failureCode ?? '',
         receipt: payout.providerTransactionId ?? '',
         date: payout.created.slice(0, 10),
-        created: payout.created,
+        created: inOurTime(payout.created, progress?.lagMs),
       }
       if (outcome.end === 'paid') paid.set(id, outcome)
       if (progress) delete progress.open[id]

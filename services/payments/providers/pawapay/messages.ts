@@ -3,7 +3,12 @@ import { sentRows } from '../../src/sent-rows.ts'
 
 const failure = z.object({ failureCode: z.string() }).nullish()
 /** Answers of the Merchant API, version 2. */
-export const initiated = z.object({ payoutId: z.string(), status: z.string(), failureReason: failure })
+export const initiated = z.object({
+  payoutId: z.string(),
+  status: z.string(),
+  created: z.string().nullish(),
+  failureReason: failure,
+})
 export const checked = z.discriminatedUnion('status', [
   z.object({
     status: z.literal('FOUND'),

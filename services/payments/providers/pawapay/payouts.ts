@@ -16,6 +16,7 @@ export async function requestPayout(
   ask: Ask,
   row: Row,
   accountDetails: { phoneNumber: string; provider: string },
+  onAccepted: (createdMs: number) => void,
 ): Promise<string | null> {
   const payoutId = payoutIdOf(row.paymentid)
   const message = row.message
@@ -36,7 +37,8 @@ export async function requestPayout(
   const read = initiated.safeParse(jsonOf(answer))
   if (answer.status !== 200 || read.data?.payoutId !== payoutId || code === 'UNKNOWN_ERROR')
     throw answerError('a payout', answer)
-  const { status } = read.data
+  const { status, created } = read.data
+  if (status === 'ACCEPTED' && created) onAccepted(Date.parse(created))
   if (status === 'REJECTED') return code ?? 'UNSPECIFIED_FAILURE'
   if (status === 'ACCEPTED' || status === 'DUPLICATE_IGNORED') return null
   throw unclear(`a payout (${status})`, answer.status)

@@ -21,6 +21,8 @@ const progress = z.object({
   isNew: z.boolean().optional(),
   /** Another copy of the ledger sent the file, and may have replaced any payment of it. None leaves from here. */
   isSentElsewhere: z.boolean().optional(),
+  /** How far pawaPay's clock was behind ours when it accepted a payout, as that of a practice world can be. */
+  lagMs: z.number().optional(),
   /** The payments that pawaPay has not accepted, by their IDs. */
   open: z.record(z.string(), attempts),
 })

@@ -4,8 +4,9 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { z } from 'zod'
+import { type NetworkState, UNAVAILABLE } from './pawapay-networks.ts'
 import { failure, failureReason, LIMITS, NETWORKS, type PawaPayRoute } from './pawapay-payouts.ts'
-import { centsOf, type Wallet } from './pawapay-wallet.ts'
+import { centsOf, type SandboxWallet } from './pawapay-wallet.ts'
 
 export interface Transfer {
   id: string
@@ -28,6 +29,14 @@ const DEPOSIT_COURSES: Readonly<Record<string, readonly string[]>> = {
   '26': ['FAILED', 'COMPLETED'],
   '27': ['FAILED', 'FAILED', 'FAILED', 'COMPLETED'],
   '28': ['COMPLETED', 'FAILED'],
+}
+/** By the last seven digits. */
+const DEPOSIT_FAILURES: Readonly<Record<string, string>> = {
+  '3456019': 'PAYER_LIMIT_REACHED',
+  '3456029': 'PAYER_NOT_FOUND',
+  '3456039': 'PAYMENT_NOT_APPROVED',
+  '3456049': 'INSUFFICIENT_BALANCE',
+  '3456059': 'PAYMENT_IN_PROGRESS',
 }
 const REFUND_COURSES: Readonly<Record<string, readonly string[]>> = {
   '21': ['ENQUEUED', 'PROCESSING', 'IN_RECONCILIATION', 'COMPLETED'],
@@ -84,11 +93,11 @@ function depositRejection({ amount, currency, payer }: z.infer<typeof depositReq
   if (amount.includes('.')) return 'INVALID_AMOUNT'
   if (Number(amount) < Number(LIMITS.minAmount) || Number(amount) > Number(LIMITS.maxAmount))
     return 'AMOUNT_OUT_OF_BOUNDS'
-  return phoneNumber.endsWith(REJECTED) ? 'PROVIDER_TEMPORARILY_UNAVAILABLE' : null
+  return phoneNumber.endsWith(REJECTED) ? UNAVAILABLE : null
 }
 
 /** @param file keeps the transfers for the next start: one a line, each time that its status can have changed */
-export function depositRoutes(wallet: Wallet, clock: () => number, file?: string) {
+export function depositRoutes(wallet: SandboxWallet, state: NetworkState, clock: () => number, file?: string) {
   const deposits = new Map<string, Transfer>()
   const refunds = new Map<string, Transfer>()
   const tried = new Set<string>()
@@ -96,9 +105,10 @@ export function depositRoutes(wallet: Wallet, clock: () => number, file?: string
   const known = { deposit: deposits, refund: refunds }
 
   function remember(kind: Kind, transfer: Transfer): void {
-    const { id, phone, cents } = transfer
-    if (!known[kind].has(id) && isCompleted(transfer))
-      wallet.book({ id, phone, cents: kind === 'deposit' ? cents : -cents })
+    const { id, phone, provider: network, created } = transfer
+    const cents = kind === 'deposit' ? transfer.cents : -transfer.cents
+    if (!known[kind].has(id))
+      wallet.settle({ kind, id, phone, cents, network, created, isCompleted: isCompleted(transfer) })
     known[kind].set(id, transfer)
   }
   function keep(kind: Kind, transfer: Transfer): void {
@@ -137,7 +147,8 @@ export function depositRoutes(wallet: Wallet, clock: () => number, file?: string
     if (!data) return failure(400, 'INVALID_PARAMETER')
     const { depositId: id } = data
     const { phoneNumber: phone, provider } = data.payer.accountDetails
-    const code = depositRejection(data)
+    const code = state.status === 'OPERATIONAL' ? depositRejection(data) : UNAVAILABLE
+    const failureCode = DEPOSIT_FAILURES[phone.slice(-7)]
     return (
       duplicate('deposit', id) ??
       (code !== null
@@ -148,8 +159,8 @@ export function depositRoutes(wallet: Wallet, clock: () => number, file?: string
             phone,
             provider,
             cents: centsOf(data.amount) - (phone.endsWith(PAYS_LESS) ? 100 : 0),
-            course: DEPOSIT_COURSES[phone.slice(-2)] ?? ['COMPLETED'],
-            failureCode: 'PAYMENT_NOT_APPROVED',
+            course: failureCode ? ['FAILED'] : (DEPOSIT_COURSES[phone.slice(-2)] ?? ['COMPLETED']),
+            failureCode: failureCode ?? 'PAYMENT_NOT_APPROVED',
           }))
     )
   }
@@ -159,6 +170,7 @@ export function depositRoutes(wallet: Wallet, clock: () => number, file?: string
     if (!data) return failure(400, 'INVALID_PARAMETER')
     const { refundId: id, depositId } = data
     if (refunds.has(id)) return duplicate('refund', id)
+    if (state.status === 'CLOSED') return reject('refund', id, UNAVAILABLE)
     const deposit = deposits.get(depositId)
     if (!deposit) return reject('refund', id, 'NOT_FOUND')
     if (isRunning(deposit) || !isCompleted(deposit)) return reject('refund', id, 'INVALID_STATE')
@@ -181,7 +193,8 @@ export function depositRoutes(wallet: Wallet, clock: () => number, file?: string
     const transfer = known[kind].get(id)
     if (!transfer) return { status: 'NOT_FOUND' }
     const { phone, provider, course, created } = transfer
-    const status = course[Math.min(transfer.asked++, course.length - 1)]
+    const isQueued = kind === 'refund' && transfer.asked === 0 && state.status === 'DELAYED'
+    const status = isQueued ? 'ENQUEUED' : course[Math.min(transfer.asked++, course.length - 1)]
     if (transfer.asked < course.length) keep(kind, transfer)
     const data = {
       [`${kind}Id`]: id,

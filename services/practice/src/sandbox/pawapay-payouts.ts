@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { z } from 'zod'
-import { centsOf, type Wallet } from './pawapay-wallet.ts'
+import { type NetworkState, UNAVAILABLE } from './pawapay-networks.ts'
+import { centsOf, type SandboxWallet, type Wallet } from './pawapay-wallet.ts'
 
 /** `lost`: the connection breaks. Undefined: the request is for another route. */
 export type PawaPayRoute = (
@@ -81,11 +82,13 @@ function rejectionOf({ amount, currency, recipient }: z.infer<typeof initiation>
  * The routes that begin a payout and give its status. Only an accepted payout is remembered: a rejected one is `NOT_FOUND` later, and new the next time.
  * @param file keeps the payouts for the next start: one a line, each time that it changes
  */
-export function payoutRoutes(wallet: Wallet, clock: () => number, file?: string) {
+export function payoutRoutes(wallet: SandboxWallet, state: NetworkState, clock: () => number, file?: string) {
   const payouts = new Map<string, Payout>()
   const remember = (payout: Payout): void => {
-    const { payoutId: id, phone, amount } = payout
-    if (!payouts.has(id) && !phone.endsWith(NO_WALLET)) wallet.book({ id, phone, cents: -centsOf(amount) })
+    const { payoutId: id, phone, amount, provider: network = 'MPESA_KEN', created } = payout
+    const isCompleted = !phone.endsWith(NO_WALLET)
+    if (!payouts.has(id))
+      wallet.settle({ kind: 'payout', id, phone, cents: -centsOf(amount), network, created, isCompleted })
     payouts.set(id, payout)
   }
   const lines = file !== undefined && existsSync(file) ? readFileSync(file, 'utf8').split('\n') : []
@@ -103,7 +106,7 @@ export function payoutRoutes(wallet: Wallet, clock: () => number, file?: string)
     const { phoneNumber: phone, provider } = recipient.accountDetails
     const known = payouts.get(payoutId)
     if (known) return { status: 200, body: { payoutId, status: 'DUPLICATE_IGNORED', created: known.created } }
-    const code = rejectionOf(read.data, wallet)
+    const code = state.status === 'CLOSED' ? UNAVAILABLE : rejectionOf(read.data, wallet)
     if (code !== null)
       return { status: 200, body: { payoutId, status: 'REJECTED', failureReason: failureReason(code) } }
     if (phone.endsWith(FAILS_ALWAYS) || (phone.endsWith(FAILS_BEFORE) && !tried.has(payoutId))) {
@@ -122,8 +125,9 @@ export function payoutRoutes(wallet: Wallet, clock: () => number, file?: string)
     if (!payout) return { status: 'NOT_FOUND' }
     const { phone, asked, provider = 'MPESA_KEN', ...about } = payout
     const course = COURSES[phone.slice(-2)] ?? ['COMPLETED']
-    const status = course[Math.min(asked, course.length - 1)]
-    keep({ ...payout, asked: asked + 1 })
+    const isQueued = asked === 0 && state.status === 'DELAYED'
+    const status = isQueued ? 'ENQUEUED' : course[Math.min(asked, course.length - 1)]
+    if (!isQueued) keep({ ...payout, asked: asked + 1 })
     const data = {
       ...about,
       status,

@@ -16,6 +16,7 @@ import { serveWorld } from './server.ts'
 import { fillWallets } from './wallets.ts'
 
 const STARTS_AT = '2027-01-10T00:00:00Z'
+const WALLET_KES = '2000000'
 const BLOCK_MS = 3_000
 
 type Ports = Record<keyof WorldUrls, number>
@@ -62,7 +63,14 @@ export async function startWorld(folder: string, examples: string) {
       chain: chain.url,
       weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'))),
       pawapay: keep(
-        await servePawaPay(PAWAPAY_TOKEN, ports.pawapay, at('payouts.jsonl'), { depositsFile: at('deposits.jsonl') }),
+        await servePawaPay(PAWAPAY_TOKEN, ports.pawapay, at('payouts.jsonl'), {
+          depositsFile: at('deposits.jsonl'),
+          walletFile: at('wallet.jsonl'),
+          balance: WALLET_KES,
+          overdraft: true,
+          fees: true,
+          now: async () => 1000 * (await chainClock(rpc.request).nowSeconds()),
+        }),
       ),
       sms: keep(await serveSmsGateway(folder, ports.sms)),
     }
