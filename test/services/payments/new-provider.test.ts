@@ -1,0 +1,184 @@
+import { once } from 'node:events'
+import {
+  appendFileSync,
+  cpSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { text } from 'node:stream/consumers'
+import { pathToFileURL } from 'node:url'
+import { silentLog } from '@nexus/runtime/log'
+import { httpTransport } from '@nexus/runtime/transport'
+import { expect } from 'chai'
+import { zeroAddress, zeroHash } from 'viem'
+import type { Sale } from '../../../services/payments/src/premiums/sales.ts'
+import { listProviders } from '../../../services/payments/src/provider-kind.ts'
+
+const [AMINA, BARAKA, NOBODY] = ['+254712345650', '+254712345651', '+254712345652']
+
+/** The made-up provider of the page. It loses its first reply to each transfer. */
+async function serveAcme() {
+  const shillings = new Map([
+    [AMINA, 800],
+    [BARAKA, 20],
+  ])
+  const transfers = new Map<string, Record<string, string>>()
+  const server = createServer(async (request, response) => {
+    const [, till, id = ''] = request.url?.split('/') ?? []
+    if (till !== '7' || request.headers.authorization !== 'Bearer key') return response.writeHead(403).end()
+    if (request.method === 'GET') return response.end(JSON.stringify(transfers.get(id) ?? { status: 'unknown' }))
+    const { from, to, refunds, amount } = JSON.parse(await text(request))
+    if (transfers.has(id)) return response.writeHead(202).end()
+    const phone = from ?? to ?? transfers.get(refunds)?.['phone']
+    const left = (shillings.get(phone) ?? 0) + (from ? -amount : +amount)
+    const reason = !shillings.has(phone) ? 'E14' : left < 0 ? 'E51' : ''
+    if (!reason) shillings.set(phone, left)
+    transfers.set(id, { status: reason ? 'refused' : 'paid', phone, amount, reason, receipt: `R${transfers.size}` })
+    return response.writeHead(504).end()
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  return { shillings, server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` }
+}
+
+const askedSale = (phone: string): Sale => ({
+  id: `S${phone.slice(1)}`,
+  cover: zeroHash,
+  holder: `0x${phone.slice(1)}`,
+  recipientId: `0x${phone.slice(1)}`,
+  attempt: 0,
+  payee: `0x${phone.slice(1)}`,
+  phoneKey: `0x${phone.slice(1)}`,
+  network: 'Acme',
+  name: 'Maize',
+  currency: 'KES',
+  asset: zeroAddress,
+  sumAmount: 1_000_000n,
+  sumAssets: 1n,
+  priceAmount: 50_000n,
+  priceAssets: 1n,
+  paidAmount: 0n,
+  state: 'asked',
+  reason: '',
+  sinceMs: 0,
+  dueMs: 0,
+  heard: '',
+  purchase: '',
+  failedPurchases: 0,
+  failedRefunds: 0,
+  told: '',
+})
+
+describe('a provider that is added by the manual alone', () => {
+  let folder: string
+  let acme: Awaited<ReturnType<typeof serveAcme>>
+  const transport = httpTransport()
+  const at = (...names: string[]) => path.join(folder, ...names)
+  /** A module of the copy that has the new provider. */
+  const load = (name: string) => import(pathToFileURL(at('payments/src', `${name}.ts`)).href)
+
+  before(() => {
+    folder = mkdtempSync(path.join(tmpdir(), 'nexus-provider-'))
+    for (const part of ['package.json', 'src', 'providers', 'data'])
+      cpSync(path.join('services/payments', part), at('payments', part), { recursive: true })
+    symlinkSync(path.resolve('node_modules'), at('node_modules'))
+    const sections = readFileSync('docs/how-to/adding.md', 'utf8').split(/^## /m)
+    const section = sections.find(one => one.startsWith('A payment provider')) ?? ''
+    const blocks = [...section.matchAll(/^`([\w/.]+)` .*\n\n```\w+\n([\s\S]*?)^```/gm)]
+    const outside = blocks.filter(([, file]) => !file?.startsWith('acme/'))
+    expect(outside.flatMap(([, , code]) => code?.trim().split('\n'))).to.have.length(1)
+    mkdirSync(at('payments/providers/acme'))
+    for (const [, file = '', code = ''] of blocks) appendFileSync(at('payments/providers', file), code)
+    writeFileSync(at('token'), 'key', { mode: 0o600 })
+  })
+  beforeEach(async () => {
+    acme = await serveAcme()
+    writeFileSync(at('acme.json'), JSON.stringify({ url: acme.url, tokenFile: 'token', acme: { till: '7' } }))
+  })
+  afterEach(() => acme.server.close().closeAllConnections())
+  after(() => {
+    transport.close()
+    rmSync(folder, { recursive: true })
+  })
+  const open = async () => ({
+    store: (await load('ledger')).openLedger(null),
+    template: (await load('template')).readTemplate('acme'),
+    connection: (await load('connection')).readConnection(at('acme.json')),
+  })
+
+  it('collects a premium, says why another failed, and refunds', async () => {
+    const { store, template, connection } = await open()
+    const { addSale, changeSale, findSales } = await load('premiums/sales')
+    const { followMoney } = await load('premiums/money')
+    let nowMs = 0
+    const clock = { nowMs: () => nowMs }
+    const provider = (await load('capabilities')).openPremiums(connection, template, { transport, clock: clock.nowMs })
+    const buyers = { get: (payee: string) => ({ to: payee.replace('0x', '+') }) }
+    const config = { confirmMs: 10_000, requestMs: 900_000 }
+    async function follow(): Promise<Sale[]> {
+      for (let n = 0; n < 4; n++, nowMs += 60_000)
+        await followMoney({ store, clock, provider, buyers, config, log: silentLog })
+      return findSales(store, 'attempt = 0 ORDER BY id')
+    }
+    for (const phone of [AMINA, BARAKA]) addSale(store, askedSale(phone))
+
+    const [paid, declined] = await follow()
+    expect([paid?.state, declined?.state, ...acme.shillings.values()]).to.deep.equal(['paid', 'declined', 300, 20])
+    expect((await load('failure')).explainFailure(declined?.reason).cause).to.equal('low-balance')
+
+    changeSale(store, paid, { state: 'refunding' }, nowMs)
+    expect([(await follow())[0]?.state, acme.shillings.get(AMINA)]).to.deep.equal(['refunded', 800])
+    store.close()
+  })
+
+  it('pays everyone once', async () => {
+    const { store, template, connection } = await open()
+    const list = Buffer.from(`id,phone,amount\nA,${AMINA},4500\nB,${BARAKA},1200.50\nC,${NOBODY},900`)
+    const read = (await load('people')).readPeople(list, template)
+    const { importPeople } = await load('import')
+    const { markApproved } = await load('approval')
+    const { syncPayments } = await load('sync')
+    const now = new Date().toISOString()
+    store.atomically(() =>
+      importPeople(store, { ...read, template, purpose: 'Drought', file: 'f.csv', by: 'officer', at: now }),
+    )
+    markApproved(store, 1, 'manager', now)
+    for (let n = 0; n < 4; n++) await syncPayments(store, { connection })
+    expect((await syncPayments(store, { connection })).imports[0].states).to.deep.equal({ paid: 2, refused: 1 })
+    expect([...acme.shillings.values()]).to.deep.equal([5300, 1220.5])
+    store.close()
+  })
+})
+
+describe('the core of payments', () => {
+  it("has no provider's name or failure code in its logic", () => {
+    // "token" is also a word for other things.
+    const names = listProviders().map(({ name }) => (name === 'token' ? `connection\\??\\.token\\b|=== 'token'` : name))
+    const codes = listProviders().flatMap(({ failures = {} }) => Object.keys(failures).map(code => `'${code}'`))
+    const banned = new RegExp([...names, ...codes, 'providers/(?!index)'].join('|'), 'i')
+    const files = globSync(['services/payments/src/**/*.ts', 'deploy/apply/**/*.ts'])
+    const found = files.flatMap(file =>
+      readFileSync(file, 'utf8')
+        .replace(/^\s*\/\*[\s\S]*?\*\/|(^|\s)\/\/ .*/gm, '')
+        .replace(".default('pawapay')", '') // released network files rely on this default
+        .split('\n')
+        .filter(line => banned.test(line))
+        .map(line => `${file}: ${line.trim()}`),
+    )
+    expect(files).to.include(path.normalize('services/payments/src/sync.ts'))
+    expect(found).to.deep.equal([])
+  })
+
+  it('finds one cause for each failure code', () => {
+    const all = listProviders().flatMap(({ failures = {} }) => Object.entries(failures))
+    expect(new Set(all.map(String)).size).to.equal(new Map(all).size)
+  })
+})
