@@ -33,7 +33,7 @@ export function makeFolder(folder: string): void {
 }
 
 /** A full disk is no bug: with some room the same thing works. */
-const orFull = (path: string, cause: unknown): unknown =>
+export const orFull = (path: string, cause: unknown): unknown =>
   ['ENOSPC', 'EDQUOT'].includes((cause as NodeJS.ErrnoException).code ?? '')
     ? tryAgainError('disk-full', `${path} cannot be written: the disk is full. Free some space`, { path }, cause)
     : cause

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { linkSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, linkSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { makeFolder, syncNames, temporaryName } from '@nexus/kit/durable'
+import { makeFolder, orFull, syncNames, temporaryName } from '@nexus/kit/durable'
+import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import { requirePrivate } from '@nexus/runtime/private-file'
 
@@ -32,4 +33,27 @@ export function readKeyFile(file: string): Buffer | undefined {
   requirePrivate(file)
   const key = Buffer.from(readLimited(file).toString().trim(), 'hex')
   return key.length === KEY_BYTES ? key : undefined
+}
+
+/** @throws NexusError `bad-vault-key`, `secret-readable` */
+export function readVaultKey(keyFile: string): Buffer {
+  if (!existsSync(keyFile))
+    throw inputError('bad-vault-key', `there is no key in ${keyFile}: \`nexus fiat import\` makes one`, { keyFile })
+  const key = readKeyFile(keyFile)
+  if (key) return key
+  throw inputError('bad-vault-key', `${keyFile} is not the key of a vault: expected 64 hex digits`, { keyFile })
+}
+
+/** Replaces a file that only its owner can read: whole or not at all, and durably. @throws NexusError `disk-full` */
+export function replacePrivateFile(file: string, content: string | Uint8Array): void {
+  makeFolder(path.dirname(file))
+  const temporary = temporaryName(file)
+  try {
+    writeFileSync(temporary, content, { mode: 0o600, flag: 'wx', flush: true })
+    renameSync(temporary, file)
+  } catch (error) {
+    rmSync(temporary, { force: true })
+    throw orFull(file, error)
+  }
+  syncNames(path.dirname(file))
 }

@@ -1,16 +1,17 @@
-import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs'
-import path from 'node:path'
+import { accessSync, closeSync, constants, existsSync, mkdirSync, openSync } from 'node:fs'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { isPostgresUrl, openPostgres } from '@nexus/runtime/postgres'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openStore, type Store, type StoreOptions } from '@nexus/runtime/sqlite'
 import { agentsMigration } from './agent-drafts.ts'
 import { approversMigration } from './approvers.ts'
 import { bridgeOnlyMigrations } from './book/bridge-tables.ts'
 import { bookMigrations } from './book/migrations.ts'
+import { ledgerFile } from './book/place.ts'
+import { trackTransactions } from './book/transactions.ts'
 import { cashMigration, missingListsMigration } from './cash/tables.ts'
 import { cashStepsMigration, deskMigration } from './desk/tables.ts'
 import { convert } from './encryption/convert.ts'
-import { chosenKeyFile, keyMigration, readKeyRecord } from './encryption/key.ts'
+import { chosenKeyFile, findVaultKey, keyMigration, readKeyRecord } from './encryption/key.ts'
 import { closePayouts, requireLostKey } from './encryption/lost-key.ts'
 import { type KeyOptions, unlock, unlockTrial } from './encryption/open.ts'
 import { paymentFeesMigration, statedFeesMigration } from './fees.ts'
@@ -176,9 +177,8 @@ export const withBookTables = (released: readonly string[]): string[] => [
   ...bookMigrations,
 ]
 
-const FILE = 'payments.db'
 /** In a database there always is one: it is made with the connection. */
-export const hasLedger = (folder: string): boolean => isPostgresUrl(folder) || existsSync(path.join(folder, FILE))
+export const hasLedger = (folder: string): boolean => isPostgresUrl(folder) || existsSync(ledgerFile(folder))
 
 /**
  * Opens the ledger in a folder, or makes one. Only its owner can read it. The URL of a PostgreSQL database gives the ledger there, which several people
@@ -187,7 +187,28 @@ export const hasLedger = (folder: string): boolean => isPostgresUrl(folder) || e
  */
 export function openLedger(folder: string | null, options: KeyOptions = {}): Store {
   if (folder === null) return unlockTrial(openStore(':memory:', migrations))
-  return openLedgerJournal(unlock(openTables(folder), folder, options), folder, options)
+  const store = openTables(folder)
+  const keyed = { ...options, keyFile: options.keyFile ?? orClose(store, () => findVaultKey(store, folder)) }
+  return openLedgerJournal(trackTransactions(unlock(store, folder, keyed), folder), folder, keyed)
+}
+
+/** Opens a ledger as a book: shared between processes, and encrypted, with the vault's key if it has none yet. It has no journal. */
+export function openSharedLedger(place: string, vaultKey: string): Store {
+  const store = openTables(place, { sharing: 'start' })
+  const keyFile = orClose(store, () => {
+    if (!readKeyRecord(store)) convert(store, place, vaultKey)
+    return findVaultKey(store, place, vaultKey)
+  })
+  return trackTransactions(unlock(store, place, { keyFile }), place)
+}
+
+function orClose<T>(store: Store, work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    store.close()
+    throw error
+  }
 }
 
 /** Encrypts a ledger's personal data, all or nothing. @returns how many rows had plain text, and where the key was first */
@@ -220,17 +241,19 @@ export function succeedLedger(lost: string, folder: string, at: string): string[
 /** Where the key was when the ledger was encrypted; null for a plain ledger. */
 export const ledgerKeyFile = (store: Store): string | null => readKeyRecord(store)?.keyFile ?? null
 
-function openTables(folder: string): Store {
+function openTables(folder: string, options: StoreOptions = { sharing: 'keep' }): Store {
   if (isPostgresUrl(folder)) return openPostgres(folder, 'nexus_payments', migrations)
-  const file = path.join(folder, FILE)
+  const file = ledgerFile(folder)
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
-    closeSync(openSync(file, 'a', 0o600)) // SQLite gives its journal the same mode
+    // Closing a file drops all locks that this process has on it.
+    if (existsSync(file)) accessSync(file, constants.W_OK)
+    else closeSync(openSync(file, 'a', 0o600)) // SQLite gives its journal the same mode
   } catch (cause) {
     throw inputError('ledger-unusable', `${file} cannot be written: ${(cause as Error).message}`, { file }, cause)
   }
   try {
-    return openStore(file, migrations)
+    return openStore(file, migrations, options)
   } catch (cause) {
     if (!(cause instanceof NexusError) || cause.code !== 'store-damaged') throw cause
     const advice = 'put back the newest copy, and do not start a new ledger: it would pay people again'

@@ -16,7 +16,7 @@ export const personalColumns: Record<string, readonly string[]> = {
   payment_answers: ['reason', 'receipt'],
   name_checks: ['name', 'destination', 'bank', 'found'],
   exclusions: ['person', 'name', 'reason'],
-  payees: ['entry'],
+  payees: ['entry', 'person', 'member', 'account', 'phone'],
   policies: ['person', 'nationalId'],
   applications: ['person', 'name', 'phone', 'nationalId', 'language', 'place', 'problem'],
   sales: ['receipt', 'refundReceipt'],

@@ -3,6 +3,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { makeFolder } from '@nexus/kit/durable'
 import { watchDisk } from './disk.ts'
 import { SQLITE_CORRUPT, storeProblem } from './sqlite-errors.ts'
+import { createClaims, hasWal, share } from './sqlite-shared.ts'
 
 export type Row = Record<string, null | number | bigint | string | Uint8Array>
 export type Value = null | number | bigint | string | Uint8Array
@@ -23,7 +24,15 @@ export interface Store {
  * migration, and fail before they read or change anything.
  */
 export const FENCE = 1_000_000
-export const fenceIn = (version: number): number => (version < 0 ? FENCE : 0)
+export const fenceIn = (version: number): number => (version < 0 ? Math.ceil(-version / FENCE) * FENCE : 0)
+
+export interface StoreOptions {
+  /**
+   * `start` lets other processes of this computer use the database too, and `keep` does if it is shared already. Their transactions run one after
+   * the other. It is opened often, so not checked for damage each time.
+   */
+  sharing?: 'start' | 'keep'
+}
 
 /**
  * Opens a database whose every commit is on the disk when it returns (synchronous=FULL) and which this process alone holds:
@@ -33,7 +42,7 @@ export const fenceIn = (version: number): number => (version < 0 ? FENCE : 0)
  * @throws NexusError `store-in-use` (retryable) when another process has it open, `store-damaged` when it is no whole database,
  * `store-unusable` when the file cannot be opened or written, `disk-full` (retryable)
  */
-export function openStore(file: string, migrations: readonly string[]): Store {
+export function openStore(file: string, migrations: readonly string[], { sharing }: StoreOptions = {}): Store {
   let depth = 0
   /** SQLite gives up a whole transaction on a full disk. What comes after it in the same transaction must fail too. */
   let lost: unknown
@@ -51,13 +60,16 @@ export function openStore(file: string, migrations: readonly string[]): Store {
     if (file !== ':memory:') makeFolder(path.dirname(file))
     return new DatabaseSync(file, { timeout: 2_000 })
   })
+  let isShared: boolean
   try {
-    saying(() => take(db))
+    isShared = sharing === 'start' || (sharing === 'keep' && saying(() => hasWal(db)))
+    saying(() => (isShared ? share(db) : take(db)))
   } catch (error) {
     db.close()
     throw error
   }
   const unwatch = file === ':memory:' ? () => {} : watchDisk(path.dirname(file))
+  const claims = createClaims(file)
   const statements = new Map<string, ReturnType<DatabaseSync['prepare']>>()
   const prepared = (sql: string) => {
     const known = statements.get(sql)
@@ -89,17 +101,20 @@ export function openStore(file: string, migrations: readonly string[]): Store {
         if (depth === 0) lost = undefined
       }
     },
-    claim: () => true, // this process is alone
+    claim: work => !isShared || saying(() => claims.claim(work)),
     close() {
       unwatch()
+      claims.release()
       db.close()
     },
   }
-  const version = store.get<{ user_version: number }>('PRAGMA user_version')?.user_version ?? 0
-  const done = version + fenceIn(version)
-  if (done < migrations.length)
+  const readVersion = () => store.get<{ user_version: number }>('PRAGMA user_version')?.user_version ?? 0
+  const pending = (version: number) => migrations.slice(version + fenceIn(version))
+  if (pending(readVersion()).length > 0)
     store.atomically(() => {
-      for (const sql of migrations.slice(done)) saying(() => db.exec(sql))
+      const version = readVersion() // another process may have been first
+      if (pending(version).length === 0) return
+      for (const sql of pending(version)) saying(() => db.exec(sql))
       saying(() => db.exec(`PRAGMA user_version = ${migrations.length - fenceIn(version)}`))
     })
   return store

@@ -3,14 +3,14 @@ import { scrub } from '@nexus/payments/encryption/convert'
 import { eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
 import { findExpired } from '@nexus/payments/register/expired'
 import { readCutOff } from '../pay/records.ts'
-import { count, folderOf, lines, MAX_BYTES, people, using, writePrivate } from '../pay/shared.ts'
+import { count, lines, MAX_BYTES, people, using, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { eraseOptions } from './fields.ts'
-import { openProgramme, openRegister, type VaultOptions, vaultOf } from './shared.ts'
+import { openProgramme, openRegister, programmePlace, type VaultOptions, vaultOf } from './shared.ts'
 
 const unknown = (person: string) =>
   inputError('no-such-person', 'the vault has nobody with this ID: use the ID of the spreadsheet', {
@@ -41,7 +41,7 @@ export function erasePerson(person: string, options: Input<typeof eraseOptions>)
   const vault = vaultOf(options)
   const dryRun = options.dryRun === true
   const { entries, inLists } = using(openProgramme(options), store =>
-    eraseFromRegister(store, vault, { person, isTrial: dryRun, scrub: () => scrub(store, folderOf(options)) }),
+    eraseFromRegister(store, vault, { person, isTrial: dryRun, scrub: () => scrub(store, programmePlace(options)) }),
   )
   if (entries === 0) throw unknown(person)
   emit(options.json === true, { entries, dryRun, ...(inLists > 0 && { inLists }) }, () =>
@@ -91,7 +91,7 @@ export async function eraseExpired(options: Input<typeof eraseOptions>): Promise
   const vault = await openRegister(options)
   const { expired, kept } = await findExpired(await openNetwork(options), vault, request)
   const { entries } = using(openProgramme(options), store =>
-    eraseEntries(store, vault, expired, { isTrial: dryRun, scrub: () => scrub(store, folderOf(options)) }),
+    eraseEntries(store, vault, expired, { isTrial: dryRun, scrub: () => scrub(store, programmePlace(options)) }),
   )
   const erased = new Set(expired.map(({ person }) => person)).size
   emit(options.json === true, { people: erased, entries, kept, dryRun }, () =>

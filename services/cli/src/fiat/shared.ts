@@ -2,11 +2,12 @@ import path from 'node:path'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { findLinkedBook, usualVault } from '@nexus/payments/book/place'
+import { openBook } from '@nexus/payments/book/set-up'
 import { type OpenVault, openVault, type Vault, type VaultEntry } from '@nexus/payments/fiat-bridge/vault'
 import { hasLedger, openLedger } from '@nexus/payments/ledger'
 import { isEncrypted } from '@nexus/payments/personal'
 import { knowsVault, syncRegister } from '@nexus/payments/register/sync'
-import { nexusHome } from '@nexus/runtime/home'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
 import { count, folderOf, openLedgerOf } from '../pay/shared.ts'
@@ -17,10 +18,10 @@ import type { vaultOptions } from './fields.ts'
 export type VaultOptions = Input<typeof vaultOptions>
 
 export const vaultFiles = ({ vault, vaultKey }: VaultOptions): { folder: string; keyFile: string } => {
-  const home = nexusHome()
+  const usual = usualVault()
   return {
-    folder: path.resolve(vault ?? path.join(home, 'payees')),
-    keyFile: path.resolve(vaultKey ?? path.join(home, 'payees.key')),
+    folder: path.resolve(vault ?? usual.folder),
+    keyFile: path.resolve(vaultKey ?? usual.keyFile),
   }
 }
 
@@ -44,14 +45,21 @@ export function tokenOf(network: Readable, named: string | undefined): Promise<A
   return assetAt(network, known ?? (parseAddress(`${named}`) as Address))
 }
 
-/** The programme's ledger, with its rules, rates and exclusions. A programme without one is reviewed against an empty one. */
-export const openProgramme = (options: { ledger?: string }): Store =>
-  options.ledger !== undefined || hasLedger(folderOf(options)) ? openLedgerOf(options) : openLedger(null)
+type ProgrammeOptions = VaultOptions & { ledger?: string }
 
-export async function withProgramme<T>(
-  options: { ledger?: string },
-  work: (store: Store) => T | Promise<T>,
-): Promise<T> {
+/** Where the programme's ledger is: the one named, the vault's book, or the usual one. */
+export const programmePlace = (options: ProgrammeOptions): string =>
+  (options.ledger === undefined && findLinkedBook(vaultFiles(options))) || folderOf(options)
+
+/** The programme's ledger, with its rules, rates and exclusions. A programme without one is reviewed against an empty one. */
+export function openProgramme(options: ProgrammeOptions): Store {
+  const vault = vaultFiles(options)
+  const book = programmePlace(options)
+  if (book === findLinkedBook(vault)) return openBook({ vault, book })
+  return options.ledger !== undefined || hasLedger(book) ? openLedgerOf(options) : openLedger(null)
+}
+
+export async function withProgramme<T>(options: ProgrammeOptions, work: (store: Store) => T | Promise<T>): Promise<T> {
   const store = openProgramme(options)
   try {
     return await work(store)
@@ -77,7 +85,7 @@ export async function withRegister<T>(
   vault: OpenVault,
   work: (store: Store | undefined) => Promise<T>,
 ): Promise<T> {
-  if (options.ledger !== undefined) return withProgramme(options, work)
+  if (options.ledger !== undefined || vault.isOnBook) return withProgramme(options, work)
   let store: Store | undefined
   try {
     if (hasLedger(folderOf(options))) store = openLedgerOf(options)
@@ -97,7 +105,7 @@ export async function withRegister<T>(
 /** Opens the vault, once it agrees with the ledger's register. */
 export async function openRegister(options: RegisterOptions): Promise<OpenVault> {
   const vault = vaultOf(options)
-  if (options.dryRun) return vault
+  if (options.dryRun || vault.isOnBook) return vault
   const restored = await withRegister(options, vault, async store => store && syncRegister(store, vault))
   if (restored)
     console.error(`warning: the vault was older than the ledger, and got ${count(restored, 'entry', 'entries')} back`)

@@ -4,6 +4,7 @@ import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { findLinkedBook, usualVault } from '@nexus/payments/book/place'
 import { hasLedger, openLedger, type Payment } from '@nexus/payments/ledger'
 import type { NameCounts } from '@nexus/payments/name-check'
 import type { Reason } from '@nexus/payments/reasons'
@@ -33,6 +34,9 @@ export type TrialOptions = Input<typeof trialOptions>
 export function folderOf({ ledger }: LedgerOptions): string {
   if (ledger !== undefined) return isPostgresUrl(ledger) ? ledger : path.resolve(ledger)
   const folder = path.resolve(nexusHome(), 'payments')
+  const book = findLinkedBook(usualVault())
+  // A ledger of lists from before a book in another place stays in use: it knows who was paid.
+  if (book !== undefined && (book === folder || !(hasLedger(folder) || process.env['DATABASE_URL']))) return book
   const url = process.env['DATABASE_URL']
   if (url === undefined || !isPostgresUrl(url)) return folder
   // An empty ledger would pay everybody again whom the other one knows.

@@ -3,13 +3,14 @@ import { offersMigration } from '../offers/tables.ts'
 import { payeeChangesMigration } from '../payees/tables.ts'
 import { policiesMigration } from '../policies/tables.ts'
 import { shillingsMigration } from '../shillings/tables.ts'
+import { sharedBookMigration } from './tables.ts'
 
 /**
  * Migrations since a ledger and a bridge's database have the same tables. Both apply them, in order: append yours, and never edit one that was released.
  * Keep each in a file that does not import the ledger, which imports this one.
  */
 export const bookMigrations: readonly string[] = [
-  // one a line
+  sharedBookMigration,
   calendarMigration,
   offersMigration,
   shillingsMigration,

@@ -1,5 +1,6 @@
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import { FENCE, type Row, type Store, type Value } from '@nexus/runtime/sqlite'
+import { truncateWal } from '@nexus/runtime/sqlite-shared'
 import { personalColumns } from '../personal-columns.ts'
 import type { Cipher } from './cipher.ts'
 import { findCipher, readKeyRecord, takeKey } from './key.ts'
@@ -63,6 +64,7 @@ export function scrub(store: Store, place: string): void {
   else {
     store.get('PRAGMA journal_size_limit = 0') // or the journal keeps the old pages until the store is closed
     store.run('VACUUM')
+    truncateWal(store)
   }
 }
 

@@ -86,3 +86,17 @@ export function takeKey(place: string, chosen: string | undefined): { cipher: Ci
   const cipher = createCipher(key, salt)
   return { cipher, record: { salt, proof: cipher.proof, keyFile, isScrubbed: 0 } }
 }
+
+/** A book that began with its vault has the vault's key. @returns its file, or that of a ledger's key beside it, if it opens this ledger */
+export function findVaultKey(store: Store, place: string, vaultKey?: string): string | undefined {
+  const record = readKeyRecord(store)
+  if (!record || (vaultKey === undefined && !store.get('SELECT proof FROM book_vault'))) return undefined
+  const homes = isPostgresUrl(place) ? [nexusHome()] : [path.dirname(path.resolve(place)), nexusHome()]
+  const candidates = vaultKey
+    ? [vaultKey, path.join(path.dirname(vaultKey), 'ledger.key')]
+    : homes.map(home => path.resolve(home, 'payees.key'))
+  return candidates.find(file => {
+    const key = existsSync(file) && readKeyFile(file)
+    return key && createCipher(key, record.salt).proof === record.proof
+  })
+}

@@ -24,6 +24,8 @@ const databaseUrl = z.string().refine(isPostgresUrl, 'a URL such as postgresql:/
 export const bridgeSchema = payingServiceSchema.extend({
   chain,
   databaseUrl,
+  /** The programme's book: a folder, or the URL of a PostgreSQL database. A bridge that sells has one by default: see `findBook`. */
+  book: z.string().min(1).optional(),
   /** A folder or the settings of a bucket, which a restore of the database leaves alone. Default: beside the vault's key. */
   journal: z.string().min(1).optional(),
   payments,
@@ -74,6 +76,7 @@ export function readBridgeConfig(file: string): BridgeConfig {
     ...config,
     payments: paymentsAt(at, payments),
     vault: { folder: at(vault.folder), keyFile: at(vault.keyFile) },
+    ...(config.book !== undefined && !isPostgresUrl(config.book) && { book: at(config.book) }),
     ...(config.journal !== undefined && { journal: at(config.journal) }),
     ...(premiums && { premiums: resolvePremiums(premiums, at) }),
     ...(notices?.mail?.passwordFile

@@ -1,15 +1,12 @@
-import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import path from 'node:path'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
-import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/canonical'
-import { syncNames } from '@nexus/kit/durable'
+import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { readVoucherAccount } from '../cash/account.ts'
-import { createKeyFile, readKeyFile } from '../key-file.ts'
+import { openLinkedVault } from '../book/open.ts'
+import { findLinkedBook } from '../book/place.ts'
+import { createKeyFile } from '../key-file.ts'
 import type { NameCheck } from '../name-check.ts'
 import type { Answered } from '../sanctions/decision.ts'
 import type { Check } from '../screening.ts'
+import { openVaultFiles } from './vault-files.ts'
 
 /** The data that a provider needs to pay somebody. */
 export interface Payee {
@@ -66,8 +63,10 @@ export interface Sanctions {
   decisions: Answered[]
 }
 
-/** People's names and numbers, encrypted, one file for each payee. A file is named by the hash that orders on chain contain. */
+/** People's names and numbers, encrypted. A payee is named by the hash that orders on chain contain. */
 export interface Vault {
+  /** Its people are rows of a book, and not files. */
+  isOnBook?: boolean
   /** Keeps a payee. The same data of the same person again give the same hash. */
   add(entry: Omit<VaultEntry, 'salt'>): Promise<Hex>
   get(payee: Hex): VaultEntry | null
@@ -87,7 +86,7 @@ export interface Vault {
 
 export type KeptEntry = VaultEntry & { payee: Hex }
 
-/** A vault that also finds people by their ID. It does not see those whom another process adds later. */
+/** A vault that also finds people by their ID. One of files does not see those whom another process adds later. */
 export interface OpenVault extends Vault {
   folder: string
   keyFile: string
@@ -102,31 +101,24 @@ export interface OpenVault extends Vault {
   copy(entry: VaultEntry): Promise<void>
 }
 
-const NONCE_BYTES = 12
-const TAG_BYTES = 16
-/** These can change without changing the hash of a payee. */
-const DETAILS = [
-  'phone',
-  'language',
-  'birthDate',
-  'nationality',
-  'listedName',
-  'saleRate',
-  'soldAt',
-  'isConfirmed',
-  'nationalId',
-  'place',
-  'isHeir',
-] as const
+/** A vault that finds people by index. */
+export interface IndexedVault extends OpenVault {
+  /** As `add`. On the book, it joins the caller's transaction. */
+  addSync(entry: Omit<VaultEntry, 'salt'>): Hex
+  /** The entries, also earlier ones, that are paid or texted at this number. */
+  entriesAt(to: string): KeptEntry[]
+  /** The people who are paid at this number now. */
+  peopleAt(phone: string): string[]
+  /** The people of any cooperative who have this member's ID. */
+  peopleWithId(id: string): string[]
+  /** An ID as the vault has it, if a spreadsheet has only respelled it. Her account follows from that spelling. */
+  spelling(person: string): string
+  personWithKey(recipientKey: Hex): string | undefined
+  /** Makes a vault of files notice what other processes have changed. */
+  refresh(): void
+}
 
-/** The hash in an order: it says nothing without the salt, which only the vault has. */
-export const commitmentOf = ({ salt, name, to, bank, town, country }: Payee & { salt: Hex }): Hex =>
-  sha256Hex(fromHex(salt), canonicalBytes([name, to, bank, town, country]))
-
-/** A voucher's account names nobody, and the committee must find its order. So it has no salt. */
-const NO_SALT: Hex = `0x${'00'.repeat(32)}`
-export const voucherPayee = (to: string): Hex =>
-  commitmentOf({ salt: NO_SALT, name: '', to, bank: '', town: '', country: '' })
+export { commitmentOf, voucherPayee } from './vault-entry.ts'
 
 /** Makes the key of a new vault. @throws NexusError `file-exists` */
 export function createVaultKey(keyFile: string): void {
@@ -137,114 +129,8 @@ export function createVaultKey(keyFile: string): void {
   }
 }
 
-/** @throws NexusError `bad-vault-key`, `secret-readable`, `vault-damaged` */
-export function openVault(folder: string, keyFile: string): OpenVault {
-  const key = readKey(keyFile)
-  const fileOf = (payee: Hex) => path.join(folder, payee.slice(2))
-
-  const seal = (payee: Hex, entry: VaultEntry): Uint8Array => {
-    const nonce = randomBytes(NONCE_BYTES)
-    const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(fromHex(payee))
-    return Buffer.concat([nonce, cipher.update(canonicalBytes(entry)), cipher.final(), cipher.getAuthTag()])
-  }
-  const unseal = (payee: Hex): VaultEntry => {
-    const bytes = readFileSync(fileOf(payee))
-    try {
-      const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, NONCE_BYTES)).setAAD(fromHex(payee))
-      decipher.setAuthTag(bytes.subarray(-TAG_BYTES))
-      const text = Buffer.concat([decipher.update(bytes.subarray(NONCE_BYTES, -TAG_BYTES)), decipher.final()])
-      return JSON.parse(text.toString('utf8')) as VaultEntry // written by `seal`
-    } catch {
-      const advice = `it was made with another key than ${keyFile}, or it is damaged`
-      throw inputError('vault-damaged', `${fileOf(payee)} cannot be read: ${advice}`, { payee, keyFile })
-    }
-  }
-  const payees = (): Hex[] =>
-    (existsSync(folder) ? readdirSync(folder) : [])
-      .filter(name => /^[0-9a-f]{64}$/.test(name))
-      .map((name): Hex => `0x${name}`)
-  const inOrder = (some: readonly Hex[]) =>
-    some
-      .map(payee => ({ payee, ...unseal(payee) }))
-      .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : a.payee < b.payee ? -1 : 1))
-  const all = () => inOrder(payees())
-  /** The payees of each person. Their entries stay on the disk: those of a long list would not fit into memory. */
-  let known: Map<string, Hex[]> | undefined
-  const index = () => (known ??= Map.groupBy(payees(), payee => unseal(payee).person))
-  const contentOf = ({ name, to, bank, town, country }: Payee) => JSON.stringify([name, to, bank, town, country])
-  const tombstone = (payee: Hex) => `${fileOf(payee)}.erased`
-  function remove(payee: Hex): void {
-    writeFileSync(tombstone(payee), '', { mode: 0o600 })
-    syncNames(folder)
-    rmSync(fileOf(payee), { force: true })
-  }
-
-  return {
-    folder,
-    payees,
-    remove(payee) {
-      known = undefined
-      remove(payee)
-    },
-    wasErased: payee => existsSync(tombstone(payee)),
-    keyFile,
-    all,
-    size: () => payees().length,
-    people: () => [...index().keys()],
-    entries: person => inOrder(index().get(person) ?? []),
-    copy(entry) {
-      const payee = commitmentOf(entry)
-      known = undefined
-      return writeFileDurably(fileOf(payee), seal(payee, entry), 0o600)
-    },
-    async add(entry) {
-      const byPerson = index()
-      const own = inOrder(byPerson.get(entry.person) ?? [])
-      const found = own.findLast(one => contentOf(one) === contentOf(entry))
-      const nameCheck = found?.nameCheck && { nameCheck: found.nameCheck }
-      const sanctions = found?.sanctions && { sanctions: found.sanctions }
-      const salt = found?.salt ?? (readVoucherAccount(entry.to) ? NO_SALT : toHex(randomBytes(32)))
-      const whole = { ...entry, ...nameCheck, ...sanctions, salt }
-      const last = own.at(-1)
-      if (last?.saleRate) whole.saleRate ??= last.saleRate
-      if (last?.soldAt) whole.soldAt ??= last.soldAt
-      if (last?.isExcluded) whole.isExcluded = true
-      if (found?.listedName) whole.listedName ??= found.listedName
-      if (found?.isConfirmed) whole.isConfirmed = true
-      const payee = commitmentOf(whole)
-      // An account that counts again, after another one, becomes the newest.
-      const isSame = DETAILS.every(detail => found?.[detail] === whole[detail])
-      if (found && isSame && found === last) return payee
-      if (salt === NO_SALT) rmSync(tombstone(payee), { force: true })
-      await writeFileDurably(fileOf(payee), seal(payee, whole), 0o600)
-      if (!found) byPerson.set(entry.person, own.map(one => one.payee).concat(payee))
-      return payee
-    },
-    get: payee => (existsSync(fileOf(payee)) ? unseal(payee) : null),
-    keepName: (payee, nameCheck) =>
-      writeFileDurably(fileOf(payee), seal(payee, { ...unseal(payee), nameCheck }), 0o600),
-    keepSanctions(payee, { checks = [], decisions = [] }) {
-      const entry = unseal(payee)
-      const sanctions = {
-        checks: [...(entry.sanctions?.checks ?? []), ...checks],
-        decisions: [...(entry.sanctions?.decisions ?? []), ...decisions],
-      }
-      return writeFileDurably(fileOf(payee), seal(payee, { ...entry, sanctions }), 0o600)
-    },
-    erase(person) {
-      const found = all().filter(one => one.person === person)
-      for (const { payee } of found) remove(payee)
-      known = undefined
-      return found.length
-    },
-    recipientKey: person => toHex(createHmac('sha256', key).update(`recipient ${person}`).digest()),
-  }
-}
-
-function readKey(keyFile: string): Buffer {
-  if (!existsSync(keyFile))
-    throw inputError('bad-vault-key', `there is no key in ${keyFile}: \`nexus fiat import\` makes one`, { keyFile })
-  const key = readKeyFile(keyFile)
-  if (key) return key
-  throw inputError('bad-vault-key', `${keyFile} is not the key of a vault: expected 64 hex digits`, { keyFile })
+/** The people of the book to which the folder links, or else of its files. @throws NexusError `bad-vault-key`, `secret-readable`, `vault-damaged`, `no-ledger` */
+export function openVault(folder: string, keyFile: string): IndexedVault {
+  const place = findLinkedBook({ folder, keyFile })
+  return place === undefined ? openVaultFiles(folder, keyFile) : openLinkedVault(place, { folder, keyFile })
 }

@@ -8,6 +8,7 @@ import { currencyCode, recipientIdOf } from '../fiat-bridge/order.ts'
 import type { Vault } from '../fiat-bridge/vault.ts'
 import { personal } from '../personal.ts'
 import { takeInChecks } from '../register/checks.ts'
+import { holdsVault } from '../register/entries.ts'
 import type { Template } from '../template.ts'
 import { findBatch, listOrders, listPending, parseOrder } from './batches.ts'
 import { type ChainOrder, readOrders } from './chain.ts'
@@ -37,7 +38,7 @@ const STATES = {
  */
 export async function followOrders(deps: PayoutDeps, at: string, template?: Template): Promise<void> {
   deps.store.atomically(await readChanges(deps, at, template))
-  takeInChecks(deps.store, deps.vault.all())
+  if (!holdsVault(deps.store, deps.vault)) takeInChecks(deps.store, deps.vault.all())
 }
 
 /** Reads the chain for `followOrders`. @returns the function that changes the ledger, to call in a transaction */

@@ -1,16 +1,20 @@
 /**
- * The ledger judges every sanctions hit and name, of lists and of payouts on chain. A vault's entry carries a copy, because a bridge has no ledger.
+ * The ledger judges every sanctions hit and name, of lists and of payouts on chain. An entry in a file carries a copy, for a bridge without a book.
  * Each copy is made only if it is missing, so all of this can be repeated, and stopped at any moment.
  */
+
 import type { Store } from '@nexus/runtime/sqlite'
 import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import { withSanctions } from '../fiat-bridge/vault-entry.ts'
 import { keepName, nameBook } from '../ledger.ts'
 import type { NameCheck } from '../name-check.ts'
 import { isEncrypted, personal } from '../personal.ts'
+import { personKey } from '../same-person.ts'
 import type { Answered } from '../sanctions/decision.ts'
 import { hitFinder } from '../sanctions/earlier-hits.ts'
-import { decisionBook, keepAnswer, keepCheck, type Screenable } from '../sanctions/records.ts'
-import { knownName } from './identity.ts'
+import { decisionBook, keepAnswer, keepCheck, listDecisions, type Screenable } from '../sanctions/records.ts'
+import { holdsVault } from './entries.ts'
+import { isOtherName, knownName } from './identity.ts'
 
 /** The purpose of records that belong to a person, and to no payout. */
 export const REGISTER = ''
@@ -42,25 +46,59 @@ const unnamedMatch = (id: string) => ({ id, name: 'see `nexus fiat screen`', lis
 
 /** Gives the ledger the hits and decisions that only these entries have. Call it in a transaction. */
 export function takeInHits(store: Store, entries: readonly KeptEntry[]): void {
-  const findDecisions = decisionBook(store)
   for (const entry of entries) {
     if (!entry.sanctions) continue
     const payee = toScreenable(entry)
     const last = entry.sanctions.checks.findLast(({ result }) => result !== 'unknown')
     if (last?.matches.length && !store.get('SELECT at FROM screenings WHERE payment = ? AND at = ?', payee.id, last.at))
       keepCheck(store, payee, REGISTER, { ...last, matches: last.matches.map(unnamedMatch), problem: '' })
-    for (const said of missingAnswers(entry.sanctions.decisions, findDecisions(payee)))
+    for (const said of missingAnswers(entry.sanctions.decisions, listDecisions(store, payee)))
       keepAnswer(store, payee, REGISTER, said)
+  }
+}
+
+const readName = (
+  store: Store,
+  { name, destination, bank }: Record<'name' | 'destination' | 'bank', string>,
+): NameCheck | undefined =>
+  store.get<NameCheck>(
+    'SELECT result, found AS name FROM name_checks WHERE name = ? AND destination = ? AND bank = ?',
+    ...[name, destination, bank].map(value => personal(store, value)),
+  )
+
+/** Whether the register leaves her out of all payouts. */
+export const isLeftOut = (store: Store, entry: KeptEntry): boolean =>
+  store
+    .all<{ name: string }>(
+      "SELECT name FROM exclusions WHERE person = ? AND purpose = '' AND endedAt IS NULL",
+      personal(store, personKey(entry.person)),
+    )
+    .some(({ name }) => !isOtherName(name, knownName(entry)))
+
+/** @returns a function that adds to an entry of the book what the book says of her now: her exclusion, decisions about hits, and the bank's answer */
+export function checksReader(store: Store): (entry: KeptEntry) => KeptEntry {
+  const has = store.get(
+    `SELECT (SELECT 1 FROM exclusions LIMIT 1) AS exclusions, (SELECT 1 FROM screening_decisions LIMIT 1) AS decisions,
+       (SELECT 1 FROM name_checks LIMIT 1) AS names`,
+  )
+  return kept => {
+    const decisions = has?.['decisions']
+      ? missingAnswers(listDecisions(store, toScreenable(kept)), kept.sanctions?.decisions)
+      : []
+    const entry = { ...kept, ...(decisions.length > 0 && withSanctions(kept, { decisions })) }
+    const name = has?.['names'] && readName(store, { ...kept, destination: kept.to })
+    if (name && outweighs(name, kept.nameCheck)) entry.nameCheck = { ...name }
+    if (has?.['exclusions'] && isLeftOut(store, kept)) entry.isExcluded = true
+    return entry
   }
 }
 
 function takeInNames(store: Store, entries: readonly KeptEntry[]): void {
   if (!entries.some(({ nameCheck }) => nameCheck)) return
-  const findName = nameBook(store)
   const isPrivate = isEncrypted(store)
   for (const { name, to: destination, bank, nameCheck } of entries) {
     const account = { name, destination, bank }
-    if (!nameCheck || !outweighs(nameCheck, findName(account))) continue
+    if (!nameCheck || !outweighs(nameCheck, readName(store, account))) continue
     // A ledger in plain text gets no further accounts for this.
     if (isPrivate || store.get('SELECT id FROM payments WHERE destination = ?', personal(store, destination)))
       keepName(store, account, nameCheck)
@@ -68,6 +106,7 @@ function takeInNames(store: Store, entries: readonly KeptEntry[]): void {
 }
 
 export function takeInChecks(store: Store, entries: readonly KeptEntry[]): void {
+  if (!entries.some(({ sanctions, nameCheck }) => sanctions || nameCheck)) return
   store.atomically(() => {
     takeInHits(store, entries)
     takeInNames(store, entries)
@@ -76,6 +115,7 @@ export function takeInChecks(store: Store, entries: readonly KeptEntry[]): void 
 
 /** Makes the ledger and the vault agree about hits, decisions and names. */
 export async function shareChecks(store: Store, vault: Vault): Promise<void> {
+  if (holdsVault(store, vault)) return
   const entries = vault.all()
   takeInChecks(store, entries)
   const findDecisions = decisionBook(store)

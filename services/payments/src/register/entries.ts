@@ -1,10 +1,12 @@
 /** Reads the register's people with an account on chain. It needs no vault. */
+
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { readVoucherAccount } from '../cash/account.ts'
-import type { KeptEntry } from '../fiat-bridge/vault.ts'
+import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import { personal } from '../personal.ts'
 import { personKey } from '../same-person.ts'
-import { type Identity, knownName } from './identity.ts'
+import { type Identity, knownName, memberId } from './identity.ts'
 
 const PAGE = 2_000
 
@@ -34,6 +36,46 @@ export function readNewest(store: Store): Map<string, Identity & { at: string }>
   return newest
 }
 
+/** SQL: the book's own people. Other rows are copies of a vault of files. */
+export const IN_BOOK = "vault = 'book' AND digest <> ''"
+
+/** A person's entries in the book, oldest first, to show them. Whatever pays asks the vault, which authenticates them. */
+export const readEntries = (store: Store, person: string): KeptEntry[] =>
+  store
+    .all<{ payee: Hex; entry: string }>(
+      `SELECT payee, entry FROM payees WHERE person = ? AND ${IN_BOOK} ORDER BY at, payee`,
+      personal(store, person),
+    )
+    .map(({ payee, entry }) => ({ ...JSON.parse(entry), payee }))
+
+type Keyed = Pick<Vault, 'recipientKey'>
+
+/** Whether this store is the book that has the vault's people, so that there is nothing to copy between them. */
+export const holdsVault = (store: Store, vault: Vault): boolean =>
+  vault.isOnBook === true && store.get('SELECT proof FROM book_vault WHERE proof = ?', vaultProof(vault)) !== undefined
+
+export const vaultProof = (vault: Keyed): string => vault.recipientKey('\0book')
+export const entryDigest = (vault: Keyed, text: string): string => vault.recipientKey(`\0entry ${text}`).slice(2, 34)
+
+/** The one place where the book gets an entry. Call it in a transaction. */
+export function writeEntry(store: Store, vault: Keyed, { payee, ...entry }: KeptEntry): void {
+  const { person, to, phone = '', at } = entry
+  const text = JSON.stringify(entry)
+  store.run(
+    `INSERT INTO payees (payee, vault, at, digest, personKey, entry, person, member, account, phone) VALUES (?, 'book', ?, ?, ?, ?, ?, ?, ?, ?)
+     ON CONFLICT (payee, vault) DO UPDATE SET at = excluded.at, digest = excluded.digest, personKey = excluded.personKey, entry = excluded.entry,
+       person = excluded.person, member = excluded.member, account = excluded.account, phone = excluded.phone`,
+    payee,
+    at,
+    entryDigest(vault, text),
+    vault.recipientKey(person),
+    ...[text, person, memberId(person), to, phone].map(value => personal(store, value)),
+  )
+}
+
 export function eraseEntry(store: Store, payee: Hex): void {
-  store.run("UPDATE payees SET entry = '', digest = '' WHERE payee = ?", payee)
+  store.run(
+    "UPDATE payees SET entry = '', digest = '', person = '', personKey = '', member = '', account = '', phone = '' WHERE payee = ?",
+    payee,
+  )
 }

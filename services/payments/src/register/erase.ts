@@ -63,6 +63,6 @@ export const eraseFromRegister = (
   eraseEntries(
     store,
     vault,
-    vault.all().filter(({ person }) => person === erasure.person),
+    vault.isOnBook ? vault.entries(erasure.person) : vault.all().filter(({ person }) => person === erasure.person),
     erasure,
   )

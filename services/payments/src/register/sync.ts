@@ -1,25 +1,28 @@
 /**
- * The ledger has the register. A bridge may not open the ledger, so it reads its payees from a vault, and leaves its buyers there.
+ * Without a book, the ledger has the register, and the provider's bridge reads its payees from a vault of files. On a book, none of this runs.
  * Both have each entry under its hash: the newer one counts, and an erasure outranks what is older. So the first run migrates a stored vault, a
  * restore of either side loses nobody, and a run can be stopped at any moment.
  */
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import type { OpenVault } from '../fiat-bridge/vault.ts'
+import { FENCE_FILE } from '../fiat-bridge/vault-files.ts'
 import { isEncrypted, personal } from '../personal.ts'
 import { takeInChecks } from './checks.ts'
-import { eraseEntry } from './entries.ts'
+import { entryDigest, eraseEntry, holdsVault } from './entries.ts'
 import { exclusionFinder } from './exclusions.ts'
 import { knownName } from './identity.ts'
 
 const PAGE = 500
 
 /** Two folders can share a key, and still have other people under the same IDs. */
-const vaultId = (vault: OpenVault): string => vault.recipientKey(`\0vault ${path.resolve(vault.folder)}`).slice(2, 18)
+export const vaultId = (vault: OpenVault): string =>
+  vault.recipientKey(`\0vault ${path.resolve(vault.folder)}`).slice(2, 18)
 
 export const knowsVault = (store: Store, vault: OpenVault): boolean =>
-  store.get('SELECT at FROM payees WHERE vault = ? LIMIT 1', vaultId(vault)) !== undefined
+  holdsVault(store, vault) || store.get('SELECT at FROM payees WHERE vault = ? LIMIT 1', vaultId(vault)) !== undefined
 
 /** `digest` is empty once it is erased. */
 type Kept = { payee: Hex; at: string; digest: string }
@@ -27,6 +30,7 @@ type Kept = { payee: Hex; at: string; digest: string }
 /** Brings the register up to date with some entries. @returns those that the vault lacks, or has in an older form */
 function takeIn(store: Store, vault: OpenVault, payees: readonly Hex[]): Hex[] {
   const id = vaultId(vault)
+  if (existsSync(path.join(vault.folder, FENCE_FILE))) return [] // it has begun to move into the book
   const marks = payees.map(() => '?').join(', ')
   const rows = store.all<Kept>(
     `SELECT payee, at, digest FROM payees WHERE vault = ? AND payee IN (${marks})`,
@@ -48,7 +52,7 @@ function takeIn(store: Store, vault: OpenVault, payees: readonly Hex[]): Hex[] {
       return []
     }
     const text = JSON.stringify(entry)
-    const digest = vault.recipientKey(`\0entry ${text}`).slice(2, 34)
+    const digest = entryDigest(vault, text)
     if (digest === kept?.digest) return []
     store.run(
       `INSERT INTO payees (payee, vault, at, digest, entry) VALUES (?, ?, ?, ?, ?)
@@ -67,7 +71,7 @@ function takeIn(store: Store, vault: OpenVault, payees: readonly Hex[]): Hex[] {
 
 /** A ledger in plain text gets nobody, because the vault promises encryption. @returns how many entries the vault got back */
 export async function syncRegister(store: Store, vault: OpenVault): Promise<number> {
-  if (!isEncrypted(store)) return 0
+  if (!isEncrypted(store) || vault.isOnBook) return 0
   const id = vaultId(vault)
   const registered = store.all<Kept>("SELECT payee FROM payees WHERE vault = ? AND digest <> ''", id)
   const payees = [...new Set([...vault.payees(), ...registered.map(({ payee }) => payee)])]
@@ -84,6 +88,7 @@ export async function syncRegister(store: Store, vault: OpenVault): Promise<numb
 
 /** Tells the seller whom the register leaves out of all payouts. */
 export async function shareExclusions(store: Store, vault: OpenVault): Promise<void> {
+  if (holdsVault(store, vault)) return
   const findExclusion = exclusionFinder(store, '')
   for (const payee of vault.payees()) {
     const entry = vault.get(payee)

@@ -99,6 +99,11 @@ const toAnswered = ({ decision, decidedBy, reason, at, matches }: DecisionRow): 
   matches: JSON.parse(matches),
 })
 
+export const listDecisions = (store: Store, payee: Screenable): Answered[] =>
+  store
+    .all<DecisionRow>('SELECT * FROM screening_decisions WHERE subject = ? ORDER BY rowid', subjectKey(store, payee))
+    .map(toAnswered)
+
 /** Reads all decisions at once. @returns a function that finds those about a payee */
 export function decisionBook(store: Store): (payee: Screenable) => Answered[] {
   const rows = store.all<DecisionRow>('SELECT * FROM screening_decisions ORDER BY rowid')

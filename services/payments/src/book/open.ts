@@ -1,0 +1,53 @@
+import { inputError } from '@nexus/kit/errors'
+import { placeText } from '@nexus/runtime/postgres'
+import type { Store } from '@nexus/runtime/sqlite'
+import { scrub } from '../encryption/convert.ts'
+import type { IndexedVault } from '../fiat-bridge/vault.ts'
+import { hasLedger, openSharedLedger } from '../ledger.ts'
+import { bookVault, createBookVault } from './people.ts'
+import { linkFile, type VaultFiles } from './place.ts'
+import { transactionFinder } from './transactions.ts'
+
+/** Opens a book that has been set up: an empty one would know nobody. @throws NexusError `no-ledger`, `vault-damaged` */
+export function openLinkedBook(place: string, files: VaultFiles): Store {
+  const store = hasLedger(place) ? openSharedLedger(place, files.keyFile) : undefined
+  try {
+    if (!store?.get('SELECT proof FROM book_vault'))
+      throw inputError(
+        'no-ledger',
+        `${linkFile(files.folder)} says that the people are in a book, and ${placeText(place)} has none. Put its newest copy there. If it has moved, name it in "book" of the bridge, and start the bridge. See docs/how-to/backup.md`,
+        { folder: placeText(place) },
+      )
+    bookVault(store, files)
+    return store
+  } catch (error) {
+    store?.close()
+    throw error
+  }
+}
+
+/** A vault has no `close`, so its connection ends when it has been idle so long. */
+const IDLE_MS = 100
+const connections = new Map<string, { store: Store; idle: NodeJS.Timeout }>()
+
+export function openLinkedVault(place: string, files: VaultFiles): IndexedVault {
+  const name = JSON.stringify([place, files.keyFile])
+  const findTransaction = hasLedger(place) ? transactionFinder(place) : () => undefined
+  function connect(): Store {
+    const known = connections.get(name)
+    known?.idle.refresh()
+    const open = findTransaction() ?? known?.store
+    if (open) return open
+    const store = openLinkedBook(place, files)
+    const idle = setTimeout(() => {
+      connections.delete(name)
+      store.close()
+    }, IDLE_MS)
+    connections.set(name, { store, idle })
+    return store
+  }
+  connect()
+  return createBookVault(connect, files, () => {
+    if (!findTransaction()) scrub(connect(), place)
+  })
+}

@@ -1,0 +1,82 @@
+/** The rules of a vault's entries, in the book or in files. */
+import { createHmac, randomBytes } from 'node:crypto'
+import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/canonical'
+import { readVoucherAccount } from '../cash/account.ts'
+import { readVaultKey } from '../key-file.ts'
+import { personKey } from '../same-person.ts'
+import type { IndexedVault, KeptEntry, Payee, Sanctions, VaultEntry } from './vault.ts'
+
+/** These can change without changing the hash of a payee. */
+const DETAILS = [
+  'phone',
+  'language',
+  'birthDate',
+  'nationality',
+  'listedName',
+  'saleRate',
+  'soldAt',
+  'isConfirmed',
+  'nationalId',
+  'place',
+  'isHeir',
+] as const
+
+/** The hash in an order: it says nothing without the salt, which only the vault has. */
+export const commitmentOf = ({ salt, name, to, bank, town, country }: Payee & { salt: Hex }): Hex =>
+  sha256Hex(fromHex(salt), canonicalBytes([name, to, bank, town, country]))
+
+/** A voucher's account names nobody, and the committee must find its order. So it has no salt. */
+const NO_SALT: Hex = `0x${'00'.repeat(32)}`
+export const voucherPayee = (to: string): Hex =>
+  commitmentOf({ salt: NO_SALT, name: '', to, bank: '', town: '', country: '' })
+
+export function recipientKeys(keyFile: string): (person: string) => Hex {
+  const key = readVaultKey(keyFile)
+  return person => toHex(createHmac('sha256', key).update(`recipient ${person}`).digest())
+}
+
+export const byAge = (a: KeptEntry, b: KeptEntry): number =>
+  a.at < b.at ? -1 : a.at > b.at ? 1 : a.payee < b.payee ? -1 : 1
+
+const contentOf = ({ name, to, bank, town, country }: Payee) => JSON.stringify([name, to, bank, town, country])
+
+/** What adding an entry means. `changed` is what must be written, if anything. @param own the person's entries, oldest first */
+export function nextEntry(
+  own: readonly KeptEntry[],
+  entry: Omit<VaultEntry, 'salt'>,
+): { payee: Hex; changed?: VaultEntry } {
+  const found = own.findLast(one => contentOf(one) === contentOf(entry))
+  const nameCheck = found?.nameCheck && { nameCheck: found.nameCheck }
+  const sanctions = found?.sanctions && { sanctions: found.sanctions }
+  const salt = found?.salt ?? (readVoucherAccount(entry.to) ? NO_SALT : toHex(randomBytes(32)))
+  const whole = { ...entry, ...nameCheck, ...sanctions, salt }
+  const last = own.at(-1)
+  if (last?.saleRate) whole.saleRate ??= last.saleRate
+  if (last?.soldAt) whole.soldAt ??= last.soldAt
+  if (last?.isExcluded) whole.isExcluded = true
+  const insured = entry.isHeir ? undefined : own.findLast(({ isHeir }) => !isHeir)
+  if (insured?.nationalId) whole.nationalId ??= insured.nationalId
+  if (insured?.place) whole.place ??= insured.place
+  if (found?.listedName) whole.listedName ??= found.listedName
+  if (found?.isConfirmed) whole.isConfirmed = true
+  const payee = commitmentOf(whole)
+  // An account that counts again, after another one, becomes the newest.
+  const isSame = DETAILS.every(detail => found?.[detail] === whole[detail])
+  return found && isSame && found === last ? { payee } : { payee, changed: whole }
+}
+
+export const withSanctions = (entry: VaultEntry, { checks = [], decisions = [] }: Partial<Sanctions>): VaultEntry => ({
+  ...entry,
+  sanctions: {
+    checks: [...(entry.sanctions?.checks ?? []), ...checks],
+    decisions: [...(entry.sanctions?.decisions ?? []), ...decisions],
+  },
+})
+
+export const paidAt = (vault: Pick<IndexedVault, 'entries' | 'entriesAt'>, phone: string): string[] =>
+  [...new Set(vault.entriesAt(phone).map(({ person }) => person))].filter(
+    person => vault.entries(person).at(-1)?.to === phone,
+  )
+
+export const findSpelling = (known: readonly string[], person: string): string =>
+  known.includes(person) ? person : (known.findLast(other => personKey(other) === personKey(person)) ?? person)
