@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
@@ -6,7 +7,7 @@ import { currencyDecimals, moneyText } from '@nexus/payments/currency'
 import { planApproval } from '@nexus/payments/fiat-bridge/approve-orders'
 import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
-import { type OrderFile, readOrderFile } from '@nexus/payments/fiat-bridge/order-file'
+import { nextPartName, type OrderFile, readOrderFile } from '@nexus/payments/fiat-bridge/order-file'
 import { findingText } from '@nexus/payments/finding'
 import { countNames } from '@nexus/payments/name-check'
 import { journalOrders } from '@nexus/payments/payouts/journal'
@@ -101,6 +102,7 @@ export const approve = transaction({
         findings,
       })
     const cautions = reviewWarnings(review)
+    if (existsSync(nextPartName(name))) cautions.push(`More orders follow: approve ${nextPartName(name)} too`)
     const list = listOf(open, vault.all())
     if (people) await writePrivate(people, tableOf(list))
     const warnings = list.filter(({ change }) => change !== '').length
@@ -112,7 +114,7 @@ export const approve = transaction({
       before: () => withProgramme(input, store => journalOrders(store, open)),
       effects: { orders: open.length, assets: sum('assets'), amount: sum('amount'), names, exchange, cautions },
       text: rows('Approve payment orders', [
-        ['people', `${open.length}`],
+        ['people', `${new Set(open.map(({ recipient }) => recipient.id)).size}`],
         ['they get', moneyText(sum('amount'), currencyCode(first.order.currency))],
         ['for', amountText(sum('assets'), asset)],
         ...(names.unchecked < open.length ? [['names at the bank', namesText(names)] as const] : []),

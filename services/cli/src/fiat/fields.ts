@@ -44,8 +44,17 @@ export const orderOptions = {
   ),
   provider: required('address', 'Account of the provider that pays'),
   template: templateField,
-  rate: required('number', 'Agreed rate: how much of the currency one token is worth, such as 0.92'),
-  out: required('file', 'New file for the orders. It names no person'),
+  rate: optional(
+    'number',
+    "The day's rate: how much of the currency one token is worth, such as 0.92. Covers with a published rate are paid at theirs, and this only values your gain or loss",
+  ),
+  todaysValue: flag(
+    'Pay no more than the tokens are worth at --rate. The rest stays owed, and a later order without this option pays it',
+  ),
+  out: required(
+    'file',
+    'New file for the orders. It names no person. Above about 14,000 orders, further files follow it',
+  ),
   asset: assetField,
   unpaidVouchers: optional('file', 'Cash vouchers that were not paid, from `nexus pay cash escrow --unpaid`'),
   sendDays: withDefault(optional('days', 'Days in which the provider can take the orders'), '7'),

@@ -1,15 +1,18 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { readDueOrders } from '@nexus/cover/terms/distribution/fiat'
-import { scaleDecimal } from '@nexus/kit/decimal'
+import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { moneyText } from '@nexus/payments/currency'
-import { orderFileText } from '@nexus/payments/fiat-bridge/order-file'
-import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
+import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
+import { nextPartName, orderFileText, splitOrders } from '@nexus/payments/fiat-bridge/order-file'
+import { draftOrders, signDrafts } from '@nexus/payments/fiat-bridge/sign-orders'
 import { findingText } from '@nexus/payments/finding'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
 import { shareChecks } from '@nexus/payments/register/checks'
 import { listPayees, OPEN_HIT } from '@nexus/payments/register/payees'
+import { recordDayRate } from '@nexus/payments/shillings/day-rate'
+import { listOfferRates } from '@nexus/payments/shillings/offer-rates'
 import { readTemplate } from '@nexus/payments/template'
 import { count, lines, now, people, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
@@ -32,7 +35,15 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     if (/^\d{1,2}$/.test(text) && Number(text) > 0) return Number(text) * DAY
     throw inputError('bad-option', `invalid ${option} "${text}": expected whole days from 1 to 99`, { text })
   }
-  const rateWad = scaleDecimal(rate, 18)
+  const rateWad = rate === undefined ? 0n : scaleDecimal(rate, 18)
+  if (rateWad < 0n) throw inputError('bad-rate', `invalid --rate "${rate}": expected a number above zero`)
+  const dayRate = rateWad > 0n ? unscaleDecimal(rateWad, 18) : undefined
+  const hasPromises = (await withProgramme(options, listOfferRates)).length > 0
+  if (rate === undefined && !hasPromises)
+    throw inputError(
+      'usage',
+      "required option '--rate <number>' not specified; only covers with a published rate need none",
+    )
   await requireAbsent(out)
   const due = options.due === undefined ? undefined : readDueOrders(options.due, await readJson(options.due))
   const named = options.approver ?? due?.approver
@@ -47,7 +58,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const held = payees.flatMap(({ person, held, hasOpenHit }) =>
     held || hasOpenHit ? [{ person, reason: held ?? OPEN_HIT }] : [],
   )
-  const signed = await signOwedOrders(network, account, {
+  const request = {
     people: payees.filter(({ held, hasOpenHit }) => held === null && !hasOpenHit),
     approver: parseAddress(named),
     provider: parseAddress(options.provider),
@@ -58,17 +69,30 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     answerSeconds: daysOf(options.answerDays, '--answer-days'),
     wholeUnits: options.wholeUnits === true,
     retry: options.retry === true,
+    todaysValue: options.todaysValue,
     due,
-  })
-  const { file, refusedBefore, belowVoucher, heldForVoucher, notInVault, rounding } = signed
+  }
+  const drafted = await withProgramme(options, book => draftOrders(network, account.address, { ...request, book }))
+  const { orders, refusedBefore, belowVoucher, heldForVoucher, notInVault, rounding, leftOwed } = drafted
+  const file = { chainId: network.manifest.chainId, contract: ordersAt(network.manifest).address, orders, dayRate }
   const review =
     file.orders.length === 0
       ? null
       : await withProgramme(options, store => reviewOrderFile({ store, vault, network }, file, now(), template))
   const breaches = review?.findings.map(findingText) ?? []
   const sum = (field: 'assets' | 'amount') => file.orders.reduce((total, { order }) => total + order[field], 0n)
-  const isWritten = !dryRun && file.orders.length > 0
-  if (isWritten) await writePrivate(out, orderFileText(file))
+  const parts = splitOrders(file, orders)
+  // Each file is approved by itself, and could pass a rule that they break together.
+  const isWritten = !dryRun && (parts.length === 1 || (parts.length > 1 && breaches.length === 0))
+  const files = [out]
+  while (files.length < parts.length) files.push(nextPartName(files.at(-1) ?? out))
+  if (isWritten) {
+    for (const name of files) await requireAbsent(name)
+    if (hasPromises) await withProgramme(options, store => recordDayRate(store, orders, dayRate))
+    for (const [n, name] of files.entries())
+      await writePrivate(name, orderFileText(await signDrafts(network, account, parts[n] ?? [])))
+  }
+  const notes = hasPromises && review ? [`Rate: ${review.exchange}`, ...review.warnings] : []
   const document = {
     orders: file.orders.length,
     assets: sum('assets'),
@@ -76,6 +100,9 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     currency,
     refusedBefore,
     ...(rounding && { rounding }),
+    ...(leftOwed && { leftOwed }),
+    ...(notes.length > 0 && { notes }),
+    ...(isWritten && files.length > 1 && { files }),
     ...(belowVoucher > 0 && { belowVoucher }),
     ...(heldForVoucher > 0 && { heldForVoucher }),
     ...(due && { notInVault }),
@@ -85,8 +112,10 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   }
   emit(options.json === true, document, () =>
     lines(
-      `${people(file.orders.length)}, ${moneyText(sum('amount'), currency)} for ${amountText(sum('assets'), asset)}`,
+      `${people(new Set(orders.map(({ recipient }) => recipient.id)).size)}, ${moneyText(sum('amount'), currency)} for ${amountText(sum('assets'), asset)}`,
+      ...notes,
       rounding ?? false,
+      ...(leftOwed ?? []),
       refusedBefore > 0 &&
         `${count(refusedBefore, 'payment')} refused before: correct the account and import it again, or add --retry`,
       belowVoucher > 0 && `${people(belowVoucher)} owed less than their voucher at this rate: no order`,
@@ -96,7 +125,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
         `${people(notInVault)} of ${options.due} not in this vault: import them, or name another --vault`,
       ...held.map(({ person, reason }) => `ID ${person} gets no order: ${reason}`),
       ...breaches.map(breach => `Nobody can approve this. ${breach}`),
-      isWritten ? `Next, by the approver: nexus fiat approve ${out}` : 'Nothing was written',
+      ...(isWritten ? files.map(name => `Next, by the approver: nexus fiat approve ${name}`) : ['Nothing was written']),
     ),
   )
 }

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { printable } from '@nexus/kit/printable'
+import { bookDay } from '@nexus/payments/accounts/calendar'
 import { rejectImport } from '@nexus/payments/approval'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
 import { stateFees } from '@nexus/payments/fees'
@@ -121,9 +122,9 @@ function showRules(options: LedgerOptions): void {
 
 function keepRate(rate: string, options: ByOptions & { source?: string; day?: string }): void {
   const at = now()
-  const { source = '', day = at.slice(0, 10) } = options
+  const { source = '', day } = options
   const { kept, jump } = withLedgerOf(options, store => ({
-    kept: stateRate(store, { rate, day, source, by: nameOf(options.by), at }),
+    kept: stateRate(store, { rate, day: day ?? bookDay(store), source, by: nameOf(options.by), at }),
     jump: describeJump(store),
   }))
   emit(options.json === true, kept, () => lines(rateText(kept), jump ?? false))

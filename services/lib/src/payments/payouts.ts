@@ -96,8 +96,10 @@ export interface DraftOrdersParameters
   provider: Address
   /** The token's symbol or address. */
   asset: string
-  /** Units of the currency for one token, such as `129.50`. */
-  rate: string
+  /** The day's rate: units of the currency for one token, such as `129.50`. Money with a published rate needs none. */
+  rate?: string
+  /** Pays no more than the tokens are worth at that rate. The rest stays owed. */
+  todaysValue?: boolean
   wholeUnits?: boolean
   retry?: boolean
 }

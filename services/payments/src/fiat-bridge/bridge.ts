@@ -32,6 +32,9 @@ import { prepaidMigration, salesMigration } from '../premiums/sales.ts'
 import { startSeller } from '../premiums/seller.ts'
 import { openSubsidyMigration } from '../premiums/subsidy.ts'
 import { openScreening } from '../screening.ts'
+import { openRateCopies } from '../shillings/copies.ts'
+import { createPublisher, type PublishedRates, serveRates } from '../shillings/publish.ts'
+import { recordAccepts } from '../shillings/rate-rule.ts'
 import { outboxMigrations } from '../sms/outbox.ts'
 import { paysVouchers, readTemplate } from '../template.ts'
 import { reportPass, watchPayments } from './alarms.ts'
@@ -168,8 +171,26 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       return found ?? reply.code(404).send({ code: 'not-found', message: 'no such answers', details: {} })
     })
     server.get('/reconciliation', async () => reconcileOrders(store, clock.nowMs()))
+    recordAccepts(store, provider, config.accepts)
+    let rates: PublishedRates | undefined
     if (config.premiums) {
-      const parts = { store, chain, account: account.address, sender, calls, clock, log, template, server, metrics }
+      const copies = keep('rates', openRateCopies(config, vault))
+      rates = createPublisher({ store, account, chainId, currency: template.currency, copies, clock, log })
+      serveRates(server, store, rates)
+      repeat('rates', config.premiums.confirmMs, async () => void (await rates?.check()))
+      const parts = {
+        rates,
+        store,
+        chain,
+        account: account.address,
+        sender,
+        calls,
+        clock,
+        log,
+        template,
+        server,
+        metrics,
+      }
       startSeller({ keep, repeat }, parts, config, config.premiums)
     }
     const url = await serve(server, config.listen)
@@ -219,6 +240,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
         vault,
         rail,
         accepts: config.accepts,
+        rates,
         async screen(payee, orderId) {
           if (!screen) return 'clear'
           const result = await screen(payee, orderId)

@@ -44,6 +44,37 @@ const schema = z.strictObject({
 export const orderFileText = (file: OrderFile): string =>
   `${JSON.stringify(file, (_, value) => (typeof value === 'bigint' ? `${value}` : value), 2)}\n`
 
+/** What `nexus fiat approve` of every release reads. */
+const MAX_FILE_BYTES = 16 * 1_024 ** 2
+const ANY_SIGNATURE = `0x${'00'.repeat(65)}` as const
+
+/** Divides orders into as few files as an approver can read, of about 14,000 each. */
+export function splitOrders<T extends Omit<OrderFile['orders'][number], 'signature'>>(
+  { chainId, contract }: Omit<OrderFile, 'orders'>,
+  orders: readonly T[],
+): T[][] {
+  const sizeOf = (...some: T[]) =>
+    orderFileText({ chainId, contract, orders: some.map(one => ({ signature: ANY_SIGNATURE, ...one })) }).length
+  // A list that is not empty ends on a line of its own, and has no comma after its last item.
+  const frame = sizeOf() + 2
+  const parts: T[][] = []
+  let free = 0
+  for (const order of orders) {
+    const bytes = sizeOf(order) - frame
+    if (bytes > free) {
+      parts.push([])
+      free = MAX_FILE_BYTES - frame
+    }
+    parts.at(-1)?.push(order)
+    free -= bytes
+  }
+  return parts
+}
+
+/** `orders.json` is followed by `orders.part2.json`, and that by `orders.part3.json`. */
+export const nextPartName = (name: string): string =>
+  name.replace(/(?:\.part(\d+))?(\.json)?$/i, (_, part = '1', end = '') => `.part${Number(part) + 1}${end}`)
+
 /** @throws NexusError `bad-config`, `changed` */
 export function readOrderFile(file: string, json: unknown): OrderFile {
   const read = parseConfig(json, schema, file)

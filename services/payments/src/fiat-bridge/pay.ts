@@ -1,22 +1,18 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { scaleDecimal } from '@nexus/kit/decimal'
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
-import { currencyDecimals } from '../currency.ts'
 import { recordOrders } from '../journal/bridge.ts'
 import type { Screened } from '../screening.ts'
+import { recordRefusal } from '../shillings/account-orders.ts'
+import { findOrderRate, type OfferRate } from '../shillings/offer-rates.ts'
+import type { PublishedRates } from '../shillings/publish.ts'
+import { type Accepted, isPayable, restIn } from '../shillings/rate-rule.ts'
 import { findAnsweredOrders, findOrders, type KnownOrder, type OpenedOrder, ordersIn, watchedOrders } from './book.ts'
-import { currencyCode, type Order, railName, roundingAllowance } from './order.ts'
+import { currencyCode, railName } from './order.ts'
 import type { Rail, Transfer } from './rail.ts'
 import type { Payee, Vault, VaultEntry } from './vault.ts'
 
-/** A token that the provider takes, and what it pays for it. */
-export interface Accepted {
-  asset: string
-  decimals: number
-  /** The most of the rail's currency that it pays for one token, such as "0.92". */
-  rate: string
-}
+export { type Accepted, isWorth } from '../shillings/rate-rule.ts'
 
 export type Step = 'markSent' | 'reportPaid' | 'giveBack' | 'releaseBond'
 
@@ -25,6 +21,8 @@ export interface PayDeps {
   vault: Pick<Vault, 'get'>
   rail: Rail
   accepts: readonly Accepted[]
+  /** The rates that this bridge has promised as a seller. It pays them whatever `accepts` says. */
+  rates?: Pick<PublishedRates, 'find'> | undefined
   /** Whether somebody may be paid. Without a clear answer, or with a `question` for a person, the order waits. */
   screen?: ((payee: VaultEntry, orderId: Hex) => Promise<Screened | 'question'>) | undefined
   /** Orders that a reorganisation could still take back. They are taken now, and paid once that is final. */
@@ -69,12 +67,19 @@ async function take(deps: PayDeps, known: OpenedOrder, isFresh = false): Promise
   const { orderId, order } = known
   // it is paid as soon as the chain is final: giving it back now would pay the person twice
   if (deps.isCalled?.('markSent', known)) return
+  const named = deps.rates && findOrderRate(deps.store, order)
+  const rate = named && deps.rates?.find(named.cover)
+  if (named && !rate) return log.warn({ order: orderId }, "the offer's rate is not verified yet")
+  // Only the book's order of events tells a rest from its repeat.
+  if (isFresh && rate && restIn(order, rate) > 0n) return
   const payee = vault.get(order.payee)
   const screened = payee && screen ? await screen(payee, orderId) : 'clear'
-  const problem = problemOf(deps, known, payee) ?? (screened === 'hit' ? 'the sanctions check found the name' : null)
+  const problem =
+    problemOf(deps, known, payee, rate) ?? (screened === 'hit' ? 'the sanctions check found the name' : null)
   if (problem !== null && isFresh) return // there is time to give it back
   if (problem !== null) {
     log.warn({ order: orderId, problem }, 'order refused')
+    recordRefusal(deps.store, orderId, problem)
     call('giveBack', known)
   } else if (screened === 'unknown') log.warn({ order: orderId }, 'the sanctions check gave no clear answer')
   else if (screened === 'question') log.debug({ order: orderId }, 'a hit of the sanctions check waits for a person')
@@ -83,28 +88,19 @@ async function take(deps: PayDeps, known: OpenedOrder, isFresh = false): Promise
   else log.debug({ order: orderId }, 'the payee is not in the vault yet') // there is time until `sendBy`
 }
 
-function problemOf({ rail, accepts, nowSeconds }: PayDeps, known: OpenedOrder, payee: Payee | null): string | null {
+function problemOf(
+  { store, rail, accepts, nowSeconds }: PayDeps,
+  known: OpenedOrder,
+  payee: Payee | null,
+  rate: OfferRate | undefined,
+): string | null {
   const { order } = known
   if (nowSeconds() >= order.sendBy) return 'it was not sent in time'
   if (railName(order.rail) !== rail.name || currencyCode(order.currency) !== rail.currency)
     return `this provider pays ${rail.currency} by ${rail.name}`
   if (order.answerBy - nowSeconds() < MIN_ANSWER_SECONDS) return 'the time to answer is too short'
-  if (!isWorth(order, rail.currency, accepts, roundingAllowance)) return 'the amount is above the agreed rate'
+  if (!isPayable(store, known, rate, accepts)) return 'the amount is above the agreed rate'
   return payee && (rail.check(payee) ?? rail.checkOrder?.(order, payee) ?? null)
-}
-
-/** Whether the escrow is worth what is to be paid. Compares whole numbers, so nothing is rounded. */
-export function isWorth(
-  order: Order,
-  currency: string,
-  accepts: readonly Accepted[],
-  allowance = (_decimals: number) => 0n,
-): boolean {
-  const accepted = accepts.find(({ asset }) => asset.toLowerCase() === order.asset.toLowerCase())
-  if (!accepted) return false
-  const rate = scaleDecimal(accepted.rate, 18)
-  const worth = (order.assets + allowance(accepted.decimals)) * rate * 10n ** BigInt(currencyDecimals(currency))
-  return order.amount * 10n ** BigInt(accepted.decimals) * 10n ** 18n <= worth
 }
 
 /**

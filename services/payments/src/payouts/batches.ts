@@ -16,6 +16,8 @@ export const payoutsMigration = `
 export interface BatchTerms {
   /** Says what paying no decimals leaves unpaid. */
   rounding?: string | undefined
+  /** Say which other money got no order. */
+  leftOwed?: string[] | undefined
   chainId: number
   contract: Hex
   asset: Asset

@@ -5,10 +5,15 @@ import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Address, getAbiItem, type Hex, toFunctionSignature } from 'viem'
+import { currencyDecimals } from '../currency.ts'
 import { ordersAt } from '../fiat-bridge/contract.ts'
+import { recipientIdOf } from '../fiat-bridge/order.ts'
 import { draftOrders } from '../fiat-bridge/sign-orders.ts'
 import { listPayees, type RegisteredPayee } from '../register/payees.ts'
 import { carryHits } from '../sanctions/earlier-hits.ts'
+import { sumOf } from '../shillings/amounts.ts'
+import { openClaims } from '../shillings/claims.ts'
+import { recordDayRate, requireRate } from '../shillings/day-rate.ts'
 import type { Template } from '../template.ts'
 import { listOrders, listPending } from './batches.ts'
 import { dustAssets, readAllOwed } from './chain.ts'
@@ -27,6 +32,8 @@ export interface PayoutTerms {
 
 export interface OwedPayout extends RegisteredPayee {
   assets: bigint
+  /** What is promised at published rates, with any rest, and the tokens that it takes. */
+  promised?: { amount: bigint; assets: bigint }
 }
 
 /** The people with an order that is not on chain yet, by their ID there. */
@@ -39,10 +46,10 @@ export const findOrdered = (store: Store, state: 'imported' | 'sent'): Set<Hex> 
     ),
   )
 
-/** Who has money on chain, without the two cents or less that rounding leaves behind. */
+/** Who has money on chain or a rest to get, also if she is held. It leaves out the two cents or less that rounding leaves behind. */
 export async function listOwedPayouts(
   { store, vault, network }: PayoutDeps,
-  { initiator, approver, asset }: PayoutTerms,
+  { initiator, approver, asset, template, wholeUnits }: PayoutTerms,
 ): Promise<OwedPayout[]> {
   const payees = listPayees(store, vault)
   const owed = await readAllOwed(
@@ -51,12 +58,26 @@ export async function listOwedPayouts(
     asset.address,
   )
   const dust = dustAssets(asset)
-  return payees.map((payee, n) => ({ ...payee, assets: owed[n] ?? 0n })).filter(({ assets }) => assets > dust)
+  const minAmount = wholeUnits ? 10n ** BigInt(currencyDecimals(template.currency)) : 1n
+  const readClaims = await openClaims(store, network, asset.address)
+  const found: OwedPayout[] = []
+  for (const [n, payee] of payees.entries()) {
+    const assets = owed[n] ?? 0n
+    if (assets === 0n) continue
+    const { claims } = await readClaims(recipientIdOf({ initiator, approver, id: payee.id }), assets)
+    const own = claims.filter(({ rate }) => rate.currency === template.currency)
+    const promised = { amount: sumOf(own, 'amount'), assets: sumOf(own, 'assets') }
+    if (own.some(({ amount }) => amount >= minAmount)) found.push({ ...payee, assets, promised })
+    else if (assets - promised.assets > dust) found.push({ ...payee, assets })
+  }
+  return found
 }
 
 export interface Preparation {
-  /** Units of the currency for one token, such as `129.50`. */
-  rate: string
+  /** The day's rate: units of the currency for one token, such as `129.50`. Money with a published rate needs none. */
+  rate?: string | undefined
+  /** Pays no more than the tokens are worth at that rate. The rest stays owed. */
+  todaysValue?: boolean | undefined
   /** Also orders for people whose last order to the same number was returned. */
   retry?: boolean | undefined
   by: string
@@ -67,19 +88,20 @@ export interface Preparation {
 export async function preparePayouts(
   deps: PayoutDeps,
   terms: PayoutTerms,
-  { rate, retry = false, by, at }: Preparation,
+  { rate, todaysValue, retry = false, by, at }: Preparation,
 ): Promise<number> {
   const { store, vault, network } = deps
   const { template, asset } = terms
-  if (!/^\d{1,12}(\.\d{1,18})?$/.test(rate) || !/[1-9]/.test(rate))
-    throw inputError('bad-rate', `invalid rate "${rate}": write it like 129.50, with a decimal point and no commas`)
+  const rateWad = rate === undefined ? 0n : scaleDecimal(requireRate(rate), 18)
   await followOrders({ ...deps, terms }, at, template)
   const ordered = findOrdered(store, 'sent')
   const people = listPayees(store, vault).filter(({ id, held }) => held === null && !ordered.has(id))
   const request = {
     ...terms,
     people,
-    rateWad: scaleDecimal(rate, 18),
+    rateWad,
+    book: store,
+    todaysValue,
     retry,
     sendSeconds: 7 * DAY,
     answerSeconds: 21 * DAY,
@@ -95,7 +117,7 @@ export async function preparePayouts(
         drafted.refusedBefore > 0
           ? `: ${drafted.refusedBefore} were refused before. Correct their numbers, or try the same ones again`
           : ''
-      throw inputError('nobody-to-pay', `nobody can get an order now${why}`)
+      throw inputError('nobody-to-pay', [`nobody can get an order now${why}`, ...(drafted.leftOwed ?? [])].join('. '))
     }
     for (const number of listPending(store, 'imported')) dropBatch(store, number)
     const number = recordBatch(store, vault, {
@@ -108,7 +130,9 @@ export async function preparePayouts(
       asset,
       signsOnce,
       rounding: drafted.rounding,
+      leftOwed: drafted.leftOwed,
     })
+    recordDayRate(store, orders, rate)
     carryHits(store, number)
     return number
   })

@@ -5,8 +5,11 @@ import { MAX_FINDING_ROWS } from '../finding.ts'
 import { attempt } from '../ledger.ts'
 import { listPayees, OPEN_HIT } from '../register/payees.ts'
 import { type Review, reviewImport } from '../review/review.ts'
+import { checkOrders } from '../shillings/check-orders.ts'
+import { recordDayRate } from '../shillings/day-rate.ts'
+import { listOfferRates } from '../shillings/offer-rates.ts'
 import type { Template } from '../template.ts'
-import { listPending } from './batches.ts'
+import { type DraftOrder, listPending } from './batches.ts'
 import { type PayoutDeps, readChanges } from './follow.ts'
 import { dropBatch, recordBatch } from './record.ts'
 
@@ -16,7 +19,7 @@ import { dropBatch, recordBatch } from './record.ts'
  */
 export async function reviewOrderFile(
   deps: PayoutDeps,
-  file: OrderFile,
+  { dayRate, ...file }: Omit<OrderFile, 'orders'> & { orders: readonly DraftOrder[]; dayRate?: string | undefined },
   at: string,
   template?: Template,
 ): Promise<Review> {
@@ -28,6 +31,7 @@ export async function reviewOrderFile(
   const asset = await assetAt(network, first.order.asset)
   const review = attempt(store, true, () => {
     catchUp()
+    if (dayRate) recordDayRate(store, file.orders, dayRate)
     for (const number of listPending(store, 'imported')) dropBatch(store, number)
     // The same orders can wait in an approved batch, whose payments have their IDs.
     for (const { orderId } of file.orders)
@@ -46,6 +50,18 @@ export async function reviewOrderFile(
   for (const [text, places] of Map.groupBy(file.orders.entries(), ([, { recipient }]) => held.get(recipient.id))) {
     const rows = places.slice(0, MAX_FINDING_ROWS).map(([n]) => n + 1)
     if (text) review.findings.push({ check: 'register', text, problem: null, count: places.length, rows })
+  }
+  const problems = listOfferRates(store).length > 0 ? await checkOrders(store, network, file.orders) : []
+  for (const [problem, places] of Map.groupBy(problems.keys(), n => problems[n])) {
+    const rows = places.slice(0, MAX_FINDING_ROWS).map(n => n + 1)
+    if (problem)
+      review.findings.push({
+        check: 'rate',
+        text: `Order again, because ${problem}`,
+        problem: null,
+        count: places.length,
+        rows,
+      })
   }
   return review
 }

@@ -11,8 +11,8 @@ import { shareChecks } from '../register/checks.ts'
 import { listPayees } from '../register/payees.ts'
 import { carryHits } from '../sanctions/earlier-hits.ts'
 import { countScreened, screenImport } from '../screen-import.ts'
+import { checkOrders } from '../shillings/check-orders.ts'
 import { listOrders, requireBatch } from './batches.ts'
-import { readAllOwed } from './chain.ts'
 import type { PayoutDeps } from './follow.ts'
 import { journalOrders } from './journal.ts'
 import { listMessages, type Officer } from './messages.ts'
@@ -64,16 +64,12 @@ async function requireCurrent({ store, vault, network }: PayoutDeps, number: num
   const orders = listOrders(store, number)
   const payable = new Set(listPayees(store, vault).flatMap(({ payee, held }) => (held ? [] : payee)))
   const { timestamp } = await reading(() => network.client.getBlock())
-  const owed = await readAllOwed(
-    network,
-    orders.map(({ recipient }) => recipient),
-    requireBatch(store, number).asset.address,
-  )
+  const problems = await checkOrders(store, network, orders)
   for (const [n, { row, order }] of orders.entries()) {
     const problem = [
       order.sendBy <= timestamp && 'its order is too old',
       !payable.has(order.payee) && 'the person was changed or left out in the register',
-      (owed[n] ?? 0n) < order.assets && 'another order has taken its money',
+      problems[n],
     ].find(Boolean)
     if (problem)
       throw inputError('outdated', `row ${row} of import ${number}: ${problem}. Prepare the orders again`, { number })

@@ -15,7 +15,7 @@ export interface SoldOffer {
   place?: string
 }
 
-type CatalogueDeps = Pick<SellerDeps, 'config' | 'offers'>
+type CatalogueDeps = Pick<SellerDeps, 'config' | 'offers' | 'rates'>
 
 export const sellsPools = ({ config }: CatalogueDeps): boolean => config.offers.some(({ pool }) => pool)
 
@@ -37,7 +37,7 @@ function nameOffer(offer: Offer, given: string | undefined): string {
  * @param onUnreadable hears of a pool that is then left out. Without it, the error is thrown
  */
 export async function listSold(
-  { config, offers }: CatalogueDeps,
+  { config, offers, rates }: CatalogueDeps,
   onUnreadable?: (error: unknown) => void,
 ): Promise<SoldOffer[]> {
   const sold = new Map<Hex, SoldOffer>()
@@ -55,7 +55,7 @@ export async function listSold(
       })
     }
   }
-  return [...sold.values()]
+  return [...sold.values()].map(one => ({ ...one, rate: rates?.rateFor(one.cover, one.rate) ?? one.rate }))
 }
 
 /** All offers that can be read. A pool that cannot is an error only if the wanted cover may be in it. */

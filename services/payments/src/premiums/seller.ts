@@ -37,7 +37,10 @@ import { serveShop } from './shop-routes.ts'
 import { textBuyers } from './texts.ts'
 
 /** What the bridge shares with its seller. */
-export type BridgeParts = Pick<SellerDeps, 'store' | 'chain' | 'account' | 'sender' | 'calls' | 'clock' | 'log'> & {
+export type BridgeParts = Pick<
+  SellerDeps,
+  'store' | 'chain' | 'account' | 'sender' | 'calls' | 'clock' | 'log' | 'rates'
+> & {
   template: Template
   server: FastifyInstance
   metrics: Metrics

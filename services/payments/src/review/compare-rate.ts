@@ -9,6 +9,10 @@ export const findPeg = (symbol: string, currency: string): string | undefined =>
 
 export const formatRate = (rate: number): string => `${Number(rate.toPrecision(6))}`
 
+/** A rate at the limit is within it, however floating point rounds. */
+export const isFar = (rate: number, reference: { rate: number; maxPercent: number }): boolean =>
+  !(Math.abs(rate / reference.rate - 1) * 100 <= reference.maxPercent + 1e-3)
+
 interface Exchanged {
   amount: bigint
   assets: bigint
@@ -26,8 +30,6 @@ export function compareRate(
   const sum = (field: keyof Exchanged) => orders.reduce((total, order) => total + order[field], 0n)
   return {
     rate: toRate({ amount: sum('amount'), assets: sum('assets') }),
-    far: orders
-      .map(toRate)
-      .find(rate => reference && !(Math.abs(rate / reference.rate - 1) * 100 <= reference.maxPercent)),
+    far: orders.map(toRate).find(rate => reference && isFar(rate, reference)),
   }
 }

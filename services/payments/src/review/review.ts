@@ -37,10 +37,12 @@ export function reviewImport(store: Store, number: number, at: string): Review {
     .all<{ import: number }>('SELECT import FROM payments WHERE completes IS NOT NULL')
     .filter(one => one.import === number).length
   const namesakes = findNamesakes(store, number)
+  const batch = findBatch(store, number)
   const warnings = [
     describeDoubted(store, number),
     rate?.warning,
-    findBatch(store, number)?.rounding,
+    batch?.rounding,
+    ...(batch?.leftOwed ?? []),
     namesakes.length > 0 &&
       `Another cooperative lists the same name as ${counted(namesakes.length, 'row')} (${namesakes.slice(0, MAX_ROWS).join(', ')}${namesakes.length > MAX_ROWS ? ', …' : ''}): check that these are other people`,
     unusual.people > 0 &&

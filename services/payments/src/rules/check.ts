@@ -1,6 +1,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Finding, MAX_FINDING_ROWS } from '../finding.ts'
 import { importOf } from '../ledger.ts'
+import { findBatch } from '../payouts/batches.ts'
 import { openConverter, type Rate } from '../rates.ts'
 import type { AdoptedRules } from './adopt.ts'
 import { type CompiledRule, compileRule, errorText, splitRules } from './file.ts'
@@ -51,12 +52,16 @@ export function checkRules(
   for (const rule of rules) if (!rule.isPerPayment) judge(rule, { provider, batch }, null)
 
   const perPayment = rules.filter(({ isPerPayment }) => isPerPayment)
+  // In a batch of orders, a person has one for each of her offers.
+  const ordered = findBatch(store, number) && new Map<string, Part[]>()
   for (const rows of perPayment.length === 0 ? [] : pages(store, number)) {
     const othersIn = once(period => otherPayments(store, { number, rows, today }, period))
     for (const { row, person, destination, amount, replaces } of datedPayments(store, number, today, rows)) {
       const own = partOf(BigInt(amount))
       const payment = { amount: new Money([own]), currency, to: destination, isRetry: replaces !== null }
-      const household = new Household(person, period => new Money([own, ...othersIn(period)(row)]))
+      const inBatch = [own, ...(ordered?.get(person) ?? [])]
+      ordered?.set(person, inBatch)
+      const household = new Household(person, period => new Money([...inBatch, ...othersIn(period)(row)]))
       for (const rule of perPayment) judge(rule, { provider, batch, payment, household }, row)
     }
   }

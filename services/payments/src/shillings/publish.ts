@@ -27,8 +27,7 @@ export interface PublisherDeps {
   account: Pick<LocalAccount, 'address' | 'signMessage'>
   chainId: number
   currency: string
-  /** Undefined for a bridge without a journal. */
-  copies: Storage | undefined
+  copies: Storage
   clock: Pick<Clock, 'nowMs'>
   log: Pick<Log, 'warn' | 'error'>
 }
@@ -60,7 +59,7 @@ export function createPublisher(deps: PublisherDeps): PublishedRates {
   let isLoaded = false
 
   function keep(copy: Copy): void {
-    copies?.write(copy.rate.cover, JSON.stringify(copy))
+    copies.write(copy.rate.cover, JSON.stringify(copy))
     own.set(copy.rate.cover, copy)
   }
 
@@ -77,8 +76,7 @@ export function createPublisher(deps: PublisherDeps): PublishedRates {
   }
 
   async function check(): Promise<void> {
-    if (copies && !isLoaded)
-      for (const name of copies.list().filter(isHash)) own.set(name, JSON.parse(copies.read(name)))
+    if (!isLoaded) for (const name of copies.list().filter(isHash)) own.set(name, JSON.parse(copies.read(name)))
     isLoaded = true
     for (const copy of own.values()) repair(copy)
     for (const rate of listOfferRates(store).filter(({ cover }) => !own.has(cover))) {

@@ -1,13 +1,17 @@
 /** Payouts on chain: from the money that people are owed to the two signatures. */
+
 import { amountText } from '@nexus/cover/onchain/asset'
+import { moneyText } from '../../currency.ts'
 import { checkLimits } from '../../limits.ts'
 import { listPending } from '../../payouts/batches.ts'
-import { findOrdered, type OwedPayout, preparePayouts } from '../../payouts/prepare.ts'
+import { dustAssets } from '../../payouts/chain.ts'
+import { findOrdered, type OwedPayout, type PayoutTerms, preparePayouts } from '../../payouts/prepare.ts'
 import { approvePayouts, signPayouts } from '../../payouts/sign.ts'
 import { formatRate } from '../../review/compare-rate.ts'
 import { findReference } from '../../review/rate.ts'
 import { maskAccount } from '../../same-person.ts'
 import { screenImport } from '../../screen-import.ts'
+import { sumOf } from '../../shillings/amounts.ts'
 import { button } from '../forms.ts'
 import { findProvider, keepOrigin, readDeskImport, requireNoEditor, startAutomatically } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
@@ -33,7 +37,23 @@ import { readSignatures } from './signature.ts'
 import { walletRequests } from './wallet.ts'
 
 const MAX_PROBLEMS = 5
-const sumAssets = (owed: readonly OwedPayout[]): bigint => owed.reduce((sum, { assets }) => sum + assets, 0n)
+
+/** The tokens that are paid at the day's rate. */
+const sumDayAssets = (owed: readonly OwedPayout[], { asset }: PayoutTerms): bigint =>
+  owed
+    .map(({ assets, promised }) => assets - (promised?.assets ?? 0n))
+    .reduce((sum, assets) => (assets > dustAssets(asset) ? sum + assets : sum), 0n)
+
+function owedText(owed: readonly OwedPayout[], terms: PayoutTerms): string {
+  const amount = sumOf(
+    owed.flatMap(({ promised }) => promised ?? []),
+    'amount',
+  )
+  const assets = sumDayAssets(owed, terms)
+  return [amount > 0n && moneyText(amount, terms.template.currency), assets > 0n && amountText(assets, terms.asset)]
+    .filter(Boolean)
+    .join(' and ')
+}
 
 const problemNotes = ({ background }: Visit): Content =>
   background
@@ -53,9 +73,7 @@ export function payoutsCard(visit: Visit): Content {
       'Payouts on chain',
       [
         problemNotes(visit),
-        found && owed.length > 0
-          ? note(`${amountText(sumAssets(owed), found.terms.asset)} are owed to ${people(owed.length)}.`)
-          : '',
+        found && owed.length > 0 ? note(`${owedText(owed, found.terms)} are owed to ${people(owed.length)}.`) : '',
         actions(
           when(owed.length, () => linkButton('/payouts', 'Review the payouts', true)),
           pending.map(number => linkButton(`/payouts/${number}`, `Go on with import ${number}`)),
@@ -80,13 +98,20 @@ function payoutsPage(visit: Visit): Page {
   const { asset, template } = found.terms
   const reference = findReference(store, { asset }, template.currency, at)
   const { offset, links } = paginate('/payouts', query, owed.length)
+  const isPromised = owed.some(({ promised }) => promised)
+  const others = sumDayAssets(owed, found.terms)
+  const use = !isPromised
+    ? ', as agreed with the provider.'
+    : `. Farmers get the rate of their offer, and this one values your gain or loss.${others > 0n ? ` It also pays ${amountText(others, asset)} that have no published rate.` : ''}`
   const form = () =>
     forms.form(
       '/payouts',
-      forms.field('rate', 'Rate', {
-        hint: `${template.currency} for one ${asset.symbol}, as agreed with the provider.`,
+      forms.field('rate', isPromised ? "Day's rate" : 'Rate', {
+        isOptional: isPromised,
+        hint: `${template.currency} for one ${asset.symbol}${use}`,
         value: reference ? formatRate(reference.rate) : '',
       }),
+      when(isPromised, () => forms.checkbox('todaysValue', "Pay only today's value, and owe the rest")),
       forms.checkbox('retry', 'Try refused numbers again'),
       actions(button('Prepare the orders', true)),
     )
@@ -97,13 +122,13 @@ function payoutsPage(visit: Visit): Page {
       { title: 'ID', kind: 'labelled', cell: one => text(one.person) },
       { title: 'Number', cell: one => text(maskAccount(one.to)) },
       { title: 'Held', kind: 'wide', cell: one => text(one.held ?? '') },
-      { title: 'Owed', kind: 'side', cell: one => amountText(one.assets, asset) },
+      { title: 'Owed', kind: 'side', cell: one => owedText([one], found.terms) },
     ],
     owed.slice(offset, offset + PAGE_ROWS),
   )
   return {
     title,
-    about: `${people(owed.length)}, ${amountText(sumAssets(owed), asset)}`,
+    about: `${people(owed.length)}, ${owedText(owed, found.terms)}`,
     content: [
       problemNotes(visit),
       card('Orders', user.role === 'officer' ? form() : quiet('An officer prepares them.')),
@@ -129,7 +154,8 @@ export function addPayouts(routes: Routes): void {
       const { store, settings, user, at, sent, log } = visit
       const deps = await connectPayouts(store, settings)
       const number = await preparePayouts(deps, deps.terms, {
-        rate: sent.required('rate', 'the rate'),
+        rate: sent.text('rate') || undefined,
+        todaysValue: sent.fields.has('todaysValue'),
         retry: sent.fields.has('retry'),
         by: user.name,
         at,

@@ -1,5 +1,7 @@
 /** The programme's rules, and the exchange rates that rules and reports use. */
+
 import { html } from '@nexus/evidence/aep/html'
+import { bookDay } from '../../accounts/calendar.ts'
 import { ROLES } from '../../approvers.ts'
 import { type Rate, statedRates, stateRate } from '../../rates.ts'
 import { adoptRules, currentRules } from '../../rules/adopt.ts'
@@ -66,7 +68,7 @@ function rulesPage(visit: Visit): Page {
   )
   const ratesCard = card('Exchange rates', [
     rates.length === 0 ? quiet('None yet.') : [stated, links],
-    when(user.role === 'officer', () => rateForm(visit, '/rates', day(at))),
+    when(user.role === 'officer', () => rateForm(visit, '/rates', bookDay(store, Date.parse(at)))),
   ])
   return {
     title: 'Rules and rates',

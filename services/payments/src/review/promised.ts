@@ -1,0 +1,74 @@
+/** What an approver must know of orders at published rates. */
+import { amountText } from '@nexus/cover/onchain/asset'
+import type { Store } from '@nexus/runtime/sqlite'
+import { moneyText } from '../currency.ts'
+import type { BatchTerms, DraftOrder } from '../payouts/batches.ts'
+import { shortAmount, sumOf, toAmount } from '../shillings/amounts.ts'
+import { findDayRate } from '../shillings/day-rate.ts'
+import type { OfferRate } from '../shillings/offer-rates.ts'
+import { restIn } from '../shillings/rate-rule.ts'
+import { compareRate, formatRate, isFar, MAX_PERCENT } from './compare-rate.ts'
+import type { Reference } from './rate.ts'
+
+export interface PromisedOrder extends DraftOrder {
+  rate: OfferRate
+}
+
+/** @param stated a recent rate of the market, if the book has one @returns `far`: why a payment of today's value cannot be approved */
+export function reviewPromised(
+  store: Store,
+  orders: readonly PromisedOrder[],
+  { asset, currency }: Pick<BatchTerms, 'asset'> & { currency: string },
+  stated: Reference | null,
+): { texts: string[]; warnings: string[]; far: string | undefined } {
+  const show = (rate: number | string) => `1 ${asset.symbol} = ${formatRate(Number(rate))} ${currency}`
+  const money = (amount: bigint) => moneyText(amount, currency)
+  const warnings = new Set<string>()
+  const sums = { short: 0n, rest: 0n, gain: 0n }
+  const dayRates = new Set<string | undefined>()
+  let far: string | undefined
+  for (const { orderId, order, rate } of orders) {
+    const reference = stated ?? {
+      rate: Number(rate.rate),
+      text: `the offer's rate, ${show(rate.rate)}`,
+      maxPercent: MAX_PERCENT,
+    }
+    const describe = (value: number) =>
+      `${show(value)} is more than ${MAX_PERCENT} % ${value < reference.rate ? 'below' : 'above'} ${reference.text}`
+    const dayRate = findDayRate(store, orderId)
+    dayRates.add(dayRate)
+    if (dayRate) sums.gain += toAmount(order.assets, { ...rate, rate: dayRate }) - order.amount
+    if (dayRate && isFar(Number(dayRate), reference))
+      warnings.add(`The day's rate ${describe(Number(dayRate))}: check it`)
+    if (rate.seller !== order.provider.toLowerCase())
+      warnings.add(
+        `${rate.seller} signed the rate ${show(rate.rate)}, and is not the provider: check that both have agreed to it`,
+      )
+    const short = shortAmount([order], rate)
+    sums.short += short
+    sums.rest += restIn(order, rate)
+    if (short === 0n) continue
+    // Whole units can take up to one from her amount.
+    const { rate: paid } = compareRate([order], asset, currency, null)
+    const unrounded = paid + 10 ** asset.decimals / Number(order.assets)
+    if (unrounded < reference.rate && isFar(unrounded, reference)) far ??= `Today's value at ${describe(paid)}`
+  }
+  if (sums.short > 0n) warnings.add(`This pays only today's value: ${money(sums.short)} of your promise stay owed`)
+  if (sums.rest > 0n) warnings.add(`${money(sums.rest)} are the rest of earlier payouts, which you pay without tokens`)
+  const texts = [...Map.groupBy(orders, ({ rate }) => show(rate.rate))].map(
+    ([rate, some]) =>
+      `${rate} as published, for ${amountText(
+        sumOf(
+          some.map(({ order }) => order),
+          'assets',
+        ),
+        asset,
+      )}`,
+  )
+  if (dayRates.has(undefined)) texts.push("no day's rate was given to value your gain or loss")
+  else if (dayRates.size > 0)
+    texts.push(
+      `at the day's rate of ${[...dayRates].join(' or ')} you ${sums.gain < 0n ? `lose ${money(-sums.gain)}` : `gain ${money(sums.gain)}`}`,
+    )
+  return { texts, warnings: [...warnings], far }
+}

@@ -1,0 +1,45 @@
+import { minOf } from '@nexus/cover/onchain/pools/shares'
+import { type Exchanged, roundingAmount, shortAmount, toAmount, toAssetsUp } from './amounts.ts'
+import type { Claim } from './claims.ts'
+
+export interface ClaimTerms {
+  provider: string
+  /** The provider pays multiples of this. */
+  step: bigint
+  /** The day's rate, if the insurer cannot pay more than the tokens are worth today. */
+  todaysRate?: string | undefined
+  maxAmount?: bigint | undefined
+}
+
+export interface Priced extends Exchanged {
+  /** What `step` leaves unpaid. */
+  roundedAmount: bigint
+  /** What stays owed besides. */
+  restAmount: bigint
+}
+
+/**
+ * The order for a claim. The contract takes no order without tokens, so one base unit stays in her account while anything stays owed. The order of the
+ * rest spends it, and the chain then refuses a second one.
+ */
+export function priceClaim(claim: Claim, { provider, step, todaysRate, maxAmount }: ClaimTerms): Priced {
+  const { rate } = claim
+  // A rest comes from the provider that got the tokens, and only once it has them: an open order can still return.
+  const paid = claim.orders
+    .filter(({ order, state }) => state === 'paid' && order.provider.toLowerCase() === provider.toLowerCase())
+    .map(({ order }) => order)
+  const open = claim.orders.filter(({ state }) => state === 'open').map(({ order }) => order)
+  const worth = toAmount(claim.assets, rate)
+  const backed = worth + minOf(shortAmount(paid, rate), shortAmount([...paid, ...open], rate))
+  const promised = claim.amount <= backed + roundingAmount(rate) ? claim.amount : backed
+  const today = todaysRate === undefined ? promised : toAmount(claim.assets, { ...rate, rate: todaysRate })
+  const isShort = today + roundingAmount(rate) < promised
+  const wanted = minOf(isShort ? today : promised, maxAmount ?? promised)
+  const amount = wanted - (wanted % step)
+  const free = claim.amount - amount < step ? claim.assets : claim.assets - 1n
+  const assets = minOf(free, isShort && wanted === today ? free : toAssetsUp(amount, rate))
+  if (amount > 0n && assets > 0n)
+    return { amount, assets, roundedAmount: wanted - amount, restAmount: claim.amount - wanted }
+  const roundedAmount = claim.amount < step ? claim.amount : 0n
+  return { amount: 0n, assets: 0n, roundedAmount, restAmount: claim.amount - roundedAmount }
+}
