@@ -10,6 +10,7 @@ import { readBridgeConfig } from '../fiat-bridge/config.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
 import { createVaultKey, type OpenVault, openVault } from '../fiat-bridge/vault.ts'
 import type { PayoutTerms } from '../payouts/prepare.ts'
+import type { Accepted } from '../shillings/rate-rule.ts'
 import { readTemplate, type Template } from '../template.ts'
 
 const vault = z.strictObject({ folder: z.string(), keyFile: z.string() })
@@ -38,6 +39,8 @@ export interface PayoutSettings {
   openVault(): OpenVault
   openProviderVault?: (() => OpenVault) | undefined
   hasAccount: boolean
+  /** What the programme's own bridge pays at most, if it has no book in which to say so. */
+  readAccepts?(): readonly Accepted[] | undefined
 }
 
 export type OpenNetwork = (options: { rpc: string; manifest: string }) => Promise<Network>
@@ -94,5 +97,9 @@ export function readPayoutSettings(
     openVault: () => openVault(at(own.folder), at(own.keyFile)),
     openProviderVault: theirs && (() => openVault(at(theirs.folder), at(theirs.keyFile))),
     hasAccount: key !== undefined,
+    readAccepts: () =>
+      given.bridge === undefined || given.provider || bridge?.premiums
+        ? undefined
+        : readBridgeConfig(at(given.bridge)).accepts,
   }
 }

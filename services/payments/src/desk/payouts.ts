@@ -6,6 +6,7 @@ import { listOwedPayouts, type OwedPayout, type PayoutTerms } from '../payouts/p
 import { relayOrders, sharePayees } from '../payouts/relay.ts'
 import { shareChecks } from '../register/checks.ts'
 import { shareExclusions, syncRegister } from '../register/sync.ts'
+import { recordAccepts } from '../shillings/rate-rule.ts'
 import type { Settings } from './settings.ts'
 
 /** What the last round found on chain. Without `found`, nothing is known. */
@@ -19,7 +20,10 @@ export async function connectPayouts(store: Store, { payouts }: Settings) {
   if (!payouts) throw inputError('no-such-page', 'this desk follows no chain: add "payouts" to its configuration')
   const vault = payouts.openVault()
   await syncRegister(store, vault)
-  return { store, vault, ...(await payouts.connect()) }
+  const connected = await payouts.connect()
+  const accepts = payouts.readAccepts?.()
+  if (accepts) recordAccepts(store, connected.terms.provider, accepts)
+  return { store, vault, ...connected }
 }
 
 /** One round: follows the orders, sends the approved ones, and looks for new payouts. A step that fails stops no other. */

@@ -9,6 +9,7 @@ import type { Blocks } from '@nexus/runtime/logs'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { ContractEventName, GetContractEventsReturnType } from 'viem'
 import { inTurns } from '../name-check.ts'
+import { ORDER_RECIPIENT } from '../shillings/tables.ts'
 import { type Order, paymentIdOf } from './order.ts'
 
 export type OrderState = 'open' | 'sent' | 'paid' | 'returned'
@@ -51,8 +52,8 @@ function parseTerms(text: string): Order {
   const terms = JSON.parse(text) as Order // by `termsText`, with amounts as texts
   return { ...terms, assets: BigInt(terms.assets), amount: BigInt(terms.amount) }
 }
-const termsText = (order: Order): string =>
-  JSON.stringify(order, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
+const termsText = ({ recipientId, ...rest }: Order): string =>
+  JSON.stringify({ recipientId, ...rest }, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
 const toOrder = (row: Row): KnownOrder => ({
   orderId: row.order_id,
   paymentId: row.payment_id,
@@ -96,9 +97,7 @@ export const hasWork = (store: Store): boolean =>
 
 /** Newest first. */
 export const findRecipientOrders = (store: Store, recipientId: Hex): KnownOrder[] =>
-  store
-    .all<Row>('SELECT * FROM fiat_orders WHERE terms LIKE ? ORDER BY rowid DESC', `%"recipientId":"${recipientId}"%`)
-    .map(toOrder)
+  findOrders(store, `${ORDER_RECIPIENT} = ?`, recipientId).reverse()
 
 /**
  * Paid orders that may still need something: their bond is not released, or the money came back.

@@ -1,18 +1,26 @@
 /** Tells the officers of payouts and refunds of covers that have no order yet. A keeper does that only for lists. */
+
 import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
+import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
 import { tryAgainError } from '@nexus/kit/errors'
 import { type Chain, headOf } from '@nexus/runtime/chain'
 import { readMulticall } from '@nexus/runtime/multicall'
-import { erc20Abi } from 'viem'
-import { currencyDecimals } from '../currency.ts'
+import { erc20Abi, type Hex } from 'viem'
+import { currencyDecimals, moneyText } from '../currency.ts'
 import { setAlarm } from '../fiat-bridge/alarms.ts'
 import { ordersAt } from '../fiat-bridge/contract.ts'
+import { recipientIdOf } from '../fiat-bridge/order.ts'
+import type { Vault } from '../fiat-bridge/vault.ts'
 import { dustAssets } from '../payouts/chain.ts'
+import { listPayees } from '../register/payees.ts'
+import { sumOf } from '../shillings/amounts.ts'
+import { listRests } from '../shillings/rests.ts'
 import type { SellerDeps } from './deps.ts'
 import { findSales, type Sale } from './sales.ts'
+
+type WatchDeps = Pick<SellerDeps, 'store' | 'chain' | 'network' | 'clock' | 'config' | 'account' | 'currency'>
 
 /** Longer than a season and the wait for its evidence. */
 const WATCH_MS = 2 * 366 * 86_400_000
@@ -33,17 +41,14 @@ async function readAll<T>(chain: Chain, calls: readonly object[]): Promise<T[]> 
   return results
 }
 
-/** Rounding can leave up to one unit of her currency, which goes with her next payout. */
-function sumPayable(sales: readonly Sale[], amounts: readonly bigint[], asset: Asset): bigint {
-  const dust = dustAssets(asset)
-  return sales.reduce((sum, { sumAssets, sumAmount, currency }, n) => {
+/** Rounding can leave up to one unit of her currency for each offer. @param sales one for each of her offers */
+const maxLeftover = (sales: readonly Sale[], asset: Asset): bigint =>
+  sales.reduce((sum, { sumAssets, sumAmount, currency }) => {
     const unit = (sumAssets * 10n ** BigInt(currencyDecimals(currency))) / sumAmount
-    const assets = amounts[n] ?? 0n
-    return assets > dust || assets > maxOf(unit, dust / 20n) ? sum + assets : sum
+    return sum + minOf(dustAssets(asset), maxOf(unit, dustAssets(asset) / 20n))
   }, 0n)
-}
 
-async function readDue({ chain, network }: SellerDeps, sales: readonly Sale[], asset: Asset) {
+async function readDue({ chain, network }: WatchDeps, sales: readonly Sale[], asset: Asset) {
   const [pools, orders] = [coverPoolsOf(network.manifest), ordersAt(network.manifest)]
   const ids = [...new Set(sales.map(({ cover }) => cover))]
   const covers = await readAll<{ status: number; payoutWad: bigint }>(
@@ -53,7 +58,9 @@ async function readDue({ chain, network }: SellerDeps, sales: readonly Sale[], a
   const paying = new Set(
     covers.flatMap(({ status, payoutWad }, n) => (coverStatuses[status] !== 'open' || payoutWad > 0n ? ids[n] : [])),
   )
-  const due = sales.filter(({ cover }) => paying.has(cover))
+  // A top-up is a further sale of the same policy.
+  const policies = new Map(sales.map(sale => [sale.cover + sale.holder, sale]))
+  const due = [...policies.values()].filter(({ cover }) => paying.has(cover))
   const people = [...new Map(due.map(sale => [sale.holder, sale])).values()]
   const collectable = await readAll<bigint>(
     chain,
@@ -66,11 +73,30 @@ async function readDue({ chain, network }: SellerDeps, sales: readonly Sale[], a
       { ...orders, functionName: 'owedOf', args: [recipientId, asset.address] },
     ]),
   )
-  const owed = people.map((_, n) => (held[2 * n] ?? 0n) + (held[2 * n + 1] ?? 0n))
-  return { inPools: sumPayable(due, collectable, asset), inAccounts: sumPayable(people, owed, asset) }
+  const offers = Map.groupBy(due, ({ holder }) => holder)
+  const inPools = due.map((sale, n) => ({ own: [sale], assets: collectable[n] ?? 0n }))
+  const accounts = people.map(({ holder, recipientId }, n) => ({
+    recipientId,
+    own: offers.get(holder) ?? [],
+    assets: (held[2 * n] ?? 0n) + (held[2 * n + 1] ?? 0n),
+  }))
+  const isDue = ({ own, assets }: (typeof inPools)[number]) => assets > maxLeftover(own, asset)
+  return { inPools: sumOf(inPools.filter(isDue), 'assets'), accounts: accounts.filter(isDue) }
 }
 
-export function createPayoutWatch(deps: SellerDeps): () => Promise<void> {
+/** No officer can order for a person who is held, dead or erased. Her money stays owed, and raises no alarm. */
+function payableTest({ store, config }: WatchDeps, openPeople: (() => Vault) | undefined) {
+  let payable: Set<Hex> | undefined
+  return ({ recipientId }: { recipientId: Hex }): boolean => {
+    if (!openPeople) return true
+    payable ??= new Set(
+      listPayees(store, openPeople()).flatMap(({ id, held }) => (held ? [] : recipientIdOf({ ...config, id }))),
+    )
+    return payable.has(recipientId)
+  }
+}
+
+export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): () => Promise<void> {
   const { store, network, clock, config } = deps
   /** By token: what waited in the pools at the last look, and since when it has not fallen. */
   const waiting = new Map<string, { assets: bigint; sinceMs: number }>()
@@ -82,9 +108,11 @@ export function createPayoutWatch(deps: SellerDeps): () => Promise<void> {
       nowMs - WATCH_MS,
     )
     const problems: string[] = []
+    const isPayable = payableTest(deps, openPeople)
     for (const [address, group] of Map.groupBy(sales, sale => sale.asset)) {
       const asset = await assetAt(network, address)
-      const { inPools, inAccounts } = await readDue(deps, group, asset)
+      const { inPools, accounts } = await readDue(deps, group, asset)
+      const inAccounts = sumOf(accounts.filter(isPayable), 'assets')
       const last = waiting.get(address)
       const sinceMs = last?.assets && inPools >= last.assets ? last.sinceMs : nowMs
       waiting.set(address, { assets: inPools, sinceMs })
@@ -95,6 +123,11 @@ export function createPayoutWatch(deps: SellerDeps): () => Promise<void> {
           `buyers are owed ${amountText(inAccounts, asset)}: ${config.initiator} runs nexus fiat order --approver ${config.approver}, who then runs nexus fiat approve`,
         )
     }
+    const rest = sumOf(listRests(store).filter(isPayable), 'restAmount')
+    if (rest > 0n)
+      problems.push(
+        `buyers got today's value, and are owed the rest of ${moneyText(rest, deps.currency)}: order it when you can pay it`,
+      )
     setAlarm(deps, 'premium-payouts-due', problems.join('. ') || null)
   }
 }

@@ -14,6 +14,7 @@ import { openComplaints } from '../complaints/complaints.ts'
 import { readConnection } from '../connection.ts'
 import { setAlarm } from '../fiat-bridge/alarms.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
+import { openVault } from '../fiat-bridge/vault.ts'
 import { createOfferFollower } from '../offers/follow.ts'
 import { deliverOnce } from '../sms/order-outbox.ts'
 import { type Sent, sendAll } from '../sms/outbox.ts'
@@ -176,6 +177,6 @@ export function startSeller(
     for (const [state, count] of Object.entries(countSales(store))) states.set({ state }, count)
     return undefined
   })
-  const watchPayouts = createPayoutWatch(deps)
+  const watchPayouts = createPayoutWatch(deps, () => openVault(bridge.vault.folder, bridge.vault.keyFile))
   repeat('payouts', Math.ceil(config.lateMs / 4), async () => void (await watchPayouts()))
 }

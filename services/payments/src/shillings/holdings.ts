@@ -14,8 +14,7 @@ export interface Holding extends PolicyKey {
   rate: OfferRate | undefined
 }
 
-export const isBought = ({ state, purchase }: Sale): boolean =>
-  state === 'covered' || (purchase !== '' && (state === 'unclear' || state === 'closed'))
+export const isBought = ({ state, boughtMs }: Sale): boolean => state === 'covered' || typeof boughtMs === 'number'
 
 /** Oldest first. An offer that she only tried to buy has sums of 0. */
 export function listHoldings(store: Store, recipientId: Hex): Holding[] {
