@@ -202,7 +202,8 @@ export function openSharedLedger(place: string, vaultKey: string): Store {
   return trackTransactions(unlock(store, place, { keyFile }), place)
 }
 
-function orClose<T>(store: Store, work: () => T): T {
+/** Closes the store if the work fails. */
+export function orClose<T>(store: Store, work: () => T): T {
   try {
     return work()
   } catch (error) {

@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
+import { IS_TRANSFERRED } from './book/transfers.ts'
 import { VOUCHER_SUFFIX } from './cash/tables.ts'
 import { moneyText } from './currency.ts'
 import { contradictionsIn } from './heard.ts'
@@ -7,6 +8,7 @@ import { ledgerTables } from './ledger-tables.ts'
 import { balances } from './owed/balances.ts'
 import { countRest, findParts } from './owed/parts.ts'
 import { TEXT_SUFFIX } from './paid-texts.ts'
+import { WITHOUT_PERSON } from './payouts/record.ts'
 import { personal } from './personal.ts'
 import { plainText } from './same-person.ts'
 
@@ -59,9 +61,15 @@ export function eraseBefore(store: Store, before: string, at: string, keepsOwed 
 const PAYMENTS = 'payments JOIN imports ON number = import WHERE purpose = ?'
 const OPEN = "('approved', 'sent', 'unknown')"
 
-/** Deletes a payout's rows in every table but `imports`. */
+/** The bridge and the accounts go on reading these of its payments. */
+const ACCOUNTED = ['payments', 'payment_answers', 'payment_fees', 'payout_batches']
+
+/** Deletes a payout's rows in every table but `imports`. What the book's bridge paid only loses its people. */
 function erasePayout(store: Store, purpose: string): void {
-  const tables = (by: string) => ledgerTables().filter(({ name, owner }) => owner === by && name !== 'imports')
+  const isAccounted = store.get(`SELECT id FROM ${PAYMENTS} AND ${IS_TRANSFERRED} LIMIT 1`, purpose) !== undefined
+  const kept = ['imports', ...(isAccounted ? ACCOUNTED : [])]
+  const tables = (by: string) => ledgerTables().filter(({ name, owner }) => owner === by && !kept.includes(name))
+  if (isAccounted) store.run(`UPDATE payments SET ${WITHOUT_PERSON} WHERE id IN (SELECT id FROM ${PAYMENTS})`, purpose)
   for (const suffix of [TEXT_SUFFIX, VOUCHER_SUFFIX])
     store.run(`DELETE FROM sms WHERE id IN (SELECT id || '${suffix}' FROM ${PAYMENTS})`, purpose)
   for (const { name } of tables('payment'))

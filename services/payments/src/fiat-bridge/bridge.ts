@@ -18,15 +18,19 @@ import { createSubmit } from '@nexus/runtime/submit'
 import { httpTransport } from '@nexus/runtime/transport'
 import { encodeFunctionData, isHash } from 'viem'
 import { noteChainTime } from '../accounts/calendar.ts'
+import { joinBook } from '../book/bridge.ts'
+import { bookRail } from '../book/rail.ts'
+import { openBookCalls } from '../book/sender.ts'
+import { railView } from '../book/transfers.ts'
 import { voucherRail } from '../cash/rail.ts'
 import { complaintsMigration } from '../complaints/complaints.ts'
 import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { ledgerHistory } from '../history.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
-import { openBridgeJournal } from '../journal/bridge.ts'
+import { openBridgeJournal, recordTaken } from '../journal/bridge.ts'
 import { journalMigration } from '../journal/tables.ts'
-import { ledgerMigrations, withBookTables } from '../ledger.ts'
+import { ledgerMigrations, orClose, withBookTables } from '../ledger.ts'
 import { mayStart } from '../premiums/buy.ts'
 import { prepaidMigration, salesMigration } from '../premiums/sales.ts'
 import { startSeller } from '../premiums/seller.ts'
@@ -57,6 +61,7 @@ import { paymentIndexesMigration } from './provider-answers.ts'
 import { countLate, reconcileOrders } from './reconcile.ts'
 import { createScreen, screeningsMigration } from './screen.ts'
 import { createVaultKey, openVault } from './vault.ts'
+import { recipientKeys } from './vault-entry.ts'
 
 /** Of a bridge's own database. New ones go to `bookMigrations`. */
 export const bridgeMigrations = withBookTables([
@@ -94,36 +99,36 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
   // A seller's first people come through the bridge. A key that is missing beside an old vault is an error.
   if (config.premiums && !existsSync(config.vault.keyFile) && !existsSync(config.vault.folder))
     createVaultKey(config.vault.keyFile)
-  const vault = openVault(config.vault.folder, config.vault.keyFile)
+  const journalSecret = recipientKeys(config.vault.keyFile)(`\0journal ${chainId} ${fiatOrders} ${account.address}`)
   const metrics = createMetrics('nexus_fiat_bridge')
   const failures = metrics.counter('loop_failures_total', 'Passes that failed and were tried again.', ['loop'])
   return startService({ log, clock, failures }, async ({ life, keep, serve, repeat }) => {
-    const store = keep(
-      'database',
-      openBridgeJournal(
-        openDatabase(config, `bridge_${account.address.toLowerCase()}`, bridgeMigrations, log),
-        config,
-        vault.recipientKey(`\0journal ${chainId} ${fiatOrders} ${account.address}`),
-        log,
-      ),
-    )
+    const template = readTemplate(config.payments.template)
+    const own = openDatabase(config, `bridge_${account.address.toLowerCase()}`, bridgeMigrations, log)
+    const joined = orClose(own, () => joinBook({ own, account: account.address, template, log }, config))
+    if (joined) keep('sender', own)
+    const store = keep('database', openBridgeJournal(joined?.store ?? own, config, journalSecret, log))
+    const vault = joined?.vault ?? openVault(config.vault.folder, config.vault.keyFile)
     const chain = connectChain(config.chain, undefined, { log })
     const provider = account.address.toLowerCase() as `0x${string}` // still hex
     const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
     const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers: [provider] })
     const { folder } = config.payments
-    const template = readTemplate(config.payments.template)
     const accountOf = (payment: string) => {
       const known = orderOfPayment(store, payment)
       return known && vault.get(known.order.payee)?.to
     }
     const openRail = paysVouchers(template) ? voucherRail : fileRail
-    const rail = openRail(store, { template, purpose: config.purpose, folder, accountOf })
+    const exchange = { template, purpose: config.purpose, folder, accountOf }
+    const rail = joined ? bookRail(store, vault, joined.terms, exchange) : openRail(store, exchange)
     const screening = template.screening === undefined ? undefined : openScreening(template.screening)
     life.add('screening', () => screening?.close())
     const screen = screening && createScreen(store, screening, () => clock.nowMs())
-    const delivery = keep('delivery', openDelivery(config.payments, log, undefined, ledgerHistory(store)))
-    const calls = openCalls(store)
+    const delivery = keep(
+      'delivery',
+      openDelivery(config.payments, log, undefined, ledgerHistory(joined ? railView(store) : store)),
+    )
+    const calls = joined ? openBookCalls(own, store, clock.nowMs()) : openCalls(own)
     const errors = [...fiatOrdersAbi, ...evidenceRegistryAbi, ...coverPoolsAbi]
     const sender = createSender({
       chain,
@@ -145,7 +150,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       if (last?.state !== 'confirmed' || !last.success) queue(call)
     }
     const isUnderWay = (key: string) => ['queued', 'sent', 'mined'].includes(sender.get(key)?.state ?? '')
-    const batches = createBatches({ store, sender, submitAlone: submit, to: fiatOrders })
+    const batches = createBatches({ store: own, sender, submitAlone: submit, to: fiatOrders })
     const transport = keep('transport', httpTransport(config.tls))
     const ask = (answers: Answers) => askMembers(transport, config.members, answers, config.chain.timeoutMs)
 
@@ -180,6 +185,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       repeat('rates', config.premiums.confirmMs, async () => void (await rates?.check()))
       const parts = {
         rates,
+        vault,
         store,
         chain,
         account: account.address,
@@ -228,7 +234,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       if (isDevelopmentChain(chainId)) noteChainTime(store, head.timestamp, clock.nowMs())
       await registry.sync()
       await book.sync(head, final =>
-        reopenLostCalls({ chain, store, calls, log }, [fiatOrders, registryAddress], final),
+        reopenLostCalls({ chain, store: own, calls, log }, [fiatOrders, registryAddress], final),
       )
       const refusedFiles = await delivery.exchange()
       const fresh = await book.fresh(head)
@@ -255,6 +261,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       })
       unclear = unread + refusedFiles
       const { backed, shortfalls } = await checkBonds([...wanted.values()])
+      recordTaken(store, backed)
       for (const known of backed) call('markSent', known)
       batches.send()
       const lateCount = countLate(store, clock.nowMs())

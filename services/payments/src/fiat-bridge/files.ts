@@ -11,7 +11,7 @@ import { transfersText } from '../iso20022/transfers.ts'
 import { importOf, type Payment } from '../ledger.ts'
 import { fileText } from '../send.ts'
 import { isBank, paysPhones, paysVouchers, type Template } from '../template.ts'
-import { type Exchange, lastPart, providerAnswers } from './provider-answers.ts'
+import { type Exchange, lastPart, type ProviderAnswers, providerAnswers } from './provider-answers.ts'
 import type { Rail, Transfer } from './rail.ts'
 import type { Payee } from './vault.ts'
 
@@ -46,8 +46,13 @@ function isOtherFolder(store: Store, folder: string): boolean {
   return known !== undefined
 }
 
-/** Pays by files: ISO 20022 for a bank, or the spreadsheet of a provider of mobile money. */
-export function fileRail(store: Store, exchange: Exchange): Rail {
+type Assigned = Required<Parameters<ProviderAnswers['expect']>[0]>
+
+/**
+ * Pays by files: ISO 20022 for a bank, or the spreadsheet of a provider of mobile money.
+ * @param keep stores new payments, for a store that is only a view
+ */
+export function fileRail(store: Store, exchange: Exchange, keep?: (payments: Assigned[]) => void): Rail {
   const { template, folder } = exchange
   const answers = providerAnswers(store, exchange)
   const maxPayments = isBank(template) ? template.maxPayments : template.file.maxRows
@@ -57,10 +62,14 @@ export function fileRail(store: Store, exchange: Exchange): Rail {
     store.atomically(() => {
       const fresh = transfers.filter(({ id }) => !store.get('SELECT id FROM payments WHERE id = ?', id))
       const first = lastPart(store) + 1
-      for (const [place, { id, payee, amount }] of fresh.entries()) {
-        const country = isBank(template) ? payee.to.slice(0, 2) : ''
-        answers.expect({ id, amount, country, part: first + Math.floor(place / maxPayments) })
-      }
+      const assigned = fresh.map(({ id, payee, amount }, place) => ({
+        id,
+        amount,
+        country: isBank(template) ? payee.to.slice(0, 2) : '',
+        part: first + Math.floor(place / maxPayments),
+      }))
+      if (keep) keep(assigned)
+      else for (const payment of assigned) answers.expect(payment)
     })
 
   return {

@@ -130,7 +130,9 @@ export function providerAnswers(
       const decisions = path.join(folder, 'decisions.csv')
       if (existsSync(decisions))
         problems += reading(() => takeDecisions(store, readFileSync(decisions), codeOf, paymentFor).problems.length)
-      return problems + contradictionsIn(store).length
+      return (
+        problems + contradictionsIn(store).filter(id => store.get('SELECT id FROM payments WHERE id = ?', id)).length
+      )
     },
     ask(id) {
       const verdict = verdictOf(heardOf(store, id))

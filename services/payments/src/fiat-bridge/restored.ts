@@ -1,8 +1,10 @@
 /** A restored payment service goes on only with a database that has been in use: an empty one would pay or sign everything again. */
+
 import { inputError } from '@nexus/kit/errors'
 import { addressIn } from '@nexus/runtime/keystore'
 import { silentLog } from '@nexus/runtime/log'
 import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
+import { isFenced } from '../book/fence.ts'
 import { bridgeMigrations } from './bridge.ts'
 import { type MemberConfig, readBridgeConfig, readMemberConfig } from './config.ts'
 import { openDatabase } from './database.ts'
@@ -25,7 +27,7 @@ async function requireUsed(
   const schema = `${service}_${await addressIn(account)}`
   const store = openDatabase({ databaseFile, databaseUrl }, schema, migrations, silentLog)
   try {
-    if (store.get('SELECT 1 FROM followed')) return
+    if (store.get('SELECT 1 FROM followed') || isFenced(store, databaseUrl ?? databaseFile)) return
   } finally {
     store.close()
   }

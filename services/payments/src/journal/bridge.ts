@@ -9,6 +9,9 @@ import { describeJournalGap, findJournal, recordDepartures, withJournal } from '
 
 type Places = Pick<BridgeConfig, 'journal' | 'databaseUrl' | 'vault'>
 
+const isBook = (store: Store): boolean => store.get('SELECT bridge FROM book_bridge') !== undefined
+const journalTable = (store: Store) => (isBook(store) ? 'bridge_journal' : 'journal')
+
 const orderName = ({ orderId }: OpenedOrder) => `order ${orderId}`
 const saleName = ({ cover, holder }: Sale) => `sale ${cover} ${holder}`
 
@@ -17,6 +20,7 @@ export const defaultBridgeJournal = ({ vault }: Places): string => `${path.resol
 /** @param secret follows from the vault's key and the account, so that even an empty database finds the journal */
 export function openBridgeJournal(database: Store, config: Places, secret: string, log: Log): Store {
   const store = withJournal(database, {
+    table: journalTable(database),
     named: config.journal,
     besideKey: defaultBridgeJournal(config),
     isShared: config.databaseUrl !== undefined,
@@ -45,8 +49,20 @@ export function recordOrders<T extends OpenedOrder>(
 ): Set<T> {
   const departures = orders.map(order => ({ owed: orderName(order), attempt: 'payout', order }))
   const held = recordDepartures(store, departures).map(({ order }) => order)
-  const wasLost = findJournal(store) && store.get('SELECT place FROM journal WHERE wasLost = 1')
-  return new Set(wasLost ? [...held, ...orders.filter(order => !isOwn(order))] : held)
+  const wasLost = findJournal(store) && store.get(`SELECT place FROM ${journalTable(store)} WHERE wasLost = 1`)
+  if (!wasLost) return new Set(held)
+  // The sender remembers an order also after the book was restored.
+  const isTaken = ({ orderId }: T) =>
+    !isBook(store) || store.get('SELECT order_id FROM taken_orders WHERE order_id = ?', orderId)
+  return new Set([...held, ...orders.filter(order => !(isOwn(order) && isTaken(order)))])
+}
+
+/** Notes that this copy of the book is about to take these orders. */
+export function recordTaken(store: Store, orders: readonly OpenedOrder[]): void {
+  if (orders.length > 0 && isBook(store))
+    store.atomically(() => {
+      for (const { orderId } of orders) store.run('INSERT OR IGNORE INTO taken_orders (order_id) VALUES (?)', orderId)
+    })
 }
 
 const HELD =

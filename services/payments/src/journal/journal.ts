@@ -26,6 +26,8 @@ export interface Doubt {
 }
 
 export interface JournalOptions {
+  /** Begins the names of its tables. A book has two journals: that of its lists, and its bridge's. */
+  table?: 'journal' | 'bridge_journal'
   /** The place that the user chose. The journal moves there. */
   named: string | undefined
   /** The default place. */
@@ -110,11 +112,12 @@ function copyBatches(from: Storage, to: Storage): void {
 
 /** Gives a ledger its journal. A journal that cannot be used stops departures, and nothing else. */
 export function withJournal(inner: Store, options: JournalOptions): Store {
+  const { table = 'journal' } = options
   let depth = 0
   let mustWrite = false
   const defaultPlace = options.isShared ? undefined : options.besideKey
   const storages = new Map<string, Storage>()
-  const readRow = () => inner.get<{ place: string; secret: string }>('SELECT place, secret FROM journal')
+  const readRow = () => inner.get<{ place: string; secret: string }>(`SELECT place, secret FROM ${table}`)
   let secret = ''
   // A truncated hash cannot be extended, and takes a third of the time of an HMAC.
   const digest = (text: string) => hash('sha256', `${secret}\n${text}`, 'base64url').slice(0, 16)
@@ -128,7 +131,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
   function addBatch(lines: readonly string[]): { name: string; text: string } {
     const text = [randomUUID(), ...lines].join('\n')
     const name = batchName(text)
-    inner.run('INSERT INTO journal_batches (name, unwritten) VALUES (?, ?)', name, text)
+    inner.run(`INSERT INTO ${table}_batches (name, unwritten) VALUES (?, ?)`, name, text)
     mustWrite = true
     return { name, text }
   }
@@ -148,18 +151,18 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
     const place = readRow()?.place ?? (journal.isLocal ? journal.place : undefined)
     while (place !== undefined) {
       const batch = inner.get<{ name: string; unwritten: string }>(
-        'SELECT name, unwritten FROM journal_batches WHERE unwritten IS NOT NULL LIMIT 1',
+        `SELECT name, unwritten FROM ${table}_batches WHERE unwritten IS NOT NULL LIMIT 1`,
       )
       if (!batch) return
       storageAt(place).write(batch.name, batch.unwritten)
-      inner.run('UPDATE journal_batches SET unwritten = NULL WHERE name = ?', batch.name)
+      inner.run(`UPDATE ${table}_batches SET unwritten = NULL WHERE name = ?`, batch.name)
     }
   }
 
   function keepDoubts(batch: string, text: string): void {
     for (const line of text.split('\n').slice(1))
       inner.run(
-        'INSERT OR IGNORE INTO journal_doubts (owed, attempt, batch) VALUES (?, ?, ?)',
+        `INSERT OR IGNORE INTO ${table}_doubts (owed, attempt, batch) VALUES (?, ?, ?)`,
         ...line.split(' '),
         batch,
       )
@@ -189,11 +192,11 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
     const found = withBookmarks(place, storage => options.bookmarks?.read(storage)).find(Boolean)
     if (!found) return false
     inner.run(
-      'INSERT INTO journal (place, secret, wasLost) VALUES (?, ?, 0)',
+      `INSERT INTO ${table} (place, secret, wasLost) VALUES (?, ?, 0)`,
       found.place,
       personal(inner, found.secret),
     )
-    inner.run('INSERT INTO journal_batches (name) VALUES (?)', INHERITED)
+    inner.run(`INSERT INTO ${table}_batches (name) VALUES (?)`, INHERITED)
     return true
   }
 
@@ -205,16 +208,16 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
     if (inherit(place)) return
     const text = randomUUID()
     storageAt(place).write(batchName(text), text)
-    inner.run('INSERT INTO journal (place, secret, wasLost) VALUES (?, ?, 0)', place, keyed ? '' : secret)
-    inner.run('INSERT INTO journal_batches (name) VALUES (?)', batchName(text))
+    inner.run(`INSERT INTO ${table} (place, secret, wasLost) VALUES (?, ?, 0)`, place, keyed ? '' : secret)
+    inner.run(`INSERT INTO ${table}_batches (name) VALUES (?)`, batchName(text))
   }
 
   /** This computer's batches move to the named place. Those of other computers will not be there. */
   function leaveLocalJournals(place: string): void {
     if (peek(options.besideKey).length > 0) copyBatches(storageAt(options.besideKey), storageAt(place))
     const present = new Set(storageAt(place).list())
-    for (const { name } of inner.all<{ name: string }>('SELECT name FROM journal_batches WHERE unwritten IS NULL'))
-      if (!present.has(name)) inner.run('DELETE FROM journal_batches WHERE name = ?', name)
+    for (const { name } of inner.all<{ name: string }>(`SELECT name FROM ${table}_batches WHERE unwritten IS NULL`))
+      if (!present.has(name)) inner.run(`DELETE FROM ${table}_batches WHERE name = ?`, name)
   }
 
   function useLocalJournal(): Journal | undefined {
@@ -256,7 +259,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
 
   function moveTo(place: string): void {
     journal.place = place
-    inner.run('UPDATE journal SET place = ? WHERE place <> ?', place, place)
+    inner.run(`UPDATE ${table} SET place = ? WHERE place <> ?`, place, place)
   }
 
   const unreadable = new Set<string>()
@@ -270,7 +273,7 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       const { place } = journal
       const storage = storageAt(place)
       const known = inner.all<{ name: string; size: number | null }>(
-        'SELECT name, length(unwritten) AS size FROM journal_batches',
+        `SELECT name, length(unwritten) AS size FROM ${table}_batches`,
       )
       const foreign = new Set(listBatches(storage))
       unreadable.clear()
@@ -279,13 +282,13 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
         if (size !== null) mustWrite = true
       }
       if (foreign.size > 0 && unreadable.delete(INHERITED))
-        inner.run('DELETE FROM journal_batches WHERE name = ?', INHERITED)
+        inner.run(`DELETE FROM ${table}_batches WHERE name = ?`, INHERITED)
       for (const name of foreign) {
         const text = storage.read(name)
         if (batchName(text) !== name) unreadable.add(name)
         else {
           keepDoubts(name, text)
-          inner.run('INSERT INTO journal_batches (name) VALUES (?)', name)
+          inner.run(`INSERT INTO ${table}_batches (name) VALUES (?)`, name)
         }
       }
       if (foreign.size > 0) options.onDoubts?.(store)
@@ -302,11 +305,11 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       bookmark(journal.place)
       const damaged = new Set(peek(journal.place))
       for (const name of unreadable)
-        if (damaged.has(name)) inner.run('INSERT OR IGNORE INTO journal_batches (name) VALUES (?)', name)
-        else inner.run('DELETE FROM journal_batches WHERE name = ?', name)
-      inner.run('UPDATE journal SET wasLost = 1')
+        if (damaged.has(name)) inner.run(`INSERT OR IGNORE INTO ${table}_batches (name) VALUES (?)`, name)
+        else inner.run(`DELETE FROM ${table}_batches WHERE name = ?`, name)
+      inner.run(`UPDATE ${table} SET wasLost = 1`)
       // What this ledger learnt from the lost batches must still warn its older copies.
-      const learnt = inner.all<Departure>('SELECT DISTINCT owed, attempt FROM journal_doubts')
+      const learnt = inner.all<Departure>(`SELECT DISTINCT owed, attempt FROM ${table}_doubts`)
       addBatch(learnt.map(({ owed, attempt }) => `${owed} ${attempt}`))
       addBatches(
         Iterator.from(open).map(owed => ({ owed, attempt: 'lost' })),
@@ -314,10 +317,11 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       )
       options.onDoubts?.(store)
     },
-    hasDoubts: () => inner.get('SELECT owed FROM journal_doubts LIMIT 1') !== undefined,
-    doubts: owed => inner.all<Doubt>('SELECT attempt, batch FROM journal_doubts WHERE owed = ?', digest(owed)),
+    hasDoubts: () => inner.get(`SELECT owed FROM ${table}_doubts LIMIT 1`) !== undefined,
+    doubts: owed => inner.all<Doubt>(`SELECT attempt, batch FROM ${table}_doubts WHERE owed = ?`, digest(owed)),
     adopt: ({ owed, attempt }) =>
-      inner.run('DELETE FROM journal_doubts WHERE owed = ? AND attempt = ?', digest(owed), digest(attempt)).changes > 0,
+      inner.run(`DELETE FROM ${table}_doubts WHERE owed = ? AND attempt = ?`, digest(owed), digest(attempt)).changes >
+      0,
   }
 
   const store: Journalled = {

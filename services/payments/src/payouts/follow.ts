@@ -1,7 +1,8 @@
 import { assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
 import type { Store } from '@nexus/runtime/sqlite'
-import { type Hex, zeroAddress, zeroHash } from 'viem'
+import type { Hex } from 'viem'
+import { IS_TRANSFERRED } from '../book/transfers.ts'
 import { ordersAt } from '../fiat-bridge/contract.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
 import { currencyCode, recipientIdOf } from '../fiat-bridge/order.ts'
@@ -12,7 +13,7 @@ import { holdsVault } from '../register/entries.ts'
 import type { Template } from '../template.ts'
 import { findBatch, listOrders, listPending, parseOrder } from './batches.ts'
 import { type ChainOrder, readOrders } from './chain.ts'
-import { dropBatch, type NewBatch, recordBatch } from './record.ts'
+import { batchKey, dropBatch, type OpenedBatch, recordOpened } from './record.ts'
 
 export interface PayoutDeps {
   store: Store
@@ -22,9 +23,6 @@ export interface PayoutDeps {
   terms?: { initiator: Hex; approver: Hex }
 }
 
-const ON_CHAIN = 'the officers on chain'
-/** An event does not name the officers, and nobody signs such an order again. */
-const NO_RECIPIENT = { initiator: zeroAddress, approver: zeroAddress, id: zeroHash }
 const STATES = {
   open: ['sent', ''],
   paid: ['paid', ''],
@@ -52,15 +50,14 @@ export async function readChanges(deps: PayoutDeps, at: string, template?: Templ
   const isNew = ({ orderId }: { orderId: Hex }) =>
     !store.get('SELECT batch FROM payout_orders WHERE orderId = ? AND isOpened = 1', orderId)
   const unseen = orders.values().filter(isNew).filter(ownOrderTest(deps, orders))
-  const batches: NewBatch[] = []
-  for (const group of Map.groupBy(unseen, ({ order }) => `${order.sendBy} ${order.asset} ${order.currency}`).values()) {
+  const batches: OpenedBatch[] = []
+  for (const group of Map.groupBy(unseen, batchKey).values()) {
     const [first] = group
     if (!first) continue
     const asset = await assetAt(network, first.order.asset)
     const block = await reading(() => client.getBlock({ blockNumber: first.blockNumber }))
     const openedAt = new Date(Math.min(Number(block.timestamp) * 1_000, Date.parse(at))).toISOString()
-    const drafts = group.map(({ orderId, order }) => ({ orderId, order, recipient: NO_RECIPIENT }))
-    batches.push({ orders: drafts, template, by: ON_CHAIN, at: openedAt, chainId, contract, asset, signsOnce: false })
+    batches.push({ orders: group, template, at: openedAt, chainId, contract, asset })
   }
   return () => {
     // Its money has left another way, so it must be prepared again.
@@ -73,11 +70,7 @@ export async function readChanges(deps: PayoutDeps, at: string, template?: Templ
     for (const batch of batches) {
       const missing = batch.orders.filter(isNew)
       if (missing.length === 0) continue
-      const number = recordBatch(store, vault, { ...batch, orders: missing })
-      store.run(
-        'UPDATE imports SET approvedBy = importedBy, approvedAt = importedAt, sentAt = importedAt WHERE number = ?',
-        number,
-      )
+      const number = recordOpened(store, vault, { ...batch, orders: missing })
       updateBatch(store, number, orders, nowSeconds)
     }
   }
@@ -97,7 +90,7 @@ function ownOrderTest({ vault, network, terms }: PayoutDeps, orders: ReadonlyMap
 
 function updateBatch(store: Store, number: number, orders: ReadonlyMap<Hex, ChainOrder>, nowSeconds: number): void {
   const rows = store.all<{ orderId: Hex; id: string; terms: string; state: string; isOpened: number }>(
-    'SELECT orderId, id, terms, state, isOpened FROM payout_orders JOIN payments ON id = paymentId WHERE batch = ?',
+    `SELECT orderId, id, terms, state, isOpened FROM payout_orders JOIN payments ON id = paymentId WHERE batch = ? AND NOT ${IS_TRANSFERRED}`,
     number,
   )
   for (const row of rows) {

@@ -1,5 +1,7 @@
 import { canonicalJson } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
+import { zeroAddress, zeroHash } from 'viem'
+import type { OpenedOrder } from '../fiat-bridge/book.ts'
 import { currencyCode } from '../fiat-bridge/order.ts'
 import type { Vault } from '../fiat-bridge/vault.ts'
 import { TEXT_SUFFIX } from '../paid-texts.ts'
@@ -31,7 +33,11 @@ const DETAILS = [
 ] as const
 
 /** Makes an import of orders, which waits for approval. Call it in a transaction. @returns its number */
-export function recordBatch(store: Store, vault: Vault, { orders, template, by, at, ...terms }: NewBatch): number {
+export function recordBatch(
+  store: Store,
+  vault: Pick<Vault, 'get'>,
+  { orders, template, by, at, ...terms }: NewBatch,
+): number {
   const currency = currencyCode(orders[0]?.order.currency ?? '0x')
   const entries = orders.map(({ order }) => vault.get(order.payee))
   const generic = entries[0]?.to.startsWith('+') ? 'mobile-money' : 'bank'
@@ -64,6 +70,7 @@ export function recordBatch(store: Store, vault: Vault, { orders, template, by, 
       refused.get(order.recipientId) ?? null,
       ...DETAILS.map(detail => personal(store, details[detail] ?? '')),
     )
+    refused.delete(order.recipientId) // she can have two orders
     store.run('DELETE FROM payout_orders WHERE orderId = ?', orderId) // of a batch that was rejected
     store.run(
       'INSERT INTO payout_orders (orderId, paymentId, batch, terms, isOpened) VALUES (?, ?, ?, ?, 0)',
@@ -75,6 +82,25 @@ export function recordBatch(store: Store, vault: Vault, { orders, template, by, 
     // The seller texts its own buyers, with the trigger and the reading.
     if (entry.saleRate) store.run("INSERT OR IGNORE INTO sms VALUES (?, 'sent', 'seller')", id + TEXT_SUFFIX)
   }
+  return number
+}
+
+/** An event does not name the officers, and nobody signs such an order again. */
+const NO_RECIPIENT = { initiator: zeroAddress, approver: zeroAddress, id: zeroHash }
+
+export type OpenedBatch = Omit<NewBatch, 'orders' | 'by' | 'signsOnce'> & { orders: readonly OpenedOrder[] }
+
+/** The same for orders that were signed together. */
+export const batchKey = ({ order }: OpenedOrder): string => `${order.sendBy} ${order.asset} ${order.currency}`
+
+/** Makes an approved import of orders that were found on chain. Call it in a transaction. @returns its number */
+export function recordOpened(store: Store, vault: Pick<Vault, 'get'>, batch: OpenedBatch): number {
+  const orders = batch.orders.map(({ orderId, order }) => ({ orderId, order, recipient: NO_RECIPIENT }))
+  const number = recordBatch(store, vault, { ...batch, orders, by: 'the officers on chain', signsOnce: false })
+  store.run(
+    'UPDATE imports SET approvedBy = importedBy, approvedAt = importedAt, sentAt = importedAt WHERE number = ?',
+    number,
+  )
   return number
 }
 
@@ -96,13 +122,15 @@ export function dropBatch(store: Store, number: number): void {
   store.run('UPDATE imports SET isReplaced = 1 WHERE number = ?', number)
 }
 
+/** SQL that takes the person out of a payment. */
+export const WITHOUT_PERSON = DETAILS.map(detail => `${detail} = ''`).join(', ')
+
 /** Removes a person from her payouts. Their amounts stay, as they do on chain. */
 export function erasePayouts(store: Store, person: string): number {
   const own = 'person = ? AND id IN (SELECT paymentId FROM payout_orders)'
-  const blanks = DETAILS.map(detail => `${detail} = ''`).join(', ')
   return store.atomically(() => {
     for (const table of ['screenings', 'screening_decisions'])
       store.run(`DELETE FROM ${table} WHERE payment IN (SELECT id FROM payments WHERE ${own})`, personal(store, person))
-    return store.run(`UPDATE payments SET ${blanks} WHERE ${own}`, personal(store, person)).changes
+    return store.run(`UPDATE payments SET ${WITHOUT_PERSON} WHERE ${own}`, personal(store, person)).changes
   })
 }

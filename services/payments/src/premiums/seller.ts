@@ -14,7 +14,7 @@ import { openComplaints } from '../complaints/complaints.ts'
 import { readConnection } from '../connection.ts'
 import { setAlarm } from '../fiat-bridge/alarms.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
-import { openVault } from '../fiat-bridge/vault.ts'
+import { type IndexedVault, openVault } from '../fiat-bridge/vault.ts'
 import { createOfferFollower } from '../offers/follow.ts'
 import { deliverOnce } from '../sms/order-outbox.ts'
 import { type Sent, sendAll } from '../sms/outbox.ts'
@@ -45,6 +45,7 @@ export type BridgeParts = Pick<
   template: Template
   server: FastifyInstance
   metrics: Metrics
+  vault?: IndexedVault
 }
 
 const MIN_TOKEN_LENGTH = 16
@@ -74,7 +75,7 @@ function readUssdSecret(file: string, token: string): string {
  */
 export function startSeller(
   { keep, repeat }: Pick<Frame, 'keep' | 'repeat'>,
-  { template, server, metrics, ...parts }: BridgeParts,
+  { template, server, metrics, vault, ...parts }: BridgeParts,
   bridge: BridgeConfig,
   config: PremiumsConfig,
 ): void {
@@ -100,7 +101,7 @@ export function startSeller(
     config,
     country,
     currency,
-    buyers: openBuyers(bridge.vault.folder, bridge.vault.keyFile),
+    buyers: vault ?? openBuyers(bridge.vault.folder, bridge.vault.keyFile),
     provider,
     network,
     offers,

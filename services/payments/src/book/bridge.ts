@@ -1,0 +1,92 @@
+import { readManifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import type { Log } from '@nexus/runtime/log'
+import { placeText } from '@nexus/runtime/postgres'
+import type { Store } from '@nexus/runtime/sqlite'
+import { getAddress } from 'viem'
+import { scrub } from '../encryption/convert.ts'
+import type { BridgeConfig } from '../fiat-bridge/config.ts'
+import type { IndexedVault } from '../fiat-bridge/vault.ts'
+import { adoptSales } from '../policies/adopt.ts'
+import { paysVouchers, type Template } from '../template.ts'
+import type { BridgeTerms } from './enter-orders.ts'
+import { fence, isFenced } from './fence.ts'
+import { copyBridge, emptyBridge, requireCopied } from './migrate-bridge.ts'
+import { migrateVault } from './migrate-vault.ts'
+import { type BookSettings, findBook } from './place.ts'
+import { connectBook } from './set-up.ts'
+
+type Config = BookSettings &
+  Pick<BridgeConfig, 'databaseFile' | 'accepts'> & {
+    chain: Pick<BridgeConfig['chain'], 'chainId' | 'fiatOrders'>
+    premiums?: { manifest: string } | undefined
+  }
+
+export interface BridgeBook {
+  store: Store
+  vault: IndexedVault
+  terms: BridgeTerms
+}
+
+function readTerms({ chain, accepts, premiums }: Config, template: Template): BridgeTerms {
+  const listed = Object.entries(premiums ? readManifest(premiums.manifest).assets : {})
+  return {
+    chainId: chain.chainId,
+    contract: getAddress(chain.fiatOrders),
+    template,
+    findAsset(address) {
+      const isIt = (other: string) => other.toLowerCase() === address.toLowerCase()
+      const accepted = accepts.find(({ asset }) => isIt(asset))
+      if (!accepted) return { address, symbol: `smallest units of ${address}`, decimals: 0 }
+      return { address, symbol: listed.find(([, other]) => isIt(other))?.[0] ?? address, decimals: accepted.decimals }
+    },
+  }
+}
+
+/**
+ * Puts a bridge on its programme's book. A stored vault and database move into it in one transaction. Earlier releases are shut out of both before
+ * it commits, and the originals are emptied only afterwards, so it can be killed at any moment.
+ * @param own the bridge's own database. Holding it proves that no other bridge of this account runs
+ * @returns undefined for a bridge that keeps everything in its own database, as an outside provider's does
+ */
+export function joinBook(
+  { own, account, template, log }: { own: Store; account: string; template: Template; log: Log },
+  config: Config,
+): BridgeBook | undefined {
+  const ownPlace = config.databaseUrl ?? config.databaseFile
+  const isRequired = config.book !== undefined || isFenced(own, ownPlace)
+  if (!isRequired && !config.premiums) return undefined
+  if (paysVouchers(template))
+    throw inputError('bad-config', 'a bridge that pays cash vouchers can have neither "book" nor "premiums"')
+  const terms = readTerms(config, template)
+  const bridge = `${account} at ${terms.contract} on chain ${terms.chainId}`.toLowerCase()
+  const place = findBook(config)
+  const store = connectBook(place, config)
+  const readOwner = () => store.get<{ bridge: string }>('SELECT bridge FROM book_bridge')?.bridge
+  const isTaken = () => (readOwner() ?? bridge) !== bridge
+  const taken = () =>
+    `the book in ${placeText(place)} belongs to the bridge ${readOwner()}: give this one a vault and a book of its own`
+  try {
+    // Earlier releases let two sellers share a vault.
+    if (isTaken() && !isRequired) {
+      log.warn({}, `${taken()}. Until then, no desk sees its sales`)
+      store.close()
+      return undefined
+    }
+    const vault = migrateVault(store, place, config.vault, people => {
+      if (isTaken()) throw inputError('which-database', taken())
+      if (readOwner() === undefined) {
+        copyBridge(own, store, people, terms)
+        adoptSales(store, people)
+        store.run('INSERT INTO book_bridge (bridge, attempts) VALUES (?, 0)', bridge)
+      }
+      requireCopied(own, store, placeText(ownPlace))
+      fence(own, ownPlace)
+    })
+    if (emptyBridge(own)) scrub(own, ownPlace)
+    return { store, vault, terms }
+  } catch (error) {
+    store.close()
+    throw error
+  }
+}
