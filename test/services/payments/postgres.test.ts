@@ -24,6 +24,7 @@ import { nexus } from '../../support/nexus.ts'
 import { startPostgres, type TestDatabase } from '../../support/postgres.ts'
 import { eventually } from '../../support/process.ts'
 import { bankFolder, openWorld, orderOf, word } from '../fiat-bridge/world.ts'
+import { expectOneEntryEach } from './book/one-entry.ts'
 import { iban, settings } from './iso20022/bank-world.ts'
 import { openPawaPay } from './pawapay-world.ts'
 import { addList, HOUSEHOLD_DATA, households } from './privacy/world.ts'
@@ -208,6 +209,13 @@ describe('payments in PostgreSQL', () => {
     expect(first.status, first.stderr).to.equal(0)
     const second = await nexus(args, { cwd: folder, env: { ...process.env, HOME: home, DATABASE_URL: database.url } })
     expect([second.status, JSON.parse(second.stderr).code]).to.deep.equal([2, 'which-ledger'])
+  })
+
+  it('move into a book, with one entry for each payout', async () => {
+    const admin = openPostgres(database.url, 'admin', [])
+    admin.run('CREATE DATABASE book')
+    admin.close()
+    await expectOneEntryEach(path.join(folder, 'programme'), new URL('/book', database.url).href)
   })
 
   it('of orders on chain go the same way as with a file for a database', async () => {

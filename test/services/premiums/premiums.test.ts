@@ -23,6 +23,8 @@ const CAPITAL = 1_000_000n * USD
 /** Of each offer. */
 const CAPACITY = CAPITAL / 10n
 
+const BOOK = '.nexus/payments/payments.db'
+
 describe('premiums by mobile money (long)', () => {
   let world: RecordsWorld
   let helpers: ReturnType<typeof poolHelpers>
@@ -220,12 +222,12 @@ describe('premiums by mobile money (long)', () => {
       }
       await payDuring('F-1', phone, maize, async () => {
         await shop.kill9()
-        copyDatabase('bridge.db', 'backup.db')
+        copyDatabase(BOOK, 'backup.db')
       })
       await shop.start()
       await reach('F-1', 'covered')
       await shop.kill9()
-      copyDatabase('backup.db', 'bridge.db')
+      copyDatabase('backup.db', BOOK)
       await shop.start()
       expect((await reach('F-1', 'unclear')).line).to.include('holds the cover already')
       expect(await poolsOn(fork.rpc, world).purchases(maize)).to.have.length(1)
@@ -448,7 +450,8 @@ describe('premiums by mobile money (long)', () => {
 
     it('leave a sale to a person if only the provider remembers it', async () => {
       await shop.kill9()
-      renameSync(shop.file('bridge.db'), shop.file('kept.db'))
+      const lost = ['bridge.db', '.nexus/payments', '.nexus/payees'].map(name => shop.file(name))
+      for (const file of lost) renameSync(file, `${file}.kept`)
       await shop.start()
       await sellTo('F-2', baraka, beans, '--language', 'sw')
       const { sale } = await reach('F-2', 'unclear')
@@ -456,7 +459,10 @@ describe('premiums by mobile money (long)', () => {
       expect((await shop.ask('sales', '--close', sale, '--by', 'manager')).stdout).to.equal('1 closed\n')
       expect(await poolsOn(world.rpc, world).purchases(beans)).to.have.length(1)
       await shop.kill9()
-      renameSync(shop.file('kept.db'), shop.file('bridge.db'))
+      for (const file of lost) {
+        rmSync(file, { recursive: true })
+        renameSync(`${file}.kept`, file)
+      }
     })
 
     it("pay a cover's payout, and its refund for lack of evidence, to the phone that paid", async () => {
@@ -491,7 +497,9 @@ describe('premiums by mobile money (long)', () => {
 
     it('keep names and numbers out of the chain, the database and the log', async () => {
       const vault = readdirSync(shop.file('.nexus/payees')).map(name => `.nexus/payees/${name}`)
-      const files = ['bridge.db', 'bridge.log', ...vault].map(name => readFileSync(shop.file(name), 'latin1'))
+      const files = ['bridge.db', BOOK, `${BOOK}-wal`, 'bridge.log', ...vault].map(name =>
+        readFileSync(shop.file(name), 'latin1'),
+      )
       const logs = await world.rpc.client.getLogs({ fromBlock: 0n })
       const events = logs.map(({ topics, data }) => [...topics, data].join('').replaceAll('0x', ''))
       const all = [...files, ...events, ...events.map(hex => Buffer.from(hex, 'hex').toString('latin1'))]

@@ -13,6 +13,7 @@ import type { BridgeTerms } from './enter-orders.ts'
 import { fence, isFenced } from './fence.ts'
 import { copyBridge, emptyBridge, requireCopied } from './migrate-bridge.ts'
 import { migrateVault } from './migrate-vault.ts'
+import { findDamage } from './open.ts'
 import { type BookSettings, findBook } from './place.ts'
 import { connectBook } from './set-up.ts'
 
@@ -67,6 +68,8 @@ export function joinBook(
   const taken = () =>
     `the book in ${placeText(place)} belongs to the bridge ${readOwner()}: give this one a vault and a book of its own`
   try {
+    const damage = findDamage(store, place)
+    if (damage) throw inputError('ledger-damaged', damage)
     // Earlier releases let two sellers share a vault.
     if (isTaken() && !isRequired) {
       log.warn({}, `${taken()}. Until then, no desk sees its sales`)

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { placeText } from '@nexus/runtime/postgres'
+import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
 import { scrub } from '../encryption/convert.ts'
 import type { IndexedVault } from '../fiat-bridge/vault.ts'
@@ -24,6 +24,12 @@ export function openLinkedBook(place: string, files: VaultFiles): Store {
     store?.close()
     throw error
   }
+}
+
+/** Reads the whole file, so only the bridge's start and the doctor do it. */
+export function findDamage(store: Store, place: string): string | undefined {
+  const found = isPostgresUrl(place) ? 'ok' : store.get('PRAGMA quick_check(1)')?.['quick_check']
+  return found === 'ok' ? undefined : `the book in ${place} is damaged (${found}): put back its newest copy`
 }
 
 /** A vault has no `close`, so its connection ends when it has been idle so long. */

@@ -2,6 +2,8 @@ import { type FileRule, type FileRules, payingServiceFiles } from '@nexus/runtim
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
+import { isPostgresUrl } from '@nexus/runtime/postgres'
+import { findLinkedFolder, ledgerFile } from '../book/place.ts'
 
 /** Tokens and keys that open a bank account are secrets. */
 export const connectionFiles = {
@@ -22,12 +24,18 @@ const paymentFiles = (at: string): FileRules => ({
   [`${at}.folder`]: 'external',
 })
 
+function findBookFile(vaultFolder: string): string | undefined {
+  const folder = findLinkedFolder(vaultFolder)
+  return folder && ledgerFile(folder)
+}
+
 const bridgeFiles: FileRules = {
   ...payingServiceFiles,
   ...paymentFiles('payments'),
   databaseFile: 'ledger',
   journal: 'external',
-  'vault.folder': 'input',
+  book: { kind: 'external', when: place => !isPostgresUrl(place) },
+  'vault.folder': { kind: 'input', linked: findBookFile },
   'premiums.manifest': 'fixed',
   'premiums.sms.gateway': 'fixed',
 }
@@ -44,7 +52,8 @@ async function examine(read: 'readBridgeConfig' | 'readMemberConfig', file: stri
   const config = (await import('./config.ts'))[read](file)
   const { findings } = await examineCommon(payingNeeds(config, { fiatOrders: config.chain.fiatOrders }), shared)
   if (!('vault' in config)) return findings
-  return [...findings, (await import('../journal/doctor.ts')).examineBridgeJournal(config)]
+  const book = config.premiums || config.book ? [(await import('../book/doctor.ts')).examineBook(config)] : []
+  return [...findings, ...book, (await import('../journal/doctor.ts')).examineBridgeJournal(config)]
 }
 
 export const payments = {

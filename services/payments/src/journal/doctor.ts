@@ -4,6 +4,7 @@ import { NexusError } from '@nexus/kit/errors'
 import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
+import { findBook } from '../book/place.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import { openLedger } from '../ledger.ts'
 import { defaultBridgeJournal } from './bridge.ts'
@@ -32,7 +33,8 @@ export function examineBridgeJournal(config: BridgeConfig): Finding {
   const { databaseUrl, databaseFile, journal } = config
   const place = journal ?? defaultBridgeJournal(config)
   const isLocal = journal === undefined && databaseUrl !== undefined
-  return examinePlace(databaseUrl ?? databaseFile, { place, isLocal }, '"journal"')
+  const database = config.premiums || config.book ? findBook(config) : (databaseUrl ?? databaseFile)
+  return examinePlace(database, { place, isLocal }, '"journal"')
 }
 
 export function examineLedgerJournal(folder: string): Finding {

@@ -16,6 +16,7 @@ const MAX_BATCH = 50
 const MAX_GATHER_MS = 60_000
 const MAX_FAILED_PURCHASES = 3
 const MAX_BALANCES = 500
+const SIGNED = 'the bridge has signed a purchase that this book does not know: look whether she holds the cover already'
 const INSURED = 'she has paid and holds the cover already, and this database does not know the purchase: refund nothing'
 
 /** Buys a cover for those who have paid for it, or gives their money back. A sale in state `paid` has no transaction that could succeed. */
@@ -94,9 +95,18 @@ async function findInsured({ network }: SellerDeps, cover: Hex, sales: readonly 
   return insured
 }
 
-/** The sales and their call are stored together. A key is never used again, because a failure is counted for each of its sales. */
-function submit({ store, sender, network, config }: SellerDeps, cover: Hex, batch: readonly Sale[], nowMs: number) {
+/** A call starts only once its sales are stored: see `mayStart`. A key is never used again, because a failure is counted for each of its sales. */
+function submit(
+  { store, sender, calls, network, config }: SellerDeps,
+  cover: Hex,
+  batch: readonly Sale[],
+  nowMs: number,
+) {
   const purchase = `${PURCHASE}${batch[0]?.id}:${batch[0]?.failedPurchases}`
+  if (calls.attemptsOf(purchase).length > 0) {
+    for (const sale of batch) changeSale(store, sale, { state: 'unclear', reason: SIGNED, dueMs: null }, nowMs)
+    return
+  }
   for (const sale of batch)
     changeSale(store, sale, { state: 'buying', purchase, sinceMs: sale.sinceMs, dueMs: nowMs + config.buyMs }, nowMs)
   const sums = batch.map(({ sumAssets }) => sumAssets)

@@ -15,6 +15,7 @@ import { inputError } from '@nexus/kit/errors'
 import { NODE_FILE } from '../config.ts'
 import { newFolder } from '../new-folder.ts'
 import { openStore } from '../sqlite.ts'
+import { copyShared } from '../sqlite-shared.ts'
 import { copyStore, hashOf, journalOf } from './copy-store.ts'
 import { type BackupManifest, MANIFEST_FILE } from './manifest.ts'
 import { isInside, type Settings } from './named-files.ts'
@@ -86,7 +87,7 @@ function copyAll(plan: Plan, into: string): void {
   const secrets = readSecrets(plan.secrets)
   // Databases come first: a service writes a file before it records it, so the copy has every file that its database knows.
   for (const [place, { from, as }] of plan.copies)
-    if (as === 'database' || as === 'ledger') copyDatabase(from, path.join(into, place), as === 'ledger')
+    if (as === 'database' || as === 'ledger' || as === 'shared') copyDatabase(from, path.join(into, place), as)
   for (const [place, { from, as }] of plan.copies) {
     if (as === 'folder') copyFolder(from, path.join(into, place), { plan, secrets, into })
     if (as !== 'file') continue
@@ -100,12 +101,13 @@ function copyAll(plan: Plan, into: string): void {
   }
 }
 
-function copyDatabase(from: string, to: string, isLedger: boolean): void {
-  copyStore(from, withFolder(to))
+function copyDatabase(from: string, to: string, as: 'database' | 'ledger' | 'shared'): void {
+  if (as === 'shared') copyShared(from, withFolder(to))
+  else copyStore(from, withFolder(to))
   chmodSync(to, 0o600)
   const store = openStore(to, []) // undoes a transaction that was under way, and refuses a damaged file
   try {
-    if (isLedger) store.run(`PRAGMA application_id = ${REFERENCE_ID}`)
+    if (as === 'ledger') store.run(`PRAGMA application_id = ${REFERENCE_ID}`)
   } finally {
     store.close()
   }

@@ -21,6 +21,8 @@ export type FileKind =
   | 'source'
   /** A database whose old state could pay or sign twice. As a `source`, but no service accepts the copy. */
   | 'ledger'
+  /** A database that several processes use. As a `source`: only its owner can tell whether the copy is the newest. */
+  | 'shared'
   /** It belongs to another program. It is not copied. */
   | 'external'
   /** Never copied. */
@@ -36,6 +38,8 @@ export interface FileRule {
   only?: string
   /** Of a `database`: a backup fails without it. */
   isRequired?: true
+  /** Finds the `shared` database to which this file or folder links. */
+  linked?(file: string): string | undefined
   /** Of `settings`: their own rules. */
   files?: FileRules
 }
@@ -99,7 +103,10 @@ export function namedFiles(settings: Settings, rules: FileRules, folder: string)
     const set = (next: string) => {
       if (next !== value) parent[key] = next
     }
-    found.push({ setting: keys.join('.'), file: path.resolve(folder, value), rule, parent, set })
+    const named = { setting: keys.join('.'), file: path.resolve(folder, value), rule, parent, set }
+    found.push(named)
+    const linked = rule.linked?.(named.file)
+    if (linked) found.push({ ...named, file: linked, rule: { kind: 'shared' }, set() {} })
   }
   const visit = (parent: Settings, keys: readonly string[]) => {
     for (const [key, value] of Object.entries(parent)) {

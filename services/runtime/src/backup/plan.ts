@@ -27,7 +27,7 @@ export interface Plan {
   /** Configurations with their new paths, by place. */
   settings: Map<string, Settings>
   /** By place. */
-  copies: Map<string, { from: string; as: 'file' | 'database' | 'ledger' | 'folder' }>
+  copies: Map<string, { from: string; as: 'file' | 'database' | 'ledger' | 'shared' | 'folder' }>
   /** Places by original. */
   references: Map<string, string>
   secrets: Set<string>
@@ -143,7 +143,7 @@ function createPlanner(configs: ReadonlyMap<string, string>, roots: readonly Roo
     if (!existsSync(file) || plan.references.has(file)) return
     const place = claim(file, path.join(REFERENCE_FOLDER, own[1], path.basename(file)))
     plan.references.set(file, place)
-    if (rule.kind === 'ledger') plan.copies.set(place, { from: file, as: 'ledger' })
+    if (rule.kind === 'ledger' || rule.kind === 'shared') plan.copies.set(place, { from: file, as: rule.kind })
     else addCopy(place, file)
   }
 
@@ -165,7 +165,11 @@ function createPlanner(configs: ReadonlyMap<string, string>, roots: readonly Roo
     if (rule.kind === 'external') return configs.get(file)
     if (rule.kind === 'fixed') return addFixed(file, setting, own)
     if (rule.kind === 'secret') return isWithin ? placeFor(file, own) : undefined
-    if (rule.kind === 'source' || rule.kind === 'ledger' || (rule.kind === 'input' && !isWithin)) {
+    if (rule.kind === 'shared') {
+      requireFile(file, setting)
+      for (const ending of ['-wal', '-shm', '-claims']) plan.named.add(file + ending)
+    }
+    if (['source', 'ledger', 'shared'].includes(rule.kind) || (rule.kind === 'input' && !isWithin)) {
       addReference(named, own)
       return undefined
     }

@@ -35,6 +35,7 @@ function describe({ rule, setting }: NamedFile): string {
   if (rule.kind === 'secret')
     return `${setting.endsWith('passphraseFile') ? 'the passphrase or PIN' : 'the secret'}, readable by you only`
   if (rule.kind === 'ledger') return 'the database that was in use last. An older one could pay or sign twice'
+  if (rule.kind === 'shared') return 'the database that was in use last, or else its newest copy'
   if (rule.kind === 'source' || rule.kind === 'input') return 'the current data, and whatever keeps them up to date'
   return rule.kind === 'external' ? 'what the service shares with other programs' : 'the file'
 }

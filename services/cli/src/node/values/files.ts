@@ -69,7 +69,7 @@ export function createPodFiles(configFile: string): PodFiles {
   }
 
   function move(settings: Settings, rules: FileRules, folder: string): void {
-    for (const named of namedFiles(settings, rules, folder)) named.set(placeOf(named))
+    for (const named of namedFiles(settings, rules, folder)) if (named.rule.kind !== 'shared') named.set(placeOf(named))
   }
 
   return { config, shared, data, move, addFile, addSettings }

@@ -1,0 +1,145 @@
+import { spawnSync } from 'node:child_process'
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
+import { createBackup } from '@nexus/runtime/backup/create'
+import { restoreBackup } from '@nexus/runtime/backup/restore'
+import { FENCE, type Store } from '@nexus/runtime/sqlite'
+import { expect } from 'chai'
+import { examineBook } from '../../../../services/payments/src/book/doctor.ts'
+import { openBookCalls } from '../../../../services/payments/src/book/sender.ts'
+import { railView } from '../../../../services/payments/src/book/transfers.ts'
+import { bridgeMigrations } from '../../../../services/payments/src/fiat-bridge/bridge.ts'
+import { readBridgeConfig } from '../../../../services/payments/src/fiat-bridge/config.ts'
+import { payments } from '../../../../services/payments/src/fiat-bridge/role.ts'
+import { openVault } from '../../../../services/payments/src/fiat-bridge/vault.ts'
+import { openLedger, paymentsOf } from '../../../../services/payments/src/ledger.ts'
+import { countSales } from '../../../../services/payments/src/premiums/sales.ts'
+import { unpackFolder } from '../../../releases/programme/archive.ts'
+import { ARCHIVE, withProgramme } from '../../../releases/programme/files.ts'
+import { releases } from '../../../releases/releases.ts'
+import { runFolderFiles } from '../../../releases/run-folder.ts'
+import { useFolder } from '../privacy/world.ts'
+import { type Config, entry, join, openOwn } from './world.ts'
+
+/** What a bridge goes on from. */
+const readState = (store: Store, journal: string) =>
+  [
+    'SELECT id, import, row, part, destination, amount, state, reason, answer FROM payments ORDER BY id',
+    'SELECT number, purpose, template FROM imports',
+    'SELECT id, state, payee, sumAmount, paidAmount, purchase FROM sales ORDER BY id',
+    'SELECT payment, source, said, receipt FROM payment_answers JOIN payments ON id = payment ORDER BY number',
+    "SELECT * FROM sms WHERE id NOT LIKE 'N%' ORDER BY id",
+    ...['fiat_orders', 'answer_packs', 'answer_files', 'answer_folder', 'followed', journal, `${journal}_batches`].map(
+      table => `SELECT * FROM ${table} ORDER BY rowid`,
+    ),
+  ].map(sql => store.all(sql))
+
+/** @returns the check that the book has all that the stored bridge and vault have now */
+function remember(config: Config) {
+  const own = openOwn(config)
+  const [state, calls] = [readState(own, 'journal'), own.all('SELECT * FROM calls')]
+  own.close()
+  const people = openVault(config.vault.folder, config.vault.keyFile).all()
+  expect(people).not.to.deep.equal([])
+  return () => {
+    const book = join(config)
+    expect(readState(railView(book.store), 'bridge_journal')).to.deep.equal(state)
+    expect(book.vault.all()).to.deep.equal(people)
+    expect(book.own.all('SELECT * FROM calls')).to.deep.equal(calls)
+    expect(readState(book.own, 'journal').flat()).to.deep.equal([])
+    expect(readdirSync(config.vault.folder).filter(name => /^[0-9a-f]{64}/.test(name))).to.deep.equal(['0'.repeat(64)])
+    book.close()
+  }
+}
+
+describe('the migration into the book', () => {
+  const { at } = useFolder()
+
+  for (const release of releases.filter(({ name }) => name !== 'first'))
+    it(`keeps the bridges and vaults of the ${release.name} release whole (long)`, () => {
+      const files = [...runFolderFiles(release)].filter(([name]) => name.startsWith('payments/'))
+      for (const [name, bytes] of files) {
+        mkdirSync(path.dirname(at(name)), { recursive: true })
+        writeFileSync(at(name), bytes, { mode: 0o600 })
+      }
+      const configs = files
+        .filter(([name]) => name.endsWith('/bridge.json'))
+        .map(([name]) => {
+          const config = readBridgeConfig(at(name))
+          const folder = at('payments/vaults', path.basename(config.vault.folder))
+          const databaseFile = at(path.dirname(name), path.basename(config.databaseFile))
+          return { ...config, databaseFile, vault: { folder, keyFile: `${folder}.key` }, book: `${folder}-book` }
+        })
+        .filter(({ vault, databaseFile }) => existsSync(vault.folder) && existsSync(databaseFile))
+      expect(configs).not.to.deep.equal([])
+      for (const config of configs) remember(config)()
+    })
+
+  describe("of the fifth release's programme", () => {
+    const file = () => at('node/payments/bridge.json')
+    let config: Config
+    beforeEach(() => {
+      unpackFolder(path.join(withProgramme.find(({ name }) => name === 'fifth')?.folder ?? '', ARCHIVE), at())
+      config = readBridgeConfig(file())
+    })
+
+    it('loses nothing to kill -9, and shuts that release out (long)', () => {
+      const readList = () => {
+        const ledger = openLedger(at('.nexus/payments'), { keyFile: at('.nexus/ledger.key') })
+        const list = paymentsOf(ledger, 1)
+        ledger.close()
+        return list
+      }
+      const [check, list] = [remember(config), readList()]
+      for (const fatal of ['INSERT INTO transfers', 'link', 'delete', 'DELETE FROM sales']) {
+        const args = [path.join(import.meta.dirname, 'migrate-killed.ts'), file(), fatal]
+        expect(spawnSync(process.execPath, args, { stdio: 'inherit' }).signal, fatal).to.equal('SIGKILL')
+      }
+      check()
+      expect(readList()).to.deep.equal(list)
+      // As that release opens it.
+      const old = new DatabaseSync(config.databaseFile)
+      const done = Number(old.prepare('PRAGMA user_version').get()?.['user_version']) + FENCE
+      expect(() => old.exec(bridgeMigrations.slice(done).join(';'))).to.throw('already exists')
+      old.close()
+    })
+
+    it('brings back no erased person from old files, and holds purchases that an old sender has forgotten', () => {
+      const originals = [config.vault.folder, config.databaseFile]
+      for (const name of originals) cpSync(name, `${name}.old`, { recursive: true })
+      let book = join(config)
+      const [person = ''] = book.vault.people()
+      book.vault.erase(person)
+      const key = `${book.store.get("SELECT purchase FROM sales WHERE state = 'covered'")?.['purchase']}`
+      const { changes } = book.store.run("UPDATE sales SET state = 'buying' WHERE purchase = ?", key)
+      const calls = openBookCalls(book.own, book.store, 0)
+      calls.recordAttempt({ ...(calls.attemptsOf(key)[0] ?? expect.fail()), hash: '0x01' })
+      expect(countSales(book.store)).to.include({ buying: changes })
+      book.close()
+      for (const name of originals) cpSync(`${name}.old`, name, { recursive: true })
+      book = join(config)
+      openBookCalls(book.own, book.store, 0)
+      expect(countSales(book.store)).to.include({ unclear: changes })
+      expect(book.vault.entries(person)).to.deep.equal([])
+      book.close()
+    })
+
+    it('gives a book that a backup has while it is open, and that no empty one replaces', async () => {
+      let book = join(config)
+      const payee = await book.vault.add(entry('new', '+254712000001'))
+      await createBackup({ role: payments, configFile: file() }, at('backup'))
+      book.close()
+      rmSync(at('.nexus/payments'), { recursive: true })
+      expect(() => join(config)).to.throw('Put its newest copy there')
+      expect(JSON.stringify(examineBook(config))).to.contain('has none')
+      const { missing } = await restoreBackup(at('backup'), at('restored'), { roles: [payments] })
+      const lost = missing.find(({ kind }) => kind === 'shared')
+      cpSync(lost?.copy ?? '', lost?.file ?? '')
+      book = join(config)
+      expect(book.vault.get(payee)).to.include({ person: 'new' })
+      expect(JSON.stringify(examineBook(config))).to.contain(`has ${book.vault.size()} payees`)
+      book.close()
+    })
+  })
+})
