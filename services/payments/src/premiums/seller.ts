@@ -178,6 +178,6 @@ export function startSeller(
     for (const [state, count] of Object.entries(countSales(store))) states.set({ state }, count)
     return undefined
   })
-  const watchPayouts = createPayoutWatch(deps, () => openVault(bridge.vault.folder, bridge.vault.keyFile))
+  const watchPayouts = createPayoutWatch(deps, () => vault ?? openVault(bridge.vault.folder, bridge.vault.keyFile))
   repeat('payouts', Math.ceil(config.lateMs / 4), async () => void (await watchPayouts()))
 }
