@@ -101,7 +101,8 @@ export function importFees(store: Store, number: number, currency: string): Fees
   for (const fee of kept.values()) sums.set(currency, (sums.get(currency) ?? 0n) + fee)
   const counted = store.get<{ missing: number }>(
     `SELECT count(CASE WHEN payment IS NULL AND (state <> 'refused' OR ? = 0) THEN 1 END) AS missing
-     FROM payments LEFT JOIN payment_fees ON id = payment WHERE import = ? AND (part IS NOT NULL OR state = 'approved')`,
+     FROM payments LEFT JOIN payment_fees ON id = payment WHERE import = ?
+     AND (part IS NOT NULL OR state = 'approved' OR state <> 'imported' AND import IN (SELECT import FROM payout_batches))`,
     charged.length, // a refusal is free only with a provider that names fees
     number,
   )

@@ -35,5 +35,7 @@ export const personalColumns: Record<string, readonly string[]> = {
   cash_cells: ['reason'],
   cash_lists: ['reason'],
   cash_complaints: ['reason'],
+  account_notes: ['note'],
+  closed_rows: ['content'],
   ledger_identity: ['identity'],
 }

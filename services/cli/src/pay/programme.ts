@@ -12,6 +12,7 @@ import { action } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
+import { closeOptions } from './close-options.ts'
 import { byField, ledgerOptions, trialOptions } from './fields.ts'
 import { reportOptions, writeReport } from './report.ts'
 import {
@@ -66,6 +67,16 @@ export const programmeCommands = {
     args: { number: numberArgument, amount: required('amount', 'In the currency of the import, or such as "12 USD"') },
     options: { source: required('text', 'Where the amount is from'), by: byField, ...ledgerOptions },
     run: ({ number, amount, ...options }) => keepFees(numberOf(number), amount, options),
+  }),
+  close: action({
+    description:
+      "Close an insurer's month, and the open ones before it. It reconciles the book with the provider's statement and the chain, and writes bordereaux, policy schedules and a journal.",
+    example: '2027-02 --out february --by officer',
+    args: {
+      month: optional('month', 'Such as 2027-02, in UTC (default: the last month, or with --preview the running one)'),
+    },
+    options: closeOptions,
+    run: async ({ month, ...options }) => (await import('./close.ts')).closeMonth(month, options),
   }),
   report: action({
     description:

@@ -1,4 +1,5 @@
 import { calendarMigration } from '../accounts/calendar.ts'
+import { accountsMigration } from '../accounts/tables.ts'
 import { offersMigration } from '../offers/tables.ts'
 import { payeeChangesMigration } from '../payees/tables.ts'
 import { policiesMigration } from '../policies/tables.ts'
@@ -16,4 +17,5 @@ export const bookMigrations: readonly string[] = [
   shillingsMigration,
   policiesMigration,
   payeeChangesMigration,
+  accountsMigration,
 ]

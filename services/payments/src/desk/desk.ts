@@ -8,6 +8,7 @@ import { addFollow } from './pages/follow.ts'
 import { addHome } from './pages/home.ts'
 import { addList } from './pages/list.ts'
 import { addLog } from './pages/log.ts'
+import { addMonthEnd } from './pages/months.ts'
 import { addPayment } from './pages/payment.ts'
 import { addPayouts } from './pages/payouts.ts'
 import { addRefused } from './pages/refused.ts'
@@ -52,6 +53,7 @@ const PAGES = [
   addPayment,
   addTexts,
   addReport,
+  addMonthEnd,
   addRules,
   addSealing,
   addTeam,

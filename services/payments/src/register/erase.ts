@@ -1,4 +1,5 @@
 import type { Store } from '@nexus/runtime/sqlite'
+import { eraseNotes } from '../accounts/privacy.ts'
 import type { KeptEntry, OpenVault } from '../fiat-bridge/vault.ts'
 import { attempt } from '../ledger.ts'
 import { erasePayouts } from '../payouts/record.ts'
@@ -23,6 +24,7 @@ interface Erasure {
 
 /** @returns how many payments in lists she keeps */
 function eraseInLedger(store: Store, person: string, entries: readonly KeptEntry[]): number {
+  eraseNotes(store, person, entries)
   erasePayouts(store, person)
   for (const entry of entries) {
     eraseEntry(store, entry.payee)

@@ -55,7 +55,8 @@ export const coverBookCommands = {
       out: optional('file', 'Also write a row for each cover into a table for spreadsheets (CSV)'),
       ...lookOptions,
     },
-    moreHelp: 'This lists only what earlier contracts sold. For pools with fixed offers, use: nexus report',
+    moreHelp:
+      'This lists only what earlier contracts sold. For pools with fixed offers, use: nexus report\nFor bordereaux of policies sold for mobile money, use: nexus pay close --out FOLDER',
     run: async input => (await import('./report.ts')).report(input),
   }),
   quote: action({

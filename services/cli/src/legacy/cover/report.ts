@@ -1,9 +1,9 @@
-import { requirePolicyBook } from '@nexus/chain/frozen'
 import { readSold, type Sold } from '@nexus/cover/legacy/sales'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { requireAbsent } from '../../shared/files.ts'
@@ -18,7 +18,11 @@ export async function report(options: ReportOptions): Promise<void> {
   const { out } = options
   if (out !== undefined) await requireAbsent(out)
   const sold = await look(options, network => {
-    requirePolicyBook(network.manifest)
+    if (!network.manifest.policyBook)
+      throw inputError(
+        'no-policy-book',
+        'this network has no PolicyBook, a contract of earlier releases: its covers are sold by pools. For premium and claims bordereaux, use Month-end on the desk, or `nexus pay close --out FOLDER`. For the pools, use `nexus report`',
+      )
     return readSold(network)
   })
   if (out !== undefined) await writeFileDurably(out, new TextEncoder().encode(bordereau(sold)))

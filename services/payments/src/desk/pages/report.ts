@@ -66,7 +66,27 @@ function entryCards(visit: Visit, one: OpenImport, report: LedgerReport): Conten
       report.rates.map(used => quiet(text(rateText(used)))),
       withoutRate ? rate : folded('Enter another rate', rate),
     ]),
-    card('Fees', withoutFees ? fees : [quiet('All fees are known.'), unconverted, folded('Correct the fees', fees)]),
+    card(
+      'Fees',
+      withoutFees
+        ? [
+            when(visit.settings.readProgramme, () =>
+              quiet(
+                html`They are unknown until ${link('/months', 'Month-end')} has read the provider's statement, or you enter them.`,
+              ),
+            ),
+            fees,
+          ]
+        : [
+            quiet(
+              report.imports.every(({ fees }) => fees.isComplete)
+                ? 'All fees are known.'
+                : 'The fees of what is not sent yet are unknown.',
+            ),
+            unconverted,
+            folded('Correct the fees', fees),
+          ],
+    ),
   ]}</div>`
 }
 

@@ -1,11 +1,14 @@
 /** What waits for whom. */
+
 import { html } from '@nexus/kit/markup'
 import { badge, type Content, card, link, quiet } from '../parts.ts'
 import type { Visit } from '../routes.ts'
 import type { Task, TaskSource } from '../tasks.ts'
+import { monthTasks } from './months.ts'
 
 const TASKS: readonly TaskSource[] = [
   // In the order of a season.
+  monthTasks,
 ]
 
 export function tasksCard(visit: Visit): Content {

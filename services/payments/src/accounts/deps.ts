@@ -1,0 +1,12 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import type { OpenVault } from '../fiat-bridge/vault.ts'
+
+export interface AccountsDeps {
+  store: Store
+  /** Gives the names, and its key seals a month. */
+  vault: OpenVault
+  /** Of the wallet. */
+  currency: string
+  /** In the book's calendar. */
+  nowMs: number
+}

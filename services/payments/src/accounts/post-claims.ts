@@ -1,0 +1,56 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import { listOfferResults, listOffers, type OfferRecord } from '../offers/records.ts'
+import { phasePayouts } from '../offers/shares.ts'
+import { findPolicies, type Policy } from '../policies/policies.ts'
+import { type PolicyOrder, policyMoney } from '../shillings/policy-money.ts'
+import { toDay } from './calendar.ts'
+import type { AccountsDeps } from './deps.ts'
+import { type Fact, type Posting, post } from './entries.ts'
+import { inPages, PAGE } from './paging.ts'
+
+/** @param phase from 0 */
+export const phaseItem = (phase: number): string => `phase ${phase + 1}`
+
+export const policyPages = ({ store, currency }: AccountsDeps): AsyncGenerator<Policy[]> =>
+  inPages<Policy>(last =>
+    findPolicies(store, `number > ? AND currency = ? ORDER BY number LIMIT ${PAGE}`, last?.number ?? '', currency),
+  )
+
+/** When each phase's payout, the refund and the compensation last changed; unix seconds. */
+function settlementTimes(store: Store, { cover, phases }: OfferRecord): Map<string, number> {
+  const times = new Map<string, number>()
+  const before = new Map<string, bigint>()
+  for (const { payoutWad, refundAssets, compensationAssets, readAt } of listOfferResults(store, cover)) {
+    const parts = new Map(phasePayouts({ phases, payoutWad }).map((wad, phase) => [phaseItem(phase), wad]))
+    for (const [item, part] of parts.set('refund', refundAssets).set('compensation', compensationAssets)) {
+      if (part !== (before.get(item) ?? 0n)) times.set(item, readAt)
+      before.set(item, part)
+    }
+  }
+  return times
+}
+
+/** A claim is owed from its settlement on chain until it has reached her, whatever holds it up. Post the orders first. */
+export async function postClaims(deps: AccountsDeps): Promise<void> {
+  const { store, nowMs } = deps
+  const settled = new Map(listOffers(store).map(offer => [offer.cover, settlementTimes(store, offer)]))
+  const orderDay = ({ orderId, since }: PolicyOrder) =>
+    store.get<{ day: string }>('SELECT day FROM account_entries WHERE subject = ? AND step = 1', `order ${orderId}`)
+      ?.day ?? toDay(since * 1_000)
+  const toFact = (policy: Policy): Fact => [
+    `claim ${policy.number}`,
+    policyMoney(store, policy).lines.flatMap(({ kind, phase, dueAmount, orders }): Posting[] => {
+      const item = kind === 'phase' ? phaseItem(phase ?? 0) : kind
+      // A migrated book reads an offer long after it has paid.
+      const settledDay = toDay((settled.get(policy.cover)?.get(item) ?? nowMs / 1_000) * 1_000)
+      const [day = settledDay] = [settledDay, ...orders.map(orderDay)].sort()
+      const claim = { day, amount: dueAmount, item, policy: policy.number }
+      return [
+        { ...claim, kind: 'claim', debit: kind === 'refund' ? 'returns' : 'claims', credit: 'owed' },
+        { ...claim, kind: 'recovery', debit: 'pools', credit: 'recoveries' },
+      ]
+    }),
+  ]
+  for await (const policies of policyPages(deps))
+    post(store, policies.filter(({ cover }) => settled.get(cover)?.size).map(toFact))
+}

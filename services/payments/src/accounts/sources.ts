@@ -1,0 +1,29 @@
+import { addressIn } from '@nexus/runtime/keystore'
+import { getAddress } from 'viem'
+import { fetchStatement, readStatement } from '../capabilities.ts'
+import { connectionName, readConnection } from '../connection.ts'
+import type { BridgeConfig } from '../fiat-bridge/config.ts'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+import type { Statement, StatementQuery } from '../statement.ts'
+import { readTemplate } from '../template.ts'
+import { readTokenBalances, type TokenBalances } from './tokens.ts'
+
+/** What a close reads outside the book. A null statement means that the provider has none in this form. */
+export interface Sources {
+  /** The name of the wallet's connection, which lists can use too. */
+  connection: string
+  fetchStatement(query: StatementQuery): Promise<Statement | null>
+  readStatement(bytes: Uint8Array, query: StatementQuery): Statement | null
+  readTokens(endMs: number): Promise<TokenBalances>
+}
+
+export function bridgeSources({ payments, account, accepts }: BridgeConfig, connect: () => Promise<Network>): Sources {
+  const connection = payments.connection === undefined ? undefined : readConnection(payments.connection)
+  const assets = accepts.map(({ asset }) => getAddress(asset))
+  return {
+    connection: connection ? connectionName(connection) : '',
+    fetchStatement: async query => (connection ? fetchStatement(connection, query) : null),
+    readStatement: (bytes, query) => readStatement(readTemplate(payments.template), bytes, query),
+    readTokens: async endMs => readTokenBalances(await connect(), getAddress(await addressIn(account)), assets, endMs),
+  }
+}

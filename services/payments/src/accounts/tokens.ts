@@ -1,0 +1,108 @@
+/** The chain's side of a month's end. */
+import { assetAt } from '@nexus/cover/onchain/asset'
+import { reading } from '@nexus/cover/onchain/reading'
+import { NexusError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
+import { ordersAt } from '../fiat-bridge/contract.ts'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+
+export interface Holding {
+  symbol: string
+  decimals: number
+  /** In the bridge's account, to buy covers. */
+  bridgeAssets: bigint
+  /** Its free balance in the orders' contract. */
+  depositAssets: bigint
+  /** Of its orders that are neither paid nor returned. */
+  escrowAssets: bigint
+  bondAssets: bigint
+  /** Since the start. */
+  lostAssets: bigint
+}
+
+export interface TokenBalances {
+  block: number
+  /** False for a running month, and where the endpoint has forgotten the state of that block. */
+  isMonthEnd: boolean
+  /** Of the block. */
+  atMs: number
+  holdings: Holding[]
+}
+
+/** The last block before a time, or else that of the deployment. */
+async function findBlock({ client, manifest }: Network, beforeMs: number, head: bigint): Promise<bigint> {
+  let [low, high] = [BigInt(manifest.deployedAtBlock), head]
+  while (low < high) {
+    const blockNumber = (low + high + 1n) / 2n
+    const { timestamp } = await client.getBlock({ blockNumber })
+    if (Number(timestamp) * 1_000 < beforeMs) low = blockNumber
+    else high = blockNumber - 1n
+  }
+  return low
+}
+
+async function readLocked({ client, manifest }: Network, bridge: Address, toBlock: bigint) {
+  const fromBlock = BigInt(manifest.deployedAtBlock)
+  const orders = new Map<Hex, { asset: Address; assets: bigint; isOpen: boolean; hasBond: boolean; lost: bigint }>()
+  for (const event of await readEvents(client, { ...ordersAt(manifest), fromBlock, toBlock, strict: true })) {
+    if (event.eventName === 'OrderOpened' && isAddressEqual(event.args.provider, bridge)) {
+      const { asset, assets } = event.args.order
+      orders.set(event.args.orderId, { asset, assets, isOpen: true, hasBond: false, lost: 0n })
+    }
+    const order = event.args && 'orderId' in event.args ? orders.get(event.args.orderId) : undefined
+    if (!order) continue
+    if (['OrderPaid', 'OrderReturned'].includes(event.eventName)) order.isOpen = false
+    if (['OrderSent', 'EscrowBonded'].includes(event.eventName)) order.hasBond = true
+    if (['BondReleased', 'BondLost', 'OrderReturned'].includes(event.eventName)) order.hasBond = false
+    if (event.eventName === 'BondLost') order.lost += event.args.assets
+  }
+  return [...orders.values()]
+}
+
+/** What a bridge held at the end of a month, or else holds now. @throws NexusError if the chain cannot be read */
+export async function readTokenBalances(
+  network: Network,
+  bridge: Address,
+  assets: readonly Address[],
+  endMs: number,
+): Promise<TokenBalances> {
+  const { client, manifest } = network
+  const readAt = async (blockNumber: bigint, isMonthEnd: boolean): Promise<TokenBalances> => {
+    const orders = await readLocked(network, bridge, blockNumber)
+    const readHolding = async (address: Address): Promise<Holding> => {
+      const { symbol, decimals } = await assetAt(network, address)
+      const own = orders.filter(({ asset }) => asset.toLowerCase() === address.toLowerCase())
+      return {
+        symbol,
+        decimals,
+        bridgeAssets: await client.readContract({
+          address,
+          abi: erc20Abi,
+          functionName: 'balanceOf',
+          args: [bridge],
+          blockNumber,
+        }),
+        depositAssets: await client.readContract({
+          ...ordersAt(manifest),
+          functionName: 'balanceOf',
+          args: [address, bridge],
+          blockNumber,
+        }),
+        escrowAssets: own.reduce((sum, order) => (order.isOpen ? sum + order.assets : sum), 0n),
+        bondAssets: own.reduce((sum, order) => (order.hasBond ? sum + order.assets : sum), 0n),
+        lostAssets: own.reduce((sum, order) => sum + order.lost, 0n),
+      }
+    }
+    const holdings = await Promise.all(assets.map(readHolding))
+    const { timestamp } = await client.getBlock({ blockNumber })
+    return { block: Number(blockNumber), isMonthEnd, atMs: Number(timestamp) * 1_000, holdings }
+  }
+  const head = await reading(() => client.getBlock())
+  const readNow = () => reading(() => readAt(head.number, false))
+  if (Number(head.timestamp) * 1_000 < endMs) return readNow()
+  return reading(async () => readAt(await findBlock(network, endMs, head.number), true)).catch(error => {
+    if (!(error instanceof NexusError)) throw error
+    return readNow()
+  })
+}
