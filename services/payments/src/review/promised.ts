@@ -51,7 +51,8 @@ export function reviewPromised(
     // Whole units can take up to one from her amount.
     const { rate: paid } = compareRate([order], asset, currency, null)
     const unrounded = paid + 10 ** asset.decimals / Number(order.assets)
-    if (unrounded < reference.rate && isFar(unrounded, reference)) far ??= `Today's value at ${describe(paid)}`
+    if (unrounded < reference.rate && isFar(unrounded, reference))
+      far ??= `Today's value at ${describe(Number(paid.toPrecision(4)))}`
   }
   if (sums.short > 0n) warnings.add(`This pays only today's value: ${money(sums.short)} of your promise stay owed`)
   if (sums.rest > 0n) warnings.add(`${money(sums.rest)} are the rest of earlier payouts, which you pay without tokens`)

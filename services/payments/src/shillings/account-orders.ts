@@ -8,7 +8,7 @@ import { findOffer } from '../offers/records.ts'
 import { dueAssets } from '../offers/shares.ts'
 import { type Exchanged, isNear, ROUNDING_ASSETS, toAmount } from './amounts.ts'
 import { type Holding, listHoldings } from './holdings.ts'
-import { namesOffer } from './offer-rates.ts'
+import { findOrderRate, namesOffer } from './offer-rates.ts'
 
 export interface OrderPart extends Exchanged {
   /** Null for money of no policy, such as the payout of a list. */
@@ -72,7 +72,8 @@ export function readAccount(store: Store, recipientId: Hex) {
     .map(known => {
       const state = readState(store, known)
       const named = holdings.find(({ rate }) => rate && namesOffer(known.order, rate))
-      return { known, state, parts: named && take(state, [toPart(named, known.order)]) }
+      const rate = named?.rate ?? findOrderRate(store, known.order)
+      return { known, state, parts: rate && take(state, [toPart(named, known.order)]) }
     })
     .map(one => ({ ...one, parts: one.parts ?? take(one.state, divide(one.known.order, holdings, unordered)) }))
   return { holdings, orders }

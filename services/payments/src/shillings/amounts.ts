@@ -51,7 +51,7 @@ export function shortAmount(orders: readonly Exchanged[], rate: TokenRate): bigi
   return short > roundingAmount(rate) ? short : 0n
 }
 
-/** The chain rounds the payout of each phase down, so a third is 0.333…3. */
+/** A formula can round down, so that a third is 0.333…3. */
 const ROUNDING_WAD = 100n
 
 /** Rounded down. */

@@ -11,7 +11,7 @@ import { dueAssets } from '../offers/shares.ts'
 import { type ChainOrder, readOrders } from '../payouts/chain.ts'
 import { dueAmounts, isNear, ROUNDING_ASSETS, sumOf, toAmount } from './amounts.ts'
 import { type Holding, listHoldings } from './holdings.ts'
-import { isIntact, listOfferRates, namesOffer, type OfferRate } from './offer-rates.ts'
+import { findPolicyRate, isIntact, listOfferRates, namesOffer, type OfferRate } from './offer-rates.ts'
 
 /** What one offer has brought into an account, and no order has taken. */
 export interface Claim {
@@ -112,16 +112,28 @@ export async function openClaims(
     if (holdings.some(({ cover }) => intact.get(cover) === null)) return withoutClaims(0n, true)
     const claims: Claim[] = []
     const awaited = new Map<Holding, bigint>()
-    for (const holding of holdings) {
+    async function add(holding: Holding): Promise<void> {
       const rate = holding.rate && intact.get(holding.cover)
-      if (!rate || rate.chainId !== network.manifest.chainId || rate.asset !== asset.toLowerCase()) continue
+      if (!rate || rate.chainId !== network.manifest.chainId || rate.asset !== asset.toLowerCase()) return
       const cover = covers.get(rate.cover) ?? (await readCover(network, rate.cover))
       covers.set(rate.cover, cover)
       const collected = sumOf(cover.collections.get(holding.holder.toLowerCase()) ?? [], 'assets')
       const promised = dueAmounts(cover.result, holding.sumAmount).totalAmount
-      claims.push(toClaim(rate, collected, promised, histories.get(recipientId) ?? []))
+      if (collected > 0n) claims.push(toClaim(rate, collected, promised, histories.get(recipientId) ?? []))
       awaited.set(holding, dueAssets(cover.result, holding.sumAssets).totalAssets - collected)
     }
+    for (const holding of holdings) await add(holding)
+    const [first] = holdings
+    // Other tokens may be of a sale that a restored book lacks.
+    if (first && owed > sumOf(claims, 'assets'))
+      for (const { cover } of rates.filter(rate => !holdings.some(one => one.cover === rate.cover)))
+        await add({
+          ...first,
+          cover,
+          sumAmount: 0n,
+          sumAssets: 0n,
+          rate: findPolicyRate(store, { cover, recipientId }),
+        })
     let dayAssets = owed - sumOf(claims, 'assets')
     for (const [holding, assets] of awaited) if (dayAssets > 0n) dayAssets -= await readUnseen(network, holding, assets)
     return { claims: fitClaims(claims, owed), dayAssets: maxOf(0n, dayAssets), isAltered: false }

@@ -82,11 +82,15 @@ export const namesOffer = (order: Order, rate: OfferRate): boolean =>
   order.asset.toLowerCase() === rate.asset &&
   currencyCode(order.currency) === rate.currency
 
-/** The published rate at which an order pays. Only an account that bought the offer here has one, so a stranger cannot sell tokens at it. */
+/** The published rate at which an order pays. Only an account that has bought here has one, so a stranger cannot sell tokens at it. */
 export function findOrderRate(store: Store, order: Order): OfferRate | undefined {
   if (readReference(order) === 0) return undefined
-  return store
-    .all<PolicyKey>('SELECT DISTINCT cover, recipientId FROM sales WHERE recipientId = ?', order.recipientId)
-    .map(policy => findPolicyRate(store, policy))
-    .find(rate => rate && namesOffer(order, rate))
+  const { recipientId } = order
+  const findIn = (covers: { cover: Hex }[]) =>
+    covers
+      .map(({ cover }) => findPolicyRate(store, { cover, recipientId }))
+      .find(rate => rate && namesOffer(order, rate))
+  const own = store.all<{ cover: Hex }>('SELECT DISTINCT cover FROM sales WHERE recipientId = ?', recipientId)
+  // A restored book can lack her last sale.
+  return own.length > 0 ? (findIn(own) ?? findIn(listOfferRates(store))) : undefined
 }

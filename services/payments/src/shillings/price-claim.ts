@@ -19,7 +19,7 @@ export interface Priced extends Exchanged {
 }
 
 /**
- * The order for a claim. The contract takes no order without tokens, so one base unit stays in her account while anything stays owed. The order of the
+ * INV-RATE-2: the order for a claim. The contract takes no order without tokens, so one base unit stays in her account while anything stays owed. The order of the
  * rest spends it, and the chain then refuses a second one.
  */
 export function priceClaim(claim: Claim, { provider, step, todaysRate, maxAmount }: ClaimTerms): Priced {

@@ -1,4 +1,4 @@
-/** Which amounts a bridge pays for an order's tokens. The bridge asks this before it takes an order, and every approval asks it first. */
+/** INV-RATE-3: which amounts a bridge pays for an order's tokens. The bridge asks this before it takes an order, and every approval asks it first. */
 import { scaleDecimal } from '@nexus/kit/decimal'
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../currency.ts'
