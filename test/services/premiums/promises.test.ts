@@ -230,6 +230,9 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
       .to.contain('3,000 KES')
       .and.contain('deceased')
     expect(money('ann', w.beans)).to.include({ outstandingAmount: 300_000n, pendingAmount: 0n })
+    expect((await officer.get('/register')).body)
+      .to.contain('On chain, held')
+      .and.contain('3,000 KES for 1 person')
     await undoDeath(w.store, w.vault, act)
 
     expect(await prepare()).to.contain('1 were refused before')

@@ -55,6 +55,14 @@ function owedText(owed: readonly OwedPayout[], terms: PayoutTerms): string {
     .join(' and ')
 }
 
+/** For the register: what waits on chain for an order, which the ledger's balance has only if an order was returned. */
+export function unorderedFacts({ background }: Visit): (readonly [string, string])[] {
+  const { found } = background.chainContact()
+  if (!found) return []
+  const groups = Map.groupBy(found.owed, ({ held }) => (held ? 'On chain, held' : 'On chain, to order'))
+  return [...groups].map(([label, owed]) => [label, `${owedText(owed, found.terms)} for ${people(owed.length)}`])
+}
+
 const problemNotes = ({ background }: Visit): Content =>
   background
     .chainContact()

@@ -1,4 +1,5 @@
 /** The programme's people: what is owed, each person's history, and who is left out. */
+
 import { moneyText } from '../../currency.ts'
 import { balances, balanceText } from '../../owed/balances.ts'
 import { type KeptHeld, listHeld } from '../../owed/held.ts'
@@ -9,6 +10,7 @@ import { button, choiceButton } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
 import { actions, type Content, card, day, facts, PAGE_ROWS, paginate, quiet, table, text, when } from '../parts.ts'
 import { type Routes, readNumber, type Visit } from '../routes.ts'
+import { unorderedFacts } from './payouts.ts'
 
 function history({ store, settings, user, forms }: Visit, id: string): Content {
   const events = readHistory(store, settings.payouts?.openVault(), id)
@@ -43,7 +45,7 @@ function registerPage(visit: Visit): Page {
   log('saw', id ? 'looked a person up in the register' : 'saw the register')
   const exclusions = listExclusions(store)
   const held = listHeld(store)
-  const owed = balances(store)
+  const owed = [...balances(store).map(one => [one.currency, balanceText(one)] as const), ...unorderedFacts(visit)]
   const { offset, links } = paginate('/register', query, Math.max(exclusions.length, held.length))
   const heldTable = table<KeptHeld>(
     'Held rows',
@@ -76,9 +78,7 @@ function registerPage(visit: Visit): Page {
     title: 'Register',
     section: '/register',
     content: [
-      when(owed.length, () =>
-        card('Amounts owed', facts(...owed.map(one => [one.currency, balanceText(one)] as const))),
-      ),
+      when(owed.length, () => card('Amounts owed', facts(...owed))),
       card('Find a person', [
         forms.form('/register', forms.field('id', 'ID'), actions(button('Find'))),
         when(id, () => history(visit, id)),
