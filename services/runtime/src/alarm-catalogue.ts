@@ -245,10 +245,15 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'List the payments with `nexus fiat reconcile URL`, and ask the bank or provider for its report. Do not pay them again.',
     },
+    'payee-unsigned': {
+      when: 'An order goes to a changed payee, for whom the approver has not signed. Left alone, it returns, and the money stays owed.',
+      remedy:
+        'The approver asks who changed it, and signs or declines it on the desk, or signs with `nexus fiat approve --payees`. If no officer did, somebody else can write your book.',
+    },
     'payments-unconfirmed': {
       when: 'The committee could not confirm a payment for 30 minutes. Left alone, its order returns, and the person may be paid twice.',
       remedy:
-        "Start the members that are down, and give each the provider's answers. If those contradict each other, ask the provider. Two people then add the result to `decisions.csv` (columns: payment, result, reason, by, approved by) in `payments.folder` of the bridge and of each member: after an apply, `node/payments/files` and `node/*-member/files`.",
+        "Start the members that are down, and give each the provider's answers. If those contradict each other, ask the provider. Two officers then decide on the desk. Without one, or for a member that still refuses, add the result to `decisions.csv` (columns: payment, result, reason, by, approved by) in `payments.folder` of the bridge and of each member: after an apply, `node/payments/files` and `node/*-member/files`.",
     },
     'payments-refused': {
       when: 'The provider has refused payouts. Ends when they are ordered again, or after 90 days.',

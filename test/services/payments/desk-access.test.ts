@@ -14,16 +14,17 @@ const MINUTE_MS = 60_000
 const ALLOWED: Readonly<Record<string, string>> = {
   'officer approver auditor administrator': 'GET /, GET /team, POST /team/:id/confirm, GET /rules',
   'officer approver auditor': `GET /imports/:id, GET /imports/:id/approve, GET /people/:id, GET /imports/:id/send, GET /imports/:id/follow,
-    POST /imports/:id/follow, GET /payments/:id, GET /imports/:id/report, GET /imports/:id/report-file,
+    POST /imports/:id/follow, GET /payments/:id, GET /payees/:id, GET /decisions, GET /imports/:id/report, GET /imports/:id/report-file,
     GET /payouts, GET /payouts/:id, GET /register, POST /register`,
   'approver auditor administrator': 'GET /log, GET /log.csv',
-  'officer approver': 'POST /imports/:id/screen, POST /imports/:id/withdraw, GET /payouts/:id/requests',
+  'officer approver':
+    'POST /imports/:id/screen, POST /imports/:id/withdraw, GET /payouts/:id/requests, GET /payee-changes, POST /payee-changes/:id/decline, GET /decisions/:id/requests, POST /decisions/:id/sign, POST /decisions/:id/drop',
   approver:
-    'POST /approve/:id, POST /reject/:id, POST /refuse/:id, POST /imports/:id/sanctions, POST /payments/:id/answer, POST /payouts/:id/approve, POST /payouts/:id/open, POST /imports/:id/cash/release',
+    'GET /payee-changes/:id/requests, POST /payee-changes/:id/sign, POST /approve/:id, POST /reject/:id, POST /refuse/:id, POST /imports/:id/sanctions, POST /payments/:id/answer, POST /payouts/:id/approve, POST /payouts/:id/open, POST /imports/:id/cash/release',
   administrator: 'POST /team/invite, POST /team/end, POST /rules',
 }
 const OFFICERS =
-  /^\w+ \/(lists|payouts|register|sealing|rates|payments\/:id\/propose|imports\/:id\/(cash|send|files?|refresh|reply|refused|texts|rate|fees))\b/
+  /^\w+ \/(lists|payees|payouts|register|sealing|rates|payments\/:id\/propose|imports\/:id\/(cash|send|files?|refresh|reply|refused|texts|rate|fees))\b/
 const OPEN = /^\/(join\/:secret|sign-in|sign-out|style\.css)$/
 
 describe('access to the desk', () => {

@@ -495,6 +495,28 @@ describe('premiums by mobile money (long)', () => {
       expect(shop.movesOn(baraka)).to.deep.equal([-50_000, 50_000])
     })
 
+    it('pay a new number and an heir once the approver has signed for them (INV-PAYEE-1)', async () => {
+      const run = async (line: string) => {
+        const { status, stdout, stderr } = await shop.run('fiat', ...line.split(' '), '--json')
+        expect(status, stderr).to.equal(0)
+        return JSON.parse(stdout)
+      }
+      for (const { person, state, holder } of (await shop.sales()) ?? [])
+        if (['F-1', 'F-2'].includes(person) && state === 'covered') await poolsOn(world.rpc, world).mint(holder, USD)
+      const about = '--template pawapay --consent forms --by agent'
+      shop.write('numbers.csv', 'id,phone\nF-1,0712399150')
+      await run(`import --id F-2 --died 2018-03-04 --heir Joy --phone 0712399250 ${about}`)
+      const approver = '--key-env MANAGER_KEY --yes'
+      expect((await run(`approve --payees --initiator ${officer.address} ${approver}`)).effects.changes).to.equal(1)
+      await run(`import numbers.csv ${about}`)
+      await run(
+        `order --approver ${manager.address} --provider ${seller.address} --template pawapay --rate 129.50 --out more.json --key-env OFFICER_KEY`,
+      )
+      expect((await run(`approve more.json ${approver}`)).effects).to.include({ orders: 2, changes: 1 })
+      await eventually('both payouts', async () => shop.pawapay.payouts.size === 4 || undefined)
+      expect(['254712399150', '254712399250'].map(shop.movesOn)).to.deep.equal([[12_950], [12_950]])
+    })
+
     it('keep names and numbers out of the chain, the database and the log', async () => {
       const vault = readdirSync(shop.file('.nexus/payees')).map(name => `.nexus/payees/${name}`)
       const files = ['bridge.db', BOOK, `${BOOK}-wal`, 'bridge.log', ...vault].map(name =>

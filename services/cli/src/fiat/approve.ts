@@ -17,11 +17,12 @@ import { maskAccount } from '@nexus/payments/same-person'
 import { readTemplate } from '@nexus/payments/template'
 import { ledgerOptions } from '../pay/fields.ts'
 import { namesText, now, writePrivate } from '../pay/shared.ts'
-import { optional, required } from '../shared/fields.ts'
+import { flag, optional } from '../shared/fields.ts'
 import { readJson, requireAbsent } from '../shared/files.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import { vaultOptions } from './fields.ts'
+import { changeRows, planChanges, readOrderChanges, signChanges } from './payee-changes.ts'
 import { type Known, openRegister, withProgramme } from './shared.ts'
 
 const MAX_SHOWN = 20
@@ -75,16 +76,21 @@ const tableOf = (list: ReturnType<typeof listOf>): string =>
 export const approve = transaction({
   description: 'Approve orders that another person signed: their money goes into escrow, and the provider can pay',
   example: 'orders.json',
-  args: { file: required('file', 'File from `nexus fiat order`') },
+  args: { file: optional('file', 'File from `nexus fiat order`') },
   options: {
     people: optional('file', 'New table (CSV) of whom it pays, for you and for the page for staff'),
     template: optional('name', 'How the provider pays, as for `nexus fiat order`, if a rule asks about the provider'),
+    payees: flag('In place of a file: sign the heirs and changed numbers that wait. It sends no transaction'),
+    initiator: optional('address', 'With --payees: the account that signs the orders of these people'),
     ledger: ledgerOptions.ledger,
     ...vaultOptions,
   },
   requires: ordersAt,
   async plan(input, deps) {
     const { file: name, people } = input
+    if ((name === undefined) !== (input.payees === true))
+      throw inputError('usage', 'give either the file from `nexus fiat order`, or --payees')
+    if (name === undefined) return planChanges(input, deps)
     if (people) await requireAbsent(people)
     const file = readOrderFile(name, await readJson(name))
     const vault = await openRegister(input)
@@ -101,6 +107,7 @@ export const approve = transaction({
       throw inputError('not-allowed', `${name} cannot be approved. ${findings.map(findingText).join('. ')}`, {
         findings,
       })
+    const changes = await readOrderChanges(input, vault, open)
     const cautions = reviewWarnings(review)
     if (existsSync(nextPartName(name))) cautions.push(`More orders follow: approve ${nextPartName(name)} too`)
     const list = listOf(open, vault.all())
@@ -111,8 +118,19 @@ export const approve = transaction({
     const asset = await assetAt(network, first.order.asset)
     return {
       calls,
-      before: () => withProgramme(input, store => journalOrders(store, open)),
-      effects: { orders: open.length, assets: sum('assets'), amount: sum('amount'), names, exchange, cautions },
+      async before() {
+        await signChanges(input, deps, changes)
+        await withProgramme(input, store => journalOrders(store, open))
+      },
+      effects: {
+        orders: open.length,
+        assets: sum('assets'),
+        amount: sum('amount'),
+        names,
+        exchange,
+        cautions,
+        ...(changes.length > 0 && { changes: changes.length }),
+      },
       text: rows('Approve payment orders', [
         ['people', `${new Set(open.map(({ recipient }) => recipient.id)).size}`],
         ['they get', moneyText(sum('amount'), currencyCode(first.order.currency))],
@@ -124,6 +142,7 @@ export const approve = transaction({
         ['provider', first.order.provider],
         ['signed by', first.recipient.initiator],
         ...(process.stderr.isTTY ? listText(list) : []), // logs must not name people
+        ...changeRows(changes),
         ...(warnings > 0 ? [['look at', `${warnings} with another number than before: ask them`] as const] : []),
       ]),
     }

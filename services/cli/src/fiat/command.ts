@@ -8,6 +8,7 @@ import { emit } from '../shared/output.ts'
 import { approve } from './approve.ts'
 import { checkPayees } from './check.ts'
 import { eraseExpired, erasePerson, exportPerson } from './data.ts'
+import { changePerson } from './death.ts'
 import { deposit, withdraw } from './deposit.ts'
 import {
   eraseOptions,
@@ -48,12 +49,12 @@ const service = (name: string, role: typeof payments | typeof paymentMember, des
 const commands = {
   import: action({
     description:
-      'Keep the people of a spreadsheet in an encrypted vault, and write the accounts on chain where their money can arrive. Import it again after you corrected it.',
+      'Keep the people of a spreadsheet in an encrypted vault, and write the accounts on chain where their money can arrive. Import it again after you corrected it. It also records deaths and heirs.',
     example:
       'rent.csv --template our-bank.json --consent "signed forms" --initiator $OFFICER --approver $MANAGER --accounts accounts.csv --rpc $RPC_URL',
-    args: { file: required('file', 'Spreadsheet (CSV or .xlsx) as for `nexus pay import`') },
+    args: { file: optional('file', 'Spreadsheet (CSV or .xlsx) as for `nexus pay import`') },
     options: importOptions,
-    run: ({ file, ...options }) => importPayees(file, options),
+    run: ({ file, ...options }) => (file === undefined ? changePerson(options) : importPayees(file, options)),
   }),
   check: action({
     description:

@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { scrub } from '@nexus/payments/encryption/convert'
+import { findDeath } from '@nexus/payments/payees/deaths'
 import { eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
 import { findExpired } from '@nexus/payments/register/expired'
 import { readCutOff } from '../pay/records.ts'
@@ -10,7 +11,7 @@ import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { eraseOptions } from './fields.ts'
-import { openProgramme, openRegister, programmePlace, type VaultOptions, vaultOf } from './shared.ts'
+import { openProgramme, openRegister, programmePlace, type VaultOptions, vaultOf, withRegister } from './shared.ts'
 
 const unknown = (person: string) =>
   inputError('no-such-person', 'the vault has nobody with this ID: use the ID of the spreadsheet', {
@@ -23,9 +24,9 @@ export async function exportPerson(
   options: VaultOptions & { out: string; json?: true },
 ): Promise<void> {
   await requireAbsent(options.out)
-  const entries = vaultOf(options)
-    .all()
-    .filter(one => one.person === person)
+  const vault = vaultOf(options)
+  const death = await withRegister(options, vault, async store => store && findDeath(store, vault, person))
+  const entries = vault.entries(person).map(entry => (death && !entry.isHeir ? { ...entry, death } : entry))
   if (entries.length === 0) throw unknown(person)
   await writePrivate(options.out, `${JSON.stringify(entries, null, 2)}\n`)
   emit(

@@ -11,19 +11,26 @@ export const vaultOptions = {
 }
 
 export const assetField = optional('token', 'Symbol or address of the token (default: the only one of the deployment)')
-const templateField = required(
-  'name',
-  'How people are paid: mobile-money, bank, or a file of your own (.json), as `nexus pay import` takes them with --provider',
-)
+const TEMPLATE =
+  'How people are paid: mobile-money, bank, or a file of your own (.json), as `nexus pay import` takes them with --provider'
+const templateField = required('name', TEMPLATE)
+
+const CONSENT = 'How these people agreed that you keep their data, such as "signed forms, May"'
 
 export const importOptions = {
-  template: templateField,
-  consent: required('text', 'How these people agreed that you keep their data, such as "signed forms, May"'),
+  template: optional('name', `${TEMPLATE}. Required, but for --died and --alive`),
+  consent: optional('text', `${CONSENT}. Required likewise`),
+  id: optional('id', 'In place of a file: the person whom --died, --alive or --heir is about'),
+  died: optional('date', 'Date of death, such as 2027-03-04. Texts and payouts stop, and the money stays owed'),
+  alive: flag('Undo a mistaken death, and its heir'),
+  heir: optional('name', "Who gets the deceased's money, once the approver has signed"),
+  phone: optional('number', "The heir's number"),
+  heirs: flag('The file has heirs, each under the ID of the deceased'),
   ...listOptions,
   by: byField,
   confirm: optionalRepeated(
     'id',
-    'An ID that is held, and that belongs to the person in this list. Its payouts then go to that person',
+    'An ID that is held, and whose name and number in this list are right. Its payouts then go to that person',
     id => id,
   ),
   initiator: optional('address', 'Account that will sign the orders of these people'),
@@ -124,7 +131,7 @@ export const sellOptions = {
   language: optional('language', 'Of the SMS: en, fr, es, sw, ar or am'),
   cover: optional('id', 'One of the covers that the bridge sells (default: its only one, or that of each place)'),
   place: optional('name', 'Where the one buyer is insured, if the bridge sells a pool'),
-  consent: importOptions.consent,
+  consent: required('text', CONSENT),
   by: byField,
   paidBy: optional('name', 'Who has paid you for these people, such as their cooperative. No phone is asked for money'),
   retry: flag('Ask those again whose sale was declined or refunded'),

@@ -8,6 +8,7 @@ import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
 import { openLedger } from '@nexus/payments/ledger'
+import { enrolHeirs } from '@nexus/payments/payees/heir-list'
 import type { Person } from '@nexus/payments/people'
 import { readContacts } from '@nexus/payments/premiums/members'
 import { differencesText } from '@nexus/payments/register/compare'
@@ -22,6 +23,7 @@ import { keepHeapLean } from '../shared/lean-heap.ts'
 import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { APPROVE_NEXT, needsLedger } from './death.ts'
 import type { importOptions } from './fields.ts'
 import { openRegister, vaultFiles, withRegister } from './shared.ts'
 
@@ -29,6 +31,11 @@ type ImportOptions = Input<typeof importOptions>
 
 /** Keeps the people of a spreadsheet in the vault, and writes the accounts on chain where their money can arrive. */
 export async function importPayees(file: string, options: ImportOptions): Promise<void> {
+  const { template } = options
+  if (template === undefined) throw inputError('usage', "required option '--template <name>' not specified")
+  if (options.consent === undefined) throw inputError('usage', "required option '--consent <text>' not specified")
+  if (options.id ?? options.died ?? options.alive ?? options.heir ?? options.phone)
+    throw inputError('usage', '--id, --died, --alive, --heir and --phone are for one person: leave out the file')
   const by = nameOf(options.by)
   const consent = options.consent.trim()
   if (!consent) throw inputError('no-consent', 'say with --consent how these people agreed that you keep their data')
@@ -37,9 +44,9 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   const { folder, keyFile } = vaultFiles(options)
   const readFile = options.accounts ? readPayees : readContacts // only accounts have weights
   const { read, columns, sheet, warnings, keepColumns } = reading(file, () =>
-    readFile(folder, bytes, readTemplate(options.template), {
+    readFile(folder, bytes, readTemplate(template), {
       ...listChoices(options),
-      sharesPhones: Boolean(options.confirm?.length),
+      sharesPhones: Boolean(options.heirs ?? options.confirm?.length),
     }),
   )
   warnings.forEach(printWarning)
@@ -61,7 +68,11 @@ export async function importPayees(file: string, options: ImportOptions): Promis
       confirmed: options.confirm,
       isTrial: isDry,
     }
-    const done = await withRegister(options, vault, store => enrol(vault, request, store))
+    const done = await withRegister(options, vault, store => {
+      if (!options.heirs) return enrol(vault, request, store)
+      if (!store) throw needsLedger()
+      return enrolHeirs(store, vault, request)
+    })
     read.people = done.people
     read.problems = [...read.problems, ...done.held].sort((a, b) => a.row - b.row)
     differences = differencesText(done.differences)
@@ -99,7 +110,7 @@ export async function importPayees(file: string, options: ImportOptions): Promis
       differences ?? false,
       first !== undefined &&
         `${count(read.problems.length, 'problem')}: ${problemsFile ? `see ${problemsFile}` : `row ${first.row}: ${first.problem}`}`,
-      isDry && 'Nothing was written',
+      isDry ? 'Nothing was written' : options.heirs === true && APPROVE_NEXT,
     ),
   )
 }

@@ -1,3 +1,4 @@
+import { printWarning } from '@nexus/kit/tables/list'
 import { approveImport, rejectImport } from '@nexus/payments/approval'
 import { readConnection } from '@nexus/payments/connection'
 import { findingText } from '@nexus/payments/finding'
@@ -25,6 +26,8 @@ export interface ListParameters {
   columns?: Record<string, string>
   /** One amount for everybody. */
   amount?: string
+  /** IDs that are held, and whose rows are right. */
+  confirmed?: readonly string[]
   by: string
 }
 
@@ -58,6 +61,7 @@ export function importPayments(
         at,
       })
       if (outcome.kind === 'question') throw outcome.error
+      outcome.warnings.forEach(printWarning)
       const { number, people, total, known, replaced, problems } = outcome
       return { number, people, total, known, replaced, problems }
     },

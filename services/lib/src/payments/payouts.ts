@@ -2,11 +2,14 @@ import { existsSync } from 'node:fs'
 import { findAsset } from '@nexus/cover/onchain/asset'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
+import { printWarning } from '@nexus/kit/tables/list'
 import { readInboxes } from '@nexus/payments/fiat-bridge/contract'
 import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
 import { type Balance, balances } from '@nexus/payments/owed/balances'
+import { findOrderChanges } from '@nexus/payments/payees/changes'
+import { listOrders } from '@nexus/payments/payouts/batches'
 import { followOrders, type PayoutDeps } from '@nexus/payments/payouts/follow'
 import { listMessages, type Officer } from '@nexus/payments/payouts/messages'
 import { preparePayouts } from '@nexus/payments/payouts/prepare'
@@ -51,11 +54,14 @@ export async function registerPeople(
   if (getAddress(initiator) === getAddress(approver))
     throw inputError('same-person', 'the initiator and the approver must be two accounts')
   try {
-    const { read } = readPayees(folder, bytes, readListTemplate(parameters), parameters)
+    const sharesPhones = Boolean(parameters.confirmed?.length)
+    const { read, warnings } = readPayees(folder, bytes, readListTemplate(parameters), { ...parameters, sharesPhones })
+    warnings.forEach(printWarning)
     if (!existsSync(keyFile) && !existsSync(folder)) createVaultKey(keyFile)
     const vault = openVault(folder, keyFile)
     const request = {
       people: read.people,
+      confirmed: parameters.confirmed,
       consent,
       by: requireName(parameters),
       now: () => new Date().toISOString(),
@@ -119,17 +125,42 @@ export function draftOrders(
   })
 }
 
+export interface ApproveOrdersParameters {
+  number: number
+  by: string
+  /** Asked for each order that goes to another payee than the approved one. Without it, all are signed, with a warning. */
+  confirmPayee?(change: {
+    person: string
+    kind: string
+    to: string
+    earlierNumber: string | undefined
+  }): boolean | Promise<boolean>
+}
+
+async function confirmPayees({ store }: PayoutDeps, { number, confirmPayee }: ApproveOrdersParameters): Promise<void> {
+  const changes = findOrderChanges(store, listOrders(store, number))
+  if (changes.length > 0 && !confirmPayee)
+    console.error(`warning: this also signs ${changes.length} changed payees: check each with \`confirmPayee\``)
+  for (const { entry, kind, earlierNumber } of changes)
+    if (confirmPayee && !(await confirmPayee({ person: entry.person, kind, to: entry.to, earlierNumber })))
+      throw inputError(
+        'not-allowed',
+        `a changed payee of import ${number} is not confirmed: correct it, and draft the orders again`,
+      )
+}
+
 function signAs(
   officer: Officer,
   client: Client,
-  parameters: OrderParameters & { number: number; by: string },
+  parameters: OrderParameters & ApproveOrdersParameters,
 ): Promise<void> {
   return withPayouts(client, parameters, async (deps, at) => {
     const { account } = await connectSender(client, parameters)
     const answer = { number: parameters.number, by: requireName(parameters), at, hasLogin: false }
     const signatures: Hex[] = []
-    for (const message of listMessages(deps.store, answer.number, officer).messages)
-      signatures.push(await signTypedData(client, { ...message, account }))
+    const { messages } = listMessages(deps.store, answer.number, officer)
+    if (officer === 'approver') await confirmPayees(deps, parameters)
+    for (const message of messages) signatures.push(await signTypedData(client, { ...message, account }))
     await (officer === 'initiator' ? signPayouts : approvePayouts)(deps, answer, signatures)
   })
 }
@@ -142,11 +173,8 @@ export function signOrders(
   return signAs('initiator', client, parameters)
 }
 
-/** Signs it as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`; `needs-login` once the desk has logins */
-export function approveOrders(
-  client: Client,
-  parameters: OrderParameters & { number: number; by: string },
-): Promise<void> {
+/** Signs it, and its changed payees, as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`; `needs-login` once the desk has logins */
+export function approveOrders(client: Client, parameters: OrderParameters & ApproveOrdersParameters): Promise<void> {
   return signAs('approver', client, parameters)
 }
 

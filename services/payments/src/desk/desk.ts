@@ -9,6 +9,8 @@ import { addHome } from './pages/home.ts'
 import { addList } from './pages/list.ts'
 import { addLog } from './pages/log.ts'
 import { addMonthEnd } from './pages/months.ts'
+import { addPayee } from './pages/payee.ts'
+import { addPayeeChanges } from './pages/payee-changes.ts'
 import { addPayment } from './pages/payment.ts'
 import { addPayouts } from './pages/payouts.ts'
 import { addRefused } from './pages/refused.ts'
@@ -50,6 +52,8 @@ const PAGES = [
   addFollow,
   addReply,
   addRefused,
+  addPayee,
+  addPayeeChanges,
   addPayment,
   addTexts,
   addReport,

@@ -31,6 +31,9 @@ import { wholeFileMigration } from '../iso20022/whole-file.ts'
 import { openBridgeJournal, recordTaken } from '../journal/bridge.ts'
 import { journalMigration } from '../journal/tables.ts'
 import { ledgerMigrations, orClose, withBookTables } from '../ledger.ts'
+import { guardBook } from '../payees/bridge.ts'
+import { sendDecisions } from '../payees/member-decisions.ts'
+import { listPaidDecisions } from '../payees/payout-decisions.ts'
 import { mayStart } from '../premiums/buy.ts'
 import { prepaidMigration, salesMigration } from '../premiums/sales.ts'
 import { startSeller } from '../premiums/seller.ts'
@@ -129,6 +132,10 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       openDelivery(config.payments, log, undefined, ledgerHistory(joined ? railView(store) : store)),
     )
     const calls = joined ? openBookCalls(own, store, clock.nowMs()) : openCalls(own)
+    const signing = { client: chain.client, chainId, contract: fiatOrders }
+    const guard = joined
+      ? guardBook({ store, own, vault, chain: signing, officers: config.premiums, provider: account.address, log })
+      : undefined
     const errors = [...fiatOrdersAbi, ...evidenceRegistryAbi, ...coverPoolsAbi]
     const sender = createSender({
       chain,
@@ -138,7 +145,11 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       log,
       config: config.transactions,
       errors,
-      mayStart: key => mayStart({ store, calls, clock }, key),
+      mayStart(key) {
+        if (!mayStart({ store, calls, clock }, key)) return false
+        guard?.anchorPurchase(key)
+        return true
+      },
     })
     const queue = createSubmit(
       sender,
@@ -152,7 +163,11 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     const isUnderWay = (key: string) => ['queued', 'sent', 'mined'].includes(sender.get(key)?.state ?? '')
     const batches = createBatches({ store: own, sender, submitAlone: submit, to: fiatOrders })
     const transport = keep('transport', httpTransport(config.tls))
-    const ask = (answers: Answers) => askMembers(transport, config.members, answers, config.chain.timeoutMs)
+    async function ask(answers: Answers) {
+      const orderIds = answers.answers.map(({ orderId }) => orderId)
+      await sendDecisions(transport, config.members, listPaidDecisions(store, orderIds), config.chain.timeoutMs)
+      return askMembers(transport, config.members, answers, config.chain.timeoutMs)
+    }
 
     let passedAtMs = 0
     let unclear = 0
@@ -206,6 +221,10 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     let isChecked = false
     let bondSeconds: number | undefined
     function call(functionName: Step, { orderId, order }: OpenedOrder): void {
+      if (guard?.isIntact({ orderId, order }) === false) {
+        log.error({ order: orderId }, "an order's terms were changed in the book")
+        return
+      }
       batches.add(`${functionName}:${orderId}`, () =>
         encodeFunctionData({ abi: fiatOrdersAbi, functionName, args: [order] }),
       )
@@ -240,7 +259,10 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       const fresh = await book.fresh(head)
       const wanted = new Map<string, OpenedOrder>()
       let questions = 0
+      await guard?.beginPass()
       const unread = await payOrders({
+        checkPayee: guard?.checkPayee,
+        verifyOrders: guard?.verifyOrders,
         fresh,
         store,
         vault,
@@ -259,6 +281,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
         call: (step, known) => (step === 'markSent' ? void wanted.set(known.orderId, known) : call(step, known)),
         isCalled: (functionName, { orderId }) => batches.has(`${functionName}:${orderId}`),
       })
+      guard?.endPass()
       unclear = unread + refusedFiles
       const { backed, shortfalls } = await checkBonds([...wanted.values()])
       recordTaken(store, backed)

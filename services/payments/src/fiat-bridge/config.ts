@@ -58,6 +58,8 @@ export const memberSchema = payingServiceSchema.extend({
   providers: z.array(z.strictObject({ address, payments })).min(1),
   /** Orders that this institution found not to be paid, though the provider does not say so: their IDs, one a line. */
   unpaidFile: z.string().optional(),
+  /** This institution's own officers. If two of them sign that their order was paid, that counts as a row of decisions.csv. */
+  officers: z.array(address).optional(),
 })
 export type MemberConfig = z.infer<typeof memberSchema>
 

@@ -36,13 +36,21 @@ const READS_AT_ONCE = 250
 const viewMulticall = parseAbi(['function multicall(bytes[]) view returns (bytes[])'])
 
 /** Reads one view for many orders or recipients, through the contract's own multicall. */
-export async function readEach<Name extends 'accountOf' | 'progressOf' | 'unpaidOf'>(
+export const readEach = async <Name extends ViewName>(
   { client, manifest }: Readable,
   name: Name,
   ids: readonly Hex[],
+) => readEachAt(client, ordersAt(manifest).address, name, ids)
+
+type ViewName = 'accountOf' | 'progressOf' | 'unpaidOf'
+
+export async function readEachAt<Name extends ViewName>(
+  client: Pick<Readable['client'], 'readContract'>,
+  address: Address,
+  name: Name,
+  ids: readonly Hex[],
 ) {
-  const at = ordersAt(manifest)
-  const abi: Abi = at.abi.filter(item => 'name' in item && item.name === name)
+  const abi: Abi = fiatOrdersAbi.filter(item => 'name' in item && item.name === name)
   const functionName: string = name
   const results: unknown[] = []
   for (let first = 0; first < ids.length; first += READS_AT_ONCE) {
@@ -50,7 +58,7 @@ export async function readEach<Name extends 'accountOf' | 'progressOf' | 'unpaid
       .slice(first, first + READS_AT_ONCE)
       .map(id => encodeFunctionData({ abi, functionName, args: [id] }))
     const result = await reading(() =>
-      client.readContract({ address: at.address, abi: viewMulticall, functionName: 'multicall', args: [calls] }),
+      client.readContract({ address, abi: viewMulticall, functionName: 'multicall', args: [calls] }),
     )
     results.push(...result.map(data => decodeFunctionResult({ abi, functionName, data })))
   }

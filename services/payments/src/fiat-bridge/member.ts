@@ -20,6 +20,8 @@ import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
 import { ledgerMigrations } from '../ledger.ts'
+import { signedDecisionSchema } from '../payees/decision-message.ts'
+import { createDecisionInbox } from '../payees/member-decisions.ts'
 import { paysVouchers, readTemplate } from '../template.ts'
 import { type Answers, aepIdOf, answersSchema, reportOf } from './answers.ts'
 import { bookMigration, createBook, orderOf } from './book.ts'
@@ -61,6 +63,7 @@ export function unconfirmedOf(
   seen: ProviderAnswers,
   { answers }: Answers,
   unpaid: ReadonlySet<string> = new Set(),
+  applyDecision?: (orderId: Hex, payment: string) => void,
 ): Hex[] {
   const known = answers.map(({ orderId, isPaid }) => ({ orderId, isPaid, found: orderOf(store, orderId) }))
   store.atomically(() => {
@@ -69,6 +72,7 @@ export function unconfirmedOf(
   seen.refresh()
   return known.flatMap(({ orderId, isPaid, found }) => {
     if (!found) return [orderId]
+    applyDecision?.(orderId, found.paymentId)
     const { kind } = seen.ask(found.paymentId)
     // A "paid" is corrected only by what the bank or two people said since. Silence is not enough.
     if (found.state === 'paid') return !isPaid && kind === 'refused' ? [] : [orderId]
@@ -120,6 +124,11 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       }),
     )
 
+    const decisions = createDecisionInbox(
+      store,
+      { client: chain.client, chainId, contract: fiatOrders },
+      config.officers,
+    )
     const readChain = async () => {
       await registry.sync()
       await book.sync(await headOf(chain))
@@ -138,7 +147,7 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
         })),
       )
       await answered.delivery.exchange()
-      const unconfirmed = unconfirmedOf(store, answered.answers, answers, unpaidIn(config.unpaidFile))
+      const unconfirmed = unconfirmedOf(store, answered.answers, answers, unpaidIn(config.unpaidFile), decisions.apply)
       if (unconfirmed.length > 0) return { unconfirmed }
       const version = registry.configuration()?.version
       if (version === undefined) throw inputError('no-committee', 'no committee is in force', {})
@@ -168,6 +177,13 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       underWay.set(aepId, work)
       last = work.catch(() => {})
       return work
+    })
+    server.post('/decisions', async ({ body }) => {
+      const signed = parseConfig(body, signedDecisionSchema.array().max(1_000), 'decisions')
+      const work = last.then(readChain).then(() => decisions.receive(signed))
+      last = work.catch(() => {})
+      await work
+      return {}
     })
     const url = await serve(server, config.listen)
     log.info({ url, account: account.address, feeds: [...seen.keys()] }, 'member serves')

@@ -2,6 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { recordOrders } from '../journal/bridge.ts'
+import type { PayeeVerdict } from '../payees/guard.ts'
 import type { Screened } from '../screening.ts'
 import { recordRefusal } from '../shillings/account-orders.ts'
 import { findOrderRate, type OfferRate } from '../shillings/offer-rates.ts'
@@ -25,6 +26,10 @@ export interface PayDeps {
   rates?: Pick<PublishedRates, 'find'> | undefined
   /** Whether somebody may be paid. Without a clear answer, or with a `question` for a person, the order waits. */
   screen?: ((payee: VaultEntry, orderId: Hex) => Promise<Screened | 'question'>) | undefined
+  /** On the book: whether the order's payee is the approved one. */
+  checkPayee?: ((order: Order) => PayeeVerdict) | undefined
+  /** On the book: those of the orders that nobody has forged there. */
+  verifyOrders?: ((orders: KnownOrder[]) => Promise<KnownOrder[]>) | undefined
   /** Orders that a reorganisation could still take back. They are taken now, and paid once that is final. */
   fresh?: readonly OpenedOrder[]
   /** Has the contract called for an order, once. */
@@ -74,14 +79,19 @@ async function take(deps: PayDeps, known: OpenedOrder, isFresh = false): Promise
   if (isFresh && rate && restIn(order, rate) > 0n) return
   const payee = vault.get(order.payee)
   const screened = payee && screen ? await screen(payee, orderId) : 'clear'
+  const verdict = payee ? deps.checkPayee?.(order) : undefined
   const problem =
-    problemOf(deps, known, payee, rate) ?? (screened === 'hit' ? 'the sanctions check found the name' : null)
+    problemOf(deps, known, payee, rate) ??
+    (verdict?.kind === 'refused' ? verdict.problem : null) ??
+    (screened === 'hit' ? 'the sanctions check found the name' : null)
   if (problem !== null && isFresh) return // there is time to give it back
   if (problem !== null) {
     log.warn({ order: orderId, problem }, 'order refused')
     recordRefusal(deps.store, orderId, problem)
     call('giveBack', known)
   } else if (screened === 'unknown') log.warn({ order: orderId }, 'the sanctions check gave no clear answer')
+  else if (verdict?.kind === 'unsigned')
+    log.debug({ order: orderId }, "a changed payee waits for the approver's signature")
   else if (screened === 'question') log.debug({ order: orderId }, 'a hit of the sanctions check waits for a person')
   else if (deps.rail.isReady?.(order) === false) log.debug({ order: orderId }, "the voucher's list is not in out/ yet")
   else if (payee) call('markSent', known)
@@ -107,10 +117,11 @@ function problemOf(
  * INV-FIAT-6: the ledger knows of a payment before the rail does. After a stop in between, the rail gets the same bytes again; once it has
  * them, it is only asked.
  */
-async function handOver({ store, vault, rail, call, isCalled, log }: PayDeps): Promise<void> {
+async function handOver({ store, vault, rail, call, isCalled, verifyOrders, log }: PayDeps): Promise<void> {
   const now = new Date().toISOString()
   const transfers: (Transfer & { orderId: Hex })[] = []
-  const due = findOrders(store, "state = 'sent' AND is_handed = 0")
+  const sent = findOrders(store, "state = 'sent' AND is_handed = 0")
+  const due = verifyOrders ? await verifyOrders(sent) : sent
   const payable = due.filter(({ order }) => vault.get(order.payee))
   const held = recordOrders(store, payable, known => isCalled?.('markSent', known) ?? true)
   if (held.size > 0)

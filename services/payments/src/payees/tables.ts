@@ -1,6 +1,8 @@
 /**
  * - deaths: `personKey` is the vault's `recipientKey` of her ID.
  * - payee_changes: whom each account on chain pays, in order. `isChecked`: the bridge has accepted the row.
+ * - approved_payees: the newest accepted row of each account, in the bridge's own store.
+ * - handed_orders: the ID under which the provider got each order, in the bridge's own store.
  * - payee_approvals: one signature, with the hashes of all changes that it covers.
  * - payout_decisions: what two officers found out about a payout. `round` counts the decisions on one order.
  */
@@ -12,6 +14,10 @@ export const payeeChangesMigration = `
   ) STRICT;
   CREATE INDEX payee_changes_person ON payee_changes (personKey);
   CREATE INDEX payee_changes_unchecked ON payee_changes (sequence) WHERE isChecked = 0;
+  CREATE TABLE approved_payees (
+    recipientId TEXT PRIMARY KEY, sequence INTEGER NOT NULL, personKey TEXT NOT NULL, payee TEXT NOT NULL, kind TEXT NOT NULL
+  ) STRICT;
+  CREATE TABLE handed_orders (orderId TEXT PRIMARY KEY, paymentId TEXT NOT NULL) STRICT;
   CREATE TABLE payee_approvals (
     digest TEXT PRIMARY KEY, initiator TEXT NOT NULL, approver TEXT NOT NULL, hashes TEXT NOT NULL, signature TEXT NOT NULL,
     approvedBy TEXT NOT NULL, approvedAt TEXT NOT NULL

@@ -1,10 +1,13 @@
 /** What the officers sign for a batch, and the calls that bring it on chain. */
+
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Address, concat, encodeFunctionData, type Hex, keccak256, type TypedDataDefinition, zeroHash } from 'viem'
 import { orderTypedData } from '../fiat-bridge/order.ts'
+import { findOrderChanges } from '../payees/changes.ts'
+import { changesTypedData } from '../payees/message.ts'
 import { listOrders, requireBatch } from './batches.ts'
 
 const types = {
@@ -48,7 +51,7 @@ function openBatch(store: Store, number: number) {
 
 export type Officer = 'initiator' | 'approver'
 
-/** One message, but for the initiator of a contract of an earlier release: that takes one for each order. */
+/** One message, but for the initiator of a contract of an earlier release: that takes one for each order. The approver also signs changed payees. */
 export function listMessages(
   store: Store,
   number: number,
@@ -56,8 +59,12 @@ export function listMessages(
 ): { signer: Address; messages: TypedDataDefinition[] } {
   const { batch, orders, message, domain } = openBatch(store, number)
   const signer = message[officer]
-  if (batch.signsOnce || officer === 'approver')
-    return { signer, messages: [{ domain, types, primaryType: 'Batch', message }] }
+  if (batch.signsOnce || officer === 'approver') {
+    const messages: TypedDataDefinition[] = [{ domain, types, primaryType: 'Batch', message }]
+    const changes = officer === 'approver' ? findOrderChanges(store, orders) : []
+    if (changes.length > 0) messages.push(changesTypedData(batch, changes))
+    return { signer, messages }
+  }
   return {
     signer,
     messages: orders.map(({ order }) => ({

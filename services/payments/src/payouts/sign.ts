@@ -1,12 +1,11 @@
 /** The two signatures of a batch. They come from the officers' own wallets, and are only checked and kept here. */
 
 import { reading } from '@nexus/cover/onchain/reading'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, type Hex, hashTypedData, isAddressEqual, isHex, parseAbi, recoverAddress } from 'viem'
+import { type Hex, hashTypedData } from 'viem'
 import { type Answer, approveImport, checkApproval, requireApprovable, requirePassed } from '../approval.ts'
-import type { Network } from '../fiat-bridge/known-orders.ts'
 import { importOf } from '../ledger.ts'
+import { checkChanges, findOrderChanges, keepChanges } from '../payees/changes.ts'
 import { shareChecks } from '../register/checks.ts'
 import { listPayees } from '../register/payees.ts'
 import { carryHits } from '../sanctions/earlier-hits.ts'
@@ -16,26 +15,7 @@ import { listOrders, requireBatch } from './batches.ts'
 import type { PayoutDeps } from './follow.ts'
 import { journalOrders } from './journal.ts'
 import { listMessages, type Officer } from './messages.ts'
-
-const erc1271Abi = parseAbi(['function isValidSignature(bytes32, bytes) view returns (bytes4)'])
-
-/** @returns the signature as the contract takes it, or null if it is not the signer's */
-async function checkSignature({ client }: Network, signer: Address, hash: Hex, signature: Hex): Promise<Hex | null> {
-  const recovered = await recoverAddress({ hash, signature }).catch(() => null)
-  // Some hardware wallets end with 0 or 1 in place of 27 or 28.
-  if (recovered && isAddressEqual(recovered, signer))
-    return `0x${signature.slice(2).replace(/00$/, '1b').replace(/01$/, '1c')}`
-  if (!(await reading(() => client.getCode({ address: signer })))) return null
-  const answer = await unlessRefused(() =>
-    client.readContract({
-      address: signer,
-      abi: erc1271Abi,
-      functionName: 'isValidSignature',
-      args: [hash, signature],
-    }),
-  )
-  return 'value' in answer && answer.value === '0x1626ba7e' ? signature : null
-}
+import { requireSignature, signingChain } from './signature.ts'
 
 async function requireSigned(
   { store, network }: PayoutDeps,
@@ -46,15 +26,10 @@ async function requireSigned(
   const { signer, messages } = listMessages(store, number, officer)
   const signatures: Hex[] = []
   for (const [n, message] of messages.entries()) {
-    const text = given[n]
-    const signature = isHex(text) && (await checkSignature(network, signer, hashTypedData(message), text))
-    if (!signature)
-      throw inputError(
-        'bad-signature',
-        `${signer} has not signed import ${number}: choose that account in the wallet. A Safe needs all its confirmations first`,
-        { number },
-      )
-    signatures.push(signature)
+    const what = `${message.primaryType === 'PayeeChanges' ? 'the changed payees of ' : ''}import ${number}`
+    signatures.push(
+      await requireSignature(network, { signer, hash: hashTypedData(message), what }, given[n], { number }),
+    )
   }
   return signatures
 }
@@ -114,9 +89,12 @@ export async function approvePayouts(deps: PayoutDeps, answer: Answer, given: re
   const [approval = null] = await requireSigned(deps, number, 'approver', given)
   await shareChecks(store, deps.vault)
   await requireCurrent(deps, number, at)
+  const changes = findOrderChanges(store, listOrders(store, number))
+  const signed = changes.length > 0 && (await checkChanges(signingChain(deps.network), changes, given[1]))
   journalOrders(store, listOrders(store, number))
   store.atomically(() => {
     store.run('UPDATE payout_batches SET approval = ? WHERE import = ?', approval, number)
+    if (signed) keepChanges(store, signed, answer)
     approveImport(store, answer)
     store.run('UPDATE imports SET sentAt = ? WHERE number = ?', at, number)
     store.run("UPDATE payments SET state = 'sent' WHERE import = ?", number)

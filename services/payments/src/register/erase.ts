@@ -2,6 +2,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { eraseNotes } from '../accounts/privacy.ts'
 import type { KeptEntry, OpenVault } from '../fiat-bridge/vault.ts'
 import { attempt } from '../ledger.ts'
+import { erasePayeeRecords } from '../payees/privacy.ts'
 import { erasePayouts } from '../payouts/record.ts'
 import { personal } from '../personal.ts'
 import { eraseNameChecks } from '../records.ts'
@@ -46,9 +47,10 @@ export function eraseEntries(
   { isTrial, scrub }: Erasure,
 ): ErasedPerson {
   const people = [...Map.groupBy(entries, ({ person }) => person)]
-  const inLists = attempt(store, isTrial, () =>
-    people.reduce((sum, [person, own]) => sum + eraseInLedger(store, person, own), 0),
-  )
+  const inLists = attempt(store, isTrial, () => {
+    for (const [person] of people) erasePayeeRecords(store, vault.recipientKey(person))
+    return people.reduce((sum, [person, own]) => sum + eraseInLedger(store, person, own), 0)
+  })
   if (!isTrial && entries.length > 0) {
     scrub()
     for (const { payee } of entries) vault.remove(payee)

@@ -1,17 +1,19 @@
 /** One payment: all that was said of it, and the decision of two people if that is unclear. */
+
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
+import { orderOfPayment } from '../../fiat-bridge/book.ts'
 import { type Heard, heardOf } from '../../heard.ts'
 import type { Payment } from '../../ledger.ts'
+import { RESULT_WORDS } from '../../payees/decision-message.ts'
 import { button, choiceButton, hidden } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
 import { pageMessage, pageWords } from '../messages.ts'
 import { actions, type Content, capital, card, day, facts, folded, link, quiet, table, text, when } from '../parts.ts'
 import { agree, dropProposal, findProposal, proposalKey, propose, RESULTS } from '../proposals.ts'
 import type { Routes, Visit } from '../routes.ts'
+import { addDecisions, payoutDecisionCard, proposeForPayout } from './decision.ts'
 import { openImport, payeeNumber, stateBadge } from './import-frame.ts'
-
-const MEANINGS = { paid: 'Paid: the person has the money', unpaid: 'Unpaid: the person can be paid again' }
 
 function openPayment({ store, id }: Visit): Payment {
   const payment = store.get<Payment>('SELECT * FROM payments WHERE id = ?', id)
@@ -19,13 +21,14 @@ function openPayment({ store, id }: Visit): Payment {
   return payment
 }
 
-function decisionCard({ store, user, forms }: Visit, { id, part, state }: Payment): Content {
+function decisionCard(visit: Visit, { id, part, state }: Payment): Content {
+  const { store, user, forms } = visit
   const proposal = findProposal(store, id)
   if (proposal)
     return card(
       html`${text(proposal.proposedBy)} proposes`,
       [
-        html`<p>${MEANINGS[proposal.result]}.</p><blockquote dir="auto">${proposal.reason}</blockquote>`,
+        html`<p>${RESULT_WORDS[proposal.result]}.</p><blockquote dir="auto">${proposal.reason}</blockquote>`,
         user.role === 'approver'
           ? forms.form(
               `/payments/${id}/answer`,
@@ -36,16 +39,18 @@ function decisionCard({ store, user, forms }: Visit, { id, part, state }: Paymen
       ],
       'warm',
     )
-  if (user.role !== 'officer' || part === null) return ''
+  const order = orderOfPayment(store, id)
   const form = forms.form(
     `/payments/${id}/propose`,
     forms.select('result', 'What did you find?', [
       ['', 'Choose'],
-      ...RESULTS.map(one => [one, MEANINGS[one]] as const),
+      ...RESULTS.map(one => [one, RESULT_WORDS[one]] as const),
     ]),
     forms.field('reason', 'How do you know?', { hint: "Such as the provider's letter of 3 May." }),
-    actions(button('Ask an approver to agree', true)),
+    actions(button(order ? 'Propose it' : 'Ask an approver to agree', true)),
   )
+  if (order) return payoutDecisionCard(visit, order, form)
+  if (user.role !== 'officer' || part === null) return ''
   return state === 'unknown'
     ? card('Decide it with a second person', form, 'warm')
     : folded('The provider is wrong or silent', form)
@@ -94,20 +99,24 @@ function paymentPage(visit: Visit): Page {
 
 export function addPayment(routes: Routes): void {
   routes.get('/payments/:id', READERS, paymentPage)
+  addDecisions(routes, paymentPage)
   routes.post(
     '/payments/:id/propose',
     ['officer'],
-    visit => {
+    async visit => {
       const { store, user, at, sent, change } = visit
       const { id, part } = openPayment(visit)
-      if (part === null) throw inputError('not-sent', 'this payment was never sent')
+      const order = orderOfPayment(store, id)
+      if (part === null && !order) throw inputError('not-sent', 'this payment was never sent')
       const [result, reason] = [
         sent.oneOf('result', RESULTS, 'what you found'),
         sent.required('reason', 'how you know'),
       ]
-      change(`proposed that payment ${id} is ${result}`, () =>
-        propose(store, { payment: id, result, reason, proposedBy: user.name, proposedAt: at }),
-      )
+      if (order) await proposeForPayout(visit, order, { result, reason })
+      else
+        change(`proposed that payment ${id} is ${result}`, () =>
+          propose(store, { payment: id, result, reason, proposedBy: user.name, proposedAt: at }),
+        )
       return { to: `/payments/${id}` }
     },
     { again: paymentPage },

@@ -4,10 +4,14 @@ import { html } from '@nexus/kit/markup'
 import { badge, type Content, card, link, quiet } from '../parts.ts'
 import type { Visit } from '../routes.ts'
 import type { Task, TaskSource } from '../tasks.ts'
+import { decisionTasks } from './decision.ts'
 import { monthTasks } from './months.ts'
+import { payeeTasks } from './payee-changes.ts'
 
 const TASKS: readonly TaskSource[] = [
   // In the order of a season.
+  payeeTasks,
+  decisionTasks,
   monthTasks,
 ]
 

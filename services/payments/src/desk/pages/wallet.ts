@@ -1,12 +1,15 @@
 /** The steps of a batch that need an officer's wallet. */
+
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
 import { encodeFunctionData, toHex } from 'viem'
 import { importOf } from '../../ledger.ts'
-import { bigintJson, listPending, requireBatch } from '../../payouts/batches.ts'
+import { findOrderChanges } from '../../payees/changes.ts'
+import { bigintJson, listOrders, listPending, requireBatch } from '../../payouts/batches.ts'
 import { listMessages, planOpening } from '../../payouts/messages.ts'
-import { type Content, link, quiet } from '../parts.ts'
+import { type Content, link, note, quiet, when } from '../parts.ts'
 import { type Download, readNumber, type Visit } from '../routes.ts'
+import { changesTable } from './payee-changes.ts'
 import { signatureForm, typedDataRequests } from './signature.ts'
 
 const STEPS = {
@@ -33,7 +36,16 @@ export function walletForm(visit: Visit, number: number): Content {
     step === 'open'
       ? html`<p>Load ${link(`${path}/requests?file`, 'the next transaction')} into the Safe's Transaction Builder, until none is left.</p>`
       : undefined
-  return signatureForm(forms, { action: `${path}/${step}`, requests: `${path}/requests`, label, elsewhere })
+  const changes = step === 'approve' ? findOrderChanges(visit.store, listOrders(visit.store, number)) : []
+  return [
+    when(changes.length, () => [
+      note(
+        html`Your wallet also asks you to sign these changed payees. With a Safe, or to decline one, go to ${link('/payee-changes', 'the changed payees')} first.`,
+      ),
+      changesTable(visit, changes),
+    ]),
+    signatureForm(forms, { action: `${path}/${step}`, requests: `${path}/requests`, label, elsewhere }),
+  ]
 }
 
 /** The next step as requests to a wallet; with `?file`, as a file for another device. */

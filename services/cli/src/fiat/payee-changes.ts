@@ -1,0 +1,80 @@
+/** The changed payees that `nexus fiat approve` shows and signs. */
+import { inputError } from '@nexus/kit/errors'
+import type { OpenVault } from '@nexus/payments/fiat-bridge/vault'
+import { checkChanges, findOrderChanges, keepChanges, type PayeeChange } from '@nexus/payments/payees/changes'
+import { CHANGE_WORDS, changesTypedData } from '@nexus/payments/payees/message'
+import { listWaitingChanges } from '@nexus/payments/payees/waiting'
+import type { DraftOrder } from '@nexus/payments/payouts/batches'
+import { signingChain } from '@nexus/payments/payouts/signature'
+import { knownName } from '@nexus/payments/register/identity'
+import { signTypedData } from 'viem/actions'
+import { count, now } from '../pay/shared.ts'
+import { type Row, rows } from '../shared/output.ts'
+import { parseAddress } from '../shared/suite.ts'
+import type { Deps, Plan } from '../shared/write.ts'
+import { openRegister, type VaultOptions, withProgramme } from './shared.ts'
+
+type Options = VaultOptions & { ledger?: string; initiator?: string }
+
+/** Logs must not name people, so only a terminal gets each change. */
+export const changeRows = (changes: readonly PayeeChange[]): Row[] =>
+  [...Map.groupBy(changes, ({ kind }) => kind)].flatMap(([kind, some]): Row[] => [
+    ['you sign', `${CHANGE_WORDS[kind]} (${count(some.length, 'payee')})`],
+    ...(process.stderr.isTTY ? some : []).map(
+      ({ entry, earlierNumber }): Row => [
+        `ID ${entry.person}`,
+        `${knownName(entry)} ${entry.to}${earlierNumber ? `, was ${earlierNumber}` : ''}`,
+      ],
+    ),
+  ])
+
+/** @throws NexusError `outdated` if signing would bring back an earlier payee */
+export async function readOrderChanges(
+  options: Options,
+  vault: OpenVault,
+  orders: readonly DraftOrder[],
+): Promise<PayeeChange[]> {
+  const changes = await withProgramme(options, store => findOrderChanges(store, orders))
+  if (changes.some(({ entry }) => vault.entries(entry.person).at(-1)?.payee !== entry.payee))
+    throw inputError(
+      'outdated',
+      'a payee has changed since these orders were signed: ask for new ones from `nexus fiat order`',
+    )
+  return changes
+}
+
+export async function signChanges(
+  options: Options,
+  { network, account }: Deps,
+  changes: readonly PayeeChange[],
+): Promise<void> {
+  const chain = signingChain(network)
+  for (const some of Map.groupBy(changes, ({ recipient }) => recipient.initiator.toLowerCase()).values()) {
+    const signature = await signTypedData(network.client, { ...changesTypedData(chain, some), account })
+    const signed = await checkChanges(chain, some, signature)
+    await withProgramme(options, store => keepChanges(store, signed, { by: account.address, at: now() }))
+  }
+}
+
+/** Signs all that wait, and sends no transaction. */
+export async function planChanges(options: Options, deps: Deps): Promise<Plan> {
+  if (options.initiator === undefined)
+    throw inputError('usage', "--payees needs --initiator: the account that signs these people's orders")
+  const officers = { initiator: parseAddress(options.initiator), approver: deps.account.address }
+  if (officers.initiator.toLowerCase() === officers.approver.toLowerCase())
+    throw inputError('same-person', "this is the initiator's key: the approver must sign changed payees")
+  const vault = await openRegister(options)
+  const changes = await withProgramme(options, store => listWaitingChanges(store, vault, officers))
+  const effects = { changes: changes.length }
+  if (changes.length === 0)
+    return { calls: [], effects, text: 'no changed payee of these two officers waits for a signature' }
+  return {
+    calls: [],
+    effects,
+    text: rows('Approve changed payees', changeRows(changes)),
+    async execute() {
+      await signChanges(options, deps, changes)
+      return { json: {}, text: `Signed ${count(changes.length, 'changed payee')}` }
+    },
+  }
+}
