@@ -76,12 +76,14 @@ export function recordSales(store: Store, sales: readonly Sale[], nowMs: number)
     journal.catchUp()
     const { held = [], free = [] } = Object.groupBy(sales, sale => {
       // The provider ignores a repeated request or refund. The pool would sell twice.
-      const repeatable = sale.state === 'refunding' ? ['asked', 'refunding'] : ['asked']
+      const repeatable =
+        sale.state === 'refunding' || sale.state === 'declined' ? ['asked', 'declined', 'refunding'] : ['asked']
       const harmless = repeatable.map(state => journal.digest(`${state} ${sale.id}`))
       return journal.doubts(saleName(sale)).every(({ attempt }) => harmless.includes(attempt)) ? 'free' : 'held'
     })
     journal.append(free.map(sale => ({ owed: saleName(sale), attempt: `${sale.state} ${sale.id}` })))
-    for (const sale of held) changeSale(store, sale, { state: 'unclear', reason: HELD, dueMs: null }, nowMs)
+    for (const sale of held)
+      changeSale(store, sale, { state: 'unclear', reason: HELD, dueMs: null, ...(sale.policy && { cause: '' }) }, nowMs)
     return held
   })
 }

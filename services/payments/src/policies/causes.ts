@@ -1,4 +1,14 @@
+import { explainFailure, type FailureCause } from '../failure.ts'
 import type { Reason } from './reasons.ts'
+
+const OF_PROVIDER: Partial<Record<FailureCause, Reason>> = {
+  'not-approved': 'no-pin',
+  'low-balance': 'no-funds',
+  'phone-busy': 'payment-in-progress',
+  'no-wallet': 'bad-number',
+  'network-down': 'network-down',
+  'bad-amount': 'bad-sum',
+}
 
 const OF_SELLER: readonly (readonly [RegExp, Reason])[] = [
   [/sold out|budget is empty/, 'sold-out'],
@@ -11,5 +21,6 @@ const OF_SELLER: readonly (readonly [RegExp, Reason])[] = [
 export function causeOf(reason: string): Reason {
   const own = OF_SELLER.find(([words]) => words.test(reason))
   if (own) return own[1]
-  return /^[A-Z_]+$/.test(reason) ? 'payment-failed' : 'not-bought'
+  const { code, cause } = explainFailure(reason)
+  return code === '' ? 'not-bought' : (OF_PROVIDER[cause] ?? 'payment-failed')
 }

@@ -15,6 +15,9 @@ export const isPending = ({ state }: Sale): boolean => state in PENDING
 /** Also if the sale has become unclear since. */
 export const isBought = ({ state, boughtMs }: Sale): boolean => state === 'covered' || typeof boughtMs === 'number'
 
+export const boughtAmount = (sales: readonly Sale[]): bigint =>
+  sales.filter(isBought).reduce((sum, sale) => sum + sale.sumAmount, 0n)
+
 /** We cannot tell whether its cover was bought. */
 export const isDoubtful = (sale: Sale): boolean =>
   (sale.state === 'unclear' || sale.state === 'closed') && !isBought(sale) && !sale.cause
@@ -37,7 +40,7 @@ export function updateStatus(store: Store, number: string, sales: readonly Sale[
   const policy = getPolicy(store, number)
   if (!policy) return
   const { status, reason } = deriveStatus(policy, sales)
-  const sumAmount = sales.filter(isBought).reduce((sum, sale) => sum + sale.sumAmount, 0n)
+  const sumAmount = boughtAmount(sales)
   changePolicy(store, number, {
     status,
     reason,

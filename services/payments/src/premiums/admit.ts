@@ -4,6 +4,7 @@ import { formatNative } from '@nexus/runtime/chain-profiles'
 import { bumpFees, readFeeData, toWei } from '@nexus/runtime/fees'
 import { readL1Fee } from '@nexus/runtime/l1-fee'
 import type { Hex } from 'viem'
+import { whyBuyerLeft } from '../policies/membership.ts'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
 import { SOLD_OUT, whyNotAsk, whyPaused, whyStop } from './offer.ts'
@@ -71,7 +72,9 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
         (nowMs - sale.sinceMs > EXPIRY_MS ? 'it could not be asked for within a day' : null)
       const wait = end === null ? whyWait(sale) : null
       let change: Change = { state: sale.payer ? 'paid' : 'asked' }
-      if (end !== null) change = { state: 'declined', reason: end, dueMs: null }
+      const left = wait === null ? whyBuyerLeft(deps, sale) : null
+      if (left) change = { state: 'declined', reason: left.problem, cause: left.reason, dueMs: null }
+      else if (end !== null) change = { state: 'declined', reason: end, dueMs: null }
       else if (wait !== null) change = { reason: wait, dueMs: nowMs + config.confirmMs }
       else {
         count++

@@ -1,12 +1,15 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { readBalance } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { reading } from '@nexus/cover/onchain/reading'
 import { encodeFunctionData, type Hex } from 'viem'
 import { recordSales } from '../journal/bridge.ts'
+import { prepareLateCheck } from '../policies/late.ts'
+import { whyBuyerLeft } from '../policies/membership.ts'
+import type { Objection } from '../policies/reasons.ts'
 import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
+import { findInsured } from './holdings.ts'
 import { SOLD_OUT, whyNotBuy, whyPaused, whyStop } from './offer.ts'
 import { priceInAssets } from './price.ts'
 import { changeSale, findSales, type Sale, total } from './sales.ts'
@@ -15,7 +18,6 @@ const PURCHASE = 'buy-covers:'
 const MAX_BATCH = 50
 const MAX_GATHER_MS = 60_000
 const MAX_FAILED_PURCHASES = 3
-const MAX_BALANCES = 500
 const SIGNED = 'the bridge has signed a purchase that this book does not know: look whether she holds the cover already'
 const INSURED = 'she has paid and holds the cover already, and this database does not know the purchase: refund nothing'
 
@@ -26,6 +28,8 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
   if (isGathering(deps, cover, paid)) return
   const unmined = findUnminedSales(deps)
   const insured = await findInsured(deps, cover, paid)
+  const lateChecks = new Map<Sale, () => Objection | null>()
+  for (const sale of paid) if (sale.cause === 'paid-late') lateChecks.set(sale, await prepareLateCheck(deps, sale))
   const offer = await deps.offers.read(cover)
   const asset = offer.pool.asset.address
   const paused = whyPaused(offer)
@@ -52,12 +56,18 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
   store.atomically(() => {
     const chosen: Sale[] = []
     for (const sale of paid) {
+      // INV-PREM-1: an officer may have cancelled it while the chain was read.
+      if (findSales(store, "id = ? AND state = 'paid'", sale.id).length === 0) continue
+      const objection = whyBuyerLeft(deps, sale) ?? lateChecks.get(sale)?.()
+      if (lateChecks.has(sale)) changeSale(store, sale, { cause: '' }, nowMs)
+      const state = sale.payer ? 'declined' : 'refunding'
       const reason = whyRefund(sale)
       const dueMs = nowMs + config.confirmMs
       if (insured.has(sale)) changeSale(store, sale, { state: 'unclear', reason: INSURED }, nowMs)
+      else if (objection) changeSale(store, sale, { state, reason: objection.problem, cause: objection.reason }, nowMs)
       // the time of a pause counts against no limit
       else if (paused !== null) changeSale(store, sale, { reason: paused, sinceMs: nowMs, dueMs }, nowMs)
-      else if (reason !== null) changeSale(store, sale, { state: sale.payer ? 'declined' : 'refunding', reason }, nowMs)
+      else if (reason !== null) changeSale(store, sale, { state, reason }, nowMs)
       else if (sale.priceAssets > tokens)
         changeSale(store, sale, { reason: `${LACKS} tokens in ${account}`, dueMs }, nowMs)
       else if (sale.sumAssets > capacity) changeSale(store, sale, { dueMs }, nowMs)
@@ -76,23 +86,6 @@ function isGathering({ store, clock, config }: SellerDeps, cover: Hex, paid: rea
   const waitedMs = Math.abs(clock.nowMs() - (paid[0]?.sinceMs ?? 0))
   if (paid.length >= MAX_BATCH || waitedMs >= Math.min(6 * config.confirmMs, MAX_GATHER_MS)) return false
   return findSales(store, "state = 'asked' AND cover = ? LIMIT 1", cover).length > 0
-}
-
-/** The sales whose buyers hold their covers. A database that was restored from a backup does not know its last purchases. */
-async function findInsured({ network }: SellerDeps, cover: Hex, sales: readonly Sale[]): Promise<Set<Sale>> {
-  const insured = new Set<Sale>()
-  for (let first = 0; first < sales.length; first += MAX_BALANCES) {
-    const some = sales.slice(first, first + MAX_BALANCES)
-    const held = await reading(() =>
-      network.client.readContract({
-        ...coverPoolsOf(network.manifest),
-        functionName: 'balanceOfBatch',
-        args: [some.map(({ holder }) => holder), some.map(() => BigInt(cover))],
-      }),
-    )
-    for (const [n, sale] of some.entries()) if ((held[n] ?? 0n) >= sale.sumAssets) insured.add(sale)
-  }
-  return insured
 }
 
 /** A call starts only once its sales are stored: see `mayStart`. A key is never used again, because a failure is counted for each of its sales. */

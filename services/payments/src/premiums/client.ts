@@ -2,8 +2,12 @@ import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
 import type { Complaint } from '../complaints/complaints.ts'
 import { asker } from '../counterpart.ts'
+import type { Cancelled, Correction } from '../policies/actions.ts'
+import type { Policy } from '../policies/policies.ts'
+import type { RefusalContext, RefusedRow } from '../policies/refusals.ts'
+import { MAX_BUYERS, START_TIMEOUT_MS } from '../policies/requests.ts'
 import type { SoldOffer } from './catalogue.ts'
-import { type ListedSale, MAX_BUYERS, type SalesSummary, START_TIMEOUT_MS } from './routes.ts'
+import type { ListedSale, SalesSummary } from './routes.ts'
 import type { SalesRequest, Started } from './start.ts'
 
 /** The sales of a running bridge. Every method is safe to repeat. */
@@ -11,14 +15,39 @@ export interface SalesClient {
   summary(): Promise<SalesSummary>
   offers(): Promise<SoldOffer[]>
   start(request: SalesRequest): Promise<Started[]>
-  list(): Promise<ListedSale[]>
+  /** @param cooperative as in its members' IDs; empty for people without one */
+  list(cooperative?: string): Promise<ListedSale[]>
   close(sale: string, by: string): Promise<void>
   complaints(): Promise<Complaint[]>
   answer(reference: string, answer: string, by: string): Promise<void>
 }
 
+export type ListedPolicy = Omit<Policy, 'nationalId'>
+
+export interface PolicyClient extends SalesClient {
+  policies(): Promise<ListedPolicy[]>
+  /** Corrects a policy, or tops it up. */
+  correct(correction: Correction): Promise<Started>
+  askAgain(policy: string, by: string): Promise<Started>
+  cancel(policy: string, by: string): Promise<Cancelled>
+  /** Sells a held row. */
+  confirm(application: string, by: string): Promise<Started>
+  /** Forgets a held or refused row. */
+  dismiss(application: string, by: string): Promise<void>
+  /** Keeps rows that could not be read, so that a clerk finds their people. */
+  keepRefusals(context: RefusalContext, rows: readonly RefusedRow[]): Promise<void>
+}
+
+/** JSON has amounts as text. */
+const withAmounts = <T extends object>(answer: T): T => ({
+  ...answer,
+  ...Object.fromEntries(
+    Object.entries(answer).flatMap(([key, value]) => (key.endsWith('Amount') ? [[key, BigInt(value)]] : [])),
+  ),
+})
+
 /** @throws NexusError `bad-option` for a URL that would carry phone numbers in the clear */
-export function connectSales(transport: Transport, url: string, tokenFile: string): SalesClient {
+export function connectSales(transport: Transport, url: string, tokenFile: string): PolicyClient {
   const { protocol, hostname = '' } = URL.parse(url) ?? {}
   if (protocol !== 'https:' && !(protocol === 'http:' && ['localhost', '127.0.0.1', '[::1]'].includes(hostname)))
     throw inputError('bad-option', `invalid bridge "${url}": expected https://…, or http:// on this computer`)
@@ -35,6 +64,15 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
     throw (answer.status >= 500 ? tryAgainError : inputError)(code, message)
   }
 
+  async function readPages<T>(routeAfter: (last: T | undefined) => string): Promise<T[]> {
+    const all: T[] = []
+    for (;;) {
+      const page = await call<T[]>(routeAfter(all.at(-1)))
+      if (page.length === 0) return all
+      all.push(...page)
+    }
+  }
+
   return {
     summary: () => call('/sales/summary'),
     offers: () => call('/sales/offers'),
@@ -47,19 +85,26 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
         const answers = await call<Started[]>('/sales', { ...request, buyers: some.map(([, buyer]) => buyer) })
         for (const [at, [index]] of some.entries()) {
           const one = answers[at] ?? { kind: 'unknown', problem: 'the bridge gave no answer for this person' }
-          outcomes[index] = 'problem' in one ? one : { ...one, priceAmount: BigInt(one.priceAmount) }
+          outcomes[index] = withAmounts(one)
         }
       }
       return outcomes
     },
-    async list() {
-      const all: ListedSale[] = []
-      for (;;) {
-        const page = await call<ListedSale[]>(`/sales?after=${all.at(-1)?.sale ?? ''}`)
-        if (page.length === 0) return all
-        all.push(...page)
-      }
+    correct: correction => call<Started>('/sales/correct', correction).then(withAmounts),
+    askAgain: (policy, by) => call<Started>('/sales/correct', { policy, by, retry: true }).then(withAmounts),
+    cancel: (policy, by) => call<Cancelled>('/sales/cancel', { policy, by }).then(withAmounts),
+    confirm: (application, by) => call<Started>('/sales/confirm', { application, by }).then(withAmounts),
+    dismiss: async (application, by) => void (await call('/sales/dismiss', { application, by })),
+    async keepRefusals(context, rows) {
+      for (let n = 0; n < rows.length; n += MAX_BUYERS)
+        await call('/sales/refusals', { ...context, rows: rows.slice(n, n + MAX_BUYERS) })
     },
+    async list(cooperative) {
+      const filter = cooperative === undefined ? '' : `&cooperative=${encodeURIComponent(cooperative)}`
+      return readPages<ListedSale>(last => `/sales?after=${last?.sale ?? ''}${filter}`)
+    },
+    policies: async () =>
+      (await readPages<ListedPolicy>(last => `/sales/policies?after=${last?.number ?? ''}`)).map(withAmounts),
     complaints: () => call('/sales/complaints'),
     answer: async (reference, answer, by) => void (await call('/sales/complaints', { reference, answer, by })),
     close: async (sale, by) => void (await call('/sales/close', { sale, by })),

@@ -1,12 +1,14 @@
 /** A cooperative's list, which may have no IDs and may be a corrected one. */
+
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { readPhone } from '../destination.ts'
 import { readPayees } from '../fiat-bridge/read-payees.ts'
 import type { Column } from '../lists/columns.ts'
 import { Question } from '../lists/question.ts'
 import type { ListChoices } from '../people.ts'
 import { isScoped, scopedId } from '../register/identity.ts'
 import { personKey } from '../same-person.ts'
-import type { Template } from '../template.ts'
+import { isBank, type Template } from '../template.ts'
 import { isPhoneId, phoneId } from './person.ts'
 import type { ListedSale } from './routes.ts'
 import type { Buyer } from './start.ts'
@@ -52,8 +54,21 @@ export function readMembers(
       columns: { ...choices.columns, person: phone.chosen },
     })
     for (const one of list.read.people) one.person = scopedId(choices.cooperative, phoneId(one.to))
+    function problemRows() {
+      const rows = list.problemRows()
+      for (const one of rows.values()) {
+        const number = isBank(template) ? undefined : readPhone(one.phone, template.country)
+        one.person = number && 'to' in number ? scopedId(choices.cooperative, phoneId(number.to)) : ''
+      }
+      return rows
+    }
     // Kept, this column would give the next list its numbers, as typed, for IDs.
-    return { ...list, hasNoIds: true, keepColumns: (inferred = []) => list.keepColumns([...inferred, 'person']) }
+    return {
+      ...list,
+      problemRows,
+      hasNoIds: true,
+      keepColumns: (inferred = []) => list.keepColumns([...inferred, 'person']),
+    }
   }
 }
 

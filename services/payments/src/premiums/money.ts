@@ -6,6 +6,7 @@ import type { Report } from '../deposits.ts'
 import { explainFailure } from '../failure.ts'
 import { recordSales } from '../journal/bridge.ts'
 import { inTurns } from '../name-check.ts'
+import { PAID_LATE, takeLatePremium } from '../policies/late.ts'
 import type { SellerDeps } from './deps.ts'
 import { type Change, changeSale, findSales, type Sale } from './sales.ts'
 
@@ -38,9 +39,12 @@ export async function followMoney(deps: MoneyDeps): Promise<boolean> {
   )
   if (changes.size === 0) return false
   store.atomically(() => {
-    for (const [sale, change] of changes)
+    for (const [sale, heard] of changes) {
+      const isLate = sale.state === 'declined' && heard.state === 'paid'
+      const change = isLate ? { ...heard, ...takeLatePremium(deps, sale) } : heard
       if (changeSale(store, sale, change, clock.nowMs()) && change.state)
         log.info({ sale: sale.id, state: change.state, reason: change.reason }, 'sale moved on')
+    }
   })
   return groups.some(group => group.length === MAX_PER_PASS)
 }
@@ -96,14 +100,12 @@ async function followDeposit(deps: MoneyDeps, sale: Sale): Promise<Change> {
   if (report.status === 'pending') return keep(deps, sale)
   if (report.status === 'completed') {
     if (sale.state === 'covered') return keep(deps, sale)
-    const paidAmount = report.amount
-    if (sale.state === 'asked' && paidAmount === sale.priceAmount) return confirmed({ state: 'paid', paidAmount })
-    // After a declined sale she may have bought the cover with another one.
-    const reason =
-      sale.state === 'declined'
-        ? 'the payment arrived after the sale was declined'
-        : `the payment was ${moneyText(paidAmount, sale.currency)}, which is not the price`
-    return confirmed({ state: 'refunding', paidAmount, reason })
+    const payment = { paidAmount: report.amount, ...(sale.policy && { receipt: report.receipt ?? '' }) }
+    const wrong = `the payment was ${moneyText(report.amount, sale.currency)}, which is not the price`
+    if (report.amount !== sale.priceAmount) return confirmed({ ...payment, state: 'refunding', reason: wrong })
+    // INV-PREM-1: before a restore, a late premium may have gone back, and a lost journal holds no declined sale.
+    const isReturned = sale.state === 'declined' && (await provider.checkRefund(sale.id, 0)).status !== 'not-found'
+    return confirmed(isReturned ? { ...payment, state: 'refunding', reason: PAID_LATE } : { ...payment, state: 'paid' })
   }
   if (sale.state === 'declined') return keep(deps, sale)
   if (sale.state === 'covered')
@@ -115,6 +117,7 @@ async function followDeposit(deps: MoneyDeps, sale: Sale): Promise<Change> {
 
 /** The provider ignores a repeat, so she is asked once. */
 async function ask(deps: MoneyDeps, sale: Sale): Promise<Change> {
+  if (findSales(deps.store, "id = ? AND state = 'asked'", sale.id).length === 0) return keep(deps, sale) // just cancelled
   const phone = deps.buyers.get(sale.payee)?.to
   if (phone === undefined) return { state: 'declined', reason: 'the person was erased from the vault' }
   const rejection = await deps.provider.requestDeposit({
@@ -145,7 +148,8 @@ async function followRefund(deps: MoneyDeps, sale: Sale): Promise<Change> {
   if (report.status === 'completed') {
     if (report.amount !== sale.paidAmount)
       return confirmed({ state: 'unclear', reason: `the refund was ${moneyText(report.amount, sale.currency)}` })
-    return sale.state === 'refunded' ? keep(deps, sale) : confirmed({ state: 'refunded', reason: cause })
+    const receipt = sale.policy && { refundReceipt: report.receipt ?? '' }
+    return sale.state === 'refunded' ? keep(deps, sale) : confirmed({ state: 'refunded', reason: cause, ...receipt })
   }
   if (sale.state === 'refunded') return confirmed({ state: 'refunding', reason: cause })
   if (report.status === 'pending') return keep(deps, sale)

@@ -14,6 +14,8 @@ export const findPersonSales = (deps: SellerDeps, person: string): Sale[] =>
 /** Whether an officer listed her. The others enrolled themselves. */
 export const isRegistered = (person: string): boolean => !/^(web|ussd)-[0-9a-f]{24}$/.test(person)
 
+export const isSelfSold = ({ soldBy }: Sale): boolean => soldBy === 'ussd' || soldBy === 'shop'
+
 /** The ID of a member whose list has none. It stays when her number changes. */
 export const phoneId = (phone: string): string => `tel-${phone.replace('+', '')}`
 export const isPhoneId = (person: string): boolean => /(^|::)tel-\d{8,15}$/.test(person)

@@ -4,6 +4,7 @@ import { permanentBlock } from '@nexus/runtime/finality'
 import { readReceipt } from '@nexus/runtime/transactions/outcome'
 import type { Hex } from 'viem'
 import type { SellerDeps } from './deps.ts'
+import { assetsAfter } from './holdings.ts'
 import { changeSale, findSales, type Sale } from './sales.ts'
 
 /** A block in which a purchase's nonce is used up. Full nodes forget its state before it is final, so we read that at once. */
@@ -52,7 +53,7 @@ export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
           blockNumber,
         }),
       )
-      seen = { block: head, isHeld: held >= first.sumAssets }
+      seen = { block: head, isHeld: held >= assetsAfter(store, first) }
       spent.set(key, seen)
     }
     const { block, isHeld } = seen

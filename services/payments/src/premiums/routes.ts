@@ -1,50 +1,25 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { inputError } from '@nexus/kit/errors'
 import { type Alarm, listAlarms } from '@nexus/runtime/alarms'
-import { hash } from '@nexus/runtime/config'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { stringify } from 'viem'
 import { z } from 'zod'
 import { openComplaints } from '../complaints/complaints.ts'
+import { describeFailure } from '../failure.ts'
+import { recoverPurchases } from '../policies/complete.ts'
+import { findPolicies } from '../policies/policies.ts'
+import { parse, START_TIMEOUT_MS, text } from '../policies/requests.ts'
+import { servePolicies } from '../policies/routes.ts'
 import { watchSales } from './alarms.ts'
 import { listCurrent, sellsPools } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
 import { changeSale, countSales, findSales, type SaleState } from './sales.ts'
-import { startSales } from './start.ts'
 
-/** Each buyer takes two requests to the provider, and the caller waits for all of them. */
-export const MAX_BUYERS = 50
-/** The provider and the chain can take longer than the server otherwise waits. */
-export const START_TIMEOUT_MS = 120_000
+export { MAX_BUYERS, moneyAmount, parse, START_TIMEOUT_MS } from '../policies/requests.ts'
+
 const PAGE = 1_000
 
-const text = z.string().trim().min(1).max(200)
-export const moneyAmount = z
-  .string()
-  .regex(/^[1-9]\d{0,17}$/, "an amount in the currency's smallest unit")
-  .transform(BigInt)
-const salesRequest = z.strictObject({
-  cover: hash.optional(),
-  buyers: z
-    .array(
-      z.strictObject({
-        person: text,
-        phone: text,
-        name: text.optional(),
-        network: text.optional(),
-        language: text.optional(),
-        place: text.optional(),
-        sumAmount: moneyAmount,
-      }),
-    )
-    .max(MAX_BUYERS),
-  consent: text,
-  by: text,
-  payer: text.max(40).optional(),
-  retry: z.boolean().optional(),
-  isTrial: z.boolean().optional(),
-})
-
+const salesQuery = z.object({ after: z.string().default(''), cooperative: z.string().optional() })
 const complaintAnswer = z.strictObject({ reference: text, answer: z.string().trim().min(1).max(400), by: text })
 
 export interface SalesSummary {
@@ -62,15 +37,7 @@ export interface SalesSummary {
 export type ListedSale = Record<
   'sale' | 'person' | 'state' | 'reason' | 'cover' | 'holder' | 'currency' | 'sumAmount' | 'priceAmount' | 'depositId',
   string
-> & { phone?: string; payer?: string }
-
-export function parse<T>(schema: z.ZodType<T>, body: unknown): T {
-  const parsed = schema.safeParse(body)
-  if (parsed.success) return parsed.data
-  // Without the values, which can be names and numbers.
-  const [issue] = parsed.error.issues
-  throw inputError('bad-request', `invalid ${issue?.path.join('.') || 'request'}: ${issue?.message}`)
-}
+> & { phone?: string; payer?: string; policy?: string /** The reason in words. */; explanation?: string }
 
 const digest = (value: string) => createHash('sha256').update(value).digest()
 export const isSameSecret = (given: string, secret: string): boolean => timingSafeEqual(digest(given), digest(secret))
@@ -107,13 +74,7 @@ export function serveSales(
     // Amounts are bigints, also in the details of a refusal.
     routes.setReplySerializer(payload => stringify(payload))
 
-    routes.post('/sales', { bodyLimit: 256 * 1_024 }, async ({ body, socket }) => {
-      const request = parse(salesRequest, body)
-      socket.setTimeout(START_TIMEOUT_MS)
-      const outcomes = await enqueue(() => startSales(deps, request))
-      onStarted()
-      return outcomes
-    })
+    servePolicies(routes, deps, enqueue, onStarted)
 
     routes.get('/sales/summary', async (): Promise<SalesSummary> => {
       watchSales(deps)
@@ -134,9 +95,18 @@ export function serveSales(
     })
 
     routes.get('/sales', async ({ query }): Promise<ListedSale[]> => {
-      const { after } = parse(z.object({ after: z.string().default('') }), query)
-      buyers.refresh()
-      return findSales(store, `id > ? ORDER BY id LIMIT ${PAGE}`, after).map(sale => ({
+      const { after, cooperative } = parse(salesQuery, query)
+      const page = `id > ? ORDER BY id LIMIT ${PAGE}`
+      const sales =
+        cooperative === undefined
+          ? findSales(store, page, after)
+          : findSales(
+              store,
+              `policy IN (SELECT number FROM policies WHERE cooperative = ?) AND ${page}`,
+              cooperative,
+              after,
+            )
+      return sales.map(sale => ({
         sale: sale.id,
         person: buyers.get(sale.payee)?.person ?? '',
         state: sale.state,
@@ -149,7 +119,14 @@ export function serveSales(
         depositId: sale.payer ? '' : (deps.provider.depositId?.(sale.id) ?? sale.id),
         phone: buyers.entries(buyers.get(sale.payee)?.person ?? '').at(-1)?.to ?? '',
         payer: sale.payer ?? '',
+        policy: sale.policy ?? '',
+        explanation: describeFailure(sale.reason),
       }))
+    })
+
+    routes.get('/sales/policies', async ({ query }) => {
+      const policies = findPolicies(store, `number > ? ORDER BY number LIMIT ${PAGE}`, parse(salesQuery, query).after)
+      return policies.map(({ nationalId: _, ...policy }) => policy)
     })
 
     const complaints = openComplaints(deps)
@@ -167,6 +144,7 @@ export function serveSales(
       if (sale.state !== 'unclear' && sale.state !== 'closed')
         throw inputError('not-unclear', `sale ${id} is ${sale.state}: only an unclear sale can be closed`)
       if (sale.state === 'unclear') {
+        await recoverPurchases(deps, sale.cover, [sale])
         changeSale(store, sale, { state: 'closed', reason: `${sale.reason}; closed by ${by}` }, clock.nowMs())
         log.info({ sale: id, by }, 'sale closed')
       }

@@ -16,6 +16,9 @@ import { setAlarm } from '../fiat-bridge/alarms.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import { type IndexedVault, openVault } from '../fiat-bridge/vault.ts'
 import { createOfferFollower } from '../offers/follow.ts'
+import { adoptSales } from '../policies/adopt.ts'
+import { completePolicies } from '../policies/complete.ts'
+import { pruneRefusals } from '../policies/refusals.ts'
 import { deliverOnce } from '../sms/order-outbox.ts'
 import { type Sent, sendAll } from '../sms/outbox.ts'
 import { isBank, type Template } from '../template.ts'
@@ -108,6 +111,7 @@ export function startSeller(
     transactions: bridge.transactions,
   }
   correctSaleTimes(deps)
+  adoptSales(store, deps.buyers)
 
   // The provider and the chain have a loop each, so that refunds go on while the chain is down, and purchases while the provider is.
   const { pollMs } = bridge.chain
@@ -126,6 +130,13 @@ export function startSeller(
     for (const { cover } of dueCovers('new')) await admitSales(deps, cover).catch(note)
     money.wake()
     if (failures.length > 0) throw failures[0]
+    return undefined
+  })
+  let isFirstPass = true
+  repeat('policies', Math.ceil(config.lateMs / 4), async () => {
+    pruneRefusals(deps)
+    await completePolicies(deps, isFirstPass)
+    isFirstPass = false
     return undefined
   })
   const enqueue = createQueue()

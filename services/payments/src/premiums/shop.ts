@@ -48,6 +48,7 @@ export async function quoteOrder(deps: SellerDeps, { cover, phone, sumAmount }: 
   if (whyNotAsk(offer, deps.account)) return refusal('closed')
   const wallet = await provider.findWallet(number.to, '')
   if (typeof wallet === 'string') return refusal('phone')
+  if (wallet.isOffline) return refusal('busy')
   const { deposit, refund, payout } = wallet
   const step = maxOf(deposit.step, refund.step)
   const conversion = { currency, rate: sold.rate, assetDecimals: offer.pool.asset.decimals, step }
@@ -110,7 +111,7 @@ export async function startOrder(
     return refusal('unavailable')
   const buyer = { person, phone, sumAmount, language }
   try {
-    const [outcome] = await startSales(deps, { cover, buyers: [buyer], consent, by, retry: true })
+    const [outcome] = await startSales(deps, { cover, buyers: [buyer], consent, by, channel: 'self' })
     if (outcome?.kind === 'unknown') throw tryAgainError('no-answer', outcome.problem)
     if (!outcome || 'problem' in outcome) return refusal('unavailable')
     return { kind: 'sale', sale: outcome.sale, state: outcome.state, holder: outcome.holder }

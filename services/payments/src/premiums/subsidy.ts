@@ -1,7 +1,10 @@
 import { parseMoney } from '../currency.ts'
+import { findRelations } from '../policies/relations.ts'
+import { isLive } from '../policies/status.ts'
+import { readTerms, type Terms } from '../policies/terms.ts'
 import type { SellerDeps } from './deps.ts'
-import { deriveRecipientId, isRegistered, phoneKeyOf } from './person.ts'
-import { findSales, isEnded } from './sales.ts'
+import { isRegistered } from './person.ts'
+import { policySales, type Sale } from './sales.ts'
 
 export { openSubsidyMigration } from '../book/bridge-tables.ts'
 
@@ -12,23 +15,29 @@ export const isSubsidyOpen = ({ store, config }: Pick<SellerDeps, 'store' | 'con
     store.get("SELECT setting FROM earlier_defaults WHERE setting = 'shop.sponsored'") !== undefined)
 
 /**
- * INV-PREM-6: how much more a person may insure with a sponsor's help. All covers of her ID or number count until their periods end.
+ * INV-PREM-6: how much more a person may insure with a sponsor's help. Her sales count until their periods end.
  * @returns null if the seller has set no cap
  */
-export async function subsidyLeft(deps: SellerDeps, person: string, phone: string): Promise<bigint | null> {
-  const { store, buyers, offers, config, currency } = deps
+export function capLeft(
+  { config, currency }: SellerDeps,
+  person: string,
+  sales: readonly Sale[],
+  terms: Terms,
+): bigint | null {
   if (config.maxSubsidised === undefined) return null
   if (!isRegistered(person)) return 0n
   let left = parseMoney(config.maxSubsidised, currency)
-  const sales = findSales(
-    store,
-    'recipientId = ? OR phoneKey = ?',
-    deriveRecipientId(deps, person),
-    phoneKeyOf(buyers, phone),
-  )
-  for (const sale of sales.filter(one => !isEnded(one))) {
-    const { subsidy, windowEndsAt, pool } = await offers.recent(sale.cover)
+  for (const sale of sales) {
+    const { subsidy, windowEndsAt, pool } = terms(sale.cover)
     if (subsidy && pool.readAt < windowEndsAt) left -= sale.sumAmount
   }
   return left > 0n ? left : 0n
+}
+
+/** The same for all covers of her ID, number and national ID. */
+export async function subsidyLeft(deps: SellerDeps, person: string, phone: string): Promise<bigint | null> {
+  if (deps.config.maxSubsidised === undefined) return null
+  const terms = await readTerms(deps, { person, phone })
+  const sales = findRelations(deps, { person, phone }).hers.flatMap(({ number }) => policySales(deps.store, number))
+  return capLeft(deps, person, sales.filter(isLive), terms)
 }

@@ -1,0 +1,120 @@
+/** What an officer does with one policy or application. Each is safe to repeat, runs in the bridge, and must not overlap with a sale. */
+import { inputError, tryAgainError } from '@nexus/kit/errors'
+import type { Store } from '@nexus/runtime/sqlite'
+import { placeKey, sellsPools } from '../premiums/catalogue.ts'
+import type { SellerDeps } from '../premiums/deps.ts'
+import { policySales, total } from '../premiums/sales.ts'
+import { type Buyer, type SalesRequest, type Started, startSales } from '../premiums/start.ts'
+import { ownEntries } from '../register/identity.ts'
+import { findApplications } from './applications.ts'
+import { BEING_BOUGHT, revokeSales } from './cancel.ts'
+import { parsePolicyNumber } from './number.ts'
+import { getPolicy, type Policy } from './policies.ts'
+import { isDoubtful, isPending } from './status.ts'
+
+export type PolicyAction = 'correct' | 'top-up' | 'cancel' | 'ask-again'
+
+/** What the policy's state allows. The bridge still checks the offer and the person. */
+export function policyActions(store: Store, policy: Policy): PolicyAction[] {
+  const sales = policySales(store, policy.number)
+  if (policy.person === '' || sales.some(sale => sale.state === 'buying' || isDoubtful(sale))) return []
+  const isWanting = policy.wantedAmount > policy.sumAmount
+  const actions: PolicyAction[] = [policy.status === 'insured' ? 'top-up' : 'correct']
+  if (isWanting) actions.push('cancel')
+  if (!sales.some(isPending) && (isWanting || policy.reason === 'cancelled')) actions.push('ask-again')
+  return actions
+}
+
+/** @throws NexusError `no-such-policy` */
+export function requirePolicy(store: Store, typed: string): Policy {
+  const number = parsePolicyNumber(typed)
+  const policy = number && getPolicy(store, number)
+  if (policy) return policy
+  const problem = number ? `there is no policy ${number}` : 'this policy number has a typing error'
+  throw inputError('no-such-policy', `${problem}: copy it from her SMS or from nexus fiat sales --policies FILE`)
+}
+
+/** What is left out stays as it is. `sumAmount` is her whole sum. */
+export interface Correction extends Pick<Buyer, 'name' | 'place' | 'network' | 'language' | 'isConfirmed'> {
+  policy: string
+  by: string
+  sumAmount?: bigint | undefined
+  phone?: string | undefined
+  /** By default, whoever paid for her last sale. Empty to ask her phone. */
+  payer?: string | undefined
+  isTrial?: boolean | undefined
+  /** Asks again, although nothing has changed. */
+  retry?: boolean | undefined
+}
+
+const startOne = async (deps: SellerDeps, request: SalesRequest) => (await startSales(deps, request))[0] as Started // each buyer has one
+
+/** Corrects a policy, tops it up, or asks for its premium again. @throws NexusError `no-such-policy`, `bad-option` */
+export async function correctPolicy(deps: SellerDeps, correction: Correction): Promise<Started> {
+  const { store, buyers } = deps
+  const { policy: number, by, payer, isTrial, retry, place, ...changes } = correction
+  const policy = requirePolicy(store, number)
+  const newest = ownEntries(buyers.entries(policy.person)).at(-1)
+  const entry = newest && buyers.get(newest.payee)
+  const last = policySales(store, policy.number).at(-1)
+  if (!entry || !last) throw inputError('no-such-policy', `the person of ${policy.number} was erased: enrol her again`)
+  const isMoved = Boolean(place) && placeKey(place) !== placeKey(policy.place)
+  if (isMoved && !sellsPools(deps))
+    throw inputError('bad-option', 'this seller sells no pool by places: cancel the policy, and sell the right cover')
+  // A top-up that has failed is asked for again only on request.
+  const isSettled = policy.status === 'insured' && !retry && !isPending(last)
+  const buyer = {
+    ...changes,
+    person: policy.person,
+    phone: changes.phone ?? entry.to,
+    place: isMoved ? place : undefined,
+    sumAmount: changes.sumAmount ?? (isSettled ? policy.sumAmount : policy.wantedAmount || last.sumAmount),
+  }
+  return startOne(deps, {
+    channel: 'policy',
+    cover: isMoved ? undefined : policy.cover,
+    buyers: [buyer],
+    consent: entry.consent,
+    by,
+    payer: (payer ?? last.payer) || undefined,
+    retry: retry || (!isSettled && changes.name !== undefined) || changes.sumAmount !== undefined,
+    isTrial,
+  })
+}
+
+export interface Cancelled {
+  /** Goes back to her phone. */
+  refundAmount: bigint
+  /** The seller returns this to whoever paid for her. */
+  prepaidAmount: bigint
+}
+
+/** Cancels a policy, or a top-up, that is not bought. @throws NexusError `no-such-policy`, `cover-bought`, `cover-being-bought`, `sale-unclear` */
+export function cancelPolicy(deps: SellerDeps, typed: string, by: string): Cancelled {
+  const { store } = deps
+  const { revoked, unclear } = store.atomically(() => {
+    const { number, sumAmount, wantedAmount } = requirePolicy(store, typed)
+    const sales = policySales(store, number)
+    if (sales.some(({ state }) => state === 'buying')) throw tryAgainError('cover-being-bought', BEING_BOUGHT)
+    if (sales.some(isDoubtful)) return { revoked: [], unclear: sales.filter(isDoubtful) }
+    if (wantedAmount > sumAmount) return revokeSales(deps, number, 'cancelled', by)
+    if (sumAmount === 0n || sales.at(-1)?.cause === 'cancelled') return { revoked: [], unclear: [] }
+    throw inputError('cover-bought', `the cover of ${number} is bought and cannot be cancelled: its sum can only rise`)
+  })
+  if (unclear[0])
+    throw inputError('sale-unclear', `sale ${unclear[0].id} may be bought, so nothing goes back: see nexus fiat sales`)
+  const prepaid = revoked.filter(({ payer }) => payer)
+  return { refundAmount: total(revoked, 'paidAmount'), prepaidAmount: total(prepaid, 'priceAmount') }
+}
+
+/** Sells a held row as it was listed. @throws NexusError `not-held` */
+export async function confirmApplication(deps: SellerDeps, id: string, by: string): Promise<Started> {
+  const [row] = findApplications(deps.store, "id = ? AND status = 'held'", id)
+  if (!row) throw inputError('not-held', 'this row is not held any more: look the person up')
+  const { person, phone, sumAmount, consent } = row
+  const buyer: Buyer = { person, phone, sumAmount, isConfirmed: true }
+  for (const field of ['name', 'nationalId', 'network', 'language', 'place'] as const)
+    buyer[field] = row[field] || undefined
+  const [cover, payer] = [row.cover || undefined, row.payer || undefined]
+  return startOne(deps, { channel: 'list', cover, buyers: [buyer], consent, by, payer, retry: true })
+}

@@ -1,0 +1,46 @@
+import { bookNowMs } from '../accounts/calendar.ts'
+import { recordSales } from '../journal/bridge.ts'
+import type { SellerDeps } from '../premiums/deps.ts'
+import { changeSale, policySales, type Sale } from '../premiums/sales.ts'
+import { addEvent } from './events.ts'
+import { changePolicy } from './policies.ts'
+import { reasonTexts } from './reasons.ts'
+import { boughtAmount, isLive, updateStatus } from './status.ts'
+
+/** No transaction could buy it. */
+export const isCancellable = ({ state }: Sale): boolean => state === 'new' || state === 'asked' || state === 'paid'
+
+export const isRevoked = ({ cause }: Sale): boolean => cause === 'cancelled' || cause === 'replaced'
+
+export const BEING_BOUGHT = 'her cover is being bought: repeat this when the purchase is final'
+
+/**
+ * Ends whatever of a policy is not bought. What she has paid goes back, and so does what she still pays. Call it in a transaction.
+ *
+ * INV-PREM-1: the journal hears of it, so that a restored book does not buy what was given back, nor give back what was bought.
+ * @returns the sales that were under way, and those of them that became unclear instead
+ */
+export function revokeSales(
+  { store, clock }: Pick<SellerDeps, 'store' | 'clock'>,
+  policy: string,
+  cause: 'cancelled' | 'replaced',
+  officer: string,
+): { revoked: Sale[]; unclear: Sale[] } {
+  const nowMs = clock.nowMs()
+  const atMs = bookNowMs(store, nowMs)
+  const sales = policySales(store, policy)
+  const wantedAmount = boughtAmount(sales)
+  changePolicy(store, policy, { wantedAmount })
+  addEvent(store, { policy, kind: cause === 'cancelled' ? cause : 'corrected', officer, atMs })
+  for (const sale of sales)
+    if (!isLive(sale) && !isRevoked(sale) && (sale.totalAmount ?? 0n) > wantedAmount)
+      changeSale(store, sale, { cause }, nowMs)
+  const revoked = sales.filter(isCancellable).map((sale): Sale => {
+    const state = sale.paidAmount > 0n ? 'refunding' : 'declined'
+    changeSale(store, sale, { state, cause, reason: reasonTexts[cause] }, nowMs)
+    return { ...sale, state }
+  })
+  const unclear = recordSales(store, revoked, nowMs)
+  updateStatus(store, policy, policySales(store, policy), atMs)
+  return { revoked, unclear }
+}

@@ -1,0 +1,61 @@
+/** Keeps the rows that got no sale, and drops them once their people are admitted. */
+import { bookNowMs } from '../accounts/calendar.ts'
+import { readPhone } from '../destination.ts'
+import { plainWords } from '../lists/letters.ts'
+import type { SellerDeps } from '../premiums/deps.ts'
+import type { Buyer, SalesRequest } from '../premiums/start.ts'
+import { isOtherName, readScope } from '../register/identity.ts'
+import { type Application, applicationsOf, removeApplication, saveApplication } from './applications.ts'
+import { isDeparture } from './membership.ts'
+import type { Objection } from './reasons.ts'
+
+export type RefusedRow = Buyer & Objection
+export type RefusalContext = Pick<SalesRequest, 'cover' | 'payer' | 'consent' | 'by'>
+
+const KEEP_MS = 366 * 86_400_000
+
+/** A person has one row, her last. That a list has her as deceased or withdrawn is kept beside it. */
+export function keepRefusal(deps: SellerDeps, request: RefusalContext, row: RefusedRow): void {
+  const { store, buyers, clock, currency } = deps
+  const { name = '', nationalId = '', network = '', language = '', place = '', sumAmount, reason, problem } = row
+  const person = row.person && buyers.spelling(row.person)
+  const number = readPhone(row.phone, deps.country)
+  const phone = 'to' in number ? number.to : row.phone
+  const key = JSON.stringify([person || phone, plainWords(name), isDeparture(reason)])
+  saveApplication(store, {
+    id: `A${buyers.recipientKey(`\0application ${key}`).slice(2, 18).toUpperCase()}`,
+    person,
+    name,
+    phone,
+    nationalId,
+    network,
+    language,
+    cooperative: readScope(person),
+    place,
+    cover: request.cover ?? '',
+    sumAmount,
+    currency,
+    status: row.isHeld ? 'held' : 'refused',
+    reason,
+    problem,
+    payer: request.payer ?? '',
+    consent: request.consent,
+    officer: request.by,
+    atMs: bookNowMs(store, clock.nowMs()),
+  })
+}
+
+export function clearRefusals({ store }: SellerDeps, { person, phone, name = '', isConfirmed }: Buyer): void {
+  function isHers(row: Application): boolean {
+    if (row.person === person) return row.phone === phone || !isOtherName(row.name, name)
+    // Her ID was missing, or somebody else's.
+    return (row.reason === 'bad-row' || row.reason === 'other-person') && !isOtherName(row.name, name)
+  }
+  for (const row of applicationsOf(store, { person, phone }))
+    if (isHers(row) && (isConfirmed || !isDeparture(row.reason))) removeApplication(store, row.id)
+}
+
+export function pruneRefusals({ store, clock }: SellerDeps): void {
+  const beforeMs = bookNowMs(store, clock.nowMs()) - KEEP_MS
+  store.run("DELETE FROM applications WHERE status IN ('held', 'refused') AND atMs < ?", beforeMs)
+}

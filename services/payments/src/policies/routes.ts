@@ -1,0 +1,69 @@
+import type { FastifyInstance } from '@nexus/runtime/server'
+import type { z } from 'zod'
+import type { SellerDeps } from '../premiums/deps.ts'
+import type { Enqueue } from '../premiums/routes.ts'
+import { startSales } from '../premiums/start.ts'
+import { cancelPolicy, confirmApplication, correctPolicy } from './actions.ts'
+import { removeApplication } from './applications.ts'
+import { keepRefusal } from './refusals.ts'
+import {
+  applicationRequest,
+  correctionRequest,
+  parse,
+  policyRequest,
+  refusalsRequest,
+  START_TIMEOUT_MS,
+  salesRequest,
+} from './requests.ts'
+
+/** The routes that change policies. @param routes must check the seller's token */
+export function servePolicies(
+  routes: FastifyInstance,
+  deps: SellerDeps,
+  enqueue: Enqueue,
+  onChanged: () => void,
+): void {
+  const { store, log } = deps
+  const options = { bodyLimit: 256 * 1_024 }
+  const queued =
+    <T>(schema: z.ZodType<T>, act: (request: T) => object) =>
+    ({ body, socket }: { body: unknown; socket: { setTimeout?(ms: number): unknown } }) => {
+      const request = parse(schema, body)
+      socket.setTimeout?.(START_TIMEOUT_MS)
+      return enqueue(async () => act(request)).finally(onChanged)
+    }
+
+  routes.post(
+    '/sales',
+    options,
+    queued(salesRequest, request => startSales(deps, request)),
+  )
+  routes.post(
+    '/sales/correct',
+    options,
+    queued(correctionRequest, request => correctPolicy(deps, request)),
+  )
+  routes.post(
+    '/sales/cancel',
+    options,
+    queued(policyRequest, ({ policy, by }) => cancelPolicy(deps, policy, by)),
+  )
+  routes.post(
+    '/sales/confirm',
+    options,
+    queued(applicationRequest, ({ application, by }) => confirmApplication(deps, application, by)),
+  )
+  routes.post('/sales/dismiss', options, async ({ body }) => {
+    const { application, by } = parse(applicationRequest, body)
+    removeApplication(store, application)
+    log.info({ application, by }, 'row dismissed')
+    return { application }
+  })
+  routes.post('/sales/refusals', options, async ({ body }) => {
+    const { rows, ...request } = parse(refusalsRequest, body)
+    store.atomically(() => {
+      for (const row of rows) keepRefusal(deps, request, row)
+    })
+    return { rows: rows.length }
+  })
+}
