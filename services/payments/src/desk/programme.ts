@@ -6,7 +6,7 @@ import { httpTransport } from '@nexus/runtime/transport'
 import { type Connection, readConnection } from '../connection.ts'
 import { type BridgeConfig, readBridgeConfig } from '../fiat-bridge/config.ts'
 import type { OpenVault } from '../fiat-bridge/vault.ts'
-import { connectSales, type SalesClient } from '../premiums/client.ts'
+import { connectSales, type PolicyClient } from '../premiums/client.ts'
 import type { PremiumsConfig } from '../premiums/config.ts'
 import { readTemplate, type Template } from '../template.ts'
 import type { Visit } from './routes.ts'
@@ -48,7 +48,7 @@ export function openPeople({ settings }: Pick<Visit, 'settings' | 'store'>): Ope
 }
 
 /** Calls the running bridge. @throws NexusError `bad-config`, and what the bridge refuses */
-export async function withSales<T>(visit: WithSettings, use: (client: SalesClient) => Promise<T>): Promise<T> {
+export async function withSales<T>(visit: WithSettings, use: (client: PolicyClient) => Promise<T>): Promise<T> {
   const { bridge, premiums } = requireProgramme(visit)
   const url = localUrl(bridge)
   if (!url) throw inputError('bad-config', 'the desk cannot find the bridge: give it a fixed port in "listen"')

@@ -2,11 +2,10 @@
 import type { Hex } from 'viem'
 import type { ListChoices, Problem } from '../people.ts'
 import type { PolicyClient } from '../premiums/client.ts'
-import { compareMembers, MAYBE_CORRECTED, readMembers } from '../premiums/members.ts'
+import { compareMembers, MAYBE_CORRECTED, membersTemplate, readMembers } from '../premiums/members.ts'
 import type { SalesSummary } from '../premiums/routes.ts'
 import type { Buyer, Started } from '../premiums/start.ts'
 import { idMatcher, readScope, scopedId } from '../register/identity.ts'
-import { readTemplate } from '../template.ts'
 import type { Reason } from './reasons.ts'
 import type { RefusedRow } from './refusals.ts'
 import { MAX_TEXT } from './requests.ts'
@@ -37,8 +36,7 @@ export function readSaleList(
   { country, currency }: Pick<SalesSummary, 'country' | 'currency'>,
   choices: ListChoices,
 ): SaleList {
-  // A list of members has the columns of this template, whoever collects the premiums.
-  const list = readMembers(folder, bytes, readTemplate('pawapay', { country, currency }), {
+  const list = readMembers(folder, bytes, membersTemplate(country, currency), {
     ...choices,
     sharesPhones: true,
   })

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { readBalance } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
@@ -88,14 +89,18 @@ function isGathering({ store, clock, config }: SellerDeps, cover: Hex, paid: rea
   return findSales(store, "state = 'asked' AND cover = ? LIMIT 1", cover).length > 0
 }
 
-/** A call starts only once its sales are stored: see `mayStart`. A key is never used again, because a failure is counted for each of its sales. */
+/**
+ * The sender has its own database, so a crash can leave it a call that the book does not know. The key names the whole batch, so such a
+ * call never stands for other sales: see `mayStart`. A key that has failed is not used again, because each of its sales counts the failure.
+ */
 function submit(
   { store, sender, calls, network, config }: SellerDeps,
   cover: Hex,
   batch: readonly Sale[],
   nowMs: number,
 ) {
-  const purchase = `${PURCHASE}${batch[0]?.id}:${batch[0]?.failedPurchases}`
+  const members = hash('sha256', batch.map(({ id }) => id).join()).slice(0, 12)
+  const purchase = `${PURCHASE}${batch[0]?.id}:${batch[0]?.failedPurchases}:${members}`
   if (calls.attemptsOf(purchase).length > 0) {
     for (const sale of batch) changeSale(store, sale, { state: 'unclear', reason: SIGNED, dueMs: null }, nowMs)
     return

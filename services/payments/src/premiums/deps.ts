@@ -8,8 +8,8 @@ import type { Sender } from '@nexus/runtime/sender'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
 import type { Deposits } from '../deposits.ts'
+import type { IndexedVault } from '../fiat-bridge/vault.ts'
 import type { PublishedRates } from '../shillings/publish.ts'
-import type { Buyers } from './buyers.ts'
 import type { PremiumsConfig } from './config.ts'
 import type { Offers } from './offer.ts'
 
@@ -20,7 +20,7 @@ export interface SellerDeps {
   country: string
   currency: string
   store: Store
-  buyers: Buyers
+  buyers: IndexedVault
   provider: Deposits
   offers: Offers
   rates?: PublishedRates | undefined

@@ -8,7 +8,7 @@ import { Question } from '../lists/question.ts'
 import type { ListChoices } from '../people.ts'
 import { isScoped, scopedId } from '../register/identity.ts'
 import { personKey } from '../same-person.ts'
-import { isBank, type Template } from '../template.ts'
+import { isBank, type TableTemplate, type Template } from '../template.ts'
 import { isPhoneId, phoneId } from './person.ts'
 import type { ListedSale } from './routes.ts'
 import type { Buyer } from './start.ts'
@@ -16,6 +16,18 @@ import type { Buyer } from './start.ts'
 /** Only in a list of members: in a list of payments, a sum insured is not what is paid. */
 const SUM_INSURED = /^(?:sum[ _]insured|somme assurée|suma asegurada)\s*(?:[([].*)?$/i
 const MEMBER_NUMBER = /^member[ _](?:no\.?|#)$/i
+
+/** What a list of members needs, whoever collects the premiums. */
+export const membersTemplate = (country: string, currency: string): TableTemplate => ({
+  title: 'Mobile money',
+  country: country as TableTemplate['country'], // of the seller's own template
+  currency,
+  file: {
+    maxRows: 1,
+    columns: (['reference', 'phone', 'amount', 'currency', 'network'] as const).map(value => ({ name: value, value })),
+  },
+  results: { reference: 'reference', status: 'status', paid: ['paid'], refused: ['refused'] },
+})
 
 /** As `readPayees`. In a list without IDs, each number is one member. @throws Refusal */
 export function readMembers(

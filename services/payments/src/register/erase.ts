@@ -5,11 +5,13 @@ import { attempt } from '../ledger.ts'
 import { erasePayeeRecords } from '../payees/privacy.ts'
 import { erasePayouts } from '../payouts/record.ts'
 import { personal } from '../personal.ts'
+import { applicationsOf } from '../policies/applications.ts'
+import { erasePolicies } from '../policies/privacy.ts'
 import { eraseNameChecks } from '../records.ts'
 import { personKey } from '../same-person.ts'
 import { eraseScreenings } from '../sanctions/records.ts'
 import { toScreenable } from './checks.ts'
-import { eraseEntry } from './entries.ts'
+import { eraseEntry, readEntries } from './entries.ts'
 
 export interface ErasedPerson {
   entries: number
@@ -32,6 +34,7 @@ function eraseInLedger(store: Store, person: string, entries: readonly KeptEntry
     eraseScreenings(store, toScreenable(entry))
     eraseNameChecks(store, entry.to)
   }
+  if (readEntries(store, person).length === 0) erasePolicies(store, person)
   return [...new Set(entries.map(({ to }) => to))]
     .flatMap(to =>
       store.all<{ person: string }>('SELECT person FROM payments WHERE destination = ?', personal(store, to)),
@@ -59,14 +62,13 @@ export function eraseEntries(
 }
 
 /** Erases one person, even if she is owed money. */
-export const eraseFromRegister = (
-  store: Store,
-  vault: OpenVault,
-  erasure: Erasure & { person: string },
-): ErasedPerson =>
-  eraseEntries(
-    store,
-    vault,
-    vault.isOnBook ? vault.entries(erasure.person) : vault.all().filter(({ person }) => person === erasure.person),
-    erasure,
-  )
+export function eraseFromRegister(store: Store, vault: OpenVault, erasure: Erasure & { person: string }): ErasedPerson {
+  const { person } = erasure
+  const entries = vault.isOnBook ? vault.entries(person) : vault.all().filter(one => one.person === person)
+  // Somebody whose row was refused is not in the vault.
+  const rows = entries.length === 0 ? applicationsOf(store, { person }) : []
+  if (rows.length === 0) return eraseEntries(store, vault, entries, erasure)
+  attempt(store, erasure.isTrial, () => erasePolicies(store, person))
+  if (!erasure.isTrial) erasure.scrub()
+  return { entries: rows.length, inLists: 0 }
+}
