@@ -7,11 +7,12 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { systemClock } from '@nexus/runtime/clock'
-import { silentLog } from '@nexus/runtime/log'
+import { createLog, silentLog } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { createServer } from '@nexus/runtime/server'
 import { httpTransport } from '@nexus/runtime/transport'
 import { decodeFunctionData, type Hex, maxUint256, pad, toHex, zeroAddress, zeroHash } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
 import { bookVault } from '../../../services/payments/src/book/people.ts'
 import { openBook } from '../../../services/payments/src/book/set-up.ts'
 import { openPremiums } from '../../../services/payments/src/capabilities.ts'
@@ -121,7 +122,7 @@ export async function openOffice(databaseUrl?: string) {
   const pools = modelPools()
   let nowMs = Date.UTC(2027, 1, 1)
   const clock = { ...systemClock, nowMs: () => nowMs++ }
-  const account = accounts.providers.phones
+  const account = privateKeyToAccount(accounts.providers.phones.privateKey)
 
   async function start() {
     const store = openBridgeJournal(
@@ -153,7 +154,7 @@ export async function openOffice(databaseUrl?: string) {
         lateMs: 1e9,
       },
     } as unknown as SellerDeps // the model has what selling uses of a chain
-    const server = createServer(silentLog, createMetrics('test'), {
+    const server = createServer(createLog('seller', 'error'), createMetrics('test'), {
       mostBodyBytes: 4_096,
       requestTimeoutMs: 300_000,
       mostConnections: 8,

@@ -322,6 +322,17 @@ describe('a policy', () => {
         expect(result()).to.deep.equal({ covers: [5000], moves })
       })
 
+    it('can be sold again once an officer has closed a request that the book forgot', async () => {
+      await office.backUp()
+      await insure([row(4000, NO_PIN)])
+      await office.restore()
+      await insure([row(4000)])
+      expect(policy().status).to.equal('unclear')
+      await office.client.close(sales()[0]?.id ?? '', 'Olive')
+      await insure([row(4000)], { retry: true })
+      expect(result()).to.deep.equal({ covers: [4000], moves: [200] })
+    })
+
     it('is not bought if it was cancelled, and not refunded if it was bought', async () => {
       await sell([row(4000)])
       await sell([`2,Kioko Nzau,,${OTHER},East,2000`], PREPAID)

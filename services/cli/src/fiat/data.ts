@@ -1,8 +1,10 @@
 import { inputError } from '@nexus/kit/errors'
 import { scrub } from '@nexus/payments/encryption/convert'
 import { findDeath } from '@nexus/payments/payees/deaths'
+import { exportPolicies } from '@nexus/payments/policies/privacy'
 import { eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
 import { findExpired } from '@nexus/payments/register/expired'
+import { stringify } from 'viem'
 import { readCutOff } from '../pay/records.ts'
 import { count, lines, MAX_BYTES, people, using, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
@@ -26,9 +28,13 @@ export async function exportPerson(
   await requireAbsent(options.out)
   const vault = vaultOf(options)
   const death = await withRegister(options, vault, async store => store && findDeath(store, vault, person))
-  const entries = vault.entries(person).map(entry => (death && !entry.isHeir ? { ...entry, death } : entry))
+  const entries: object[] = vault.entries(person).map(entry => (death && !entry.isHeir ? { ...entry, death } : entry))
+  const inBook = vault.isOnBook ? using(openProgramme(options), store => exportPolicies(store, person)) : {}
+  // What the book has of her goes with her newest entry.
+  if (Object.values<unknown[]>(inBook).some(rows => rows.length > 0))
+    entries.push({ person, ...entries.pop(), ...inBook })
   if (entries.length === 0) throw unknown(person)
-  await writePrivate(options.out, `${JSON.stringify(entries, null, 2)}\n`)
+  await writePrivate(options.out, `${stringify(entries, null, 2)}\n`)
   emit(
     options.json === true,
     { entries: entries.length, out: options.out },

@@ -65,6 +65,12 @@ export function recordTaken(store: Store, orders: readonly OpenedOrder[]): void 
     })
 }
 
+/** An officer has settled this sale, so its request and its refund hold no later one. A purchase still does. */
+export function releaseSale(store: Store, sale: Sale): void {
+  for (const state of ['asked', 'declined', 'refunding'])
+    findJournal(store)?.adopt({ owed: saleName(sale), attempt: `${state} ${sale.id}` })
+}
+
 const HELD =
   'another copy of this database may have bought the cover or refunded her: look at the deposit, and whether she holds the cover already'
 

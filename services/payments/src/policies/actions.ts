@@ -1,5 +1,5 @@
 /** What an officer does with one policy or application. Each is safe to repeat, runs in the bridge, and must not overlap with a sale. */
-import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { placeKey, sellsPools } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
@@ -95,7 +95,7 @@ export function cancelPolicy(deps: SellerDeps, typed: string, by: string): Cance
   const { revoked, unclear } = store.atomically(() => {
     const { number, sumAmount, wantedAmount } = requirePolicy(store, typed)
     const sales = policySales(store, number)
-    if (sales.some(({ state }) => state === 'buying')) throw tryAgainError('cover-being-bought', BEING_BOUGHT)
+    if (sales.some(({ state }) => state === 'buying')) throw inputError('cover-being-bought', BEING_BOUGHT)
     if (sales.some(isDoubtful)) return { revoked: [], unclear: sales.filter(isDoubtful) }
     if (wantedAmount > sumAmount) return revokeSales(deps, number, 'cancelled', by)
     if (sumAmount === 0n || sales.at(-1)?.cause === 'cancelled') return { revoked: [], unclear: [] }

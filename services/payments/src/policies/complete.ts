@@ -1,6 +1,8 @@
 /** Adds what the book lacks of a policy after an upgrade or a restore. It moves no money. */
+
 import type { Hex } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
+import { releaseSale } from '../journal/bridge.ts'
 import { readPlace } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { findInsured } from '../premiums/holdings.ts'
@@ -27,7 +29,7 @@ async function completeOffer({ store, offers, clock }: SellerDeps, cover: Hex): 
 }
 
 /** A restored book does not know its last purchases. If she holds the cover, she is insured. The sale stays for an officer to close. */
-export async function recoverPurchases(deps: SellerDeps, cover: Hex, sales: readonly Sale[]): Promise<void> {
+async function recoverPurchases(deps: SellerDeps, cover: Hex, sales: readonly Sale[]): Promise<void> {
   const { store, provider, clock } = deps
   // One purchase must not count for two sales.
   const firsts = new Map(
@@ -48,6 +50,20 @@ export async function recoverPurchases(deps: SellerDeps, cover: Hex, sales: read
       updateStatus(store, policy, policySales(store, policy), atMs)
     })
   }
+}
+
+/** Ends an unclear sale. If nothing was bought for it, she can be asked again. */
+export async function closeSale(deps: SellerDeps, unclear: Sale, by: string): Promise<void> {
+  const { store, clock } = deps
+  await recoverPurchases(deps, unclear.cover, [unclear])
+  store.atomically(() => {
+    const [sale] = findSales(store, "id = ? AND state = 'unclear'", unclear.id)
+    if (!sale) return
+    const change: Change = { state: 'closed', reason: `${sale.reason}; closed by ${by}` }
+    if (isDoubtful(sale) && sale.purchase === '') change.cause = 'not-bought'
+    changeSale(store, sale, change, clock.nowMs())
+    releaseSale(store, sale)
+  })
 }
 
 /** @param withClosed also looks at sales that were closed, as earlier releases did without asking the chain */

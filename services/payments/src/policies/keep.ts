@@ -30,7 +30,10 @@ function keepBuyer(deps: SellerDeps, { request: { consent, by }, buyer, cover }:
   const nationalId = choose(buyer.nationalId, newest?.nationalId)
   const place = buyer.place || newest?.place
   const language = buyer.language ?? newest?.language
-  const isConfirmed = newest && isStranger(newest, { name: buyer.name ?? '', to: phone })
+  // Before any purchase, her mistyped entries must not look like a second person.
+  const isConfirmed =
+    policies.every(({ status }) => status !== 'insured') &&
+    entries.some(entry => entry.saleRate && isStranger(entry, { name: listedName ?? '', to: phone, nationalId }))
   for (const { number } of policies) changePolicy(store, number, { nationalId: nationalId ?? '' })
   const at = new Date(clock.nowMs()).toISOString()
   return buyers.addSync({

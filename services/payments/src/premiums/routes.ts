@@ -6,14 +6,14 @@ import { stringify } from 'viem'
 import { z } from 'zod'
 import { openComplaints } from '../complaints/complaints.ts'
 import { describeFailure } from '../failure.ts'
-import { recoverPurchases } from '../policies/complete.ts'
+import { closeSale } from '../policies/complete.ts'
 import { findPolicies } from '../policies/policies.ts'
 import { parse, START_TIMEOUT_MS, text } from '../policies/requests.ts'
 import { servePolicies } from '../policies/routes.ts'
 import { watchSales } from './alarms.ts'
 import { listCurrent, sellsPools } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
-import { changeSale, countSales, findSales, type SaleState } from './sales.ts'
+import { countSales, findSales, type SaleState } from './sales.ts'
 
 export { MAX_BUYERS, moneyAmount, parse, START_TIMEOUT_MS } from '../policies/requests.ts'
 
@@ -62,7 +62,7 @@ export function serveSales(
   enqueue: Enqueue,
   onStarted: () => void,
 ): void {
-  const { store, buyers, clock, country, currency, log } = deps
+  const { store, buyers, country, currency, log } = deps
 
   server.register(async routes => {
     routes.addHook('onRequest', async ({ headers }, reply) => {
@@ -144,8 +144,7 @@ export function serveSales(
       if (sale.state !== 'unclear' && sale.state !== 'closed')
         throw inputError('not-unclear', `sale ${id} is ${sale.state}: only an unclear sale can be closed`)
       if (sale.state === 'unclear') {
-        await recoverPurchases(deps, sale.cover, [sale])
-        changeSale(store, sale, { state: 'closed', reason: `${sale.reason}; closed by ${by}` }, clock.nowMs())
+        await closeSale(deps, sale, by)
         log.info({ sale: id, by }, 'sale closed')
       }
       return { sale: id, state: 'closed' }
