@@ -102,7 +102,8 @@ function submit(
   const members = hash('sha256', batch.map(({ id }) => id).join()).slice(0, 12)
   const purchase = `${PURCHASE}${batch[0]?.id}:${batch[0]?.failedPurchases}:${members}`
   if (calls.attemptsOf(purchase).length > 0) {
-    for (const sale of batch) changeSale(store, sale, { state: 'unclear', reason: SIGNED, dueMs: null }, nowMs)
+    for (const sale of batch)
+      changeSale(store, sale, { state: 'unclear', reason: SIGNED, purchase, dueMs: null }, nowMs)
     return
   }
   for (const sale of batch)
