@@ -5,7 +5,13 @@ import { plainWords } from '../lists/letters.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import type { Buyer, SalesRequest } from '../premiums/start.ts'
 import { isOtherName, readScope } from '../register/identity.ts'
-import { type Application, applicationsOf, removeApplication, saveApplication } from './applications.ts'
+import {
+  type Application,
+  applicationsOf,
+  findApplications,
+  removeApplication,
+  saveApplication,
+} from './applications.ts'
 import { isDeparture } from './membership.ts'
 import type { Objection } from './reasons.ts'
 
@@ -57,5 +63,6 @@ export function clearRefusals({ store }: SellerDeps, { person, phone, name = '',
 
 export function pruneRefusals({ store, clock }: SellerDeps): void {
   const beforeMs = bookNowMs(store, clock.nowMs()) - KEEP_MS
-  store.run("DELETE FROM applications WHERE status IN ('held', 'refused') AND atMs < ?", beforeMs)
+  for (const { id } of findApplications(store, "status IN ('held', 'refused') AND atMs < ?", beforeMs))
+    removeApplication(store, id)
 }
