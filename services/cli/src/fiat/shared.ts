@@ -8,6 +8,7 @@ import { type OpenVault, openVault, type Vault, type VaultEntry } from '@nexus/p
 import { hasLedger, openLedger } from '@nexus/payments/ledger'
 import { isEncrypted } from '@nexus/payments/personal'
 import { knowsVault, syncRegister } from '@nexus/payments/register/sync'
+import { placeText } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
 import { count, folderOf, openLedgerOf } from '../pay/shared.ts'
@@ -55,7 +56,14 @@ export const programmePlace = (options: ProgrammeOptions): string =>
 export function openProgramme(options: ProgrammeOptions): Store {
   const vault = vaultFiles(options)
   const book = programmePlace(options)
-  if (book === findLinkedBook(vault)) return openBook({ vault, book })
+  if (book === findLinkedBook(vault)) {
+    const usual = path.join(path.dirname(usualVault().folder), 'payments')
+    if (options.ledger === undefined && book !== usual && hasLedger(usual))
+      console.error(
+        `warning: this vault's book is ${placeText(book)}, so the rules and exclusions in ${usual} do not apply`,
+      )
+    return openBook({ vault, book })
+  }
   return options.ledger !== undefined || hasLedger(book) ? openLedgerOf(options) : openLedger(null)
 }
 

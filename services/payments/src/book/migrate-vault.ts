@@ -4,10 +4,10 @@ import type { Hex } from '@nexus/kit/canonical'
 import { syncNames } from '@nexus/kit/durable'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { IndexedVault, KeptEntry } from '../fiat-bridge/vault.ts'
+import { vaultId } from '../fiat-bridge/vault-entry.ts'
 import { FENCE_FILE, openVaultFiles } from '../fiat-bridge/vault-files.ts'
 import { isLeftOut, takeInChecks } from '../register/checks.ts'
 import { entryDigest, eraseEntry, writeEntry } from '../register/entries.ts'
-import { vaultId } from '../register/sync.ts'
 import { fence } from './fence.ts'
 import { bookVault } from './people.ts'
 import { linkBook, linkFile, type VaultFiles } from './place.ts'
@@ -49,8 +49,7 @@ export function migrateVault(
       return people
     })
   } catch (error) {
-    if (!names.includes(FENCE_FILE) || isLinked) throw error
-    rmSync(at(FENCE_FILE)) // the files are still the vault
+    if (!isLinked) rmSync(at(FENCE_FILE), { force: true }) // the files are still the vault
     throw error
   }
   linkBook(files, place)

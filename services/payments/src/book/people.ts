@@ -10,11 +10,12 @@ import {
   nextEntry,
   paidAt,
   recipientKeys,
+  vaultProof,
   withSanctions,
 } from '../fiat-bridge/vault-entry.ts'
 import { personal } from '../personal.ts'
 import { checksReader, isLeftOut, takeInChecks } from '../register/checks.ts'
-import { entryDigest, eraseEntry, IN_BOOK, vaultProof, writeEntry } from '../register/entries.ts'
+import { entryDigest, eraseEntry, IN_BOOK, writeEntry } from '../register/entries.ts'
 import { memberId } from '../register/identity.ts'
 import type { VaultFiles } from './place.ts'
 

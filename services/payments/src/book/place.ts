@@ -1,12 +1,15 @@
 /** Where a programme's book is. The vault's folder has a link to it, so whoever names the vault finds the book. */
+
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { nexusHome } from '@nexus/runtime/home'
 import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
+import { openStore } from '@nexus/runtime/sqlite'
 import { z } from 'zod'
 import { createCipher } from '../encryption/cipher.ts'
+import { recipientKeys, vaultId, vaultProof } from '../fiat-bridge/vault-entry.ts'
 import { readVaultKey, replacePrivateFile } from '../key-file.ts'
 
 export interface VaultFiles {
@@ -81,5 +84,28 @@ export function findBook({ vault, book, databaseUrl = process.env['DATABASE_URL'
   const { dir, base } = path.parse(path.resolve(vault.folder))
   const usual = path.join(dir, 'payments')
   const isHome = dir === path.resolve(nexusHome()) || path.basename(dir) === '.nexus' || existsSync(ledgerFile(usual))
-  return base === 'payees' && isHome ? usual : path.resolve(vault.folder, 'book')
+  if (base === 'payees' && isHome) return usual
+  const own = path.resolve(nexusHome(), 'payments')
+  return registersOnly(own, vault) ? own : path.resolve(vault.folder, 'book')
+}
+
+/** Whether a ledger is this stored vault's: its register has these people, and no others. */
+function registersOnly(ledger: string, { folder, keyFile }: VaultFiles): boolean {
+  if (![ledgerFile(ledger), folder, keyFile].every(existsSync)) return false
+  const recipientKey = recipientKeys(keyFile)
+  const store = openStore(ledgerFile(ledger), [], { sharing: 'keep' })
+  const read = (table: string, column: string) =>
+    store.get('SELECT name FROM sqlite_schema WHERE name = ?', table) &&
+    store
+      .all(`SELECT DISTINCT ${column} FROM ${table}`)
+      .map(row => row[column])
+      .join()
+  try {
+    const proof = read('book_vault', 'proof') // a migration was stopped before it linked the vault
+    return proof
+      ? proof === vaultProof({ recipientKey })
+      : read('payees', 'vault') === vaultId({ folder, recipientKey })
+  } finally {
+    store.close()
+  }
 }

@@ -1,5 +1,7 @@
 /** The rules of a vault's entries, in the book or in files. */
+
 import { createHmac, randomBytes } from 'node:crypto'
+import path from 'node:path'
 import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/canonical'
 import { readVoucherAccount } from '../cash/account.ts'
 import { readVaultKey } from '../key-file.ts'
@@ -34,6 +36,13 @@ export function recipientKeys(keyFile: string): (person: string) => Hex {
   const key = readVaultKey(keyFile)
   return person => toHex(createHmac('sha256', key).update(`recipient ${person}`).digest())
 }
+
+/** Names a vault of files in a ledger's register. Two folders can share a key, and still have other people under the same IDs. */
+export const vaultId = (vault: Pick<IndexedVault, 'folder' | 'recipientKey'>): string =>
+  vault.recipientKey(`\0vault ${path.resolve(vault.folder)}`).slice(2, 18)
+
+/** Names the key of a book's people. */
+export const vaultProof = (vault: Pick<IndexedVault, 'recipientKey'>): string => vault.recipientKey('\0book')
 
 export const byAge = (a: KeptEntry, b: KeptEntry): number =>
   a.at < b.at ? -1 : a.at > b.at ? 1 : a.payee < b.payee ? -1 : 1

@@ -4,6 +4,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { readVoucherAccount } from '../cash/account.ts'
 import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import { vaultProof } from '../fiat-bridge/vault-entry.ts'
 import { personal } from '../personal.ts'
 import { personKey } from '../same-person.ts'
 import { type Identity, knownName, memberId } from './identity.ts'
@@ -54,7 +55,6 @@ type Keyed = Pick<Vault, 'recipientKey'>
 export const holdsVault = (store: Store, vault: Vault): boolean =>
   vault.isOnBook === true && store.get('SELECT proof FROM book_vault WHERE proof = ?', vaultProof(vault)) !== undefined
 
-export const vaultProof = (vault: Keyed): string => vault.recipientKey('\0book')
 export const entryDigest = (vault: Keyed, text: string): string => vault.recipientKey(`\0entry ${text}`).slice(2, 34)
 
 /** The one place where the book gets an entry. Call it in a transaction. */

@@ -8,6 +8,7 @@ import { attempt } from '../ledger.ts'
 import { deathHoldFinder } from '../payees/deaths.ts'
 import { findDecision } from '../sanctions/records.ts'
 import { payeeHitFinder, REGISTER, takeInHits, toScreenable } from './checks.ts'
+import { holdsVault } from './entries.ts'
 import { exclusionFinder } from './exclusions.ts'
 import { hasCollision, insuredName } from './identity.ts'
 
@@ -35,9 +36,8 @@ const LISTED = 'confirmed to be on a list of sanctions'
 export const OPEN_HIT = 'a sanctions hit is open: answer it with `nexus fiat screen`'
 
 /** By the payee's hash. It counts what only the vault knows, and changes nothing. */
-const readHits = (store: Store, entries: readonly KeptEntry[]): Map<Hex, 'open' | 'confirmed'> =>
-  attempt(store, true, () => {
-    takeInHits(store, entries)
+function readHits(store: Store, vault: Vault, entries: readonly KeptEntry[]): Map<Hex, 'open' | 'confirmed'> {
+  function read() {
     const findHit = payeeHitFinder(store)
     const hits = new Map<Hex, 'open' | 'confirmed'>()
     for (const entry of entries) {
@@ -45,12 +45,18 @@ const readHits = (store: Store, entries: readonly KeptEntry[]): Map<Hex, 'open' 
       if (hit) hits.set(entry.payee, findDecision(store, toScreenable(entry), REGISTER, hit) ? 'confirmed' : 'open')
     }
     return hits
+  }
+  if (holdsVault(store, vault)) return read()
+  return attempt(store, true, () => {
+    takeInHits(store, entries)
+    return read()
   })
+}
 
 export function listPayees(store: Store, vault: Vault, unpaidVouchers = ''): RegisteredPayee[] {
   const all = vault.all()
   const vouchers = liveVouchers(all, unpaidVouchers)
-  const hits = readHits(store, all)
+  const hits = readHits(store, vault, all)
   const findExclusion = exclusionFinder(store, '')
   const findDeathHold = deathHoldFinder(store, vault)
   return [...Map.groupBy(all, ({ person }) => person)].flatMap(([person, entries]) =>

@@ -3,11 +3,13 @@
  * Both have each entry under its hash: the newer one counts, and an erasure outranks what is older. So the first run migrates a stored vault, a
  * restore of either side loses nobody, and a run can be stopped at any moment.
  */
+
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import type { OpenVault } from '../fiat-bridge/vault.ts'
+import { vaultId } from '../fiat-bridge/vault-entry.ts'
 import { FENCE_FILE } from '../fiat-bridge/vault-files.ts'
 import { isEncrypted, personal } from '../personal.ts'
 import { takeInChecks } from './checks.ts'
@@ -16,10 +18,6 @@ import { exclusionFinder } from './exclusions.ts'
 import { knownName } from './identity.ts'
 
 const PAGE = 500
-
-/** Two folders can share a key, and still have other people under the same IDs. */
-export const vaultId = (vault: OpenVault): string =>
-  vault.recipientKey(`\0vault ${path.resolve(vault.folder)}`).slice(2, 18)
 
 export const knowsVault = (store: Store, vault: OpenVault): boolean =>
   holdsVault(store, vault) || store.get('SELECT at FROM payees WHERE vault = ? LIMIT 1', vaultId(vault)) !== undefined
@@ -30,7 +28,7 @@ type Kept = { payee: Hex; at: string; digest: string }
 /** Brings the register up to date with some entries. @returns those that the vault lacks, or has in an older form */
 function takeIn(store: Store, vault: OpenVault, payees: readonly Hex[]): Hex[] {
   const id = vaultId(vault)
-  if (existsSync(path.join(vault.folder, FENCE_FILE))) return [] // it has begun to move into the book
+  if (!vault.isOnBook && existsSync(path.join(vault.folder, FENCE_FILE))) return [] // it has begun to move into the book
   const marks = payees.map(() => '?').join(', ')
   const rows = store.all<Kept>(
     `SELECT payee, at, digest FROM payees WHERE vault = ? AND payee IN (${marks})`,
@@ -71,7 +69,9 @@ function takeIn(store: Store, vault: OpenVault, payees: readonly Hex[]): Hex[] {
 
 /** A ledger in plain text gets nobody, because the vault promises encryption. @returns how many entries the vault got back */
 export async function syncRegister(store: Store, vault: OpenVault): Promise<number> {
-  if (!isEncrypted(store) || vault.isOnBook) return 0
+  if (!isEncrypted(store) || holdsVault(store, vault)) return 0
+  // Another ledger gets no people of a book. If it has them from before, erasures must still reach it.
+  if (vault.isOnBook && !knowsVault(store, vault)) return 0
   const id = vaultId(vault)
   const registered = store.all<Kept>("SELECT payee FROM payees WHERE vault = ? AND digest <> ''", id)
   const payees = [...new Set([...vault.payees(), ...registered.map(({ payee }) => payee)])]

@@ -6,11 +6,13 @@ import { silentLog } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { bookVault } from '../../../../services/payments/src/book/people.ts'
+import { findBook } from '../../../../services/payments/src/book/place.ts'
 import { openBook, setUpBook } from '../../../../services/payments/src/book/set-up.ts'
 import { createVaultKey, openVault } from '../../../../services/payments/src/fiat-bridge/vault.ts'
 import { openBridgeJournal, recordOrders, recordTaken } from '../../../../services/payments/src/journal/bridge.ts'
-import { attempt } from '../../../../services/payments/src/ledger.ts'
+import { attempt, openLedger } from '../../../../services/payments/src/ledger.ts'
 import { endExclusion, exclude } from '../../../../services/payments/src/register/exclusions.ts'
+import { syncRegister } from '../../../../services/payments/src/register/sync.ts'
 import { nexus } from '../../../support/nexus.ts'
 import { orderOf, word } from '../../fiat-bridge/world.ts'
 import { foundIn } from '../privacy/search.ts'
@@ -132,6 +134,28 @@ describe('the book', () => {
     restore()
     rmSync(at('key.journal'), { recursive: true })
     expect([isHeld(2, false), isHeld(3, true)]).to.deep.equal([true, false])
+  })
+
+  it('is the usual ledger for a stored vault that it registers, and keeps whom only the register has', async () => {
+    const { book: _, ...config } = configIn(at())
+    createVaultKey(at('key'))
+    const files = openVault(at('payees'), at('key'))
+    const [lost] = [files.addSync(entry('1', FIRST)), files.addSync(entry('2', SECOND))]
+    const people = files.all()
+    const ledger = openLedger(at('home/payments'), { keyFile: at('home/ledger.key') })
+    await syncRegister(ledger, files).finally(ledger.close)
+    rmSync(at('payees', lost.slice(2)))
+    const { env } = process
+    process.env = { ...env, NEXUS_HOME: at('home') }
+    try {
+      const { store, own, vault } = join({ ...config, book: findBook(config) })
+      opened.push(store, own)
+      expect(vault.all()).to.deep.equal(people)
+      expect(store.all('SELECT payee FROM payees')).to.have.length(2)
+      expect(() => files.addSync(entry('3', FIRST))).to.throw('moving into the book')
+    } finally {
+      process.env = env
+    }
   })
 
   it('takes no second bridge, and no other vault', () => {

@@ -1,4 +1,4 @@
-/** Migrates a bridge, and dies by SIGKILL right after a statement, or when it deletes its first vault file. */
+/** Migrates a bridge, and dies by SIGKILL right after a statement, before it links the vault, or after it has deleted one vault file. */
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { StatementSync } from 'node:sqlite'

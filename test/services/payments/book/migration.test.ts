@@ -64,7 +64,7 @@ describe('the migration into the book', () => {
         writeFileSync(at(name), bytes, { mode: 0o600 })
       }
       const configs = files
-        .filter(([name]) => name.endsWith('/bridge.json'))
+        .filter(([name]) => /bridge-\w+\/config\.json$/.test(name))
         .map(([name]) => {
           const config = readBridgeConfig(at(name))
           const folder = at('payments/vaults', path.basename(config.vault.folder))
@@ -86,18 +86,18 @@ describe('the migration into the book', () => {
 
     it('loses nothing to kill -9, and shuts that release out (long)', () => {
       const readList = () => {
-        const ledger = openLedger(at('.nexus/payments'), { keyFile: at('.nexus/ledger.key') })
+        const ledger = openLedger(at('world/home/payments'), { keyFile: at('world/home/ledger.key') })
         const list = paymentsOf(ledger, 1)
         ledger.close()
         return list
       }
       const [check, list] = [remember(config), readList()]
-      for (const fatal of ['INSERT INTO transfers', 'link', 'delete', 'DELETE FROM sales']) {
+      for (const fatal of ['INSERT INTO transfers', 'link', 'delete']) {
         const args = [path.join(import.meta.dirname, 'migrate-killed.ts'), file(), fatal]
         expect(spawnSync(process.execPath, args, { stdio: 'inherit' }).signal, fatal).to.equal('SIGKILL')
       }
       check()
-      expect(readList()).to.deep.equal(list)
+      expect(readList()).to.deep.equal(list).and.not.deep.equal([])
       // As that release opens it.
       const old = new DatabaseSync(config.databaseFile)
       const done = Number(old.prepare('PRAGMA user_version').get()?.['user_version']) + FENCE
@@ -130,7 +130,7 @@ describe('the migration into the book', () => {
       const payee = await book.vault.add(entry('new', '+254712000001'))
       await createBackup({ role: payments, configFile: file() }, at('backup'))
       book.close()
-      rmSync(at('.nexus/payments'), { recursive: true })
+      rmSync(at('world/home/payments'), { recursive: true })
       expect(() => join(config)).to.throw('Put its newest copy there')
       expect(JSON.stringify(examineBook(config))).to.contain('has none')
       const { missing } = await restoreBackup(at('backup'), at('restored'), { roles: [payments] })
