@@ -123,16 +123,14 @@ async function act(
     }
   }
   const failures = options.preview || file ? await updateAccounts(deps, sources, month, file) : []
-  store.atomically(() => {
-    if (undo !== undefined) {
+  if (undo !== undefined)
+    store.atomically(() => {
       undoExplanation(store, undo.toUpperCase(), by)
       log(deps, 'changed', `reopened difference ${undo} as ${by}`)
-    }
-    if (explain !== undefined) {
-      explainDifference(store, { month, id: explain.toUpperCase(), account, note, by })
-      log(deps, 'changed', `${account ? 'booked' : 'explained'} difference ${explain} of ${month} as ${by}`)
-    }
-  })
+    })
+  const onSaved = () =>
+    log(deps, 'changed', `${account ? 'booked' : 'explained'} difference ${explain} of ${month} as ${by}`)
+  if (explain !== undefined) explainDifference(store, { month, id: explain.toUpperCase(), account, note, by, onSaved })
   return { closed: [], obstacle: null, problems: failures.map(failureText) }
 }
 

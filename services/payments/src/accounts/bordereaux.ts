@@ -124,6 +124,7 @@ function whyUnpaid({ store, vault }: AccountsDeps, policy: Policy): string {
   if (failure || last?.state === 'returned')
     return `not delivered: ${describeFailure((last && findRefusal(store, last.orderId)) || failure?.reason || 'its order was returned')}`
   if (pendingAmount > 0n) return 'ordered, and not confirmed yet'
+  if (vault.entries(policy.person).at(-1)?.isExcluded) return 'held: an officer has left the payee out'
   return restAmount > 0n ? "paid at the day's value; the rest stays owed" : 'not ordered yet'
 }
 

@@ -39,19 +39,23 @@ export interface Explanation extends Pick<Note, 'month' | 'account' | 'note'> {
   /** What the officer saw. */
   amount?: bigint
   by: string
+  /** Runs in the transaction that saves it. */
+  onSaved?(): void
 }
 
 /** Explains a difference, and with an account also books it. A repeat changes nothing. @throws NexusError `missing`, `difference-changed`, `month-closed` */
-export function explainDifference(store: Store, { month, id, amount, account, note, by }: Explanation): void {
+export function explainDifference(store: Store, { month, id, amount, account, note, by, onSaved }: Explanation): void {
   if (note.trim() === '') throw inputError('missing', 'say what the difference is')
+  const findLast = () => listNotes(store).findLast(({ difference }) => difference.id === id)
+  const earlier = findLast()
+  // This reads all transfers, so no lock is held meanwhile. A booking that a new entry overtakes shows as outdated.
+  const difference = reconcile(store, month).find(one => one.id === id)
   store.atomically(() => {
-    const earlier = listNotes(store).findLast(({ difference }) => difference.id === id)
-    const difference = reconcile(store, month).find(one => one.id === id)
     if (earlier?.account === account && earlier.note === note && difference?.status !== 'unexplained') return
     const closed = lastClosedMonth(store)
     if (month <= (closed ?? ''))
       throw inputError('month-closed', `${monthText(month)} is closed: book the difference in the first open month`)
-    if (!difference || (amount ?? difference.amount) !== difference.amount)
+    if (!difference || (amount ?? difference.amount) !== difference.amount || findLast()?.number !== earlier?.number)
       throw inputError(
         'difference-changed',
         `${monthText(month)} has no difference ${id}, or it has changed: look at the month again`,
@@ -61,6 +65,7 @@ export function explainDifference(store: Store, { month, id, amount, account, no
       'INSERT INTO account_notes (month, difference, policy, account, note, notedBy) VALUES (?, ?, ?, ?, ?, ?)',
       ...[postingMonth(day, closed), toJson(difference), policy, account, personal(store, note), by],
     )
+    onSaved?.()
     if (account === null) return
     const booking = {
       kind: 'difference',

@@ -93,15 +93,14 @@ function readDifference({ sent }: Visit): { id: string; amount: bigint } {
 }
 
 const explain: Handler = visit => {
-  const { store, user, sent, change } = visit
+  const { store, user, sent, log } = visit
   const month = requireMonth(visit.id)
   const difference = readDifference(visit)
   const choice = sent.oneOf('account', ['open', ...BOOKABLE], 'what to do with the difference')
   const account = choice === 'open' ? null : choice
   const outcome = account ? `booked to ${accountName(account)}` : 'explained'
-  change(`${account ? 'booked' : 'explained'} difference ${difference.id} of ${month}`, () =>
-    explainDifference(store, { ...difference, month, account, note: sent.text('note'), by: user.name }),
-  )
+  const onSaved = () => log('changed', `${account ? 'booked' : 'explained'} difference ${difference.id} of ${month}`)
+  explainDifference(store, { ...difference, month, account, note: sent.text('note'), by: user.name, onSaved })
   return { to: `/months/${month}`, done: `The difference is ${outcome}.` }
 }
 
