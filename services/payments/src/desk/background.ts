@@ -3,14 +3,18 @@
 import { NexusError } from '@nexus/kit/errors'
 import { httpGateway } from '@nexus/runtime/notify/sms'
 import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
 import type { Balance } from '../counterpart.ts'
 import { textPaid } from '../paid-texts.ts'
 import { findBatch } from '../payouts/batches.ts'
 import { textPayouts } from '../payouts/texts.ts'
+import type { ListResult } from '../policies/sell-list.ts'
 import { syncPayments } from '../sync.ts'
 import { readDeskImport } from './imports.ts'
+import { createJobs, waitAtMost } from './jobs.ts'
 import { discardOldLists } from './lists.ts'
 import { type ChainContact, connectPayouts, followPayouts } from './payouts.ts'
+import type { OfferMoney } from './season.ts'
 import type { Provider, Settings } from './settings.ts'
 import type { WithLedger } from './shared-ledger.ts'
 
@@ -32,6 +36,7 @@ interface Deps {
 
 /** A page waits so long for a round, and then shows how far it is. */
 const PATIENCE_MS = 5_000
+const KEPT_MS = 600_000
 
 export const TEXTED_DAYS = 30
 /** A text about an older payment would pass for a new one. */
@@ -131,16 +136,12 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
   return {
     run,
     /** Starts a round, and waits a little for its end. */
-    async nudge(): Promise<void> {
-      let patience: NodeJS.Timeout | undefined
-      await Promise.race([
-        run(),
-        new Promise(resolve => {
-          patience = setTimeout(resolve, PATIENCE_MS)
-        }),
-      ])
-      clearTimeout(patience)
-    },
+    nudge: (): Promise<void> => waitAtMost(PATIENCE_MS, run()),
+    /** For a job, which can outlast its request. */
+    withLedger,
+    previews: createJobs<ListResult>(KEPT_MS),
+    sales: createJobs<ListResult>(KEPT_MS),
+    totals: createJobs<Map<Hex, OfferMoney>>(KEPT_MS),
     isRunning: (): boolean => running !== undefined,
     lastContact: (provider: string): Contact | undefined => contacts.get(provider),
     chainContact: (): ChainContact => chain,

@@ -13,13 +13,17 @@ import { addPayee } from './pages/payee.ts'
 import { addPayeeChanges } from './pages/payee-changes.ts'
 import { addPayment } from './pages/payment.ts'
 import { addPayouts } from './pages/payouts.ts'
+import { addPolicies } from './pages/policies.ts'
+import { addPolicyChange } from './pages/policy-change.ts'
 import { addRefused } from './pages/refused.ts'
 import { addRegister } from './pages/register.ts'
 import { addReply } from './pages/reply.ts'
 import { addReport } from './pages/report.ts'
 import { addRules } from './pages/rules.ts'
+import { addSaleList } from './pages/sale-list.ts'
 import { addSanctions } from './pages/sanctions.ts'
 import { addSealing } from './pages/sealing.ts'
+import { addSell } from './pages/sell.ts'
 import { addSend } from './pages/send.ts'
 import { addSignIn } from './pages/sign-in.ts'
 import { addTeam } from './pages/team.ts'
@@ -41,6 +45,10 @@ export interface DeskDeps {
 
 const PAGES = [
   addHome,
+  addSell,
+  addSaleList,
+  addPolicies,
+  addPolicyChange,
   addUpload,
   addList,
   addApproval,

@@ -20,6 +20,7 @@ const SECTIONS = [
   { href: '/', label: 'Payments', roles: READERS, needsSeller: false },
   { href: '/', label: 'Season', roles: READERS, needsSeller: true },
   { href: '/sell', label: 'Sell', roles: ['officer'], needsSeller: true },
+  { href: '/policies', label: 'Policies', roles: READERS, needsSeller: true },
   { href: '/farmers', label: 'Farmers', roles: READERS, needsSeller: true },
   { href: '/complaints', label: 'Complaints', roles: READERS, needsSeller: true },
   { href: '/payouts', label: 'Payouts', roles: READERS, needsSeller: true },
@@ -50,6 +51,8 @@ export interface Page {
   stepper?: Stepper
   /** For a page with one short form. */
   isNarrow?: boolean
+  /** Where the browser asks again, a second later, how far some work is. */
+  refresh?: string
 }
 
 export interface Frame {
@@ -73,15 +76,26 @@ function stepper({ current, reached, links }: Stepper): Markup {
   return html`<nav aria-label="Steps"><ol class="stepper">${STEPS.map(item)}</ol></nav>`
 }
 
-function header({ user, forms, isSeller = false }: Frame, section: string): Markup {
+/** An insurer's header has the season's work, and its footer the other sections. */
+function sectionLinks({ user, isSeller = false }: Frame, section: string, place: 'header' | 'footer'): Markup[] {
+  const isSplit = isSeller && user?.role !== 'administrator'
+  const isHere = (one: (typeof SECTIONS)[number]) =>
+    'needsSeller' in one ? one.needsSeller === isSeller && place === 'header' : isSplit === (place === 'footer')
+  return SECTIONS.filter(one => isHere(one) && one.roles.some(role => role === user?.role)).map(
+    ({ href, label }) => html`<a href="${href}"${href === section ? html` aria-current="page"` : nothing}>${label}</a>`,
+  )
+}
+
+function footer(frame: Frame, section: string): Content {
+  const links = sectionLinks(frame, section, 'footer')
+  return when(links.length, () => html`<footer><nav class="tabs" aria-label="More sections">${links}</nav></footer>`)
+}
+
+function header(frame: Frame, section: string): Markup {
+  const { user, forms } = frame
   const home = html`<a class="home" href="/">Nexus</a>`
   if (!user) return html`<header>${home}</header>`
-  const links = SECTIONS.filter(({ roles }) => roles.some(role => role === user.role))
-    .filter(one => !('needsSeller' in one) || one.needsSeller === isSeller)
-    .map(
-      ({ href, label }) =>
-        html`<a href="${href}"${href === section ? html` aria-current="page"` : nothing}>${label}</a>`,
-    )
+  const links = sectionLinks(frame, section, 'header')
   const signOut = user.password === null ? nothing : (forms?.form('/sign-out', button('Sign out')) ?? nothing)
   return html`<header>${home}<nav class="tabs" aria-label="Sections">${links}</nav>
 <div class="who"><span>${text(user.name)} <small>${user.role}</small></span>${signOut}</div></header>`
@@ -91,11 +105,11 @@ export const renderPage = (page: Page, frame: Frame = {}): string =>
   htmlPage(
     {
       title: `${page.title} · Nexus`,
-      links: html`<link rel="icon" href="data:,"><link rel="stylesheet" href="/style.css">`,
+      links: html`<link rel="icon" href="data:,"><link rel="stylesheet" href="/style.css">${when(page.refresh, () => html`<meta http-equiv="refresh" content="1; url=${page.refresh ?? ''}">`)}`,
     },
     html`<a class="skip" href="#main">Skip to the content</a>${header(frame, page.section ?? '/')}
 <main id="main" tabindex="-1" class="${page.isNarrow ? '' : 'wide'}">${page.stepper ? stepper(page.stepper) : nothing}
 <h1 dir="auto">${page.title}</h1>${when(page.about, () => html`<p class="quiet about">${page.about ?? ''}</p>`)}
 ${when(frame.problem, () => html`<p class="notice bad" role="alert">${frame.problem ?? ''}</p>`)}${when(frame.done, () => html`<div class="notice good" role="status">${frame.done ?? ''}</div>`)}
-${page.content}</main>`,
+${page.content}</main>${footer(frame, page.section ?? '/')}`,
   )

@@ -1,7 +1,9 @@
 /** Uploaded lists. INV-PAY-33: they are kept only in an encrypted ledger, and for a limited time. */
 
+import { hash } from 'node:crypto'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
 import { importList, type ListOutcome, type ListRequest, originalTable } from '../import-list.ts'
 import { attempt, importOf } from '../ledger.ts'
 import type { ListQuestion } from '../lists/question.ts'
@@ -17,6 +19,15 @@ import type { Provider, Settings } from './settings.ts'
 export const KEPT_DAYS = 30
 const MAX_OMITTED = 200
 
+/** Choosing it for a column makes the reader ask about all columns. */
+export const ABSENT_HEADER = 'a header that no file has'
+
+export interface SaleTerms {
+  consent: string
+  payer?: string | undefined
+  cover?: Hex | undefined
+}
+
 /** All that officers have said about a file. */
 export type Answers = Pick<
   ListRequest,
@@ -24,6 +35,8 @@ export type Answers = Pick<
 > & {
   corrections: NonNullable<ListRequest['corrections']>
   leftOut: number[]
+  /** Only for a list of members to insure. */
+  sale?: SaleTerms
 }
 
 export interface ListSummary {
@@ -41,6 +54,12 @@ export interface List extends ListSummary {
   /** The last import made of it. */
   import: number | null
 }
+
+export const listPath = ({ number, answers }: List): string => `/${answers.sale ? 'sell' : 'lists'}/${number}`
+
+/** Tells whether another tab or officer has changed a list since a page showed it. */
+export const listVersion = ({ answers }: List): string =>
+  hash('sha256', JSON.stringify({ ...answers, retry: answers.retry === true }))
 
 export function addList(store: Store, list: Omit<List, 'number' | 'import'>): number {
   requireEncrypted(store)
@@ -72,10 +91,10 @@ export function readList(store: Store, number: number): List {
   return { ...found, answers: JSON.parse(found.answers), editors: JSON.parse(found.editors) }
 }
 
-/** Lists with changes that were not submitted. */
+/** Lists of payments with changes that were not submitted. */
 export const openLists = (store: Store): ListSummary[] =>
   store.all<ListSummary>(
-    'SELECT number, purpose, file, changedAt FROM desk_lists WHERE isOpen = 1 ORDER BY number DESC',
+    "SELECT number, purpose, file, changedAt FROM desk_lists WHERE isOpen = 1 AND provider <> '' ORDER BY number DESC",
   )
 
 /** Whether the list of an import has changes that were not submitted. */
@@ -167,7 +186,7 @@ export function hasRow(store: Store, list: List, row: number, reading: Reading):
 export function askColumns(store: Store, list: List, reading: Reading): ListQuestion {
   const first = tryList(store, list, reading)
   if (first.kind === 'question') return first.question
-  const columns = { ...list.answers.columns, person: 'a header that no file has' }
+  const columns = { ...list.answers.columns, person: ABSENT_HEADER }
   const second = tryList(store, { ...list, answers: { ...list.answers, columns } }, reading)
   if (second.kind !== 'question' || second.question.about !== 'columns') throw new Error('the import asked nothing')
   const fields = second.question.fields.map(one =>

@@ -16,6 +16,13 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/: decide with `nexus pay screen (\d+)`/, ': an approver answers in import $1'],
   [/\. `nexus pay screen \d+` names them/, ''],
   [/, or import again with --provider-country/, ''],
+  [/confirm it on the desk or with --confirm ID/, 'confirm it under Policies once the list is sold'],
+  [/add --column place=HEADER/, 'choose other columns'],
+  [/(choose one with --cover|sell with --id and --cover \w+)/, 'choose the offer when you upload the list'],
+  [/leave out --cover/, 'upload the list without choosing an offer'],
+  [/import the new one with nexus fiat import/, 'enter the new one on her page'],
+  [/sell to her with --id \(as shown\), --phone and --amount/, 'change her number on her page'],
+  [/(: see| or from) nexus fiat sales.*$/, ''],
   [/add --purpose with/g, 'enter a purpose with'],
   [/add --purpose/g, 'enter the purpose'],
 ]

@@ -1,5 +1,4 @@
-/** What the pages of an insurer need beside the book: its bridge, its people and its date. */
-import { reading } from '@nexus/cover/onchain/reading'
+/** What the pages of an insurer need beside the book: its bridge and its people. */
 import { inputError } from '@nexus/kit/errors'
 import { localUrl } from '@nexus/runtime/listen-address'
 import { httpTransport } from '@nexus/runtime/transport'
@@ -58,12 +57,4 @@ export async function withSales<T>(visit: WithSettings, use: (client: PolicyClie
   } finally {
     transport.close()
   }
-}
-
-/** The time by which covers run. A practice chain is ahead of the wall clock. */
-export async function readProgrammeTime({ settings, at }: Pick<Visit, 'settings' | 'at'>): Promise<string> {
-  if (!settings.payouts) return at
-  const { network } = await settings.payouts.connect()
-  const { timestamp } = await reading(() => network.client.getBlock())
-  return new Date(Math.max(Date.parse(at), Number(timestamp) * 1_000)).toISOString()
 }

@@ -11,7 +11,8 @@ import { eraseNameChecks } from '../records.ts'
 import { personKey } from '../same-person.ts'
 import { eraseScreenings } from '../sanctions/records.ts'
 import { toScreenable } from './checks.ts'
-import { eraseEntry, readEntries } from './entries.ts'
+import { eraseEntry, eraseEntry, readEntries } from './entries.ts'
+import { readScope } from './identity.ts'
 
 export interface ErasedPerson {
   entries: number
@@ -29,6 +30,8 @@ interface Erasure {
 function eraseInLedger(store: Store, person: string, entries: readonly KeptEntry[]): number {
   eraseNotes(store, person, entries)
   erasePayouts(store, person)
+  // An uploaded file cannot lose one row, so her cooperative's lists of members go whole.
+  store.run("DELETE FROM desk_lists WHERE provider = '' AND purpose = ?", readScope(person))
   for (const entry of entries) {
     eraseEntry(store, entry.payee)
     eraseScreenings(store, toScreenable(entry))

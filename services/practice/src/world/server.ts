@@ -1,4 +1,4 @@
-/** Serves the weather, a forgery of it, the choice of it, the faucet, and wallets for a browser. */
+/** Serves the weather, a forgery of it, the choice of it, the faucet, wallets for a browser, and pawaPay's mistakes. */
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { createServer, type IncomingMessage } from 'node:http'
@@ -10,10 +10,11 @@ import { z } from 'zod'
 import type { LocalRpc } from '../local/rpc.ts'
 import { signForBrowser } from './browser-wallet.ts'
 import { archiveQuery, type Choice, readArchive, readForgedArchive } from './open-meteo.ts'
+import { type Plant, renderTrouble } from './trouble.ts'
 import { GIFT, giveFunds } from './wallets.ts'
 import { isOutlook, OUTLOOKS } from './weather.ts'
 
-type Reply = [status: number, body: string | object]
+type Reply = [status: number, body: string | object, type?: 'text/html']
 
 const ARCHIVES = new Map([
   ['/v1/archive', readArchive],
@@ -21,7 +22,7 @@ const ARCHIVES = new Map([
 ])
 
 /** @param file keeps the chosen weather */
-export async function serveWorld(rpc: LocalRpc, port: number, file: string) {
+export async function serveWorld(rpc: LocalRpc, port: number, file: string, plant?: Plant) {
   const choices: Choice[] = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : []
   const clock = chainClock(rpc.request)
   const url = `http://127.0.0.1:${port}`
@@ -49,6 +50,7 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string) {
     if (method === 'POST' && route === 'faucet') return give(argument)
     if (method === 'POST' && route === 'wallet')
       return signForBrowser(await text(request), await rpc.client.getChainId())
+    if (plant && route === 'pawapay') return [200, await renderTrouble(plant, await text(request)), 'text/html']
     const read = ARCHIVES.get(pathname)
     if (!read) return [404, 'the practice world mirrors only the source open-meteo']
     const { data, error } = archiveQuery.safeParse(Object.fromEntries(searchParams))
@@ -60,9 +62,11 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string) {
   let queue = Promise.resolve()
   const server = createServer((request, response) => {
     queue = queue.then(async () => {
-      const [status, body] = await answer(request).catch((error: Error): Reply => [503, error.message])
+      const [status, body, type = 'text/plain'] = await answer(request).catch(
+        (error: Error): Reply => [503, error.message],
+      )
       if (request.url === '/wallet') response.setHeader('access-control-allow-origin', '*')
-      if (typeof body === 'string') response.writeHead(status, { 'content-type': 'text/plain' }).end(`${body}\n`)
+      if (typeof body === 'string') response.writeHead(status, { 'content-type': type }).end(`${body}\n`)
       else response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
     })
   })

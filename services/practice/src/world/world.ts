@@ -59,19 +59,19 @@ export async function startWorld(folder: string, examples: string) {
     // A block that fails is made up for by the next. `chainEnded` reports a chain that is gone.
     const miner = setInterval(() => rpc.request('evm_mine').catch(() => {}), BLOCK_MS)
     stops.push(() => clearInterval(miner))
+    const pawapay = await servePawaPay(PAWAPAY_TOKEN, ports.pawapay, at('payouts.jsonl'), {
+      depositsFile: at('deposits.jsonl'),
+      walletFile: at('wallet.jsonl'),
+      balance: WALLET_KES,
+      overdraft: true,
+      fees: true,
+      now: async () => 1000 * (await chainClock(rpc.request).nowSeconds()),
+    })
+    keep(pawapay)
     const urls = {
       chain: chain.url,
-      weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'))),
-      pawapay: keep(
-        await servePawaPay(PAWAPAY_TOKEN, ports.pawapay, at('payouts.jsonl'), {
-          depositsFile: at('deposits.jsonl'),
-          walletFile: at('wallet.jsonl'),
-          balance: WALLET_KES,
-          overdraft: true,
-          fees: true,
-          now: async () => 1000 * (await chainClock(rpc.request).nowSeconds()),
-        }),
-      ),
+      weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'), pawapay.plant)),
+      pawapay: pawapay.url,
       sms: keep(await serveSmsGateway(folder, ports.sms)),
     }
     writeWorldFiles(folder, urls, examples)

@@ -1,4 +1,5 @@
 import { html } from '@nexus/evidence/aep/html'
+import { bookDay } from '../../accounts/calendar.ts'
 import { rejectionReason } from '../../approval.ts'
 import { ROLES } from '../../approvers.ts'
 import { findLists } from '../../cash/office.ts'
@@ -30,6 +31,7 @@ import { waitingCard } from './approval.ts'
 import { importPath, openImport } from './import-frame.ts'
 import { payoutsCard } from './payouts.ts'
 import { countOpenHits } from './sanctions.ts'
+import { seasonCards } from './season.ts'
 import { tasksCard } from './tasks.ts'
 import { confirmationCards, teamNews } from './team.ts'
 
@@ -114,8 +116,9 @@ function approverCards(visit: Visit): Content {
   ]
 }
 
-function homePage(visit: Visit): Outcome {
-  const { store, user, query } = visit
+async function homePage(visit: Visit): Promise<Outcome> {
+  const { store, user, query, settings, at } = visit
+  const isSeller = settings.readProgramme !== undefined
   if (user.role === 'administrator') return { to: '/team' }
   const total = store.get<{ count: number }>(`SELECT count(*) AS count ${SHOWN}`)?.count ?? 0
   const { offset, links } = paginate('/', query, total)
@@ -142,7 +145,8 @@ function homePage(visit: Visit): Outcome {
     imports,
   )
   return {
-    title: 'Payments',
+    title: isSeller ? 'Season' : 'Payments',
+    about: isSeller ? `Today is ${bookDay(store, Date.parse(at))}.` : '',
     content: [
       when(!isEncrypted(store), () =>
         note(
@@ -150,11 +154,14 @@ function homePage(visit: Visit): Outcome {
         ),
       ),
       confirmationCards(visit),
-      when(visit.settings.readProgramme, () => tasksCard(visit)),
+      when(isSeller, () => tasksCard(visit)),
       payoutsCard(visit),
       when(user.role === 'officer', () => officerCards(visit)),
       when(user.role === 'approver', () => approverCards(visit)),
-      card('All imports', total === 0 ? quiet('No list has been submitted yet.') : [all, links]),
+      isSeller ? await seasonCards(visit) : '',
+      when(total > 0 || !isSeller, () =>
+        card('All imports', total === 0 ? quiet('No list has been submitted yet.') : [all, links]),
+      ),
       teamNews(visit),
     ],
   }

@@ -4,7 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import { excerpt } from '@nexus/kit/tables/refusal'
 import type { FieldChoice, ListQuestion } from '../../lists/question.ts'
 import { button, type Choice, type Submission } from '../forms.ts'
-import type { Answers, List } from '../lists.ts'
+import { type Answers, type List, listPath } from '../lists.ts'
 import { pageMessage } from '../messages.ts'
 import { actions, type Content, capital, card, folded, quiet, when } from '../parts.ts'
 import type { Visit } from '../routes.ts'
@@ -16,13 +16,15 @@ const MARKS: Readonly<Record<string, string>> = {
 }
 
 /** The officer's answer about decimals, which can be changed. */
-export const decimalsForm = ({ forms }: Visit, { number, answers: { decimalMark } }: List): Content =>
-  when(decimalMark, () =>
+export const decimalsForm = ({ forms }: Visit, list: List): Content =>
+  when(list.answers.decimalMark, () =>
     folded(
-      `Decimals follow a ${decimalMark === '.' ? 'point' : 'comma'}`,
+      `Decimals follow a ${list.answers.decimalMark === '.' ? 'point' : 'comma'}`,
       forms.form(
-        `/lists/${number}/answers`,
-        forms.select('decimalMark', TITLES.decimalMark, Object.entries(MARKS), { value: decimalMark ?? '' }),
+        `${listPath(list)}/answers`,
+        forms.select('decimalMark', TITLES.decimalMark, Object.entries(MARKS), {
+          value: list.answers.decimalMark ?? '',
+        }),
         actions(button('Read the amounts again')),
       ),
     ),
@@ -36,7 +38,7 @@ const isMain = ({ isRequired, chosen, column, candidates }: FieldChoice): boolea
   isRequired || column === 'name' || column === 'amount' || (chosen === null && candidates.length > 1)
 
 export function questionCard({ forms }: Visit, list: List, question: ListQuestion): Content {
-  const action = `/lists/${list.number}/answers`
+  const action = `${listPath(list)}/answers`
   const why = when(question.message, () => quiet(pageMessage(question.message)))
   const go = actions(button('Continue', true))
   if (question.about === 'purpose') return why

@@ -1,19 +1,17 @@
 /** A list before it is submitted: its problems, which the officer corrects in place. */
 
-import { hash } from 'node:crypto'
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
 import { moneyText } from '../../currency.ts'
 import type { ListImported } from '../../import-list.ts'
 import { importOf } from '../../ledger.ts'
 import { checkLimits } from '../../limits.ts'
-import { COLUMNS, type Column, columnsOf, wordOf } from '../../lists/columns.ts'
+import { type Column, columnsOf, wordOf } from '../../lists/columns.ts'
 import { type Problem, targetColumn } from '../../people.ts'
-import type { Correction } from '../../people-table.ts'
 import { differencesText } from '../../register/compare.ts'
 import type { Repeat } from '../../repeats.ts'
 import { screenImport } from '../../screen-import.ts'
-import { button, choiceButton, hidden, type Submission } from '../forms.ts'
+import { button, hidden } from '../forms.ts'
 import type { Page } from '../layout.ts'
 import {
   type Answers,
@@ -23,6 +21,7 @@ import {
   hasNewerList,
   hasRow,
   type List,
+  listVersion,
   previewList,
   readList,
   requireProvider,
@@ -36,10 +35,7 @@ import {
   capital,
   card,
   count,
-  facts,
   figures,
-  folded,
-  link,
   note,
   PAGE_ROWS,
   paginate,
@@ -51,28 +47,13 @@ import {
 } from '../parts.ts'
 import { describeFailure, type Outcome, type Routes, readNumber, type Visit } from '../routes.ts'
 import { findingList, repeatNotice } from './import-frame.ts'
-import { decimalsForm, questionCard, readAnswer } from './list-questions.ts'
+import { cellInput, changesCard, discardForm, readCellChanges, readRowChange, withoutChanges } from './list-changes.ts'
+import { questionCard, readAnswer } from './list-questions.ts'
 
 const CORRECTIONS_FORM = 'corrections'
 
 const reading = ({ settings, user, at }: Visit) => ({ settings, by: user.name, at })
 const openList = ({ store, id }: Visit): List => readList(store, readNumber(id))
-
-/** Tells whether another tab or officer has changed a list since a page showed it. */
-const listVersion = ({ answers }: List): string =>
-  hash('sha256', JSON.stringify({ ...answers, retry: answers.retry === true }))
-
-/** A cell to type into. The form also says what it held, so that only changes count. */
-export const cellInput = (row: number, column: Column, value: string): Content =>
-  html`${hidden(`was.${row}.${column}`, value)}<input name="cell.${row}.${column}" value="${value}" aria-label="${capital(wordOf(column))} in row ${row}" dir="auto" autocomplete="off">`
-
-export const readCorrections = (sent: Submission): Correction[] =>
-  [...sent.fields.keys()].flatMap(name => {
-    const [, row, named] = /^cell\.([1-9]\d{0,8})\.(\w+)$/.exec(name) ?? []
-    const column = COLUMNS.find(one => one === named)
-    const isChanged = sent.fields.get(name) !== sent.fields.get(`was.${row}.${column}`)
-    return column && isChanged ? [{ row: Number(row), column, value: sent.text(name) }] : []
-  })
 
 function problemsCard({ forms, query, settings }: Visit, list: List, { problems, fixes }: ListImported): Content {
   const path = `/lists/${list.number}`
@@ -126,53 +107,6 @@ function problemsCard({ forms, query, settings }: Visit, list: List, { problems,
   )
 }
 
-function changesCard(visit: Visit, list: List, { columns }: ListImported): Content {
-  const { forms, settings } = visit
-  const path = `/lists/${list.number}`
-  const { corrections, leftOut } = list.answers
-  const { template } = requireProvider(settings, list.provider)
-  const fields = [...new Set<Column>([...columnsOf(template), 'name'])].map(one => [one, capital(wordOf(one))] as const)
-  const made = [
-    ...corrections.map(({ row, column, value }) => ({ row, change: `${capital(wordOf(column))}: ${value}` })),
-    ...leftOut.map(row => ({ row, change: 'Left out' })),
-  ].sort((a, b) => a.row - b.row)
-  const undo = table(
-    'Your changes',
-    [
-      { title: 'Row', kind: 'labelled', cell: ({ row }) => row },
-      { title: 'Change', kind: 'lead', cell: ({ change }) => text(change) },
-      { title: 'Action', kind: 'side', cell: ({ row }) => choiceButton('row', `${row}`, 'Undo', `row ${row}`) },
-    ],
-    made,
-  )
-  return card('More', [
-    when(made.length, () => folded(`${count(made.length, 'change')} to the file`, forms.form(`${path}/undo`, undo))),
-    folded(
-      'Change another row',
-      forms.form(
-        `${path}/row`,
-        html`<div class="inline">${forms.field('row', 'Row')}${forms.select('column', 'What changes', [...fields, ['out', 'Leave the row out']])}${forms.field('value', 'New value', { isOptional: true })}${button('Change')}</div>`,
-      ),
-    ),
-    folded('Columns that were read', [
-      facts(
-        ...COLUMNS.map(
-          one => columns[one] !== undefined && ([capital(wordOf(one)), text(columns[one] ?? '')] as const),
-        ),
-      ),
-      html`<p>${link(`${path}/columns`, 'Choose other columns')}</p>`,
-    ]),
-    decimalsForm(visit, list),
-    discardForm(forms, list),
-  ])
-}
-
-const discardForm = (forms: Visit['forms'], { number }: List): Content =>
-  folded(
-    'Discard this list',
-    forms.form(`/lists/${number}/discard`, quiet('Imports made of it stay.'), button('Discard')),
-  )
-
 const frame = (list: List, ...content: Content[]): Page => ({
   title: list.purpose,
   about: html`${text(list.file)}, through ${text(list.provider)}`,
@@ -201,7 +135,8 @@ function unsubmittedNote({ store }: Visit, { import: number }: List): Content {
 
 function summary(visit: Visit, list: List, outcome: ListImported, repeats: readonly Repeat[]): Content {
   const { known, corrected, missing, replaced, waves, problems } = outcome
-  const { currency } = requireProvider(visit.settings, list.provider).template
+  const { template } = requireProvider(visit.settings, list.provider)
+  const { currency } = template
   return [
     figures(
       ['To pay', people(outcome.people)],
@@ -226,7 +161,7 @@ function summary(visit: Visit, list: List, outcome: ListImported, repeats: reado
     when(replaced.length, () => note(`This replaces import ${replaced.join(', ')}, which nobody has approved.`)),
     when(problems.length, () => problemsCard(visit, list, outcome)),
     outcome.people === 0 ? quiet('Nobody in this list is left to pay.') : actions(submitButton(visit, list, outcome)),
-    changesCard(visit, list, outcome),
+    changesCard(visit, list, outcome.columns, [...new Set<Column>([...columnsOf(template), 'name'])]),
   ]
 }
 
@@ -258,17 +193,10 @@ export function applyChange(visit: Visit, list: List, what: string, changes: Par
   return { to: `/lists/${list.number}` }
 }
 
-export const rowsText = (rows: readonly number[]): string =>
-  `${rows.length === 1 ? 'row' : 'rows'} ${[...new Set(rows)].join(', ')}`
-
 /** Saves what was typed or ticked beside the problems. @returns null if nothing was */
 function saveCells(visit: Visit, list: List): Outcome | null {
-  const corrections = readCorrections(visit.sent)
-  const out = [...visit.sent.fields.keys()].flatMap(name => /^out\.(\d{1,9})$/.exec(name)?.slice(1).map(Number) ?? [])
-  const rows = [...corrections.map(({ row }) => row), ...out]
-  if (rows.length === 0) return null
-  const leftOut = [...new Set([...list.answers.leftOut, ...out])]
-  return applyChange(visit, list, `changed ${rowsText(rows)}`, { corrections, leftOut })
+  const typed = readCellChanges(visit.sent, list)
+  return typed && applyChange(visit, list, typed.what, typed.changes)
 }
 
 export function addList(routes: Routes): void {
@@ -293,25 +221,12 @@ export function addList(routes: Routes): void {
     return saved
   })
   post('row', (visit, list) => {
-    const { sent } = visit
-    if (!/^[1-9]\d{0,8}$/.test(sent.text('row'))) throw inputError('bad-row', 'enter the number of a row, such as 12')
-    const row = Number(sent.text('row'))
-    if (!hasRow(visit.store, list, row, reading(visit)))
-      throw inputError('bad-row', `the list has no row ${row} with a person`)
-    const column = sent.oneOf('column', [...COLUMNS, 'out'], 'what changes')
-    const changes =
-      column === 'out'
-        ? { leftOut: [...new Set([...list.answers.leftOut, row])] }
-        : { corrections: [{ row, column, value: sent.required('value', 'the new value') }] }
-    return applyChange(visit, list, `changed row ${row}`, changes)
+    const { what, changes } = readRowChange(visit.sent, list, row => hasRow(visit.store, list, row, reading(visit)))
+    return applyChange(visit, list, what, changes)
   })
   post('undo', (visit, list) => {
     const row = readNumber(visit.sent.text('row'))
-    const { corrections, leftOut } = list.answers
-    const answers = { ...list.answers, corrections: corrections.filter(one => one.row !== row) }
-    return applyChange(visit, { ...list, answers }, `restored row ${row}`, {
-      leftOut: leftOut.filter(one => one !== row),
-    })
+    return applyChange(visit, withoutChanges(list, row), `restored row ${row}`, {})
   })
   post('discard', ({ store, change }, { number }) => {
     change(`discarded list ${number}`, () => discardList(store, number))

@@ -11,7 +11,8 @@ import { pageWords } from '../messages.ts'
 import { actions, card, linkButton, PAGE_ROWS, paginate, quiet, table, text } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
 import { openImport, payeeName } from './import-frame.ts'
-import { applyChange, cellInput, readCorrections, rowsText } from './list.ts'
+import { applyChange } from './list.ts'
+import { cellInput, readCorrections, rowsText } from './list-changes.ts'
 
 function refusedPage(visit: Visit): Page {
   const { store, query, forms, log } = visit

@@ -13,6 +13,13 @@ const TASKS: readonly TaskSource[] = [
   payeeTasks,
   decisionTasks,
   monthTasks,
+import { policyTasks } from './policies.ts'
+import { sellTasks } from './sell.ts'
+
+const TASKS: readonly TaskSource[] = [
+  // In the order of a season.
+  sellTasks,
+  policyTasks,
 ]
 
 export function tasksCard(visit: Visit): Content {

@@ -51,25 +51,29 @@ function uploadPage({ store, forms, settings, query }: Visit): Page {
   }
 }
 
+/** The form's file, unsealed. @throws NexusError if the ledger could not keep it encrypted */
+export async function openUpload({ store, sent }: Pick<Visit, 'store' | 'sent'>) {
+  requireEncrypted(store)
+  const { name, bytes } = sent.upload()
+  const opened = isSealed(bytes) ? await openSealed(bytes, [(await ledgerIdentity(store)).identity]) : bytes
+  return { file: unsealedName(name), bytes: opened }
+}
+
 export function addUpload(routes: Routes): void {
   routes.get('/lists/new', ['officer'], uploadPage)
   routes.post(
     '/lists',
     ['officer'],
     async ({ store, settings, user, at, sent, log }) => {
-      requireEncrypted(store)
-      const upload = sent.upload()
+      const { file, bytes } = await openUpload({ store, sent })
       const purpose = sent.required('purpose', 'the purpose')
       const provider = requireProvider(settings, sent.text('provider')).name
       const firstDay = sent.text('firstDay')
-      const bytes = isSealed(upload.bytes)
-        ? await openSealed(upload.bytes, [(await ledgerIdentity(store)).identity])
-        : upload.bytes
       return store.atomically(() => {
         const number = addList(store, {
           purpose,
           provider,
-          file: unsealedName(upload.name),
+          file,
           bytes,
           answers: {
             corrections: [],

@@ -1,0 +1,90 @@
+/** A cooperative's uploaded list. It is kept as other uploads are, with the cooperative for its purpose, and no provider. */
+import { inputError } from '@nexus/kit/errors'
+import { SheetQuestion } from '@nexus/kit/tables/sheets'
+import type { Store } from '@nexus/runtime/sqlite'
+import { type ListQuestion, Question } from '../lists/question.ts'
+import { type ListResult, readSaleList, type SaleList, sellList } from '../policies/sell-list.ts'
+import type { Job } from './jobs.ts'
+import { ABSENT_HEADER, type List, type ListSummary, listVersion, readList, type SaleTerms } from './lists.ts'
+import { requireProgramme, withSales } from './programme.ts'
+import type { Visit } from './routes.ts'
+
+export type MemberList = List & { terms: SaleTerms }
+
+/** @throws NexusError `no-such-list` */
+export function readMemberList(store: Store, number: number): MemberList {
+  const list = readList(store, number)
+  if (!list.answers.sale) throw inputError('no-such-list', `list ${number} is one of payments, not of members`)
+  return { ...list, terms: list.answers.sale }
+}
+
+/** The latest first. An open one is not sold as it is now. */
+export const listMemberLists = (store: Store) =>
+  store.all<ListSummary & { isOpen: number }>(
+    "SELECT number, purpose, file, changedAt, isOpen FROM desk_lists WHERE provider = '' ORDER BY number DESC",
+  )
+
+export const listCooperatives = (store: Store): string[] =>
+  store
+    .all<{ cooperative: string }>(
+      "SELECT DISTINCT cooperative FROM policies WHERE cooperative <> '' ORDER BY cooperative",
+    )
+    .map(({ cooperative }) => cooperative)
+
+type Upload = Pick<List, 'bytes' | 'answers'>
+
+/** The rows with the officer's corrections, or what she must answer first. @throws Refusal */
+export function readRows(visit: Visit, { bytes, answers }: Upload): SaleList | ListQuestion {
+  const { bridge, template } = requireProgramme(visit)
+  try {
+    return readSaleList(bridge.vault.folder, bytes, template, answers)
+  } catch (error) {
+    if (error instanceof Question || error instanceof SheetQuestion) return error.question
+    throw error
+  }
+}
+
+/** The question about columns, also where they are settled. */
+export function askMemberColumns(visit: Visit, list: Upload): ListQuestion {
+  const first = readRows(visit, list)
+  if ('about' in first) return first
+  const columns = { ...list.answers.columns, person: ABSENT_HEADER }
+  const second = readRows(visit, { ...list, answers: { ...list.answers, columns } })
+  if (!('about' in second) || second.about !== 'columns') throw new Error('the list asked nothing')
+  const read = { ...first.columns, person: first.hasNoIds ? undefined : first.columns.person }
+  const fields = second.fields.map(one => ({
+    ...one,
+    chosen: one.chosen ?? (one.isRequired ? read[one.column] : null) ?? null,
+  }))
+  return { ...second, message: '', fields }
+}
+
+const send = (visit: Visit, list: MemberList, rows: SaleList, isTrial: boolean, advance: (rows: number) => void) =>
+  withSales(visit, client =>
+    sellList({ ...client, start: request => client.start(request, advance) }, rows, {
+      ...list.terms,
+      cooperative: list.answers.cooperative,
+      retry: list.answers.retry,
+      by: visit.user.name,
+      isTrial,
+    }),
+  )
+
+export const startPreview = (visit: Visit, list: MemberList, rows: SaleList): Job<ListResult> =>
+  visit.background.previews.start(list.number, listVersion(list), advance => send(visit, list, rows, true, advance))
+
+/** The list stays open until the bridge has answered for each row. So after any stop, the first page asks to sell it again. */
+export function startSale(visit: Visit, list: MemberList, rows: SaleList): Job<ListResult> {
+  const { sales, previews, withLedger } = visit.background
+  return sales.start(list.number, listVersion(list), advance =>
+    withLedger(async store => {
+      const setOpen = (isOpen: boolean) =>
+        store.run('UPDATE desk_lists SET isOpen = ? WHERE number = ?', Number(isOpen), list.number)
+      setOpen(true)
+      await rows.keepColumns()
+      const result = await send(visit, list, rows, false, advance).finally(() => previews.forget(list.number))
+      setOpen(result.counts.unknown > 0)
+      return result
+    }),
+  )
+}

@@ -1,0 +1,42 @@
+/** What all policies of an offer are paid and owed. It takes a pass over them, so the first page keeps the result. */
+import { setImmediate } from 'node:timers/promises'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import type { PolicyKey } from '../shillings/offer-rates.ts'
+import { policyMoney } from '../shillings/policy-money.ts'
+
+export interface OfferMoney {
+  paidAmount: bigint
+  outstandingAmount: bigint
+  isEstimate: boolean
+}
+
+/** Between two of these, the desk answers other requests. */
+const POLICIES_AT_ONCE = 100
+
+/** Changes with each result of an offer, each order, and each answer of the provider. */
+export const readMoneyVersion = (store: Store): string =>
+  JSON.stringify([
+    store.get('SELECT count(*) AS count FROM offer_results'),
+    ...['fiat_orders', 'payments'].map(table =>
+      store.all(`SELECT state, count(*) AS count FROM ${table} GROUP BY state ORDER BY state`),
+    ),
+  ])
+
+/** It leaves out the offers for which nothing has become due. */
+export async function sumOfferMoney(store: Store): Promise<Map<Hex, OfferMoney>> {
+  const totals = new Map<Hex, OfferMoney>()
+  const policies = store.all<PolicyKey>(
+    "SELECT recipientId, cover FROM policies WHERE status = 'insured' AND cover IN (SELECT cover FROM offer_results)",
+  )
+  for (const [n, policy] of policies.entries()) {
+    if (n % POLICIES_AT_ONCE === 0) await setImmediate()
+    const { paidAmount, outstandingAmount, isEstimate } = policyMoney(store, policy)
+    const total = totals.get(policy.cover) ?? { paidAmount: 0n, outstandingAmount: 0n, isEstimate: false }
+    total.paidAmount += paidAmount
+    total.outstandingAmount += outstandingAmount
+    total.isEstimate ||= isEstimate
+    totals.set(policy.cover, total)
+  }
+  return totals
+}
