@@ -4,14 +4,19 @@ import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { findOpening } from '@nexus/cover/onchain/pools/read'
 import { NexusError } from '@nexus/kit/errors'
 import { leastQuorum } from '@nexus/kit/report'
+import { findBook } from '@nexus/payments/book/place'
+import { setUpBook } from '@nexus/payments/book/set-up'
 import { whyNoPremiums } from '@nexus/payments/capabilities'
 import { readConnection } from '@nexus/payments/connection'
+import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
 import { depositCalls, ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { createKeyFile } from '@nexus/payments/key-file'
 import { readTemplate } from '@nexus/payments/template'
 import { readEvents } from '@nexus/runtime/events'
 import { readGateway } from '@nexus/runtime/notify/sms'
+import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import { erc20Abi } from 'viem'
+import { z } from 'zod'
 import { names } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { readPath } from '../overlay.ts'
@@ -30,7 +35,12 @@ export const planPayments: Step = async world => {
   if (!payments)
     return world.provider ? [warning('without "payments" no bridge runs, so its open sales and orders wait')] : []
   await requireUsable(world, payments)
-  return [...planSecrets(world, payments), ...(await planTokens(world, payments)), ...listWarnings(world, payments)]
+  return [
+    ...planSecrets(world, payments),
+    ...planBook(world, payments),
+    ...(await planTokens(world, payments)),
+    ...listWarnings(world, payments),
+  ]
 }
 
 async function requireUsable(world: World, { template: name, connection: file, premiums }: Payments): Promise<void> {
@@ -67,6 +77,24 @@ function planSecrets(world: World, { premiums }: Payments): Change[] {
     ...plan("the vault's key, which you must back up yourself", vault.keyFile),
     ...(premiums ? plan('the token for `nexus fiat sell`', secretFiles.sales) : []),
     ...(premiums?.ussd ? plan('the secret that ends the address of the USSD callback', secretFiles.ussd) : []),
+  ]
+}
+
+/** A bridge that has run before moves its own data into the book, and one in a container may have another database. */
+function planBook(world: World, { premiums }: Payments): Change[] {
+  const { folder, file } = world
+  if (!premiums || file.run !== 'node' || 'vault' in readPresent(folder, BRIDGE)) return []
+  const at = (name: string) => folder.at(names.node, BRIDGE.name, name)
+  const given = findVault(world)
+  const vault = { folder: at(given.folder), keyFile: at(given.keyFile) }
+  if (folder.has(vault.folder)) return []
+  const { book, databaseUrl } = z
+    .object(bridgeSchema.shape)
+    .pick({ book: true, databaseUrl: true })
+    .parse(file.settings[BRIDGE.name] ?? {})
+  const settings = { vault, databaseUrl, book: book === undefined || isPostgresUrl(book) ? book : at(book) }
+  return [
+    { kind: 'change', text: `set up the book: ${placeText(findBook(settings))}`, run: async () => setUpBook(settings) },
   ]
 }
 

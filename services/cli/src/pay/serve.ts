@@ -1,13 +1,15 @@
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { findBook } from '@nexus/payments/book/place'
 import { desk } from '@nexus/payments/desk/role'
+import type { Settings } from '@nexus/payments/desk/settings'
 import { shareLedger } from '@nexus/payments/desk/shared-ledger'
 import { inviteFirstAdministrator, inviteFromTerminal, revoke } from '@nexus/payments/desk/team'
 import { hasLedger, ledgerKeyFile, openLedger } from '@nexus/payments/ledger'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
 import { listenHost } from '@nexus/runtime/listen-address'
-import { isPostgresUrl } from '@nexus/runtime/postgres'
+import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import { addressOf } from '../shared/address.ts'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
@@ -19,6 +21,28 @@ import { folderOf, lines, now, openLedgerOf, using, withLedgerOf } from './share
 type ServeOptions = Input<typeof serveOptions>
 
 const joinLink = (url: string, secret: string): string => `${url.replace(/\/+$/, '')}/join/${secret}`
+
+/** @returns a function that opens the book of the desk's bridge, unless the desk has another ledger */
+async function findOwnBook(options: ServeOptions, settings: Settings | undefined) {
+  const bridge = settings?.readProgramme?.().bridge
+  if (!bridge) return undefined
+  const { openBook } = await import('@nexus/payments/book/set-up')
+  const book = findBook(bridge)
+  // A desk of an earlier release has no "listen". It keeps its ledger, which knows its team and who was paid.
+  const ledger = options.ledger === undefined && settings?.listen ? book : folderOf(options)
+  if (ledger === book || (options.ledger === undefined && !hasLedger(ledger))) return () => openBook(bridge)
+  console.error(`this desk shows no policies, because they are in another ledger: ${printable(placeText(book))}`)
+  return undefined
+}
+
+function prepareLedger(options: ServeOptions, settings: Settings | undefined): void {
+  const folder = folderOf(options)
+  const isNew = !hasLedger(folder)
+  // Without a configuration, importers on other computers may share a database, and have no key.
+  const keyFile = using(openLedger(folder, settings ? { encryptIfNew: true } : {}), ledgerKeyFile)
+  if (isNew) console.error(`new ledger: ${printable(folder)}. Keep it, because it knows who was paid`)
+  if (keyFile !== null && (isNew || isPostgresUrl(folder))) console.error(keyNotice(keyFile))
+}
 
 /** Serves the finance officer's page, and follows payments until it is stopped. */
 export async function servePage(options: ServeOptions): Promise<void> {
@@ -32,18 +56,16 @@ export async function servePage(options: ServeOptions): Promise<void> {
       import('@nexus/runtime/log'),
     ])
   if (options.config !== undefined) await requireRestored(desk, options.config)
-  const settings =
+  const read =
     options.config === undefined
       ? undefined
       : readSettings(options.config, process.env, async chain =>
           (await import('../shared/network.ts')).openNetwork(chain),
         )
-  const folder = folderOf(options)
-  const isNew = !hasLedger(folder)
-  // Without a configuration, importers on other computers may share a database, and have no key.
-  const keyFile = using(openLedger(folder, settings ? { encryptIfNew: true } : {}), ledgerKeyFile)
-  if (isNew) console.error(`new ledger: ${printable(folder)}. Keep it, because it knows who was paid`)
-  if (keyFile !== null && (isNew || isPostgresUrl(folder))) console.error(keyNotice(keyFile))
+  const book = await findOwnBook(options, read)
+  // The pages of policies would show another ledger as an empty programme.
+  const settings = read && !book ? { ...read, readProgramme: undefined } : read
+  if (!book) prepareLedger(options, settings)
   const configured = options.listen === DEFAULT_LISTEN ? settings?.listen : undefined
   const { host, port } = configured ? { ...configured, host: listenHost(configured.host) } : given
   const stopped = terminationSignal()
@@ -54,7 +76,7 @@ export async function servePage(options: ServeOptions): Promise<void> {
     mostConnections: 64,
     readiness: () => ({ ready: true }),
   })
-  const withLedger = shareLedger(() => openLedgerOf(options))
+  const withLedger = shareLedger(book ?? (() => openLedgerOf(options)))
   const onError = (error: unknown) => log.error(errorFields(error), 'following payments failed')
   const background = addDesk(server, { withLedger, now, settings, onError })
   const { addCashRoutes } = await import('@nexus/payments/cash/routes')

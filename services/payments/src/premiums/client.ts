@@ -14,7 +14,8 @@ import type { SalesRequest, Started } from './start.ts'
 export interface SalesClient {
   summary(): Promise<SalesSummary>
   offers(): Promise<SoldOffer[]>
-  start(request: SalesRequest): Promise<Started[]>
+  /** @param onProgress gets the number of buyers in each part that the bridge has answered */
+  start(request: SalesRequest, onProgress?: (buyers: number) => void): Promise<Started[]>
   /** @param cooperative as in its members' IDs; empty for people without one */
   list(cooperative?: string): Promise<ListedSale[]>
   close(sale: string, by: string): Promise<void>
@@ -76,7 +77,7 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
   return {
     summary: () => call('/sales/summary'),
     offers: () => call('/sales/offers'),
-    async start(request) {
+    async start(request, onProgress) {
       const outcomes: Started[] = []
       // The bridge checks each offer of a request, and buys its covers together. So a request should have few places.
       const rows = [...Map.groupBy(request.buyers.entries(), ([, { place }]) => place).values()].flat()
@@ -87,6 +88,7 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
           const one = answers[at] ?? { kind: 'unknown', problem: 'the bridge gave no answer for this person' }
           outcomes[index] = withAmounts(one)
         }
+        onProgress?.(some.length)
       }
       return outcomes
     },

@@ -11,7 +11,7 @@ import { eraseNameChecks } from '../records.ts'
 import { personKey } from '../same-person.ts'
 import { eraseScreenings } from '../sanctions/records.ts'
 import { toScreenable } from './checks.ts'
-import { eraseEntry, eraseEntry, readEntries } from './entries.ts'
+import { eraseEntry, readEntries } from './entries.ts'
 import { readScope } from './identity.ts'
 
 export interface ErasedPerson {

@@ -1,18 +1,12 @@
 /** What waits for whom. */
 
 import { html } from '@nexus/kit/markup'
-import { badge, type Content, card, link, quiet } from '../parts.ts'
+import { badge, type Content, card, link } from '../parts.ts'
 import type { Visit } from '../routes.ts'
 import type { Task, TaskSource } from '../tasks.ts'
 import { decisionTasks } from './decision.ts'
 import { monthTasks } from './months.ts'
 import { payeeTasks } from './payee-changes.ts'
-
-const TASKS: readonly TaskSource[] = [
-  // In the order of a season.
-  payeeTasks,
-  decisionTasks,
-  monthTasks,
 import { policyTasks } from './policies.ts'
 import { sellTasks } from './sell.ts'
 
@@ -20,12 +14,15 @@ const TASKS: readonly TaskSource[] = [
   // In the order of a season.
   sellTasks,
   policyTasks,
+  payeeTasks,
+  decisionTasks,
+  monthTasks,
 ]
 
 export function tasksCard(visit: Visit): Content {
   const isOwn = ({ role }: Task) => role === visit.user.role
   const tasks = TASKS.flatMap(list => list(visit)).sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)))
-  if (tasks.length === 0) return card('To do', quiet('Nothing waits.'))
+  if (tasks.length === 0) return ''
   const item = (task: Task) =>
     isOwn(task)
       ? html`<li>${link(task.href, task.text)} ${badge('for you', 'warm')}</li>`
