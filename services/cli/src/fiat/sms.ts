@@ -3,8 +3,8 @@ import { csvText } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { findTextedOrders } from '@nexus/payments/payouts/batches'
 import { readOrderNews, writeOrderTexts } from '@nexus/payments/payouts/texts'
-import { openOrderOutbox, orderTextId } from '@nexus/payments/sms/order-outbox'
-import { isNew, isSent, release, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
+import { adoptOrderOutbox, openOrderOutbox, orderTextId, releaseOrderTexts } from '@nexus/payments/sms/order-outbox'
+import { isNew, isSent, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
 import { languageOf, smsLanguages } from '@nexus/payments/sms/text'
 import { httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
 import { count, lines, using, writePrivate } from '../pay/shared.ts'
@@ -13,7 +13,7 @@ import { requireAbsent } from '../shared/files.ts'
 import { look } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
 import type { smsOptions } from './fields.ts'
-import { openRegister, withProgramme } from './shared.ts'
+import { openProgramme, openRegister, withProgramme } from './shared.ts'
 
 type SmsOptions = Input<typeof smsOptions>
 
@@ -39,21 +39,26 @@ export async function sendSms(options: SmsOptions): Promise<void> {
   const deliver = gateway && httpGateway(gateway, process.env, problem => problems.add(problem))
 
   const vault = await openRegister(options)
+  const { ledger: _, ...ofVault } = options
+  const openOutbox = () => (vault.isOnBook ? openProgramme(ofVault) : openOrderOutbox(vault.keyFile))
+  if (vault.isOnBook) using(openOutbox(), book => adoptOrderOutbox(book, vault.keyFile))
   const texted = await withProgramme(options, findTextedOrders)
   const { messages, withoutPhone, errors } = await look(options, async network => {
     const news = await readOrderNews(network)
-    const untold = using(openOrderOutbox(vault.keyFile), outbox =>
+    const untold = using(openOutbox(), outbox =>
       news.filter(
         ({ orderId, event }) =>
           !(event === 'paid' && texted.has(orderId)) && !isSent(outbox, orderTextId(orderId, event)),
       ),
     )
-    return writeOrderTexts(network, vault, untold, { language, sender, pages })
+    return withProgramme(options, store =>
+      writeOrderTexts(network, vault, untold, { language, sender, pages, book: { store, vault } }),
+    )
   })
 
-  const store = openOrderOutbox(vault.keyFile)
+  const store = openOutbox()
   try {
-    if (options.again && !dryRun) release(store)
+    if (options.again && !dryRun) releaseOrderTexts(store)
     const done: Sent = dryRun
       ? { sent: messages.filter(({ id }) => isNew(store, id)).length, refused: 0, unknown: 0, left: 0 }
       : deliver

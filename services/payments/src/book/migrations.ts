@@ -1,5 +1,6 @@
 import { calendarMigration } from '../accounts/calendar.ts'
 import { accountsMigration } from '../accounts/tables.ts'
+import { farmerTextsMigration, searchMigration } from '../farmer/tables.ts'
 import { offersMigration } from '../offers/tables.ts'
 import { payeeChangesMigration } from '../payees/tables.ts'
 import { policiesMigration } from '../policies/tables.ts'
@@ -18,4 +19,6 @@ export const bookMigrations: readonly string[] = [
   policiesMigration,
   payeeChangesMigration,
   accountsMigration,
+  farmerTextsMigration,
+  searchMigration,
 ]

@@ -1,39 +1,18 @@
-/** Complaints by phone. Numbers, texts and answers are encrypted with the vault's key, and never reach the chain or the log. */
-import { randomInt } from 'node:crypto'
-import { fromHex } from '@nexus/kit/canonical'
-import { inputError } from '@nexus/kit/errors'
+/** A seller's complaints: their texts, and how long they are kept. */
 import type { Sms } from '@nexus/runtime/notify/sms'
-import { createCipher } from '../encryption/cipher.ts'
-import { decrypting } from '../personal.ts'
+import type { Store } from '@nexus/runtime/sqlite'
+import { bookNowMs } from '../accounts/calendar.ts'
+import { findDeath } from '../payees/deaths.ts'
+import type { Buyers } from '../premiums/buyers.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { findSales } from '../premiums/sales.ts'
 import { createVoice } from '../sms/phrases.ts'
-import type { SmsLanguage } from '../sms/text.ts'
+import { type Complaint, countComplaints, IS_OPEN, openComplaintRecords, type Received } from './records.ts'
 
 export { complaintsMigration } from '../book/bridge-tables.ts'
+export { type Complaint, noSuchComplaint } from './records.ts'
 
-const MAX_OPEN = 3
 const KEPT_MS = 365 * 86_400_000
-const OPEN = 'reference NOT IN (SELECT reference FROM complaint_answers)'
-
-interface Received {
-  phone: string
-  text: string
-  language: SmsLanguage
-  /** Empty if her number has none. */
-  sale: string
-}
-type Row = Omit<Received, 'text'> & { reference: string; words: string; madeAtMs: number }
-type Answer = { number: number; answer: string; officer: string; answeredAtMs: number }
-
-export interface Complaint extends Received {
-  reference: string
-  madeAtMs: number
-  cover: string | null
-  /** Her account on chain. */
-  holder: string | null
-  answers: Answer[]
-}
 
 export interface Complaints {
   /** The same open complaint again keeps its reference. @returns null if this number has too many open ones */
@@ -48,82 +27,59 @@ export interface Complaints {
   prune(): void
 }
 
-export const noSuchComplaint = () =>
-  inputError('no-such-complaint', 'no complaint has this reference: see `nexus fiat sales --complaints`')
+/** @param answer its number, or 0 for the receipt */
+export const complaintTextId = (reference: string, answer: number): string => `${reference}:${answer}`
 
-export function openComplaints(deps: Pick<SellerDeps, 'store' | 'buyers' | 'clock' | 'config'>): Complaints {
-  const { buyers, clock, config } = deps
-  const cipher = createCipher(fromHex(buyers.recipientKey('\0complaints')), '')
-  const store = decrypting(deps.store, () => cipher)
-  const seal = cipher.encryptText
-  const exists = (reference: string) => store.get('SELECT sale FROM complaints WHERE reference = ?', reference)
-  const findSale = (id: string) => findSales(store, 'id = ?', id)[0]
-  const isUnsent = (id: string) => `NOT EXISTS (SELECT 1 FROM sms WHERE id = ${id} AND state <> 'asked')`
+/** Whoever complains for her after the day of her death is somebody else, and gets an answer. */
+export function isFromDead(
+  { store, vault }: { store: Store; vault: Pick<Buyers, 'get' | 'recipientKey'> },
+  { sale, madeAtMs }: Complaint,
+): boolean {
+  const payee = findSales(store, 'id = ?', sale)[0]?.payee
+  const person = payee && vault.get(payee)?.person
+  const death = person ? findDeath(store, vault, person) : undefined
+  return death !== undefined && madeAtMs < Date.parse(death.diedOn) + 86_400_000
+}
 
-  const list = (): Complaint[] =>
-    store.all<Row>('SELECT * FROM complaints ORDER BY madeAtMs').map(({ words, ...row }) => {
-      const { cover = null, holder = null } = findSale(row.sale) ?? {}
-      const answers = store.all<Answer>(
-        'SELECT number, answer, officer, answeredAtMs FROM complaint_answers WHERE reference = ? ORDER BY number',
-        row.reference,
-      )
-      return { ...row, text: words, cover, holder, answers }
-    })
+export function openComplaints(deps: Pick<SellerDeps, 'store' | 'clock' | 'config'> & { buyers: Buyers }): Complaints {
+  const { store, buyers, clock, config } = deps
+  const records = openComplaintRecords(store, buyers)
+  const nowMs = () => bookNowMs(store, clock.nowMs())
+
+  function writeText({ reference, number }: { reference: string; number: number }): Sms[] {
+    const complaint = records.get(reference)
+    if (!complaint || isFromDead({ store, vault: buyers }, complaint)) return []
+    const { phone, policy, language, answers } = complaint
+    const { say } = createVoice(language)
+    const answer = answers.find(one => one.number === number)?.answer ?? ''
+    const words = `${config.sms.seller}: ${say(answer ? 'answer' : 'complaint', { reference, answer })}`
+    return [
+      {
+        id: complaintTextId(reference, number),
+        phone,
+        text: policy ? `${words} (${say('policy', { policy })})` : words,
+      },
+    ]
+  }
 
   return {
-    list,
-    add({ phone, text, language, sale }) {
-      const words = text.replace(/\p{Cc}/gu, ' ')
-      const open = store.all<Row>(`SELECT * FROM complaints WHERE phone = ? AND ${OPEN}`, seal(phone))
-      const same = open.find(one => one.words === words && one.sale === sale)
-      if (same || open.length >= MAX_OPEN) return same?.reference ?? null
-      let reference = ''
-      while (reference === '' || exists(reference)) reference = `C${randomInt(1_000_000, 10_000_000)}`
-      store.run(
-        'INSERT INTO complaints VALUES (?, ?, ?, ?, ?, ?)',
-        reference,
-        seal(phone),
-        seal(words),
-        language,
-        sale,
-        clock.nowMs(),
-      )
-      return reference
-    },
-    answer(reference, answer, officer) {
-      if (!exists(reference)) throw noSuchComplaint()
-      store.run(
-        'INSERT OR IGNORE INTO complaint_answers (reference, answer, officer, answeredAtMs) VALUES (?, ?, ?, ?)',
-        reference,
-        seal(answer),
-        officer,
-        clock.nowMs(),
-      )
-    },
-    countOpen: () => store.get<{ count: number }>(`SELECT count(*) AS count FROM complaints WHERE ${OPEN}`)?.count ?? 0,
-    messages() {
-      const receipts = store.all<Row & Partial<Answer>>(
-        `SELECT * FROM complaints WHERE ${isUnsent("reference || ':0'")}`,
-      )
-      const answers = store.all<Row & Answer>(
-        `SELECT * FROM complaints JOIN complaint_answers USING (reference) WHERE ${isUnsent("reference || ':' || number")} ORDER BY number`,
-      )
-      return [...receipts, ...answers].map(({ reference, phone, language, number = 0, answer = '' }) => ({
-        id: `${reference}:${number}`,
-        phone,
-        text: `${config.sms.seller}: ${createVoice(language).say(answer ? 'answer' : 'complaint', { reference, answer })}`,
-      }))
-    },
+    list: () => records.find('1 = 1 ORDER BY madeAtMs'),
+    add: complaint => records.add(complaint, nowMs()),
+    answer: (reference, answer, officer) => records.answer(reference, answer, officer, nowMs()),
+    countOpen: () => countComplaints(store, IS_OPEN),
+    messages: () =>
+      store
+        .all<{ reference: string; number: number }>(
+          `SELECT * FROM (SELECT reference, 0 AS number FROM complaints UNION ALL SELECT reference, number FROM complaint_answers) AS texts
+           WHERE NOT EXISTS (SELECT 1 FROM sms WHERE id = reference || ':' || number AND state <> 'asked') ORDER BY number`,
+        )
+        .flatMap(writeText),
     prune() {
-      for (const { reference, sale, answers } of list()) {
-        const last = answers.at(-1)
-        const payee = findSale(sale)?.payee
+      for (const { reference, sale, answers } of records.find(`NOT (${IS_OPEN})`)) {
+        const payee = findSales(store, 'id = ?', sale)[0]?.payee
         const isErased = payee !== undefined && !buyers.get(payee)
-        if (!last || (!isErased && clock.nowMs() - last.answeredAtMs < KEPT_MS)) continue
-        store.atomically(() => {
-          store.run('DELETE FROM complaint_answers WHERE reference = ?', reference)
-          store.run('DELETE FROM complaints WHERE reference = ?', reference)
-        })
+        if (isErased || answers.every(({ answeredAtMs }) => nowMs() - answeredAtMs >= KEPT_MS))
+          records.remove(reference)
       }
     },
   }

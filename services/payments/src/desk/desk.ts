@@ -4,6 +4,8 @@ import { type Background, createBackground } from './background.ts'
 import { readStylesheet } from './layout.ts'
 import { addApproval } from './pages/approval.ts'
 import { addCash } from './pages/cash.ts'
+import { addComplaints } from './pages/complaints.ts'
+import { addFarmers } from './pages/farmer.ts'
 import { addFollow } from './pages/follow.ts'
 import { addHome } from './pages/home.ts'
 import { addList } from './pages/list.ts'
@@ -55,6 +57,8 @@ const PAGES = [
   addSanctions,
   addPayouts,
   addRegister,
+  addFarmers,
+  addComplaints,
   addCash,
   addSend,
   addFollow,

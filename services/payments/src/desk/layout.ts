@@ -44,6 +44,8 @@ export interface Stepper {
 
 export interface Page {
   title: string
+  /** For the browser's history, if the title names a person. */
+  tabTitle?: string
   /** A line below the title. */
   about?: Content
   content: Content
@@ -104,7 +106,7 @@ function header(frame: Frame, section: string): Markup {
 export const renderPage = (page: Page, frame: Frame = {}): string =>
   htmlPage(
     {
-      title: `${page.title} · Nexus`,
+      title: `${page.tabTitle ?? page.title} · Nexus`,
       links: html`<link rel="icon" href="data:,"><link rel="stylesheet" href="/style.css">${when(page.refresh, () => html`<meta http-equiv="refresh" content="1; url=${page.refresh ?? ''}">`)}`,
     },
     html`<a class="skip" href="#main">Skip to the content</a>${header(frame, page.section ?? '/')}

@@ -7,13 +7,18 @@ import { readEvents } from '@nexus/runtime/events'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Hex } from 'viem'
 import { moneyText } from '../currency.ts'
+import { orderLetter } from '../farmer/letters.ts'
+import type { Book } from '../farmer/standing.ts'
+import { type Letter, queueLetter } from '../farmer/text-queue.ts'
 import { readInboxes } from '../fiat-bridge/contract.ts'
 import { type KnownOrder, knownOrders, type Network } from '../fiat-bridge/known-orders.ts'
 import { currencyCode } from '../fiat-bridge/order.ts'
 import type { OpenVault, Vault } from '../fiat-bridge/vault.ts'
 import { previewTexts, TEXT_SUFFIX, type TextRequest, textPaid } from '../paid-texts.ts'
+import { findContact } from '../payees/deaths.ts'
+import { holdsVault } from '../register/entries.ts'
 import { describeTriggers } from '../sms/cover.ts'
-import { deliverOnce, orderTextId } from '../sms/order-outbox.ts'
+import { adoptOrderOutbox, claimingIn, deliverOnce, orderTextId } from '../sms/order-outbox.ts'
 import { createVoice } from '../sms/phrases.ts'
 import { languageOf, type Sender, type SmsEvent, type SmsLanguage, smsText } from '../sms/text.ts'
 import { readWorkings, type Workings } from '../sms/workings.ts'
@@ -74,6 +79,8 @@ export interface OrderWording {
   sender: Sender | undefined
   /** With it, a text links to its receipt and fits into one SMS. Without it, "paid" states the triggers and readings. */
   pages?: string | undefined
+  /** With it, the dead get no text, and the holder of a policy gets the same as from the bridge. */
+  book?: Book | undefined
 }
 
 export interface OrderNews extends Pick<KnownOrder, 'orderId' | 'order'> {
@@ -101,21 +108,34 @@ export async function writeOrderTexts(
   network: Network,
   vault: Vault,
   news: readonly OrderNews[],
-  { language, sender, pages }: OrderWording,
+  { language, sender, pages, book }: OrderWording,
 ) {
-  const contacts = new Map(vault.all().map(one => [one.person, one]))
-  const findCovers = pages || news.length === 0 ? null : await coverFinder(network, news)
+  const contacts = new Map(book ? [] : vault.all().map(one => [one.person, one]))
+  const writer = book &&
+    sender &&
+    !pages && { ...book, sms: { seller: sender.payer, ask: sender.ask, language }, nowMs: Date.now() }
+  let findCovers: Awaited<ReturnType<typeof coverFinder>> | undefined
+  const letters = new Map<string, Letter>()
   const messages: Sms[] = []
   const errors: unknown[] = []
   let withoutPhone = 0
   for (const { orderId, order, event, code } of news) {
-    const contact = contacts.get(vault.get(order.payee)?.person ?? '')
+    const id = orderTextId(orderId, event)
+    const person = vault.get(order.payee)?.person ?? ''
+    const contact = book ? findContact(book.store, book.vault, person) : contacts.get(person)
     if (!contact) continue
     const phone = contact.phone ?? /^\+\d{8,15}$/.exec(contact.to)?.[0]
     if (!phone) {
       withoutPhone++
       continue
     }
+    const letter = writer && (event === 'paid' || event === 'returned') && orderLetter(writer, orderId, event)
+    if (letter) {
+      letters.set(id, letter)
+      messages.push({ id, phone, text: letter.messages.join(' ') })
+      continue
+    }
+    if (!pages) findCovers ??= await coverFinder(network, news)
     const covers =
       event === 'paid' && findCovers ? await findCovers(orderId).catch(error => void errors.push(error)) : []
     if (!covers) continue
@@ -126,9 +146,9 @@ export async function writeOrderTexts(
     ])
     const money = moneyText(order.amount, currencyCode(order.currency))
     const text = smsText(voice.language, event, money, pages ? `${pages}/#/r/${code}` : '', sender).trimEnd()
-    messages.push({ id: orderTextId(orderId, event), phone, text: [text, ...reasons].join(' ') })
+    messages.push({ id, phone, text: [text, ...reasons].join(' ') })
   }
-  return { messages, withoutPhone, errors }
+  return { messages, withoutPhone, errors, letters }
 }
 
 /**
@@ -150,16 +170,21 @@ export async function textPayouts(
   const { payer, ask, language = '' } = request.wording
   previewTexts(store, number, request.wording)
   const news = due.map(({ terms }): OrderNews => ({ ...parseOrder(terms), event: 'paid' }))
-  const { messages, errors } = await writeOrderTexts(network, vault, news, {
+  const { messages, errors, letters } = await writeOrderTexts(network, vault, news, {
     language: languageOf(language) ?? 'en',
     sender: { payer: payer.trim(), ask: ask.trim() },
+    book: { store, vault },
   })
   const written = new Map(messages.map(sms => [sms.id, sms]))
   const texts = new Map(due.map(({ id, orderId }) => [id + TEXT_SUFFIX, written.get(orderTextId(orderId, 'paid'))]))
   const once = deliverOnce(vault.keyFile, request.deliver, request.knowsCopies, error => errors.push(error))
+  const isBook = holdsVault(store, vault)
+  if (isBook) adoptOrderOutbox(store, vault.keyFile)
+  for (const [id, letter] of letters) queueLetter(store, id, letter, Date.now())
+  const claiming = isBook ? claimingIn(store, request.deliver, request.knowsCopies) : once.deliver
   const deliver: Deliver = async ({ id }) => {
     const known = texts.get(id)
-    return known ? once.deliver(known) : 'deferred'
+    return known ? claiming(known) : 'deferred'
   }
   await textPaid(store, number, { ...request, deliver }).finally(once.close)
   if (errors.length > 0) throw errors[0]

@@ -1,5 +1,6 @@
 import type { Store, Value } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
+import { addToSearch, removeFromSearch } from '../farmer/search-index.ts'
 import { personal } from '../personal.ts'
 import type { Reason } from './reasons.ts'
 import { insertRow } from './rows.ts'
@@ -46,12 +47,15 @@ export function applicationsOf(store: Store, keys: Partial<Pick<Application, (ty
   return findApplications(store, where, ...given.map(key => personal(store, keys[key] ?? '')))
 }
 
-export const removeApplication = (store: Store, id: string): void =>
-  void store.run('DELETE FROM applications WHERE id = ?', id)
+export function removeApplication(store: Store, id: string): void {
+  removeFromSearch(store, id)
+  store.run('DELETE FROM applications WHERE id = ?', id)
+}
 
 export function saveApplication(store: Store, application: Application): void {
   store.atomically(() => {
     removeApplication(store, application.id)
     insertRow(store, 'applications', application)
+    addToSearch(store, application.id, application)
   })
 }

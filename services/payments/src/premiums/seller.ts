@@ -4,7 +4,6 @@ import { readLimited } from '@nexus/kit/read-file'
 import { requireChainId } from '@nexus/runtime/chain'
 import type { Frame } from '@nexus/runtime/frame'
 import type { Metrics } from '@nexus/runtime/metrics'
-import { httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { httpTransport } from '@nexus/runtime/transport'
@@ -12,15 +11,12 @@ import type { Hex } from 'viem'
 import { openPremiums } from '../capabilities.ts'
 import { openComplaints } from '../complaints/complaints.ts'
 import { readConnection } from '../connection.ts'
-import { setAlarm } from '../fiat-bridge/alarms.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import { type IndexedVault, openVault } from '../fiat-bridge/vault.ts'
 import { createOfferFollower } from '../offers/follow.ts'
 import { adoptSales } from '../policies/adopt.ts'
 import { completePolicies } from '../policies/complete.ts'
 import { pruneRefusals } from '../policies/refusals.ts'
-import { deliverOnce } from '../sms/order-outbox.ts'
-import { type Sent, sendAll } from '../sms/outbox.ts'
 import { isBank, type Template } from '../template.ts'
 import { serveUssd } from '../ussd/routes.ts'
 import { admitSales } from './admit.ts'
@@ -34,11 +30,10 @@ import { createPayoutWatch } from './due-payouts.ts'
 import { correctSaleTimes, followMoney } from './money.ts'
 import { createOffers } from './offer.ts'
 import { createPurchaseFollower } from './purchases.ts'
-import { paidMessages, resultMessages } from './result-texts.ts'
 import { createQueue, serveSales } from './routes.ts'
 import { countSales } from './sales.ts'
 import { serveShop } from './shop-routes.ts'
-import { textBuyers } from './texts.ts'
+import { startTexts } from './texts.ts'
 
 /** What the bridge shares with its seller. */
 export type BridgeParts = Pick<
@@ -93,11 +88,6 @@ export function startSeller(
   const network = { client: chain.client, manifest }
   const offers = createOffers(network, clock, 6 * config.confirmMs)
   const token = readToken(config.tokenFile)
-  const gateway = readGateway(config.sms.gateway)
-  let smsProblem = 'it does not answer'
-  const deliver = httpGateway(gateway, process.env, problem => {
-    smsProblem = problem
-  })
   const { country, currency } = template
   const deps: SellerDeps = {
     ...parts,
@@ -150,39 +140,7 @@ export function startSeller(
   const followOffers = createOfferFollower(deps, () => listSold(deps))
   repeat('offers', config.confirmMs, async () => void (await followOffers()))
 
-  const waiting = new Set<string>()
-  const repeatTexts = (name: string, everyMs: number, send: () => Promise<Sent>) =>
-    repeat(name, everyMs, async () => {
-      const { left, refused, unknown } = await send()
-      if (refused + unknown > 0) deps.log.warn({ refused, unknown }, 'the gateway did not confirm some SMS')
-      if (left > 0) waiting.add(name)
-      else waiting.delete(name)
-      setAlarm(deps, 'premium-texts', waiting.size > 0 ? `buyers wait for their SMS: ${smsProblem}` : null)
-      return undefined
-    })
-  const sendTexts = (messages: Sms[]) => sendAll(store, messages, deliver, gateway.knowsCopies)
-  const otherOrders = new Set<Hex>()
-  repeatTexts('texts', config.confirmMs, () => textBuyers(deps, deliver, gateway.knowsCopies))
-  repeatTexts('replies', config.confirmMs, async () => {
-    deps.buyers.refresh()
-    const open = complaints.countOpen()
-    setAlarm(deps, 'complaints-open', open > 0 ? `${open} without an answer: nexus fiat sales --complaints` : null)
-    return sendTexts(complaints.messages())
-  })
-  const noteProblem = (error: unknown) => {
-    smsProblem = `${error}`
-  }
-  repeatTexts('paid', config.confirmMs, async () => {
-    deps.buyers.refresh()
-    const messages = paidMessages(deps, otherOrders)
-    const once = deliverOnce(bridge.vault.keyFile, deliver, gateway.knowsCopies, noteProblem)
-    return sendAll(store, messages, once.deliver, gateway.knowsCopies).finally(once.close)
-  })
-  repeatTexts('results', Math.ceil(config.lateMs / 4), async () => {
-    deps.buyers.refresh()
-    complaints.prune()
-    return sendTexts(await resultMessages(deps))
-  })
+  startTexts(repeat, deps, complaints)
   const states = metrics.gauge('sales', 'Sales of covers for mobile money, by state.', ['state'])
   repeat('sales', config.confirmMs, async () => {
     watchSales(deps)

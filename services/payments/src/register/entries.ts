@@ -3,6 +3,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { readVoucherAccount } from '../cash/account.ts'
+import { addToSearch, removeFromSearch } from '../farmer/search-index.ts'
 import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
 import { vaultProof } from '../fiat-bridge/vault-entry.ts'
 import { personal } from '../personal.ts'
@@ -71,9 +72,11 @@ export function writeEntry(store: Store, vault: Keyed, { payee, ...entry }: Kept
     vault.recipientKey(person),
     ...[text, person, memberId(person), to, phone].map(value => personal(store, value)),
   )
+  addToSearch(store, payee, { ...entry, name: knownName(entry) })
 }
 
 export function eraseEntry(store: Store, payee: Hex): void {
+  removeFromSearch(store, payee)
   store.run(
     "UPDATE payees SET entry = '', digest = '', person = '', personKey = '', member = '', account = '', phone = '' WHERE payee = ?",
     payee,

@@ -1,58 +1,69 @@
-import { WAD } from '@nexus/cover/onchain/pools/shares'
-import { findRecipientOrders } from '../fiat-bridge/book.ts'
-import { currencyCode } from '../fiat-bridge/order.ts'
+/** What a phone reads of its policies. They go by their numbers, never by a name or an ID. */
+import { readPayout } from '../farmer/payouts.ts'
+import { phaseSentences, standingText } from '../farmer/sentence.ts'
+import { applicationStanding, type Fact, isCurrent, payoutFact, readStanding, refundFacts } from '../farmer/standing.ts'
+import { findOffer } from '../offers/records.ts'
+import { applicationsOf } from '../policies/applications.ts'
+import { type Policy, policiesOf } from '../policies/policies.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
-import { findPersonSales } from '../premiums/person.ts'
-import { isEnded, type Sale } from '../premiums/sales.ts'
-import { dayText, describeResult, describeTriggers } from '../sms/cover.ts'
+import { policySales } from '../premiums/sales.ts'
+import { policyMoney } from '../shillings/policy-money.ts'
 import type { Voice } from '../sms/phrases.ts'
+import { choose, type Dialogue } from './screens.ts'
 
-const MAX_COVERS = 4
+type AccountDeps = Pick<SellerDeps, 'store' | 'buyers' | 'config' | 'clock'>
 
 /** Newest first. They follow the person: whoever gets her old number sees none of them. */
-export const findOwnSales = (deps: SellerDeps, phone: string): Sale[] =>
-  deps.buyers
+export const findOwnPolicies = ({ store, buyers }: AccountDeps, phone: string): Policy[] =>
+  buyers
     .peopleAt(phone)
-    .flatMap(person => findPersonSales(deps, person))
-    .sort((a, b) => b.sinceMs - a.sinceMs)
+    .flatMap(person => policiesOf(store, person))
+    .filter(({ reason }) => reason !== 'replaced')
+    .sort((a, b) => b.createdMs - a.createdMs)
 
-export async function showCovers(
-  { offers, config }: SellerDeps,
-  voice: Voice,
-  sales: readonly Sale[],
-): Promise<string> {
-  async function describe({ name, state, cover: id, sumAmount, currency }: Sale): Promise<string> {
-    if (['unclear', 'closed', 'refunding'].includes(state)) return voice.say('askUs', { name, ask: config.sms.ask })
-    if (state !== 'covered') return voice.say('ordered', { name })
-    const cover = await offers.describe(id)
-    const insured = voice.say('insured', { name, sum: voice.money((sumAmount * cover.maxPayoutWad) / WAD, currency) })
-    return [insured, describeResult(voice, cover, sumAmount, currency), describeTriggers(voice, cover)]
-      .filter(Boolean)
-      .join(' ')
-  }
-  const lines = await Promise.all(
-    sales
-      .filter(sale => !isEnded(sale))
-      .slice(0, MAX_COVERS)
-      .map(describe),
-  )
-  return lines.join('\n') || voice.say('noCover')
+/** Asks only if there are several. */
+export async function* choosePolicy(voice: Voice, policies: readonly Policy[]): Dialogue<Policy | undefined> {
+  if (policies.length < 2) return policies[0]
+  const choices = policies.map(one => [`${one.number} ${one.name}`, one] as const)
+  return yield* choose(voice, voice.say('choose'), choices)
 }
 
-export function showPayments({ store }: SellerDeps, voice: Voice, sales: readonly Sale[]): string {
-  const payouts = [...new Set(sales.map(({ recipientId }) => recipientId))]
-    .flatMap(recipientId => findRecipientOrders(store, recipientId))
-    .map(({ order, state, isReported, since }) => {
-      const phrase = state === 'returned' ? 'returned' : state === 'paid' || isReported ? 'received' : 'underWay'
-      return `${dayText(since)}: ${voice.say(phrase, { money: voice.money(order.amount, currencyCode(order.currency)) })}`
-    })
-  const premiums = sales
+export function showStanding({ store, buyers, config, clock }: AccountDeps, voice: Voice, policy: Policy): string {
+  const standing = readStanding({ store, vault: buyers }, policy, clock.nowMs())
+  return `${standingText(voice, standing, config.sms.ask)} ${voice.say('policy', { policy: policy.number })}.`
+}
+
+export async function* showCover(deps: AccountDeps, voice: Voice, phone: string): Dialogue<string> {
+  const { store, config } = deps
+  const policies = findOwnPolicies(deps, phone)
+  const refused = policies.some(one => isCurrent(store, one)) ? undefined : applicationsOf(store, { phone }).at(-1)
+  const policy = yield* choosePolicy(voice, policies)
+  const offer = policy?.status === 'insured' && findOffer(store, policy.cover)
+  const lines = [
+    refused && standingText(voice, applicationStanding(refused), config.sms.ask),
+    policy && showStanding(deps, voice, policy),
+    offer && phaseSentences(voice, offer).join(' '),
+  ]
+  return lines.filter(Boolean).join('\n') || voice.say('noCover')
+}
+
+export function showPayments({ store, config }: AccountDeps, voice: Voice, policy: Policy | undefined): string {
+  if (!policy) return voice.say('noPayments')
+  const { name, currency } = policy
+  const say = (fact: Fact) => standingText(voice, { name, currency, facts: [fact] }, config.sms.ask)
+  const { orders, restAmount } = policyMoney(store, policy)
+  const payouts = orders
+    .filter(({ isReplaced }) => !isReplaced)
+    .map(order => payoutFact(readPayout(store, order)))
+    .reverse()
+  if (restAmount > 0n) payouts.push({ kind: 'rest', amount: restAmount })
+  const premiums = policySales(store, policy.number)
     .filter(({ paidAmount }) => paidAmount > 0n)
-    .map(({ name, state, paidAmount, currency }) => {
-      const money = voice.money(paidAmount, currency)
-      const paid = voice.say('premium', { name, money })
-      if (state !== 'refunded' && state !== 'refunding') return paid
-      return `${paid} ${voice.say(state === 'refunded' ? 'received' : 'underWay', { money })}`
-    })
-  return [...payouts, ...premiums].join('\n') || voice.say('noPayments')
+    .map(sale =>
+      [
+        voice.say('premium', { name, money: voice.money(sale.paidAmount, currency) }),
+        ...refundFacts(sale).map(say),
+      ].join(' '),
+    )
+  return [...payouts.map(say), ...premiums.reverse()].join('\n') || voice.say('noPayments')
 }

@@ -1,88 +1,79 @@
-import { WAD } from '@nexus/cover/onchain/pools/shares'
 import type { Hex } from 'viem'
 import { parseMoney } from '../currency.ts'
-import { listSold } from '../premiums/catalogue.ts'
+import { saleCauses } from '../farmer/causes.ts'
+import { manualPinText } from '../farmer/sentence.ts'
+import { findDeath } from '../payees/deaths.ts'
+import { whyNotAdmit } from '../policies/admission.ts'
+import { getPolicy, type Policy, policiesOf } from '../policies/policies.ts'
+import type { Reason } from '../policies/reasons.ts'
+import { isDoubtful, isPending } from '../policies/status.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { type Offer, whyNotAsk } from '../premiums/offer.ts'
 import { isRegistered, phoneKeyOf } from '../premiums/person.ts'
 import type { Enqueue } from '../premiums/routes.ts'
-import { isEnded } from '../premiums/sales.ts'
+import { findSales, policySales } from '../premiums/sales.ts'
 import { quoteOrder, startOrder } from '../premiums/shop.ts'
 import { subsidyLeft } from '../premiums/subsidy.ts'
+import { payoutAmount } from '../shillings/amounts.ts'
 import { describeTriggers } from '../sms/cover.ts'
 import type { Voice } from '../sms/phrases.ts'
-import { findOwnSales, showCovers } from './account.ts'
+import { choosePolicy, findOwnPolicies, showStanding } from './account.ts'
+import { listOpenOffers } from './offers.ts'
 import { ask, choose, type Dialogue } from './screens.ts'
 
-/** A screen is due within seconds, which suffice to read the sales of so many offers. */
-const MAX_READ = 8
+type BuyDeps = SellerDeps & { enqueue: Enqueue }
 
-/** The offers of large pools by their fixed terms, or null outside the dates of their sale. Only the one that she chooses is read. */
-async function listByDates({ config, offers }: SellerDeps, onUnreadable: (error: unknown) => void) {
-  const listed = new Map<Hex, Offer | null>()
-  async function addPool(pool: Hex): Promise<void> {
-    const all = await offers.listPool(pool)
-    if (!all[0] || all.length <= MAX_READ) return
-    const { readAt, startsAt, endsAt } = (await offers.recent(all[0].coverId)).pool
-    for (const one of all)
-      listed.set(one.coverId, startsAt <= readAt && readAt < Math.min(endsAt, one.saleEndsAt) ? one : null)
-  }
-  await Promise.all(config.offers.map(({ pool }) => pool && addPool(pool).catch(onUnreadable)))
-  return listed
+interface Wish {
+  person: string
+  phone: string
+  cover: Hex
+  offer: Offer
+  /** What a sponsor still helps her to insure. */
+  left: bigint
+  /** The policy that she adds to. */
+  insured: Policy | undefined
 }
 
-/** One offer that cannot be read hides no other. */
-async function listOffers(deps: SellerDeps) {
-  const { offers, account } = deps
-  const failures: unknown[] = []
-  const sold = await listSold(deps, error => void failures.push(error))
-  const byDates = await listByDates(deps, error => void failures.push(error))
-  async function findOpen(cover: Hex): Promise<Offer | null | undefined> {
-    if (byDates.has(cover)) return byDates.get(cover)
-    const offer = await offers.recent(cover)
-    return whyNotAsk(offer, account) ? null : offer
-  }
-  const results = await Promise.allSettled(
-    sold.map(async ({ cover, name }) => {
-      const offer = await findOpen(cover)
-      return offer ? [{ cover, name, offer }] : []
-    }),
-  )
-  const open = results.flatMap(one => (one.status === 'fulfilled' ? one.value : []))
-  failures.push(...results.flatMap(one => (one.status === 'rejected' ? [one.reason] : [])))
-  if (failures.length > 0 && open.length === 0) throw failures[0]
-  return open
+const confirm = (voice: Voice, text: string, yes: string) =>
+  choose(voice, text, [
+    [yes, true],
+    [voice.say('cancel'), false],
+  ])
+
+function refuse({ config }: SellerDeps, { say }: Voice, reason: Reason): string {
+  const [why, remedy] = saleCauses[reason]
+  return `${say('cannotBuy', { why: say(why) })} ${say(remedy, { ask: config.sms.ask })}`
 }
 
-/** It ends with a request for her PIN, which her phone company makes. @returns the last text */
-export async function* buy(deps: SellerDeps & { enqueue: Enqueue }, voice: Voice, phone: string): Dialogue<string> {
-  const { buyers, config, currency } = deps
+/** Of several members with one phone, she says by her policy number who she is. @returns undefined if we cannot tell */
+async function* identify({ store, buyers }: SellerDeps, voice: Voice, phone: string): Dialogue<string | undefined> {
+  const listed = buyers.peopleAt(phone).filter(isRegistered)
+  const living = listed.filter(person => !findDeath(store, buyers, person))
+  if (living.length < 2) return living[0] ?? listed[0] ?? `ussd-${phoneKeyOf(buyers, phone).slice(2, 26)}`
+  const newest = living.flatMap(person => policiesOf(store, person).slice(-1))
+  return newest.length < living.length ? undefined : (yield* choosePolicy(voice, newest))?.person
+}
+
+async function showOrdered(deps: SellerDeps, voice: Voice, id: string): Promise<string> {
+  const [sale] = findSales(deps.store, 'id = ?', id)
+  const policy = getPolicy(deps.store, sale?.policy ?? '')
+  if (policy && sale?.state !== 'new' && sale?.state !== 'asked') return showStanding(deps, voice, policy)
+  // Her order stands without this answer, and an SMS repeats the code.
+  const prompt = sale && (await deps.provider.pinPrompt?.(sale.network).catch(() => null))
+  return prompt?.isManual ? manualPinText(voice, { ...prompt, steps: {} }) : voice.say('enterPin')
+}
+
+/** Asks for a sum until it has a price. @returns the last text, or null if nothing was bought */
+async function* order(
+  deps: BuyDeps,
+  voice: Voice,
+  { person, phone, cover, offer, left, insured }: Wish,
+): Dialogue<string | null> {
+  const { currency } = deps
   const { say } = voice
-  const members = buyers.peopleAt(phone).filter(isRegistered)
-  // Of several members with one phone, we cannot tell who dials.
-  const person = (members.length === 1 && members[0]) || `ussd-${phoneKeyOf(buyers, phone).slice(2, 26)}`
-  const left = (await subsidyLeft(deps, person, phone)) ?? 0n
-  const open = (await listOffers(deps)).filter(({ offer }) => !offer.subsidy || left > 0n)
-  if (open.length === 0) return say('noOffers')
-  const { cover, offer } = yield* choose(
-    voice,
-    say('choose'),
-    open.map(one => [one.name, one] as const),
-  )
-  const earlier = findOwnSales(deps, phone).filter(sale => sale.cover === cover && !isEnded(sale))
-  if (earlier.length > 0) return showCovers(deps, voice, earlier)
-  if (whyNotAsk(await deps.offers.recent(cover), deps.account)) return say('noOffers')
-
-  const notBought = say('notBought', { ask: config.sms.ask })
-  const confirm = (text: string, yes: string) =>
-    choose(voice, text, [
-      [yes, true],
-      [say('cancel'), false],
-    ])
-  if (!(yield* confirm(`${describeTriggers(voice, offer)} ${say('notLoss')}`, say('next')))) return notBought
   const limit = offer.subsidy ? say('atMost', { sum: voice.money(left, currency) }) : ''
   for (let hint = limit; ; ) {
-    const typed = yield* ask(voice, `${hint} ${say('askSum', { currency })}`.trim())
+    const typed = yield* ask(voice, `${hint} ${say(insured ? 'askTopUp' : 'askSum', { currency })}`.trim())
     const sumAmount = /^\d{1,12}$/.test(typed) ? parseMoney(typed, currency) : 0n
     hint = limit
     if (sumAmount === 0n || (offer.subsidy && sumAmount > left)) continue
@@ -93,16 +84,53 @@ export async function* buy(deps: SellerDeps & { enqueue: Enqueue }, voice: Voice
       continue
     }
     const priceAmount = BigInt(quoted.priceAmount)
-    const sum = voice.money((sumAmount * offer.maxPayoutWad) / WAD, currency)
-    if (!(yield* confirm(say('price', { price: voice.money(priceAmount, currency), sum }), say('pay'))))
-      return notBought
-    const order = { cover, phone, sumAmount, priceAmount, language: voice.language }
-    const placed = await deps.enqueue(() =>
-      startOrder(deps, order, { person, consent: 'agreed in the USSD menu', by: 'ussd' }),
-    )
-    if (placed.kind === 'refused') return notBought
-    return placed.state === 'new' || placed.state === 'asked'
-      ? say('enterPin')
-      : showCovers(deps, voice, findOwnSales(deps, phone))
+    const price = voice.money(priceAmount, currency)
+    const money = voice.money(payoutAmount(sumAmount + (insured?.sumAmount ?? 0n), offer.maxPayoutWad), currency)
+    const terms =
+      insured?.rate === null
+        ? `${say('price', { price, sum: say('about', { money }) })} ${say('dayRate', { currency })}`
+        : say('price', { price, sum: money })
+    if (!(yield* confirm(voice, terms, say('pay')))) return null
+    const ordered = { cover, phone, sumAmount, priceAmount, language: voice.language }
+    const placed = await deps.enqueue(async () => {
+      // A list or another call may have insured her meanwhile, and she has not agreed to add to that.
+      const bought = policiesOf(deps.store, person).find(one => one.cover === cover)?.sumAmount ?? 0n
+      if (bought !== (insured?.sumAmount ?? 0n)) return null
+      return startOrder(deps, ordered, { person, consent: 'agreed in the USSD menu', by: 'ussd' })
+    })
+    return placed?.kind === 'sale' ? showOrdered(deps, voice, placed.sale) : null
   }
+}
+
+/** A first purchase or a top-up. It ends with a request for her PIN, which her phone company makes. @returns the last text */
+export async function* buy(deps: BuyDeps, voice: Voice, phone: string): Dialogue<string> {
+  const { say } = voice
+  const caller = yield* identify(deps, voice, phone)
+  if (caller === undefined) return refuse(deps, voice, 'shared-phone')
+  const left = (await subsidyLeft(deps, caller, phone)) ?? 0n
+  const open = (await listOpenOffers(deps)).filter(({ offer }) => !offer.subsidy || left > 0n)
+  if (open.length === 0) return say('noOffers')
+  const { cover, offer } = yield* choose(
+    voice,
+    say('choose'),
+    open.map(one => [one.name, one] as const),
+  )
+  // She may have bought it on the web, under another ID.
+  const own = findOwnPolicies(deps, phone).filter(
+    one => one.cover === cover && (one.person === caller || !isRegistered(one.person)),
+  )
+  const unsettled = own.find(({ number }) =>
+    policySales(deps.store, number).some(sale => isPending(sale) || isDoubtful(sale)),
+  )
+  if (unsettled) return showStanding(deps, voice, unsettled)
+  if (whyNotAsk(await deps.offers.recent(cover), deps.account)) return say('noOffers')
+  const insured = own.find(({ status }) => status === 'insured')
+  const person = insured?.person ?? caller
+  const reason = await whyNotAdmit(deps, { person, phone }, cover)
+  if (reason) return refuse(deps, voice, reason)
+
+  const notBought = say('notBought', { ask: deps.config.sms.ask })
+  if (insured && !(yield* confirm(voice, showStanding(deps, voice, insured), say('topUp')))) return notBought
+  if (!(yield* confirm(voice, `${describeTriggers(voice, offer)} ${say('notLoss')}`, say('next')))) return notBought
+  return (yield* order(deps, voice, { person, phone, cover, offer, left, insured })) ?? notBought
 }

@@ -1,9 +1,10 @@
 import type { Complaints } from '../complaints/complaints.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import type { Enqueue } from '../premiums/routes.ts'
+import { policySales } from '../premiums/sales.ts'
 import { createVoice, type Voice } from '../sms/phrases.ts'
 import { languageOf } from '../sms/text.ts'
-import { findOwnSales, showCovers, showPayments } from './account.ts'
+import { choosePolicy, findOwnPolicies, showCover, showPayments } from './account.ts'
 import { buy } from './buy.ts'
 import { ask, choose, type Dialogue, lastPage } from './screens.ts'
 
@@ -32,25 +33,17 @@ export async function* menu(deps: MenuDeps, phone: string): Dialogue<string> {
     case 'buy':
       return yield* lastPage(voice, yield* buy(deps, voice, phone))
     case 'myCover':
-      return yield* lastPage(voice, await showCovers(deps, voice, findOwnSales(deps, phone)))
+      return yield* lastPage(voice, yield* showCover(deps, voice, phone))
     case 'myPayments':
-      return yield* lastPage(voice, showPayments(deps, voice, findOwnSales(deps, phone)))
+      return yield* lastPage(voice, showPayments(deps, voice, yield* choosePolicy(voice, findOwnPolicies(deps, phone))))
     case 'complain':
       return yield* lastPage(voice, yield* complain(deps, voice, phone))
   }
 }
 
 async function* complain(deps: MenuDeps, voice: Voice, phone: string): Dialogue<string> {
-  const sales = findOwnSales(deps, phone)
-  const covered = sales.filter(({ state }) => state === 'covered')
-  const sale =
-    covered.length > 1
-      ? yield* choose(
-          voice,
-          voice.say('choose'),
-          covered.map(one => [one.name, one] as const),
-        )
-      : (covered[0] ?? sales[0])
+  const policy = yield* choosePolicy(voice, findOwnPolicies(deps, phone))
+  const sale = policy && policySales(deps.store, policy.number).at(-1)
   let text = ''
   while (text === '') text = yield* ask(voice, voice.say('askComplaint'))
   const reference = deps.complaints.add({ phone, text, language: voice.language, sale: sale?.id ?? '' })

@@ -8,7 +8,20 @@ import { type RegisterEvent, readHistory } from '../../register/history.ts'
 import { maskAccount } from '../../same-person.ts'
 import { button, choiceButton } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
-import { actions, type Content, card, day, facts, PAGE_ROWS, paginate, quiet, table, text, when } from '../parts.ts'
+import {
+  actions,
+  type Content,
+  card,
+  day,
+  facts,
+  link,
+  PAGE_ROWS,
+  paginate,
+  quiet,
+  table,
+  text,
+  when,
+} from '../parts.ts'
 import { type Routes, readNumber, type Visit } from '../routes.ts'
 import { unorderedFacts } from './payouts.ts'
 
@@ -80,6 +93,13 @@ function registerPage(visit: Visit): Page {
     content: [
       when(owed.length, () => card('Amounts owed', facts(...owed))),
       card('Find a person', [
+        when(visit.settings.readProgramme, () =>
+          quiet([
+            'This finds lists and earlier numbers. Whether somebody is insured or paid is under ',
+            link('/farmers', 'Farmers'),
+            '.',
+          ]),
+        ),
         forms.form('/register', forms.field('id', 'ID'), actions(button('Find'))),
         when(id, () => history(visit, id)),
       ]),

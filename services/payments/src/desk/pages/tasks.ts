@@ -4,6 +4,7 @@ import { html } from '@nexus/kit/markup'
 import { badge, type Content, card, link } from '../parts.ts'
 import type { Visit } from '../routes.ts'
 import type { Task, TaskSource } from '../tasks.ts'
+import { complaintTasks } from './complaints.ts'
 import { decisionTasks } from './decision.ts'
 import { monthTasks } from './months.ts'
 import { payeeTasks } from './payee-changes.ts'
@@ -16,6 +17,7 @@ const TASKS: readonly TaskSource[] = [
   policyTasks,
   payeeTasks,
   decisionTasks,
+  complaintTasks,
   monthTasks,
 ]
 

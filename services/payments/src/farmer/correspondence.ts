@@ -1,0 +1,20 @@
+import { openComplaintRecords } from '../complaints/records.ts'
+import { applicationsOf } from '../policies/applications.ts'
+import type { Book } from './standing.ts'
+import { eraseTexts, listTexts } from './text-queue.ts'
+
+/** What she was told, and what she complained of. */
+export function readCorrespondence({ store, vault }: Book, person: string) {
+  const phones = [
+    ...vault.entries(person).map(({ phone, to }) => phone ?? to),
+    ...applicationsOf(store, { person }).map(({ phone }) => phone),
+  ]
+  return { texts: listTexts(store, person), complaints: openComplaintRecords(store, vault).ofPerson(person, phones) }
+}
+
+/** Call it while her policies and entries still lead to her. */
+export function eraseCorrespondence(book: Book, person: string): void {
+  const { remove } = openComplaintRecords(book.store, book.vault)
+  for (const { reference } of readCorrespondence(book, person).complaints) remove(reference)
+  eraseTexts(book.store, person)
+}

@@ -1,0 +1,188 @@
+/** Finds in the book what farmers have not been told, and queues it. The IDs are those of earlier releases, so an upgrade repeats nothing. */
+import type { Hex } from 'viem'
+import { bookNowMs } from '../accounts/calendar.ts'
+import { moneyText } from '../currency.ts'
+import type { Deposits } from '../deposits.ts'
+import { orderOf } from '../fiat-bridge/book.ts'
+import { currencyCode } from '../fiat-bridge/order.ts'
+import { findOffer, listOffers, type OfferRecord } from '../offers/records.ts'
+import { findContact } from '../payees/deaths.ts'
+import { findApplications } from '../policies/applications.ts'
+import { getPolicy, type Policy, policiesOf } from '../policies/policies.ts'
+import type { Reason } from '../policies/reasons.ts'
+import { isBought } from '../policies/status.ts'
+import { findSales, policySales, type Sale } from '../premiums/sales.ts'
+import { orderTextId } from '../sms/order-outbox.ts'
+import { languageOf, messageText } from '../sms/text.ts'
+import {
+  applicationLetter,
+  confirmationLetter,
+  endedLetter,
+  manualPinLetter,
+  orderLetter,
+  resultLetter,
+  type Writer,
+} from './letters.ts'
+import { isCurrent } from './standing.ts'
+import { isUntold, type Letter, queueLetter } from './text-queue.ts'
+
+export interface NewsDeps extends Writer {
+  provider: Pick<Deposits, 'pinPrompt'>
+  /** How long a refund or a correction may take before she hears that it is needed. */
+  lateMs: number
+  /** Gets the error of one text, which stops no other. */
+  onError(error: unknown): void
+}
+
+/** A result is news for so long after the end of its period. */
+const NEWS_SECONDS = 180 * 86_400
+/** Other processes wait for a transaction, and other loops for a turn. */
+const PAGE = 50
+
+/** @returns whether none failed */
+async function queueEach<T>({ store, onError }: NewsDeps, items: readonly T[], queue: (item: T) => void) {
+  let isComplete = true
+  for (let first = 0; first < items.length; first += PAGE) {
+    store.atomically(() => {
+      for (const item of items.slice(first, first + PAGE))
+        try {
+          store.atomically(() => queue(item))
+        } catch (error) {
+          isComplete = false
+          onError(error)
+        }
+    })
+    await new Promise(setImmediate)
+  }
+  return isComplete
+}
+
+/** A prepaid member is told again at a corrected number. */
+const saleTextId = ({ id, state, payer, payee }: Sale) => `${id}:${state}${payer ? `:${payee.slice(2, 10)}` : ''}`
+
+/** @param write returns undefined if the text must wait */
+const tellSales = (
+  deps: NewsDeps,
+  sales: readonly Sale[],
+  write: (policy: Policy, sale: Sale) => Letter | null | undefined,
+) =>
+  queueEach(deps, sales, ({ id, state }) => {
+    const { store } = deps
+    const [sale] = findSales(store, 'id = ? AND state = ?', id, state)
+    const policy = getPolicy(store, sale?.policy ?? '')
+    const letter = sale && policy && write(policy, sale)
+    if (!sale || letter === undefined) return
+    if (letter) queueLetter(store, saleTextId(sale), letter, deps.nowMs)
+    store.run('UPDATE sales SET told = state WHERE id = ?', id)
+  })
+
+export async function queueSaleNews(deps: NewsDeps): Promise<void> {
+  const { store, provider, nowMs, lateMs } = deps
+  const untold = findSales(
+    store,
+    "id IN (SELECT id FROM sales WHERE told <> state AND state NOT IN ('new', 'paid', 'buying'))",
+  )
+  const {
+    asked = [],
+    covered = [],
+    declined = [],
+    refunding = [],
+    refunded = [],
+  } = Object.groupBy(untold, ({ state }) => state)
+  const ended = [...declined, ...refunded, ...refunding.filter(({ sinceMs }) => nowMs - sinceMs >= lateMs)]
+  await tellSales(deps, ended, (policy, sale) => endedLetter(deps, policy, sale))
+  await tellSales(deps, covered, (policy, sale) => {
+    const offer = findOffer(store, sale.cover)
+    return offer && confirmationLetter(deps, policy, sale, offer)
+  })
+  for (const [network, sales] of Map.groupBy(asked, sale => sale.network))
+    try {
+      const prompt = await provider.pinPrompt?.(network)
+      await tellSales(deps, sales, (policy, sale) =>
+        prompt?.isManual ? manualPinLetter(deps, policy, sale, prompt) : null,
+      )
+    } catch (error) {
+      deps.onError(error)
+    }
+}
+
+/** The person may be dead or gone, or the number may be a stranger's. */
+const UNTOLD: readonly Reason[] = [
+  'deceased',
+  'withdrawn',
+  'left-out',
+  'bad-row',
+  'bad-number',
+  'other-person',
+  'other-number',
+]
+
+/** Rows that stay held or refused. Who is insured all the same must not read that she is not. */
+export async function queueApplicationNews(deps: NewsDeps): Promise<void> {
+  const { store, nowMs, lateMs } = deps
+  const where = `atMs <= ? AND ${isUntold("applications.id || ':' || reason")}`
+  await queueEach(deps, findApplications(store, where, bookNowMs(store, nowMs) - lateMs), application => {
+    const { id, reason, person, phone } = application
+    const isTold =
+      person !== '' &&
+      /^\+\d{8,15}$/.test(phone) &&
+      !UNTOLD.includes(reason) &&
+      !policiesOf(store, person).some(policy => isCurrent(store, policy))
+    queueLetter(store, `${id}:${reason}`, isTold ? applicationLetter(deps, application) : null, nowMs)
+  })
+}
+
+const isNews = ({ outcome, payoutWad, readAt, endsAt }: OfferRecord): boolean =>
+  (outcome !== 'open' || payoutWad > 0n) && readAt <= endsAt + NEWS_SECONDS
+
+/** Each time that her payout grows, and when her cover closes without one. @param done results that everybody has, which it adds to */
+export async function queueResultNews(deps: NewsDeps, done = new Set<string>()): Promise<void> {
+  const { store, nowMs } = deps
+  for (const offer of listOffers(store).filter(isNews)) {
+    const suffix = `:result:${offer.payoutWad}`
+    if (done.has(offer.cover + suffix)) continue
+    const sales = store.all<{ id: string; policy: string }>(
+      `SELECT id, policy FROM sales WHERE cover = ? AND boughtMs IS NOT NULL AND ${isUntold('sales.id || ?')}`,
+      offer.cover,
+      suffix,
+      suffix,
+    )
+    const isComplete = await queueEach(deps, sales, sale => {
+      const policy = getPolicy(store, sale.policy)
+      if (policy && policySales(store, policy.number).find(isBought)?.id === sale.id)
+        queueLetter(store, sale.id + suffix, resultLetter(deps, policy, offer), nowMs)
+    })
+    if (isComplete) done.add(offer.cover + suffix)
+  }
+}
+
+/** A buyer also hears of money that belongs to none of her policies. The desk tells all other people. */
+function otherMoneyLetter({ store, vault, sms }: Writer, orderId: Hex): Letter | null {
+  const order = orderOf(store, orderId)?.order
+  const entry = order && vault.get(order.payee)
+  const contact = entry?.saleRate && findContact(store, vault, entry.person)
+  if (!order || !contact) return null
+  const money = moneyText(order.amount, currencyCode(order.currency))
+  const language = languageOf(contact.language ?? '') ?? sms.language
+  const text = messageText(language, 'paid', money, '', { payer: sms.seller, ask: sms.ask })
+  return { person: contact.person, phone: contact.phone ?? contact.to, messages: [text] }
+}
+
+const ORDER_STATES = [
+  ['paid', "payments.state = 'paid' AND fiat_orders.state <> 'returned'"],
+  ['returned', "fiat_orders.state = 'returned'"],
+] as const
+
+export async function queueOrderNews(deps: NewsDeps): Promise<void> {
+  const { store, nowMs } = deps
+  for (const [state, condition] of ORDER_STATES) {
+    const orders = store.all<{ order_id: Hex }>(
+      `SELECT order_id FROM fiat_orders LEFT JOIN payments ON payments.id = payment_id
+       WHERE ${condition} AND ${isUntold(`order_id || '${orderTextId('', state)}'`)}`,
+    )
+    await queueEach(deps, orders, ({ order_id: orderId }) => {
+      const letter = orderLetter(deps, orderId, state) ?? (state === 'paid' ? otherMoneyLetter(deps, orderId) : null)
+      queueLetter(store, orderTextId(orderId, state), letter, nowMs)
+    })
+  }
+}

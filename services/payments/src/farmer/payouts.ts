@@ -1,0 +1,31 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import { explainFailure, type FailureCause } from '../failure.ts'
+import { heardOf } from '../heard.ts'
+import { findRefusal } from '../shillings/account-orders.ts'
+import type { PolicyOrder } from '../shillings/policy-money.ts'
+
+/** An order, with what the provider said of it. */
+export interface Payout extends PolicyOrder {
+  /** Unix seconds. */
+  at: number
+  receipt: string
+  /** Why it came back, in the provider's or the bridge's words. */
+  reason: string
+  failure: FailureCause
+}
+
+export function readPayout(store: Store, order: PolicyOrder): Payout {
+  const { paymentId, orderId, state, since } = order
+  const answer = heardOf(store, paymentId).find(({ said }) => said === 'settled' || said === 'booked')
+  const refusal = findRefusal(store, orderId)
+  const said = store.get<{ reason: string | null }>('SELECT reason FROM payments WHERE id = ?', paymentId)?.reason
+  const reason = state === 'returned' ? (refusal ?? said ?? '') : ''
+  return {
+    ...order,
+    // The chain confirms a payment days after she got it.
+    at: (state === 'paid' && Date.parse(answer?.day ?? '') / 1_000) || since,
+    receipt: answer?.receipt ?? '',
+    reason,
+    failure: refusal ? 'account-setup' : explainFailure(reason).cause,
+  }
+}

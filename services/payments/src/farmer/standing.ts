@@ -1,0 +1,163 @@
+/** Where a policy stands, by the book alone. The desk, USSD and texts all say this. */
+import { maxOf } from '@nexus/cover/onchain/pools/shares'
+import type { Store } from '@nexus/runtime/sqlite'
+import { bookNowMs } from '../accounts/calendar.ts'
+import { explainFailure } from '../failure.ts'
+import type { OpenVault } from '../fiat-bridge/vault.ts'
+import { findOffer, type OfferRecord } from '../offers/records.ts'
+import { readPayeeStatus } from '../payees/deaths.ts'
+import type { Application } from '../policies/applications.ts'
+import type { Policy } from '../policies/policies.ts'
+import { isBought, isPending } from '../policies/status.ts'
+import { policySales, type Sale, total } from '../premiums/sales.ts'
+import { payoutAmount, sumOf } from '../shillings/amounts.ts'
+import { type PolicyMoney, policyMoney } from '../shillings/policy-money.ts'
+import { type Cause, holdCauses, payoutCause, saleCauses, walletCauses } from './causes.ts'
+import { type Payout, readPayout } from './payouts.ts'
+
+/** A cover without a published rate owes tokens. Nobody knows their value in her currency before they are ordered. */
+export interface Tokens {
+  assets: bigint
+  decimals: number
+  symbol: string
+}
+export type Amount = bigint | Tokens
+
+/** Amounts are in the currency's smallest unit, and times in unix seconds. */
+export type Fact =
+  | { kind: 'ordered' | 'unclear' | 'unread' | 'nothing-yet' | 'not-final' | 'no-payout' | 'no-evidence' | 'goes-on' }
+  | { kind: 'awaits-pin' | 'top-up-waits' | 'refunding' | 'refunded'; amount: bigint }
+  | { kind: 'not-insured' | 'not-enrolled'; cause: Cause }
+  | { kind: 'prepaid'; payer: string }
+  | { kind: 'insured'; amount: Amount; startsAt: number; endsAt: number }
+  | { kind: 'due' | 'under-way' | 'rest' | 'paid-in-all'; amount: Amount }
+  | { kind: 'top-up-failed' | 'failed' | 'held'; amount: Amount; cause: Cause }
+  | { kind: 'paid'; amount: bigint; at: number }
+
+export interface Standing {
+  /** Of the offer. */
+  name: string
+  currency: string
+  /** The first answers her question. Any others complete it. */
+  facts: [Fact, ...Fact[]]
+}
+
+export interface Book {
+  store: Store
+  vault: OpenVault
+}
+
+const toTokens = (offer: OfferRecord, assets: bigint): Tokens => ({
+  assets,
+  decimals: offer.assetDecimals,
+  symbol: offer.assetSymbol,
+})
+
+export function insuredFact(policy: Policy, offer: OfferRecord, sales: readonly Sale[]): Fact {
+  const { maxPayoutWad, startsAt, endsAt } = offer
+  const amount = policy.rate
+    ? payoutAmount(policy.sumAmount, maxPayoutWad)
+    : toTokens(offer, payoutAmount(total(sales.filter(isBought), 'sumAssets'), maxPayoutWad))
+  return { kind: 'insured', amount, startsAt, endsAt }
+}
+
+export const refundFacts = ({ state, paidAmount }: Sale): Fact[] =>
+  state === 'refunding' || state === 'refunded' ? [{ kind: state, amount: paidAmount }] : []
+
+export function payoutFact({ state, amount, at, failure }: Payout): Fact {
+  if (state === 'pending') return { kind: 'under-way', amount }
+  return state === 'paid' ? { kind: 'paid', amount, at } : { kind: 'failed', amount, cause: payoutCause(failure) }
+}
+
+/** Nobody is told to try again after the sale has closed. */
+function explainSale({ cause, reason }: Pick<Sale, 'cause' | 'reason'>, isOnSale: boolean): Cause {
+  const ofWallet = cause === 'payment-failed' ? walletCauses[explainFailure(reason).cause] : undefined
+  const [why, remedy] = ofWallet ?? saleCauses[cause || 'not-bought']
+  return [why, isOnSale ? remedy : 'doNextSale']
+}
+
+function uninsuredFacts({ status, reason }: Policy, sales: readonly Sale[], isOnSale: boolean): Standing['facts'] {
+  if (status === 'unclear') return [{ kind: 'unclear' }]
+  const asked = sales.find(({ state }) => state === 'asked')
+  if (status === 'pending') return [asked ? { kind: 'awaits-pin', amount: asked.priceAmount } : { kind: 'ordered' }]
+  const last = sales.at(-1)
+  const cause = explainSale({ cause: reason, reason: last?.reason ?? '' }, isOnSale)
+  const prepaid: Fact[] = last?.payer ? [{ kind: 'prepaid', payer: last.payer }] : []
+  return [{ kind: 'not-insured', cause }, ...sales.flatMap(refundFacts), ...prepaid]
+}
+
+function topUpFacts({ sumAmount }: Policy, sales: readonly Sale[], isOnSale: boolean): Fact[] {
+  const last = sales.at(-1)
+  if (!last || isBought(last) || (last.totalAmount ?? 0n) <= sumAmount) return []
+  const amount = last.sumAmount
+  if (isPending(last)) return [{ kind: 'top-up-waits', amount }]
+  if (!last.cause) return [{ kind: 'unclear' }]
+  return [{ kind: 'top-up-failed', amount, cause: explainSale(last, isOnSale) }, ...refundFacts(last)]
+}
+
+function findHold({ store, vault }: Book, person: string): Cause | undefined {
+  const { death, heir, held } = readPayeeStatus(store, vault, person)
+  if (held && (death || heir)) return holdCauses[heir ? 'heir-unapproved' : 'no-heir']
+  const entry = vault.entries(person).at(-1)
+  return held || !entry || entry.isExcluded ? holdCauses.other : undefined
+}
+
+/** Each outstanding amount is in exactly one fact. What she lacks comes before what she has. */
+function moneyFacts(book: Book, { person }: Policy, offer: OfferRecord, money: PolicyMoney): Fact[] {
+  const { outstandingAmount, pendingAmount, restAmount, paidAmount } = money
+  const payouts = money.orders.filter(({ isReplaced }) => !isReplaced).map(order => readPayout(book.store, order))
+  const { paid = [], pending = [], returned = [] } = Object.groupBy(payouts, ({ state }) => state)
+  const unordered = outstandingAmount - pendingAmount
+  const hold = unordered > 0n ? findHold(book, person) : undefined
+  const failed = returned.at(-1)
+  const rest = hold || failed ? 0n : restAmount
+  const amount = money.isEstimate
+    ? toTokens(offer, maxOf(0n, money.dueAssets - sumOf([...paid, ...pending], 'assets')))
+    : unordered - rest
+  const facts: Fact[] = []
+  if (hold) facts.push({ kind: 'held', amount, cause: hold })
+  else if (unordered > rest)
+    facts.push(failed ? { kind: 'failed', amount, cause: payoutCause(failed.failure) } : { kind: 'due', amount })
+  if (pendingAmount > 0n) facts.push({ kind: 'under-way', amount: pendingAmount })
+  const last = facts.length === 0 ? paid.at(-1) : undefined
+  if (last) facts.push(payoutFact(last))
+  if (rest > 0n) facts.push({ kind: 'rest', amount: rest })
+  if (paidAmount > (last?.amount ?? 0n)) facts.push({ kind: 'paid-in-all', amount: paidAmount })
+  return facts
+}
+
+function readFacts(book: Book, policy: Policy, now: number): Standing['facts'] {
+  const offer = findOffer(book.store, policy.cover)
+  const sales = policySales(book.store, policy.number)
+  const isOnSale = !offer || now < offer.saleEndsAt
+  if (policy.status !== 'insured') return uninsuredFacts(policy, sales, isOnSale)
+  if (!offer) return [{ kind: 'unread' }]
+  const [first, ...more] = moneyFacts(book, policy, offer, policyMoney(book.store, policy))
+  if (first) {
+    if (offer.refundAssets > 0n) more.push({ kind: 'no-evidence' })
+    if (offer.outcome === 'open' && offer.payoutWad < offer.maxPayoutWad)
+      more.push({ kind: now < offer.endsAt ? 'goes-on' : 'not-final' })
+    return [first, ...more]
+  }
+  if (offer.outcome !== 'open') return [{ kind: offer.outcome === 'refund' ? 'no-evidence' : 'no-payout' }]
+  const isMeasuring = now >= offer.endsAt || offer.phases.some(({ reading }) => reading?.payoutWad)
+  const progress: Fact[] = now < offer.startsAt ? [] : [{ kind: isMeasuring ? 'not-final' : 'nothing-yet' }]
+  return [insuredFact(policy, offer, sales), ...progress, ...topUpFacts(policy, sales, isOnSale)]
+}
+
+export const readStanding = (book: Book, policy: Policy, machineMs = Date.now()): Standing => ({
+  name: policy.name,
+  currency: policy.currency,
+  facts: readFacts(book, policy, bookNowMs(book.store, machineMs) / 1_000),
+})
+
+/** Of a row that was held or refused, and so has no policy. */
+export const applicationStanding = ({ currency, reason }: Application): Standing => ({
+  name: '',
+  currency,
+  facts: [{ kind: 'not-enrolled', cause: saleCauses[reason] }],
+})
+
+/** It insures her this season, or may come to. */
+export const isCurrent = (store: Store, { status, cover }: Policy): boolean =>
+  status !== 'not-insured' && status !== 'cancelled' && (findOffer(store, cover)?.outcome ?? 'open') === 'open'
