@@ -21,7 +21,7 @@ import { eventually } from '../../support/process.ts'
 
 const SECRET = 'a-secret-address-of-the-test'
 const [FARMER, MEMBER, MISTYPED, CORRECTED] = ['254712345650', '254712000150', '254712000250', '254712000350']
-const TRIGGER = 'Rain in the driest 10 days, 2018-02-01 to 2018-02-10: pays below 20 mm, 100% at 0 mm.'
+const TRIGGER = 'Rain in the driest 10 days, 1 Feb to 10 Feb 2018: pays below 20 mm, 100% at 0 mm.'
 
 describe('a farmer with a basic phone', () => {
   let world: RecordsWorld
@@ -30,6 +30,7 @@ describe('a farmer with a basic phone', () => {
   let poolId: Hex
   let maize: Hex
   let beans: Hex
+  let policy: string | undefined
   const stops: (() => Promise<unknown>)[] = []
 
   const post = (phone: string, sessionId: string, text: string, secret = SECRET) =>
@@ -136,15 +137,16 @@ describe('a farmer with a basic phone', () => {
       `CON ${TRIGGER} A measurement decides, not your loss.\n1 Continue\n2 Cancel`,
       'CON Sum to insure in KES, digits only:',
       'CON That is too much. Sum to insure in KES, digits only:',
-      'CON Price 500 KES. Pays up to about 10,000 KES.\n1 Pay\n2 Cancel',
+      'CON Price 500 KES. Pays up to 10,000 KES.\n1 Pay\n2 Cancel',
       'END Enter your mobile money PIN when your phone asks. An SMS confirms your cover.',
     ])
     expect(await textTo(FARMER, 'you paid 500 KES'))
       .to.include(TRIGGER)
       .and.not.include('http')
+    policy = /Policy P\d{10}/.exec(await textTo(FARMER, 'you paid'))?.[0]
     expect((await dial(FARMER, '1', '1')).slice(1)).to.deep.equal([
       'CON Choose:\n1 Maize',
-      `END Maize: insured for up to about 10,000 KES. ${TRIGGER}`,
+      `CON Maize is insured for up to 10,000 KES, 1 Feb to 10 Feb 2018. ${policy}.\n1 Add to my sum\n2 Cancel`,
     ])
     expect([shop.movesOn(FARMER), (await purchases(maize)).length]).to.deep.equal([[-50_000], 1])
   })
@@ -206,7 +208,7 @@ describe('a farmer with a basic phone', () => {
     await world.act(accounts.keeper, 'pool', 'settle', maize)
     await world.act(accounts.keeper, 'pool', 'withdraw', poolId, '--account', `${(await purchases(maize))[0]?.holder}`)
     expect(await textTo(FARMER, 'Measured')).to.equal(
-      `Shamba: Maize. ${TRIGGER} Measured: 5 mm. Your payout in all: about 7,500 KES. Questions: 0800 720 600`,
+      `7,500 KES is due to you, and will come to your phone. Shamba, ${policy}: Maize. ${TRIGGER} Measured: 5 mm. Questions: 0800 720 600`,
     )
 
     shop.write('desk.json', { payouts: { bridge: 'bridge.json', wholeUnits: true } })
@@ -244,8 +246,8 @@ describe('a farmer with a basic phone', () => {
     await press(approver, 'Approve in your wallet')
     await press(approver, 'Send from your wallet')
 
-    expect(await textTo(FARMER, 'paid you')).to.equal(
-      'Shamba paid you 7,500 KES. If you did not get it, call 0800 720 600.',
+    expect((await textTo(FARMER, 'paid to you')).replace(/ on \d+ \w+ \d{4}/, '')).to.equal(
+      `7,500 KES was paid to you. Shamba, ${policy}. If you did not get it, call 0800 720 600.`,
     )
     expect(shop.movesOn(FARMER)).to.deep.equal([-50_000, 750_000])
     expect(await lastScreen(FARMER, '3')).to.match(/7,500 KES .*\nMaize: you paid 500 KES\.$/)
@@ -257,7 +259,9 @@ describe('a farmer with a basic phone', () => {
     expect(await lastScreen(FARMER, '4', 'My field * dried up')).to.equal(screen)
     const answer = ['--answer', 'We take it to the arbiters', '--by', 'Olive']
     const { stdout } = await shop.ask('sales', '--complaint', reference, ...answer, '--claim-file', 'claim.txt')
-    expect(await textTo(FARMER, 'arbiters')).to.equal(`Shamba: Complaint ${reference}: We take it to the arbiters`)
+    expect(await textTo(FARMER, 'arbiters')).to.equal(
+      `Shamba: Complaint ${reference}: We take it to the arbiters (${policy})`,
+    )
     expect(readFileSync(shop.file('claim.txt'), 'utf8'))
       .to.include('My field * dried up')
       .and.not.include('712345650')

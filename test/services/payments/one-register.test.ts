@@ -348,7 +348,7 @@ describe('lists, commands and the desk', () => {
     await desk.background.run()
     const texts = readFileSync(file('sms/phones.jsonl'), 'utf8').trim().split('\n')
     expect(texts).to.have.length(3)
-    expect(texts[0]).to.match(/345021.*Mutual.*13,000 KES.*2015-06-01.*below 35 mm\. Measured: 12\.5 mm/)
+    expect(texts[0]).to.match(/345021.*Mutual.*13,000 KES.*1 Jun to .* 2015.*below 35 mm\. Measured: 12\.5 mm/)
     expect(texts[1]).to.match(/345022.*Office.*1,300 KES/)
     expect(texts[2])
       .to.match(/345023.*Mutual.*1,300 KES/)

@@ -152,10 +152,13 @@ export async function sellUnderFaults({ world, fork, shop, covers, capacityAsset
       }
       const isEven = cents.length === 0 || (cents.length === 2 && cents[0] === -(cents[1] ?? 0))
       const truth = held.length > 0 ? 'covered' : !isEven ? 'owed' : cents.length === 0 ? 'declined' : 'refunded'
-      const told = (texts.get(`+${phone}`) ?? []).map(({ text }) => (/NOT insured/.test(text) ? 'refunded' : 'covered'))
-      const isDone = sale?.state === truth && ENDED.includes(truth) && (truth === 'declined' || told.length > 0)
+      const told = (texts.get(`+${phone}`) ?? []).map(({ text }) =>
+        /We sent your/.test(text) ? 'refunded' : /NOT insured/.test(text) ? 'declined' : 'covered',
+      )
+      const isDone = sale?.state === truth && ENDED.includes(truth) && told.some(one => one === truth)
       if (!isDone) open++
-      else expect(told, about).to.deep.equal(truth === 'declined' ? [] : [truth])
+      // She hears of a failed request before a late payment changes it.
+      else expect(told.slice(truth !== 'declined' && told[0] === 'declined' ? 1 : 0), about).to.deep.equal([truth])
       if (isFinal) expect(isDone, about).to.equal(true)
     }
     return { open, sales }

@@ -13,6 +13,7 @@ import { startPostgres, type TestDatabase } from '../../support/postgres.ts'
 import { eventually, getJson, WITHIN_MS } from '../../support/process.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms, poolHelpers } from '../lib/pool-fixtures.ts'
+import { followClosedOffer } from './closed-offer.ts'
 import { sellUnderFaults } from './many-sales.ts'
 import { type Fork, forkChain } from './relays.ts'
 import { openSeller, poolsOn, rival, type Seller, seller } from './seller.ts'
@@ -53,8 +54,11 @@ describe('premiums by mobile money (long)', () => {
       const ready = await getJson<{ alarms?: { code: string; message: string }[] }>(`${shop.url()}/ready`)
       return ready?.alarms?.find(one => one.code === code && one.message.includes(text))?.message
     })
-  const textTo = (phone: string) =>
-    eventually('an SMS', async () => shop.texts().find(({ to }) => to === `+${phone}`)?.text)
+  const textTo = (phone: string, part = '') =>
+    eventually(
+      'an SMS',
+      async () => shop.texts().find(({ to, text }) => to === `+${phone}` && text.includes(part))?.text,
+    )
   /** She pays, and the seller hears of it only after this. */
   async function payDuring(person: string, phone: string, cover: Hex, between: () => Promise<unknown>) {
     const hasPaid = () => shop.movesOn(phone).length > 0
@@ -386,8 +390,8 @@ describe('premiums by mobile money (long)', () => {
       const { holder } = await reach('F-1', 'covered')
       await alarm('premium-texts')
       shop.gateway.account.hasCredit = true
-      expect(await textTo(akinyi)).to.equal(
-        `Shamba Coop: you paid 501 KES. Maize is insured for up to about 10,010 KES, 2018-02-01 to 2018-02-10. Rain in the driest 10 days, 2018-02-01 to 2018-02-10: pays below 20 mm, 100% at 0 mm. A measurement decides the payout, not your loss. It comes to this phone. Questions: 0800 720 600. https://cover.example.org/#/cover/${maize}`,
+      expect((await textTo(akinyi)).replace(/P\d{10}/, 'P')).to.equal(
+        `Shamba Coop, Policy P: you paid 501 KES. Maize is insured for up to 10,010 KES, 1 Feb to 10 Feb 2018. A measurement decides the payout, not your loss. It comes to this phone. Rain in the driest 10 days, 1 Feb to 10 Feb 2018: pays below 20 mm, 100% at 0 mm. Questions: 0800 720 600. https://cover.example.org/#/cover/${maize}`,
       )
       // 10,010 / 129.5 = 77.2972972…
       expect(await poolsOn(world.rpc, world).purchases(maize)).to.deep.equal([
@@ -395,7 +399,7 @@ describe('premiums by mobile money (long)', () => {
       ])
       expect(shop.movesOn(akinyi)).to.deep.equal([-50_100])
       await sellTo('F-2', baraka, beans, '--language', 'sw')
-      expect(await textTo(baraka)).to.match(/^Shamba Coop: umelipa 500 KES\. Beans ina bima/)
+      expect(await textTo(baraka)).to.match(/^Shamba Coop, Bima namba P\d{10}: umelipa 500 KES\. Beans ina bima/)
     })
 
     it('never ask twice, and let no sale change where a payout goes (INV-PREM-4)', async () => {
@@ -431,7 +435,7 @@ describe('premiums by mobile money (long)', () => {
       await payDuring('F-6', '254712000650', millet, () => pools.rivalDoes('buy', millet, CAPACITY - 100n * USD))
       expect((await reach('F-6', 'refunded')).line).to.include('the offer is sold out')
       expect(shop.movesOn('254712000650')).to.deep.equal([-50_000, 50_000])
-      expect(await textTo('254712000650')).to.include('NOT insured by this payment. We sent your 500 KES back')
+      expect(await textTo('254712000650', 'We sent your 500 KES back')).to.include('NOT insured: the cover is sold out')
       expect((await sellTo('F-7', '254712000750', millet)).stdout).to.include('the offer has less left')
 
       await payDuring('F-7', '254712000750', sponsored, () =>
@@ -516,6 +520,8 @@ describe('premiums by mobile money (long)', () => {
       await eventually('both payouts', async () => shop.pawapay.payouts.size === 4 || undefined)
       expect(['254712399150', '254712399250'].map(shop.movesOn)).to.deep.equal([[12_950], [12_950]])
     })
+
+    it('ask no more about a closed offer, until it is compensated', () => followClosedOffer(world, maize))
 
     it('keep names and numbers out of the chain, the database and the log', async () => {
       const vault = readdirSync(shop.file('.nexus/payees')).map(name => `.nexus/payees/${name}`)

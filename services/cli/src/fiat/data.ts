@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { scrub } from '@nexus/payments/encryption/convert'
+import { readCorrespondence } from '@nexus/payments/farmer/correspondence'
 import { findDeath } from '@nexus/payments/payees/deaths'
 import { exportPolicies } from '@nexus/payments/policies/privacy'
 import { eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
@@ -29,7 +30,12 @@ export async function exportPerson(
   const vault = vaultOf(options)
   const death = await withRegister(options, vault, async store => store && findDeath(store, vault, person))
   const entries: object[] = vault.entries(person).map(entry => (death && !entry.isHeir ? { ...entry, death } : entry))
-  const inBook = vault.isOnBook ? using(openProgramme(options), store => exportPolicies(store, person)) : {}
+  const inBook = vault.isOnBook
+    ? using(openProgramme(options), store => ({
+        ...exportPolicies(store, person),
+        ...readCorrespondence({ store, vault }, person),
+      }))
+    : {}
   // What the book has of her goes with her newest entry.
   if (Object.values<unknown[]>(inBook).some(rows => rows.length > 0))
     entries.push({ person, ...entries.pop(), ...inBook })

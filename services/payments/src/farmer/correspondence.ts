@@ -1,20 +1,25 @@
 import { openComplaintRecords } from '../complaints/records.ts'
+import type { VaultEntry } from '../fiat-bridge/vault.ts'
 import { applicationsOf } from '../policies/applications.ts'
 import type { Book } from './standing.ts'
 import { eraseTexts, listTexts } from './text-queue.ts'
 
 /** What she was told, and what she complained of. */
-export function readCorrespondence({ store, vault }: Book, person: string) {
+export function readCorrespondence(
+  { store, vault }: Book,
+  person: string,
+  entries: readonly VaultEntry[] = vault.entries(person),
+) {
   const phones = [
-    ...vault.entries(person).map(({ phone, to }) => phone ?? to),
+    ...entries.map(({ phone, to }) => phone ?? to),
     ...applicationsOf(store, { person }).map(({ phone }) => phone),
   ]
   return { texts: listTexts(store, person), complaints: openComplaintRecords(store, vault).ofPerson(person, phones) }
 }
 
-/** Call it while her policies and entries still lead to her. */
-export function eraseCorrespondence(book: Book, person: string): void {
+/** Call it while her policies still lead to her. */
+export function eraseCorrespondence(book: Book, person: string, entries: readonly VaultEntry[]): void {
   const { remove } = openComplaintRecords(book.store, book.vault)
-  for (const { reference } of readCorrespondence(book, person).complaints) remove(reference)
+  for (const { reference } of readCorrespondence(book, person, entries).complaints) remove(reference)
   eraseTexts(book.store, person)
 }

@@ -1,5 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { eraseNotes } from '../accounts/privacy.ts'
+import { eraseCorrespondence } from '../farmer/correspondence.ts'
 import type { KeptEntry, OpenVault } from '../fiat-bridge/vault.ts'
 import { attempt } from '../ledger.ts'
 import { erasePayeeRecords } from '../payees/privacy.ts'
@@ -27,8 +28,9 @@ interface Erasure {
 }
 
 /** @returns how many payments in lists she keeps */
-function eraseInLedger(store: Store, person: string, entries: readonly KeptEntry[]): number {
+function eraseInLedger(store: Store, vault: OpenVault, person: string, entries: readonly KeptEntry[]): number {
   eraseNotes(store, person, entries)
+  if (readEntries(store, person).length <= entries.length) eraseCorrespondence({ store, vault }, person, entries)
   erasePayouts(store, person)
   // An uploaded file cannot lose one row, so her cooperative's lists of members go whole.
   store.run("DELETE FROM desk_lists WHERE provider = '' AND purpose = ?", readScope(person))
@@ -55,7 +57,7 @@ export function eraseEntries(
   const people = [...Map.groupBy(entries, ({ person }) => person)]
   const inLists = attempt(store, isTrial, () => {
     for (const [person] of people) erasePayeeRecords(store, vault.recipientKey(person))
-    return people.reduce((sum, [person, own]) => sum + eraseInLedger(store, person, own), 0)
+    return people.reduce((sum, [person, own]) => sum + eraseInLedger(store, vault, person, own), 0)
   })
   if (!isTrial && entries.length > 0) {
     scrub()
@@ -71,7 +73,10 @@ export function eraseFromRegister(store: Store, vault: OpenVault, erasure: Erasu
   // Somebody whose row was refused is not in the vault.
   const rows = entries.length === 0 ? applicationsOf(store, { person }) : []
   if (rows.length === 0) return eraseEntries(store, vault, entries, erasure)
-  attempt(store, erasure.isTrial, () => erasePolicies(store, person))
+  attempt(store, erasure.isTrial, () => {
+    eraseCorrespondence({ store, vault }, person, [])
+    erasePolicies(store, person)
+  })
   if (!erasure.isTrial) erasure.scrub()
   return { entries: rows.length, inLists: 0 }
 }
