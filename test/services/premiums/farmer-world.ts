@@ -58,7 +58,8 @@ export function openFarmers() {
   const complaints = openComplaints(parts)
   const readProgramme = () =>
     ({ bridge: { vault: files }, premiums: { sms: SMS }, template: { country: 'KE', currency: 'KES' } }) as Programme // all that the pages read
-  const desk = openDesk(store, { ...defaultSettings(), readProgramme })
+  const payouts = { openVault: () => vault, hasAccount: false, connect: () => expect.fail('a page asked the chain') }
+  const desk = openDesk(store, { ...defaultSettings(), readProgramme, payouts })
   const outside: { delivery: Delivery; prompt: PinPrompt | null } = { delivery: 'sent', prompt: null }
   let today = ''
   let count = 0
