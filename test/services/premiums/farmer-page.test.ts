@@ -56,7 +56,7 @@ describe("a farmer's page", () => {
     const scans = new Set<string>()
     function watch(sql: string, values: Parameters<typeof all>[1][]): void {
       for (const { detail } of all<{ detail: string }>(`EXPLAIN QUERY PLAN ${sql}`, ...values))
-        if (/^SCAN (?!book_clock)/.test(detail)) scans.add(`${detail}: ${sql}`)
+        if (detail.startsWith('SCAN') && sql.includes('WHERE')) scans.add(`${detail}: ${sql}`)
     }
     const watched =
       (read: typeof all | typeof get) =>

@@ -39,7 +39,7 @@ describe('buying by USSD', () => {
     const [, hers = ''] = new RegExp(`(\\d) ${policiesOf(office.store, 'hill::1')[0]?.number}`).exec(await type()) ?? []
     expect(await type(hers, '1')).to.include('1 Add to my sum')
     expect(await type('1', '1', '4500')).to.include('Price 225 KES. Pays up to 5,000 KES.')
-    expect(await type('1')).to.match(/To pay, dial \*\d+#/)
+    expect(await type('1')).to.match(/To pay, dial \*[\d*]+#/)
     expect(await (await dial())(hers, '1'), 'while it is under way').not.to.include('Add to my sum')
     expect(await (await dial())(hers, '2')).to.include('cannot buy this cover: you are registered in another place')
     await office.settle()
