@@ -3,7 +3,7 @@ import { addressAt, placed } from '@nexus/chain/contracts'
 import type { Manifest } from '@nexus/chain/manifest'
 import { createEndpoints, type Endpoints } from './endpoints.ts'
 import type { EventCacheOptions } from './event-cache.ts'
-import { eventFiles } from './event-files.ts'
+import { openEventTable } from './event-table.ts'
 import type { Log } from './log.ts'
 import type { LogProgress } from './logs.ts'
 import { splitRpcUrls } from './rpc-urls.ts'
@@ -33,14 +33,14 @@ const onStderr = (fields: object, message: string) => {
 const ignore = () => {}
 const commandLog: Log = { debug: ignore, info: ignore, warn: onStderr, error: onStderr }
 
-/** The deployment's own contracts. Tokens and the attestation service have the events of many others too. */
+/** The deployment's own contracts. Tokens, the attestation service and payment orders have the events of many others too. */
 function ownContracts(manifest: Manifest): string[] {
   const all = [
     ...placed.flatMap(([, place]) => addressAt(manifest, place) ?? []),
     ...Object.values(manifest.pools),
     ...Object.values(manifest.seasonPools ?? {}).flatMap(pool => [pool.juniorShares, pool.idleCapital]),
   ]
-  return all.filter(address => address !== manifest.funding?.attestations)
+  return all.filter(address => address !== manifest.funding?.attestations && address !== manifest.fiatOrders)
 }
 
 /** `NEXUS_EVENT_CACHE` is `off` or a folder. A user without a cache folder gets a cache in memory. */
@@ -54,7 +54,7 @@ function cacheOptions(manifest: Manifest | undefined): EventCacheOptions | undef
       `cannot write the event cache (${message}): set NEXUS_EVENT_CACHE to another folder or to off\n`,
     )
   return {
-    store: folder ? eventFiles(folder, onUnwritable) : undefined,
+    table: folder ? openEventTable(folder, onUnwritable) : undefined,
     contracts: manifest && ownContracts(manifest),
     deployedAtBlock: manifest?.deployedAtBlock,
   }
@@ -63,7 +63,7 @@ function cacheOptions(manifest: Manifest | undefined): EventCacheOptions | undef
 /**
  * The endpoints of `--rpc` as commands use them: history in as many requests as it wants, nothing left out without a word, and final blocks from the
  * event cache.
- * @param manifest with it, all queries for events of the deployment's contracts share one scan of the chain
+ * @param manifest with it, all queries for events of one of its contracts share one scan of the chain
  * @param chainId what each of several endpoints must serve. The caller checks a single one.
  */
 export function commandEndpoint(url: string, manifest?: Manifest, chainId = manifest?.chainId): Endpoints['transport'] {

@@ -4,6 +4,8 @@ export function queues(): <T>(key: string, work: () => Promise<T>) => Promise<T>
   return (key, work) => {
     const result = (last.get(key) ?? Promise.resolve()).then(work, work)
     last.set(key, result)
+    const forget = () => last.get(key) === result && last.delete(key)
+    result.then(forget, forget)
     return result
   }
 }

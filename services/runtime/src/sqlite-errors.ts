@@ -13,6 +13,9 @@ const SQLITE_NOTADB = 26
 export const isBusy = (error: unknown): boolean =>
   error instanceof Error && 'errcode' in error && (Number(error.errcode) & 0xff) === SQLITE_BUSY
 
+export const isDamaged = (error: unknown): boolean =>
+  error instanceof Error && 'errcode' in error && [SQLITE_CORRUPT, SQLITE_NOTADB].includes(Number(error.errcode) & 0xff)
+
 const REMEDY =
   'Put back a copy that is no older than the last signature or transaction of this service. ' +
   'Do not delete the file while its keys are in use: it holds what they signed, and without it they could sign twice'

@@ -86,16 +86,15 @@ describe('commands on an old chain', () => {
     const withoutCache = scans.length
     expect(await outputOf(REPORT, '')).to.deep.equal(uncached)
     console.log(`      requests for events: ${withoutCache} without the cache, ${scans.length} with an empty one`)
-    // One scan for the deployment's contracts, and two for the lists of households and their tokens.
-    expect(scans.length).to.equal(3 * 44)
-    expect(withoutCache).to.be.above(4 * scans.length)
+    // Contracts that are asked about at once may share a scan.
+    expect(scans.length).to.be.below(0.8 * withoutCache)
     expect(await outputOf(REPORT, '')).to.deep.equal(uncached)
     expect(scans).to.deep.equal([])
 
     const next = head + 1
     head += 100
     await outputOf(REPORT, '')
-    expect(scans).to.deep.equal([next, next, next])
+    expect([...new Set(scans)]).to.deep.equal([next])
   })
 
   it('work on a node without block 0', async () => {

@@ -1,6 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { createEndpoints } from '@nexus/runtime/endpoints'
 import { eventFiles } from '@nexus/runtime/event-files'
@@ -9,6 +11,7 @@ import { explainFailure } from '@nexus/runtime/failures'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { type Address, createPublicClient, erc20Abi, http } from 'viem'
+import { openEventTable } from '../../../services/runtime/src/event-table.ts'
 import { account, type ModelChain, modelChain } from './support/model-chain.ts'
 
 const [POOL, BOOK, TOKEN] = [account(0xa1), account(0xa2), account(0xa3)]
@@ -59,14 +62,15 @@ describe('events', () => {
   })
 
   /** A client as a command has it. Each stands for a new process. */
-  function command({ url = endpoint.url, cacheFolder = folder, logBlocks = 100 } = {}) {
+  function command({ url = endpoint.url, cacheFolder = folder, logBlocks = 100, kept = 'table' } = {}) {
+    const warn = (error: Error) => void warnings.push(error)
     const { transport } = createEndpoints({
       rpcUrls: [url],
       timeoutMs: 60_000,
       logBlocks,
       checksEvents: true,
       cache: {
-        store: eventFiles(cacheFolder, error => warnings.push(error)),
+        ...(kept === 'table' ? { table: openEventTable(cacheFolder, warn) } : { store: eventFiles(cacheFolder, warn) }),
         contracts: [POOL, BOOK],
         deployedAtBlock: 0,
       },
@@ -97,20 +101,21 @@ describe('events', () => {
     await expectRight({ getContractEvents }, { address: POOL })
   })
 
-  it('of all contracts of the deployment come from one scan, and a second process reads only what is not final', async () => {
-    const queries = [{ address: POOL }, { address: POOL, to: BOB }, { address: BOOK, to: ALICE, fromBlock: 500 }]
+  it('of a contract come from one scan of it alone, and a second process reads only what is not final', async () => {
+    const queries = [{ address: POOL, to: BOB }, { address: POOL }, { address: POOL, to: ALICE, fromBlock: 500 }]
     const first = command()
     await Promise.all(queries.map(query => expectRight(first, { ...query, toBlock: 900 })))
-    const blocks = chain.scans.splice(0).reduce((sum, { from, to }) => sum + to - from + 1, 0)
-    expect(blocks).to.equal(900)
+    expect(chain.scans.splice(0).flatMap(({ values }) => values)).to.have.members(
+      chain.values({ address: POOL, toBlock: 900 }),
+    )
 
-    await expectRight(command(), { address: BOOK })
-    expect(scanned()).to.deep.equal([901, 1_000])
-    chain.mine(100, block => [{ address: BOOK, to: BOB, value: block }])
-    chain.finalized = 1_100
     await expectRight(command(), { address: POOL })
+    expect(scanned()).to.deep.equal([901, 1_000])
+    chain.mine(100, block => [{ address: POOL, to: BOB, value: block }])
+    chain.finalized = 1_100
+    await expectRight(command(), { address: POOL, to: ALICE })
     expect(scanned()).to.deep.equal([901, 1_100])
-    await expectRight(command(), { address: BOOK })
+    await expectRight(command(), { address: POOL })
     expect(scanned()).to.deep.equal([])
   })
 
@@ -135,40 +140,49 @@ describe('events', () => {
       expect(readdirSync(folder)).to.deep.equal([])
     })
 
-  it('equal those of the chain after any blocks, reorgs, reverts and restarts', async () => {
-    const block = fc.integer({ min: 1, max: 1_000 })
-    const step = fc.record({
-      // Also below the final block, as when a local chain goes back to a snapshot.
-      backTo: fc.option(block, { freq: 2 }),
-      mined: fc.nat(200),
-      depth: fc.nat(50),
-      restarts: fc.boolean(),
-      queries: fc.array(
-        fc.record({
-          address: fc.constantFrom(POOL, BOOK, TOKEN),
-          to: fc.constantFrom(ALICE, BOB),
-          fromBlock: block,
-          blocks: fc.nat(1_000),
-        }),
-        { minLength: 1, maxLength: 3 },
-      ),
+  for (const kept of ['table', 'store'])
+    it(`in a ${kept} equal those of the chain after any blocks, reorgs, reverts and restarts`, async () => {
+      const block = fc.integer({ min: 1, max: 1_000 })
+      const step = fc.record({
+        // Also below the final block, as when a local chain goes back to a snapshot.
+        backTo: fc.option(block, { freq: 2 }),
+        mined: fc.nat(200),
+        depth: fc.nat(50),
+        restarts: fc.boolean(),
+        queries: fc.array(
+          fc.record({
+            address: fc.constantFrom(POOL, BOOK, TOKEN),
+            to: fc.constantFrom(ALICE, BOB),
+            fromBlock: block,
+            blocks: fc.nat(1_000),
+          }),
+          { minLength: 1, maxLength: 3 },
+        ),
+      })
+      let client = command({ logBlocks: 1_000, kept })
+      const other = command({ logBlocks: 1_000, kept })
+      for (const [n, { backTo, mined, depth, restarts, queries }] of fc.sample(step, 30).entries()) {
+        if (backTo !== null) chain.revert(backTo)
+        chain.mine(mined, number =>
+          number % 7 === 0
+            ? [POOL, BOOK, TOKEN].map(address => ({ address, to: BOB, value: n * 10_000 + number }))
+            : [],
+        )
+        chain.finalized = Math.max(0, chain.head() - depth)
+        if (restarts) client = command({ logBlocks: 1_000, kept })
+        await Promise.all(
+          queries.map(({ address, to, fromBlock: start, blocks }, index) => {
+            const fromBlock = Math.min(start, chain.head())
+            return expectRight(index === 1 ? other : client, {
+              address,
+              to,
+              fromBlock,
+              toBlock: Math.min(chain.head(), fromBlock + blocks),
+            })
+          }),
+        )
+      }
     })
-    let client = command({ logBlocks: 1_000 })
-    for (const [n, { backTo, mined, depth, restarts, queries }] of fc.sample(step, 60).entries()) {
-      if (backTo !== null) chain.revert(backTo)
-      chain.mine(mined, number =>
-        number % 7 === 0 ? [POOL, BOOK, TOKEN].map(address => ({ address, to: BOB, value: n * 10_000 + number })) : [],
-      )
-      chain.finalized = Math.max(0, chain.head() - depth)
-      if (restarts) client = command({ logBlocks: 1_000 })
-      await Promise.all(
-        queries.map(({ address, to, fromBlock: start, blocks }) => {
-          const fromBlock = Math.min(start, chain.head())
-          return expectRight(client, { address, to, fromBlock, toBlock: Math.min(chain.head(), fromBlock + blocks) })
-        }),
-      )
-    }
-  })
 
   it('of a chain that is replaced during the scan are not cached', async () => {
     chain.onScan = ({ to }) => {
@@ -210,7 +224,7 @@ describe('events', () => {
     endpoint.fault = { kind: 'events-late', blocks: 35 }
     await expectRight(command(), { address: POOL })
     scanned()
-    await expectRight(command(), { address: BOOK })
+    await expectRight(command(), { address: POOL, to: BOB })
     expect(scanned()).to.deep.equal([])
   })
 
@@ -237,16 +251,25 @@ describe('events', () => {
     chain.onScan = ({ addresses }) => {
       if (addresses > 1) throw Object.assign(new Error('too many addresses'), { code: -32602 })
     }
-    await expectRight(command(), { address: POOL })
-    expect(chain.scans).to.have.length(10)
+    const client = command()
+    await Promise.all([POOL, BOOK].map(address => expectRight(client, { address })))
+    expect(chain.scans).to.have.length(20)
+  })
+
+  it('of contracts that are asked about at once come from one scan', async () => {
+    const client = command()
+    await Promise.all([POOL, BOOK].map(address => expectRight(client, { address, toBlock: 900 })))
+    await expectRight(command(), { address: BOOK, to: BOB, toBlock: 900 })
+    expect(chain.scans).to.have.length(9)
   })
 
   it('are read from the chain when the file is damaged, and the file is repaired', async () => {
     await expectRight(command(), { address: POOL })
     const file = path.join(folder, readdirSync(folder)[0] ?? '')
     const whole = readFileSync(file)
-    const flipped = whole.map((byte, n) => (n === whole.length >> 1 ? byte ^ 1 : byte))
-    for (const damaged of [flipped, whole.subarray(0, -4), Buffer.alloc(0), Buffer.from('{}')]) {
+    const inValue = whole.lastIndexOf('","blockNumber"') - 1
+    const flipped = whole.map((byte, n) => (n === inValue ? byte ^ 1 : byte))
+    for (const damaged of [flipped, whole.subarray(0, whole.length / 2), Buffer.alloc(0), Buffer.from('{}')]) {
       writeFileSync(file, damaged)
       scanned()
       await expectRight(command(), { address: POOL })
@@ -271,13 +294,53 @@ describe('events', () => {
     await expectRight(command(), { address: POOL })
   })
 
-  it('that nobody has used for months are deleted, and other files are not', async () => {
-    await expectRight(command(), { address: TOKEN })
-    const [unused = ''] = readdirSync(folder)
-    writeFileSync(path.join(folder, 'notes.txt'), '')
-    for (const name of readdirSync(folder)) utimesSync(path.join(folder, name), 0, 0)
+  it('are right when the folder is deleted during a scan', async () => {
+    chain.onScan = ({ to }) => void (to === 500 && rmSync(folder, { recursive: true, force: true }))
+    await expectRight(command({ logBlocks: 2 }), { address: POOL })
+    chain.onScan = undefined
     await expectRight(command(), { address: POOL })
-    expect(readdirSync(folder)).to.have.length(2).and.include('notes.txt').and.not.include(unused)
+  })
+
+  it('of two processes that saw different chains are not mixed', async () => {
+    const table = openEventTable(folder, error => warnings.push(error))
+    const event = (block: number) => ({ address: POOL, topics: [], blockNumber: `${block}`, logIndex: '0' })
+    const [mine, theirs, all] = [await table('key'), await table('key'), { from: 1n, to: 9n }]
+    const first = await theirs.add({ from: 1n, to: 4n }, [event(2)], { number: 4, hash: 'old' })
+    expect(await mine.add(all, [event(3)], { number: 9, hash: 'new' })).to.equal(undefined)
+    await first?.add({ from: 5n, to: 6n }, [event(5)], { number: 6, hash: 'later' })
+    expect(first?.find({}, all), 'only of the ranges that it knows').to.deep.equal([event(2)])
+    const second = await (await table('key')).clear().add(all, [event(3)], { number: 9, hash: 'new' })
+    expect([first?.find({}, all), second?.find({}, all)]).to.deep.equal([undefined, [event(3)]])
+  })
+
+  it('of a process that is killed while it writes them leave no trace', async () => {
+    await expectRight(command(), { address: POOL, toBlock: 500 })
+    const db = new DatabaseSync(path.join(folder, readdirSync(folder)[0] ?? ''))
+    const key = db.prepare('SELECT key FROM scopes').get()?.key
+    db.close()
+    // More than SQLite's page cache holds, so that the file has changed before the kill.
+    const script = `
+      import { openEventTable } from '${import.meta.resolve('../../../services/runtime/src/event-table.ts')}'
+      const event = { address: '${POOL}', topics: [], blockNumber: '600', data: '0'.repeat(10_000) }
+      const events = [...Array(1_000).fill(event), { ...event, toJSON: () => process.kill(process.pid, 'SIGKILL') }]
+      const entry = await openEventTable(process.argv[1], console.error)(process.argv[2])
+      await entry.add({ from: 501n, to: 900n }, events, entry.anchor)`
+    expect(spawnSync(process.execPath, ['--input-type=module', '-e', script, folder, `${key}`]).signal).to.equal(
+      'SIGKILL',
+    )
+    scanned()
+    await expectRight(command(), { address: POOL })
+    expect(scanned()).to.deep.equal([501, 1_000])
+  })
+
+  it('that nobody has updated for months are deleted, and the files of earlier releases are ignored', async () => {
+    await expectRight(command(), { address: TOKEN })
+    const db = new DatabaseSync(path.join(folder, readdirSync(folder)[0] ?? ''))
+    db.exec('UPDATE scopes SET writtenAtMs = 0')
+    await expectRight(command({ kept: 'store' }), { address: POOL })
+    await expectRight(command(), { address: POOL })
+    expect(db.prepare('SELECT * FROM events').all()).to.have.length(90)
+    db.close()
   })
 
   it('are read from a node without the blocks before the deployment, and refused without later ones', async () => {

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { gunzip, gzip } from 'node:zlib'
 import { temporaryName } from '@nexus/kit/durable'
-import type { CacheEntry, EventStore } from './event-cache.ts'
+import type { CacheEntry, EventStore } from '@nexus/runtime/event-cache'
 
 /** Entries of endpoints and filters that nobody uses any more are deleted after this time. */
 const MAX_UNUSED_MS = 90 * 86_400_000
