@@ -195,6 +195,7 @@ describe('a policy', () => {
   it('takes any correction until it is bought, and an older list undoes none', async () => {
     await sell([row(9000, OTHER, 'West')])
     await office.collect()
+    expect(await sell([`1,,,${PHONE},West,9000`])).to.deep.equal(['held other-number'])
     expect(await sell([row(9000)])).to.deep.equal(['corrected'])
     await office.collect(1)
     for (const change of [{ sumAmount: 90_000n }, { name: 'Wanza Mutuku' }, { name: 'Wanza Mutua' }])

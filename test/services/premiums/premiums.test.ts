@@ -238,6 +238,32 @@ describe('premiums by mobile money (long)', () => {
       expect(shop.movesOn(phone)).to.deep.equal([-50_000])
     })
 
+    it('insure her by a late premium, top her up, and cancel only what is not bought', async () => {
+      await open('life')
+      const phone = '254712000127'
+      const [policy = ''] = (await sellTo('F-1', phone, maize)).stdout.match(/P\d{10}/) ?? expect.fail()
+      await reach('F-1', 'covered')
+      const cancel = () => shop.ask('sales', '--cancel', policy, '--by', 'agent')
+      const raise = async (...args: string[]) =>
+        (await shop.ask('sell', '--policy', policy, '--by', 'agent', '--amount', ...args)).stdout
+      expect((await cancel()).stderr).to.include('cover-bought')
+      await fork.request('hardhat_setBalance', seller.address, '0x0')
+      expect(await raise('120,000')).to.include('to insure 110,000 KES')
+      expect((await cancel()).stdout).to.include('Cancelled')
+      await giveGas(seller.address, fork)
+      expect(await raise('12,000')).to.include('asked for 100 KES, to insure 2,000 KES\n1 sum topped up')
+      await eventually('the top-up', async () => (await shop.sales())?.filter(({ state }) => state === 'covered')[1])
+      const bought = await poolsOn(fork.rpc, world).purchases(maize)
+      expect(bought.map(({ coverAssets }) => coverAssets)).to.deep.equal([80n * USD, 16n * USD])
+      expect(shop.movesOn(phone)).to.deep.equal([-50_000, -10_000])
+      await shop.ask('sales', '--policies', 'policies.csv')
+      expect(readFileSync(shop.file('policies.csv'), 'utf8')).to.match(
+        new RegExp(`${policy},F-1,kisumu,insured,2018-01-02,,12000(.00)?,KES,125`),
+      )
+      await shop.run('fiat', 'export', 'F-1', '--out', 'her.json')
+      expect(readFileSync(shop.file('her.json'), 'utf8')).to.include(policy)
+    })
+
     const count = isDeep ? 1_000 : 32
     it(`give each of ${count} farmers the cover or her money back, once, whatever fails (INV-PREM-1)`, async () => {
       await open('many', isDeep ? { confirmMs: 1_000 } : {})
@@ -292,6 +318,7 @@ describe('premiums by mobile money (long)', () => {
       expect(await sell('1,0712000150,1000,SIAYA', '2,0712000250,2000,Homa Bay', '3,0712000350,3000,Busia')).to.match(
         /^2 people to be insured.*row 4: no offer is for this place: use one of siaya, homa-bay/s,
       )
+      await reach('1', 'covered') // until then, her district can be corrected
       expect(await sell('1,0712000150,1000,Homa Bay', '3,0712000350,3000,Siaya')).to.match(
         /^1 person to be insured.*still insured: 2\nrow 2: this ID or number has a cover for siaya/s,
       )

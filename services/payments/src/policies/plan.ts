@@ -124,10 +124,17 @@ function planNumber(found: Case, replaced: readonly Sale[]): Plan | Objection | 
   const isMistyped =
     own.every(sale => !isLive(sale) || replaced.includes(sale)) &&
     (isDirect || entries.every(({ payee }) => own.some(sale => sale.payee === payee)))
-  if (isMistyped) return null
+  // Without a name, the row can be about another cooperative's member with the same ID.
+  const isHers =
+    isDirect ||
+    buyer.isConfirmed ||
+    isPhoneId(buyer.person) ||
+    (buyer.name && insuredName(entries)) ||
+    (buyer.nationalId && newest.nationalId)
+  const doubt = `held, because this ID has a sale at another number, and no name shows that it is the same person. ${CONFIRM}`
+  if (isMistyped) return isHers || !own.some(isLive) ? null : { reason: 'other-number', problem: doubt, isHeld: true }
   const sale = attempts.findLast(one => isBought(one) && one.totalAmount === buyer.sumAmount)
-  const isNamed = (buyer.name && insuredName(entries)) || (buyer.nationalId && newest.nationalId)
-  const isClear = (isNamed || isPhoneId(buyer.person)) && !entries.some(({ to }) => to === buyer.phone)
+  const isClear = isHers && !entries.some(({ to }) => to === buyer.phone)
   if (sale && (isDirect || isClear)) return { kind: 'number', sale }
   const problem =
     'the vault has another number for this ID, which cannot be changed by this row. If the person has changed it, import the new one with nexus fiat import'

@@ -1,4 +1,5 @@
 /** Sells one offer to some buyers. Each row is judged twice: before the provider is asked about it, and in the transaction that keeps it. */
+import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { requireNoRefusal } from '@nexus/cover/sale/findings'
 import { NexusError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
@@ -11,7 +12,7 @@ import { draftSale, findBuyerWallet } from '../premiums/draft.ts'
 import { findUnminedSales } from '../premiums/funds.ts'
 import type { Offer } from '../premiums/offer.ts'
 import { deriveRecipientId } from '../premiums/person.ts'
-import { findSales, type Sale, total } from '../premiums/sales.ts'
+import { type Sale, total } from '../premiums/sales.ts'
 import type { Buyer, SalesRequest, Started } from '../premiums/start.ts'
 import { type Admitted, admit } from './admission.ts'
 import { isCancellable, revokeSales } from './cancel.ts'
@@ -85,9 +86,14 @@ async function requireSellable(deps: SellerDeps, cover: Hex, rows: readonly Prep
       sales.filter(sale => sale.cover === cover),
       'sumAssets',
     )
-  const waiting = findSales(deps.store, "state IN ('new', 'asked', 'paid') AND cover = ?", cover)
-  const promised = [...waiting, ...findUnminedSales(deps)].filter(sale => !replaced.some(({ id }) => id === sale.id))
-  const findings = await deps.offers.check(cover, sumOf(promised) + sumOf(rows.flatMap(({ draft }) => draft ?? [])))
+  const waitingAssets = deps.store
+    .all<{ sumAssets: string; count: number }>(
+      "SELECT sumAssets, count(*) AS count FROM sales WHERE state IN ('new', 'asked', 'paid') AND cover = ? GROUP BY state, sumAssets",
+      cover,
+    )
+    .reduce((sum, { sumAssets, count }) => sum + BigInt(sumAssets) * BigInt(count), 0n)
+  const promisedAssets = maxOf(0n, waitingAssets + sumOf(findUnminedSales(deps)) - sumOf(replaced))
+  const findings = await deps.offers.check(cover, promisedAssets + sumOf(rows.flatMap(({ draft }) => draft ?? [])))
   requireNoRefusal(findings)
   for (const { code, message } of findings) deps.log.warn({ cover, code }, message)
 }

@@ -45,4 +45,5 @@ export const policiesMigration = `
   ALTER TABLE sales ADD COLUMN cause TEXT NOT NULL DEFAULT '';
   ALTER TABLE sales ADD COLUMN soldBy TEXT NOT NULL DEFAULT '';
   CREATE INDEX sales_policy ON sales (policy, attempt);
+  CREATE INDEX sales_waiting ON sales (cover, state, sumAssets) WHERE state IN ('new', 'asked', 'paid');
   CREATE INDEX sales_unpriced ON sales (cover) WHERE grossAmount IS NULL`

@@ -104,7 +104,7 @@ export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): ()
     const nowMs = clock.nowMs()
     const sales = findSales(
       store,
-      "state IN ('covered', 'unclear', 'closed') AND purchase <> '' AND sinceMs > ?",
+      "state IN ('covered', 'unclear', 'closed') AND (purchase <> '' OR boughtMs IS NOT NULL) AND sinceMs > ?",
       nowMs - WATCH_MS,
     )
     const problems: string[] = []
