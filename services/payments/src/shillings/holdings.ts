@@ -1,5 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
+import { isBought } from '../policies/status.ts'
 import { findSales, type Sale, total } from '../premiums/sales.ts'
 import { findPolicyRate, type OfferRate, type PolicyKey } from './offer-rates.ts'
 
@@ -13,8 +14,6 @@ export interface Holding extends PolicyKey {
   /** Undefined if it is paid at the day's rate. */
   rate: OfferRate | undefined
 }
-
-export const isBought = ({ state, boughtMs }: Sale): boolean => state === 'covered' || typeof boughtMs === 'number'
 
 /** Oldest first. An offer that she only tried to buy has sums of 0. */
 export function listHoldings(store: Store, recipientId: Hex): Holding[] {
