@@ -3,9 +3,7 @@ import { moneyText } from '@nexus/payments/currency'
 import type { ListResult } from '@nexus/payments/policies/sell-list'
 import { exposureText } from '@nexus/payments/shillings/exposure'
 import { count, lines, people } from '../pay/shared.ts'
-import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
-import type { sellOptions } from './fields.ts'
 
 const MAX_SHOWN = 20
 
@@ -19,7 +17,7 @@ function rowLines(notes: readonly { row: number | null; problem: string }[], nou
 /** Prints what `fiat sell` did, and sets the exit code. */
 export function reportSale(
   result: ListResult,
-  { paidBy: payer, dryRun = false, json }: Omit<Input<typeof sellOptions>, 'paidBy'> & { paidBy?: string | undefined },
+  { paidBy: payer, dryRun = false, json }: { paidBy?: string | undefined; dryRun?: boolean; json?: boolean },
   columns: string | false = false,
 ): void {
   const { rows, counts, currency, missing } = result

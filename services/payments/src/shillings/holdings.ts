@@ -1,7 +1,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
 import { isBought } from '../policies/status.ts'
-import { findSales, type Sale, total } from '../premiums/sales.ts'
+import { findSales, total } from '../premiums/sales.ts'
 import { findPolicyRate, type OfferRate, type PolicyKey } from './offer-rates.ts'
 
 /** What an account has bought of one offer, with top-ups. */
