@@ -79,6 +79,7 @@ async function* order(
     if (sumAmount === 0n || (offer.subsidy && sumAmount > left)) continue
     const quoted = await quoteOrder(deps, { cover, phone, sumAmount })
     if (quoted.kind === 'refused') {
+      if (quoted.reason === 'busy') return refuse(deps, voice, 'network-down')
       if (quoted.reason !== 'too-small' && quoted.reason !== 'too-large') return say('noOffers')
       hint = say(quoted.reason === 'too-small' ? 'tooSmall' : 'tooLarge')
       continue
