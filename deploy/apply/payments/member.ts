@@ -37,9 +37,19 @@ interface MemberOptions {
   provider: Hex
   template: string
   connection: string
+  /** Only for a member of the seller's own organisation. */
+  officers?: readonly Hex[] | undefined
 }
 
-export const describeMember = ({ operator, chain, listen, provider, template, connection }: MemberOptions) => ({
+export const describeMember = ({
+  operator,
+  chain,
+  listen,
+  provider,
+  template,
+  connection,
+  officers,
+}: MemberOptions) => ({
   account: {
     keystoreFile: `../${operator}/${operatorFiles.keystore}`,
     passphraseFile: `../${operator}/${operatorFiles.passphrase}`,
@@ -47,6 +57,7 @@ export const describeMember = ({ operator, chain, listen, provider, template, co
   chain,
   listen,
   providers: [{ address: provider, payments: { template, connection, folder: 'files' } }],
+  ...(officers && { officers }),
 })
 
 /** A relayer's `signedElsewhere` with a provider's feed. No feed ever leaves it, because its signatures stay on chain. */

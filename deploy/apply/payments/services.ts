@@ -43,10 +43,11 @@ export function describePayments(
   const findDatabase = (service: Pick<Service, 'name' | 'role'>) =>
     readPresent(folder, service)['databaseFile'] ?? 'payments.db'
 
+  const officers = payments.premiums && [payments.premiums.initiator, payments.premiums.approver]
   const members = operators.map(({ name: operator, number }) => {
     const member = { name: `${operator}-member`, role: 'payment-member' } as const
     const listen = { port: file.port + portOffsets.members + number }
-    const settings = describeMember({ operator, chain, listen, provider, template, connection })
+    const settings = describeMember({ operator, chain, listen, provider, template, connection, officers })
     return createService(file, member, { ...settings, databaseFile: findDatabase(member) })
   })
   const ownUrls = members.map(({ settings }) => `http://127.0.0.1:${listenSchema.parse(settings['listen']).port}`)

@@ -3,6 +3,7 @@ import { bookVault } from '../../../services/payments/src/book/people.ts'
 import { createVaultKey } from '../../../services/payments/src/fiat-bridge/vault.ts'
 import { importList } from '../../../services/payments/src/import-list.ts'
 import { openLedger } from '../../../services/payments/src/ledger.ts'
+import { recordDeath } from '../../../services/payments/src/payees/deaths.ts'
 import { readList } from '../../../services/payments/src/people.ts'
 import { enrol } from '../../../services/payments/src/register/enrol.ts'
 import { readTemplate } from '../../../services/payments/src/template.ts'
@@ -81,6 +82,15 @@ describe('whom a list is about', () => {
 
     expect(await held(['3,0712345022'], ['3'])).to.deep.equal([])
     expect(await held(['3,0712345022', '1,0712345099,501'])).to.deep.equal([])
+
+    recordDeath(store, vault, { person: 'tana::2', diedOn: '2026-05-01', by: 'Olive', at: AT })
+    const couple = ['2', '3'].map(id =>
+      importList(store, { ...request, bytes: Buffer.from(`id,phone\n${id},0712345022`) }),
+    )
+    expect(
+      couple.map(one => one.kind === 'imported' && one.people),
+      'after her death',
+    ).to.deep.equal([0, 1])
     store.close()
   })
 })

@@ -46,7 +46,7 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   const { read, columns, sheet, warnings, keepColumns } = reading(file, () =>
     readFile(folder, bytes, readTemplate(template), {
       ...listChoices(options),
-      sharesPhones: Boolean(options.heirs ?? options.confirm?.length),
+      sharesPhones: !options.dryRun || existsSync(keyFile), // `enrol` then holds them
     }),
   )
   warnings.forEach(printWarning)

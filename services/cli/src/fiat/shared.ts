@@ -4,7 +4,13 @@ import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { findLinkedBook, usualVault } from '@nexus/payments/book/place'
 import { openBook } from '@nexus/payments/book/set-up'
-import { type OpenVault, openVault, type Vault, type VaultEntry } from '@nexus/payments/fiat-bridge/vault'
+import {
+  type IndexedVault,
+  type OpenVault,
+  openVault,
+  type Vault,
+  type VaultEntry,
+} from '@nexus/payments/fiat-bridge/vault'
 import { hasLedger, openLedger } from '@nexus/payments/ledger'
 import { isEncrypted } from '@nexus/payments/personal'
 import { knowsVault, syncRegister } from '@nexus/payments/register/sync'
@@ -26,7 +32,7 @@ export const vaultFiles = ({ vault, vaultKey }: VaultOptions): { folder: string;
   }
 }
 
-export const vaultOf = (options: VaultOptions): OpenVault => {
+export const vaultOf = (options: VaultOptions): IndexedVault => {
   const { folder, keyFile } = vaultFiles(options)
   return openVault(folder, keyFile)
 }

@@ -9,7 +9,7 @@ import { findOrderRate, type OfferRate } from '../shillings/offer-rates.ts'
 import type { PublishedRates } from '../shillings/publish.ts'
 import { type Accepted, isPayable, restIn } from '../shillings/rate-rule.ts'
 import { findAnsweredOrders, findOrders, type KnownOrder, type OpenedOrder, ordersIn, watchedOrders } from './book.ts'
-import { currencyCode, railName } from './order.ts'
+import { currencyCode, type Order, railName } from './order.ts'
 import type { Rail, Transfer } from './rail.ts'
 import type { Payee, Vault, VaultEntry } from './vault.ts'
 

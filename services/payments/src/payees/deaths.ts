@@ -1,4 +1,5 @@
 /** A death stops a person's payouts and texts. Her money stays owed, and goes to the heir whom the approver has signed for. */
+
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -6,7 +7,9 @@ import type { Hex } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
 import type { KeptEntry, OpenVault, Payee, VaultEntry } from '../fiat-bridge/vault.ts'
 import { personal } from '../personal.ts'
+import { readEntries } from '../register/entries.ts'
 import { ownEntries } from '../register/identity.ts'
+import { personKey as plainId } from '../same-person.ts'
 import { appendVersion, findCurrent, followsDeath, stopAfter } from './log.ts'
 
 export interface Death {
@@ -61,6 +64,16 @@ export function deathHoldFinder(store: Store, vault: Keys) {
     entries.at(-1)?.isHeir || (keys.size > 0 && keys.has(vault.recipientKey(person)))
       ? readPayeeStatus(store, { recipientKey: vault.recipientKey, entries: () => entries }, person).held
       : null
+}
+
+/** Finds the book's dead in a list of payments, by ID and number. It needs no vault. */
+export function deceasedFinder(store: Store): (listed: { person: string; to: string }) => boolean {
+  const keyOf = ({ person, to }: { person: string; to: string }) => `${to} ${plainId(person)}`
+  const dead = store.all<{ person: string }>(
+    'SELECT DISTINCT person FROM payees WHERE personKey IN (SELECT personKey FROM deaths)',
+  )
+  const keys = new Set(dead.flatMap(({ person }) => ownEntries(readEntries(store, person)).map(keyOf)))
+  return listed => keys.size > 0 && keys.has(keyOf(listed))
 }
 
 export interface OfficerAct {

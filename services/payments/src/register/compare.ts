@@ -1,6 +1,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { eachPayment, type ImportRow } from '../ledger.ts'
 import { indexByKey } from '../lists/key-index.ts'
+import { deceasedFinder } from '../payees/deaths.ts'
 import type { Person, Problem } from '../people.ts'
 import { personKey } from '../same-person.ts'
 import { readNewest } from './entries.ts'
@@ -116,6 +117,7 @@ export function compareWithRegister(
   const taken = new Set(watcher?.rows.values())
   const isConfirmed = idMatcher(confirmed)
   const findExclusion = exclusionFinder(store, purpose, list)
+  const isDeceased = deceasedFinder(store)
   const differences = noDifferences()
   const held: Problem[] = []
   for (const [place, person] of people.entries()) {
@@ -126,7 +128,13 @@ export function compareWithRegister(
     if (exclusion) {
       const problem = `left out by ${exclusion.excludedBy} on ${exclusion.excludedAt.slice(0, 10)}: an officer can end that on the page Register`
       held.push({ row, kind: 'left out', problem })
-    } else if (difference === 'otherPerson' && isScoped(person.person))
+    } else if (isDeceased(person))
+      held.push({
+        row,
+        kind: 'left out',
+        problem: 'this person is recorded as deceased: list the heir, or undo the death',
+      })
+    else if (difference === 'otherPerson' && isScoped(person.person))
       held.push({
         row,
         kind: 'duplicate',

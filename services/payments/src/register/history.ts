@@ -30,7 +30,7 @@ export function readHistory(store: Store, vault: Vault | undefined, id: string):
       person: entry.person,
       name: knownName(entry),
       to: entry.to,
-      what: 'registered for payouts on chain',
+      what: entry.isHeir ? 'named as heir' : 'registered for payouts on chain',
     })
   const columns = 'row, person, name, destination, amount, state'
   for (const one of store.all<ImportRow>('SELECT * FROM imports WHERE isReplaced = 0'))

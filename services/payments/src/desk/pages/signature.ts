@@ -41,7 +41,7 @@ interface Signing {
   name: string
   signer: Address
   chainId: number
-  messages: readonly { domain: TypedDataDomain; types: object; primaryType: string; message: object }[]
+  messages: readonly { domain?: TypedDataDomain | undefined; types: object; primaryType: string; message: object }[]
 }
 
 /** Messages as requests to a wallet; with `?file`, as a file for another device. */
