@@ -17,9 +17,9 @@ export async function followClosedOffer(world: RecordsWorld, cover: Hex): Promis
   const { manifest, rpc } = world
   const { store, enrol, close } = openFarmers()
   const methods = new Set<string>()
-  const request: typeof rpc.client.request = call => {
+  const request = (call: { method: string; params?: unknown[] }) => {
     methods.add(call.method)
-    return rpc.client.request(call)
+    return rpc.client.request(call as never) // it is passed on as it came
   }
   const settings = chainSchema.parse({ chainId: manifest.chainId, rpcUrls: [world.chain.url], confirmations: 1 })
   const chain = connectChain(settings, custom({ request }))

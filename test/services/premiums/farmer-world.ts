@@ -48,16 +48,20 @@ const tokens = (shillings: number) => BigInt(shillings * 8_000)
 export const phoneOf = (member: number) => `+2547120000${`${member}`.padStart(2, '0')}`
 
 /** A real, encrypted book with its desk, menu and texts. The test writes the facts that the bridge would. */
-export function openFarmers() {
+export function openFarmers(databaseUrl?: string) {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-farmers-'))
   const files = { folder: path.join(folder, 'payees'), keyFile: path.join(folder, 'payees.key') }
   createVaultKey(files.keyFile)
-  const store = openBook({ vault: files, book: path.join(folder, 'book') })
+  const store = openBook({ vault: files, book: databaseUrl ?? path.join(folder, 'book') })
   const vault = bookVault(store, files)
   const parts = { store, buyers: vault, clock: { nowMs: Date.now }, config: { sms: SMS } } as unknown as MenuDeps // all that is read without buying
   const complaints = openComplaints(parts)
   const readProgramme = () =>
-    ({ bridge: { vault: files }, premiums: { sms: SMS }, template: { country: 'KE', currency: 'KES' } }) as Programme // all that the pages read
+    ({
+      bridge: { vault: files },
+      premiums: { sms: SMS, offers: [{ cover }] },
+      template: { country: 'KE', currency: 'KES' },
+    }) as Programme // all that the pages read
   const payouts = { openVault: () => vault, hasAccount: false, connect: () => expect.fail('a page asked the chain') }
   const desk = openDesk(store, { ...defaultSettings(), readProgramme, payouts })
   const outside: { delivery: Delivery; prompt: PinPrompt | null } = { delivery: 'sent', prompt: null }

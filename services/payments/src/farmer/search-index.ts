@@ -80,7 +80,8 @@ const longerWords = (store: Store, part: string): string[] =>
     .map(({ word }) => word)
     .filter(word => word !== part && word.includes(part))
 
-const inAll = (sets: Set<number>[]): Set<number> => sets.reduce((both, next) => both.intersection(next))
+const inAll = ([first, ...others]: Set<number>[]): Set<number> =>
+  new Set(first?.values().filter(one => others.every(other => other.has(one))))
 
 /** The sources with this ID, then those with all of these words, then those with them as parts. A cooperative and a member's ID count as words. */
 export function* findSources(store: Store, typed: string): Generator<string> {
@@ -92,5 +93,7 @@ export function* findSources(store: Store, typed: string): Generator<string> {
   if (words.length === 0) return
   yield* named(sourcesWith(store, [idTerm(typed), nationalTerm(typed)]))
   yield* named(inAll(words.map(({ whole }) => whole)))
-  yield* named(inAll(words.map(({ word, whole }) => whole.union(sourcesWith(store, longerWords(store, word))))))
+  yield* named(
+    inAll(words.map(({ word, whole }) => new Set([...whole, ...sourcesWith(store, longerWords(store, word))]))),
+  )
 }

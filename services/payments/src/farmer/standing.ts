@@ -1,4 +1,5 @@
 /** Where a policy stands, by the book alone. The desk, USSD and texts all say this. */
+
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import type { Store } from '@nexus/runtime/sqlite'
 import { bookNowMs } from '../accounts/calendar.ts'
@@ -10,6 +11,7 @@ import type { Application } from '../policies/applications.ts'
 import type { Policy } from '../policies/policies.ts'
 import { isBought, isPending } from '../policies/status.ts'
 import { policySales, type Sale, total } from '../premiums/sales.ts'
+import { hasCollision } from '../register/identity.ts'
 import { payoutAmount, sumOf } from '../shillings/amounts.ts'
 import { type PolicyMoney, policyMoney } from '../shillings/policy-money.ts'
 import { type Cause, holdCauses, payoutCause, saleCauses, walletCauses } from './causes.ts'
@@ -98,8 +100,9 @@ function topUpFacts({ sumAmount }: Policy, sales: readonly Sale[], isOnSale: boo
 function findHold({ store, vault }: Book, person: string): Cause | undefined {
   const { death, heir, held } = readPayeeStatus(store, vault, person)
   if (held && (death || heir)) return holdCauses[heir ? 'heir-unapproved' : 'no-heir']
-  const entry = vault.entries(person).at(-1)
-  return held || !entry || entry.isExcluded ? holdCauses.other : undefined
+  const entries = vault.entries(person)
+  const entry = entries.at(-1)
+  return held || !entry || entry.isExcluded || hasCollision(entries) ? holdCauses.other : undefined
 }
 
 /** Each outstanding amount is in exactly one fact. What she lacks comes before what she has. */

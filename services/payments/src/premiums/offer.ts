@@ -1,4 +1,3 @@
-import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { describeOffer, describeOffers, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { readCoverLedger } from '@nexus/cover/onchain/pools/ledger'
@@ -37,8 +36,6 @@ export interface Offers {
   recent(cover: Hex): Promise<Offer>
   /** The fixed terms of a pool's offers. Their sales can be a day old. */
   listPool(pool: Hex): Promise<Offer[]>
-  /** With its readings and payout, up to `maxAgeMs` old. */
-  describe(cover: Hex): Promise<CoverDescription>
   /** The findings of `checkSale`, by what operators have stated within the last hour. */
   check(cover: Hex, sumInsuredAssets: bigint | null): Promise<Finding[]>
 }
@@ -93,10 +90,6 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
     listPool: remember(
       async pool => describeOffers(network, await describePool(network, pool)),
       all => all.every(({ documentHash, untrustedDocument }) => !documentHash || untrustedDocument),
-    ),
-    describe: remember(
-      cover => describeCover(network, cover),
-      ({ outcome }) => outcome !== 'open',
     ),
     async read(id) {
       const { offer, products } = known.get(id) ?? {}

@@ -17,7 +17,7 @@ import type { Voice } from './phrases.ts'
 import { localMoney } from './text.ts'
 import type { Workings } from './workings.ts'
 
-export const dayText = (seconds: number): string => new Date(seconds * 1_000).toISOString().slice(0, 10)
+export { dayText, describeResult } from '../legacy/describe-result.ts'
 
 /** Finding a unit reads the packs from the disk. */
 const units = new Map<string, string>()
@@ -133,18 +133,4 @@ export function describeTriggers(
 ): string {
   const phases = parts.map((part, n) => describePhase(voice, { part, basket, reading: partReadings[n] }, workings))
   return preferGsm(phases.map(phaseText).join(' '))
-}
-
-/** What a sum insured gets. Empty while the cover is open and has paid nothing. */
-export function describeResult(voice: Voice, cover: CoverDescription, sumAmount: bigint, currency: string): string {
-  const { payoutWad, outcome, refundAssets } = cover
-  const canGrow = outcome === 'open' && (payoutWad ?? 0n) < cover.maxPayoutWad
-  return [
-    payoutWad &&
-      voice.say(canGrow ? 'payoutSoFar' : 'payout', { money: voice.money((sumAmount * payoutWad) / WAD, currency) }),
-    outcome === 'no-payout' && voice.say('noPayout'),
-    (outcome === 'refund' || refundAssets > 0n) && voice.say('noEvidence'),
-  ]
-    .filter(Boolean)
-    .join(' ')
 }

@@ -50,7 +50,9 @@ async function* identify({ store, buyers }: SellerDeps, voice: Voice, phone: str
   const listed = buyers.peopleAt(phone).filter(isRegistered)
   const living = listed.filter(person => !findDeath(store, buyers, person))
   if (living.length < 2) return living[0] ?? listed[0] ?? `ussd-${phoneKeyOf(buyers, phone).slice(2, 26)}`
-  const newest = living.flatMap(person => policiesOf(store, person).slice(-1))
+  const newest = living
+    .flatMap(person => policiesOf(store, person).slice(-1))
+    .sort((a, b) => a.number.localeCompare(b.number))
   return newest.length < living.length ? undefined : (yield* choosePolicy(voice, newest))?.person
 }
 

@@ -106,7 +106,7 @@ function searchPage(visit: Visit): Outcome {
 
 /** Who is insured all the same is not told that she is not. */
 function applicationCard(view: View, { policies }: Farmer, application: Application): Content {
-  const { status, reason, problem, atMs, language } = application
+  const { status, reason, problem, atMs, language, cooperative } = application
   return card(
     `A row of ${date(atMs)} was ${status}`,
     [
@@ -115,7 +115,11 @@ function applicationCard(view: View, { policies }: Farmer, application: Applicat
       ),
       html`<p>${capital(reasonTexts[reason])}.</p>`,
       quiet(view.typed(capital(problem))),
-      when(view.isOfficer, () => actions(linkButton('/sell', 'Correct or confirm the row'))),
+      when(view.isOfficer, () =>
+        actions(
+          linkButton(`/policies?${new URLSearchParams({ show: status, cooperative })}`, 'Correct or confirm the row'),
+        ),
+      ),
     ],
     'warm',
   )
