@@ -1,4 +1,5 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { DatabaseSync } from 'node:sqlite'
 import { brakeAbi } from '@nexus/cover/onchain/brake'
 import { deposit, fundSubsidy, getCover, openPool, withdrawSubsidy } from '@nexus/lib/actions'
 import { openVault } from '@nexus/payments/fiat-bridge/vault'
@@ -8,7 +9,7 @@ import { until } from '@nexus/practice/local/poll'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
-import { type Hex, keccak256, parseEther, parseTransaction } from 'viem'
+import { erc20Abi, type Hex, keccak256, parseEther, parseTransaction } from 'viem'
 import { startPostgres, type TestDatabase } from '../../support/postgres.ts'
 import { eventually, getJson, WITHIN_MS } from '../../support/process.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
@@ -380,7 +381,8 @@ describe('premiums by mobile money (long)', () => {
     before(async () => {
       const names = { Maize: maize, Beans: beans, Millet: millet, Sorghum: sponsored }
       const offers = Object.entries(names).map(([name, cover]) => ({ cover, name, rate: '129.50' }))
-      shop = await openSeller(world, { name: 'shop', rpcUrl: world.chain.url, offers, times: { lateMs: 2_000 } })
+      const now = async () => 1_000 * (await world.clock.nowSeconds())
+      shop = await openSeller(world, { name: 'shop', now, rpcUrl: world.chain.url, offers, times: { lateMs: 2_000 } })
       await shop.start()
     })
     after(() => shop?.close())
@@ -546,6 +548,41 @@ describe('premiums by mobile money (long)', () => {
       expect((await run(`approve more.json ${approver}`)).effects).to.include({ orders: 2, changes: 1 })
       await eventually('both payouts', async () => shop.pawapay.payouts.size === 4 || undefined)
       expect(['254712399150', '254712399250'].map(shop.movesOn)).to.deep.equal([[12_950], [12_950]])
+    })
+
+    it("close the months in agreement with pawaPay's wallet and the chain", async () => {
+      const book = new DatabaseSync(shop.file(BOOK), { readOnly: true, timeout: WITHIN_MS })
+      const has = (what: string, sql: string) => eventually(what, async () => book.prepare(sql).get())
+      const { payouts } = shop.pawapay
+      const paid = shop.pawapay.wallet.entries.reduce((sum, { id, cents }) => (payouts.has(id) ? sum - cents : sum), 0)
+      await has('all answers', `SELECT count(*) FROM payments WHERE state = 'paid' HAVING count(*) = ${payouts.size}`)
+      await world.clock.moveTo(seconds('2018-05-02'))
+      await has(
+        'May',
+        `SELECT id FROM book_clock WHERE unixepoch() + offsetMs / 1000 > ${seconds('2018-05-01') + DAY / 2}`,
+      )
+      book.close()
+      await poolsOn(world.rpc, world).mint(seller.address, 7n * USD)
+      const { status, stdout, stderr } = await shop.run(
+        'pay',
+        'close',
+        '--config',
+        'bridge.json',
+        '--by',
+        'officer',
+        '--json',
+      )
+      expect(status, stdout + stderr).to.equal(0)
+      const { closedNow, differences, wallet, business, tokens } = JSON.parse(stdout)
+      expect([closedNow, differences]).to.deep.equal([['2018-01', '2018-02', '2018-03', '2018-04'], []])
+      expect(wallet).to.include({ payoutAmount: `${-paid}`, bookAmount: `${shop.pawapay.wallet.cents()}` })
+      expect(business.owedAmount).to.equal(`${business.claimAmount - 800_750}`) // the minted dollars were no claim
+      const { bridgeAssets, escrowAssets, bondAssets, depositAssets } = tokens.holdings[0]
+      const token = { address: world.manifest.assets['nxUSD'] ?? '0x', abi: erc20Abi }
+      const held = await world.rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [seller.address] })
+      expect(BigInt(bridgeAssets), 'at the end of April').to.equal(held - 7n * USD)
+      expect(escrowAssets / 1e6).to.be.closeTo(paid / 100 / 129.5, 0.001)
+      expect(BigInt(bondAssets) + BigInt(depositAssets)).to.equal(200n * USD)
     })
 
     it('ask no more about a closed offer, until it is compensated', () => followClosedOffer(world, maize))

@@ -58,19 +58,21 @@ interface SellerOptions {
   shop?: { maxOrdersPerHour?: number }
   /** In place of the file `bridge.db`. */
   databaseUrl?: string
+  /** Dates pawaPay's transactions. */
+  now?: () => Promise<number>
 }
 
 /** A seller's bridge as a process of its own, with pawaPay's sandbox and a gateway for SMS. */
 export async function openSeller(
   world: Pick<RecordsWorld, 'file' | 'manifest' | 'manifestFile'>,
-  { name, rpcUrl, offers, times, shop, more, databaseUrl }: SellerOptions,
+  { name, rpcUrl, offers, times, shop, more, databaseUrl, now }: SellerOptions,
 ) {
   const folder = world.file(name)
   const file = (name: string) => path.join(folder, name)
   const write = (name: string, content: string | object) =>
     writeFileSync(file(name), typeof content === 'string' ? content : JSON.stringify(content), { mode: 0o600 })
   mkdirSync(file('.nexus'), { recursive: true })
-  const pawapay = await servePawaPay('secret', 0, undefined, { balance: '0' })
+  const pawapay = await servePawaPay('secret', 0, undefined, { balance: '0', ...(now && { now }) })
   const relay = await servePawaPayRelay(pawapay.url)
   const gateway = await serveSmsGateway(file('sms'), 0)
   await writeKeystore(seller, file('key.json'), file('pass'))

@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { findPersonNotes } from '@nexus/payments/accounts/privacy'
 import { scrub } from '@nexus/payments/encryption/convert'
 import { readCorrespondence } from '@nexus/payments/farmer/correspondence'
 import { findDeath } from '@nexus/payments/payees/deaths'
@@ -34,6 +35,7 @@ export async function exportPerson(
     ? using(openProgramme(options), store => ({
         ...exportPolicies(store, person),
         ...readCorrespondence({ store, vault }, person),
+        accountNotes: findPersonNotes(store, person, vault.entries(person)),
       }))
     : {}
   // What the book has of her goes with her newest entry.

@@ -21,6 +21,12 @@ const MAX_WORKBOOK_ROWS = 5_000
 /** About what a browser prints at once. */
 const MAX_SCHEDULES = 2_000
 
+async function collect<T>(parts: AsyncIterable<T>): Promise<T[]> {
+  const all: T[] = []
+  for await (const part of parts) all.push(part)
+  return all
+}
+
 /** The pages of rows for each file of schedules. */
 function splitSchedules({ pages }: ClosedMonth): number[][] {
   const parts: { count: number; pages: number[] }[] = []
@@ -60,7 +66,7 @@ export function monthFiles(given: AccountsDeps, summary: MonthSummary, insurer: 
   const parts = splitSchedules(closed)
   for (const [n, pages] of parts.entries())
     add(`schedules-${n + 1}.html`, `Policy schedules${parts.length > 1 ? ` ${n + 1}` : ''}`, async () =>
-      schedulesPage(deps, insurer, await Array.fromAsync(rows(pages))),
+      schedulesPage(deps, insurer, await collect(rows(pages))),
     )
   return files
 }
@@ -68,5 +74,5 @@ export function monthFiles(given: AccountsDeps, summary: MonthSummary, insurer: 
 export async function renderFile(file: MonthFile): Promise<Buffer> {
   const content = await file.render()
   if (typeof content === 'string' || content instanceof Uint8Array) return Buffer.from(content)
-  return Buffer.concat(await Array.fromAsync(content, text => Buffer.from(text)))
+  return Buffer.concat((await collect(content)).map(text => Buffer.from(text)))
 }
