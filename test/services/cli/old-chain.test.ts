@@ -64,7 +64,8 @@ describe('commands on an old chain', () => {
     if (method !== 'eth_getLogs') return ask(method, ...params)
     const filter = first as { address?: unknown; fromBlock: string; toBlock: string }
     const from = numberOf(filter.fromBlock)
-    if (filter.address) scans.push(from)
+    // One block costs one request, cached or not: for its events, or for the cache's anchor.
+    if (filter.address && filter.fromBlock !== filter.toBlock) scans.push(from)
     return from > lastReal ? [] : ask(method, { ...filter, toBlock: real(filter.toBlock) })
   }
 
