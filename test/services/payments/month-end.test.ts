@@ -250,6 +250,17 @@ describe('month-end', () => {
     expect(named(await preview('2027-03'))).to.deep.equal(['missing-deposit -300 unexplained'])
   })
 
+  it('books a cover of an earlier release at what it paid, beside equal ones with a promise', async () => {
+    const sale = book.sell(1, 10_000, '2027-02-01')
+    for (const farmer of [2, 3]) book.sell(farmer, 10_000, '2027-02-01')
+    book.store.run('INSERT INTO day_rate_policies (cover, recipientId) VALUES (?, ?)', sale.cover, sale.recipientId)
+    book.pay('2027-02-20', undefined, [{ sale, shillings: 1_800, promised: 2_000 }])
+    book.settle('2027-03-05', 20) // when the migrated book first reads the offer
+    book.setTime('2027-03-10')
+    expect(shillings((await preview('2027-03')).business)).to.deep.equal({ claim: 4_000, owed: 4_000 })
+    expect((await read('2027-02')).business).to.include({ claimAmount: 180_000n, owedAmount: 0n, rateGainAmount: 0n })
+  })
+
   it('matches the payments of a list from the same wallet, and leaves out those of another', async () => {
     const lists = await openPawaPay()
     for (const purpose of ['Flood', 'Other wallet']) {

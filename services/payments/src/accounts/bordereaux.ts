@@ -226,7 +226,8 @@ export async function* draftRows(deps: AccountsDeps, month: string): AsyncGenera
         sales,
         entries.filter(entry => entry.month < month),
       )
-      return { ...describePolicy(deps, policy), premiums, earlier, claims }
+      const person = premiums.length > 0 ? policy.person : '' // claims name nobody
+      return { ...describePolicy(deps, { ...policy, person }), premiums, earlier, claims }
     })
     if (policies.length > 0) yield { policies, terms }
   }

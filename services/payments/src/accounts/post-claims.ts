@@ -2,7 +2,8 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { listOfferResults, listOffers, type OfferRecord } from '../offers/records.ts'
 import { phasePayouts } from '../offers/shares.ts'
 import { findPolicies, type Policy } from '../policies/policies.ts'
-import { type PolicyOrder, policyMoney } from '../shillings/policy-money.ts'
+import { findPolicyRate } from '../shillings/offer-rates.ts'
+import { type MoneyLine, type PolicyOrder, policyMoney } from '../shillings/policy-money.ts'
 import { toDay } from './calendar.ts'
 import type { AccountsDeps } from './deps.ts'
 import { type Fact, type Posting, post } from './entries.ts'
@@ -37,9 +38,20 @@ export async function postClaims(deps: AccountsDeps): Promise<void> {
   const orderDay = ({ orderId, since }: PolicyOrder) =>
     store.get<{ day: string }>('SELECT day FROM account_entries WHERE subject = ? AND step = 1', `order ${orderId}`)
       ?.day ?? toDay(since * 1_000)
+  // At a published rate, equal sums are due the same, whatever was ordered.
+  const bySum = new Map<string, MoneyLine[]>()
+  function linesOf(policy: Policy): MoneyLine[] {
+    if (!findPolicyRate(store, policy)) return policyMoney(store, policy).lines
+    const known = bySum.get(`${policy.cover} ${policy.sumAmount}`)
+    if (known) return known
+    const money = policyMoney(store, policy)
+    const lines = money.lines.map(line => ({ ...line, orders: [] }))
+    bySum.set(`${policy.cover} ${money.sumAmount}`, lines)
+    return lines
+  }
   const toFact = (policy: Policy): Fact => [
     `claim ${policy.number}`,
-    policyMoney(store, policy).lines.flatMap(({ kind, phase, dueAmount, orders }): Posting[] => {
+    linesOf(policy).flatMap(({ kind, phase, dueAmount, orders }): Posting[] => {
       const item = kind === 'phase' ? phaseItem(phase ?? 0) : kind
       // A migrated book reads an offer long after it has paid.
       const settledDay = toDay((settled.get(policy.cover)?.get(item) ?? nowMs / 1_000) * 1_000)

@@ -7,6 +7,7 @@ import { heardOf } from '../heard.ts'
 import type { Payment } from '../ledger.ts'
 import { orderParts } from '../shillings/account-orders.ts'
 import { orderValue } from '../shillings/day-rate.ts'
+import { findOrderRate } from '../shillings/offer-rates.ts'
 import type { PaymentState, Word } from '../verdict.ts'
 import { toDay, toMonth } from './calendar.ts'
 import type { AccountsDeps } from './deps.ts'
@@ -49,7 +50,10 @@ function orderPostings(deps: AccountsDeps, known: KnownOrder): readonly Posting[
   const days = findDays(deps, paymentId, state, toDay(known.since * 1_000))
   if (!days) return []
   const day = days.paidDay
-  const payouts = orderParts(store, orderId).map(({ cover, amount }): Posting => {
+  // An order that names its offer needs no look at the account's others.
+  const named = findOrderRate(store, order)
+  const parts = named ? [{ cover: named.cover, amount: order.amount }] : orderParts(store, orderId)
+  const payouts = parts.map(({ cover, amount }): Posting => {
     const policy = policyNumber(store, order.recipientId, cover)
     return {
       kind: 'payout',
