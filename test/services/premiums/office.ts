@@ -161,8 +161,9 @@ export async function openOffice(databaseUrl?: string) {
       readiness: () => ({ ready: true }),
     })
     serveSales(server, deps, TOKEN, createQueue(), () => {})
-    const client = connectSales(transport, await server.listen({ host: '127.0.0.1', port: 0 }), file('token'))
-    return { deps, store, client, stop: () => server.close().then(store.close) }
+    const url = await server.listen({ host: '127.0.0.1', port: 0 })
+    const client = connectSales(transport, url, file('token'))
+    return { deps, store, url, client, stop: () => server.close().then(store.close) }
   }
 
   async function copyBook(from: string, to: string): Promise<void> {
@@ -176,6 +177,8 @@ export async function openOffice(databaseUrl?: string) {
     ...(await start()),
     pawapay,
     pools,
+    vault,
+    tokenFile: file('token'),
     backUp: () => copyBook('book', 'backup'),
     restore: () => copyBook('backup', 'book'),
     loseJournal: () => rmSync(file('key.journal'), { recursive: true }),

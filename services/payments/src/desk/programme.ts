@@ -7,13 +7,13 @@ import { type BridgeConfig, readBridgeConfig } from '../fiat-bridge/config.ts'
 import type { OpenVault } from '../fiat-bridge/vault.ts'
 import { connectSales, type PolicyClient } from '../premiums/client.ts'
 import type { PremiumsConfig } from '../premiums/config.ts'
-import { readTemplate, type Template } from '../template.ts'
+import { isBank, readTemplate, type TableTemplate } from '../template.ts'
 import type { Visit } from './routes.ts'
 
 export interface Programme {
   bridge: BridgeConfig
   premiums: PremiumsConfig
-  template: Template
+  template: TableTemplate
   connection: Connection
 }
 
@@ -28,9 +28,10 @@ export function createProgrammeReader(bridgeFile: string): (() => Programme) | u
   return () => {
     const bridge = readBridgeConfig(bridgeFile)
     const { premiums, payments } = bridge
-    if (!premiums || payments.connection === undefined) throw sellsNothing()
+    const template = readTemplate(payments.template)
+    if (!premiums || isBank(template) || payments.connection === undefined) throw sellsNothing()
     const connection = readConnection(payments.connection)
-    return { bridge, premiums, template: readTemplate(payments.template), connection }
+    return { bridge, premiums, template, connection }
   }
 }
 
