@@ -39,6 +39,7 @@ export const OLD_FAULTS: Record<string, OldFault> = {
       ['payments/src/register/identity', 'known.to !== listed.to &&', 'false &&'],
       ['payments/src/policies/admission', 'if (other !== undefined)', 'if (false)'],
       ['payments/src/policies/plan', 'if (isMistyped)', 'if (true)'],
+      ['payments/src/policies/plan', 'replaced = findReplaced(found)', 'replaced = []'],
       ['payments/src/premiums/subsidy', 'left -= sale.sumAmount', 'continue'],
     ],
     caughtAt: "2027: compare the farmers' money",
