@@ -4,6 +4,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { scrub } from '../encryption/convert.ts'
 import type { IndexedVault } from '../fiat-bridge/vault.ts'
 import { hasLedger, openSharedLedger } from '../ledger.ts'
+import { eraseFromRegister } from '../register/erase.ts'
 import { bookVault, createBookVault } from './people.ts'
 import { linkFile, type VaultFiles } from './place.ts'
 import { transactionFinder } from './transactions.ts'
@@ -53,7 +54,13 @@ export function openLinkedVault(place: string, files: VaultFiles): IndexedVault 
     return store
   }
   connect()
-  return createBookVault(connect, files, () => {
+  function afterErasure(): void {
     if (!findTransaction()) scrub(connect(), place)
-  })
+  }
+  const vault = createBookVault(connect, files, afterErasure)
+  // Her policies, texts and payouts name her too.
+  return {
+    ...vault,
+    erase: person => eraseFromRegister(connect(), vault, { person, isTrial: false, scrub: afterErasure }).entries,
+  }
 }

@@ -9,7 +9,7 @@ import { currencyDecimals } from '../currency.ts'
 import { ordersAt } from '../fiat-bridge/contract.ts'
 import { recipientIdOf } from '../fiat-bridge/order.ts'
 import { draftOrders } from '../fiat-bridge/sign-orders.ts'
-import { listPayees, type RegisteredPayee } from '../register/payees.ts'
+import { findPayees, listPayees, listRecipientKeys, type RegisteredPayee } from '../register/payees.ts'
 import { carryHits } from '../sanctions/earlier-hits.ts'
 import { sumOf } from '../shillings/amounts.ts'
 import { openClaims } from '../shillings/claims.ts'
@@ -51,19 +51,19 @@ export async function listOwedPayouts(
   { store, vault, network }: PayoutDeps,
   { initiator, approver, asset, template, wholeUnits }: PayoutTerms,
 ): Promise<OwedPayout[]> {
-  const payees = listPayees(store, vault)
+  const ids = listRecipientKeys(store, vault)
   const owed = await readAllOwed(
     network,
-    payees.map(({ id }) => ({ initiator, approver, id })),
+    ids.map(id => ({ initiator, approver, id })),
     asset.address,
   )
   const dust = dustAssets(asset)
   const minAmount = wholeUnits ? 10n ** BigInt(currencyDecimals(template.currency)) : 1n
   const readClaims = await openClaims(store, network, asset.address)
   const found: OwedPayout[] = []
-  for (const [n, payee] of payees.entries()) {
-    const assets = owed[n] ?? 0n
-    if (assets === 0n) continue
+  const due = new Map(ids.flatMap((id, n) => (owed[n] ? [[id, owed[n]] as const] : [])))
+  for (const payee of await findPayees(store, vault, new Set(due.keys()))) {
+    const assets = due.get(payee.id) ?? 0n
     const { claims } = await readClaims(recipientIdOf({ initiator, approver, id: payee.id }), assets)
     const own = claims.filter(({ rate }) => rate.currency === template.currency)
     const promised = { amount: sumOf(own, 'amount'), assets: sumOf(own, 'assets') }

@@ -7,7 +7,7 @@ import { type Answer, approveImport, checkApproval, requireApprovable, requirePa
 import { importOf } from '../ledger.ts'
 import { checkChanges, findOrderChanges, keepChanges } from '../payees/changes.ts'
 import { shareChecks } from '../register/checks.ts'
-import { listPayees } from '../register/payees.ts'
+import { findPayees } from '../register/payees.ts'
 import { carryHits } from '../sanctions/earlier-hits.ts'
 import { countScreened, screenImport } from '../screen-import.ts'
 import { checkOrders } from '../shillings/check-orders.ts'
@@ -37,7 +37,8 @@ async function requireSigned(
 /** The register, the chain and the lists of sanctions can all change while a batch waits. */
 async function requireCurrent({ store, vault, network }: PayoutDeps, number: number, at: string): Promise<void> {
   const orders = listOrders(store, number)
-  const payable = new Set(listPayees(store, vault).flatMap(({ payee, held }) => (held ? [] : payee)))
+  const payees = await findPayees(store, vault, new Set(orders.map(({ recipient }) => recipient.id)))
+  const payable = new Set(payees.flatMap(({ payee, held }) => (held ? [] : payee)))
   const { timestamp } = await reading(() => network.client.getBlock())
   const problems = await checkOrders(store, network, orders)
   for (const [n, { row, order }] of orders.entries()) {

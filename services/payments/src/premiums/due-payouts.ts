@@ -14,7 +14,7 @@ import { ordersAt } from '../fiat-bridge/contract.ts'
 import { recipientIdOf } from '../fiat-bridge/order.ts'
 import type { Vault } from '../fiat-bridge/vault.ts'
 import { dustAssets } from '../payouts/chain.ts'
-import { listPayees } from '../register/payees.ts'
+import { findPayees, listRecipientKeys } from '../register/payees.ts'
 import { sumOf } from '../shillings/amounts.ts'
 import { listRests } from '../shillings/rests.ts'
 import type { SellerDeps } from './deps.ts'
@@ -85,15 +85,20 @@ async function readDue({ chain, network }: WatchDeps, sales: readonly Sale[], as
 }
 
 /** No officer can order for a person who is held, dead or erased. Her money stays owed, and raises no alarm. */
-function payableTest({ store, config }: WatchDeps, openPeople: (() => Vault) | undefined) {
-  let payable: Set<Hex> | undefined
-  return ({ recipientId }: { recipientId: Hex }): boolean => {
-    if (!openPeople) return true
-    payable ??= new Set(
-      listPayees(store, openPeople()).flatMap(({ id, held }) => (held ? [] : recipientIdOf({ ...config, id }))),
-    )
-    return payable.has(recipientId)
-  }
+async function keepPayable<T extends { recipientId: Hex }>(
+  { store, config }: WatchDeps,
+  openPeople: (() => Vault) | undefined,
+  due: T[],
+): Promise<T[]> {
+  if (!openPeople || due.length === 0) return due
+  const vault = openPeople()
+  const toRecipient = (id: Hex) => recipientIdOf({ ...config, id })
+  const wanted = new Set(due.map(({ recipientId }) => recipientId))
+  const ids = new Set(listRecipientKeys(store, vault).filter(id => wanted.has(toRecipient(id))))
+  const payable = new Set(
+    (await findPayees(store, vault, ids)).flatMap(({ id, held }) => (held ? [] : toRecipient(id))),
+  )
+  return due.filter(({ recipientId }) => payable.has(recipientId))
 }
 
 export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): () => Promise<void> {
@@ -108,11 +113,10 @@ export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): ()
       nowMs - WATCH_MS,
     )
     const problems: string[] = []
-    const isPayable = payableTest(deps, openPeople)
     for (const [address, group] of Map.groupBy(sales, sale => sale.asset)) {
       const asset = await assetAt(network, address)
       const { inPools, accounts } = await readDue(deps, group, asset)
-      const inAccounts = sumOf(accounts.filter(isPayable), 'assets')
+      const inAccounts = sumOf(await keepPayable(deps, openPeople, accounts), 'assets')
       const last = waiting.get(address)
       const sinceMs = last?.assets && inPools >= last.assets ? last.sinceMs : nowMs
       waiting.set(address, { assets: inPools, sinceMs })
@@ -123,7 +127,7 @@ export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): ()
           `buyers are owed ${amountText(inAccounts, asset)}: ${config.initiator} runs nexus fiat order --approver ${config.approver}, who then runs nexus fiat approve`,
         )
     }
-    const rest = sumOf(listRests(store).filter(isPayable), 'restAmount')
+    const rest = sumOf(await keepPayable(deps, openPeople, listRests(store)), 'restAmount')
     if (rest > 0n)
       problems.push(
         `buyers got today's value, and are owed the rest of ${moneyText(rest, deps.currency)}: order it when you can pay it`,

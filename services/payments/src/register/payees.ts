@@ -1,14 +1,16 @@
 /** The register's people who have an account on chain. */
 
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { liveVouchers } from '../cash/account.ts'
 import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import { byAge } from '../fiat-bridge/vault-entry.ts'
 import { attempt } from '../ledger.ts'
 import { deathHoldFinder } from '../payees/deaths.ts'
 import { findDecision } from '../sanctions/records.ts'
 import { payeeHitFinder, REGISTER, takeInHits, toScreenable } from './checks.ts'
-import { holdsVault } from './entries.ts'
+import { holdsVault, IN_BOOK } from './entries.ts'
 import { exclusionFinder } from './exclusions.ts'
 import { hasCollision, insuredName } from './identity.ts'
 
@@ -54,7 +56,44 @@ function readHits(store: Store, vault: Vault, entries: readonly KeptEntry[]): Ma
 }
 
 export function listPayees(store: Store, vault: Vault, unpaidVouchers = ''): RegisteredPayee[] {
-  const all = vault.all()
+  return describePayees(store, vault, vault.all(), unpaidVouchers)
+}
+
+/** Everybody's ID on chain. On the book, it decrypts nobody. */
+export const listRecipientKeys = (store: Store, vault: Vault): Hex[] =>
+  holdsVault(store, vault)
+    ? store
+        .all<{ personKey: Hex }>("SELECT DISTINCT personKey FROM payees WHERE personKey > ''")
+        .map(row => row.personKey)
+    : [...new Set(vault.all().map(({ person }) => vault.recipientKey(person)))]
+
+const PEOPLE_A_TURN = 100
+
+/** As `listPayees`, for some IDs on chain. On the book, it reads only these people, and lets pages be served in between. */
+export async function findPayees(store: Store, vault: Vault, ids: ReadonlySet<Hex>): Promise<RegisteredPayee[]> {
+  if (ids.size === 0) return []
+  const isWanted = ({ id }: RegisteredPayee) => ids.has(id)
+  if (!holdsVault(store, vault)) return listPayees(store, vault).filter(isWanted)
+  const entries: KeptEntry[] = []
+  for (const [n, id] of [...ids].entries()) {
+    if (n % PEOPLE_A_TURN === 0) await nextTurn()
+    for (const { payee } of store.all<{ payee: Hex }>(
+      `SELECT payee FROM payees WHERE personKey = ? AND ${IN_BOOK}`,
+      id,
+    )) {
+      const entry = vault.get(payee)
+      if (entry) entries.push({ ...entry, payee })
+    }
+  }
+  return describePayees(store, vault, entries.sort(byAge), '').filter(isWanted)
+}
+
+function describePayees(
+  store: Store,
+  vault: Vault,
+  all: readonly KeptEntry[],
+  unpaidVouchers: string,
+): RegisteredPayee[] {
   const vouchers = liveVouchers(all, unpaidVouchers)
   const hits = readHits(store, vault, all)
   const findExclusion = exclusionFinder(store, '')

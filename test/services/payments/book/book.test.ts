@@ -12,6 +12,7 @@ import { createVaultKey, openVault } from '../../../../services/payments/src/fia
 import { openBridgeJournal, recordOrders, recordTaken } from '../../../../services/payments/src/journal/bridge.ts'
 import { attempt, openLedger } from '../../../../services/payments/src/ledger.ts'
 import { endExclusion, exclude } from '../../../../services/payments/src/register/exclusions.ts'
+import { findPayees, listPayees, listRecipientKeys } from '../../../../services/payments/src/register/payees.ts'
 import { syncRegister } from '../../../../services/payments/src/register/sync.ts'
 import { nexus } from '../../../support/nexus.ts'
 import { orderOf, word } from '../../fiat-bridge/world.ts'
@@ -72,7 +73,7 @@ describe('the book', () => {
     expect(store.claim('a')).to.equal(true)
   })
 
-  it("finds people by index, with today's exclusions, also inside a transaction", () => {
+  it("finds people by index, with today's exclusions, also inside a transaction", async () => {
     const { config, store, vault } = start()
     const payee = vault.addSync(entry('007', FIRST))
     vault.addSync(entry('007', SECOND, '2026-04'))
@@ -89,6 +90,10 @@ describe('the book', () => {
     const excluded = watched.get(payee) ?? expect.fail()
     expect(excluded).to.include({ isExcluded: true })
     expect(watched.addSync({ ...excluded, at: '2026-05' })).to.equal(payee)
+    vault.addSync(entry('8', SECOND, '2026-06'))
+    const everybody = listPayees(store, vault)
+    expect(listRecipientKeys(store, vault)).to.have.members(everybody.map(({ id }) => id))
+    expect(await findPayees(store, watched, new Set([vault.recipientKey('007')]))).to.deep.equal(everybody.slice(0, 1))
     endExclusion(store, 1, 'Olive', AT)
     expect(watched.get(payee)).not.to.have.property('isExcluded')
     expect(plans.join()).to.contain('SEARCH payees').and.not.contain('SCAN')

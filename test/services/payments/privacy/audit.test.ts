@@ -154,10 +154,29 @@ const WITHOUT_PEOPLE = [
   'rule_files',
 ]
 
+/** A book's tables with only hashes, amounts and what the chain shows. */
+const OF_BOOK = `
+  calls attempts batched_calls followed anchors configurations alerts notices earlier_defaults answer_files answer_folder answer_packs
+  fiat_orders fiat_screenings told_orders held_orders taken_orders handed_orders transfers transfer_layouts sales policy_events
+  book_vault book_bridge book_clock bridge_journal bridge_journal_batches bridge_journal_doubts approved_payees payee_approvals
+  offers offer_results offer_rates day_rate_policies order_values order_refusals accepted_rates payee_changes
+  account_entries account_updates account_statements account_tokens closed_months closed_rows`
+
+/** A book's tables from which `nexus fiat erase` removes a person. */
+const ERASED_WITH_PERSON = `
+  policies applications complaints complaint_answers deaths payout_decisions account_notes farmer_texts
+  search_sources search_terms search_words`
+
 describe('the tables of a ledger', () => {
   it('are erased with their payout, or hold nothing about a payee', () => {
     const unowned = ledgerTables().filter(({ owner }) => owner === undefined)
-    expect([...WITHOUT_PEOPLE, 'name_checks', 'payees', 'sms']).to.include.members(unowned.map(({ name }) => name))
+    expect([
+      ...WITHOUT_PEOPLE,
+      'name_checks',
+      'payees',
+      'sms',
+      ...(OF_BOOK + ERASED_WITH_PERSON).split(/\s+/),
+    ]).to.include.members(unowned.map(({ name }) => name))
   })
 
   it('have every column that is listed as personal', () => {
