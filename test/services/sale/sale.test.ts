@@ -17,7 +17,7 @@ import { expect } from 'chai'
 import type { Hex } from 'viem'
 import { connectSender } from '../../../services/lib/src/write.ts'
 import { type Assistant, openAssistant } from '../../support/assistant.ts'
-import { eventually } from '../../support/process.ts'
+import { eventually, getJson } from '../../support/process.ts'
 import type { RecordsWorld } from '../cli/records.ts'
 import { failure, poolHelpers } from '../lib/pool-fixtures.ts'
 import { openSeller, type Seller, seller } from '../premiums/seller.ts'
@@ -276,6 +276,12 @@ describe('opening pools and selling covers (long)', () => {
         await world.act(keeper, 'pool', 'withdraw', poolIdOf(market.cover('sound')), '--account', holder)
       }
       const terms = ['--approver', manager.address, '--provider', seller.address, '--template', 'pawapay']
+      expect(await getJson(`${shop.url()}/shop/rates/${market.cover('sound')}`)).to.include({ rate: '125' })
+      expect((await shop.run('pay', 'rate', '1 USD = 100 KES', '--source', 'bank', '--by', 'a')).status).to.equal(0)
+      const fallen = ['--rate', '100', '--todays-value', '--dry-run', '--out', 'short.json', '--key-env', 'OFFICER_KEY']
+      expect((await shop.run('fiat', 'order', ...terms, ...fallen)).stdout)
+        .to.match(/^2 people, 6,400 KES.*1,600 KES of your promise stay owed/s)
+        .and.not.contain('Nobody can approve')
       await send('OFFICER_KEY', 'order', ...terms, '--rate', '125', '--out', 'orders.json')
       await send('MANAGER_KEY', 'approve', 'orders.json', '--yes')
       await eventually('both payouts', async () => shop.pawapay.payouts.size === 2 || undefined)

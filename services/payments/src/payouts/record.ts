@@ -7,6 +7,7 @@ import type { Vault } from '../fiat-bridge/vault.ts'
 import { TEXT_SUFFIX } from '../paid-texts.ts'
 import { personal } from '../personal.ts'
 import { knownName } from '../register/identity.ts'
+import { readReference } from '../shillings/reference.ts'
 import { readTemplate, type Template } from '../template.ts'
 import { type BatchTerms, bigintJson, type DraftOrder, parseOrder } from './batches.ts'
 
@@ -67,10 +68,10 @@ export function recordBatch(
       number,
       n + 1,
       `${order.amount}`,
-      refused.get(order.recipientId) ?? null,
+      refused.get(owedKey(order)) ?? null,
       ...DETAILS.map(detail => personal(store, details[detail] ?? '')),
     )
-    refused.delete(order.recipientId) // she can have two orders
+    refused.delete(owedKey(order))
     store.run('DELETE FROM payout_orders WHERE orderId = ?', orderId) // of a batch that was rejected
     store.run(
       'INSERT INTO payout_orders (orderId, paymentId, batch, terms, isOpened) VALUES (?, ?, ?, ?, 0)',
@@ -104,7 +105,9 @@ export function recordOpened(store: Store, vault: Pick<Vault, 'get'>, batch: Ope
   return number
 }
 
-/** By recipient: the payment whose money is owed again, and that no order has taken up. */
+const owedKey = (order: DraftOrder['order']): string => `${order.recipientId} ${readReference(order)}`
+
+/** By recipient and offer: the payment whose money is owed again, and that no order has taken up. */
 const findRefused = (store: Store): Map<string, string> =>
   new Map(
     store
@@ -112,7 +115,7 @@ const findRefused = (store: Store): Map<string, string> =>
         `SELECT id, terms FROM payout_orders JOIN payments ON id = paymentId
          WHERE state = 'refused' AND id NOT IN (SELECT replaces FROM payments WHERE replaces IS NOT NULL AND state <> 'imported') ORDER BY batch`,
       )
-      .map(({ id, terms }) => [parseOrder(terms).order.recipientId, id]),
+      .map(({ id, terms }) => [owedKey(parseOrder(terms).order), id]),
   )
 
 /** Takes a batch that nobody has approved out of the ledger. */
