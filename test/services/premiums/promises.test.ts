@@ -150,6 +150,8 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
     const opened = await approve()
     expect(shillings(opened)).to.deep.equal(['ann 2000', 'ben 928.8'])
     expect(opened.map(one => orderValue(w.store, one)?.gainAmount)).to.have.members([-20_000n, 0n])
+    programme(w.store).rate('1 USD = 141.9 KES', '2018-01-05')
+    expect(opened.map(one => orderValue(w.store, one, '2018-01-05')?.gainAmount)).to.have.members([20_000n, 0n])
     expect(money('ann', w.maize)).to.include({ dueAmount: 200_000n, pendingAmount: 200_000n, paidAmount: 0n })
     await w.confirm(opened)
     expect(money('ben', w.maize)).to.include({ dueAmount: 92_880n, outstandingAmount: 0n, isEstimate: false })

@@ -5,7 +5,7 @@ import type { Hex } from 'viem'
 import { toDay } from '../accounts/calendar.ts'
 import { type OpenedOrder, orderOf } from '../fiat-bridge/book.ts'
 import { openConverter } from '../rates.ts'
-import { findPeg } from '../review/compare-rate.ts'
+import { findPeg, isFar, MAX_PERCENT } from '../review/compare-rate.ts'
 import { toAmount } from './amounts.ts'
 import { findOrderRate, type OfferRate } from './offer-rates.ts'
 import { readReference } from './reference.ts'
@@ -54,7 +54,11 @@ export function orderValue(store: Store, { orderId, order }: OpenedOrder, day?: 
   const rate = findOrderRate(store, order)
   if (!rate) return { dayRate: null, valueAmount: order.amount, gainAmount: 0n }
   const known = day === undefined ? orderOf(store, orderId) : undefined
-  const dayRate = findDayRate(store, orderId) ?? findStated(store, rate, known ? toDay(known.since * 1_000) : day)
+  const given = findDayRate(store, orderId)
+  const stated = findStated(store, rate, known ? toDay(known.since * 1_000) : day)
+  // An order cannot be changed, so a stated rate corrects a slip in it.
+  const isSlip = given && stated && isFar(Number(given), { rate: Number(stated), maxPercent: MAX_PERCENT })
+  const dayRate = isSlip ? stated : (given ?? stated)
   if (dayRate === undefined) return null
   const valueAmount = toAmount(order.assets, { ...rate, rate: dayRate })
   return { dayRate, valueAmount, gainAmount: valueAmount - order.amount }
