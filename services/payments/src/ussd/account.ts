@@ -36,7 +36,13 @@ export function showStanding({ store, buyers, config, clock }: AccountDeps, voic
 export async function* showCover(deps: AccountDeps, voice: Voice, phone: string): Dialogue<string> {
   const { store, config } = deps
   const policies = findOwnPolicies(deps, phone)
-  const refused = policies.some(one => isCurrent(store, one)) ? undefined : applicationsOf(store, { phone }).at(-1)
+  const isInsured = (some: readonly Policy[]) => some.some(one => isCurrent(store, one))
+  // A row with a wrong number leaves its member insured.
+  const refused =
+    !isInsured(policies) &&
+    applicationsOf(store, { phone }).findLast(
+      ({ person, reason }) => reason === 'other-person' || !isInsured(policiesOf(store, person)),
+    )
   const policy = yield* choosePolicy(voice, policies)
   const offer = policy?.status === 'insured' && findOffer(store, policy.cover)
   const lines = [

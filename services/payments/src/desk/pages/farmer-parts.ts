@@ -68,5 +68,5 @@ export function readOut({ sms }: View, standing: Standing, spoken: string): Cont
   const [first = '', ...more] = standingSentences(ENGLISH, standing, sms.ask)
   const translated = () =>
     html`<p lang="${language}" dir="${language === 'ar' ? 'rtl' : 'ltr'}">${standingText(createVoice(language), standing, sms.ask)}</p>`
-  return html`<div class="standing ${readStatus(standing)[1]}"><small>Read out</small><p class="read-out"><strong>${first}</strong> ${more.join(' ')}</p>${when(language !== 'en', translated)}</div>`
+  return html`<div class="for-farmer ${readStatus(standing)[1]}"><small>Read out</small><p class="read-out"><strong>${first}</strong> ${more.join(' ')}</p>${when(language !== 'en', translated)}</div>`
 }
