@@ -49,7 +49,7 @@ function factText(voice: Voice, fact: Fact, { name, currency }: Standing, ask: s
   const { say, language } = voice
   const money = 'amount' in fact ? amountText(voice, fact.amount, currency) : ''
   const sentence = say(PHRASES[fact.kind], {
-    name,
+    name: name.charAt(0).toUpperCase() + name.slice(1),
     ask,
     money,
     ...(fact.kind === 'insured' && { sum: `${money}, ${periodText(voice, fact)}` }),
