@@ -6,7 +6,14 @@ import path from 'node:path'
 
 const TESTS = ['test/more/dapp/desk.test.ts', 'test/more/guide.test.ts']
 /** The manual's name of each picture, and the test's. */
-const PICTURES = { desk: 'follow-desktop', pool: 'pool', decision: 'decision', payout: 'payout' }
+const PICTURES = {
+  desk: 'follow-desktop',
+  sell: 'sell',
+  season: 'season',
+  pool: 'pool',
+  decision: 'decision',
+  payout: 'payout',
+}
 
 const folder = mkdtempSync(path.join(tmpdir(), 'nexus-screenshots-'))
 try {

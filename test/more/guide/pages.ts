@@ -1,7 +1,24 @@
 /** Reads what a page of the guide tells its reader to do. */
 import { readFileSync } from 'node:fs'
 
+export type Action =
+  /** Without a URL: the last invitation. */
+  | { kind: 'open'; url: string | undefined }
+  /** A link, a button or a checkbox; with a value, a field. */
+  | { kind: 'use'; label: string; value: string | undefined }
+
+/** A numbered line that begins with a person. `picture` is the screenshot that follows it. */
+export interface Browsing {
+  kind: 'browse'
+  text: string
+  who: string
+  actions: Action[]
+  expected: string[]
+  picture?: string
+}
+
 export type Step =
+  | Browsing
   /** `expected` has the lines of the `text` block that follows. */
   | { kind: 'type'; text: string; expected: string[] }
   /** `POOL=…` */
@@ -14,13 +31,28 @@ function parseCommand(text: string): Step {
   return name ? { kind: 'copy', text, name } : { kind: 'type', text, expected: [] }
 }
 
-export function readSteps(page: string): Step[] {
+const ACTION = /opens? (?:the link|`(.+?)`)|\*\*(.+?)\*\*(?: `(.+?)`| for ([A-Z]\w+ [A-Z]\w+))?/g
+
+function parseBrowsing(text: string): Browsing {
+  const actions = [...text.matchAll(ACTION)].map(
+    ([, url, label, value, row]): Action =>
+      label ? { kind: 'use', label: row ? `${label}: ${row}` : label, value } : { kind: 'open', url },
+  )
+  return { kind: 'browse', text, who: text.slice(0, text.indexOf(' ')), actions, expected: [] }
+}
+
+const PART = /^```(.+)\n([\s\S]*?)\n```|^\d+\. ((?:Ada|Olive|Mark|You) .+)|^!\[.*\/(\w+\.png)\)/gm
+
+/** @param rewrite changes the page's text first */
+export function readSteps(page: string, rewrite = (text: string) => text): Step[] {
   const steps: Step[] = []
-  for (const [, info = '', text = ''] of readFileSync(page, 'utf8').matchAll(/^```(.+)\n([\s\S]*?)\n```/gm)) {
+  for (const [, info = '', text = '', browsing, picture] of rewrite(readFileSync(page, 'utf8')).matchAll(PART)) {
     const [language, file, place] = info.split(' ')
     const last = steps.at(-1)
+    if (browsing) steps.push(parseBrowsing(browsing))
+    if (picture && last?.kind === 'browse') last.picture = picture
     if (language === 'sh') steps.push(...(text.match(/.*<<END\n[\s\S]*?\nEND|.+/g) ?? []).map(parseCommand))
-    if (language === 'text' && last?.kind === 'type') last.expected.push(...text.split('\n'))
+    if (language === 'text' && last && 'expected' in last) last.expected.push(...text.split('\n'))
     if (language === 'json' && file) steps.push({ kind: 'edit', text, file, place: place?.split('.') ?? [] })
   }
   return steps

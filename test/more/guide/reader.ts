@@ -1,4 +1,4 @@
-/** A reader with bash. Her shell and her place in the guide are kept in the folder, so that a later run can go on. */
+/** A reader with bash and browsers. Her shell and her place in the guide are kept in the folder, so that a later run can go on. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
@@ -8,6 +8,7 @@ import { readPath } from '@nexus/deploy/apply/overlay'
 import { expect } from 'chai'
 import { reserveNodePorts } from '../../support/node-ports.ts'
 import { WITHIN_MS } from '../../support/process.ts'
+import { type Browsed, createBrowsers, findLink } from './browser.ts'
 import { readSteps, type Step, shows } from './pages.ts'
 
 const POOL = /^pool: (0x\w+)/gm
@@ -47,6 +48,7 @@ interface Progress {
   done: Record<string, number>
   servers: Typed[]
   output: string
+  browsed?: Browsed
 }
 
 export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinMs = WITHIN_MS) {
@@ -69,6 +71,10 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
     if (/^(\. |\w+=|as \w+$)/.test(text)) appendFileSync(at('.shell'), `${withPorts(text)}\n`)
     return { status, stdout }
   }
+
+  progress.browsed ??= { urls: {}, link: '' }
+  const state = progress.browsed
+  const browsers = createBrowsers({ folder, state, withinMs, expand: text => type(`echo "${text}"`).stdout.trim() })
 
   async function expectOutput({ text, expected }: Typed, look: () => ReturnType<typeof type>, waitMs: number) {
     for (const deadline = Date.now() + waitMs; ; await sleep(POLL_MS)) {
@@ -93,7 +99,10 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
   }
 
   async function take(step: Step): Promise<void> {
-    if (step.kind === 'copy') {
+    if (step.kind === 'browse') {
+      state.link ||= findLink(progress.output) ?? ''
+      await browsers.take(step)
+    } else if (step.kind === 'copy') {
       const [pattern, index = 0] = PRINTED[step.name] ?? expect.fail(`nothing says where ${step.name} is printed`)
       const value = [...progress.output.matchAll(pattern)][index]?.[1]
       type(`${step.name}=${value ?? expect.fail(`no ${step.name} in:\n${progress.output}`)}`)
@@ -121,14 +130,15 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
     progress,
     read,
     type,
+    download: browsers.download,
     async resume(): Promise<void> {
       // The world's date has moved on since its first start.
       for (const server of progress.servers)
         await start({ ...server, expected: server.expected.map(line => line.replace(/\d{4}-\d\d-\d\d/, '…')) })
       if (progress.servers.some(({ text }) => text.startsWith('nexus node run'))) await take(NODE_IS_READY)
     },
-    async follow(page: string): Promise<void> {
-      for (const [index, step] of readSteps(page).entries()) {
+    async follow(page: string, rewrite?: (text: string) => string): Promise<void> {
+      for (const [index, step] of readSteps(page, rewrite).entries()) {
         if (index < (progress.done[page] ?? 0)) continue
         await take(step)
         progress.done[page] = index + 1
@@ -136,6 +146,7 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
       }
     },
     async close(): Promise<void> {
+      await browsers.close()
       while (stops.length > 0) await stops.pop()?.()
     },
   }

@@ -3,6 +3,7 @@ import { keccak256, toHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { askSeats, castBallots, insureCity, openRail, openRound, prepareCity, propose } from './city.ts'
 import { interruptPayments, payFromSpreadsheet, sendSome } from './payments.ts'
+import { paySowing, sellCovers } from './season.ts'
 import type { User } from './user.ts'
 
 const ARBITERS = [0, 1, 2, 3, 4, 5, 6, 7].map(n => `ARBITER${n}`)
@@ -28,8 +29,11 @@ async function govern(user: User): Promise<void> {
 
 /** @returns the JSON of the bridge's sales, from just before the node stopped */
 export async function reachMidSeason(user: User): Promise<string> {
-  for (const page of ['02-*', '03-*', '04-*', '05-*']) await user.follow(page)
-  await user.type('weather dry') // page 6 would choose it too late, since the city moves the clock
+  await user.follow('02-*')
+  await user.follow('03-*', 'Invite your team')
+  await user.follow('04-*', 'Open it for sale')
+  await sellCovers(user)
+  await user.type('weather dry') // before the city moves the clock
   await addPeople(user)
   await prepareCity(user)
   await govern(user)
@@ -37,8 +41,7 @@ export async function reachMidSeason(user: User): Promise<string> {
   await insureCity(user)
   await openRound(user)
   await payFromSpreadsheet(user)
-  await user.follow('06-*', 'Finish the season')
-  await user.follow('07-*')
+  await paySowing(user)
   await user.type('nexus clock 2027-06-09')
   await user.type('nexus pool show $POOL --season', /6 ended, 6 measured/)
   await user.type('nexus clock +3d')

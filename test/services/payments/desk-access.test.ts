@@ -16,7 +16,8 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'officer approver auditor': `GET /imports/:id, GET /imports/:id/approve, GET /people/:id, GET /imports/:id/send, GET /imports/:id/follow,
     POST /imports/:id/follow, GET /payments/:id, GET /payees/:id, GET /decisions, GET /imports/:id/report, GET /imports/:id/report-file,
     GET /payouts, GET /payouts/:id, GET /register, POST /register,
-    GET /farmers, POST /farmers, GET /farmers/:id, GET /complaints, GET /complaints/:id`,
+    GET /policies, GET /farmers, POST /farmers, GET /farmers/:id, GET /complaints, GET /complaints/:id,
+    GET /months, GET /months/:id, GET /months/:id/file, GET /schedules/:id`,
   'approver auditor administrator': 'GET /log, GET /log.csv',
   'officer approver':
     'POST /imports/:id/screen, POST /imports/:id/withdraw, GET /payouts/:id/requests, GET /payee-changes, POST /payee-changes/:id/decline, GET /decisions/:id/requests, POST /decisions/:id/sign, POST /decisions/:id/drop',
@@ -25,7 +26,7 @@ const ALLOWED: Readonly<Record<string, string>> = {
   administrator: 'POST /team/invite, POST /team/end, POST /rules',
 }
 const OFFICERS =
-  /^\w+ \/(complaints|lists|payees|payouts|register|sealing|rates|payments\/:id\/propose|imports\/:id\/(cash|send|files?|refresh|reply|refused|texts|rate|fees))\b/
+  /^\w+ \/(sell|policies|complaints|months|lists|payees|payouts|register|sealing|rates|payments\/:id\/propose|imports\/:id\/(cash|send|files?|refresh|reply|refused|texts|rate|fees))\b/
 const OPEN = /^\/(join\/:secret|sign-in|sign-out|style\.css)$/
 
 describe('access to the desk', () => {

@@ -7,6 +7,8 @@ export interface Job<T> {
   done: number
   /** Undefined while it runs. */
   result?: PromiseSettledResult<T>
+  /** Whether a page has got its result. */
+  isRead?: boolean
   ended: Promise<void>
 }
 
@@ -43,6 +45,7 @@ export function createJobs<T>(keepMs: number) {
     /** @returns undefined if it still runs after `ms` @throws its failure, after which it can start again */
     async wait(job: Job<T>, ms: number): Promise<T | undefined> {
       await waitAtMost(ms, job.ended)
+      job.isRead = job.result !== undefined
       if (job.result?.status !== 'rejected') return job.result?.value
       for (const [key, one] of jobs) if (one === job) jobs.delete(key)
       throw job.result.reason

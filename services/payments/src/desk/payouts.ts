@@ -7,11 +7,13 @@ import { relayOrders, sharePayees } from '../payouts/relay.ts'
 import { shareChecks } from '../register/checks.ts'
 import { shareExclusions, syncRegister } from '../register/sync.ts'
 import { recordAccepts } from '../shillings/rate-rule.ts'
+import { readConfirmedSequence } from './escrow.ts'
 import type { Settings } from './settings.ts'
 
 /** What the last round found on chain. Without `found`, nothing is known. */
 export interface ChainContact {
   found?: { terms: PayoutTerms; owed: OwedPayout[] }
+  confirmedSequence?: number | undefined
   problems: string[]
 }
 
@@ -47,7 +49,8 @@ export async function followPayouts(
       await relayOrders(deps, account).then(refusals => problems.push(...refusals), note)
       await followOrders(deps, at, terms.template)
     }
-    return { found: { terms, owed: await listOwedPayouts(deps, terms) }, problems }
+    const confirmedSequence = await readConfirmedSequence(store, deps.network).catch(note)
+    return { confirmedSequence, found: { terms, owed: await listOwedPayouts(deps, terms) }, problems }
   } catch (error) {
     note(error)
     return { problems }

@@ -12,7 +12,7 @@ export interface OfferMoney {
 }
 
 /** Between two of these, the desk answers other requests. */
-const POLICIES_AT_ONCE = 100
+const POLICIES_AT_ONCE = 10
 
 /** Changes with each result of an offer, each order, and each answer of the provider. */
 export const readMoneyVersion = (store: Store): string =>

@@ -55,7 +55,7 @@ export function createOfferFollower(
   listOnSale = async (): Promise<{ cover: Hex }[]> => [],
 ): () => Promise<void> {
   const { store, chain, network, clock, config, log } = deps
-  const readingsMs = Math.ceil(config.lateMs / 4)
+  const readingsMs = Math.min(Math.ceil(config.lateMs / 4), 45 * config.confirmMs) // by default, both are 7.5 minutes
   const resultsMs = Math.min(3 * config.confirmMs, readingsMs)
   const workings = new Map<Hex, Workings>()
   const doneAtMs = new Map<string, number>()

@@ -18,7 +18,7 @@ interface Edit {
 
 /** A cell to type into. The form also says what it held, so that only changes count. */
 export const cellInput = (row: number, column: Column, value: string): Content =>
-  html`${hidden(`was.${row}.${column}`, value)}<input name="cell.${row}.${column}" value="${value}" aria-label="${capital(wordOf(column))} in row ${row}" dir="auto" autocomplete="off">`
+  html`${hidden(`was.${row}.${column}`, value)}<input name="cell.${row}.${column}" value="${value}" aria-label="${capital(wordOf(column))} in row ${row}" type="text" dir="auto" autocomplete="off">`
 
 export const readCorrections = (sent: Submission): Correction[] =>
   [...sent.fields.keys()].flatMap(name => {

@@ -30,7 +30,7 @@ const progressPage = (list: MemberList, doing: string, { done }: Job<ListResult>
     html`<p role="status">${doing}: ${done} of ${buyers.length} rows. It goes on if you leave this page.</p>
 <progress value="${done}" max="${buyers.length}" aria-label="${doing}"></progress>`,
   ),
-  refresh: `/sell/${list.number}?show=problems`,
+  refresh: `/sell/${list.number}`,
 })
 
 async function followSale(
@@ -60,7 +60,7 @@ async function listPage(visit: Visit): Promise<Outcome> {
     const sale = sales.find(list.number)
     if (sale) return await followSale(visit, list, sale, rows)
     // Turning the pages of a preview asks the bridge nothing. Opening it again does.
-    if (query.size === 0 && previews.find(list.number)?.result) previews.forget(list.number)
+    if (query.size === 0 && previews.find(list.number)?.isRead) previews.forget(list.number)
     const job = startPreview(visit, list, rows)
     const result = await previews.wait(job, PATIENCE_MS)
     if (!result) return progressPage(list, 'Checking', job, rows)

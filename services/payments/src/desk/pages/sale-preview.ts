@@ -169,6 +169,7 @@ export function salePreview(visit: Visit, list: MemberList, read: SaleList, resu
           : [problemTable(visit, read, shown, currency), actions(button('Save and check again'))],
         links,
       ]),
+      when(result.counts.held, () => quiet('If a held row is right, you confirm it on the next page.')),
       when(changes.length, () => quiet(effect)),
       changes.length + problems.length === 0
         ? quiet('The book has all of this list already.')

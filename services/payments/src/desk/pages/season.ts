@@ -6,6 +6,7 @@ import { moneyText } from '../../currency.ts'
 import { listOffers, type OfferPhase, type OfferRecord } from '../../offers/records.ts'
 import { phasePayouts } from '../../offers/shares.ts'
 import { sumPolicies } from '../../policies/policies.ts'
+import { escrowText } from '../escrow.ts'
 import { badge, type Content, card, count, figures, folded, note, quiet, table, text, when } from '../parts.ts'
 import { requireProgramme } from '../programme.ts'
 import type { Visit } from '../routes.ts'
@@ -32,7 +33,7 @@ function phaseList(offer: OfferRecord, now: number): Content {
   const paid = phasePayouts(offer)
   return offer.phases.map((phase, n) => {
     const { name, value } = phase.words.en
-    return html`<small>${text(name)}${when(value, () => html`, ${text(value)}`)} ${phaseState(offer, phase, paid[n] ?? 0n, now)}</small>`
+    return html`<small title="${name}">${text(name.split(':')[0] ?? name)}${when(value, () => html`: <strong>${text(value)}</strong>`)} ${phaseState(offer, phase, paid[n] ?? 0n, now)}</small>`
   })
 }
 
@@ -116,7 +117,9 @@ export async function seasonCards(visit: Visit): Promise<Content> {
     premiums.offers.length === 0
       ? 'No pool is on sale. Add one to "offers" in the network file, and apply it.'
       : 'The bridge has not read an offer that is on sale yet.'
+  const escrow = escrowText(store, visit.background.chainContact().confirmedSequence)
   return [
+    when(escrow, () => quiet(escrow)),
     when(unread, () => note(`The bridge has yet to read ${count(unread, 'sold offer')}, which these figures lack.`)),
     pools.size === 0 ? card('Offers', quiet(whyEmpty)) : [...pools.values()].map(poolCard),
   ]

@@ -1,0 +1,30 @@
+/** How far the orders are on chain. A farmer has her money days before the bridge gets its tokens. */
+import { stateOf } from '@nexus/cover/onchain/evidence'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+
+/** The number of the committee's last answer that is on chain, while any is open. Only the newest can lack its anchor. */
+export async function readConfirmedSequence(store: Store, network: Network): Promise<number> {
+  const last = store.get<{ aep_id: Hex; sequence: number }>(
+    "SELECT aep_id, sequence FROM answer_packs WHERE state = 'asking' ORDER BY sequence DESC LIMIT 1",
+  )
+  if (!last) return 0
+  return (await stateOf(network, last.aep_id)) === 'none' ? last.sequence - 1 : last.sequence
+}
+
+/** Empty before the first order. */
+export function escrowText(store: Store, confirmedSequence = 0): string {
+  const count = (where: string, ...values: number[]) =>
+    Number(store.get<{ count: number }>(`SELECT count(*) AS count FROM fiat_orders WHERE ${where}`, ...values)?.count)
+  const isConfirmed = "state = 'sent' AND aep_id IN (SELECT aep_id FROM answer_packs WHERE sequence <= ?)"
+  const confirmed = count(isConfirmed, confirmedSequence)
+  const counts = [
+    [count("state IN ('open', 'sent')") - confirmed, 'under way'],
+    [confirmed, 'confirmed by the operators'],
+    [count("state = 'paid'"), 'settled'],
+    [count("state = 'returned'"), 'returned'],
+  ] as const
+  const parts = counts.flatMap(([n, state]) => (n > 0 ? `${n.toLocaleString('en')} ${state}` : []))
+  return parts.length > 0 ? `Orders on chain: ${parts.join(', ')}.` : ''
+}
