@@ -38,7 +38,8 @@ export const personalColumns: Record<string, readonly string[]> = {
   cash_cells: ['reason'],
   cash_lists: ['reason'],
   cash_complaints: ['reason'],
-  account_notes: ['note'],
+  account_entries: ['reference'],
+  account_notes: ['note', 'difference'],
   closed_rows: ['content'],
   ledger_identity: ['identity'],
 }

@@ -20,7 +20,9 @@ import { readConnection } from '../../../services/payments/src/connection.ts'
 import { createVaultKey } from '../../../services/payments/src/fiat-bridge/vault.ts'
 import { openBridgeJournal } from '../../../services/payments/src/journal/bridge.ts'
 import { openStorage } from '../../../services/payments/src/journal/storage.ts'
+import { openLedger } from '../../../services/payments/src/ledger.ts'
 import { completePolicies } from '../../../services/payments/src/policies/complete.ts'
+import { openSeals } from '../../../services/payments/src/policies/seals.ts'
 import { type ListRequest, readSaleList, sellList } from '../../../services/payments/src/policies/sell-list.ts'
 import { admitSales } from '../../../services/payments/src/premiums/admit.ts'
 import { buyCovers, mayStart } from '../../../services/payments/src/premiums/buy.ts'
@@ -120,6 +122,7 @@ export async function openOffice(databaseUrl?: string) {
   createVaultKey(vault.keyFile)
   const transport = httpTransport()
   const pools = modelPools()
+  const own = openLedger(null)
   let nowMs = Date.UTC(2027, 1, 1)
   const clock = { ...systemClock, nowMs: () => nowMs++ }
   const account = privateKeyToAccount(accounts.providers.phones.privateKey)
@@ -136,6 +139,7 @@ export async function openOffice(databaseUrl?: string) {
       ...common,
       ...pools.parts,
       account: account.address,
+      seals: openSeals(own, store),
       buyers: bookVault(store, vault),
       provider: openPremiums(readConnection(file('pawapay.json')), readTemplate('pawapay'), {
         transport,
@@ -218,6 +222,7 @@ export async function openOffice(databaseUrl?: string) {
     async close(): Promise<void> {
       await Promise.all([office.stop(), pawapay.close()])
       transport.close()
+      own.close()
       for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
       rmSync(folder, { recursive: true })
     },

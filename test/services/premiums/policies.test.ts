@@ -49,6 +49,31 @@ describe('a policy', () => {
   })
   afterEach(() => office.close())
 
+  for (const [change, phone] of [
+    ["sumAssets = '80000000', priceAssets = '8000000'", PHONE],
+    [`holder = '0x${'11'.repeat(20)}'`, PHONE],
+    ["state = 'paid', paidAmount = priceAmount", NO_PIN],
+    ["payer = 'Hill'", NO_PIN],
+  ])
+    it(`is not bought after a writer of the book has set ${change} (INV-PAYEE-3)`, async () => {
+      await office.sell([row(2_000, phone)])
+      office.store.run(`UPDATE sales SET ${change}`)
+      await office.settle()
+      expect(office.pools.covers()).to.deep.equal([])
+      expect(sumPolicies(office.store)[0]?.status).to.equal('unclear')
+    })
+
+  it('is not bought again when a writer of the book hides its purchase', async () => {
+    await office.sell([row(2_000)], PREPAID)
+    await office.settle()
+    await office.sell([row(3_000)], PREPAID)
+    await office.settle()
+    office.store.run("UPDATE sales SET sumAssets = '900000000' WHERE attempt = 0")
+    office.store.run("UPDATE sales SET state = 'paid', failedPurchases = 1 WHERE attempt = 1")
+    await office.settle()
+    expect(office.pools.covers()).to.deep.equal([3_000])
+  })
+
   const sell = async (...args: Parameters<Office['sell']>) => actions(await office.sell(...args))
   const policy = (id = 1) => policiesOf(office.store, `hill::${id}`).at(-1) ?? expect.fail('no policy')
   const sales = () => policySales(office.store, policy().number)

@@ -15,7 +15,7 @@ import { addOrder, applyEvent, type OpenedOrder } from '../../../services/paymen
 import { ordersAt } from '../../../services/payments/src/fiat-bridge/contract.ts'
 import { railOf } from '../../../services/payments/src/fiat-bridge/files.ts'
 import { feedOf, recipientIdOf } from '../../../services/payments/src/fiat-bridge/order.ts'
-import { payOrders, type Step } from '../../../services/payments/src/fiat-bridge/pay.ts'
+import { type PayDeps, payOrders, type Step } from '../../../services/payments/src/fiat-bridge/pay.ts'
 import type { Rail } from '../../../services/payments/src/fiat-bridge/rail.ts'
 import { openStorage } from '../../../services/payments/src/journal/storage.ts'
 import { openLedger } from '../../../services/payments/src/ledger.ts'
@@ -142,11 +142,12 @@ export async function startPromises(rows: readonly string[]) {
     ask: () => ({ kind: 'unknown' }),
   }
 
-  async function askBridge(opened: readonly OpenedOrder[]): Promise<Step[]> {
+  async function askBridge(opened: readonly OpenedOrder[], more: Partial<PayDeps> = {}): Promise<Step[]> {
     const since = await readNow()
     for (const one of opened) addOrder(store, { ...one, paymentId: one.orderId, since })
     const steps: Step[] = []
     await payOrders({
+      ...more,
       store,
       vault,
       rail,

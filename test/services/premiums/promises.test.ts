@@ -7,18 +7,22 @@ import { type Hex, parseEther, recoverMessageAddress, zeroHash } from 'viem'
 import type { OpenedOrder } from '../../../services/payments/src/fiat-bridge/book.ts'
 import { type OrderRequest, signOwedOrders } from '../../../services/payments/src/fiat-bridge/sign-orders.ts'
 import { findingText } from '../../../services/payments/src/finding.ts'
+import { openLedger } from '../../../services/payments/src/ledger.ts'
 import { recordDeath, undoDeath } from '../../../services/payments/src/payees/deaths.ts'
 import { listPending } from '../../../services/payments/src/payouts/batches.ts'
 import { reviewOrderFile } from '../../../services/payments/src/payouts/review-file.ts'
+import { openSeals } from '../../../services/payments/src/policies/seals.ts'
 import type { PremiumsConfig } from '../../../services/payments/src/premiums/config.ts'
 import { createPayoutWatch } from '../../../services/payments/src/premiums/due-payouts.ts'
 import { addSale, findSales } from '../../../services/payments/src/premiums/sales.ts'
 import { exclude } from '../../../services/payments/src/register/exclusions.ts'
+import { findExpired } from '../../../services/payments/src/register/expired.ts'
 import { listPayees } from '../../../services/payments/src/register/payees.ts'
 import { findRefusal } from '../../../services/payments/src/shillings/account-orders.ts'
 import { orderValue } from '../../../services/payments/src/shillings/day-rate.ts'
 import { policyMoney } from '../../../services/payments/src/shillings/policy-money.ts'
 import { serveRates } from '../../../services/payments/src/shillings/publish.ts'
+import { listRests } from '../../../services/payments/src/shillings/rests.ts'
 import { failure } from '../lib/pool-fixtures.ts'
 import { openDesk, type TestBrowser } from '../payments/desk-world.ts'
 import { programme } from '../payments/programme-world.ts'
@@ -166,6 +170,9 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
     await w.confirm(short)
     expect(money('ann', w.maize)).to.include({ paidAmount: 290_000n, outstandingAmount: 10_000n, restAmount: 10_000n })
     expect(await watch()).to.contain('the rest of 100 KES')
+    const owed = new Set(listRests(w.store).map(({ recipientId }) => recipientId))
+    const { kept } = await findExpired(w.network, w.vault, { ...w.terms, before: '2999', listed: new Set(), owed })
+    expect(kept.owed, 'she is not erased').to.equal(1)
     await desk.background.run()
     expect((await officer.get('/payouts')).body).to.contain('1 person, 100 KES')
 
@@ -176,6 +183,18 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
     expect(await review(twice))
       .to.contain('would return')
       .and.contain('another order has taken its money')
+    // The book's sales have no seal of this bridge, so only the officers show whose account it is.
+    const own = openLedger(null)
+    own.run("INSERT INTO seal_key (secret) VALUES ('another')")
+    const { isOwnAccount } = openSeals(own, w.store)
+    own.close()
+    for (const [approver, step] of [
+      [w.terms.approver, 'markSent'],
+      [w.terms.provider, 'giveBack'],
+    ] as const)
+      expect(
+        await w.askBridge([], { isOwnAccount: order => isOwnAccount(order, w.vault, { ...w.terms, approver }) }),
+      ).to.deep.equal([step])
     expect(await w.askBridge(twice.file.orders)).to.deep.equal(['markSent', 'giveBack'])
     const repeated = twice.file.orders[0]?.orderId ?? '0x'
     expect(findRefusal(w.store, repeated)).to.contain('above the agreed rate')

@@ -6,6 +6,7 @@ import { findDeath } from '@nexus/payments/payees/deaths'
 import { exportPolicies } from '@nexus/payments/policies/privacy'
 import { eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
 import { findExpired } from '@nexus/payments/register/expired'
+import { listRests } from '@nexus/payments/shillings/rests'
 import { stringify } from 'viem'
 import { readCutOff } from '../pay/records.ts'
 import { count, lines, MAX_BYTES, people, using, writePrivate } from '../pay/shared.ts'
@@ -104,7 +105,8 @@ export async function eraseExpired(options: Input<typeof eraseOptions>): Promise
     listed: await readListed(list),
   }
   const vault = await openRegister(options)
-  const { expired, kept } = await findExpired(await openNetwork(options), vault, request)
+  const owed = new Set(using(openProgramme(options), listRests).map(({ recipientId }) => recipientId))
+  const { expired, kept } = await findExpired(await openNetwork(options), vault, { ...request, owed })
   const { entries } = using(openProgramme(options), store =>
     eraseEntries(store, vault, expired, { isTrial: dryRun, scrub: () => scrub(store, programmePlace(options)) }),
   )

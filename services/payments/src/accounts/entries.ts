@@ -1,4 +1,5 @@
 import type { Store, Value } from '@nexus/runtime/sqlite'
+import { personal } from '../personal.ts'
 import { addMonths, toMonth } from './calendar.ts'
 import type { Account, EntryKind } from './chart.ts'
 import { inPages, PAGE } from './paging.ts'
@@ -80,7 +81,7 @@ export function post(store: Store, facts: readonly Fact[]): void {
             item,
             policy,
             party,
-            reference,
+            personal(store, reference),
           ],
         )
       }

@@ -11,7 +11,15 @@ import { personalColumns } from '../personal-columns.ts'
 import { type BridgeTerms, enterOrders } from './enter-orders.ts'
 
 /** Whoever could write these would have the bridge's key sign anything, or pay anybody. */
-const OWN_TABLES = ['calls', 'attempts', 'batched_calls', 'approved_payees', 'handed_orders']
+const OWN_TABLES = [
+  'calls',
+  'attempts',
+  'batched_calls',
+  'approved_payees',
+  'handed_orders',
+  'seal_key',
+  'sale_purchases',
+]
 /** The book numbers their rows itself, in the same order. Nothing refers to these numbers. */
 const RENUMBERED: Record<string, string> = { payment_answers: 'number', complaint_answers: 'number', notices: 'id' }
 const PAGE = 2_000

@@ -3,7 +3,7 @@ import { accountsMigration } from '../accounts/tables.ts'
 import { farmerTextsMigration, searchMigration } from '../farmer/tables.ts'
 import { offersMigration } from '../offers/tables.ts'
 import { payeeChangesMigration } from '../payees/tables.ts'
-import { policiesMigration } from '../policies/tables.ts'
+import { policiesMigration, sealsMigration } from '../policies/tables.ts'
 import { shillingsMigration } from '../shillings/tables.ts'
 import { sharedBookMigration } from './tables.ts'
 
@@ -21,4 +21,5 @@ export const bookMigrations: readonly string[] = [
   accountsMigration,
   farmerTextsMigration,
   searchMigration,
+  sealsMigration,
 ]

@@ -28,7 +28,8 @@ export function bookRail(store: Store, vault: Vault, terms: BridgeTerms, exchang
       terms,
       payments.flatMap(({ id }) => orderOfPayment(store, id) ?? []),
     )
-    for (const { id, part, country } of payments)
+    for (const { id, part, country, amount } of payments) {
+      store.run('UPDATE payments SET amount = ? WHERE id = ?', `${amount}`, id) // answers are compared with it
       store.run(
         'INSERT INTO transfers (id, layout, row, part, destination) SELECT ?, ?, coalesce(max(row), 0) + 1, ?, ? FROM transfers WHERE layout = ?',
         id,
@@ -37,5 +38,6 @@ export function bookRail(store: Store, vault: Vault, terms: BridgeTerms, exchang
         country && `${country}00`,
         layout,
       )
+    }
   })
 }

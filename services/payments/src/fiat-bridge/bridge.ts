@@ -34,6 +34,7 @@ import { ledgerMigrations, orClose, withBookTables } from '../ledger.ts'
 import { guardBook } from '../payees/bridge.ts'
 import { sendDecisions } from '../payees/member-decisions.ts'
 import { listPaidDecisions } from '../payees/payout-decisions.ts'
+import { openSeals } from '../policies/seals.ts'
 import { mayStart } from '../premiums/buy.ts'
 import { prepaidMigration, salesMigration } from '../premiums/sales.ts'
 import { startSeller } from '../premiums/seller.ts'
@@ -132,6 +133,8 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       openDelivery(config.payments, log, undefined, ledgerHistory(joined ? railView(store) : store)),
     )
     const calls = joined ? openBookCalls(own, store, clock.nowMs()) : openCalls(own)
+    const { premiums } = config
+    const seals = joined && premiums && openSeals(own, store)
     const signing = { client: chain.client, chainId, contract: fiatOrders }
     const guard = joined
       ? guardBook({ store, own, vault, chain: signing, officers: config.premiums, provider: account.address, log })
@@ -146,7 +149,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       config: config.transactions,
       errors,
       mayStart(key) {
-        if (!mayStart({ store, calls, clock }, key)) return false
+        if (!mayStart({ store, calls, clock, seals }, key)) return false
         guard?.anchorPurchase(key)
         return true
       },
@@ -199,6 +202,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       serveRates(server, store, rates)
       repeat('rates', config.premiums.confirmMs, async () => void (await rates?.check()))
       const parts = {
+        seals,
         rates,
         vault,
         store,
@@ -262,6 +266,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       await guard?.beginPass()
       const unread = await payOrders({
         checkPayee: guard?.checkPayee,
+        isOwnAccount: seals && premiums && (order => seals.isOwnAccount(order, vault, premiums)),
         verifyOrders: guard?.verifyOrders,
         fresh,
         store,

@@ -100,19 +100,26 @@ export function fileRail(store: Store, exchange: Exchange, keep?: (payments: Ass
       for (const part of parts) {
         const known = store.all<Payment>('SELECT * FROM payments WHERE part = ? ORDER BY row', part)
         const payments = known.flatMap(payment => {
-          const payee = byId.get(payment.id)?.payee
-          return payee ? [{ ...payment, ...payee, destination: payee.to }] : []
+          const transfer = byId.get(payment.id)
+          if (!transfer) return []
+          // INV-PAYEE-2: the amount is the signed order's, whatever the book says.
+          const { id, payee, amount } = transfer
+          return { ...payment, ...payee, id, amount: `${amount}`, destination: payee.to }
         })
         const [first] = payments
         // Somebody was erased from the vault since: another file than the first one could pay the others twice.
         if (!first || payments.length < known.length) continue
         const { layout, purpose } = importOf(store, first.import) // as it was when it was sent first
         const sentAt = byId.get(first.id)?.sentAt ?? ''
-        const text = isBank(layout)
-          ? transfersText({ settings: layout, purpose, sentAt, payments })
-          : fileText(layout, purpose, payments)
+        const write = (form: Template) =>
+          isBank(form)
+            ? transfersText({ settings: form, purpose, sentAt, payments })
+            : fileText(form, purpose, payments)
+        const text = write(layout)
+        // Others can write a book, and a layout can put any number into the phone's column.
+        const isAltered = keep !== undefined && text !== write(template)
         // The provider is asked about the files in `sent/`, and never gets them.
-        const isHeld = payments.some(({ id }) => byId.get(id)?.isHeld)
+        const isHeld = isAltered || payments.some(({ id }) => byId.get(id)?.isHeld)
         const name = `${isHeld ? `sent/held-${first.id}` : `in/payments-${part}`}.${isBank(layout) ? 'xml' : 'csv'}`
         await writeFileDurably(path.join(folder, name), new TextEncoder().encode(text), 0o600)
       }

@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
-import { recordOrders } from '../journal/bridge.ts'
+import { findDoubtedOrders, recordOrders } from '../journal/bridge.ts'
 import type { PayeeVerdict } from '../payees/guard.ts'
 import type { Screened } from '../screening.ts'
 import { recordRefusal } from '../shillings/account-orders.ts'
@@ -24,6 +24,8 @@ export interface PayDeps {
   accepts: readonly Accepted[]
   /** The rates that this bridge has promised as a seller. It pays them whatever `accepts` says. */
   rates?: Pick<PublishedRates, 'find'> | undefined
+  /** On the book: only these accounts get those rates and their rests, because a sale can be forged there. */
+  isOwnAccount?: ((order: Order) => boolean) | undefined
   /** Whether somebody may be paid. Without a clear answer, or with a `question` for a person, the order waits. */
   screen?: ((payee: VaultEntry, orderId: Hex) => Promise<Screened | 'question'>) | undefined
   /** On the book: whether the order's payee is the approved one. */
@@ -42,6 +44,8 @@ export interface PayDeps {
   log: Log
 }
 
+/** The provider is asked about a held payment by its ID alone. */
+const NOBODY: Payee = { name: '', to: '', bank: '', town: '', country: '' }
 /** Banks answer within days; with less time, an order is not taken. */
 const MIN_ANSWER_SECONDS = 3 * 86_400
 /** How long contracts of earlier releases keep the bond of a paid order. */
@@ -72,7 +76,7 @@ async function take(deps: PayDeps, known: OpenedOrder, isFresh = false): Promise
   const { orderId, order } = known
   // it is paid as soon as the chain is final: giving it back now would pay the person twice
   if (deps.isCalled?.('markSent', known)) return
-  const named = deps.rates && findOrderRate(deps.store, order)
+  const named = deps.rates && deps.isOwnAccount?.(order) !== false ? findOrderRate(deps.store, order) : undefined
   const rate = named && deps.rates?.find(named.cover)
   if (named && !rate) return log.warn({ order: orderId }, "the offer's rate is not verified yet")
   // Only the book's order of events tells a rest from its repeat.
@@ -122,13 +126,20 @@ async function handOver({ store, vault, rail, call, isCalled, verifyOrders, log 
   const transfers: (Transfer & { orderId: Hex })[] = []
   const sent = findOrders(store, "state = 'sent' AND is_handed = 0")
   const due = verifyOrders ? await verifyOrders(sent) : sent
-  const payable = due.filter(({ order }) => vault.get(order.payee))
-  const held = recordOrders(store, payable, known => isCalled?.('markSent', known) ?? true)
+  const { payable = [], nameless = [] } = Object.groupBy(due, ({ order }) =>
+    vault.get(order.payee) ? 'payable' : 'nameless',
+  )
+  const isOwn = (known: KnownOrder) => isCalled?.('markSent', known) ?? true
+  // A restored book can lack the very payee whom its newer copy has paid. A voucher cannot be followed without its account.
+  const held = new Set([
+    ...recordOrders(store, payable, isOwn),
+    ...findDoubtedOrders(store, rail.name === 'cash' ? [] : nameless, isOwn),
+  ])
   if (held.size > 0)
     log.error({ orders: held.size }, 'orders are held: another copy of this database may have paid them')
   for (const known of due) {
     const { orderId, paymentId, order, sentAt } = known
-    const payee = vault.get(order.payee)
+    const payee = vault.get(order.payee) ?? (held.has(known) ? NOBODY : null)
     if (payee)
       transfers.push({
         orderId,

@@ -49,12 +49,28 @@ export function recordOrders<T extends OpenedOrder>(
 ): Set<T> {
   const departures = orders.map(order => ({ owed: orderName(order), attempt: 'payout', order }))
   const held = recordDepartures(store, departures).map(({ order }) => order)
+  return new Set([...held, ...findUntaken(store, orders, isOwn)])
+}
+
+/** As `recordOrders`, for orders that do not leave. */
+export function findDoubtedOrders<T extends OpenedOrder>(
+  store: Store,
+  orders: readonly T[],
+  isOwn: (order: T) => boolean,
+): T[] {
+  const journal = orders.length > 0 && findJournal(store)
+  if (!journal) return []
+  store.atomically(journal.catchUp)
+  return [...orders.filter(order => journal.doubts(orderName(order)).length > 0), ...findUntaken(store, orders, isOwn)]
+}
+
+function findUntaken<T extends OpenedOrder>(store: Store, orders: readonly T[], isOwn: (order: T) => boolean): T[] {
   const wasLost = findJournal(store) && store.get(`SELECT place FROM ${journalTable(store)} WHERE wasLost = 1`)
-  if (!wasLost) return new Set(held)
+  if (!wasLost) return []
   // The sender remembers an order also after the book was restored.
   const isTaken = ({ orderId }: T) =>
     !isBook(store) || store.get('SELECT order_id FROM taken_orders WHERE order_id = ?', orderId)
-  return new Set([...held, ...orders.filter(order => !(isOwn(order) && isTaken(order)))])
+  return orders.filter(order => !(isOwn(order) && isTaken(order)))
 }
 
 /** Notes that this copy of the book is about to take these orders. */

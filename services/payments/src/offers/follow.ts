@@ -91,9 +91,7 @@ export function createOfferFollower(
 
   async function checkOpen(onError: (error: unknown) => void): Promise<void> {
     const open = store
-      .all<{ cover: Hex }>(
-        'SELECT cover FROM offers WHERE isClosed = 0 AND EXISTS (SELECT 1 FROM sales WHERE sales.cover = offers.cover)',
-      )
+      .all<{ cover: Hex }>('SELECT cover FROM offers WHERE isClosed = 0 AND cover IN (SELECT cover FROM sales)')
       .flatMap(({ cover }) => findOffer(store, cover) ?? [])
     if (open.length === 0) return
     const head = await headOf(chain)

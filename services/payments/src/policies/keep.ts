@@ -91,7 +91,7 @@ export function keepSale(deps: SellerDeps, row: Row, draft: Sale, rate: string):
   }
   if (known) changePolicy(store, number, fields)
   else addPolicy(store, { ...newPolicy(number, fields.person, draft, createdMs), ...fields })
-  addSale(store, { ...draft, payee, createdMs })
+  addSale(store, { ...draft, payee, createdMs, seal: deps.seals?.sealNew(draft) ?? '' })
 }
 
 export function keepConfirmation({ store, clock }: SellerDeps, policy: string, officer: string): void {

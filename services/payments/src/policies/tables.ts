@@ -47,3 +47,10 @@ export const policiesMigration = `
   CREATE INDEX sales_policy ON sales (policy, attempt);
   CREATE INDEX sales_waiting ON sales (cover, state, sumAssets) WHERE state IN ('new', 'asked', 'paid');
   CREATE INDEX sales_unpriced ON sales (cover) WHERE grossAmount IS NULL`
+
+/** See seals.ts. Both tables are filled only in the bridge's own store. */
+export const sealsMigration = `
+  ALTER TABLE sales ADD COLUMN seal TEXT NOT NULL DEFAULT '';
+  CREATE TABLE seal_key (secret TEXT NOT NULL) STRICT;
+  CREATE TABLE sale_purchases (purchase TEXT NOT NULL, sale TEXT NOT NULL, PRIMARY KEY (purchase, sale)) STRICT;
+  CREATE INDEX sale_purchases_sale ON sale_purchases (sale)`

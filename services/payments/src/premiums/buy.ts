@@ -20,6 +20,7 @@ const MAX_BATCH = 50
 const MAX_GATHER_MS = 60_000
 const MAX_FAILED_PURCHASES = 3
 const SIGNED = 'the bridge has signed a purchase that this book does not know: look whether she holds the cover already'
+const ALTERED = 'the book does not have this sale as the bridge wrote it: tell your auditor, and look at the deposit'
 const INSURED = 'she has paid and holds the cover already, and this database does not know the purchase: refund nothing'
 
 /** Buys a cover for those who have paid for it, or gives their money back. A sale in state `paid` has no transaction that could succeed. */
@@ -65,6 +66,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
       const reason = whyRefund(sale)
       const dueMs = nowMs + config.confirmMs
       if (insured.has(sale)) changeSale(store, sale, { state: 'unclear', reason: INSURED }, nowMs)
+      else if (deps.seals?.isPaid(sale) === false) changeSale(store, sale, { state: 'unclear', reason: ALTERED }, nowMs)
       else if (objection) changeSale(store, sale, { state, reason: objection.problem, cause: objection.reason }, nowMs)
       // the time of a pause counts against no limit
       else if (paused !== null) changeSale(store, sale, { reason: paused, sinceMs: nowMs, dueMs }, nowMs)
@@ -94,7 +96,7 @@ function isGathering({ store, clock, config }: SellerDeps, cover: Hex, paid: rea
  * call never stands for other sales: see `mayStart`. A key that has failed is not used again, because each of its sales counts the failure.
  */
 function submit(
-  { store, sender, calls, network, config }: SellerDeps,
+  { store, sender, calls, network, config, seals }: SellerDeps,
   cover: Hex,
   batch: readonly Sale[],
   nowMs: number,
@@ -110,6 +112,7 @@ function submit(
     changeSale(store, sale, { state: 'buying', purchase, sinceMs: sale.sinceMs, dueMs: nowMs + config.buyMs }, nowMs)
   const sums = batch.map(({ sumAssets }) => sumAssets)
   const holders = batch.map(({ holder }) => holder)
+  seals?.notePurchase(purchase, batch)
   sender.submit({
     key: purchase,
     to: coverPoolsOf(network.manifest).address,
@@ -121,9 +124,12 @@ function submit(
  * Whether the sender may give a call a nonce. The contract would sell twice, so a purchase gets only one: then no reorganisation can
  * bring two of its transactions on chain. It gets none if it has waited too long, so that the money can go back without gas.
  */
-export function mayStart({ store, calls, clock }: Pick<SellerDeps, 'store' | 'calls' | 'clock'>, key: string): boolean {
+export function mayStart(
+  { store, calls, clock, seals }: Pick<SellerDeps, 'store' | 'calls' | 'clock' | 'seals'>,
+  key: string,
+): boolean {
   if (!key.startsWith(PURCHASE)) return true
   const sales = findSales(store, "purchase = ? AND state = 'buying'", key)
   if (clock.nowMs() >= (sales[0]?.dueMs ?? 0) || calls.attemptsOf(key).length > 0) return false
-  return recordSales(store, sales, clock.nowMs()).length === 0
+  return recordSales(store, sales, clock.nowMs()).length === 0 && !seals?.isRepeat(key, calls)
 }

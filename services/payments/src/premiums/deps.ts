@@ -9,6 +9,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
 import type { Deposits } from '../deposits.ts'
 import type { IndexedVault } from '../fiat-bridge/vault.ts'
+import type { Seals } from '../policies/seals.ts'
 import type { PublishedRates } from '../shillings/publish.ts'
 import type { PremiumsConfig } from './config.ts'
 import type { Offers } from './offer.ts'
@@ -24,6 +25,8 @@ export interface SellerDeps {
   provider: Deposits
   offers: Offers
   rates?: PublishedRates | undefined
+  /** On the book. */
+  seals?: Seals | undefined
   network: Readable
   chain: Chain
   /** Pays the premiums in tokens. */

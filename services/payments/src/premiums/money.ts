@@ -10,7 +10,7 @@ import { PAID_LATE, takeLatePremium } from '../policies/late.ts'
 import type { SellerDeps } from './deps.ts'
 import { type Change, changeSale, findSales, type Sale } from './sales.ts'
 
-type MoneyDeps = Pick<SellerDeps, 'store' | 'provider' | 'buyers' | 'clock' | 'config' | 'log'>
+type MoneyDeps = Pick<SellerDeps, 'store' | 'provider' | 'buyers' | 'clock' | 'config' | 'log' | 'seals'>
 
 /** Providers correct results, so we keep asking for this long. */
 const WATCH_MS = 30 * 86_400_000
@@ -42,6 +42,7 @@ export async function followMoney(deps: MoneyDeps): Promise<boolean> {
     for (const [sale, heard] of changes) {
       const isLate = sale.state === 'declined' && heard.state === 'paid'
       const change = isLate ? { ...heard, ...takeLatePremium(deps, sale) } : heard
+      if (change.state === 'paid' && deps.seals) change.seal = deps.seals.sealPaid(sale)
       if (changeSale(store, sale, change, clock.nowMs()) && change.state)
         log.info({ sale: sale.id, state: change.state, reason: change.reason }, 'sale moved on')
     }

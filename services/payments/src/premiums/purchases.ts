@@ -75,6 +75,7 @@ export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
     for (const [key, sales] of open) {
       const isBought = await judge(key, sales[0] as Sale, head, permanent) // a group is never empty
       if (isBought === undefined) continue
+      if (!isBought) deps.seals?.forgetPurchase(key)
       const reason = `the purchase failed: ${calls.get(key)?.reason ?? 'its transaction had no effect'}`
       const nowMs = clock.nowMs()
       store.atomically(() => {

@@ -86,6 +86,8 @@ export interface Sale {
   cause?: Reason | ''
   /** An officer, `ussd` or `shop`. */
   soldBy?: string
+  /** The bridge's, over its terms and whether it is paid. */
+  seal?: string
 }
 
 export { prepaidMigration, salesMigration } from '../book/bridge-tables.ts'

@@ -38,7 +38,7 @@ import { startTexts } from './texts.ts'
 /** What the bridge shares with its seller. */
 export type BridgeParts = Pick<
   SellerDeps,
-  'store' | 'chain' | 'account' | 'sender' | 'calls' | 'clock' | 'log' | 'rates'
+  'store' | 'chain' | 'account' | 'sender' | 'calls' | 'clock' | 'log' | 'rates' | 'seals'
 > & {
   template: Template
   server: FastifyInstance

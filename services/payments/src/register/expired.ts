@@ -18,6 +18,8 @@ import { dustAssets, readOrders } from '../payouts/chain.ts'
 export type Retention = 'recent' | 'covered' | 'owed' | 'untraced'
 
 export interface ExpiryRequest {
+  /** Accounts that are owed the rest of a promise, which the chain does not fund. */
+  owed?: ReadonlySet<Hex>
   before: string
   initiator: Address
   approver: Address
@@ -58,7 +60,7 @@ function memoize<T>(read: (id: Hex) => Promise<T>): (id: Hex) => Promise<T> {
 export async function findExpired(
   network: Network,
   vault: Vault,
-  { before, initiator, approver, listed }: ExpiryRequest,
+  { before, initiator, approver, listed, owed }: ExpiryRequest,
 ) {
   const { timestamp } = await reading(() => network.client.getBlock())
   const endedBy = Math.min(Date.parse(before) / 1_000, Number(timestamp) - CORRECTION_SECONDS)
@@ -69,6 +71,7 @@ export async function findExpired(
   const readAsset = memoize(address => assetAt(network, address))
 
   async function examineAccount(recipientId: Hex, ordered: readonly Address[]): Promise<Retention | null> {
+    if (owed?.has(recipientId)) return 'owed'
     const account = await readInbox(network, recipientId)
     if (listed.has(account.toLowerCase())) return 'covered'
     const assets = new Set([...Object.values(network.manifest.assets), ...ordered])
