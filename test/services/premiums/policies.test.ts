@@ -12,6 +12,7 @@ import { buyCovers } from '../../../services/payments/src/premiums/buy.ts'
 import { policySales } from '../../../services/payments/src/premiums/sales.ts'
 import { startOrder } from '../../../services/payments/src/premiums/shop.ts'
 import { eraseFromRegister } from '../../../services/payments/src/register/erase.ts'
+import { listPayees } from '../../../services/payments/src/register/payees.ts'
 import { startPostgres } from '../../support/postgres.ts'
 import { EAST, type Office, openOffice, WEST } from './office.ts'
 
@@ -62,6 +63,16 @@ describe('a policy', () => {
       expect(office.pools.covers()).to.deep.equal([])
       expect(sumPolicies(office.store)[0]?.status).to.equal('unclear')
     })
+
+  it('pays nothing while a later list has her as deceased', async () => {
+    await office.sell([row(2_000)], PREPAID)
+    await office.settle()
+    await office.sell([`${row(2_000)},Deceased`], PREPAID, 'id,name,national id,phone,district,amount,status')
+    const hold = () => listPayees(office.store, office.deps.buyers)[0]?.held
+    expect(hold()).to.contain('deceased')
+    for (const { id } of findApplications(office.store, '1 = 1')) await office.client.dismiss(id, 'Olive')
+    expect(hold()).to.equal(null)
+  })
 
   it('is not bought again when a writer of the book hides its purchase', async () => {
     await office.sell([row(2_000)], PREPAID)

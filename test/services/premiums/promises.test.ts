@@ -11,6 +11,7 @@ import { openLedger } from '../../../services/payments/src/ledger.ts'
 import { recordDeath, undoDeath } from '../../../services/payments/src/payees/deaths.ts'
 import { listPending } from '../../../services/payments/src/payouts/batches.ts'
 import { reviewOrderFile } from '../../../services/payments/src/payouts/review-file.ts'
+import { signPayouts } from '../../../services/payments/src/payouts/sign.ts'
 import { openSeals } from '../../../services/payments/src/policies/seals.ts'
 import type { PremiumsConfig } from '../../../services/payments/src/premiums/config.ts'
 import { createPayoutWatch } from '../../../services/payments/src/premiums/due-payouts.ts'
@@ -164,6 +165,9 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
   it("pays today's value now, and the rest once", async () => {
     await w.measure(w.maize, '10', 1)
     expect(await prepare({ rate: '116.1', todaysValue: 'on' })).to.contain('100 KES of your promise stay owed')
+    const number = Number(w.store.get<{ last: number }>('SELECT max(number) AS last FROM imports')?.last)
+    const elsewhere = { ...w, terms: { ...w.terms, provider: w.terms.approver } }
+    expect(await failure(signPayouts(elsewhere, { number, by: 'Olive', at: '' }, []))).to.equal('outdated')
     const short = await approve()
     expect(shillings(short)).to.deep.equal(['ann 900', 'ben 464.4'])
     expect((await sign()).file.orders, 'the first order can still return').to.deep.equal([])

@@ -114,7 +114,7 @@ function premiumRows(sales: readonly Sale[], entries: readonly Entry[]): Premium
 /** As things stand now. */
 function whyUnpaid({ store, vault }: AccountsDeps, policy: Policy): string {
   if (policy.person === '') return 'the payee was erased'
-  const { death, isHeirApproved } = readPayeeStatus(store, vault, policy.person)
+  const { death, isHeirApproved, held } = readPayeeStatus(store, vault, policy.person)
   if (death && !isHeirApproved) return 'waits for an approved heir'
   const { orders, pendingAmount, restAmount } = policyMoney(store, policy)
   const last = orders.at(-1)
@@ -124,6 +124,7 @@ function whyUnpaid({ store, vault }: AccountsDeps, policy: Policy): string {
   if (failure || last?.state === 'returned')
     return `not delivered: ${describeFailure((last && findRefusal(store, last.orderId)) || failure?.reason || 'its order was returned')}`
   if (pendingAmount > 0n) return 'ordered, and not confirmed yet'
+  if (held) return `held: ${held}`
   if (vault.entries(policy.person).at(-1)?.isExcluded) return 'held: an officer has left the payee out'
   return restAmount > 0n ? "paid at the day's value; the rest stays owed" : 'not ordered yet'
 }

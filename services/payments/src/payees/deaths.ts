@@ -7,8 +7,9 @@ import type { Hex } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
 import type { KeptEntry, OpenVault, Payee, VaultEntry } from '../fiat-bridge/vault.ts'
 import { personal } from '../personal.ts'
+import { applicationsNaming, findApplications } from '../policies/applications.ts'
 import { readEntries } from '../register/entries.ts'
-import { ownEntries } from '../register/identity.ts'
+import { insuredName, ownEntries } from '../register/identity.ts'
 import { personKey as plainId } from '../same-person.ts'
 import { appendVersion, findCurrent, followsDeath, stopAfter } from './log.ts'
 
@@ -20,7 +21,7 @@ export interface Death {
 }
 
 type Keys = Pick<OpenVault, 'recipientKey'>
-type Entry = Pick<KeptEntry, 'payee' | 'isHeir'>
+type Entry = Pick<KeptEntry, 'payee' | 'isHeir' | 'name' | 'listedName' | 'to'>
 type People<T> = Keys & { entries(person: string): readonly T[] }
 
 export const findDeath = (store: Store, vault: Keys, person: string): Death | undefined =>
@@ -36,7 +37,8 @@ export interface PayeeStatus<T = KeptEntry> {
 
 export function readPayeeStatus<T extends Entry>(store: Store, vault: People<T>, person: string): PayeeStatus<T> {
   const death = findDeath(store, vault, person)
-  const last = vault.entries(person).at(-1)
+  const entries = vault.entries(person)
+  const last = entries.at(-1)
   const heir = last?.isHeir ? last : undefined
   const versions = findCurrent(store, 'personKey = ?', vault.recipientKey(person))
   const isHeirApproved = versions.some(({ kind, payee }) => kind === 'heir' && payee === heir?.payee)
@@ -45,6 +47,8 @@ export function readPayeeStatus<T extends Entry>(store: Store, vault: People<T>,
   else if (death) held = 'deceased, and no heir is named'
   else if (versions.length > 0 && versions.every(followsDeath))
     held = "a death was undone, which waits for the approver's signature"
+  else if (applicationsNaming(store, person, insuredName(entries)).some(({ reason }) => reason === 'deceased'))
+    held = 'a list has this person as deceased: record the death, or dismiss that row under Policies'
   return { death, heir, isHeirApproved, held }
 }
 
@@ -60,6 +64,7 @@ export function deathHoldFinder(store: Store, vault: Keys) {
     "SELECT personKey FROM deaths UNION SELECT personKey FROM payee_changes WHERE kind IN ('death', 'heir')",
   )
   const keys = new Set(rows.map(({ personKey }) => personKey))
+  for (const { person } of findApplications(store, "reason = 'deceased'")) keys.add(vault.recipientKey(person))
   return (person: string, entries: readonly Entry[]): string | null =>
     entries.at(-1)?.isHeir || (keys.size > 0 && keys.has(vault.recipientKey(person)))
       ? readPayeeStatus(store, { recipientKey: vault.recipientKey, entries: () => entries }, person).held

@@ -20,7 +20,7 @@ export interface PayoutDeps {
   vault: Vault
   network: Network
   /** The programme's officers, if they are known. */
-  terms?: { initiator: Hex; approver: Hex }
+  terms?: { initiator: Hex; approver: Hex; provider?: Hex }
 }
 
 const STATES = {

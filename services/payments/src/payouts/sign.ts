@@ -2,8 +2,9 @@
 
 import { reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
-import { type Hex, hashTypedData } from 'viem'
+import { type Hex, hashTypedData, isAddressEqual } from 'viem'
 import { type Answer, approveImport, checkApproval, requireApprovable, requirePassed } from '../approval.ts'
+import { orderIdOf } from '../fiat-bridge/order.ts'
 import { importOf } from '../ledger.ts'
 import { checkChanges, findOrderChanges, keepChanges } from '../payees/changes.ts'
 import { shareChecks } from '../register/checks.ts'
@@ -17,12 +18,29 @@ import { journalOrders } from './journal.ts'
 import { listMessages, type Officer } from './messages.ts'
 import { requireSignature, signingChain } from './signature.ts'
 
+/** Others can write the book, and another provider would not check the payee. @throws NexusError `outdated` */
+function requireUnaltered({ store, terms }: PayoutDeps, number: number): void {
+  const { chainId, contract } = requireBatch(store, number)
+  for (const { row, orderId, order } of listOrders(store, number))
+    if (
+      orderId !== orderIdOf(chainId, contract, order) ||
+      !isAddressEqual(order.provider, terms?.provider ?? order.provider)
+    )
+      throw inputError(
+        'outdated',
+        `row ${row} of import ${number} was changed in the book, or names another provider. Prepare the orders again`,
+        { number },
+      )
+}
+
 async function requireSigned(
-  { store, network }: PayoutDeps,
+  deps: PayoutDeps,
   number: number,
   officer: Officer,
   given: readonly string[],
 ): Promise<Hex[]> {
+  const { store, network } = deps
+  requireUnaltered(deps, number)
   const { signer, messages } = listMessages(store, number, officer)
   const signatures: Hex[] = []
   for (const [n, message] of messages.entries()) {

@@ -2,6 +2,7 @@ import type { Store, Value } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { addToSearch, removeFromSearch } from '../farmer/search-index.ts'
 import { personal } from '../personal.ts'
+import { isOtherName } from '../register/identity.ts'
 import type { Reason } from './reasons.ts'
 import { insertRow } from './rows.ts'
 
@@ -46,6 +47,10 @@ export function applicationsOf(store: Store, keys: Partial<Pick<Application, (ty
   const where = `${given.map(key => `${key} = ?`).join(' OR ')} ORDER BY atMs, id`
   return findApplications(store, where, ...given.map(key => personal(store, keys[key] ?? '')))
 }
+
+/** The rows with her ID, unless their name is somebody else's. */
+export const applicationsNaming = (store: Store, person: string, name: string): Application[] =>
+  applicationsOf(store, { person }).filter(row => !isOtherName(row.name, name))
 
 export function removeApplication(store: Store, id: string): void {
   removeFromSearch(store, id)

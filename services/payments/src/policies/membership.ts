@@ -1,8 +1,8 @@
 import { findDeath } from '../payees/deaths.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import type { Sale } from '../premiums/sales.ts'
-import { insuredName, isOtherName } from '../register/identity.ts'
-import { applicationsOf } from './applications.ts'
+import { insuredName } from '../register/identity.ts'
+import { applicationsNaming } from './applications.ts'
 import type { Objection, Reason } from './reasons.ts'
 
 type MemberDeps = Pick<SellerDeps, 'store' | 'buyers'>
@@ -21,9 +21,7 @@ export function whyInactive({ store, buyers }: MemberDeps, person: string, name?
       reason: 'left-out',
       problem: 'the register leaves this person out, so she would get no payout: an officer can end that on the desk',
     }
-  const listed = applicationsOf(store, { person }).find(
-    row => isDeparture(row.reason) && !isOtherName(row.name, name || insuredName(entries)),
-  )
+  const listed = applicationsNaming(store, person, name || insuredName(entries)).find(row => isDeparture(row.reason))
   return listed ? { reason: listed.reason, problem: `a list has this person as ${listed.reason}`, isHeld: true } : null
 }
 
