@@ -8,7 +8,8 @@ const VIEWS: Record<string, string> = {
   payments: `SELECT transfers.id, layout AS import, transfers.row, transfers.part, transfers.destination, amount, state, reason, answer,
     '' AS person, '' AS name, '' AS bank, '' AS town, '' AS country, CAST(NULL AS VARCHAR) AS replaces, CAST(NULL AS VARCHAR) AS completes
     FROM transfers JOIN payments ON payments.id = transfers.id`,
-  imports: "SELECT number, wording AS purpose, template, currency, '' AS sentAt FROM transfer_layouts",
+  imports:
+    "SELECT number, wording AS purpose, template, currency, '' AS importedAt, '' AS sentAt FROM transfer_layouts",
 }
 
 /**
