@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { DatabaseSync } from 'node:sqlite'
 import { promisify } from 'node:util'
 import { silentLog } from '@nexus/runtime/log'
@@ -7,7 +7,10 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { bookVault } from '../../../../services/payments/src/book/people.ts'
 import { findBook } from '../../../../services/payments/src/book/place.ts'
+import { bookRail } from '../../../../services/payments/src/book/rail.ts'
 import { openBook, setUpBook } from '../../../../services/payments/src/book/set-up.ts'
+import { addOrder } from '../../../../services/payments/src/fiat-bridge/book.ts'
+import { currencyHex } from '../../../../services/payments/src/fiat-bridge/order.ts'
 import { createVaultKey, openVault } from '../../../../services/payments/src/fiat-bridge/vault.ts'
 import { openBridgeJournal, recordOrders, recordTaken } from '../../../../services/payments/src/journal/bridge.ts'
 import { attempt, openLedger } from '../../../../services/payments/src/ledger.ts'
@@ -39,6 +42,20 @@ describe('the book', () => {
 
   it('has one entry for a payout that desk and bridge know, and neither sends for the other', () =>
     expectOneEntryEach(at()))
+
+  it("takes pawaPay's report into a payout's entry", async () => {
+    const { store, own, vault, terms } = join(start().config)
+    opened.push(store, own)
+    const [id, payee, amount] = [`N${'A'.repeat(19)}`, entry('1', FIRST), 450_000n]
+    const order = orderOf(1, vault.addSync(payee), { amount, currency: currencyHex('KES') })
+    addOrder(store, { orderId: word(1), paymentId: id, order, since: 0 })
+    const rail = bookRail(store, vault, terms, { template: terms.template, purpose: 'maize', folder: at('files') })
+    await rail.send([{ id, payee, amount, sentAt: AT }])
+    mkdirSync(at('files/out'))
+    writeFileSync(at('files/out/report.csv'), `paymentID,amount,status,created\n${id},4500.00,COMPLETED,${AT}\n`)
+    expect(await rail.refresh()).to.equal(0)
+    expect(store.all('SELECT person, state FROM payments')).to.deep.equal([{ person: '1', state: 'paid' }])
+  })
 
   it('is found by `fiat` and `pay` without a flag, and no vault file is written (long)', async () => {
     const vault = { folder: at('home/.nexus/payees'), keyFile: at('home/.nexus/payees.key') }
