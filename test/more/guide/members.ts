@@ -43,10 +43,12 @@ const SHORT_FIGURES: Record<string, string> = {
   249: '79',
   329: '46',
   '60,840': '9,620',
+  '172,659.60': '26,141.76',
+  '233,499.60': '35,761.76',
   132: '19',
   '296,100': '43,700',
 }
 
 /** A page of the guide, with the figures of the short list. */
 export const withShortFigures = (page: string): string =>
-  page.replace(/\b\d+(,\d{3})?\b/g, figure => SHORT_FIGURES[figure] ?? figure)
+  page.replace(/\b\d+(,\d{3}(\.\d\d)?)?\b/g, figure => SHORT_FIGURES[figure] ?? figure)

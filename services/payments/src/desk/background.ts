@@ -7,6 +7,7 @@ import type { Hex } from 'viem'
 import type { Balance } from '../counterpart.ts'
 import { textPaid } from '../paid-texts.ts'
 import { findBatch } from '../payouts/batches.ts'
+import { findOrdered } from '../payouts/prepare.ts'
 import { textPayouts } from '../payouts/texts.ts'
 import type { ListResult } from '../policies/sell-list.ts'
 import { syncPayments } from '../sync.ts'
@@ -109,6 +110,9 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
     withLedger(async store => {
       discardOldLists(store, now())
       for (const provider of settings.providers) await sync(store, provider)
+      // This round sends their orders, and the first page must not offer them again meanwhile.
+      const ordered = findOrdered(store, 'sent')
+      if (chain.found) chain.found.owed = chain.found.owed.filter(({ id }) => !ordered.has(id))
       if (settings.payouts) chain = await followPayouts(store, settings, now(), explain)
       if (settings.sms) await sendTexts(store, settings.sms)
     })
