@@ -109,6 +109,16 @@ describe('selling on the desk', () => {
     expect(office.moves(BEN)).to.deep.equal([200, -200])
   })
 
+  it('asks a corrected number after the first had no money', async () => {
+    await sell(await upload([HEADER, '2,Ben Mulwa,0723456049,East,4000']))
+    await office.settle()
+    expect((await olive.get('/policies')).body).to.include('Not insured (1)')
+    expect((await post(`${policyPath(2)}/check`, { phone: BEN })).body).to.include('asked for 200 KES')
+    await post(`${policyPath(2)}/change`, { phone: BEN })
+    await office.settle()
+    expect([office.moves(BEN), office.pools.covers()]).to.deep.equal([[200], [4000]])
+  })
+
   it('lets only officers act, shows auditors and the log no number, and erases the upload with a member', async () => {
     const held = await sell(await upload([...ROWS, `3,Cora Mulwa,${BEN},East,1000`]))
     expect(held.body).to.include('Held (2)')
