@@ -1,5 +1,5 @@
 /** Today's code takes over a release's programme in mid-season, and finishes it. The tests continue each other. */
-import { appendFileSync } from 'node:fs'
+import { appendFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readManifest } from '@nexus/chain/manifest'
@@ -157,6 +157,10 @@ for (const release of withProgramme)
     })
 
     it('finds that the chain is as the network file says, and that its admin can still revoke the arbiters', async () => {
+      // Apply would also give the new desk its gas.
+      const network = JSON.parse(programme.read('network.json'))
+      network.payments.desk = false
+      writeFileSync(path.join(programme.folder, 'network.json'), JSON.stringify(network))
       const plan = await programme.run<{ waits: string[]; warnings: string[] }>('deploy plan', 'ADMIN')
       expect(plan.waits.map(text => text.slice(0, 40))).to.deep.equal(['the seats decide to confirm the arbiters'])
       expect(plan.warnings.join()).to.include(
