@@ -245,6 +245,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'List the payments with `nexus fiat reconcile URL`, and ask the bank or provider for its report. Do not pay them again.',
     },
+    'book-outdated': {
+      when: "The book was restored, and lacks people or purchases that the bridge's own database knows. If it lacks only purchases, a restart ends the alarm.",
+      remedy:
+        'Put back a newer book, if one exists. Otherwise sell the later lists again, or `nexus fiat import` them once their sale has closed. The approver then signs with `nexus fiat approve --payees`.',
+    },
     'payee-unsigned': {
       when: 'An order goes to a changed payee, for whom the approver has not signed. Left alone, it returns, and the money stays owed.',
       remedy:

@@ -86,6 +86,9 @@ export function watchPayments(deps: { store: Store; account: string; isCash: boo
   setAlarm(deps, 'payments-refused', deps.isCash ? null : describeRefused(deps.store, nowMs))
 }
 
+export const reportLoss = (deps: { account: string }, loss: string | null): void =>
+  setAlarm(deps, 'book-outdated', loss)
+
 interface Pass {
   lateCount: number
   /** Open hits of the sanctions check. */

@@ -19,6 +19,7 @@ import { httpTransport } from '@nexus/runtime/transport'
 import { encodeFunctionData, isHash } from 'viem'
 import { noteChainTime } from '../accounts/calendar.ts'
 import { joinBook } from '../book/bridge.ts'
+import { createLossCheck } from '../book/outdated.ts'
 import { bookRail } from '../book/rail.ts'
 import { openBookCalls } from '../book/sender.ts'
 import { railView } from '../book/transfers.ts'
@@ -45,7 +46,7 @@ import { createPublisher, type PublishedRates, serveRates } from '../shillings/p
 import { recordAccepts } from '../shillings/rate-rule.ts'
 import { outboxMigrations } from '../sms/outbox.ts'
 import { paysVouchers, readTemplate } from '../template.ts'
-import { reportPass, watchPayments } from './alarms.ts'
+import { reportLoss, reportPass, watchPayments } from './alarms.ts'
 import type { Answers } from './answers.ts'
 import { batchesMigration, createBatches } from './batches.ts'
 import { createBondCheck } from './bonds.ts'
@@ -132,6 +133,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       'delivery',
       openDelivery(config.payments, log, undefined, ledgerHistory(joined ? railView(store) : store)),
     )
+    const describeLoss = joined && createLossCheck(own, store)
     const calls = joined ? openBookCalls(own, store, clock.nowMs()) : openCalls(own)
     const { premiums } = config
     const seals = joined && premiums && openSeals(own, store)
@@ -308,6 +310,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       return choosePause()
     })
     const watched = { store, account: account.address, isCash: paysVouchers(template) }
+    if (describeLoss) repeat('book', MAX_IDLE_MS, async () => void reportLoss(watched, describeLoss()))
     repeat('alarms', 5 * config.chain.pollMs, async () => void watchPayments(watched, clock.nowMs()))
     repeat('send', config.chain.pollMs, () => sender.step())
     if (config.notices) {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { createBackup } from '@nexus/runtime/backup/create'
@@ -7,6 +7,7 @@ import { restoreBackup } from '@nexus/runtime/backup/restore'
 import { FENCE, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { examineBook } from '../../../../services/payments/src/book/doctor.ts'
+import { createLossCheck } from '../../../../services/payments/src/book/outdated.ts'
 import { openBookCalls } from '../../../../services/payments/src/book/sender.ts'
 import { railView } from '../../../../services/payments/src/book/transfers.ts'
 import { bridgeMigrations } from '../../../../services/payments/src/fiat-bridge/bridge.ts'
@@ -14,7 +15,9 @@ import { readBridgeConfig } from '../../../../services/payments/src/fiat-bridge/
 import { payments } from '../../../../services/payments/src/fiat-bridge/role.ts'
 import { openVault } from '../../../../services/payments/src/fiat-bridge/vault.ts'
 import { openLedger, paymentsOf } from '../../../../services/payments/src/ledger.ts'
-import { countSales } from '../../../../services/payments/src/premiums/sales.ts'
+import { firstVersions, restoreAnchors, trust } from '../../../../services/payments/src/payees/anchors.ts'
+import { openSeals } from '../../../../services/payments/src/policies/seals.ts'
+import { countSales, findSales } from '../../../../services/payments/src/premiums/sales.ts'
 import { unpackFolder } from '../../../releases/programme/archive.ts'
 import { ARCHIVE, withProgramme } from '../../../releases/programme/files.ts'
 import { releases } from '../../../releases/releases.ts'
@@ -122,6 +125,64 @@ describe('the migration into the book', () => {
       openBookCalls(book.own, book.store, 0)
       expect(countSales(book.store)).to.include({ unclear: changes })
       expect(book.vault.entries(person)).to.deep.equal([])
+      book.close()
+    })
+
+    for (const [where, isInside] of [
+      ['outside', false],
+      ['inside', true],
+    ] as const)
+      it(`keeps a newer book ${where} the service's folder through a restore`, async () => {
+        if (isInside) {
+          const settings = JSON.parse(readFileSync(file(), 'utf8'))
+          cpSync(config.vault.folder, at('node/payments/people'), { recursive: true })
+          writeFileSync(file(), JSON.stringify({ ...settings, vault: { ...settings.vault, folder: 'people' } }))
+          config = readBridgeConfig(file())
+        }
+        const book = join(config)
+        await createBackup({ role: payments, configFile: file() }, at('backup'))
+        const payee = await book.vault.add(entry('later', '+254712000001'))
+        book.close()
+        const restore = (to: string) => restoreBackup(at('backup'), at(to), { roles: [payments] })
+        expect(await restore('node/payments').catch(error => error.code)).to.equal('folder-not-empty')
+        await restore('restored')
+        const restored = join(readBridgeConfig(at('restored/bridge.json')))
+        expect(restored.vault.get(payee)).to.include({ person: 'later' })
+        restored.close()
+      })
+
+    it('says which people and sales an older book lacks, and misses no erased person', async () => {
+      function start() {
+        const book = join(config)
+        const describeLoss = createLossCheck(book.own, book.store)
+        const calls = openBookCalls(book.own, book.store, 0)
+        restoreAnchors(book)
+        return { ...book, calls, describeLoss }
+      }
+      let book = start()
+      const sale = findSales(book.store, "state = 'covered'")[0] ?? expect.fail()
+      book.vault.erase(book.vault.get(sale.payee)?.person ?? expect.fail())
+      expect(book.describeLoss()).to.equal(null)
+      book.close()
+      cpSync(at('world/home/payments'), at('older'), { recursive: true })
+
+      book = start()
+      const later = entry('later', '+254712000001')
+      await book.vault.add(later)
+      trust(book, firstVersions(book, '0x01', book.vault.entries('later')[0]))
+      openSeals(book.own, book.store).notePurchase(sale.purchase, [sale, { ...sale, id: 'S2' }])
+      book.calls.recordAttempt({ ...(book.calls.attemptsOf(sale.purchase)[0] ?? expect.fail()), hash: '0x01' })
+      book.close()
+      rmSync(at('world/home/payments'), { recursive: true })
+      cpSync(at('older'), at('world/home/payments'), { recursive: true })
+
+      book = start()
+      expect(book.describeLoss()).to.match(/lacks 1 of its people.* 1 of its sales, such as S2$/)
+      book.close()
+      book = start()
+      expect(book.describeLoss()).to.match(/lacks 1 of its people, who get no payout$/)
+      await book.vault.add(later)
+      expect(book.describeLoss()).to.equal(null)
       book.close()
     })
 
