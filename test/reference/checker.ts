@@ -4,6 +4,8 @@ import {
   addDays,
   COUPON_PERCENT,
   findPhone,
+  findTopUp,
+  listLiving,
   listPhaseDays,
   pick,
   RATE,
@@ -14,13 +16,21 @@ import {
 
 export const UNITS_PER_CENT = 10_000 / RATE
 const UNITS_PER_SHILLING = 100 * UNITS_PER_CENT
-/** The provider adds so many units to reach a cent. */
-const ALLOWANCE = 2
 const LIMIT = 10_000
 export const WAIT_DAYS = 21
 const MAX_RAIN = 20_000
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+
+/** At the promised rate, to the nearest cent. */
+export const toCents = (units: number): number => Math.round(units / UNITS_PER_CENT)
+
+/** In cents: what the tokens of a payout are worth on its day, less what it paid. */
+export const computeGain = (units: number, cents: number, dayRate: number): number =>
+  Math.round((units * dayRate) / 10_000) - cents
+
+/** Her half of the premium of one purchase, in whole shillings. */
+export const computePrice = (shillings: number, premiumPpm: number): number => Math.ceil((shillings * premiumPpm) / 2e6)
 
 function payDrySpell(rain: readonly number[]): number {
   const dry = rain.map(tenths => (tenths < 25 ? 'd' : ' ')).join('')
@@ -102,19 +112,21 @@ export function computeBooks(schedule: Schedule, seasons: readonly { premiums: R
   const fees: number[] = []
   const phones: Record<string, { paidCents: number; gotCents: number }> = {}
   const phone = (number: string) => (phones[number] ??= { paidCents: 0, gotCents: 0 })
-  /** Less than a cent waits for her next payment. */
-  const carried = new Map<Member, number>()
+  /** Less than half a cent of each policy stays in her account. */
+  let carried = 0
   for (const [season, { premiums }] of seasons.entries()) {
     const year = pick(YEARS, season)
-    const covers = [...Map.groupBy(schedule.members, one => one.district)].flatMap(([district, members]) => {
+    const covers = [...Map.groupBy(listLiving(schedule, year), one => one.district)].flatMap(([district, members]) => {
       const phases = judgeSeason(schedule, district, year)
       return members.map(one => settle(one, phases, premiums.get(district) ?? Number.NaN))
     })
     for (const { member, payout, premium, refund } of covers) {
-      const due = (carried.get(member) ?? 0) + payout + refund / 2
-      const cents = Math.floor((due + ALLOWANCE) / UNITS_PER_CENT)
-      carried.set(member, Math.max(0, due - cents * UNITS_PER_CENT))
-      phone(findPhone(schedule, member, year, 'sale')).paidCents += 100 * Math.ceil(premium / 2 / UNITS_PER_SHILLING)
+      const cents = toCents(payout + refund / 2)
+      carried += Math.max(0, payout + refund / 2 - cents * UNITS_PER_CENT)
+      const topUp = findTopUp(schedule, member, year)
+      for (const bought of [member.sumInsured - topUp, topUp])
+        phone(findPhone(schedule, member, year, 'sale')).paidCents +=
+          100 * computePrice(bought, premiums.get(member.district) ?? Number.NaN)
       if (cents > 0) phone(findPhone(schedule, member, year, 'payment')).gotCents += cents
       books.donorPaid += (premium - refund) / 2
       books.farmersPaid += premium / 2
@@ -130,5 +142,5 @@ export function computeBooks(schedule: Schedule, seasons: readonly { premiums: R
     books.senior = Math.min(returned, books.senior + coupon)
     books.junior = returned - books.senior
   }
-  return { ...books, phones, fees, carried: sum([...carried.values()]) }
+  return { ...books, phones, fees, carried }
 }

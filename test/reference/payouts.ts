@@ -10,19 +10,22 @@ import {
   waitUntil,
 } from './chain.ts'
 import { computeBooks, computePayout, judgePhase, sum, sumInsured, UNITS_PER_CENT, WAIT_DAYS } from './checker.ts'
+import { nameHeirs, readHeld } from './deaths.ts'
 import { strike } from './faults.ts'
 import { decidePayments, followSource, punishLiars, stopOperator, voidRevised } from './incidents.ts'
 import { hearAlarm, meet, readStatus, type } from './people.ts'
-import { addDays, DELAY_DAYS, listPhaseDays, pick, RATE } from './schedule.ts'
+import { addDays, DELAY_DAYS, findDayRate, listLiving, listPhaseDays, pick, type Trouble } from './schedule.ts'
 import { MINUTE_MS } from './time.ts'
 import type { Season, World } from './world.ts'
 
 const OPEN = 0
+/** When the insurer can pay only what the tokens are worth. */
+const FALLEN_RATE = 115
 
 /** What each district is due today for the phases up to this one, and whether that phase must have evidence. */
 function judgeDistricts({ schedule, calendar }: World, year: number, phase: number) {
   return schedule.districts.map(({ name }) => {
-    const members = schedule.members.filter(one => one.district === name)
+    const members = listLiving(schedule, year).filter(one => one.district === name)
     const phases = Array.from({ length: phase + 1 }, (_, n) => judgePhase(schedule, name, year, n, calendar.today()))
     const amounts = phases.map(one => (one.hasIndex ? one.lowest : 0))
     const isExhausted = computePayout(members, amounts.slice(0, -1)) === sumInsured(members)
@@ -85,27 +88,36 @@ const readCollected = async (world: World, seasons: readonly Season[]) =>
 /** Less than a cent for each farmer stays in her account. */
 async function isAnybodyOwed(world: World): Promise<boolean> {
   const sentCents = sum([...world.pawapay.payouts.values()].map(({ amount }) => Math.round(100 * Number(amount))))
-  return (await readCollected(world, world.seasons)) / UNITS_PER_CENT - sentCents >= world.schedule.members.length
+  const payable = (await readCollected(world, world.seasons)) - (await readHeld(world))
+  return payable / UNITS_PER_CENT - sentCents >= world.schedule.members.length
+}
+
+/** A trouble that strikes the first payout from its year on. */
+function meetOnce({ schedule, struck }: World, kind: Trouble['kind'], year: number) {
+  const found = schedule.troubles.find(one => one.kind === kind && one.year <= year && !struck.has(one))
+  if (found) struck.add(found)
+  return found
 }
 
 async function payPhones(world: World, year: number, phase: number, beganMs?: number): Promise<void> {
-  const { network, pawapay, schedule, struck } = world
+  const { network, pawapay, schedule, calendar, orderRates } = world
   const parties = `--approver ${network.addressIn('manager')} --provider ${findSeller(world)}`
   for (let round = 1; await isAnybodyOwed(world); round++) {
     expect(round, 'rounds of orders for one payout').to.be.at.most(3)
     await world.calendar.skip(8 * MINUTE_MS)
     await hearAlarm(world, 'premium-payouts-due', 'nexus fiat order')
+    const isShort = meetOnce(world, 'todays-value', year)
+    const rate = isShort ? FALLEN_RATE : findDayRate(schedule, calendar.today())
     const { covers } = pawapay.wallet
-    const empty = schedule.troubles.find(one => one.kind === 'empty-wallet' && one.year <= year && !struck.has(one))
+    const empty = meetOnce(world, 'empty-wallet', year)
     if (empty) {
-      struck.add(empty)
       const last = pawapay.payouts.size + (empty.target % 10)
       pawapay.wallet.covers = () => pawapay.payouts.size < last
     }
     const [before, file] = [await countOrders(world), `orders-${world.typed.length}-${year}-${phase}-${round}.json`]
     await type(
       world,
-      `fiat order ${parties} --template pawapay --rate ${RATE} --out ${file}${before.returned > 0 ? ' --retry' : ''}`,
+      `fiat order ${parties} --template pawapay --rate ${rate}${isShort ? ' --todays-value' : ''} --out ${file}${before.returned > 0 ? ' --retry' : ''}`,
       'officer',
     )
     await type(world, `fiat approve ${file} --yes`, 'manager')
@@ -119,6 +131,8 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
     if (empty) await hearAlarm(world, 'payments-refused', 'wallet')
     pawapay.wallet.covers = covers
     await confirmPayments(world)
+    const { opened } = await countOrders(world)
+    while (orderRates.length < opened) orderRates.push(rate)
   }
 }
 
@@ -144,5 +158,6 @@ export async function closeSeason(world: World, season: Season): Promise<void> {
     expect((await readCovers(world, season)).map(one => one.status)).not.to.include(OPEN)
     expect(await readCollected(world, seasons)).to.be.at.least(farmersGot)
   })
+  await nameHeirs(world, season)
   await payPhones(world, season.year, 2)
 }

@@ -1,5 +1,6 @@
 /** Runs the programme of examples/maize through two bad years, with the installed package. */
 import { cpSync, rmSync } from 'node:fs'
+import { auditBooks } from './books.ts'
 import { measureRun } from './figures.ts'
 import type { Patch } from './old-faults.ts'
 import type { Schedule } from './schedule.ts'
@@ -33,6 +34,7 @@ export async function runProgramme(schedule: Schedule, { onStep, onFailure, patc
     for (const [name, step] of steps) {
       current = name
       await step(world)
+      await auditBooks(world)
       deployedAtBlock ||= await world.network.chain.client.getBlockNumber()
       onStep?.(name, readSeconds())
     }

@@ -1,15 +1,16 @@
 /** A season until its sale ends: the price, the capital, the subsidy and the farmers. */
-import { randomUUID } from 'node:crypto'
+
 import { readFileSync } from 'node:fs'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { expect } from 'chai'
 import { COOPERATIVES, formatMembers, type Member } from '../../examples/maize/invent.ts'
 import { findSeller, readCovers, waitUntil } from './chain.ts'
-import { computeCapital, sumInsured } from './checker.ts'
+import { computeCapital, sum, sumInsured } from './checker.ts'
 import { backUp, strike } from './faults.ts'
 import { meet, run, type } from './people.ts'
-import { COUPON_PERCENT, findPhone, pick } from './schedule.ts'
+import { COUPON_PERCENT, findPhone, findTopUp, listDying, listLiving, pick } from './schedule.ts'
 import { applyNetwork, usdc } from './set-up.ts'
+import { buyByUssd } from './ussd.ts'
 import type { Season, World } from './world.ts'
 
 const TOKEN_FILE = 'node/payments/sales.token'
@@ -82,27 +83,8 @@ export async function openSale(world: World, { year, poolId }: Season): Promise<
   // Only the full size would exhaust the budget that the pools of strangers share.
   expect(world.network.read('node/keeper/keeper.json').gas.pools).to.have.keys(world.seasons.map(one => one.poolId))
   await backUp(world)
-}
-
-/** She answers each screen as it comes. If an earlier call has bought her cover, the menu ends with its terms. */
-async function buyByUssd(world: World, member: Member, redials = 20): Promise<void> {
-  const { phone, district, sumInsured } = member
-  const session = { sessionId: randomUUID(), phoneNumber: `+${phone}` }
-  const answers: string[] = []
-  let earlier = ''
-  for (;;) {
-    const body = new URLSearchParams({ ...session, text: answers.join('*') })
-    const screen = await (
-      await fetch(`${world.bridge}/ussd/${readSecret(world, 'node/payments/ussd.secret')}`, { method: 'POST', body })
-    ).text()
-    if (screen.includes('dial again') && redials > 0) return buyByUssd(world, member, redials - 1)
-    if (!screen.startsWith('CON') || answers.length > 30)
-      return void expect(screen + earlier).to.match(/Enter your mobile money PIN|^END.*\b90\s/s)
-    // The terms can break between two screens at any word.
-    earlier = ` ${screen}`
-    const [, choice] = new RegExp(`^(?:CON )?(\\d+) (Buy cover|.*${district}.*|Continue|Pay)$`, 'm').exec(screen) ?? []
-    answers.push(choice ?? (screen.includes('Sum to insure') ? `${sumInsured}` : '99'))
-  }
+  // Enough for a total loss, and its fees.
+  await world.pawapay.plant({ type: 'top-up', amount: `${2 * sum(world.schedule.members.map(one => one.sumInsured))}` })
 }
 
 const buysByUssd = ({ id }: Member) => id % (id < 100 ? 10 : 200) === 0
@@ -125,12 +107,35 @@ async function retrySales(world: World, members: readonly Member[]): Promise<voi
   }
 }
 
+const listBuyers = ({ schedule }: World, year: number): Member[] =>
+  listLiving(schedule, year).map(one => ({ ...one, phone: findPhone(schedule, one, year, 'sale') }))
+
+/** @param members each with the sum that she must have */
+async function awaitCovers(world: World, season: Season, members: readonly Member[]): Promise<void> {
+  const expected = [...season.premiums.keys()].map(name => sumInsured(members.filter(one => one.district === name)))
+  const readSold = async () => (await readCovers(world, season)).map(one => Number(one.soldAssets))
+  await waitUntil(world, 'every farmer to be insured', async () => {
+    const { sales } = JSON.parse(await askBridge(world, '/sales/summary'))
+    for (const state of ['new', 'asked', 'paid', 'buying', 'refunding'])
+      expect(sales[state], JSON.stringify(sales)).to.equal(0)
+    const sold = sum(await readSold())
+    if (sold < sum(expected) && world.struck.size > 0) await retrySales(world, members)
+    expect(sold, JSON.stringify(sales)).to.be.at.least(sum(expected))
+  })
+  expect(await readSold()).to.deep.equal(expected)
+}
+
 export async function sellCovers(world: World, season: Season): Promise<void> {
   const { network, schedule } = world
   const { year } = season
-  const members = schedule.members.map(one => ({ ...one, phone: findPhone(schedule, one, year, 'sale') }))
+  const members = listBuyers(world, year).map(one => ({
+    ...one,
+    sumInsured: one.sumInsured - findTopUp(schedule, one, year),
+  }))
+  // Last year's lists still have the dead, who must not be asked to pay.
+  await retrySales(world, listDying(schedule, year - 1))
   await register(world, members.filter(buysByUssd))
-  for (const member of members.filter(buysByUssd)) await buyByUssd(world, member)
+  for (const member of members.filter(buysByUssd)) await buyByUssd(world, season, member, member.sumInsured)
   for (const name of COOPERATIVES) {
     const listed = members.filter(one => one.cooperative === name && !buysByUssd(one))
     const line = describeSale(world, name)
@@ -147,19 +152,29 @@ export async function sellCovers(world: World, season: Season): Promise<void> {
     await type(world, line)
   }
   await strike(world, year, 2, 'sale')
-  const expected = [...season.premiums.keys()].map(name => sumInsured(members.filter(one => one.district === name)))
-  await waitUntil(world, 'every farmer to be insured', async () => {
-    const { sales } = JSON.parse(await askBridge(world, '/sales/summary'))
-    const isOver = ['new', 'asked', 'paid', 'buying', 'refunding'].every(state => sales[state] === 0)
-    const total = members.length * world.seasons.length
-    if (isOver && sales.covered < total && world.struck.size > 0) await retrySales(world, members)
-    expect(sales.covered, JSON.stringify(sales)).to.be.at.least(total)
+  await awaitCovers(world, season, members)
+}
+
+/** Some farmers dial again. For the others, the cooperatives send their whole lists again, with the higher sums. */
+export async function topUpCovers(world: World, season: Season): Promise<void> {
+  if (!meet(world, 'top-up')) return
+  const members = listBuyers(world, season.year)
+  for (const member of members.filter(buysByUssd))
+    await buyByUssd(world, season, member, findTopUp(world.schedule, member, season.year))
+  for (const [name, own] of Map.groupBy(members, one => one.cooperative)) {
+    world.network.write(`${name}.csv`, formatMembers(own))
+    await type(world, describeSale(world, name))
+  }
+  await awaitCovers(world, season, members)
+}
+
+export async function changeNumbers(world: World, { year }: Season): Promise<void> {
+  if (!meet(world, 'number-changed')) return
+  const { schedule } = world
+  const dying = listDying(schedule, year)
+  const changed = listLiving(schedule, year).flatMap(one => {
+    const phone = findPhone(schedule, one, year, 'payment')
+    return phone === one.phone || dying.includes(one) ? [] : { ...one, phone }
   })
-  expect((await readCovers(world, season)).map(one => Number(one.soldAssets))).to.deep.equal(expected)
-  meet(world, 'number-changed')
-  const later = schedule.members.map(one => ({ ...one, phone: findPhone(schedule, one, year, 'payment') }))
-  await register(
-    world,
-    later.filter((one, n) => one.phone !== members[n]?.phone),
-  )
+  await register(world, changed)
 }

@@ -11,7 +11,7 @@ import {
 import sheet from '../../examples/maize/term-sheet.json' with { type: 'json' }
 
 export const YEARS = [2027, 2028] as const
-/** Shillings for one token. */
+/** Shillings for one token, as each offer promises them. */
 export const RATE = 125
 export const COUPON_PERCENT = 3
 /** The source has a day's rain so many days later. */
@@ -48,6 +48,10 @@ export const KINDS = [
   'late-answers',
   'reversed-answers',
   'empty-wallet',
+  'moving-rate',
+  'todays-value',
+  'death',
+  'top-up',
 ] as const
 export const MOMENTS = ['sale', 'evidence', 'settlement', 'payment'] as const
 
@@ -99,7 +103,8 @@ const FIXED: Partial<Record<Trouble['kind'], Partial<Trouble>>> = {
 
 const isOneOf = (kinds: readonly string[], { kind }: Trouble) => kinds.includes(kind)
 
-export const isStanding = (trouble: Trouble): boolean => isOneOf([...GAPS, ...Object.keys(FAULTY_ENDINGS)], trouble)
+export const isStanding = (trouble: Trouble): boolean =>
+  isOneOf(['moving-rate', ...GAPS, ...Object.keys(FAULTY_ENDINGS)], trouble)
 
 function excludes(earlier: Trouble, later: Trouble): boolean {
   if (earlier.kind === 'revision' && later.kind === 'late-revision') return true
@@ -140,13 +145,30 @@ export function createSchedule(
   return { seed, districts, members, troubles }
 }
 
-/** The number that a member has from then on. The change comes after the sale of its year. */
-export function findPhone(
-  { members, troubles }: Schedule,
-  member: Member,
-  year: number,
-  moment: 'sale' | 'payment',
-): string {
+/** With `moving-rate`, each day's is up to a fifth from the promised one. */
+export const findDayRate = ({ seed, troubles }: Schedule, day: string): number =>
+  troubles.some(({ kind }) => kind === 'moving-rate') ? RATE - 25 + Math.floor(101 * draw(seed, 'rate', day)) / 2 : RATE
+
+/** Those who die after the sale of this year. */
+export const listDying = ({ members, troubles }: Schedule, year: number): Member[] =>
+  troubles
+    .filter(one => one.kind === 'death' && one.year === year)
+    .flatMap(({ target }) => [0, 1, 2].map(n => pick(members, target + n)))
+
+/** At the sale of this year. */
+export function listLiving(schedule: Schedule, year: number): Member[] {
+  const dead = listDying(schedule, year - 1)
+  return schedule.members.filter(one => !dead.includes(one))
+}
+
+/** The shillings of her sum that she adds once she is insured. */
+export const findTopUp = ({ troubles }: Schedule, { id, sumInsured }: Member, year: number): number =>
+  id % 5 === 0 && troubles.some(one => one.kind === 'top-up' && one.year === year) ? sumInsured - 1_000 : 0
+
+/** The number that a member or her heir has from then on. The change comes after the sale of its year. */
+export function findPhone(schedule: Schedule, member: Member, year: number, moment: 'sale' | 'payment'): string {
+  const { members, troubles } = schedule
+  if (moment === 'payment' && listDying(schedule, year).includes(member)) return member.phone.replace('25471', '25474')
   const change = troubles.find(({ kind, target }) => kind === 'number-changed' && pick(members, target) === member)
   const isChanged = change && (year > change.year || (year === change.year && moment === 'payment'))
   return isChanged ? member.phone.replace('25471', '25472') : member.phone

@@ -8,10 +8,11 @@ import {
   auditSeller,
   reconstructPayouts,
 } from './audit.ts'
+import { recordDeaths } from './deaths.ts'
 import { replaceOperator } from './incidents.ts'
 import { closeSeason, measurePhase } from './payouts.ts'
 import { meet } from './people.ts'
-import { openSale, openSeason, priceSeason, raiseCapital, sellCovers } from './sale.ts'
+import { changeNumbers, openSale, openSeason, priceSeason, raiseCapital, sellCovers, topUpCovers } from './sale.ts'
 import { pick, YEARS } from './schedule.ts'
 import { designCover, startNetwork } from './set-up.ts'
 import type { World } from './world.ts'
@@ -26,6 +27,9 @@ function listSeasonSteps(year: number, n: number): Step[] {
     ['raise capital', world => raiseCapital(world, season(world))],
     ['open the sale', world => openSale(world, season(world))],
     ['sell', world => sellCovers(world, season(world))],
+    ['top up', world => topUpCovers(world, season(world))],
+    ['change numbers', world => changeNumbers(world, season(world))],
+    ['record deaths', world => recordDeaths(world, season(world))],
     ['change operators', world => meet(world, 'operator-replaced') && replaceOperator(world)],
     ...['sowing', 'flowering', 'harvest'].map(
       (name, phase): Step => [name, world => measurePhase(world, season(world), phase)],

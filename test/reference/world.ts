@@ -3,6 +3,7 @@ import { portOffsets } from '@nexus/deploy/apply/addresses'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
 import type { Address, Hex } from 'viem'
+import type { Member } from '../../examples/maize/invent.ts'
 import { openWorkplace } from '../more/support/installed-network.ts'
 import { startPublishers } from '../support/publishers.ts'
 import { isStanding, readPublished, type Schedule, type Trouble } from './schedule.ts'
@@ -24,7 +25,7 @@ export async function openWorld(schedule: Schedule) {
   const network = await openWorkplace(`${FIRST_DAY}T00:00:00Z`, { stateBlocks: STATE_BLOCKS })
   network.env['NEXUS_LOCAL_RATE_LIMIT'] = 'off'
   const calendar = openCalendar(network, FIRST_DAY)
-  const pawapay = await servePawaPay('secret', 0, undefined, { clock: calendar.nowMs })
+  const pawapay = await servePawaPay('secret', 0, undefined, { clock: calendar.nowMs, balance: '0', fees: true })
   const gateway = await serveSmsGateway(network.file('phones'), 0)
   const servers: { close(): Promise<void> }[] = [pawapay, gateway]
   const source = { isDown: false, isRevised: false }
@@ -64,6 +65,11 @@ export async function openWorld(schedule: Schedule) {
     seasons: [] as Season[],
     /** Troubles of the data and of the provider's answers are there from the start. */
     struck: new Set<Trouble>(schedule.troubles.filter(isStanding)),
+    withoutHeir: [] as Member[],
+    /** The day's rate of each order, in the chain's order. */
+    orderRates: [] as number[],
+    /** The first month that the officer has not closed. */
+    openMonth: '',
     /** The commands that people had to type. */
     typed: [] as string[],
     /** For each round that paid: real seconds from the last reading to the last phone. */

@@ -67,7 +67,7 @@ export async function approveImport(
   for (const caution of cautions) console.error(lines(caution))
   if (seen.hits) console.error(seen.hits)
   if (seen.isUnchecked)
-    console.error(`The amounts were not checked against pawaPay's limits: add --connection FILE to check them`)
+    console.error(`The amounts were not checked against the provider's limits: add --connection FILE to check them`)
   const isAsking = !json && !dryRun && !options.yes && process.stdin.isTTY && process.stderr.isTTY
   const isApproved =
     !dryRun && (!isAsking || (await ask(lines(...listText(seen, out), ...passedText(seen.check), namesLine), whom)))
