@@ -1,6 +1,6 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { readDueOrders } from '@nexus/cover/terms/distribution/fiat'
-import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { moneyText } from '@nexus/payments/currency'
@@ -37,7 +37,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   }
   const rateWad = rate === undefined ? 0n : scaleDecimal(rate, 18)
   if (rateWad < 0n) throw inputError('bad-rate', `invalid --rate "${rate}": expected a number above zero`)
-  const dayRate = rateWad > 0n ? unscaleDecimal(rateWad, 18) : undefined
+  const dayRate = rateWad > 0n ? trimDecimal(unscaleDecimal(rateWad, 18)) : undefined
   const hasPromises = (await withProgramme(options, listOfferRates)).length > 0
   if (rate === undefined && !hasPromises)
     throw inputError(
