@@ -3,9 +3,7 @@ import type { Finding } from './finding.ts'
 import { templateProvider } from './provider-kind.ts'
 import type { Template } from './template.ts'
 
-/** What the last check of an import against its provider's limits found, as JSON. It names rows, never people. */
-export const limitsMigration = `
-  CREATE TABLE limit_checks (import INTEGER PRIMARY KEY, findings TEXT NOT NULL) STRICT`
+export { limitsMigration } from './limit-tables.ts'
 
 /** Null if the import was not checked. */
 export function limitFindings(store: Store, number: number): Finding[] | null {

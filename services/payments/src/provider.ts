@@ -3,10 +3,10 @@ import type { Transport } from '@nexus/runtime/transport'
 import type { z } from 'zod'
 import type { Ask, Counterpart } from './counterpart.ts'
 import type { Deposits } from './deposits.ts'
-import type { FailureCause } from './failure.ts'
+import type { FailureCause } from './failure-causes.ts'
 import type { History } from './history.ts'
 import type { Notes } from './notes.ts'
-import type { Applied } from './replies/take.ts'
+import type { Applied } from './replies/applied.ts'
 import type { Statement, StatementQuery } from './statement.ts'
 
 /** An account at a provider, as a connection file describes it. */

@@ -9,6 +9,7 @@ import { sourceOf } from './heard.ts'
 import { attempt, countStates, importOf, type PaymentState } from './ledger.ts'
 import { latinDigits } from './lists/letters.ts'
 import { amountReader } from './replies/amounts.ts'
+import type { Applied } from './replies/applied.ts'
 import { byPayee, firstDay } from './replies/by-payee.ts'
 import { keepChoice, keptChoices, type ReplyChoice, suggestColumns } from './replies/choice.ts'
 import type { Match } from './replies/reply.ts'
@@ -24,7 +25,7 @@ import {
   replyText,
   sampleColumns,
 } from './replies/table.ts'
-import { type Applied, byReference, type Taken, takeReply } from './replies/take.ts'
+import { byReference, type Taken, takeReply } from './replies/take.ts'
 import { applyOwnReport, takeResults } from './results.ts'
 import { isBank, type Template } from './template.ts'
 

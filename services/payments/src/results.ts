@@ -4,12 +4,13 @@ import { sourceOf } from './heard.ts'
 import { importOf } from './ledger.ts'
 import { templateProvider } from './provider-kind.ts'
 import { amountReader } from './replies/amounts.ts'
+import type { Applied } from './replies/applied.ts'
 import { usualColumn } from './replies/choice.ts'
 import { findHeader, readHeader, replyRows, replyText } from './replies/table.ts'
-import { type Applied, byReference, type Taken, takeReply } from './replies/take.ts'
+import { byReference, type Taken, takeReply } from './replies/take.ts'
 import { isBank } from './template.ts'
 
-export type { Applied } from './replies/take.ts'
+export type { Applied } from './replies/applied.ts'
 
 /**
  * INV-PAY-3: takes over what the provider answered, in the form of its template. Only a clear "refused" makes room for another payment.

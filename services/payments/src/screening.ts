@@ -5,23 +5,12 @@ import { z } from 'zod'
 import { type Connection, readConnection } from './connection.ts'
 import { type Ask, asker } from './counterpart.ts'
 import { inTurns, type Named } from './name-check.ts'
-import { type Match, readAnswer, type Service, type Subject, unclearAnswer } from './sanctions/service.ts'
+import type { Check, Screened } from './sanctions/check-result.ts'
+import { readAnswer, type Service, type Subject, unclearAnswer } from './sanctions/service.ts'
 import { watchman } from './sanctions/watchman.ts'
 import { yente } from './sanctions/yente.ts'
 
-/** `unknown`: the service did not answer clearly. Nobody is paid because of it. */
-export type Screened = 'clear' | 'hit' | 'unknown'
-
-export interface Check {
-  /** Its kind and host, such as `watchman at lists.example.org`. */
-  service: string
-  /** Of its lists; empty if it gives none. */
-  version: string
-  result: Screened
-  matches: Match[]
-  /** Why the result is unknown. It names nobody. */
-  problem: string
-}
+export type { Check, Screened } from './sanctions/check-result.ts'
 
 export interface Screening {
   service: string

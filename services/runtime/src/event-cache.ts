@@ -1,21 +1,13 @@
+import type { EventSource, EventStore } from './event-cache-types.ts'
 import { eventsInMemory } from './event-memory.ts'
-import { type Anchor, type CachedEvents, type Coverage, type EventTable, gapsIn } from './event-ranges.ts'
+import { type Anchor, type CachedEvents, type EventTable, gapsIn } from './event-ranges.ts'
 import { batchScans } from './event-scans.ts'
 import { isRefusal } from './failures.ts'
 import { type EventFilter, keepsEventsFrom, type RpcEvent } from './late-events.ts'
-import type { Blocks, Pace } from './logs.ts'
+import type { Blocks } from './logs.ts'
 import { queues } from './queues.ts'
 
-/** The events of one filter, as one endpoint gave them. Plain JSON. */
-export interface CacheEntry extends Coverage {
-  events: readonly RpcEvent[]
-}
-
-/** Keeps entries between runs. Each entry is whole by itself, so the last writer may win. Both functions may fail. */
-export interface EventStore {
-  get(key: string): Promise<CacheEntry | undefined>
-  set(key: string, entry: CacheEntry): Promise<void>
-}
+export type { CacheEntry, EventSource, EventStore } from './event-cache-types.ts'
 
 export interface EventCacheOptions {
   /** Left out, events are kept in memory. */
@@ -28,16 +20,6 @@ export interface EventCacheOptions {
   deployedAtBlock?: number | undefined
   /** The last so many blocks of a query are never cached: for an endpoint whose events may lag behind its head unnoticed. */
   lateBlocks?: bigint | undefined
-}
-
-/** One endpoint. */
-export interface EventSource {
-  /** With its port. Part of each key: what one host said is never used for another. A new API key in the URL keeps the cache. */
-  host: string
-  pace: Pace
-  send(method: string, params: unknown): Promise<unknown>
-  /** Reads all events of some blocks, or throws. @param whole the scan that these blocks are a step of */
-  scan(filter: EventFilter, blocks: Blocks, whole?: Blocks): Promise<readonly RpcEvent[]>
 }
 
 export type ReadCached = (filter: EventFilter, blocks: Blocks) => Promise<readonly RpcEvent[]>

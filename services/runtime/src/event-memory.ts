@@ -1,4 +1,4 @@
-import type { CacheEntry, EventStore } from './event-cache.ts'
+import type { CacheEntry, EventStore } from './event-cache-types.ts'
 import { type CachedEvents, type EventTable, withBlocks } from './event-ranges.ts'
 import { matches } from './late-events.ts'
 

@@ -1,4 +1,4 @@
-import type { EventSource } from './event-cache.ts'
+import type { EventSource } from './event-cache-types.ts'
 import { causeOf } from './failures.ts'
 import { matches, type RpcEvent } from './late-events.ts'
 import { queues } from './queues.ts'

@@ -4,8 +4,8 @@ import { mkdirSync } from 'node:fs'
 import path from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { tryAgainError } from '@nexus/kit/errors'
-import type { Store } from './sqlite.ts'
 import { isBusy, storeProblem } from './sqlite-errors.ts'
+import type { Store } from './store.ts'
 
 /** How long a writer waits for another's transaction, such as the import of a long list. */
 const BUSY_MS = 60_000

@@ -14,7 +14,7 @@ import { bridgeSources, type Sources } from '../../../services/payments/src/acco
 import type { MonthSummary } from '../../../services/payments/src/accounts/summary.ts'
 import { updateAccounts } from '../../../services/payments/src/accounts/update.ts'
 import { readLog } from '../../../services/payments/src/desk/access-log.ts'
-import { createProgrammeReader } from '../../../services/payments/src/desk/programme.ts'
+import { createProgrammeReader } from '../../../services/payments/src/desk/programme-settings.ts'
 import { defaultSettings } from '../../../services/payments/src/desk/settings.ts'
 import { hear } from '../../../services/payments/src/heard.ts'
 import { paymentsOf } from '../../../services/payments/src/ledger.ts'

@@ -20,7 +20,7 @@ import { silentLog } from '@nexus/runtime/log'
 import { httpTransport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
 import { zeroAddress, zeroHash } from 'viem'
-import type { Sale } from '../../../services/payments/src/premiums/sales.ts'
+import type { Sale } from '../../../services/payments/src/premiums/sale-types.ts'
 import { listProviders } from '../../../services/payments/src/provider-kind.ts'
 
 const [AMINA, BARAKA, NOBODY] = ['+254712345650', '+254712345651', '+254712345652']

@@ -9,7 +9,7 @@ import { bookVault } from '../../../services/payments/src/book/people.ts'
 import { openBook } from '../../../services/payments/src/book/set-up.ts'
 import { openComplaints } from '../../../services/payments/src/complaints/complaints.ts'
 import type { PinPrompt } from '../../../services/payments/src/deposits.ts'
-import type { Programme } from '../../../services/payments/src/desk/programme.ts'
+import type { Programme } from '../../../services/payments/src/desk/programme-settings.ts'
 import { defaultSettings } from '../../../services/payments/src/desk/settings.ts'
 import {
   queueApplicationNews,
@@ -19,19 +19,15 @@ import {
 } from '../../../services/payments/src/farmer/news.ts'
 import { sendQueued } from '../../../services/payments/src/farmer/text-queue.ts'
 import { addOrder, applyEvent } from '../../../services/payments/src/fiat-bridge/book.ts'
-import { createVaultKey, type VaultEntry } from '../../../services/payments/src/fiat-bridge/vault.ts'
+import { createVaultKey } from '../../../services/payments/src/fiat-bridge/vault.ts'
+import type { VaultEntry } from '../../../services/payments/src/fiat-bridge/vault-types.ts'
 import { hear } from '../../../services/payments/src/heard.ts'
 import { type OfferRecord, saveOffer } from '../../../services/payments/src/offers/records.ts'
 import { newPolicy } from '../../../services/payments/src/policies/adopt.ts'
 import { type Application, saveApplication } from '../../../services/payments/src/policies/applications.ts'
 import { addPolicy, derivePolicyNumber, getPolicy } from '../../../services/payments/src/policies/policies.ts'
-import {
-  addSale,
-  type Change,
-  changeSale,
-  policySales,
-  type Sale,
-} from '../../../services/payments/src/premiums/sales.ts'
+import type { Sale } from '../../../services/payments/src/premiums/sale-types.ts'
+import { addSale, type Change, changeSale, policySales } from '../../../services/payments/src/premiums/sales.ts'
 import { findOfferRate, saveOfferRate } from '../../../services/payments/src/shillings/offer-rates.ts'
 import { sendAll } from '../../../services/payments/src/sms/outbox.ts'
 import { type MenuDeps, menu } from '../../../services/payments/src/ussd/menu.ts'

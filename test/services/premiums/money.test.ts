@@ -20,12 +20,12 @@ import { watchSales } from '../../../services/payments/src/premiums/alarms.ts'
 import type { SellerDeps } from '../../../services/payments/src/premiums/deps.ts'
 import { followMoney } from '../../../services/payments/src/premiums/money.ts'
 import { quote } from '../../../services/payments/src/premiums/price.ts'
+import type { SaleState } from '../../../services/payments/src/premiums/sale-types.ts'
 import {
   addSale,
   changeSale,
   countSales,
   findSales,
-  type SaleState,
   salesMigration,
 } from '../../../services/payments/src/premiums/sales.ts'
 import { isSubsidyOpen, openSubsidyMigration } from '../../../services/payments/src/premiums/subsidy.ts'

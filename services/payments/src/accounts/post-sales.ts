@@ -1,5 +1,6 @@
 import { roundHalfUp } from '../fraction.ts'
-import { findSales, type Sale } from '../premiums/sales.ts'
+import type { Sale } from '../premiums/sale-types.ts'
+import { findSales } from '../premiums/sales.ts'
 import { toDay } from './calendar.ts'
 import type { AccountsDeps } from './deps.ts'
 import { type Posting, post } from './entries.ts'

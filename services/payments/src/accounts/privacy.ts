@@ -1,6 +1,6 @@
 /** Only an officer's note can name a person. Documents take her name from the vault each time. */
 import type { Store } from '@nexus/runtime/sqlite'
-import type { KeptEntry } from '../fiat-bridge/vault.ts'
+import type { KeptEntry } from '../fiat-bridge/vault-types.ts'
 import { plainWords } from '../lists/letters.ts'
 import { policiesOf } from '../policies/policies.ts'
 import { knownName } from '../register/identity.ts'

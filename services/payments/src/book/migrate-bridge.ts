@@ -2,7 +2,7 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Row, Store } from '@nexus/runtime/sqlite'
 import { findOrders } from '../fiat-bridge/book.ts'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
 import type { ImportRow, Payment } from '../ledger.ts'
 import { ledgerTables } from '../ledger-tables.ts'
 import { batchKey } from '../payouts/record.ts'

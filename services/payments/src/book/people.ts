@@ -2,7 +2,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Store, Value } from '@nexus/runtime/sqlite'
-import type { IndexedVault, KeptEntry, VaultEntry } from '../fiat-bridge/vault.ts'
 import {
   byAge,
   commitmentOf,
@@ -13,6 +12,7 @@ import {
   vaultProof,
   withSanctions,
 } from '../fiat-bridge/vault-entry.ts'
+import type { IndexedVault, KeptEntry, VaultEntry } from '../fiat-bridge/vault-types.ts'
 import { personal } from '../personal.ts'
 import { checksReader, isLeftOut, takeInChecks } from '../register/checks.ts'
 import { entryDigest, eraseEntry, IN_BOOK, writeEntry } from '../register/entries.ts'

@@ -3,7 +3,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { orderOfPayment } from '../fiat-bridge/book.ts'
 import { type Exchange, fileRail } from '../fiat-bridge/files.ts'
 import type { Rail } from '../fiat-bridge/rail.ts'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
 import { type BridgeTerms, enterOrders } from './enter-orders.ts'
 import { railView } from './transfers.ts'
 

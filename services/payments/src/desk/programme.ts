@@ -2,38 +2,12 @@
 import { inputError } from '@nexus/kit/errors'
 import { localUrl } from '@nexus/runtime/listen-address'
 import { httpTransport } from '@nexus/runtime/transport'
-import { type Connection, readConnection } from '../connection.ts'
-import { type BridgeConfig, readBridgeConfig } from '../fiat-bridge/config.ts'
-import type { OpenVault } from '../fiat-bridge/vault.ts'
+import type { OpenVault } from '../fiat-bridge/vault-types.ts'
 import { connectSales, type PolicyClient } from '../premiums/client.ts'
-import type { PremiumsConfig } from '../premiums/config.ts'
-import { isBank, readTemplate, type TableTemplate } from '../template.ts'
+import { type Programme, sellsNothing } from './programme-settings.ts'
 import type { Visit } from './routes.ts'
 
-export interface Programme {
-  bridge: BridgeConfig
-  premiums: PremiumsConfig
-  template: TableTemplate
-  connection: Connection
-}
-
 type WithSettings = Pick<Visit, 'settings'>
-
-const sellsNothing = () =>
-  inputError('no-such-page', 'this desk sells no covers: name a bridge with "premiums" in payouts.bridge')
-
-/** @returns undefined if the bridge sells nothing. The reader takes the file as it is then, so a new offer signs nobody out */
-export function createProgrammeReader(bridgeFile: string): (() => Programme) | undefined {
-  if (!readBridgeConfig(bridgeFile).premiums) return undefined
-  return () => {
-    const bridge = readBridgeConfig(bridgeFile)
-    const { premiums, payments } = bridge
-    const template = readTemplate(payments.template)
-    if (!premiums || isBank(template) || payments.connection === undefined) throw sellsNothing()
-    const connection = readConnection(payments.connection)
-    return { bridge, premiums, template, connection }
-  }
-}
 
 /** @throws NexusError `no-such-page` */
 export function requireProgramme({ settings }: WithSettings): Programme {

@@ -9,7 +9,7 @@ import { connectionKind, providerKind } from '../provider-kind.ts'
 import { smsLanguages } from '../sms/text.ts'
 import { readJson, readTemplate, type Template } from '../template.ts'
 import { type OpenNetwork, type PayoutSettings, payoutsSchema, readPayoutSettings } from './payout-settings.ts'
-import { createProgrammeReader, type Programme } from './programme.ts'
+import { createProgrammeReader, type Programme } from './programme-settings.ts'
 
 const name = z.string().min(1)
 export const deskSchema = z.strictObject({

@@ -1,5 +1,5 @@
 /** What a farmer hears of each reason: why, and what to do. */
-import type { FailureCause } from '../failure.ts'
+import type { FailureCause } from '../failure-causes.ts'
 import type { Reason } from '../policies/reasons.ts'
 import type { Phrase } from '../sms/phrases.ts'
 

@@ -1,5 +1,5 @@
 import { openComplaintRecords } from '../complaints/records.ts'
-import type { VaultEntry } from '../fiat-bridge/vault.ts'
+import type { VaultEntry } from '../fiat-bridge/vault-types.ts'
 import { applicationsOf } from '../policies/applications.ts'
 import type { Book } from './standing.ts'
 import { eraseTexts, listTexts } from './text-queue.ts'

@@ -1,5 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import { explainFailure, type FailureCause } from '../failure.ts'
+import { explainFailure } from '../failure.ts'
+import type { FailureCause } from '../failure-causes.ts'
 import { heardOf } from '../heard.ts'
 import { findRefusal } from '../shillings/account-orders.ts'
 import type { PolicyOrder } from '../shillings/policy-money.ts'

@@ -1,6 +1,6 @@
 import { type Complaint, openComplaintRecords, parseReference } from '../complaints/records.ts'
 import { readPhone } from '../destination.ts'
-import type { IndexedVault } from '../fiat-bridge/vault.ts'
+import type { IndexedVault } from '../fiat-bridge/vault-types.ts'
 import { latinDigits } from '../lists/letters.ts'
 import { applicationsOf } from '../policies/applications.ts'
 import { parsePolicyNumber } from '../policies/number.ts'

@@ -6,9 +6,9 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { zeroHash } from 'viem'
 import { failureCause } from '../failure.ts'
 import { contradictionsIn } from '../heard.ts'
+import type { Accepted } from '../shillings/rate-rule.ts'
 import { findOrders, orderOfPayment } from './book.ts'
 import { type HoldReason, holdOrders, holdReasons, releaseOrders } from './holds.ts'
-import type { Accepted } from './pay.ts'
 import { LATE_DAYS } from './reconcile.ts'
 
 const MAX_NAMED = 20

@@ -13,7 +13,7 @@ import { fileText } from '../send.ts'
 import { isBank, paysPhones, paysVouchers, type Template } from '../template.ts'
 import { type Exchange, lastPart, type ProviderAnswers, providerAnswers } from './provider-answers.ts'
 import type { Rail, Transfer } from './rail.ts'
-import type { Payee } from './vault.ts'
+import type { Payee } from './vault-types.ts'
 
 export { answerFolderMigration } from '../book/bridge-tables.ts'
 export {

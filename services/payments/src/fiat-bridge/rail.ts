@@ -1,5 +1,5 @@
 import type { Order } from './order.ts'
-import type { Payee } from './vault.ts'
+import type { Payee } from './vault-types.ts'
 
 export type RailAnswer =
   /** The payee has the money. */

@@ -1,9 +1,10 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
+import type { Screened } from '../sanctions/check-result.ts'
 import { findAnswer, isFresh } from '../sanctions/decision.ts'
 import { withoutNames } from '../sanctions/records.ts'
-import type { Screened, Screening } from '../screening.ts'
-import type { KeptCheck, VaultEntry } from './vault.ts'
+import type { Screening } from '../screening.ts'
+import type { KeptCheck, VaultEntry } from './vault-types.ts'
 
 export { screeningsMigration } from '../book/bridge-tables.ts'
 export { decidePayee, type PayeeHit, screenPayees } from '../register/screen.ts'

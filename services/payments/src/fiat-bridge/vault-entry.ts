@@ -6,7 +6,7 @@ import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/
 import { readVoucherAccount } from '../cash/account.ts'
 import { readVaultKey } from '../key-file.ts'
 import { personKey } from '../same-person.ts'
-import type { IndexedVault, KeptEntry, Payee, Sanctions, VaultEntry } from './vault.ts'
+import type { IndexedVault, KeptEntry, Payee, Sanctions, VaultEntry } from './vault-types.ts'
 
 /** These can change without changing the hash of a payee. */
 const DETAILS = [

@@ -8,8 +8,8 @@ import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { linkFile } from '../book/place.ts'
 import { readVaultKey, replacePrivateFile } from '../key-file.ts'
 import { memberId } from '../register/identity.ts'
-import type { IndexedVault, VaultEntry } from './vault.ts'
 import { byAge, commitmentOf, findSpelling, nextEntry, paidAt, recipientKeys, withSanctions } from './vault-entry.ts'
+import type { IndexedVault, VaultEntry } from './vault-types.ts'
 
 const NONCE_BYTES = 12
 const TAG_BYTES = 16

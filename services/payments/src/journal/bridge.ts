@@ -4,7 +4,8 @@ import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type OpenedOrder, ordersIn } from '../fiat-bridge/book.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
-import { changeSale, findSales, type Sale } from '../premiums/sales.ts'
+import type { Sale } from '../premiums/sale-types.ts'
+import { changeSale, findSales } from '../premiums/sales.ts'
 import { describeJournalGap, findJournal, recordDepartures, withJournal } from './journal.ts'
 
 type Places = Pick<BridgeConfig, 'journal' | 'databaseUrl' | 'vault'>

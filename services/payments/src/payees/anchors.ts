@@ -2,7 +2,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { recipientIdOf } from '../fiat-bridge/order.ts'
-import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import type { KeptEntry, Vault } from '../fiat-bridge/vault-types.ts'
 import { IN_BOOK, readEntries } from '../register/entries.ts'
 import { ownEntries } from '../register/identity.ts'
 import { neededChange, readPayee } from './changes.ts'

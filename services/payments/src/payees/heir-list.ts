@@ -1,6 +1,6 @@
 import { NexusError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import type { OpenVault } from '../fiat-bridge/vault.ts'
+import type { OpenVault } from '../fiat-bridge/vault-types.ts'
 import type { Person } from '../people.ts'
 import { noDifferences } from '../register/compare.ts'
 import type { Enrolled, Enrolment } from '../register/enrol.ts'

@@ -1,6 +1,6 @@
 /** What the approver signs for changed payees (EIP-712). A Safe's service publishes messages, so they have no name and no whole number. */
 import { concat, domainSeparator, type Hex, hashStruct, keccak256, stringToHex, type TypedDataDefinition } from 'viem'
-import type { KeptEntry } from '../fiat-bridge/vault.ts'
+import type { KeptEntry } from '../fiat-bridge/vault-types.ts'
 import type { SigningChain } from '../payouts/signature.ts'
 import { maskAccount } from '../same-person.ts'
 import type { SignedKind } from './log.ts'

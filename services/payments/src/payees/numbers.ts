@@ -1,6 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { type OpenVault, openVault } from '../fiat-bridge/vault.ts'
+import { openVault } from '../fiat-bridge/vault.ts'
+import type { OpenVault } from '../fiat-bridge/vault-types.ts'
 import { OTHERS_NUMBER } from '../register/identity.ts'
 import { addNewest, findDeath, type OfficerAct, requireInsured } from './deaths.ts'
 

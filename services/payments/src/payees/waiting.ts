@@ -2,7 +2,7 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Recipient } from '../fiat-bridge/order.ts'
-import type { OpenVault } from '../fiat-bridge/vault.ts'
+import type { OpenVault } from '../fiat-bridge/vault-types.ts'
 import { IN_BOOK } from '../register/entries.ts'
 import { findChange, type PayeeChange } from './changes.ts'
 import { addNewest, findDeath, type OfficerAct, removeHeir } from './deaths.ts'

@@ -1,4 +1,5 @@
-import { explainFailure, type FailureCause } from '../failure.ts'
+import { explainFailure } from '../failure.ts'
+import type { FailureCause } from '../failure-causes.ts'
 import type { Reason } from './reasons.ts'
 
 const OF_PROVIDER: Partial<Record<FailureCause, Reason>> = {

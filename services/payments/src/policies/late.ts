@@ -1,6 +1,7 @@
 /** A premium that arrives after its sale was declined. */
 import type { SellerDeps } from '../premiums/deps.ts'
-import { type Change, changeSale, policySales, type Sale } from '../premiums/sales.ts'
+import type { Sale } from '../premiums/sale-types.ts'
+import { type Change, changeSale, policySales } from '../premiums/sales.ts'
 import { admit } from './admission.ts'
 import { isRevoked } from './cancel.ts'
 import { getPolicy } from './policies.ts'

@@ -1,6 +1,6 @@
 import { findDeath } from '../payees/deaths.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
-import type { Sale } from '../premiums/sales.ts'
+import type { Sale } from '../premiums/sale-types.ts'
 import { insuredName } from '../register/identity.ts'
 import { applicationsNaming } from './applications.ts'
 import type { Objection, Reason } from './reasons.ts'

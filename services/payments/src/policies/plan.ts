@@ -3,8 +3,9 @@ import type { Hex } from 'viem'
 import { moneyText } from '../currency.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { findPersonSales, isPhoneId, isSelfSold, phoneKeyOf } from '../premiums/person.ts'
-import { isEnded, type Sale } from '../premiums/sales.ts'
-import type { Buyer, SalesRequest } from '../premiums/start.ts'
+import type { Sale } from '../premiums/sale-types.ts'
+import { isEnded } from '../premiums/sales.ts'
+import type { Buyer, SalesRequest } from '../premiums/sales-request.ts'
 import {
   hasCollision,
   insuredName,

@@ -1,6 +1,6 @@
 import type { Store, Value } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
 import { personal } from '../personal.ts'
 import { toPolicyNumber } from './number.ts'
 import type { Reason } from './reasons.ts'

@@ -3,7 +3,7 @@ import { bookNowMs } from '../accounts/calendar.ts'
 import { readPhone } from '../destination.ts'
 import { plainWords } from '../lists/letters.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
-import type { Buyer, SalesRequest } from '../premiums/start.ts'
+import type { Buyer, SalesRequest } from '../premiums/sales-request.ts'
 import { isOtherName, readScope } from '../register/identity.ts'
 import {
   type Application,

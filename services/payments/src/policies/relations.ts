@@ -2,7 +2,7 @@
 import { personal } from '../personal.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { deriveRecipientId, isRegistered, phoneKeyOf } from '../premiums/person.ts'
-import type { Buyer } from '../premiums/start.ts'
+import type { Buyer } from '../premiums/sales-request.ts'
 import { insuredName, isOtherName, ownEntries } from '../register/identity.ts'
 import { findPolicies, type Policy, policiesOf } from './policies.ts'
 

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from '@nexus/runtime/server'
 import type { z } from 'zod'
 import type { SellerDeps } from '../premiums/deps.ts'
-import type { Enqueue } from '../premiums/routes.ts'
+import type { Enqueue } from '../premiums/enqueue.ts'
 import { startSales } from '../premiums/start.ts'
 import { cancelPolicy, confirmApplication, correctPolicy } from './actions.ts'
 import { removeApplication } from './applications.ts'

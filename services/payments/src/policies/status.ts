@@ -1,5 +1,5 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import type { Sale, SaleState } from '../premiums/sales.ts'
+import type { Sale, SaleState } from '../premiums/sale-types.ts'
 import { changePolicy, getPolicy, type Policy } from './policies.ts'
 import type { Reason } from './reasons.ts'
 

@@ -1,7 +1,8 @@
 import { setAlarm } from '../fiat-bridge/alarms.ts'
 import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
-import { findSales, type Sale } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { findSales } from './sales.ts'
 
 const MAX_NAMED = 5
 

@@ -13,7 +13,8 @@ import { ensureAllowance, findUnminedSales } from './funds.ts'
 import { findInsured } from './holdings.ts'
 import { SOLD_OUT, whyNotBuy, whyPaused, whyStop } from './offer.ts'
 import { priceInAssets } from './price.ts'
-import { changeSale, findSales, type Sale, total } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { changeSale, findSales, total } from './sales.ts'
 
 const PURCHASE = 'buy-covers:'
 const MAX_BATCH = 50

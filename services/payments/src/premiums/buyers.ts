@@ -1,4 +1,5 @@
-import { type IndexedVault, openVault } from '../fiat-bridge/vault.ts'
+import { openVault } from '../fiat-bridge/vault.ts'
+import type { IndexedVault } from '../fiat-bridge/vault-types.ts'
 
 export type Buyers = IndexedVault
 

@@ -8,7 +8,7 @@ import type { RefusalContext, RefusedRow } from '../policies/refusals.ts'
 import { MAX_BUYERS, START_TIMEOUT_MS } from '../policies/requests.ts'
 import type { SoldOffer } from './catalogue.ts'
 import type { ListedSale, SalesSummary } from './routes.ts'
-import type { SalesRequest, Started } from './start.ts'
+import type { SalesRequest, Started } from './sales-request.ts'
 
 /** The sales of a running bridge. Every method is safe to repeat. */
 export interface SalesClient {

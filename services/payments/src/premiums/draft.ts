@@ -13,7 +13,7 @@ import type { SellerDeps } from './deps.ts'
 import { type Offer, whyNotAsk } from './offer.ts'
 import { deriveRecipientId, phoneKeyOf } from './person.ts'
 import { quote } from './price.ts'
-import type { Sale } from './sales.ts'
+import type { Sale } from './sale-types.ts'
 
 /** A ported number keeps the phone company that an officer has named. */
 export async function findBuyerWallet({ provider, buyers }: SellerDeps, { buyer }: Row): Promise<Wallet | Objection> {

@@ -12,13 +12,14 @@ import { currencyDecimals, moneyText } from '../currency.ts'
 import { setAlarm } from '../fiat-bridge/alarms.ts'
 import { ordersAt } from '../fiat-bridge/contract.ts'
 import { recipientIdOf } from '../fiat-bridge/order.ts'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
 import { dustAssets } from '../payouts/chain.ts'
 import { findPayees, listRecipientKeys } from '../register/payees.ts'
 import { sumOf } from '../shillings/amounts.ts'
 import { listRests } from '../shillings/rests.ts'
 import type { SellerDeps } from './deps.ts'
-import { findSales, type Sale } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { findSales } from './sales.ts'
 
 type WatchDeps = Pick<SellerDeps, 'store' | 'chain' | 'network' | 'clock' | 'config' | 'account' | 'currency'>
 

@@ -3,7 +3,8 @@ import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { reading } from '@nexus/cover/onchain/reading'
 import { type Address, encodeFunctionData, erc20Abi, maxUint256 } from 'viem'
 import type { SellerDeps } from './deps.ts'
-import { findSales, type Sale } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { findSales } from './sales.ts'
 
 /** More than any pool can take. Some tokens keep allowances in 96 bits. */
 const UNLIMITED = 2n ** 95n

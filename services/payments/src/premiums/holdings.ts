@@ -4,7 +4,8 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { isBought } from '../policies/status.ts'
 import type { SellerDeps } from './deps.ts'
-import { findSales, type Sale, total } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { findSales, total } from './sales.ts'
 
 const MAX_BALANCES = 500
 

@@ -11,7 +11,7 @@ import { personKey } from '../same-person.ts'
 import { isBank, type TableTemplate, type Template } from '../template.ts'
 import { isPhoneId, phoneId } from './person.ts'
 import type { ListedSale } from './routes.ts'
-import type { Buyer } from './start.ts'
+import type { Buyer } from './sales-request.ts'
 
 /** Only in a list of members: in a list of payments, a sum insured is not what is paid. */
 const SUM_INSURED = /^(?:sum[ _]insured|somme assurée|suma asegurada)\s*(?:[([].*)?$/i

@@ -8,7 +8,8 @@ import { recordSales } from '../journal/bridge.ts'
 import { inTurns } from '../name-check.ts'
 import { PAID_LATE, takeLatePremium } from '../policies/late.ts'
 import type { SellerDeps } from './deps.ts'
-import { type Change, changeSale, findSales, type Sale } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { type Change, changeSale, findSales } from './sales.ts'
 
 type MoneyDeps = Pick<SellerDeps, 'store' | 'provider' | 'buyers' | 'clock' | 'config' | 'log' | 'seals'>
 

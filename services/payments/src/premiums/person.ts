@@ -1,7 +1,8 @@
 import type { Hex } from 'viem'
 import { recipientIdOf } from '../fiat-bridge/order.ts'
 import type { SellerDeps } from './deps.ts'
-import { findSales, type Sale } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { findSales } from './sales.ts'
 
 export const phoneKeyOf = (buyers: SellerDeps['buyers'], phone: string): Hex => buyers.recipientKey(`\0phone ${phone}`)
 

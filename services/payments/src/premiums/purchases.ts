@@ -5,7 +5,8 @@ import { readReceipt } from '@nexus/runtime/transactions/outcome'
 import type { Hex } from 'viem'
 import type { SellerDeps } from './deps.ts'
 import { assetsAfter } from './holdings.ts'
-import { changeSale, findSales, type Sale } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { changeSale, findSales } from './sales.ts'
 
 /** A block in which a purchase's nonce is used up. Full nodes forget its state before it is final, so we read that at once. */
 interface Spent {

@@ -13,9 +13,12 @@ import { servePolicies } from '../policies/routes.ts'
 import { watchSales } from './alarms.ts'
 import { listCurrent, sellsPools } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
-import { countSales, findSales, type SaleState } from './sales.ts'
+import type { Enqueue } from './enqueue.ts'
+import type { SaleState } from './sale-types.ts'
+import { countSales, findSales } from './sales.ts'
 
 export { MAX_BUYERS, moneyAmount, parse, START_TIMEOUT_MS } from '../policies/requests.ts'
+export type { Enqueue } from './enqueue.ts'
 
 const PAGE = 1_000
 
@@ -41,8 +44,6 @@ export type ListedSale = Record<
 
 const digest = (value: string) => createHash('sha256').update(value).digest()
 export const isSameSecret = (given: string, secret: string): boolean => timingSafeEqual(digest(given), digest(secret))
-
-export type Enqueue = <T>(work: () => Promise<T>) => Promise<T>
 
 /** Starts sales one request after another, whether they come from the command or the shop. */
 export function createQueue(): Enqueue {

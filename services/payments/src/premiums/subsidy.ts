@@ -4,7 +4,8 @@ import { isLive } from '../policies/status.ts'
 import { readTerms, type Terms } from '../policies/terms.ts'
 import type { SellerDeps } from './deps.ts'
 import { isRegistered } from './person.ts'
-import { policySales, type Sale } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { policySales } from './sales.ts'
 
 export { openSubsidyMigration } from '../book/bridge-tables.ts'
 

@@ -4,8 +4,8 @@
  */
 
 import type { Store } from '@nexus/runtime/sqlite'
-import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
 import { withSanctions } from '../fiat-bridge/vault-entry.ts'
+import type { KeptEntry, Vault } from '../fiat-bridge/vault-types.ts'
 import { keepName, nameBook } from '../ledger.ts'
 import type { NameCheck } from '../name-check.ts'
 import { isEncrypted, personal } from '../personal.ts'

@@ -1,5 +1,5 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import type { OpenVault, VaultEntry } from '../fiat-bridge/vault.ts'
+import type { OpenVault, VaultEntry } from '../fiat-bridge/vault-types.ts'
 import { indexByKey } from '../lists/key-index.ts'
 import { findDeath } from '../payees/deaths.ts'
 import type { Person, Problem } from '../people.ts'

@@ -1,7 +1,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { eraseNotes } from '../accounts/privacy.ts'
 import { eraseCorrespondence } from '../farmer/correspondence.ts'
-import type { KeptEntry, OpenVault } from '../fiat-bridge/vault.ts'
+import type { KeptEntry, OpenVault } from '../fiat-bridge/vault-types.ts'
 import { attempt } from '../ledger.ts'
 import { erasePayeeRecords } from '../payees/privacy.ts'
 import { erasePayouts } from '../payouts/record.ts'

@@ -11,7 +11,7 @@ import type { Address, Hex } from 'viem'
 import { readInbox, readOwed } from '../fiat-bridge/contract.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
 import { recipientIdOf } from '../fiat-bridge/order.ts'
-import type { KeptEntry, Vault } from '../fiat-bridge/vault.ts'
+import type { KeptEntry, Vault } from '../fiat-bridge/vault-types.ts'
 import { dustAssets, readOrders } from '../payouts/chain.ts'
 
 /** `untraced`: the chain has never seen her account under these officers, so it may be another. */

@@ -1,6 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../currency.ts'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
 import { eachPayment, type ImportRow } from '../ledger.ts'
 import { personKey } from '../same-person.ts'
 import { eachEntry } from './entries.ts'

@@ -1,7 +1,7 @@
 /** Screens the people who have an account on chain, before they are owed anything. */
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
 import { openLedger } from '../ledger.ts'
 import { type Decision, requireSound } from '../sanctions/decision.ts'
 import { describeHit, type Hit, requireEntitled } from '../sanctions/hits.ts'

@@ -7,23 +7,13 @@ import { importOf, type Payment } from '../ledger.ts'
 import { describeOverpaid, type Movement, takeMovements } from '../owed/parts.ts'
 import { paysCash, paysVouchers } from '../template.ts'
 import { amountReader } from './amounts.ts'
+import type { Applied } from './applied.ts'
 import { doubtFinder, refusesCopy } from './doubts.ts'
 import { REVERSAL, readMovement, withIncoming } from './movements.ts'
 import { otherReceipt, takeRepeated } from './paid-twice.ts'
 import { CAUTION, type Match, type Reply, type Status, type StatusWords, type Target } from './reply.ts'
 import { hearAgain } from './reread.ts'
 import { plainWord, type ReplyRow } from './table.ts'
-
-export interface Applied {
-  /** Rows of the file whose reference is none of this import. */
-  unmatched: number[]
-  /** Payments of the same files that the results leave out: they are unknown now. */
-  unanswered: number
-  /** Rows that say "refused" of what an earlier file called paid. The ledger keeps "paid". */
-  contradictions: number[]
-  /** Payments that were refused, and are paid now. */
-  problems: string[]
-}
 
 export interface Taken extends Applied {
   /** How many payments the file is about. */

@@ -8,7 +8,7 @@ import { findDayRate } from '../shillings/day-rate.ts'
 import type { OfferRate } from '../shillings/offer-rates.ts'
 import { restIn } from '../shillings/rate-rule.ts'
 import { compareRate, formatRate, isFar, MAX_PERCENT } from './compare-rate.ts'
-import type { Reference } from './rate.ts'
+import type { Reference } from './reference-rate.ts'
 
 export interface PromisedOrder extends DraftOrder {
   rate: OfferRate

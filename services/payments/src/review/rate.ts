@@ -12,16 +12,11 @@ import { findOrderRate, type OfferRate } from '../shillings/offer-rates.ts'
 import { findAccepts, isPayable } from '../shillings/rate-rule.ts'
 import { compareRate, findPeg, formatRate, isFar, MAX_PERCENT } from './compare-rate.ts'
 import { reviewPromised } from './promised.ts'
+import type { Reference } from './reference-rate.ts'
 
 const RECENT_DAYS = 31
 /** A sale can be a season ago. */
 const MAX_SALE_PERCENT = 30
-
-export interface Reference {
-  rate: number
-  text: string
-  maxPercent: number
-}
 
 /** What one token should be worth in a currency. */
 export function findReference(

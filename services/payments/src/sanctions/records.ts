@@ -2,7 +2,7 @@ import type { Store, Value } from '@nexus/runtime/sqlite'
 import type { Payment } from '../ledger.ts'
 import { personal } from '../personal.ts'
 import { personKey } from '../same-person.ts'
-import type { Check } from '../screening.ts'
+import type { Check } from './check-result.ts'
 import { type Answered, type Decision, findAnswer } from './decision.ts'
 import type { Match } from './service.ts'
 

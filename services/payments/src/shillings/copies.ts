@@ -1,5 +1,5 @@
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
-import type { Vault } from '../fiat-bridge/vault.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
 import { defaultBridgeJournal } from '../journal/bridge.ts'
 import { isJournalError } from '../journal/journal.ts'
 import { openStorage, type Storage } from '../journal/storage.ts'

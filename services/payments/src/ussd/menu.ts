@@ -1,6 +1,6 @@
 import type { Complaints } from '../complaints/complaints.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
-import type { Enqueue } from '../premiums/routes.ts'
+import type { Enqueue } from '../premiums/enqueue.ts'
 import { policySales } from '../premiums/sales.ts'
 import { createVoice, type Voice } from '../sms/phrases.ts'
 import { languageOf } from '../sms/text.ts'

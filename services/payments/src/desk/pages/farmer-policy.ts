@@ -6,7 +6,7 @@ import type { PolicyFile } from '../../farmer/farmer.ts'
 import type { Payout } from '../../farmer/payouts.ts'
 import { periodText } from '../../farmer/sentence.ts'
 import type { OfferPhase } from '../../offers/records.ts'
-import type { Sale, SaleState } from '../../premiums/sales.ts'
+import type { Sale, SaleState } from '../../premiums/sale-types.ts'
 import {
   actions,
   badge,

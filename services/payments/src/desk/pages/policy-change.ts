@@ -8,7 +8,7 @@ import { type Correction, policyActions, requirePolicy } from '../../policies/ac
 import type { Policy } from '../../policies/policies.ts'
 import { reasonTexts } from '../../policies/reasons.ts'
 import { policySales } from '../../premiums/sales.ts'
-import type { Started } from '../../premiums/start.ts'
+import type { Started } from '../../premiums/sales-request.ts'
 import { insuredName, ownEntries } from '../../register/identity.ts'
 import { button, hidden } from '../forms.ts'
 import type { Page } from '../layout.ts'

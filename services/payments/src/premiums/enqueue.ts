@@ -1,0 +1,1 @@
+export type Enqueue = <T>(work: () => Promise<T>) => Promise<T>

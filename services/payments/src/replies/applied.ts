@@ -1,0 +1,10 @@
+export interface Applied {
+  /** Rows of the file whose reference is none of this import. */
+  unmatched: number[]
+  /** Payments of the same files that the results leave out: they are unknown now. */
+  unanswered: number
+  /** Rows that say "refused" of what an earlier file called paid. The ledger keeps "paid". */
+  contradictions: number[]
+  /** Payments that were refused, and are paid now. */
+  problems: string[]
+}

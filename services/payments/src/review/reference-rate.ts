@@ -1,0 +1,5 @@
+export interface Reference {
+  rate: number
+  text: string
+  maxPercent: number
+}

@@ -1,0 +1,24 @@
+import type { Coverage } from './event-ranges.ts'
+import type { EventFilter, RpcEvent } from './late-events.ts'
+import type { Blocks, Pace } from './logs.ts'
+
+/** The events of one filter, as one endpoint gave them. Plain JSON. */
+export interface CacheEntry extends Coverage {
+  events: readonly RpcEvent[]
+}
+
+/** Keeps entries between runs. Each entry is whole by itself, so the last writer may win. Both functions may fail. */
+export interface EventStore {
+  get(key: string): Promise<CacheEntry | undefined>
+  set(key: string, entry: CacheEntry): Promise<void>
+}
+
+/** One endpoint. */
+export interface EventSource {
+  /** With its port. Part of each key: what one host said is never used for another. A new API key in the URL keeps the cache. */
+  host: string
+  pace: Pace
+  send(method: string, params: unknown): Promise<unknown>
+  /** Reads all events of some blocks, or throws. @param whole the scan that these blocks are a step of */
+  scan(filter: EventFilter, blocks: Blocks, whole?: Blocks): Promise<readonly RpcEvent[]>
+}
