@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
 import { recordDeath } from '../../../services/payments/src/payees/deaths.ts'
@@ -13,6 +14,7 @@ import { policySales } from '../../../services/payments/src/premiums/sales.ts'
 import { startOrder } from '../../../services/payments/src/premiums/shop.ts'
 import { eraseFromRegister } from '../../../services/payments/src/register/erase.ts'
 import { listPayees } from '../../../services/payments/src/register/payees.ts'
+import { nexus } from '../../support/nexus.ts'
 import { startPostgres } from '../../support/postgres.ts'
 import { EAST, type Office, openOffice, WEST } from './office.ts'
 
@@ -71,6 +73,31 @@ describe('a policy', () => {
     const hold = () => listPayees(office.store, office.deps.buyers)[0]?.held
     expect(hold()).to.contain('deceased')
     for (const { id } of findApplications(office.store, '1 = 1')) await office.client.dismiss(id, 'Olive')
+    expect(hold()).to.equal(null)
+  })
+
+  async function runImport(...args: string[]): Promise<void> {
+    const { folder, keyFile } = office.vault
+    const common = ['--vault', folder, '--vault-key', keyFile, '--cooperative', 'hill', '--by', 'Olive']
+    const { status, stderr } = await nexus(['fiat', 'import', ...args, ...common])
+    expect(status, stderr).to.equal(0)
+  }
+  function importRows(rows: string[], ...args: string[]): Promise<void> {
+    const file = `${office.vault.folder}.csv`
+    writeFileSync(file, ['id,name,phone,status', ...rows].join('\n'))
+    return runImport(file, '--template', 'pawapay', '--consent', 'forms', ...args)
+  }
+
+  it('pays nothing while an imported list has her as deceased', async () => {
+    await office.sell([row(2_000)], PREPAID)
+    await office.settle()
+    const hold = () => listPayees(office.store, office.deps.buyers)[0]?.held
+    const rows = [`1,Wanza Mutua,${PHONE},Deceased`]
+    await importRows(rows, '--dry-run')
+    expect(hold()).to.equal(null)
+    await importRows(rows)
+    expect(hold()).to.contain('deceased')
+    await runImport('--id', '1', '--alive')
     expect(hold()).to.equal(null)
   })
 

@@ -10,6 +10,7 @@ import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
 import { openLedger } from '@nexus/payments/ledger'
 import { enrolHeirs } from '@nexus/payments/payees/heir-list'
 import type { Person } from '@nexus/payments/people'
+import { holdListedDeaths } from '@nexus/payments/policies/listed-deaths'
 import { readContacts } from '@nexus/payments/premiums/members'
 import { differencesText } from '@nexus/payments/register/compare'
 import { enrol } from '@nexus/payments/register/enrol'
@@ -43,7 +44,7 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   keepHeapLean(bytes)
   const { folder, keyFile } = vaultFiles(options)
   const readFile = options.accounts ? readPayees : readContacts // only accounts have weights
-  const { read, columns, sheet, warnings, keepColumns } = reading(file, () =>
+  const { read, columns, sheet, warnings, keepColumns, problemRows } = reading(file, () =>
     readFile(folder, bytes, readTemplate(template), {
       ...listChoices(options),
       sharesPhones: !options.dryRun || existsSync(keyFile), // `enrol` then holds them
@@ -69,6 +70,8 @@ export async function importPayees(file: string, options: ImportOptions): Promis
       isTrial: isDry,
     }
     const done = await withRegister(options, vault, store => {
+      if (store && !isDry && !options.heirs && read.problems.length > 0)
+        holdListedDeaths(store, vault, { rows: problemRows(), template: readTemplate(template), consent, by })
       if (!options.heirs) return enrol(vault, request, store)
       if (!store) throw needsLedger()
       return enrolHeirs(store, vault, request)

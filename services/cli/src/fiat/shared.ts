@@ -117,7 +117,7 @@ export async function withRegister<T>(
 }
 
 /** Opens the vault, once it agrees with the ledger's register. */
-export async function openRegister(options: RegisterOptions): Promise<OpenVault> {
+export async function openRegister(options: RegisterOptions): Promise<IndexedVault> {
   const vault = vaultOf(options)
   if (options.dryRun || vault.isOnBook) return vault
   const restored = await withRegister(options, vault, async store => store && syncRegister(store, vault))

@@ -15,6 +15,7 @@ import { listMessages, type Officer } from '@nexus/payments/payouts/messages'
 import { preparePayouts } from '@nexus/payments/payouts/prepare'
 import { relayOrders } from '@nexus/payments/payouts/relay'
 import { approvePayouts, signPayouts } from '@nexus/payments/payouts/sign'
+import { holdListedDeaths } from '@nexus/payments/policies/listed-deaths'
 import { enrol } from '@nexus/payments/register/enrol'
 import { syncRegister } from '@nexus/payments/register/sync'
 import { type Address, type Client, getAddress, type Hex } from 'viem'
@@ -55,7 +56,8 @@ export async function registerPeople(
     throw inputError('same-person', 'the initiator and the approver must be two accounts')
   try {
     const sharesPhones = Boolean(parameters.confirmed?.length)
-    const { read, warnings } = readPayees(folder, bytes, readListTemplate(parameters), { ...parameters, sharesPhones })
+    const template = readListTemplate(parameters)
+    const { read, warnings, problemRows } = readPayees(folder, bytes, template, { ...parameters, sharesPhones })
     warnings.forEach(printWarning)
     if (!existsSync(keyFile) && !existsSync(folder)) createVaultKey(keyFile)
     const vault = openVault(folder, keyFile)
@@ -69,7 +71,14 @@ export async function registerPeople(
     const { ledger } = parameters
     const done = await (ledger === undefined
       ? enrol(vault, request)
-      : withLedger({ ...parameters, ledger }, store => enrol(vault, request, store), true))
+      : withLedger(
+          { ...parameters, ledger },
+          store => {
+            holdListedDeaths(store, vault, { ...request, rows: problemRows(), template })
+            return enrol(vault, request, store)
+          },
+          true,
+        ))
     const ids = done.people.map(({ person }) => recipientIdOf({ initiator, approver, id: vault.recipientKey(person) }))
     const inboxes = await readInboxes(network, ids)
     const people = done.people.map(({ person }, n) => ({ person, account: inboxes[n] as Address })) // each has one

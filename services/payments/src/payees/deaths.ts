@@ -7,7 +7,7 @@ import type { Hex } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
 import type { KeptEntry, OpenVault, Payee, VaultEntry } from '../fiat-bridge/vault-types.ts'
 import { personal } from '../personal.ts'
-import { applicationsNaming, findApplications } from '../policies/applications.ts'
+import { applicationsNaming, findApplications, removeApplication } from '../policies/applications.ts'
 import { readEntries } from '../register/entries.ts'
 import { insuredName, ownEntries } from '../register/identity.ts'
 import { personKey as plainId } from '../same-person.ts'
@@ -143,10 +143,12 @@ export async function removeHeir(store: Store, vault: OpenVault, { person, at }:
   await addNewest(vault, { ...own, at })
 }
 
-/** Takes back a mistaken death, and its heir. A bridge on the book pays her again once the approver has signed. Safe to repeat. */
+/** Takes back a mistaken death, also a list's, and its heir. A bridge on the book pays her again once the approver has signed. Safe to repeat. */
 export async function undoDeath(store: Store, vault: OpenVault, act: OfficerAct): Promise<void> {
   await removeHeir(store, vault, act)
   store.run('DELETE FROM deaths WHERE personKey = ?', vault.recipientKey(act.person))
+  for (const { id, reason } of applicationsNaming(store, act.person, insuredName(vault.entries(act.person))))
+    if (reason === 'deceased') removeApplication(store, id)
 }
 
 export type Heir = Pick<Payee, 'name' | 'to'> &

@@ -18,14 +18,17 @@ import type { Objection } from './reasons.ts'
 export type RefusedRow = Buyer & Objection
 export type RefusalContext = Pick<SalesRequest, 'cover' | 'payer' | 'consent' | 'by'>
 
+/** A list of bank accounts has no `country`. */
+type RefusalDeps = Pick<SellerDeps, 'store' | 'buyers' | 'country' | 'currency'> & { clock: { nowMs(): number } }
+
 const KEEP_MS = 366 * 86_400_000
 
 /** A person has one row, her last. That a list has her as deceased or withdrawn is kept beside it. */
-export function keepRefusal(deps: SellerDeps, request: RefusalContext, row: RefusedRow): void {
+export function keepRefusal(deps: RefusalDeps, request: RefusalContext, row: RefusedRow): void {
   const { store, buyers, clock, currency } = deps
   const { name = '', nationalId = '', network = '', language = '', place = '', sumAmount, reason, problem } = row
   const person = row.person && buyers.spelling(row.person)
-  const number = readPhone(row.phone, deps.country)
+  const number = deps.country ? readPhone(row.phone, deps.country) : { to: row.phone }
   const phone = 'to' in number ? number.to : row.phone
   const key = JSON.stringify([person || phone, plainWords(name), isDeparture(reason)])
   saveApplication(store, {
