@@ -101,6 +101,18 @@ describe('a policy', () => {
     expect(hold()).to.equal(null)
   })
 
+  it('refuses a new name once it is bought, with a remedy that works', async () => {
+    await office.sell([row(2_000)], PREPAID)
+    await office.settle()
+    const [before] = listPayees(office.store, office.deps.buyers)
+    for (const change of [{ name: 'Wanza K. Mutua' }, { name: 'Wanza Mutuku', sumAmount: 300_000n }])
+      expect(await office.client.correct({ policy: policy().number, by: 'Olive', ...change }))
+        .to.have.property('problem')
+        .that.includes('nexus fiat import')
+    await importRows([`1,Wanza Mutuku,${PHONE},Active`])
+    expect(listPayees(office.store, office.deps.buyers)).to.deep.equal([{ ...before, name: 'Wanza Mutuku' }])
+  })
+
   it('is not bought again when a writer of the book hides its purchase', async () => {
     await office.sell([row(2_000)], PREPAID)
     await office.settle()

@@ -6,7 +6,7 @@ import type { SellerDeps } from '../premiums/deps.ts'
 import { policySales, total } from '../premiums/sales.ts'
 import type { Buyer, SalesRequest, Started } from '../premiums/sales-request.ts'
 import { startSales } from '../premiums/start.ts'
-import { ownEntries } from '../register/identity.ts'
+import { insuredName, ownEntries } from '../register/identity.ts'
 import { findApplications } from './applications.ts'
 import { BEING_BOUGHT, revokeSales } from './cancel.ts'
 import { parsePolicyNumber } from './number.ts'
@@ -48,6 +48,9 @@ export interface Correction extends Pick<Buyer, 'name' | 'place' | 'network' | '
   retry?: boolean | undefined
 }
 
+const NAME_STAYS =
+  'her cover is bought, so it cannot pass to another name. To correct a spelling, import a row with her ID, her number and the right name with nexus fiat import. If she has died, name an heir'
+
 const startOne = async (deps: SellerDeps, request: SalesRequest) => (await startSales(deps, request))[0] as Started // each buyer has one
 
 /** Corrects a policy, tops it up, or asks for its premium again. @throws NexusError `no-such-policy`, `bad-option` */
@@ -59,6 +62,9 @@ export async function correctPolicy(deps: SellerDeps, correction: Correction): P
   const entry = newest && buyers.get(newest.payee)
   const last = policySales(store, policy.number).at(-1)
   if (!entry || !last) throw inputError('no-such-policy', `the person of ${policy.number} was erased: enrol her again`)
+  const name = insuredName(buyers.entries(policy.person))
+  if (policy.status === 'insured' && name && changes.name && changes.name !== name)
+    return { kind: 'refused', reason: 'already-insured', problem: NAME_STAYS }
   const isMoved = Boolean(place) && placeKey(place) !== placeKey(policy.place)
   if (isMoved && !sellsPools(deps))
     throw inputError('bad-option', 'this seller sells no pool by places: cancel the policy, and sell the right cover')
