@@ -2,6 +2,8 @@ import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { expect } from 'chai'
 import { nameHeir, recordDeath } from '../../../services/payments/src/payees/deaths.ts'
 import { appendVersion } from '../../../services/payments/src/payees/log.ts'
+import { REGISTER, toScreenable } from '../../../services/payments/src/register/checks.ts'
+import { keepAnswer, keepCheck } from '../../../services/payments/src/sanctions/records.ts'
 import { dateText } from '../../../services/payments/src/sms/dates.ts'
 import { smsLength } from '../../../services/payments/src/sms/length.ts'
 import { adoptOrderOutbox, openOrderOutbox } from '../../../services/payments/src/sms/order-outbox.ts'
@@ -103,6 +105,26 @@ describe('what a farmer is told', () => {
       expect(texts[0]).to.include('not your loss')
       expect(texts.flatMap(text => text.match(/\d+% at \d+ mm/g) ?? [])).to.deep.equal(rows)
       for (const text of texts) expect(text).to.include(policy).and.have.length.at.most(612)
+    })
+
+    it('says that a payout is held while a sanctions hit stands, and does not name the hit', async () => {
+      const { person } = await afterDrought()
+      const payee = toScreenable(world.vault.entries(person)[0] ?? expect.fail())
+      const at = new Date().toISOString()
+      const matches = [{ id: 'Q1', name: 'A. Otieno', lists: [], score: 1, birthDate: '' }]
+      keepCheck(world.store, payee, REGISTER, {
+        at,
+        service: 'list',
+        version: '1',
+        result: 'hit',
+        matches,
+        problem: '',
+      })
+      expect(await world.dial(1, '2')).to.match(/^2,000 KES.*we must check your details/)
+      keepAnswer(world.store, payee, REGISTER, { at, decision: 'cleared', by: 'Peter', reason: 'age', matches: ['Q1'] })
+      expect(await world.dial(1, '2'))
+        .to.match(/^2,000 KES is due to you/)
+        .and.not.include('details')
     })
 
     it('names the rest that stays owed, until it is paid', async () => {

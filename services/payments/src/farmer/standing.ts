@@ -12,6 +12,7 @@ import type { Policy } from '../policies/policies.ts'
 import { isBought, isPending } from '../policies/status.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { policySales, total } from '../premiums/sales.ts'
+import { isHeldByHit } from '../register/checks.ts'
 import { hasCollision } from '../register/identity.ts'
 import { payoutAmount, sumOf } from '../shillings/amounts.ts'
 import { type PolicyMoney, policyMoney } from '../shillings/policy-money.ts'
@@ -103,7 +104,9 @@ function findHold({ store, vault }: Book, person: string): Cause | undefined {
   if (held && (death || heir)) return holdCauses[heir ? 'heir-unapproved' : 'no-heir']
   const entries = vault.entries(person)
   const entry = entries.at(-1)
-  return held || !entry || entry.isExcluded || hasCollision(entries) ? holdCauses.other : undefined
+  // She is not told of a sanctions hit, only that her details are checked.
+  const isHeld = held || !entry || entry.isExcluded || hasCollision(entries) || isHeldByHit(store, entries)
+  return isHeld ? holdCauses.other : undefined
 }
 
 /** Each outstanding amount is in exactly one fact. What she lacks comes before what she has. */

@@ -32,6 +32,18 @@ export function payeeHitFinder(store: Store) {
   return (entry: KeptEntry) => find?.(toScreenable(entry))
 }
 
+/** Whether a hit holds one payee. It reads all hits only if she or a payment to her number has had one. */
+export function isHeldByHit(store: Store, entries: readonly KeptEntry[]): boolean {
+  const hadHit = ({ payee, to }: KeptEntry) =>
+    store.get("SELECT at FROM screenings WHERE result = 'hit' AND payment = ?", payee) ??
+    store.get(
+      "SELECT at FROM screenings WHERE result = 'hit' AND payment IN (SELECT id FROM payments WHERE destination = ?)",
+      personal(store, to),
+    )
+  const newest = entries.at(-1)
+  return newest !== undefined && entries.some(hadHit) && payeeHitFinder(store)(newest) !== undefined
+}
+
 const answerKey = ({ at, decision, by, matches }: Answered): string => JSON.stringify([at, decision, by, matches])
 const missingAnswers = (given: readonly Answered[] = [], kept: readonly Answered[] = []): Answered[] =>
   given.filter(one => one.matches.length > 0 && !kept.map(answerKey).includes(answerKey(one)))
