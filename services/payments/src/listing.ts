@@ -4,10 +4,12 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals, moneyText } from './currency.ts'
 import { eachPayment, type ImportRow, importOf, nameBook, type Payment } from './ledger.ts'
 import { countNames, type NameResult } from './name-check.ts'
+import { listOrders } from './payouts/batches.ts'
 import { readNewest } from './register/entries.ts'
 import { isOtherName as isOtherPerson } from './register/identity.ts'
 import { findUnusual } from './review/unusual.ts'
 import { maskAccount, personKey, plainText, targetKey } from './same-person.ts'
+import { readReference } from './shillings/reference.ts'
 
 /** A payment as the second person sees it before the approval. */
 export interface Listed {
@@ -46,16 +48,20 @@ function lastPayments(store: Store, before: number): Map<string, string> {
   return last
 }
 
+/** Rows that pay a cover at its published rate. Nobody types their amounts, and each phase pays another. */
+const findPromisedRows = (store: Store, number: number): Set<number> =>
+  new Set(listOrders(store, number).flatMap(({ row, order }) => (readReference(order) > 0 ? row : [])))
+
 /** `urgency` orders the approver's list: a new number, then typed cells, then a new amount by how many times it differs, then a new name. 0 is no warning. */
 function compare(
   payment: Payment,
   currency: string,
   before: Earlier,
-  isFull: boolean,
+  { isFull, isPromised }: { isFull: boolean; isPromised: boolean },
 ): { change: string; urgency: number } {
   const [number, paidIn, amount, name, destination, bank] = before
   const isOtherNumber = targetKey(destination, bank) !== targetKey(payment.destination, payment.bank)
-  const isOtherAmount = paidIn !== currency || amount !== payment.amount
+  const isOtherAmount = paidIn !== currency || (!isPromised && amount !== payment.amount)
   // A provider that takes no names may have had a list without them.
   const isOtherName = isOtherNumber
     ? isOtherPerson(name, payment.name)
@@ -82,12 +88,13 @@ export function* listImport(
   const { currency, approvedAt } = importOf(store, number)
   const accounts = approvedAt === null ? readNewest(store) : undefined
   const isFull = view?.showsChangedNumbers === true
+  const promised = findPromisedRows(store, number)
   const unusual = findUnusual(store, number).amounts
   for (const payment of eachPayment(store, number, { columns })) {
     const { row, person, name, destination, amount } = payment
     const before = last.get(personKey(person))
     let { change, urgency } = before
-      ? compare(payment, currency, JSON.parse(before), isFull)
+      ? compare(payment, currency, JSON.parse(before), { isFull, isPromised: promised.has(row) })
       : { change: last.size === 0 ? '' : 'new', urgency: 0 }
     const registered = before ? undefined : (view?.earlierNumbers?.get(person) ?? accounts?.get(personKey(person))?.to)
     if (registered && registered !== destination) {
