@@ -40,6 +40,7 @@ export const personalColumns: Record<string, readonly string[]> = {
   cash_complaints: ['reason'],
   account_entries: ['reference'],
   account_notes: ['note', 'difference'],
+  closed_months: ['record'],
   closed_rows: ['content'],
   ledger_identity: ['identity'],
 }

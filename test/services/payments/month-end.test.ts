@@ -358,7 +358,7 @@ describe('month-end', () => {
     expect(rows((await documents('2027-03'))['premiums.csv'])).to.have.length(1)
   })
 
-  it("shows each change to a closed month, and loses only an erased farmer's name (INV-BOOK-2)", async () => {
+  it("shows each change to a closed month, and loses only an erased farmer's name and receipts (INV-BOOK-2)", async () => {
     const { store, vault } = book
     sellFebruary()
     await book.pawapay.plant({ type: 'payout', amount: '700' })
@@ -370,7 +370,7 @@ describe('month-end', () => {
       "UPDATE account_entries SET amount = amount + 1 WHERE kind = 'refund'",
       "DELETE FROM account_entries WHERE kind = 'fee'",
       "UPDATE account_notes SET note = 'a fee'",
-      "UPDATE closed_months SET record = replace(record, 'Amina', 'Bahati')",
+      "UPDATE closed_months SET record = (SELECT record FROM closed_months WHERE month = '2027-03')",
       "DELETE FROM closed_months WHERE month = '2027-02'",
       "UPDATE closed_rows SET content = x'00'",
     ]) {
@@ -382,8 +382,22 @@ describe('month-end', () => {
     const before = JSON.stringify(await documents('2027-02'))
     eraseFromRegister(store, vault, { person: farmerId(1), isTrial: false, scrub() {} })
     expect(JSON.stringify(await documents('2027-02')).replaceAll('\\"', ''))
-      .to.equal(before.replace(/Akinyi Otieno|sent by hand to OTIENO, Akinyi/g, '(erased)').replaceAll('\\"', ''))
+      .to.equal(before.replace(/Akinyi Otieno|RC1|sent by hand to OTIENO, Akinyi/g, '(erased)').replaceAll('\\"', ''))
       .and.not.include('Akinyi')
+  })
+
+  it("encrypts the receipt of a closed month's open difference, and hides it after her erasure", async () => {
+    const { store, vault } = book
+    book.sell(1, 10_000, '2027-02-01')
+    await book.pawapay.plant({ type: 'missing-deposit' })
+    book.setTime('2027-03-02')
+    await preview('2027-02')
+    await explain('2027-02', 'missing-deposit', null)
+    expect((await close('2027-02')).closed).to.deep.equal(['2027-02'])
+    expect((await documents('2027-02'))['reconciliation.csv']).to.include('RC1')
+    expect(store.all(`SELECT month FROM closed_months WHERE record LIKE '%"RC1"%'`)).to.deep.equal([])
+    eraseFromRegister(store, vault, { person: farmerId(1), isTrial: false, scrub() {} })
+    expect(JSON.stringify(await documents('2027-02'))).not.to.include('RC1')
   })
 
   it('runs on the desk, for an officer only, and logs it', async () => {

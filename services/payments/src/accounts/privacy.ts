@@ -2,6 +2,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { KeptEntry } from '../fiat-bridge/vault-types.ts'
 import { plainWords } from '../lists/letters.ts'
+import { personal } from '../personal.ts'
 import { policiesOf } from '../policies/policies.ts'
 import { knownName } from '../register/identity.ts'
 
@@ -22,6 +23,13 @@ export function findPersonNotes(store: Store, person: string, entries: readonly 
       const isNamed = names.some(name => name.split(' ').every(word => words.includes(word)))
       return isNamed || policies.includes(policy) || numbers.some(number => note.replace(/[\s-]/g, '').includes(number))
     })
+}
+
+/** @returns a function that hides the receipt of an erased person's policy, which would lead to her phone. The seal covers it, so the book keeps it */
+export function receiptMasker(store: Store): (policy: string, receipt: string) => string {
+  const rows = store.all<{ number: string }>('SELECT number FROM policies WHERE person = ?', personal(store, ''))
+  const erased = new Set(rows.map(({ number }) => number))
+  return (policy, receipt) => (receipt && erased.has(policy) ? '(erased)' : receipt)
 }
 
 /** Call it before her policies are erased. */

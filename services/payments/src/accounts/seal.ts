@@ -11,6 +11,7 @@ import { addMonths, monthText } from './calendar.ts'
 import type { AccountsDeps } from './deps.ts'
 import { monthEntries } from './entries.ts'
 import type { Note } from './notes.ts'
+import { receiptMasker } from './privacy.ts'
 import type { MonthSummary } from './summary.ts'
 
 export interface ClosedMonth {
@@ -91,7 +92,7 @@ export function sealMonth(deps: AccountsDeps, closed: ClosedMonth): void {
   store.run(
     'INSERT OR IGNORE INTO closed_months (month, record, seal) VALUES (?, ?, ?)',
     month,
-    record,
+    personal(store, record),
     sealOf(deps, month, record),
   )
   store.run('DELETE FROM closed_rows WHERE month = ? AND attempt <> ?', month, readClosed(deps, month).attempt)
@@ -102,15 +103,22 @@ export function readClosed(deps: AccountsDeps, month: string): ClosedMonth {
   const row = findRow(deps.store, month)
   if (!row || row.seal !== sealOf(deps, month, row.record)) throw altered(month, 'its figures')
   const { summary, ...closed } = fromJson<ClosedMonth>(row.record)
+  const mask = receiptMasker(deps.store)
+  const masked = (one: Note['difference']) => ({ ...one, reference: mask(one.policy, one.reference) })
   const withWords = (sealed: Note): Note => {
     const { note } = deps.store.get<Note>('SELECT note FROM account_notes WHERE number = ?', sealed.number) ?? {}
     if (note === undefined || (note !== '' && sign(deps, note) !== sealed.note)) throw altered(month, 'its notes')
-    return { ...sealed, note }
+    return { ...sealed, note, difference: masked(sealed.difference) }
   }
   const { by, atMs } = closed
   return {
     ...closed,
-    summary: { ...summary, notes: summary.notes.map(withWords), closed: { by, atMs, seal: row.seal } },
+    summary: {
+      ...summary,
+      differences: summary.differences.map(masked),
+      notes: summary.notes.map(withWords),
+      closed: { by, atMs, seal: row.seal },
+    },
   }
 }
 

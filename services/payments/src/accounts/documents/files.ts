@@ -1,7 +1,8 @@
 import { csvText } from '@nexus/kit/csv'
 import { decimalWriter } from '../amounts.ts'
-import { draftRows } from '../bordereaux.ts'
+import { draftRows, type RowsPage } from '../bordereaux.ts'
 import type { AccountsDeps } from '../deps.ts'
+import { receiptMasker } from '../privacy.ts'
 import { type ClosedMonth, closedRows, readClosed } from '../seal.ts'
 import type { MonthSummary } from '../summary.ts'
 import { entriesCsv, journalCsv, journalText } from './journal.ts'
@@ -27,6 +28,15 @@ async function collect<T>(parts: AsyncIterable<T>): Promise<T[]> {
   return all
 }
 
+async function* maskReceipts({ store }: AccountsDeps, pages: AsyncIterable<RowsPage>): AsyncGenerator<RowsPage> {
+  const mask = receiptMasker(store)
+  for await (const page of pages) {
+    for (const { number, premiums, earlier, claims } of page.policies)
+      for (const row of [...premiums, ...earlier, ...claims]) row.receipt = mask(number, row.receipt)
+    yield page
+  }
+}
+
 /** The pages of rows for each file of schedules. */
 function splitSchedules({ pages }: ClosedMonth): number[][] {
   const parts: { count: number; pages: number[] }[] = []
@@ -45,7 +55,8 @@ export function monthFiles(given: AccountsDeps, summary: MonthSummary, insurer: 
   const { month, currency } = summary
   const deps = { ...given, currency }
   const closed = summary.closed && readClosed(deps, month)
-  const rows = (pages?: number[]) => (closed ? closedRows(deps.store, closed, pages) : draftRows(deps, month))
+  const rows = (pages?: number[]) =>
+    maskReceipts(deps, closed ? closedRows(deps.store, closed, pages) : draftRows(deps, month))
   const files: MonthFile[] = []
   const add = (name: string, title: string, render: MonthFile['render']) =>
     files.push({ name: `${month}-${closed ? '' : 'draft-'}${name}`, title, render })

@@ -5,6 +5,7 @@ import { decimalWriter } from '../amounts.ts'
 import { lastDay } from '../calendar.ts'
 import { ACCOUNTS, type Account, accountName, ENTRY_KINDS } from '../chart.ts'
 import { monthEntries, type Total } from '../entries.ts'
+import { receiptMasker } from '../privacy.ts'
 import type { MonthSummary } from '../summary.ts'
 
 /** Accounting programs take no negative debit. */
@@ -65,6 +66,7 @@ export async function* entriesCsv(store: Store, { month, currency }: MonthSummar
       'Reference',
     ],
   ])
+  const mask = receiptMasker(store)
   for await (const entries of monthEntries(store, month))
     yield csvLines(
       entries
@@ -79,7 +81,7 @@ export async function* entriesCsv(store: Store, { month, currency }: MonthSummar
           one.policy,
           one.party,
           one.item || one.subject,
-          one.reference,
+          mask(one.policy, one.reference),
         ]),
     )
 }
