@@ -14,6 +14,7 @@ import { readCountry } from './lists/countries.ts'
 import { indexByKey } from './lists/key-index.ts'
 import { hasLostLetters, isPlaceholder, latinDigits } from './lists/letters.ts'
 import { findOtherPhones } from './lists/other-phones.ts'
+import { departureIn } from './lists/review.ts'
 import { readSheet, type SheetChoices } from './lists/sheets.ts'
 import { readDeparture } from './lists/status.ts'
 import type { HeldRow } from './owed/held.ts'
@@ -168,7 +169,7 @@ export function readProblemRows(
 ): Map<number, ProblemRow> {
   const wanted = new Set(problems.map(({ row }) => row))
   const rows = new Map<number, ProblemRow>()
-  eachRow(({ row, cell, cells }) => {
+  eachRow(({ row, cell, cells, held }) => {
     if (!wanted.has(row)) return
     rows.set(row, {
       person: cell('person') && scopedId(cooperative, cell('person')),
@@ -176,7 +177,7 @@ export function readProblemRows(
       phone: cell('phone'),
       place: cell('place'),
       nationalId: readNationalId(cell('nationalId')),
-      status: cells('status').map(readDeparture).find(Boolean),
+      status: cells('status').map(readDeparture).find(Boolean) ?? departureIn(held?.problem ?? ''),
     })
   })
   return rows

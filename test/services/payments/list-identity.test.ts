@@ -4,7 +4,7 @@ import { createVaultKey } from '../../../services/payments/src/fiat-bridge/vault
 import { importList } from '../../../services/payments/src/import-list.ts'
 import { openLedger } from '../../../services/payments/src/ledger.ts'
 import { recordDeath } from '../../../services/payments/src/payees/deaths.ts'
-import { readList } from '../../../services/payments/src/people.ts'
+import { readList, readProblemRows } from '../../../services/payments/src/people.ts'
 import { enrol } from '../../../services/payments/src/register/enrol.ts'
 import { readTemplate } from '../../../services/payments/src/template.ts'
 import { AT, useFolder } from './privacy/world.ts'
@@ -56,6 +56,9 @@ describe('whom a list is about', () => {
     expect(paid('Grade A,Grade A,Gone')).to.deep.equal(['Grade A', 'Grade A'])
     expect(list('Status', 'Grade A').warnings[0]?.code).to.equal('unknown-status')
     expect(paid('deceased,deceased husband', 'Remarks')).to.deep.equal(['deceased husband'])
+    expect(paid('passed away 2026,died on 3rd May,dead cow 2026', 'Remarks')).to.deep.equal(['dead cow 2026'])
+    const remarked = list('Remarks', 'passed away')
+    expect(readProblemRows(remarked.table, remarked.read.problems).get(2)?.status).to.equal('deceased')
   })
 
   it('holds a number that belongs to another ID without names, until an officer confirms it', async () => {

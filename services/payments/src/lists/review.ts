@@ -2,7 +2,7 @@ import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { headerKey } from './columns.ts'
 import type { Header } from './header.ts'
 import { plainWords, wordSet } from './letters.ts'
-import { findUsualStatus, isOrdinaryStatus, readDeparture } from './status.ts'
+import { findUsualStatus, isDepartureRemark, isOrdinaryStatus, readDeparture } from './status.ts'
 
 /*
  * The programs that collect lists export rejected rows too:
@@ -78,8 +78,7 @@ export function reviewReader(header: Header, list = ''): Review {
       })
   }
   const understood = checks.map(({ place }) => place)
-  // "Deceased husband" is about somebody else, so only a single word counts.
-  const isHarmless = (text: string) => plainWords(text).includes(' ') || !readDeparture(text)
+  const isHarmless = (text: string) => !isDepartureRemark(text)
   for (const [place, name] of names.entries())
     if (isRemarks(name) && mapping.status !== '') checks.push({ place, where: 'the list', passes: isHarmless })
   const verdicts = checks.map(({ place, where, passes }) => {
@@ -98,6 +97,9 @@ export function reviewReader(header: Header, list = ''): Review {
     verdicts.reduce<string | null>((found, verdict) => found ?? verdict(fields), null)
   return Object.assign(review, { places: understood, warnings })
 }
+
+/** The departure that `explain` has named, from a status or a remark. */
+export const departureIn = (problem: string) => readDeparture(/ says "(\w+)": /.exec(problem)?.[1] ?? '')
 
 /** Quotes known words only: a cell may hold anything, also a name. */
 function explain(text: string, where: string, header: string, isStatus: boolean): string {

@@ -26,6 +26,17 @@ export function readDeparture(text: string): 'deceased' | 'withdrawn' | undefine
   return DECEASED.test(words) ? 'deceased' : WITHDRAWN.test(words) ? 'withdrawn' : undefined
 }
 
+const DATE_WORD =
+  /^(\d*|\d+(st|nd|rd|th)|in|on|since|last|this|year|month|jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|sept?(ember)?|oct(ober)?|(nov|dec)(ember)?)$/
+
+/** "Deceased husband" is about somebody else, so in a remark only a date may follow. */
+export function isDepartureRemark(text: string): boolean {
+  const departure = readDeparture(text)
+  if (!departure) return false
+  const rest = plainWords(text).replace(departure === 'deceased' ? DECEASED : WITHDRAWN, '')
+  return departure === 'deceased' ? rest.split(' ').every(word => DATE_WORD.test(word)) : rest === ''
+}
+
 export const isOrdinaryStatus = (text: string): boolean =>
   text.trim() === '' || isPlaceholder(text.trim()) || isActive(text) || isUnrelated(text)
 
