@@ -127,6 +127,25 @@ describe('what a farmer is told', () => {
         .and.not.include('details')
     })
 
+    it('names her sum where the phases cannot pay all of it', async () => {
+      world.moveTo('2027-02-01', { maxPayoutWad: (WAD * 96n) / 100n })
+      world.enrol(1, 'A').buy(2_000)
+      expect(await only()).to.match(/up to 1,920 KES.* Percentages are of 2,000 KES\./)
+    })
+
+    it('calls a result not final only while a phase is unread or uncounted', async () => {
+      world.enrol(1, 'A').buy(5_000)
+      for (const [rainMm, isFinal] of [
+        [undefined, false],
+        [50, false],
+        [100, true],
+      ] as const) {
+        const phases = [offerPhase(20, WAD / 2n), offerPhase(rainMm, WAD / 2n)]
+        world.moveTo('2027-04-20', { ...DROUGHT, outcome: 'open', phases })
+        expect((await world.dial(1, '2')).includes('not final'), `${rainMm}`).to.equal(!isFinal)
+      }
+    })
+
     it('names the rest that stays owed, until it is paid', async () => {
       const farmer = await afterDrought()
       await only()

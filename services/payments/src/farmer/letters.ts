@@ -9,6 +9,7 @@ import { findPolicies, type Policy } from '../policies/policies.ts'
 import type { PremiumsConfig } from '../premiums/config.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { policySales } from '../premiums/sales.ts'
+import { payoutAmount } from '../shillings/amounts.ts'
 import { policyMoney } from '../shillings/policy-money.ts'
 import { preferGsm } from '../sms/length.ts'
 import { createVoice, type Voice } from '../sms/phrases.ts'
@@ -55,12 +56,14 @@ export function confirmationLetter(writer: Writer, policy: Policy, sale: Sale, o
   const { ask, pages } = writer.sms
   const { payer, paidAmount, sumAmount, totalAmount, currency } = sale
   const insured = insuredFact(policy, offer, policySales(writer.store, policy.number))
+  const isBelowSum = policy.rate !== null && payoutAmount(policy.sumAmount, offer.maxPayoutWad) < policy.sumAmount
   return write(writer, policy, (voice, from) => [
     `${from}:`,
     payer ? voice.say('prepaid', { payer }) : voice.say('youPaid', { money: voice.money(paidAmount, currency) }),
     (totalAmount ?? 0n) > sumAmount ? voice.say('toppedUp', { money: voice.money(sumAmount, currency) }) : '',
     ...standingSentences(voice, { ...policy, facts: [insured] }, ask),
     voice.say('decides'),
+    isBelowSum ? voice.say('percentOf', { sum: voice.money(policy.sumAmount, currency) }) : '',
     ...phaseSentences(voice, offer),
     `${voice.say('questions', { ask })}${pages ? `. ${pages}/#/cover/${offer.cover}` : ''}`,
   ])

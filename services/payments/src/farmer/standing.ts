@@ -133,6 +133,14 @@ function moneyFacts(book: Book, { person }: Policy, offer: OfferRecord, money: P
   return facts
 }
 
+/** Every phase is final and counted, though the cover is not closed yet. Each phase's part can be rounded. */
+function isSettled({ phases, payoutWad, endsAt }: OfferRecord, now: number): boolean {
+  const final = phases.flatMap(({ reading }) => (reading?.isFinal && !reading.isDisputed ? reading : []))
+  return (
+    now >= endsAt && final.length === phases.length && sumOf(final, 'payoutWad') <= payoutWad + BigInt(phases.length)
+  )
+}
+
 function readFacts(book: Book, policy: Policy, now: number): Standing['facts'] {
   const offer = findOffer(book.store, policy.cover)
   const sales = policySales(book.store, policy.number)
@@ -142,7 +150,7 @@ function readFacts(book: Book, policy: Policy, now: number): Standing['facts'] {
   const [first, ...more] = moneyFacts(book, policy, offer, policyMoney(book.store, policy))
   if (first) {
     if (offer.refundAssets > 0n) more.push({ kind: 'no-evidence' })
-    if (offer.outcome === 'open' && offer.payoutWad < offer.maxPayoutWad)
+    if (offer.outcome === 'open' && offer.payoutWad < offer.maxPayoutWad && !isSettled(offer, now))
       more.push({ kind: now < offer.endsAt ? 'goes-on' : 'not-final' })
     return [first, ...more]
   }
