@@ -76,13 +76,14 @@ describe('a policy', () => {
     expect(hold()).to.equal(null)
   })
 
-  async function runImport(...args: string[]): Promise<void> {
+  async function runImport(...args: string[]): Promise<string> {
     const { folder, keyFile } = office.vault
     const common = ['--vault', folder, '--vault-key', keyFile, '--cooperative', 'hill', '--by', 'Olive']
     const { status, stderr } = await nexus(['fiat', 'import', ...args, ...common])
     expect(status, stderr).to.equal(0)
+    return stderr
   }
-  function importRows(rows: string[], ...args: string[]): Promise<void> {
+  function importRows(rows: string[], ...args: string[]): Promise<string> {
     const file = `${office.vault.folder}.csv`
     writeFileSync(file, ['id,name,phone,status', ...rows].join('\n'))
     return runImport(file, '--template', 'pawapay', '--consent', 'forms', ...args)
@@ -111,6 +112,14 @@ describe('a policy', () => {
         .that.includes('nexus fiat import')
     await importRows([`1,Wanza Mutuku,${PHONE},Active`])
     expect(listPayees(office.store, office.deps.buyers)).to.deep.equal([{ ...before, name: 'Wanza Mutuku' }])
+  })
+
+  it('is named in a warning if she died before its sale', async () => {
+    await office.sell([row(2_000)], PREPAID)
+    await office.settle()
+    office.store.run('UPDATE policies SET createdMs = ?', Date.parse('2025-02-01T20:00Z'))
+    expect(await runImport('--id', '1', '--died', '2025-01-05')).to.include(`${policy().number} was sold after`)
+    expect(await runImport('--id', '1', '--died', '2025-02-01')).not.to.include('was sold after')
   })
 
   it('is not bought again when a writer of the book hides its purchase', async () => {

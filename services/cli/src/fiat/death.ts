@@ -2,6 +2,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { attempt } from '@nexus/payments/ledger'
 import {
+  describeEarlyDeath,
   findDeath,
   nameHeir,
   recordDeath,
@@ -51,6 +52,8 @@ export async function changePerson(options: Options): Promise<void> {
       if (named) requireValidHeir(store, vault, person, named.heir)
       return findDeath(store, vault, person)
     })
+    const doubt = !alive && describeEarlyDeath(store, person, recorded)
+    if (doubt) console.error(`warning: ${doubt}`)
     if (!dryRun && named) await nameHeir(store, vault, { ...act, ...named })
     if (!dryRun && alive) await undoDeath(store, vault, act)
     return alive ? undefined : recorded

@@ -8,6 +8,7 @@ import { bookNowMs } from '../accounts/calendar.ts'
 import type { KeptEntry, OpenVault, Payee, VaultEntry } from '../fiat-bridge/vault-types.ts'
 import { personal } from '../personal.ts'
 import { applicationsNaming, findApplications, removeApplication } from '../policies/applications.ts'
+import { policiesOf } from '../policies/policies.ts'
 import { readEntries } from '../register/entries.ts'
 import { insuredName, ownEntries } from '../register/identity.ts'
 import { personKey as plainId } from '../same-person.ts'
@@ -79,6 +80,16 @@ export function deceasedFinder(store: Store): (listed: { person: string; to: str
   )
   const keys = new Set(dead.flatMap(({ person }) => ownEntries(readEntries(store, person)).map(keyOf)))
   return listed => keys.size > 0 && keys.has(keyOf(listed))
+}
+
+/** A death before a sale is a mistyped date, or a member who did not exist. Her day can end after UTC's. */
+export function describeEarlyDeath(store: Store, person: string, death: Death | undefined): string | null {
+  if (!death) return null
+  const afterMs = Date.parse(death.diedOn) + 1.5 * DAY * 1_000
+  const policy = policiesOf(store, person).find(({ status, createdMs }) => status === 'insured' && createdMs > afterMs)
+  return policy
+    ? `policy ${policy.number} was sold after this date of death: check the date, and who enrolled this person`
+    : null
 }
 
 export interface OfficerAct {

@@ -4,6 +4,7 @@ import { html } from '@nexus/kit/markup'
 import { isHash } from 'viem'
 import { readBirthDate } from '../../lists/birth-date.ts'
 import {
+  describeEarlyDeath,
   nameHeir,
   type PayeeStatus,
   readPayeeStatus,
@@ -82,6 +83,7 @@ async function payeePage(visit: Visit): Promise<Page> {
   const { death, heir, held } = status
   const isWaiting = findWaitingChange(store, vault, terms, person) !== undefined
   const notice = held ?? (isWaiting ? "the new number waits for the approver's signature" : null)
+  const doubt = describeEarlyDeath(store, person, death)
   const number = (to: string) =>
     html`<span class="number" dir="ltr">${user.role === 'auditor' ? maskAccount(to) : to}</span>`
   return {
@@ -90,6 +92,7 @@ async function payeePage(visit: Visit): Promise<Page> {
     isNarrow: true,
     content: [
       when(notice, () => note(`${capital(notice ?? '')}.`)),
+      when(doubt, () => note(`${capital(doubt ?? '')}.`)),
       facts(
         user.role !== 'auditor' && ['ID', text(person)],
         ['Number', number(requireInsured(vault, person).to)],
