@@ -301,7 +301,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'premium-payouts-due': {
       when: 'Buyers are owed a payout or refund that has no order yet.',
       remedy:
-        'Make sure that a keeper runs. Then sign on the desk; or the first officer runs `nexus fiat order`, and the second `nexus fiat approve`.',
+        'Make sure that a keeper runs, and collect amounts below its `gas.minTokens` with `nexus pool collect`. Then sign on the desk; or the first officer runs `nexus fiat order`, and the second `nexus fiat approve`.',
     },
     'offer-rate-altered': {
       when: "Within the last day, the book did not have an offer's rate as the seller signed it.",

@@ -94,7 +94,7 @@ export function tokensSection({ tokens }: MonthSummary): Section {
       ],
     })),
     note: tokens
-      ? `At block ${tokens.block}, ${tokens.isMonthEnd ? "the month's last" : `of ${timeText(tokens.atMs)}, not at the month's end`}.`
+      ? `At block ${tokens.block}, ${tokens.isMonthEnd ? "the month's last" : `of ${timeText(tokens.atMs)}, not at the month's end`}. The tokens of confirmed payouts join the free deposit.`
       : 'The chain was not read.',
   }
 }

@@ -115,7 +115,9 @@ function warnings(
   return [
     when(agent, () => note(agentNote)),
     when(otherPayees, () =>
-      note(`${people(otherPayees)} with another number or name than before: ask them, on the old number.`),
+      note(
+        `${people(otherPayees)} with another number or name than before: ask them, on the old number. For an heir, check the proof.`,
+      ),
     ),
     when(retries, () => note(`${count(retries, 'payment')} in place of a refused one.`)),
     when(otherAmounts, () => note(`${people(otherAmounts)} with another amount than before.`)),

@@ -163,6 +163,11 @@ function followPage(visit: Visit): Page {
     when(sums.refused.people - refused, () =>
       quiet(`Of the refused, ${count(sums.refused.people - refused, 'has', 'have')} a new payment in a later import.`),
     ),
+    when(one.isOnChain && refused > 0, () =>
+      quiet(
+        'A refused payout can be ordered again once the provider has repeated its refusal. A connected provider is asked for that after 15 minutes.',
+      ),
+    ),
     doubtedNotes(store, one.number),
     contradicted
       .slice(0, MAX_NOTES)
