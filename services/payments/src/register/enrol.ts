@@ -93,13 +93,18 @@ function clashFinder(vault: OpenVault, people: readonly Person[]) {
     if (last) owners.set(keyOf(last), [...(owners.get(keyOf(last)) ?? []), personKey(person)])
   }
   const findPlace = indexByKey(people, keyOf)
-  const repeated = new Set(people.filter((one, place) => findPlace(keyOf(one)) !== place).map(keyOf))
+  const repeated = Map.groupBy(
+    people.filter((one, place) => findPlace(keyOf(one)) !== place),
+    keyOf,
+  )
   return (listed: Person, last: VaultEntry | undefined): string | undefined => {
     const key = keyOf(listed)
     if (last && keyOf(last) === key) return undefined
     const advice = 'correct the list. If it is right, add --confirm ID'
-    if (owners.get(key)?.some(owner => owner !== personKey(listed.person))) return `${OTHERS_NUMBER}: ${advice}`
-    if (repeated.has(key)) return `another row has the same number: ${advice}`
+    const twin = [people[findPlace(key)], repeated.get(key)?.[0]].find(one => one && one.row !== listed.row)
+    const where = twin ? ` (see row ${twin.row})` : ''
+    if (owners.get(key)?.some(owner => owner !== personKey(listed.person))) return `${OTHERS_NUMBER}${where}: ${advice}`
+    if (twin) return `another row has the same number${where}: ${advice}`
     const taker = last && people[findPlace(keyOf(last))]
     if (!taker || owners.get(keyOf(taker))?.includes(personKey(taker.person))) return undefined
     return `row ${taker.row} has this person's number under another ID: ${advice}`
