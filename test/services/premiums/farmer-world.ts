@@ -123,8 +123,18 @@ export function openFarmers(databaseUrl?: string) {
             paidAmount: 0n,
             currency: 'KES',
           },
-          ...{ network: 'MPESA_KEN', name: 'Maize', state: 'asked', reason: '', sinceMs: Date.now(), dueMs: null },
-          ...{ heard: '', purchase: '', failedPurchases: 0, failedRefunds: 0, told: '', createdMs: Date.parse(today) },
+          network: 'MPESA_KEN',
+          name: 'Maize',
+          state: 'asked',
+          reason: '',
+          sinceMs: Date.now(),
+          dueMs: null,
+          heard: '',
+          purchase: '',
+          failedPurchases: 0,
+          failedRefunds: 0,
+          told: '',
+          createdMs: Date.parse(today),
         }
         if (!known)
           addPolicy(store, {

@@ -210,7 +210,12 @@ export async function* draftRows(deps: AccountsDeps, month: string): AsyncGenera
       store,
       `${range} AND policy IN (SELECT policy FROM account_entries WHERE ${range} AND month <= ? GROUP BY policy
          HAVING max(month) = ? OR sum(CASE 'owed' WHEN debit THEN amount WHEN credit THEN -amount ELSE 0 END) <> 0)`,
-      ...[first, last, first, last, month, month],
+      first,
+      last,
+      first,
+      last,
+      month,
+      month,
     )
     const byPolicy = Map.groupBy(found, ({ policy }) => policy)
     const terms: RowsPage['terms'] = {}

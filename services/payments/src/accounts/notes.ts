@@ -63,7 +63,12 @@ export function explainDifference(store: Store, { month, id, amount, account, no
     const { day, item, policy, reference } = difference
     store.run(
       'INSERT INTO account_notes (month, difference, policy, account, note, notedBy) VALUES (?, ?, ?, ?, ?, ?)',
-      ...[postingMonth(day, closed), personal(store, toJson(difference)), policy, account, personal(store, note), by],
+      postingMonth(day, closed),
+      personal(store, toJson(difference)),
+      policy,
+      account,
+      personal(store, note),
+      by,
     )
     onSaved?.()
     if (account === null) return
