@@ -4,6 +4,7 @@ import { farmerTextsMigration, searchMigration } from '../farmer/tables.ts'
 import { offersMigration } from '../offers/tables.ts'
 import { payeeChangesMigration } from '../payees/tables.ts'
 import { policiesMigration, sealsMigration } from '../policies/tables.ts'
+import { groupSalesMigration } from '../premiums/groups/tables.ts'
 import { shillingsMigration } from '../shillings/tables.ts'
 import { sharedBookMigration } from './tables.ts'
 
@@ -22,4 +23,5 @@ export const bookMigrations: readonly string[] = [
   farmerTextsMigration,
   searchMigration,
   sealsMigration,
+  groupSalesMigration,
 ]

@@ -4,7 +4,7 @@ import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type OpenedOrder, ordersIn } from '../fiat-bridge/book.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
-import type { Sale } from '../premiums/sale-types.ts'
+import { buyerKey, type Sale } from '../premiums/sale-types.ts'
 import { changeSale, findSales } from '../premiums/sales.ts'
 import { describeJournalGap, findJournal, recordDepartures, withJournal } from './journal.ts'
 
@@ -14,7 +14,7 @@ const isBook = (store: Store): boolean => store.get('SELECT bridge FROM book_bri
 const journalTable = (store: Store) => (isBook(store) ? 'bridge_journal' : 'journal')
 
 const orderName = ({ orderId }: OpenedOrder) => `order ${orderId}`
-const saleName = ({ cover, holder }: Sale) => `sale ${cover} ${holder}`
+const saleName = (sale: Sale) => `sale ${sale.cover} ${buyerKey(sale)}`
 
 export const defaultBridgeJournal = ({ vault }: Places): string => `${path.resolve(vault.keyFile)}.journal`
 

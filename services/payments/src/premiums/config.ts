@@ -57,6 +57,10 @@ export const premiumsSchema = z
       .string()
       .regex(/^[1-9]\d{0,14}$/, 'a whole amount such as "20000"')
       .optional(),
+    /** How long a buyer by USSD or on the web waits for her batch. */
+    batchMs: milliseconds.default(86_400_000),
+    /** A batch closes at this size. */
+    batchMembers: z.number().int().min(1).max(1_000).default(1_000),
     /** Between two reports of the provider that must agree. */
     confirmMs: milliseconds.default(10_000),
     /** A request that has not reached the provider after this long is given up. */

@@ -26,10 +26,10 @@ export type SaleState = (typeof saleStates)[number]
 export interface Sale {
   id: string
   cover: Hex
-  /** The person's account of FiatOrders. */
+  /** The account that holds the cover: her group's, or her own of FiatOrders. */
   holder: Address
   recipientId: Hex
-  /** Counts the sales of this cover to this holder, from 0. */
+  /** Counts the sales of this cover to this person, from 0. */
   attempt: number
   /** The entry in the vault. */
   payee: Hex
@@ -83,4 +83,15 @@ export interface Sale {
   soldBy?: string
   /** The bridge's, over its terms and whether it is paid. */
   seal?: string
+  /** Her group in PayoutRuns, and her ID in its lists. Both are empty for a cover that is bought one by one. */
+  groupId?: Hex | ''
+  member?: Hex | ''
+  /** The root of the member list that has this sale. */
+  batch?: Hex | ''
+  /** When her batch closes at the latest, in the book's time. */
+  closesMs?: number | null
 }
+
+/** Tells the buyers of a cover apart. Sale IDs and the journal depend on it. */
+export const buyerKey = ({ groupId, recipientId, holder }: Pick<Sale, 'groupId' | 'recipientId' | 'holder'>): Hex =>
+  groupId ? recipientId : holder
