@@ -20,31 +20,29 @@ const TIERS: [Tier, string][] = [
   ['deep', '{deep,proofs}/**/*'],
   ['quick', 'dapp/{contract-wallets,covers,endpoints,events,index-names,left-out,places,powers,wallets,words}'],
 
-  ['more', 'services/cli/{aep-send,backtest,commons,cover,deploy,design-pool,dispute,distribution,evidence-bonds}'],
-  ['more', 'services/cli/{feed,feed-fees,first-pool-bonds,grievance,harmed-by-a-lie,implausible,insurers-page}'],
-  ['more', 'services/cli/{many-stations,mcp,named-sources,nvm-seats,old-chain,operator-bonds,plan-pool,registry}'],
-  ['more', 'services/cli/{nvm,plain-days,policy,pool-offers,report,round,seats,station-register}'],
-  ['more', 'services/{aep/cli,localchain/durable,relayer/{dispute,hostile,station-owners}}'],
+  ['more', 'services/cli/{commons,cover,deploy,design-pool,dispute,distribution,evidence-bonds,feed-fees}'],
+  ['more', 'services/cli/{first-pool-bonds,grievance,harmed-by-a-lie,implausible,nvm,nvm-seats,operator-bonds}'],
+  ['more', 'services/cli/{plan-pool,policy,pool-offers,report,round}'],
+  ['more', 'services/{localchain/durable,relayer/{dispute,hostile,station-owners}}'],
   ['more', 'services/keeper/{covers,keeper,node,offers,operate,payouts,pool-rules,reconstructed-rules}'],
   ['more', 'services/lib/{first-pools,governance,pool-terms,testing,user-client}'],
   ['more', 'services/payments/{desk-access,desk-payments,postgres}'],
   ['more', 'services/reconstruct/{baskets,covers,fallback,plan,pools,proof}'],
   ['more', 'services/runtime/{event-cache,power-cut}'],
-  ['more', 'services/studio/{figures,node,programme}'],
 
   ['deep', 'more/{agents,hardhat,histories,kill,large-list,plan-installed,seven-*,two-chains}'],
   ['deep', '{e2e/early-action,package/release,services/*/committee-of-seven}'],
   ['deep', 'services/premiums/premiums'], // services/premiums/money, more/dapp/basic-phone
   ['deep', 'more/main-job-installed'], // more/guide
-  ['deep', 'more/sdk-installed'], // releases/sdk, more/tutorial-installed
+  ['deep', 'more/sdk-installed'], // releases/sdk, package/sdk
   ['deep', 'services/cli/deploy-page'], // more/network/apply, services/cli/deployed-network
   ['deep', 'package/parts'], // package/install
   ['deep', 'e2e/{build-page,up-killed}'], // e2e/main-job, services/cli/design-pool
   ['deep', 'e2e/{indexer,subgraph,subgraph-directory,subgraph-mappings,subgraph-seats}'],
   ['deep', 'more/first-run'], // e2e/main-job, package/install
   ['deep', 'dapp/{rail-proposals,rails}'], // more/dapp/rail, services/cli/rail-actions
-  ['deep', 'dapp/{complaints,decisions,evidence}'], // more/dapp/{complaint,dispute}
-  ['deep', 'dapp/{build,journeys,packs,people,supervision}'], // dapp/{pages,pools,screens}
+  ['deep', 'dapp/{complaints,decisions,evidence}'], // more/dapp/dispute
+  ['deep', 'dapp/{build,journeys,packs,people,supervision}'], // dapp/{pools,screens}
   ['deep', 'more/dapp/nvm'], // more/dapp/dispute, services/cli/{commons,nvm}
   ['deep', 'more/releases/run-folder'], // releases/stored, more/releases/{network,pools,programme}
   ['deep', 'dapp/rounds'], // more/dapp/round, more/releases/rounds
@@ -58,6 +56,14 @@ const TIERS: [Tier, string][] = [
   ['deep', 'services/cli/{federation,fund-posted,rail-silence}'], // contracts/governance, contracts/funding
   ['deep', 'services/cli/{six-sectors/six-sectors,standards}'],
   ['deep', 'services/{formats/outage,relayer/at-rest,runtime/history}'],
+  ['deep', 'dapp/{amounts,complaint-words,lapsed-round,many-covers,named-offers,pages,season}'], // dapp/{pools,screens}
+  ['deep', 'dapp/{money,residents,slow-network}'], // dapp/{passkeys,paying,sending}, more/dapp/round
+  ['deep', '{dapp/studio,services/studio/{figures,node,programme},services/workbook/recalculated}'], // more/guide
+  ['deep', 'more/dapp/desk'], // more/guide, services/payments/desk-payments
+  ['deep', 'more/dapp/{complaint,mine,staking}'], // more/dapp/dispute, services/cli/{grievance,operator-bonds}
+  ['deep', 'more/tutorial-installed'], // package/sdk, services/lib/testing
+  ['deep', 'services/cli/{aep-send,backtest,feed,insurers-page,many-stations,mcp,named-sources,old-chain,plain-days}'],
+  ['deep', 'services/{aep/cli,cli/{registry,seats,station-register},edge-bridge/year}'],
 ]
 
 const byFile = <T>(rows: [T, string][]) =>
