@@ -102,6 +102,8 @@ export const manifestSchema = z.strictObject({
   contracts: z.record(z.string(), address).optional(),
   /** Base URLs where strangers read evidence packs with their receipts. Nothing that they serve is trusted. */
   publicStores: z.array(z.url({ protocol: /^https?$/ })).optional(),
+  /** Where officers hand in the lists of their runs: the members of the payment committee. Strangers read `publicStores`. */
+  listStores: z.array(z.url({ protocol: /^https?$/ })).optional(),
   /** Absent where nobody has handed the powers over. */
   governance: governanceSchema.optional(),
 })

@@ -1,3 +1,4 @@
+import { publishSchema, resolvePublish } from '@nexus/evidence/relayer/publish/config'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
 import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
@@ -6,6 +7,8 @@ import { premiumsSchema, resolvePremiums } from '../premiums/config.ts'
 
 const chain = chainSchema.extend({
   fiatOrders: address,
+  /** With it, people without keys are insured in groups and paid in runs. */
+  payoutRuns: address.optional(),
   registry: address,
   /** No event of the suite is older. */
   fromBlock: z.int().min(0).default(0),
@@ -44,12 +47,25 @@ export const bridgeSchema = payingServiceSchema.extend({
     .min(1),
   /** URLs of the members of the payment committee. */
   members: z.array(url).min(1),
+  /** Public stores, for a list that no member has. */
+  listStores: z.array(url).optional(),
   /** Tells staff of each payment that was made, refused or returned. */
   notices: channelsSchema.optional(),
   /** Also sells covers for mobile money. */
   premiums: premiumsSchema.optional(),
 })
 export type BridgeConfig = z.infer<typeof bridgeSchema>
+
+const lists = z.strictObject({
+  /** The operator's public store, as its relayer has it. Left out, only the member itself serves the lists. */
+  publish: publishSchema.optional(),
+  /** Other members and public stores, for a list that this member missed. */
+  stores: z.array(url).optional(),
+  /** Who may store lists, beside the providers. */
+  publishers: z.array(address).optional(),
+  /** What each of them may store in a day. Left out, 2,000. */
+  maxMegabytesPerDay: z.number().positive().optional(),
+})
 
 export const memberSchema = payingServiceSchema.extend({
   chain,
@@ -60,6 +76,8 @@ export const memberSchema = payingServiceSchema.extend({
   unpaidFile: z.string().optional(),
   /** This institution's own officers. If two of them sign that their order was paid, that counts as a row of decisions.csv. */
   officers: z.array(address).optional(),
+  /** The lists of groups and runs. */
+  lists: lists.optional(),
 })
 export type MemberConfig = z.infer<typeof memberSchema>
 
@@ -94,6 +112,7 @@ export function readMemberConfig(file: string): MemberConfig {
   return {
     ...config,
     ...(config.unpaidFile === undefined ? {} : { unpaidFile: at(config.unpaidFile) }),
+    ...(config.lists && { lists: { ...config.lists, ...resolvePublish(config.lists, at) } }),
     providers: config.providers.map(({ address, payments }) => ({ address, payments: paymentsAt(at, payments) })),
   }
 }

@@ -45,12 +45,17 @@ const memberFiles: FileRules = {
   ...paymentFiles('providers.*.payments'),
   databaseFile: 'ledger',
   unpaidFile: 'input',
+  'lists.publish.folder': 'external',
 }
 
 async function examine(read: 'readBridgeConfig' | 'readMemberConfig', file: string, shared?: SharedChecks) {
   const { examineCommon, payingNeeds } = await import('@nexus/runtime/doctor/examine')
   const config = (await import('./config.ts'))[read](file)
-  const { findings } = await examineCommon(payingNeeds(config, { fiatOrders: config.chain.fiatOrders }), shared)
+  const { fiatOrders, payoutRuns } = config.chain
+  const { findings } = await examineCommon(
+    payingNeeds(config, { fiatOrders, ...(payoutRuns && { payoutRuns }) }),
+    shared,
+  )
   if (!('vault' in config)) return findings
   const book = config.premiums || config.book ? [(await import('../book/doctor.ts')).examineBook(config)] : []
   return [...findings, ...book, (await import('../journal/doctor.ts')).examineBridgeJournal(config)]
