@@ -266,6 +266,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
         'Fill the wallet, or correct the numbers with `nexus fiat import`. Once `nexus fiat show` calls the orders returned, run `nexus fiat order --retry` and `nexus fiat approve`.',
       level: 'warn',
     },
+    'refusal-unproven': {
+      when: "The book calls a payout refused, and the provider's files do not. The bridge does not give it back.",
+      remedy:
+        'Put missing answers back into `out/` of `payments.folder`, or ask the provider and have two officers decide. If none is missing, somebody else can write your book.',
+    },
     'payments-unfunded': {
       when: "The provider's deposit cannot back all orders. A bond is free only 90 days after its payment.",
       remedy:

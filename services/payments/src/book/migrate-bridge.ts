@@ -17,6 +17,10 @@ const OWN_TABLES = [
   'batched_calls',
   'approved_payees',
   'handed_orders',
+  'run_events',
+  'run_cursor',
+  'run_choices',
+  'run_packs',
   'seal_key',
   'sale_purchases',
 ]

@@ -1,8 +1,9 @@
 import { calendarMigration } from '../accounts/calendar.ts'
 import { accountsMigration } from '../accounts/tables.ts'
 import { farmerTextsMigration, searchMigration } from '../farmer/tables.ts'
+import { runsMigration } from '../fiat-bridge/runs/tables.ts'
 import { offersMigration } from '../offers/tables.ts'
-import { payeeChangesMigration } from '../payees/tables.ts'
+import { payeeChangesMigration, pinnedPaymentsMigration } from '../payees/tables.ts'
 import { policiesMigration, sealsMigration } from '../policies/tables.ts'
 import { groupSalesMigration } from '../premiums/groups/tables.ts'
 import { shillingsMigration } from '../shillings/tables.ts'
@@ -24,4 +25,6 @@ export const bookMigrations: readonly string[] = [
   searchMigration,
   sealsMigration,
   groupSalesMigration,
+  runsMigration,
+  pinnedPaymentsMigration,
 ]

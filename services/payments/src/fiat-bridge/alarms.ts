@@ -89,16 +89,26 @@ export function watchPayments(deps: { store: Store; account: string; isCash: boo
 export const reportLoss = (deps: { account: string }, loss: string | null): void =>
   setAlarm(deps, 'book-outdated', loss)
 
+export function reportForged(deps: { account: string }, payments: readonly string[]): void {
+  const message = `the book calls ${countPayments(payments)} refused, and the provider's files do not: ${payments.slice(0, MAX_NAMED).join(', ')}`
+  setAlarm(deps, 'refusal-unproven', payments.length > 0 ? message : null)
+}
+
 interface Pass {
   lateCount: number
   /** Open hits of the sanctions check. */
   questions: number
+  /** Orders whose changed payees the approver has not signed. */
+  unsigned?: number
   shortfalls: readonly { asset: Hex; assets: bigint }[]
   accepts: readonly Accepted[]
 }
 
 /** The alarms that follow from one pass over the orders. */
-export function reportPass(deps: { account: string }, { lateCount, questions, shortfalls, accepts }: Pass): void {
+export function reportPass(
+  deps: { account: string },
+  { lateCount, questions, unsigned = 0, shortfalls, accepts }: Pass,
+): void {
   const late = `the provider has not answered on ${lateCount} payments for more than ${LATE_DAYS} days`
   setAlarm(deps, 'late-payments', lateCount > 0 ? late : null)
   setAlarm(
@@ -106,6 +116,8 @@ export function reportPass(deps: { account: string }, { lateCount, questions, sh
     'sanctions-hit',
     questions > 0 ? `${questions} orders wait, because the sanctions check found a name` : null,
   )
+  const changed = `${unsigned} orders wait, because the approver has not signed their changed payees`
+  setAlarm(deps, 'payee-unsigned', unsigned > 0 ? changed : null)
   const lacks = accepts.flatMap(({ asset, decimals }) =>
     shortfalls
       .filter(one => one.asset.toLowerCase() === asset.toLowerCase())

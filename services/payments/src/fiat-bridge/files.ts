@@ -121,6 +121,7 @@ export function fileRail(store: Store, exchange: Exchange, keep?: (payments: Ass
         // The provider is asked about the files in `sent/`, and never gets them.
         const isHeld = isAltered || payments.some(({ id }) => byId.get(id)?.isHeld)
         const name = `${isHeld ? `sent/held-${first.id}` : `in/payments-${part}`}.${isBank(layout) ? 'xml' : 'csv'}`
+        exchange.beforeFile?.(payments)
         await writeFileDurably(path.join(folder, name), new TextEncoder().encode(text), 0o600)
       }
     },

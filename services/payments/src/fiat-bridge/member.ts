@@ -20,11 +20,12 @@ import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
 import { ledgerMigrations } from '../ledger.ts'
+import { createBook } from '../legacy/single-orders/follow.ts'
 import { signedDecisionSchema } from '../payees/decision-message.ts'
 import { createDecisionInbox } from '../payees/member-decisions.ts'
 import { paysVouchers, readTemplate } from '../template.ts'
 import { type Answers, aepIdOf, answersSchema, reportOf } from './answers.ts'
-import { bookMigration, createBook, orderOf } from './book.ts'
+import { bookMigration, orderOf } from './book.ts'
 import type { Running } from './bridge.ts'
 import type { Reply } from './committee.ts'
 import type { MemberConfig } from './config.ts'
@@ -39,6 +40,7 @@ import {
 } from './files.ts'
 import { currencyCode, feedOf } from './order.ts'
 import { paymentIndexesMigration } from './provider-answers.ts'
+import { runsMigration } from './runs/tables.ts'
 
 const signedMigration = `
   CREATE TABLE signed_answers (feed_id TEXT NOT NULL, sequence INTEGER NOT NULL, aep_id TEXT NOT NULL, PRIMARY KEY (feed_id, sequence)) STRICT`
@@ -52,6 +54,7 @@ export const memberMigrations = [
   wholeFileMigration,
   paymentFeesMigration,
   paymentIndexesMigration,
+  runsMigration,
 ]
 
 /**

@@ -106,6 +106,11 @@ export interface Origin {
 
 /** INV-FIAT-5: the ID that the provider gives the payment of an order. It is the same for ever, so that a bank knows a copy. */
 export function paymentIdOf({ chainId, contract, txHash, logIndex }: Origin): string {
-  const origin = `${chainId}:${contract}:${txHash}:${logIndex}`.toLowerCase()
-  return `N${createHash('sha256').update(origin).digest('hex').slice(0, 19).toUpperCase()}`
+  return toPaymentId(`${chainId}:${contract}:${txHash}:${logIndex}`)
 }
+
+/** The same for a line of a payout run. The run's ID contains chain and contract. */
+export const linePaymentId = (runId: Hex, number: number): string => toPaymentId(`${runId}:${number}`)
+
+const toPaymentId = (origin: string): string =>
+  `N${createHash('sha256').update(origin.toLowerCase()).digest('hex').slice(0, 19).toUpperCase()}`

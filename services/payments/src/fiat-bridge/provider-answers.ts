@@ -30,6 +30,8 @@ export interface Exchange {
   accountOf?: (payment: string) => string | undefined
   /** Finds a payment that a decision names by its account. */
   paymentFor?: (account: string) => string | undefined
+  /** Told of the payments of each file, before it is written. */
+  beforeFile?: (payments: readonly Pick<Payment, 'id' | 'amount' | 'destination'>[]) => void
 }
 
 export interface ProviderAnswers {

@@ -5,10 +5,10 @@ import { addressIn } from '@nexus/runtime/keystore'
 import { silentLog } from '@nexus/runtime/log'
 import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import { isFenced } from '../book/fence.ts'
-import { bridgeMigrations } from './bridge.ts'
 import { type MemberConfig, readBridgeConfig, readMemberConfig } from './config.ts'
 import { openDatabase } from './database.ts'
 import { memberMigrations } from './member.ts'
+import { bridgeMigrations } from './migrations.ts'
 
 /** @throws NexusError `empty-database` */
 export const checkBridge = (configFile: string): Promise<void> =>

@@ -1,30 +1,18 @@
 /** All that a bridge checks because others can write its book. */
-import type { Hex } from 'viem'
-import { setAlarm } from '../fiat-bridge/alarms.ts'
-import type { Order } from '../fiat-bridge/order.ts'
-import { createOrderVerifier } from './genuine-orders.ts'
-import { createPayeeGuard, type GuardDeps, type PayeeVerdict } from './guard.ts'
+import { createOrderVerifier, type VerifierDeps } from './genuine-orders.ts'
+import { createPayeeGuard, type GuardDeps } from './guard.ts'
 import { applyDecisions } from './payout-decisions.ts'
 
-export function guardBook(deps: GuardDeps & { provider: Hex }) {
+export function guardBook(deps: GuardDeps & VerifierDeps) {
   const payees = createPayeeGuard(deps)
-  let unsigned = 0
+  const orders = createOrderVerifier(deps)
   return {
-    ...createOrderVerifier(deps),
+    ...orders,
     anchorPurchase: payees.anchorPurchase,
+    checkPayee: payees.check,
     async beginPass(): Promise<void> {
-      unsigned = 0
       await payees.follow()
-      await applyDecisions(deps)
-    },
-    checkPayee(order: Pick<Order, 'recipientId' | 'payee'>): PayeeVerdict {
-      const verdict = payees.check(order)
-      if (verdict.kind === 'unsigned') unsigned++
-      return verdict
-    },
-    endPass(): void {
-      const message = `${unsigned} orders wait, because the approver has not signed their changed payees`
-      setAlarm({ account: deps.provider }, 'payee-unsigned', unsigned > 0 ? message : null)
+      await applyDecisions({ ...deps, isGenuine: orders.isGenuine })
     },
   }
 }

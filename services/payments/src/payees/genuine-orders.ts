@@ -2,34 +2,58 @@
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Hex, isAddressEqual } from 'viem'
-import { findOrders, type KnownOrder, type OpenedOrder } from '../fiat-bridge/book.ts'
+import { type KnownOrder, type OpenedOrder, orderOf } from '../fiat-bridge/book.ts'
 import { readEachAt } from '../fiat-bridge/contract.ts'
 import { orderIdOf } from '../fiat-bridge/order.ts'
 import type { SigningChain } from '../payouts/signature.ts'
+import type { Witness } from './witness.ts'
 
 /** `OrderState.Sent` of the contract. */
 const SENT = 2
 
-interface Deps {
+export interface VerifierDeps {
   store: Store
   own: Store
   chain: SigningChain
+  payoutRuns?: Hex | undefined
   provider: Hex
+  witness?: Witness | undefined
   log: Log
 }
 
-export function createOrderVerifier({ store, own, chain, provider, log }: Deps) {
-  const pinPaymentIds = (orders: readonly KnownOrder[]): KnownOrder[] =>
-    own.atomically(() =>
-      orders.filter(({ orderId, paymentId }) => {
-        own.run('INSERT OR IGNORE INTO handed_orders (orderId, paymentId) VALUES (?, ?)', orderId, paymentId)
-        return own.get('SELECT orderId FROM handed_orders WHERE orderId = ? AND paymentId = ?', orderId, paymentId)
-      }),
-    )
-  pinPaymentIds(findOrders(store, "state = 'sent' AND sent_at IS NOT NULL"))
+const findPinned = (own: Store, orderId: Hex): string | undefined =>
+  own.get<{ paymentId: string }>('SELECT paymentId FROM handed_orders WHERE orderId = ?', orderId)?.paymentId
 
-  const isIntact = ({ orderId, order }: OpenedOrder): boolean =>
-    orderIdOf(chain.chainId, chain.contract, order) === orderId && isAddressEqual(order.provider, provider)
+/** Ties orders and payment IDs to each other, in the bridge's own store. @returns those that were not tied otherwise before */
+export const pinPaymentIds = <T extends Pick<KnownOrder, 'orderId' | 'paymentId'>>(
+  own: Store,
+  orders: readonly T[],
+): T[] =>
+  own.atomically(() =>
+    orders.filter(({ orderId, paymentId }) => {
+      if (!own.get('SELECT orderId FROM handed_orders WHERE paymentId = ?', paymentId))
+        own.run('INSERT OR IGNORE INTO handed_orders (orderId, paymentId) VALUES (?, ?)', orderId, paymentId)
+      return findPinned(own, orderId) === paymentId
+    }),
+  )
+
+export function createOrderVerifier({ store, own, chain, payoutRuns, provider, witness, log }: VerifierDeps) {
+  pinPaymentIds(
+    own,
+    store.all<Pick<KnownOrder, 'orderId' | 'paymentId'>>(
+      "SELECT order_id AS orderId, payment_id AS paymentId FROM fiat_orders WHERE state IN ('sent', 'paid') AND sent_at IS NOT NULL",
+    ),
+  )
+
+  const isOf = (contract: Hex, { orderId, order }: OpenedOrder): boolean =>
+    orderIdOf(chain.chainId, contract, order) === orderId && isAddressEqual(order.provider, provider)
+  const isIntact = (known: OpenedOrder): boolean => isOf(chain.contract, known)
+  /** Whether this very order or line was handed over under this payment ID. */
+  const isGenuine = (known: KnownOrder): boolean =>
+    findPinned(own, known.orderId) === known.paymentId &&
+    (isIntact(known) || (payoutRuns !== undefined && isOf(payoutRuns, known)))
+  const mayReturn = (orderId: Hex): boolean =>
+    !witness?.mayBePaid(findPinned(own, orderId) ?? orderOf(store, orderId)?.paymentId ?? '')
 
   async function verifyOrders(orders: KnownOrder[]): Promise<KnownOrder[]> {
     if (orders.length === 0) return []
@@ -40,7 +64,10 @@ export function createOrderVerifier({ store, own, chain, provider, log }: Deps) 
       'progressOf',
       intact.map(({ orderId }) => orderId),
     )
-    const genuine = pinPaymentIds(intact.filter((_, n) => states[n]?.[0] === SENT))
+    const genuine = pinPaymentIds(
+      own,
+      intact.filter((_, n) => states[n]?.[0] === SENT),
+    )
     if (genuine.length < orders.length)
       log.error(
         { orders: orders.length - genuine.length },
@@ -48,5 +75,5 @@ export function createOrderVerifier({ store, own, chain, provider, log }: Deps) 
       )
     return genuine
   }
-  return { isIntact, verifyOrders }
+  return { isIntact, isGenuine, mayReturn, verifyOrders }
 }

@@ -144,24 +144,46 @@ export async function signDecision(
   if (changes === 0) throw inputError('outdated', 'this proposal has changed: look at it again')
 }
 
-/** INV-FIAT-10: the bridge takes a decision with both signatures, unless the provider has said something new since. */
-export async function applyDecisions({
-  store,
-  chain,
-  log,
-}: {
+/** @returns false if the book hides an answer that came after the decision */
+function tellWitness(witness: Store, known: KnownOrder, decision: SignedDecision): boolean {
+  const answer = toAnswer(decision)
+  if (heardOf(witness, known.paymentId).some(({ source, said }) => source === answer.source && said === answer.said))
+    return true
+  if (countAnswers(witness, known) > decision.answers + countFindings(witness, known)) return false
+  witness.atomically(() => hear(witness, known.paymentId, answer))
+  return true
+}
+
+/** A restored book lacks the officers' earlier decisions, and must not stop their next. */
+const countFindings = (store: Store, { paymentId }: KnownOrder): number =>
+  new Set(heardOf(store, paymentId).flatMap(({ said }) => (said.startsWith('found') ? said : []))).size
+
+interface ApplyDeps {
   store: Store
   chain: SigningChain
+  /** The bridge's own reading of the provider's answers. */
+  witness?: { store: Store } | undefined
+  /** With forged terms, the signatures of any two accounts would do. */
+  isGenuine(known: KnownOrder): boolean
   log: Log
-}): Promise<void> {
+}
+
+/** INV-FIAT-10: the bridge takes a decision with both signatures, unless the provider has said something new since. */
+export async function applyDecisions({ store, chain, witness, isGenuine, log }: ApplyDeps): Promise<void> {
   for (const decision of findDecisions(store, "state = 'signed'")) {
     const { orderId, round } = decision
     const known = orderOf(store, orderId)
     try {
       const isSigned =
-        known && signedDecisionSchema.safeParse(decision).success && (await isSignedByBoth(chain, known, decision))
+        known &&
+        isGenuine(known) &&
+        signedDecisionSchema.safeParse(decision).success &&
+        (await isSignedByBoth(chain, known, decision))
       store.atomically(() => {
-        const isValid = isSigned && decision.answers === countAnswers(store, known)
+        const isValid =
+          isSigned &&
+          decision.answers === countAnswers(store, known) &&
+          (!witness || tellWitness(witness.store, known, decision))
         if (isValid) hear(store, known.paymentId, toAnswer(decision))
         else
           log.error({ order: orderId }, 'a decision lacks a signature, or is older than an answer, and does not count')

@@ -27,3 +27,5 @@ export const payeeChangesMigration = `
     recipient TEXT NOT NULL, proposedBy TEXT NOT NULL, proposedAt TEXT NOT NULL, initiatorSignature TEXT NOT NULL,
     approvedBy TEXT NOT NULL, approverSignature TEXT NOT NULL, state TEXT NOT NULL, PRIMARY KEY (orderId, round)
   ) STRICT`
+
+export const pinnedPaymentsMigration = 'CREATE INDEX handed_orders_payment ON handed_orders (paymentId)'

@@ -1,0 +1,39 @@
+import type { Frame } from '@nexus/runtime/frame'
+import type { BridgeParts } from '../premiums/seller.ts'
+import { startSeller } from '../premiums/seller.ts'
+import { openRateCopies } from '../shillings/copies.ts'
+import { createPublisher, type PublishedRates, serveRates } from '../shillings/publish.ts'
+import type { Parts } from './parts.ts'
+
+/** Starts the sale of covers, if this bridge sells. @returns the rates that it promises its buyers */
+export function startSelling(
+  frame: Frame,
+  parts: Parts,
+  { server, metrics }: Pick<BridgeParts, 'server' | 'metrics'>,
+): PublishedRates | undefined {
+  const { config, store, vault, account, template, clock, log } = parts
+  if (!config.premiums) return undefined
+  const { chainId } = config.chain
+  const copies = frame.keep('rates', openRateCopies(config, vault))
+  const rates = createPublisher({ store, account, chainId, currency: template.currency, copies, clock, log })
+  serveRates(server, store, rates)
+  frame.repeat('rates', config.premiums.confirmMs, async () => void (await rates.check()))
+  const { seals, chain, sender, calls } = parts
+  const shared = {
+    seals,
+    rates,
+    vault,
+    store,
+    chain,
+    account: account.address,
+    sender,
+    calls,
+    clock,
+    log,
+    template,
+    server,
+    metrics,
+  }
+  startSeller(frame, shared, config, config.premiums)
+  return rates
+}

@@ -1,0 +1,50 @@
+import { existsSync } from 'node:fs'
+import { openCalls } from '@nexus/runtime/calls'
+import type { Clock } from '@nexus/runtime/clock'
+import type { Frame } from '@nexus/runtime/frame'
+import type { Log } from '@nexus/runtime/log'
+import type { Hex } from 'viem'
+import { joinBook } from '../book/bridge.ts'
+import { createLossCheck } from '../book/outdated.ts'
+import { openBookCalls } from '../book/sender.ts'
+import { openBridgeJournal } from '../journal/bridge.ts'
+import { orClose } from '../ledger.ts'
+import { openSeals } from '../policies/seals.ts'
+import type { Template } from '../template.ts'
+import type { BridgeConfig } from './config.ts'
+import { openDatabase } from './database.ts'
+import { bridgeMigrations } from './migrations.ts'
+import { createVaultKey, openVault } from './vault.ts'
+import { recipientKeys } from './vault-entry.ts'
+
+interface Deps {
+  address: Hex
+  template: Template
+  clock: Clock
+  log: Log
+}
+
+/** What a bridge keeps. Only the bridge writes `own`. `store` is the programme's book, which others write too; without a book, both are one database. */
+export function openStores(
+  { keep }: Pick<Frame, 'keep'>,
+  config: BridgeConfig,
+  { address, template, clock, log }: Deps,
+) {
+  const { chainId, fiatOrders } = config.chain
+  // A seller's first people come through the bridge. A key that is missing beside an old vault is an error.
+  if (config.premiums && !existsSync(config.vault.keyFile) && !existsSync(config.vault.folder))
+    createVaultKey(config.vault.keyFile)
+  const journalSecret = recipientKeys(config.vault.keyFile)(`\0journal ${chainId} ${fiatOrders} ${address}`)
+  const own = openDatabase(config, `bridge_${address.toLowerCase()}`, bridgeMigrations, log)
+  const joined = orClose(own, () => joinBook({ own, account: address, template, log }, config))
+  if (joined) keep('sender', own)
+  const store = keep('database', openBridgeJournal(joined?.store ?? own, config, journalSecret, log))
+  const vault = joined?.vault ?? openVault(config.vault.folder, config.vault.keyFile)
+  const describeLoss = joined && createLossCheck(own, store)
+  const calls = joined ? openBookCalls(own, store, clock.nowMs()) : openCalls(own)
+  const { premiums } = config
+  const seals = joined && premiums && openSeals(own, store)
+
+  return { own, store, vault, terms: joined?.terms, calls, seals, describeLoss }
+}
+export type Stores = ReturnType<typeof openStores>

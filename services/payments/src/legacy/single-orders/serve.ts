@@ -1,0 +1,113 @@
+import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import type { Head } from '@nexus/runtime/chain'
+import { readChain } from '@nexus/runtime/chain'
+import type { Blocks } from '@nexus/runtime/logs'
+import { encodeFunctionData } from 'viem'
+import type { Admission, WaitCause } from '../../fiat-bridge/admission.ts'
+import type { Answers } from '../../fiat-bridge/answers.ts'
+import { createBondCheck } from '../../fiat-bridge/bonds.ts'
+import type { OpenedOrder } from '../../fiat-bridge/book.ts'
+import { askMembers } from '../../fiat-bridge/committee.ts'
+import { readBondSeconds } from '../../fiat-bridge/contract.ts'
+import { feedOf } from '../../fiat-bridge/order.ts'
+import type { Parts } from '../../fiat-bridge/parts.ts'
+import { recordTaken } from '../../journal/bridge.ts'
+import { sendDecisions } from '../../payees/member-decisions.ts'
+import { listPaidDecisions } from '../../payees/payout-decisions.ts'
+import { answerOrders } from './answer.ts'
+import { createBatches } from './batches.ts'
+import { createBook } from './follow.ts'
+import { payOrders, type Step } from './pay.ts'
+
+/** A bridge's work on FiatOrders, where each payment has its own calls. */
+export function serveOrders(parts: Parts, admission: Admission) {
+  const {
+    config,
+    own,
+    store,
+    chain,
+    provider,
+    registry,
+    rail,
+    guard,
+    sender,
+    submit,
+    isUnderWay,
+    transport,
+    clock,
+    log,
+  } = parts
+  const { chainId, fiatOrders, fromBlock } = config.chain
+  const at = { chainId, registry: config.chain.registry }
+  const feedId = feedOf(chainId, fiatOrders, provider)
+  const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers: [provider] })
+  const batches = createBatches({ store: own, sender, submitAlone: submit, to: fiatOrders })
+  const checkBonds = createBondCheck({
+    readDeposit: asset =>
+      readChain(() =>
+        chain.client.readContract({
+          address: fiatOrders,
+          abi: fiatOrdersAbi,
+          functionName: 'balanceOf',
+          args: [asset, provider],
+        }),
+      ),
+    isUnmined: ({ orderId }) => batches.isUnmined(`markSent:${orderId}`),
+  })
+  const isCalled = (step: Step, { orderId }: OpenedOrder) => batches.has(`${step}:${orderId}`)
+  let contract: { bondSeconds: number | undefined } | undefined
+
+  async function ask(answers: Answers) {
+    const orderIds = answers.answers.map(({ orderId }) => orderId)
+    await sendDecisions(transport, config.members, listPaidDecisions(store, orderIds), config.chain.timeoutMs)
+    return askMembers(transport, config.members, answers, config.chain.timeoutMs)
+  }
+
+  function call(functionName: Step, { orderId, order }: OpenedOrder): void {
+    if (guard?.isIntact({ orderId, order }) === false) {
+      log.error({ order: orderId }, "an order's terms were changed in the book")
+      return
+    }
+    if (functionName === 'giveBack' && guard?.mayReturn(orderId) === false) {
+      log.error({ order: orderId }, 'an order is not given back, because the provider has it and has not refused it')
+      return
+    }
+    batches.add(`${functionName}:${orderId}`, () =>
+      encodeFunctionData({ abi: fiatOrdersAbi, functionName, args: [order] }),
+    )
+  }
+
+  return {
+    async sync(head: Head, onFinal: (blocks: Blocks) => Promise<void>): Promise<void> {
+      contract ??= { bondSeconds: await readBondSeconds(chain, fiatOrders) }
+      await book.sync(head, onFinal)
+    },
+    async pay(head: Head) {
+      const wanted = new Map<string, OpenedOrder>()
+      const waiting: WaitCause[] = []
+      const unread = await payOrders({
+        ...admission,
+        async verifyOrders(orders) {
+          const kept = orders.filter(known => !isCalled('giveBack', known))
+          return guard ? guard.verifyOrders(kept) : kept
+        },
+        fresh: await book.fresh(head),
+        log,
+        nowSeconds: () => head.timestamp,
+        bondSeconds: contract?.bondSeconds,
+        call: (step, known) => (step === 'markSent' ? void wanted.set(known.orderId, known) : call(step, known)),
+        isCalled,
+        onWait: cause => waiting.push(cause),
+      })
+      const { backed, shortfalls } = await checkBonds([...wanted.values()])
+      recordTaken(store, backed)
+      for (const known of backed) call('markSent', known)
+      batches.send()
+      return { unread, waiting, shortfalls }
+    },
+    async answer(): Promise<void> {
+      await answerOrders({ store, registry, at, feedId, rail, ask, submit, isUnderWay, call: batches.add, log, clock })
+      batches.send()
+    },
+  }
+}
