@@ -18,7 +18,7 @@ abstract contract FiatAccounts is IFiatAccounts, ReentrancyGuardTransient {
     /// @inheritdoc IFiatAccounts
     ICommonsInflow public immutable commons;
     /// @dev Each recipient's account is a clone of it. Its owner, this contract, is part of its code.
-    address private immutable INBOX = address(new Inbox());
+    address internal immutable INBOX = address(new Inbox());
 
     /// @inheritdoc IFiatAccounts
     mapping(RecipientId recipientId => mapping(IERC20 asset => uint256)) public owedOf;

@@ -32,6 +32,7 @@ export function deployExtensions(m: IgnitionModuleBuilder, deps: ExtensionDeps, 
     fiatOrders: m.contract('FiatOrders', [deps.registry, deps.commons]),
     devices: m.contract('DeviceRegistry', [deps.competence]),
     ...pools,
+    payoutRuns: m.contract('PayoutRuns', [deps.registry, deps.commons, pools.coverPools]),
     ...deployBonds(m, { ...deps, ...pools }, otherBooks),
     ...deployGrievances(m, deps),
   }

@@ -46,6 +46,7 @@ import { nipRegistryAbi } from './abi/NipRegistry.ts'
 import { operatorBondsAbi } from './abi/OperatorBonds.ts'
 import { passkeyAccountsAbi } from './abi/PasskeyAccounts.ts'
 import { passportAttestationsAbi } from './abi/PassportAttestations.ts'
+import { payoutRunsAbi } from './abi/PayoutRuns.ts'
 import { policyBookAbi } from './abi/PolicyBook.ts'
 import { policyCompensationAbi } from './abi/PolicyCompensation.ts'
 import { poolCompensationAbi } from './abi/PoolCompensation.ts'
@@ -120,6 +121,7 @@ export const abis = {
   OperatorBonds: operatorBondsAbi,
   PasskeyAccounts: passkeyAccountsAbi,
   PassportAttestations: passportAttestationsAbi,
+  PayoutRuns: payoutRunsAbi,
   PolicyBook: policyBookAbi,
   PolicyCompensation: policyCompensationAbi,
   PoolCompensation: poolCompensationAbi,

@@ -47,6 +47,7 @@ export const contracts = {
   OperatorBonds: { folder: 'contracts/staking', at: 'operatorBonds', frozen: true },
   FeedFees: { folder: 'contracts/staking', at: 'feedFees' },
   FiatOrders: { folder: 'contracts/payments', at: 'fiatOrders' },
+  PayoutRuns: { folder: 'contracts/payments', at: 'payoutRuns' },
   DeviceRegistry: { folder: 'contracts/devices', at: 'devices' },
   DisputeBond: { folder: 'contracts/evidence', at: 'disputeBond' },
   NexusValidationModule: { folder: 'contracts/governance/nvm', at: 'governance.nvm' },

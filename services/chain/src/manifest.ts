@@ -90,6 +90,8 @@ export const manifestSchema = z.strictObject({
   distributions: address.optional(),
   /** Payouts to bank accounts and phones. */
   fiatOrders: address.optional(),
+  /** Group covers, and payouts to many people as one order. Networks of earlier releases lack it. */
+  payoutRuns: address.optional(),
   /** Who orders the payouts of the covers that the network's own provider sells. Their duties come from this. */
   officers: z.strictObject({ provider: address, initiator: address, approver: address }).optional(),
   /** The register of field stations. */
