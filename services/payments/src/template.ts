@@ -102,9 +102,9 @@ export function readTemplate(
   provider: string,
   changes: { country?: string; currency?: string; providerCountry?: string } = {},
 ): Template {
-  const known = readdirSync(FOLDER)
-    .filter(name => !name.startsWith('index.'))
-    .map(name => path.basename(name, '.json'))
+  const entries = readdirSync(FOLDER).filter(name => !name.startsWith('index.'))
+  // A template that was released beside its provider's folder stays there, because configurations name its path.
+  const known = [...new Set(entries.map(name => path.basename(name, '.json')))]
   const isFile = /\.json$/i.test(provider)
   if (!isFile && !known.includes(provider))
     throw inputError(
