@@ -53,7 +53,8 @@ describe("a file of pawaPay's statement", () => {
       .replace(/2026-(..)-(..) (..:..):../g, '$2.$1.2026 $3')
     const nairobi = file().replace('2026-05-31 23:59:59', '2026-06-01T02:59:59+03:00')
     const others = [file(ROWS.toSorted()), file(ROWS.slice(1, -1)), file().replaceAll(',-', ','), gzipSync(file())]
-    for (const other of [...others, nairobi, `Wallet\n\n${german.toUpperCase()}\nTotal;;1385,00;;;`])
+    const accounting = file().replace(/,(-?)(\d+\.00)/g, ',KES $2$1')
+    for (const other of [...others, accounting, nairobi, `Wallet\n\n${german.toUpperCase()}\nTotal;;1385,00;;;`])
       expect(essence(read(other))).to.deep.equal(essence(read(file())))
   })
 

@@ -103,14 +103,18 @@ function readCells(text: string): Cells[] {
     const isHeader = letters(cell('balance')) === 'balance'
     const isTotalOrNote = !/^\d/.test(cell('date')) && cell('id') + cell('type') === ''
     if (isHeader || isTotalOrNote) return
+    const currency = cell('currency').toUpperCase()
+    // A spreadsheet's money format repeats the currency.
+    const money = (column: 'amount' | 'balance') =>
+      cell(column).replace(/ ?([A-Z]{3}) ?/, (whole, code) => (code === currency ? '' : whole))
     all.push({
       line,
       date: cell('date'),
       id: cell('id').toLowerCase(),
-      amount: cell('amount'),
-      currency: cell('currency').toUpperCase(),
+      amount: money('amount'),
+      currency,
       type: cell('type'),
-      balance: cell('balance'),
+      balance: money('balance'),
       receipt: cell('receipt'),
     })
   })
@@ -132,7 +136,7 @@ function readRow(cells: Cells, order: DateOrder | null, mark: DecimalMark): Stat
 }
 
 function readAmount(text: string, mark: DecimalMark): bigint | null {
-  const number = plainNumber(text.replace(/^\((.+)\)$/, '-$1'), mark)
+  const number = plainNumber(text.replace(/^\((.+)\)$|^(.+)-$/, '-$1$2'), mark)
   return number !== null && /^-?\d+(\.\d{1,4}0*)?$/.test(number) ? scaleDecimal(number, DECIMALS) : null
 }
 
