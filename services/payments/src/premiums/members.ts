@@ -3,8 +3,10 @@
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { readPhone } from '../destination.ts'
 import { readPayees } from '../fiat-bridge/read-payees.ts'
-import type { Column } from '../lists/columns.ts'
-import { Question } from '../lists/question.ts'
+import { COLUMNS, type Column, headerKey, knownHeaders } from '../lists/columns.ts'
+import { findCurrencies } from '../lists/currencies.ts'
+import type { Mapping } from '../lists/header.ts'
+import { type FieldChoice, Question } from '../lists/question.ts'
 import type { ListChoices } from '../people.ts'
 import { isScoped, scopedId } from '../register/identity.ts'
 import { personKey } from '../same-person.ts'
@@ -14,8 +16,36 @@ import type { ListedSale } from './routes.ts'
 import type { Buyer } from './sales-request.ts'
 
 /** Only in a list of members: in a list of payments, a sum insured is not what is paid. */
-const SUM_INSURED = /^(?:sum[ _]insured|somme assurée|suma asegurada)\s*(?:[([].*)?$/i
-const MEMBER_NUMBER = /^member[ _](?:no\.?|#)$/i
+const SUM_INSURED =
+  /^(?:(?:sum|amount|value)(?:insured|assured|covered)|insured(?:sum|amount|value)|cover(?:age)?(?:amount|sum)|(?:somme|montant|capital)assuree?|(?:suma|monto)asegurad[ao]|kiasichabima)(?:in|en)?$/
+/** Without a currency, these can name a product or a year. */
+const COVER = /^(?:cover(?:age)?|si|couverture|cobertura)(?:in|en)?$/
+const MEMBER_NUMBER =
+  /^(?:(?:m|mem|memb|mbr|members?|membership|farmers?|growers?|reg|registration)(?:no|num|number|id|code)|namba(?:ri)?ya(?:mwanachama|mkulima))$/
+
+function isSumInsured(header: string): boolean {
+  const { codes, rest } = findCurrencies(header)
+  const bare = findCurrencies(header.replace(/[([].*/, '')).rest
+  return SUM_INSURED.test(headerKey(bare)) || (codes.length > 0 && COVER.test(headerKey(rest)))
+}
+
+const isMemberNumber = (header: string): boolean => MEMBER_NUMBER.test(headerKey(header.replace('#', 'no')))
+
+/** The sum and the ID, where the officer has not chosen them and only one header fits. */
+function guessColumns(headers: readonly string[], fields: readonly FieldChoice[], choices: ListChoices): Mapping {
+  const { columns = {} } = choices
+  function guess(column: Column, fits: (header: string) => boolean): string | undefined {
+    const [only, other] = headers.filter(header => fits(header) && !Object.values(columns).includes(header))
+    return other || columns[column] !== undefined ? undefined : only
+  }
+  const isOpen = (wanted: Column) => fields.some(({ column, chosen }) => column === wanted && chosen === null)
+  const amount = isOpen('amount') && choices.amount === undefined && guess('amount', isSumInsured)
+  // IDs must not change between releases, and beside a sum insured this header has always outranked a national ID.
+  const usual = amount && guess('person', header => /^member[ _](?:no\.?|#)$/i.test(header))
+  const hasRival = headers.some(header => !isMemberNumber(header) && knownHeaders('person').includes(headerKey(header)))
+  const person = usual || (isOpen('person') && !hasRival && guess('person', isMemberNumber))
+  return { ...(amount && { amount }), ...(person && { person }) }
+}
 
 /** What a list of members needs, whoever collects the premiums. */
 export const membersTemplate = (country: string, currency: string): TableTemplate => ({
@@ -41,14 +71,15 @@ export function readMembers(
   } catch (error) {
     if (!(error instanceof Question) || error.question.about !== 'columns') throw error
     const { fields, headers } = error.question
-    const named = (pattern: RegExp) => headers.map(({ name }) => name).filter(name => pattern.test(name.trim()))
-    const [[amount, otherSum], [person]] = [named(SUM_INSURED), named(MEMBER_NUMBER)]
-    const lacksSums = fields.some(({ column, chosen }) => column === 'amount' && chosen === null)
-    if (amount && !otherSum && lacksSums && (choices.amount ?? choices.columns?.amount) === undefined) {
-      const columns = { ...(person && { person }), ...choices.columns, amount }
-      // Kept, the sum insured would count as the amount of a payment too.
-      const inferred: Column[] = person && !choices.columns?.person ? ['amount', 'person'] : ['amount']
-      const list = readMembers(folder, bytes, template, { ...choices, columns })
+    const guessed = guessColumns(
+      headers.map(({ name }) => name),
+      fields,
+      choices,
+    )
+    // Kept, the sum insured would count as the amount of a payment too.
+    const inferred = COLUMNS.filter(column => guessed[column])
+    if (inferred.length > 0) {
+      const list = readMembers(folder, bytes, template, { ...choices, columns: { ...choices.columns, ...guessed } })
       return { ...list, keepColumns: () => list.keepColumns(inferred) }
     }
     const [id, phone] = (['person', 'phone'] as const).map(name => fields.find(({ column }) => column === name))
