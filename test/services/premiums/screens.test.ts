@@ -83,6 +83,9 @@ describe('the screens of a basic phone', () => {
       describeTriggers(createVoice('en'), { parts, basket: { limit } } as unknown as CoverDescription) // all that is read
     expect(describeUnder(12_000n)).to.include('below 100, 62% at 10.').and.include('at 90 or more (25%).')
     expect(describeUnder(3_000n)).to.include('below 100, 100% at 10.').and.include('at 90 or more.')
+    const untrustedDocument = { parts: [{ name: 'flowering' }, { name: 'phase 2' }] }
+    const named = { parts, basket: { limit: 3_000n }, untrustedDocument } as unknown as CoverDescription // all that is read
+    expect(describeTriggers(createVoice('en'), named)).to.match(/^Flowering, 1 Jan .* at 10\. 1 Jan /)
   })
 
   it('call a payout her total only once it cannot grow', () => {

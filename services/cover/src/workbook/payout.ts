@@ -24,6 +24,8 @@ export interface SettledReading {
   /** The part of the cover that it decides, from 0, and that part's share of the sum insured. */
   part: number
   shareWad: bigint
+  /** The seller's, of that part. */
+  name?: string
 }
 
 /** A cover as the chain states it, for all its holders together. */
@@ -54,7 +56,7 @@ const SHARE = { decimals: 9, format: PERCENT }
 /** @returns the formula of its share of the sum insured */
 async function writeReading(book: Book, number: number, settled: SettledReading): Promise<string> {
   const { aepId, anchor, feed, pack, formula: rule, part, shareWad } = settled
-  const title = `${number}: part ${part + 1}`
+  const title = `${number}: ${settled.name || `part ${part + 1}`}`
   const reading = await readPack(pack, feed)
   addTerm(book, { of: title, name: 'Evidence pack' }, aepId)
   addTerm(book, { of: title, name: 'Model and dataset' }, `${feed.model} ${feed.modelVersion}, ${feed.source.dataset}`)

@@ -1,16 +1,21 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import { minOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { mostPayoutWad } from '@nexus/cover/terms/most'
+import { namePhase } from '@nexus/cover/wording/phase-name'
 import { readPlace } from '../premiums/catalogue.ts'
 import { describePhase } from '../sms/cover.ts'
 import { inEachLanguage } from '../sms/phrases.ts'
 import type { Workings } from '../sms/workings.ts'
 import type { OfferPhase, OfferRecord } from './records.ts'
 
-function toPhases({ parts, basket, partReadings }: CoverDescription, workings: Workings): OfferPhase[] {
+function toPhases(
+  { parts, basket, partReadings, untrustedDocument }: CoverDescription,
+  workings: Workings,
+): OfferPhase[] {
   const limit = basket?.limit ?? 1n
   return parts.map((part, n) => {
     const reading = partReadings[n]
+    const name = namePhase(untrustedDocument, n)
     /** Rounded up, as a basket is. */
     const ofWhole = (wad: bigint) => minOf(WAD, (wad * part.limit + limit - 1n) / limit)
     return {
@@ -27,7 +32,7 @@ function toPhases({ parts, basket, partReadings }: CoverDescription, workings: W
               payoutWad: ofWhole(reading.payoutWad),
             }
           : null,
-      words: inEachLanguage(voice => describePhase(voice, { part, basket, reading }, workings)),
+      words: inEachLanguage(voice => describePhase(voice, { name, part, basket, reading }, workings)),
     }
   })
 }

@@ -9,12 +9,13 @@ import type { Formula } from '@nexus/cover/terms/formula'
 import { payoutSteps } from '@nexus/cover/terms/payout-steps'
 import { triggerOf } from '@nexus/cover/terms/threshold'
 import { nameIndex } from '@nexus/cover/wording/index-name'
+import { namePhase } from '@nexus/cover/wording/phase-name'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { periodDates } from './dates.ts'
 import { preferGsm } from './length.ts'
 import type { Voice } from './phrases.ts'
-import { localMoney } from './text.ts'
+import { localMoney, smsLanguages } from './text.ts'
 import type { Workings } from './workings.ts'
 
 export { dayText, describeResult } from '../legacy/describe-result.ts'
@@ -75,7 +76,7 @@ const MAX_SPANS = 3
 
 /** A phase of a cover in one language. */
 export interface PhaseWords {
-  /** The index, without its steps. */
+  /** The seller's name for the phase, and the index without its steps. */
   name: string
   /** Such as "pays below 20 mm, 100% at 0 mm". */
   rule: string
@@ -88,12 +89,14 @@ export interface PhaseWords {
 }
 
 interface Phase {
+  /** The seller's, or empty. */
+  name: string
   part: PartDescription
   basket: CoverDescription['basket']
   reading: CoverReading | null | undefined
 }
 
-export function describePhase(voice: Voice, { part, basket, reading }: Phase, workings: Workings): PhaseWords {
+export function describePhase(voice: Voice, { name, part, basket, reading }: Phase, workings: Workings): PhaseWords {
   const product = part.fallbacks.find(({ productId }) => productId === reading?.productId) ?? part
   const feed = product.untrusted?.feed
   // Half a season's rain would read like a drought.
@@ -110,10 +113,14 @@ export function describePhase(voice: Voice, { part, basket, reading }: Phase, wo
   const language = LANGUAGES.find(one => one === voice.language)
   const statement = feed && working && language && describeWorking(feed.params, working, language, MAX_SPANS)
   const measured = statement ? `${statement.days} ${statement.index}` : value && voice.say('measured', { value })
+  // A phase that is named after its peril says nothing new, and the index has that in her language.
+  const isPeril = feed && smsLanguages.some(one => nameIndex(feed, one, true).startsWith(`${name}:`))
+  const title = (isShort: boolean) =>
+    [!isPeril && name, feed && nameIndex(feed, voice.language, isShort)].filter(Boolean).join(' - ')
   return {
-    name: feed ? nameIndex(feed, voice.language, true) : '',
+    name: title(true),
     rule,
-    trigger: `${feed ? `${nameIndex(feed, voice.language, isFinal)}, ` : ''}${period}: ${rule}.`,
+    trigger: `${[title(isFinal), period].filter(Boolean).join(', ')}: ${rule}.`,
     value,
     measured: isFinal ? measured : '',
   }
@@ -128,9 +135,12 @@ export function describeTriggers(
     parts,
     basket,
     partReadings = [],
-  }: Pick<CoverDescription, 'parts' | 'basket'> & Partial<Pick<CoverDescription, 'partReadings'>>,
+    untrustedDocument,
+  }: Pick<CoverDescription, 'parts' | 'basket'> & Partial<Pick<CoverDescription, 'partReadings' | 'untrustedDocument'>>,
   workings: Workings = new Map(),
 ): string {
-  const phases = parts.map((part, n) => describePhase(voice, { part, basket, reading: partReadings[n] }, workings))
+  const phases = parts.map((part, n) =>
+    describePhase(voice, { name: namePhase(untrustedDocument, n), part, basket, reading: partReadings[n] }, workings),
+  )
   return preferGsm(phases.map(phaseText).join(' '))
 }

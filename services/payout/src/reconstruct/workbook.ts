@@ -1,7 +1,9 @@
 /** Collects what the workbook of a checked payout needs: amounts from the chain, and the packs that counted. */
 import type { Manifest } from '@nexus/chain/manifest'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { paidAssetsOf, payoutAt, WAD } from '@nexus/cover/terms/formula'
+import { namePhase } from '@nexus/cover/wording/phase-name'
 import { payoutWorkbook, type StatedCover } from '@nexus/cover/workbook/payout'
 import { openPack } from '@nexus/evidence/aep/open-pack'
 import { zipPack } from '@nexus/evidence/aep/zip'
@@ -43,9 +45,15 @@ async function stateCover(
   const basket = evidence[0]?.part?.basket
   const stated = { coverId, asset, payments, combine: basket?.combine ?? null, partCount: basket?.parts.length ?? 1 }
   if (cover.totals) {
+    // Names only label the figures. A proof does not hold the offer's document, so parts then keep their numbers.
+    const offer =
+      manifest && basket && !deps.chain.hinted
+        ? await describeCover({ client: deps.chain.client, manifest }, coverId)
+        : undefined
     const readings = [...Map.groupBy(all, ({ part }) => part).values()]
       .map(ofPart => ofPart.reduce((a, b) => (a.payoutWad > b.payoutWad ? a : b)))
       .sort((a, b) => a.part - b.part)
+      .map(reading => ({ ...reading, name: namePhase(offer?.untrustedDocument, reading.part) }))
     return [{ ...stated, ...(await cover.totals()), readings }]
   }
   // In the earlier contracts, each reading has terms and an amount of its own.
