@@ -11,7 +11,7 @@ export function EnterCode({ wrong = '' }: { wrong?: string }) {
   const [isWrong, setWrong] = useState(wrong !== '')
 
   function show(typed: string) {
-    const read = readReceiptCode(typed.replace(/^.*#\/r\//s, '')) // people also paste the link
+    const read = readReceiptCode(typed)
     setWrong(!read || read.code === readReceiptCode(wrong)?.code)
     if (read) window.location.hash = `/r/${read.code}`
   }

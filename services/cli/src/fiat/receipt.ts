@@ -25,7 +25,7 @@ const CONFIRMERS = {
 
 /** Shows the payment of a receipt from the chain alone. It needs no vault, and names no person. */
 export async function checkReceipt(text: string, options: LookOptions): Promise<void> {
-  const wanted = readReceiptCode(text.replace(/^.*#\/r\//s, '')) // people also paste the link
+  const wanted = readReceiptCode(text)
   if (!wanted)
     throw inputError('bad-receipt-code', `invalid receipt code "${text}": expected 9 to 20 letters and digits`, {
       text,
