@@ -1,5 +1,7 @@
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { expect } from 'chai'
+import { applyEvent } from '../../../services/payments/src/fiat-bridge/book.ts'
+import { holdOrders, releaseOrders } from '../../../services/payments/src/fiat-bridge/holds.ts'
 import { nameHeir, recordDeath } from '../../../services/payments/src/payees/deaths.ts'
 import { appendVersion } from '../../../services/payments/src/payees/log.ts'
 import { REGISTER, toScreenable } from '../../../services/payments/src/register/checks.ts'
@@ -189,8 +191,56 @@ describe('what a farmer is told', () => {
       const payee = vault.entries(farmer.person).at(-1)?.payee ?? '0x'
       appendVersion(store, { recipientId: key, personKey: key, sequence: 1, kind: 'heir', payee })
       farmer.pay(5_000)
-      expect(await only()).to.match(/^5,000 KES was paid/)
+      expect(await only()).to.match(/^5,000 KES was paid.* as the heir of the insured person \(Akinyi Otieno\)/)
       expect(store.get('SELECT phone FROM farmer_texts ORDER BY number DESC')?.['phone']).to.equal(phoneOf(9))
+    })
+
+    it('calls no payout paid while the committee denies it, or the provider contradicts itself', async () => {
+      const farmer = await afterDrought()
+      await only()
+      const orderId = farmer.pay(2_000)
+      const clerk = await world.desk.logIn('Olive', 'officer')
+      for (const [reason, why] of [
+        ['denied', 'committee does not see'],
+        ['contradictory', 'contradict each other'],
+      ] as const) {
+        holdOrders(world.store, [orderId], reason, Date.now() - 3_600_000)
+        for (const key of ['2', '3'])
+          expect(await world.dial(1, key)).to.match(/^2,000 KES was sent to you, and we are checking/)
+        expect((await clerk.get(`/farmers/${farmer.policy}`)).body)
+          .to.include(why)
+          .and.include('and 2,000 KES unconfirmed')
+          .and.not.match(/was paid to you|Paid so far/)
+        expect(await world.texts()).to.deep.equal([])
+      }
+      releaseOrders(world.store, [orderId])
+      expect(await only()).to.match(/^2,000 KES was paid/)
+    })
+
+    it('says that a small amount can wait, after what she was paid', async () => {
+      const farmer = await afterDrought()
+      world.enrol(2, 'B').buy(30)
+      world.enrol(3, 'C').buy(35)
+      farmer.pay(1_999.5)
+      expect(await world.dial(1, '2')).to.match(/^1,999.50 KES was paid.* 0.50 KES is due to you. So small/)
+      expect(await world.dial(2, '2')).to.match(/^12 KES is due to you. So small an amount may wait/)
+      expect(await world.dial(3, '2')).to.match(/^14 KES is due to you, and will come/)
+    })
+
+    it('looks at no order again that she was told of, until it is reversed', async () => {
+      const { store } = world
+      const orderId = (await afterDrought()).pay(2_000)
+      await world.texts()
+      const { all } = store
+      const plans: string[] = []
+      store.all = (sql, ...values) => {
+        if (sql.includes('fiat_orders')) plans.push(`${all(`EXPLAIN QUERY PLAN ${sql}`, ...values)[0]?.['detail']}`)
+        return all(sql, ...values)
+      }
+      await world.texts()
+      expect(plans.map(plan => plan.includes('fiat_orders_told (told=?'))).to.deep.equal([true, true])
+      applyEvent(store, 'OrderReturned', orderId, 0)
+      expect(await only()).to.match(/^2,000 KES did not reach you/)
     })
 
     it('keeps two policies of one phone apart, without a name or an ID', async () => {

@@ -1,6 +1,6 @@
 import { calendarMigration } from '../accounts/calendar.ts'
 import { accountsMigration } from '../accounts/tables.ts'
-import { farmerTextsMigration, searchMigration } from '../farmer/tables.ts'
+import { farmerTextsMigration, orderNewsMigration, searchMigration } from '../farmer/tables.ts'
 import { runsMigration } from '../fiat-bridge/runs/tables.ts'
 import { offersMigration } from '../offers/tables.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from '../payees/tables.ts'
@@ -27,4 +27,5 @@ export const bookMigrations: readonly string[] = [
   groupSalesMigration,
   runsMigration,
   pinnedPaymentsMigration,
+  orderNewsMigration,
 ]

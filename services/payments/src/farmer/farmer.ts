@@ -95,7 +95,7 @@ function readPolicyFile(book: Book, policy: Policy, machineMs: number): PolicyFi
     offer: findOffer(store, policy.cover),
     sales: policySales(store, policy.number),
     money,
-    payouts: money.orders.map(order => readPayout(store, order)),
+    payouts: money.orders.map(order => readPayout(store, order, machineMs)),
   }
 }
 

@@ -9,6 +9,7 @@ import { findPolicies, type Policy } from '../policies/policies.ts'
 import type { PremiumsConfig } from '../premiums/config.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { policySales } from '../premiums/sales.ts'
+import { insuredName } from '../register/identity.ts'
 import { payoutAmount } from '../shillings/amounts.ts'
 import { policyMoney } from '../shillings/policy-money.ts'
 import { preferGsm } from '../sms/length.ts'
@@ -46,6 +47,14 @@ function write(
   const voice = voiceFor(writer, contact.language)
   const from = `${writer.sms.seller}, ${voice.say('policy', { policy: number })}`
   return { person, phone: contact.phone ?? contact.to, messages: splitMessage(compose(voice, from), `${from}:`) }
+}
+
+/** An heir never bought the cover, and would take money without a reason for fraud. Empty for anybody else. */
+export function heirText({ vault }: Book, voice: Voice, person: string): string {
+  const entries = vault.entries(person)
+  if (!entries.at(-1)?.isHeir) return ''
+  const name = insuredName(entries)
+  return voice.say('asHeir', { name: name && ` (${name})` })
 }
 
 const withQuestions = (voice: Voice, ask: string, sentences: string[]): string[] =>
@@ -113,6 +122,7 @@ export function resultLetter(writer: Writer, policy: Policy, offer: OfferRecord)
   return write(writer, policy, (voice, from) =>
     withQuestions(voice, ask, [
       ...standingSentences(voice, readStanding(writer, policy, writer.nowMs), ask),
+      heirText(writer, voice, policy.person),
       `${from}: ${policy.name}.`,
       ...phaseSentences(voice, { phases }),
     ]),
@@ -136,14 +146,17 @@ export function orderLetter(writer: Writer, orderId: Hex, state: 'paid' | 'retur
   if (!known || !paid[0]) return undefined
   const { policy, money, order } = paid[0]
   if (order.isReplaced) return null
-  const facts: Standing['facts'] = [payoutFact({ ...readPayout(store, order), amount: known.order.amount })]
+  const facts: Standing['facts'] = [
+    payoutFact({ ...readPayout(store, order, writer.nowMs), amount: known.order.amount }),
+  ]
   if (state === 'paid' && money.restAmount > 0n) facts.push({ kind: 'rest', amount: money.restAmount })
   const number = paid.map(one => one.policy.number).join(', ')
   const letter = write(writer, { ...policy, number }, (voice, from) =>
     withQuestions(voice, sms.ask, [
       ...standingSentences(voice, { ...policy, facts }, sms.ask),
+      heirText(writer, voice, policy.person),
       `${from}.`,
-      state === 'paid' ? voice.say('notReceived', { ask: sms.ask }) : '',
+      facts[0].kind === 'paid' ? voice.say('notReceived', { ask: sms.ask }) : '',
     ]),
   )
   return letter && { ...letter, messages: [letter.messages.join(' ')] }

@@ -4,6 +4,7 @@ import { bookNowMs } from '../accounts/calendar.ts'
 import { moneyText } from '../currency.ts'
 import type { Deposits } from '../deposits.ts'
 import { orderOf } from '../fiat-bridge/book.ts'
+import { findDoubt } from '../fiat-bridge/holds.ts'
 import { currencyCode } from '../fiat-bridge/order.ts'
 import { findOffer, listOffers, type OfferRecord } from '../offers/records.ts'
 import { findContact } from '../payees/deaths.ts'
@@ -13,12 +14,15 @@ import type { Reason } from '../policies/reasons.ts'
 import { isBought } from '../policies/status.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { findSales, policySales } from '../premiums/sales.ts'
+import { preferGsm } from '../sms/length.ts'
 import { orderTextId } from '../sms/order-outbox.ts'
+import { createVoice } from '../sms/phrases.ts'
 import { languageOf, messageText } from '../sms/text.ts'
 import {
   applicationLetter,
   confirmationLetter,
   endedLetter,
+  heirText,
   manualPinLetter,
   orderLetter,
   resultLetter,
@@ -166,24 +170,32 @@ function otherMoneyLetter({ store, vault, sms }: Writer, orderId: Hex): Letter |
   const money = moneyText(order.amount, currencyCode(order.currency))
   const language = languageOf(contact.language ?? '') ?? sms.language
   const text = messageText(language, 'paid', money, '', { payer: sms.seller, ask: sms.ask })
-  return { person: contact.person, phone: contact.phone ?? contact.to, messages: [text] }
+  const why = heirText({ store, vault }, createVoice(language), contact.person)
+  return {
+    person: contact.person,
+    phone: contact.phone ?? contact.to,
+    messages: [preferGsm(`${text} ${why}`.trimEnd())],
+  }
 }
 
-const ORDER_STATES = [
-  ['paid', "payments.state = 'paid' AND fiat_orders.state <> 'returned'"],
-  ['returned', "fiat_orders.state = 'returned'"],
+const UNTOLD_ORDERS = [
+  ['paid', "told = '' AND state <> 'returned' AND (SELECT state FROM payments WHERE id = payment_id) = 'paid'"],
+  ['returned', "told IN ('', 'paid') AND state = 'returned'"],
 ] as const
 
+/** Reads only orders in flight. A text that another sender is handing over is looked at again, because that can fail. */
 export async function queueOrderNews(deps: NewsDeps): Promise<void> {
   const { store, nowMs } = deps
-  for (const [state, condition] of ORDER_STATES) {
+  for (const [state, condition] of UNTOLD_ORDERS) {
     const orders = store.all<{ order_id: Hex }>(
-      `SELECT order_id FROM fiat_orders LEFT JOIN payments ON payments.id = payment_id
-       WHERE ${condition} AND ${isUntold(`order_id || '${orderTextId('', state)}'`)}`,
+      `SELECT order_id FROM fiat_orders WHERE ${condition} AND NOT EXISTS
+       (SELECT 1 FROM sms WHERE sms.id = order_id || '${orderTextId('', state)}' AND sms.state = 'asked')`,
     )
     await queueEach(deps, orders, ({ order_id: orderId }) => {
+      if (state === 'paid' && findDoubt(store, orderId, nowMs)?.isLasting) return
       const letter = orderLetter(deps, orderId, state) ?? (state === 'paid' ? otherMoneyLetter(deps, orderId) : null)
       queueLetter(store, orderTextId(orderId, state), letter, nowMs)
+      store.run('UPDATE fiat_orders SET told = ? WHERE order_id = ?', state, orderId)
     })
   }
 }

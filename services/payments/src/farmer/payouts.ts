@@ -1,6 +1,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { explainFailure } from '../failure.ts'
 import type { FailureCause } from '../failure-causes.ts'
+import { type Doubt, findDoubt } from '../fiat-bridge/holds.ts'
 import { heardOf } from '../heard.ts'
 import { findRefusal } from '../shillings/account-orders.ts'
 import type { PolicyOrder } from '../shillings/policy-money.ts'
@@ -13,9 +14,10 @@ export interface Payout extends PolicyOrder {
   /** Why it came back, in the provider's or the bridge's words. */
   reason: string
   failure: FailureCause
+  doubt: Doubt | undefined
 }
 
-export function readPayout(store: Store, order: PolicyOrder): Payout {
+export function readPayout(store: Store, order: PolicyOrder, machineMs = Date.now()): Payout {
   const { paymentId, orderId, state, since } = order
   const answer = heardOf(store, paymentId).find(({ said }) => said === 'settled' || said === 'booked')
   const refusal = findRefusal(store, orderId)
@@ -28,5 +30,6 @@ export function readPayout(store: Store, order: PolicyOrder): Payout {
     receipt: answer?.receipt ?? '',
     reason,
     failure: refusal ? 'account-setup' : explainFailure(reason).cause,
+    doubt: state === 'returned' ? undefined : findDoubt(store, orderId, machineMs),
   }
 }

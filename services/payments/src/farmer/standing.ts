@@ -3,6 +3,7 @@
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import type { Store } from '@nexus/runtime/sqlite'
 import { bookNowMs } from '../accounts/calendar.ts'
+import { currencyDecimals } from '../currency.ts'
 import { explainFailure } from '../failure.ts'
 import type { OpenVault } from '../fiat-bridge/vault-types.ts'
 import { findOffer, type OfferRecord } from '../offers/records.ts'
@@ -34,7 +35,7 @@ export type Fact =
   | { kind: 'not-insured' | 'not-enrolled'; cause: Cause }
   | { kind: 'prepaid'; payer: string }
   | { kind: 'insured'; amount: Amount; startsAt: number; endsAt: number }
-  | { kind: 'due' | 'under-way' | 'rest' | 'paid-in-all'; amount: Amount }
+  | { kind: 'due' | 'small' | 'under-way' | 'unconfirmed' | 'rest' | 'paid-in-all'; amount: Amount }
   | { kind: 'top-up-failed' | 'failed' | 'held'; amount: Amount; cause: Cause }
   | { kind: 'paid'; amount: bigint; at: number }
 
@@ -68,7 +69,8 @@ export function insuredFact(policy: Policy, offer: OfferRecord, sales: readonly 
 export const refundFacts = ({ state, paidAmount }: Sale): Fact[] =>
   state === 'refunding' || state === 'refunded' ? [{ kind: state, amount: paidAmount }] : []
 
-export function payoutFact({ state, amount, at, failure }: Payout): Fact {
+export function payoutFact({ state, amount, at, failure, doubt }: Payout): Fact {
+  if (doubt?.isLasting) return { kind: 'unconfirmed', amount }
   if (state === 'pending') return { kind: 'under-way', amount }
   return state === 'paid' ? { kind: 'paid', amount, at } : { kind: 'failed', amount, cause: payoutCause(failure) }
 }
@@ -109,27 +111,38 @@ function findHold({ store, vault }: Book, person: string): Cause | undefined {
   return isHeld ? holdCauses.other : undefined
 }
 
-/** Each outstanding amount is in exactly one fact. What she lacks comes before what she has. */
-function moneyFacts(book: Book, { person }: Policy, offer: OfferRecord, money: PolicyMoney): Fact[] {
-  const { outstandingAmount, pendingAmount, restAmount, paidAmount } = money
-  const payouts = money.orders.filter(({ isReplaced }) => !isReplaced).map(order => readPayout(book.store, order))
-  const { paid = [], pending = [], returned = [] } = Object.groupBy(payouts, ({ state }) => state)
+/** Many providers pay only whole units, and by default a keeper leaves less than a tenth of a token in the pool. */
+const isSmall = (amount: bigint, { currency, dueAmount, dueAssets }: PolicyMoney, offer: OfferRecord): boolean =>
+  amount < 10n ** BigInt(currencyDecimals(currency)) ||
+  10n * amount * dueAssets < dueAmount * 10n ** BigInt(offer.assetDecimals)
+
+/** Each outstanding amount is in exactly one fact. What she lacks comes before what she has, unless it is small. */
+function moneyFacts(book: Book, { person }: Policy, offer: OfferRecord, money: PolicyMoney, machineMs: number): Fact[] {
+  const { outstandingAmount, pendingAmount, restAmount } = money
+  const payouts = money.orders
+    .filter(({ isReplaced }) => !isReplaced)
+    .map(order => readPayout(book.store, order, machineMs))
+  const groups = Object.groupBy(payouts, ({ state, doubt }) => (doubt?.isLasting ? 'unconfirmed' : state))
+  const { paid = [], pending = [], returned = [], unconfirmed = [] } = groups
   const unordered = outstandingAmount - pendingAmount
   const hold = unordered > 0n ? findHold(book, person) : undefined
   const failed = returned.at(-1)
   const rest = hold || failed ? 0n : restAmount
   const amount = money.isEstimate
-    ? toTokens(offer, maxOf(0n, money.dueAssets - sumOf([...paid, ...pending], 'assets')))
+    ? toTokens(offer, maxOf(0n, money.dueAssets - sumOf([...paid, ...pending, ...unconfirmed], 'assets')))
     : unordered - rest
+  const mayWait = !hold && !failed && unordered > rest && isSmall(unordered - rest, money, offer)
   const facts: Fact[] = []
+  if (unconfirmed.length > 0) facts.push({ kind: 'unconfirmed', amount: sumOf(unconfirmed, 'amount') })
   if (hold) facts.push({ kind: 'held', amount, cause: hold })
-  else if (unordered > rest)
+  else if (unordered > rest && !mayWait)
     facts.push(failed ? { kind: 'failed', amount, cause: payoutCause(failed.failure) } : { kind: 'due', amount })
-  if (pendingAmount > 0n) facts.push({ kind: 'under-way', amount: pendingAmount })
+  if (pending.length > 0) facts.push({ kind: 'under-way', amount: sumOf(pending, 'amount') })
   const last = facts.length === 0 ? paid.at(-1) : undefined
   if (last) facts.push(payoutFact(last))
+  if (mayWait) facts.push({ kind: 'small', amount })
   if (rest > 0n) facts.push({ kind: 'rest', amount: rest })
-  if (paidAmount > (last?.amount ?? 0n)) facts.push({ kind: 'paid-in-all', amount: paidAmount })
+  if (paid.length > (last ? 1 : 0)) facts.push({ kind: 'paid-in-all', amount: sumOf(paid, 'amount') })
   return facts
 }
 
@@ -141,13 +154,14 @@ function isSettled({ phases, payoutWad, endsAt }: OfferRecord, now: number): boo
   )
 }
 
-function readFacts(book: Book, policy: Policy, now: number): Standing['facts'] {
+function readFacts(book: Book, policy: Policy, machineMs: number): Standing['facts'] {
+  const now = bookNowMs(book.store, machineMs) / 1_000
   const offer = findOffer(book.store, policy.cover)
   const sales = policySales(book.store, policy.number)
   const isOnSale = !offer || now < offer.saleEndsAt
   if (policy.status !== 'insured') return uninsuredFacts(policy, sales, isOnSale)
   if (!offer) return [{ kind: 'unread' }]
-  const [first, ...more] = moneyFacts(book, policy, offer, policyMoney(book.store, policy))
+  const [first, ...more] = moneyFacts(book, policy, offer, policyMoney(book.store, policy), machineMs)
   if (first) {
     if (offer.refundAssets > 0n) more.push({ kind: 'no-evidence' })
     if (offer.outcome === 'open' && offer.payoutWad < offer.maxPayoutWad && !isSettled(offer, now))
@@ -163,7 +177,7 @@ function readFacts(book: Book, policy: Policy, now: number): Standing['facts'] {
 export const readStanding = (book: Book, policy: Policy, machineMs = Date.now()): Standing => ({
   name: policy.name,
   currency: policy.currency,
-  facts: readFacts(book, policy, bookNowMs(book.store, machineMs) / 1_000),
+  facts: readFacts(book, policy, machineMs),
 })
 
 /** Of a row that was held or refused, and so has no policy. */

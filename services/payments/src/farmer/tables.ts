@@ -21,3 +21,8 @@ export const searchMigration = `
   CREATE INDEX search_terms_source ON search_terms (source);
   CREATE TABLE search_words (trigram TEXT NOT NULL, word TEXT NOT NULL, PRIMARY KEY (trigram, word)) STRICT;
   CREATE INDEX search_words_word ON search_words (word)`
+
+/** `told`: the last state of an order whose text is queued or sent. */
+export const orderNewsMigration = `
+  ALTER TABLE fiat_orders ADD COLUMN told TEXT NOT NULL DEFAULT '';
+  CREATE INDEX fiat_orders_told ON fiat_orders (told, state)`

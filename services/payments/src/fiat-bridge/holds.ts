@@ -47,3 +47,22 @@ export const readHolds = (store: Store, nowMs: number): Map<Hex, 'due' | 'paused
       .all<{ order_id: Hex; due_ms: number }>('SELECT order_id, due_ms FROM held_orders')
       .map(({ order_id, due_ms }) => [order_id, due_ms > nowMs && due_ms <= nowMs + MAX_PAUSE_MS ? 'paused' : 'due']),
   )
+
+/** A member that has not heard from the provider yet denies a payout too, for a while. */
+export const DENIED_MS = 30 * 60_000
+
+export interface Doubt {
+  reason: Exclude<HoldReason, 'silent'>
+  /** It will not pass by itself, so the officers must decide. */
+  isLasting: boolean
+}
+
+/** Why a payout may not have arrived, whatever the provider said last. */
+export function findDoubt(store: Store, orderId: Hex, nowMs: number): Doubt | undefined {
+  const hold = store.get<{ reason: Doubt['reason']; since_ms: number }>(
+    `SELECT reason, since_ms FROM held_orders JOIN fiat_orders USING (order_id)
+     WHERE order_id = ? AND (reason = 'contradictory' OR reason = 'denied' AND state = 'sent')`,
+    orderId,
+  )
+  return hold && { reason: hold.reason, isLasting: hold.reason !== 'denied' || hold.since_ms <= nowMs - DENIED_MS }
+}

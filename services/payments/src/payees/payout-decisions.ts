@@ -4,6 +4,7 @@ import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Hex, hashTypedData } from 'viem'
 import { findOrders, type KnownOrder, orderOf } from '../fiat-bridge/book.ts'
+import { DENIED_MS } from '../fiat-bridge/holds.ts'
 import { type Recipient, recipientIdOf } from '../fiat-bridge/order.ts'
 import { hear, heardOf } from '../heard.ts'
 import type { Officer } from '../payouts/messages.ts'
@@ -40,9 +41,6 @@ const findDecisions = (store: Store, where: string, ...values: string[]): Payout
 
 export const lastDecision = (store: Store, orderId: Hex): PayoutDecision | undefined =>
   findDecisions(store, 'orderId = ?', orderId).at(-1)
-
-/** A member that has not heard from the provider yet denies a payout too, for a while. */
-const DENIED_MS = 30 * 60_000
 
 /** Payouts whose answers contradict each other or the committee's, and those with an open proposal. */
 export const listUndecided = (store: Store, nowMs: number): KnownOrder[] =>

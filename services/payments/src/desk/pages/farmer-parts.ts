@@ -48,6 +48,8 @@ const STATUS: Readonly<Partial<Record<Fact['kind'], readonly [string, Tone]>>> =
   'no-payout': ['No payout', 'plain'],
   'no-evidence': ['Not measured', 'plain'],
   due: ['Payout due', 'warm'],
+  small: ['Small payout due', 'warm'],
+  unconfirmed: ['Payout unconfirmed', 'bad'],
   held: ['Payout held', 'bad'],
   'under-way': ['Payout on its way', 'warm'],
   failed: ['Payout failed', 'bad'],

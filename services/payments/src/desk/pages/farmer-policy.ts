@@ -7,6 +7,7 @@ import type { Payout } from '../../farmer/payouts.ts'
 import { periodText } from '../../farmer/sentence.ts'
 import type { OfferPhase } from '../../offers/records.ts'
 import type { Sale, SaleState } from '../../premiums/sale-types.ts'
+import { sumOf } from '../../shillings/amounts.ts'
 import {
   actions,
   badge,
@@ -36,6 +37,13 @@ const SALES: Readonly<Record<SaleState, readonly [string, Tone]>> = {
   closed: ['Closed by an officer', 'plain'],
 }
 const PAYOUTS = { pending: ['On its way', 'warm'], paid: ['Paid', 'good'], returned: ['Came back', 'bad'] } as const
+
+const DOUBTS = {
+  denied: 'The provider reports it as paid, and the payment committee does not see that.',
+  contradictory: "The provider's answers contradict each other.",
+} as const
+const SMALL =
+  'Why it can wait: your provider may pay only whole units, and the keeper leaves amounts below its gas.minTokens in the pool. If the next payout does not list her, ask your administrator to collect it.'
 
 const explain = (view: View, reason: string) => when(reason, () => small(view.id(capital(describeFailure(reason)))))
 
@@ -102,7 +110,13 @@ function readings({ offer, money }: PolicyFile): Content {
 
 function payoutTable(view: View, { policy, payouts }: PolicyFile): Content {
   const money = (amount: bigint) => moneyText(amount, policy.currency)
-  function status({ state, isReplaced, reason }: Payout): Content {
+  function status({ state, isReplaced, reason, doubt }: Payout): Content {
+    if (doubt) {
+      const advice = doubt.isLasting
+        ? 'Ask her and the provider. Both officers then decide.'
+        : 'It may need a few minutes.'
+      return [badge('Unconfirmed', doubt.isLasting ? 'bad' : 'warm'), small(`${DOUBTS[doubt.reason]} ${advice}`)]
+    }
     const [label, tone] = PAYOUTS[state]
     return [isReplaced ? badge('Ordered again') : badge(label, tone), explain(view, reason)]
   }
@@ -125,14 +139,18 @@ function payoutTable(view: View, { policy, payouts }: PolicyFile): Content {
   )
 }
 
-function totals({ policy, money }: PolicyFile): Content {
+function totals({ policy, money, payouts }: PolicyFile): Content {
+  const doubted = sumOf(
+    payouts.filter(({ state, doubt }) => state === 'paid' && doubt),
+    'amount',
+  )
   const amount = (units: bigint) => moneyText(units, policy.currency)
   const due = (units: bigint) =>
     money.isKnown ? [amount(units), small(money.isEstimate ? 'at the rate of the sale' : '')] : 'unknown'
   return figures(
     ['Sum insured', [amount(policy.sumAmount), small(money.rate ? '' : "varies with the day's rate")]],
     ['Due so far', due(money.dueAmount)],
-    ['Paid', amount(money.paidAmount)],
+    ['Paid', [amount(money.paidAmount - doubted), small(doubted > 0n ? `and ${amount(doubted)} unconfirmed` : '')]],
     ['Still owed', due(money.outstandingAmount)],
   )
 }
@@ -147,6 +165,10 @@ export function policyCard(view: View, file: PolicyFile, language: string): Cont
     html`<div class="policy">${[
       quiet(text(about.filter(Boolean).join(' · '))),
       readOut(view, standing, language),
+      when(
+        standing.facts.some(({ kind }) => kind === 'small'),
+        () => quiet(SMALL),
+      ),
       when(isInsured, () => totals(file)),
       when(payouts.length, () => html`<h3>Payouts</h3>${payoutTable(view, file)}`),
       when(isInsured, () => html`<h3>Readings</h3>${readings(file)}`),
