@@ -12,6 +12,11 @@ export function createHash(name: string) {
   return { update: (bytes: Uint8Array) => parts.push(bytes), digest: () => sha256(concat(parts), 'bytes') }
 }
 
+export function hash(name: string, bytes: Uint8Array): string {
+  onlySha256(name)
+  return sha256(bytes).slice(2)
+}
+
 const BLOCK_BYTES = 64
 
 /** RFC 2104, for keys of at most one block. */

@@ -1,62 +1,15 @@
 import { createHash } from 'node:crypto'
 import type { Hex } from '@nexus/kit/canonical'
-import { encodeAbiParameters, hashTypedData, hexToString, keccak256, stringToHex } from 'viem'
+import { encodeAbiParameters, hexToString, keccak256, stringToHex } from 'viem'
 
-/** An order as the contract takes it. */
-export interface Order {
-  recipientId: Hex
-  asset: Hex
-  assets: bigint
-  /** In the smallest unit of the currency. */
-  amount: bigint
-  currency: Hex
-  rail: Hex
-  provider: Hex
-  payee: Hex
-  /** unix seconds */
-  sendBy: number
-  answerBy: number
-  replaces: Hex
-}
-
-/** Two accounts that act for a person. `id`: salted hash of the person's ID. */
-export interface Recipient {
-  initiator: Hex
-  approver: Hex
-  id: Hex
-}
-
-export const orderTypes = {
-  Order: [
-    { name: 'recipientId', type: 'bytes32' },
-    { name: 'asset', type: 'address' },
-    { name: 'assets', type: 'uint128' },
-    { name: 'amount', type: 'uint128' },
-    { name: 'currency', type: 'bytes3' },
-    { name: 'rail', type: 'bytes32' },
-    { name: 'provider', type: 'address' },
-    { name: 'payee', type: 'bytes32' },
-    { name: 'sendBy', type: 'uint40' },
-    { name: 'answerBy', type: 'uint40' },
-    { name: 'replaces', type: 'bytes32' },
-  ],
-} as const
-
-/** The data that the initiator signs. Its hash is the order's ID. */
-export const orderTypedData = (chainId: number, verifyingContract: Hex, message: Order) =>
-  ({
-    domain: { name: 'Nexus Fiat Orders', version: '1', chainId, verifyingContract },
-    types: orderTypes,
-    primaryType: 'Order',
-    message,
-  }) as const
-export const orderIdOf = (chainId: number, contract: Hex, order: Order): Hex =>
-  hashTypedData(orderTypedData(chainId, contract, order))
-
-export const recipientIdOf = ({ initiator, approver, id }: Recipient): Hex =>
-  keccak256(
-    encodeAbiParameters([{ type: 'address' }, { type: 'address' }, { type: 'bytes32' }], [initiator, approver, id]),
-  )
+export {
+  type Order,
+  orderIdOf,
+  orderTypedData,
+  orderTypes,
+  type Recipient,
+  recipientIdOf,
+} from '@nexus/cover/runs/order'
 
 /** The feed of answers on a provider's orders, as `FiatOrders.feedOf`. */
 export const feedOf = (chainId: number, contract: Hex, provider: Hex): Hex =>

@@ -3,11 +3,8 @@
  * the time to answer is given in days, so it is shortened by as many seconds as the offer's reference. Both officers sign that.
  */
 import { DAY } from '@nexus/kit/time'
-import type { Order } from '../fiat-bridge/order.ts'
 
-/** 0 for money at the day's rate. */
-export const readReference = ({ sendBy, answerBy }: Pick<Order, 'sendBy' | 'answerBy'>): number =>
-  (DAY - ((answerBy - sendBy) % DAY)) % DAY
+export { readReference } from '@nexus/cover/runs/order'
 
 export const answerSecondsWith = (reference: number, answerSeconds: number): number =>
   Math.ceil(answerSeconds / DAY) * DAY - reference
