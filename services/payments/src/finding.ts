@@ -19,3 +19,16 @@ export function findingText({ check, text, problem, count, rows }: Finding): str
   if (check !== 'rule') return `${text}${where}${problem === null ? '' : `: ${problem}`}`
   return problem === null ? `Breaks the rule "${text}"${where}` : `Cannot check the rule "${text}"${where}: ${problem}`
 }
+
+/** Counts a row under the finding with this text. Without a text, the row is in order. */
+export function addFinding(
+  findings: Finding[],
+  check: Finding['check'],
+  text: string | null | undefined,
+  row: number,
+): void {
+  if (!text) return
+  const known = findings.find(one => one.text === text)
+  if (!known) findings.push({ check, text, problem: null, count: 1, rows: [row] })
+  else if (known.count++ < MAX_FINDING_ROWS) known.rows.push(row)
+}

@@ -4,7 +4,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals, moneyText } from './currency.ts'
 import { eachPayment, type ImportRow, importOf, nameBook, type Payment } from './ledger.ts'
 import { countNames, type NameResult } from './name-check.ts'
-import { listOrders } from './payouts/batches.ts'
+import { eachOrder, findBatch } from './payouts/batches.ts'
 import { readNewest } from './register/entries.ts'
 import { isOtherName as isOtherPerson } from './register/identity.ts'
 import { findUnusual } from './review/unusual.ts'
@@ -50,7 +50,10 @@ function lastPayments(store: Store, before: number): Map<string, string> {
 
 /** Rows that pay a cover at its published rate. Nobody types their amounts, and each phase pays another. */
 const findPromisedRows = (store: Store, number: number): Set<number> =>
-  new Set(listOrders(store, number).flatMap(({ row, order }) => (readReference(order) > 0 ? row : [])))
+  new Set(
+    findBatch(store, number) &&
+      eachOrder(store, number).flatMap(({ row, order }) => (readReference(order) > 0 ? [row] : [])),
+  )
 
 /** `urgency` orders the approver's list: a new number, then typed cells, then a new amount by how many times it differs, then a new name. 0 is no warning. */
 function compare(
@@ -86,7 +89,8 @@ export function* listImport(
 ): Generator<Listed & { payment: Payment; urgency: number }> {
   const last = lastPayments(store, number)
   const { currency, approvedAt } = importOf(store, number)
-  const accounts = approvedAt === null ? readNewest(store) : undefined
+  // Orders take their numbers from the register.
+  const accounts = approvedAt === null && !findBatch(store, number) ? readNewest(store) : undefined
   const isFull = view?.showsChangedNumbers === true
   const promised = findPromisedRows(store, number)
   const unusual = findUnusual(store, number).amounts

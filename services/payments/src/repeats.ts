@@ -1,6 +1,9 @@
 /** The ledger pays a person once for a purpose. The same list under another purpose is a question for people. */
+
 import type { Store } from '@nexus/runtime/sqlite'
+import { bookNowMs } from './accounts/calendar.ts'
 import { eachPayment, type ImportRow, importOf, type Payment } from './ledger.ts'
+import { findBatch, toBookTime } from './payouts/batches.ts'
 import { targetKey } from './same-person.ts'
 
 /** Shorter than a month, so that a monthly programme gets no warning. */
@@ -17,13 +20,22 @@ const paymentKey = ({ destination, bank, amount }: Payment): string => `${target
 /** Imports of other purposes, recent or not yet sent, that have payments equal to this import's. The latest comes first. */
 export function findRepeats(store: Store, number: number, at: string): Repeat[] {
   const { purpose, currency } = importOf(store, number)
-  const others = store.all<ImportRow>(
-    `SELECT * FROM imports WHERE purpose <> ? AND currency = ? AND isReplaced = 0 AND erasedAt IS NULL
+  const recentFrom = (now: string) => new Date(Date.parse(now) - RECENT_DAYS * 86_400_000).toISOString()
+  // On a development chain, months pass between two batches of one afternoon.
+  const isRecent = (other: ImportRow) =>
+    !other.sentAt ||
+    !findBatch(store, other.number) ||
+    toBookTime(store, other.number, other.sentAt) >=
+      recentFrom(new Date(bookNowMs(store, Date.parse(at))).toISOString())
+  const others = store
+    .all<ImportRow>(
+      `SELECT * FROM imports WHERE purpose <> ? AND currency = ? AND isReplaced = 0 AND erasedAt IS NULL
      AND (sentAt IS NULL OR sentAt >= ?) ORDER BY number DESC`,
-    purpose,
-    currency,
-    new Date(Date.parse(at) - RECENT_DAYS * 86_400_000).toISOString(),
-  )
+      purpose,
+      currency,
+      recentFrom(at),
+    )
+    .filter(isRecent)
   if (others.length === 0) return []
   const columns = 'row, destination, bank, amount, state'
   const own = new Set(eachPayment(store, number, { columns }).map(paymentKey))

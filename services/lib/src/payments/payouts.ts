@@ -9,7 +9,7 @@ import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
 import { type Balance, balances } from '@nexus/payments/owed/balances'
 import { findOrderChanges } from '@nexus/payments/payees/changes'
-import { listOrders } from '@nexus/payments/payouts/batches'
+import { eachOrder } from '@nexus/payments/payouts/batches'
 import { followOrders, type PayoutDeps } from '@nexus/payments/payouts/follow'
 import { listMessages, type Officer } from '@nexus/payments/payouts/messages'
 import { preparePayouts } from '@nexus/payments/payouts/prepare'
@@ -137,7 +137,7 @@ export function draftOrders(
 export interface ApproveOrdersParameters {
   number: number
   by: string
-  /** Asked for each order that goes to another payee than the approved one. Without it, all are signed, with a warning. */
+  /** Asked for each order that goes to another payee than the approved one. Without it, no change is signed, and the bridge holds these orders until one is. */
   confirmPayee?(change: {
     person: string
     kind: string
@@ -147,9 +147,11 @@ export interface ApproveOrdersParameters {
 }
 
 async function confirmPayees({ store }: PayoutDeps, { number, confirmPayee }: ApproveOrdersParameters): Promise<void> {
-  const changes = findOrderChanges(store, listOrders(store, number))
+  const changes = findOrderChanges(store, eachOrder(store, number))
   if (changes.length > 0 && !confirmPayee)
-    console.error(`warning: this also signs ${changes.length} changed payees: check each with \`confirmPayee\``)
+    console.error(
+      `warning: ${changes.length} changed payees are not signed without \`confirmPayee\`. Their orders wait for \`nexus fiat approve --payees\``,
+    )
   for (const { entry, kind, earlierNumber } of changes)
     if (confirmPayee && !(await confirmPayee({ person: entry.person, kind, to: entry.to, earlierNumber })))
       throw inputError(
@@ -169,8 +171,12 @@ function signAs(
     const signatures: Hex[] = []
     const { messages } = listMessages(deps.store, answer.number, officer)
     if (officer === 'approver') await confirmPayees(deps, parameters)
-    for (const message of messages) signatures.push(await signTypedData(client, { ...message, account }))
-    await (officer === 'initiator' ? signPayouts : approvePayouts)(deps, answer, signatures)
+    const signsChanges = parameters.confirmPayee !== undefined
+    for (const message of messages)
+      if (signsChanges || message.primaryType !== 'PayeeChanges')
+        signatures.push(await signTypedData(client, { ...message, account }))
+    if (officer === 'initiator') await signPayouts(deps, answer, signatures)
+    else await approvePayouts(deps, { ...answer, signsChanges }, signatures)
   })
 }
 
@@ -182,7 +188,7 @@ export function signOrders(
   return signAs('initiator', client, parameters)
 }
 
-/** Signs it, and its changed payees, as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`; `needs-login` once the desk has logins */
+/** Signs it as its approver, with the changed payees that `confirmPayee` confirms. @throws NexusError `not-allowed`, `bad-signature`, `outdated`; `needs-login` once the desk has logins */
 export function approveOrders(client: Client, parameters: OrderParameters & ApproveOrdersParameters): Promise<void> {
   return signAs('approver', client, parameters)
 }

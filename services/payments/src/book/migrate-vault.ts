@@ -6,6 +6,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { vaultId } from '../fiat-bridge/vault-entry.ts'
 import { FENCE_FILE, openVaultFiles } from '../fiat-bridge/vault-files.ts'
 import type { IndexedVault, KeptEntry } from '../fiat-bridge/vault-types.ts'
+import { keepOwner } from '../register/accounts.ts'
 import { isLeftOut, takeInChecks } from '../register/checks.ts'
 import { entryDigest, eraseEntry, writeEntry } from '../register/entries.ts'
 import { fence } from './fence.ts'
@@ -44,6 +45,7 @@ export function migrateVault(
         : store.all<{ payee: Hex }>('SELECT payee FROM payees WHERE vault = ?', vaultId(old))
       const payees = [...moved.map((name): Hex => `0x${name.slice(0, 64)}`), ...registered.map(({ payee }) => payee)]
       for (const payee of new Set(payees)) moveEntry(store, old, payee, !isLinked)
+      for (const list of old.accounts.lists()) people.accounts.keepList(list)
       fence(store, place)
       alongside(people)
       return people
@@ -81,5 +83,6 @@ function moveEntry(store: Store, old: IndexedVault, payee: Hex, isFirst: boolean
   const entry: KeptEntry = { ...found, payee }
   if (entry.isExcluded && isLeftOut(store, entry)) delete entry.isExcluded
   writeEntry(store, old, entry)
+  keepOwner(store, old.recipientKey(entry.person))
   takeInChecks(store, [entry])
 }

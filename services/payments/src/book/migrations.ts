@@ -4,6 +4,7 @@ import { farmerTextsMigration, orderNewsMigration, searchMigration } from '../fa
 import { runsMigration } from '../fiat-bridge/runs/tables.ts'
 import { offersMigration } from '../offers/tables.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from '../payees/tables.ts'
+import { draftedRunsMigration } from '../payouts/tables.ts'
 import { policiesMigration, sealsMigration } from '../policies/tables.ts'
 import { groupSalesMigration } from '../premiums/groups/tables.ts'
 import { shillingsMigration } from '../shillings/tables.ts'
@@ -28,4 +29,5 @@ export const bookMigrations: readonly string[] = [
   runsMigration,
   pinnedPaymentsMigration,
   orderNewsMigration,
+  draftedRunsMigration,
 ]

@@ -1,4 +1,5 @@
 /** The vault on the book. Every lookup goes by index, and sees what other processes have written. */
+
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Store, Value } from '@nexus/runtime/sqlite'
@@ -14,6 +15,7 @@ import {
 } from '../fiat-bridge/vault-entry.ts'
 import type { IndexedVault, KeptEntry, VaultEntry } from '../fiat-bridge/vault-types.ts'
 import { personal } from '../personal.ts'
+import { bookAccounts } from '../register/accounts.ts'
 import { checksReader, isLeftOut, takeInChecks } from '../register/checks.ts'
 import { entryDigest, eraseEntry, IN_BOOK, writeEntry } from '../register/entries.ts'
 import { memberId } from '../register/identity.ts'
@@ -104,6 +106,8 @@ export function createBookVault(
     keepSanctions: (payee, more) => change(payee, entry => withSanctions(entry, more)),
     get: payee => checked(find('payee = ?', payee)).map(({ payee: _, ...entry }) => entry)[0] ?? null,
     entries: person => checked(stored(person)),
+    entriesWithKeys: keys => checked(keys.flatMap(key => find('personKey = ?', key)).sort(byAge)),
+    accounts: bookAccounts(connect, folder),
     entriesAt,
     peopleAt: phone => paidAt({ entriesAt, entries: stored }, phone),
     peopleWithId,

@@ -1,4 +1,5 @@
 /** A vault with one encrypted file for each payee: for a provider, and for a programme that has no book. */
+
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -7,6 +8,7 @@ import { syncNames } from '@nexus/kit/durable'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { linkFile } from '../book/place.ts'
 import { readVaultKey, replacePrivateFile } from '../key-file.ts'
+import { listFiles } from '../register/accounts.ts'
 import { memberId } from '../register/identity.ts'
 import { byAge, commitmentOf, findSpelling, nextEntry, paidAt, recipientKeys, withSanctions } from './vault-entry.ts'
 import type { IndexedVault, VaultEntry } from './vault-types.ts'
@@ -108,6 +110,7 @@ export function openVaultFiles(folder: string, keyFile: string): IndexedVault {
     folder,
     keyFile,
     recipientKey,
+    accounts: listFiles(folder),
     payees,
     all,
     people,

@@ -77,6 +77,24 @@ export interface Vault {
   erase(person: string): number
   /** The person's ID as the chain has it. It stays the same when a name or number is corrected. */
   recipientKey(person: string): Hex
+  /** The entries of the people with these IDs on chain, oldest first. Only a book can find them without reading everybody. */
+  entriesWithKeys?(recipientKeys: readonly Hex[]): KeptEntry[]
+  accounts?: VaultAccounts
+}
+
+/** People who share one account, by the root of their list. All in lower case. */
+export interface MemberList {
+  root: Hex
+  initiator: Hex
+  approver: Hex
+}
+
+/** Accounts that were given out to receive money. No event names them. */
+export interface VaultAccounts {
+  lists(): MemberList[]
+  keepList(list: MemberList): void
+  /** Notes that these people were given an account of their own. In a vault of files, everybody counts as having one. */
+  keepOwners?(recipientKeys: readonly Hex[]): void
 }
 
 export type KeptEntry = VaultEntry & { payee: Hex }
@@ -98,6 +116,7 @@ export interface OpenVault extends Vault {
 
 /** A vault that finds people by index. */
 export interface IndexedVault extends OpenVault {
+  accounts: VaultAccounts
   /** As `add`. On the book, it joins the caller's transaction. */
   addSync(entry: Omit<VaultEntry, 'salt'>): Hex
   /** The entries, also earlier ones, that are paid or texted at this number. */

@@ -51,13 +51,15 @@ export function findChange(store: Store, recipient: Recipient, entry: KeptEntry)
 }
 
 /** The changes without which the bridge would not pay these orders. */
-export function findOrderChanges(store: Store, orders: readonly DraftOrder[]): PayeeChange[] {
-  const byAccount = new Map(orders.map(one => [one.order.recipientId, one]))
-  return [...byAccount.values()].flatMap(({ recipient, order }) => {
-    if (findCurrent(store, 'recipientId = ?', order.recipientId)[0]?.payee === order.payee) return []
+export function findOrderChanges(store: Store, orders: Iterable<DraftOrder>): PayeeChange[] {
+  const changes = new Map<Hex, PayeeChange>()
+  for (const { recipient, order } of orders) {
+    if (findCurrent(store, 'recipientId = ?', order.recipientId)[0]?.payee === order.payee) continue
     const entry = readPayee(store, order.payee)
-    return (entry && findChange(store, recipient, entry)) ?? []
-  })
+    const change = entry && findChange(store, recipient, entry)
+    if (change) changes.set(order.recipientId, change)
+  }
+  return [...changes.values()]
 }
 
 export interface SignedChanges extends Omit<Recipient, 'id'> {

@@ -25,6 +25,8 @@ export interface BatchTerms {
   signsOnce: boolean
   /** What a token cost at the last sale to one of these people, such as `129.50 KES`. */
   saleRate?: string | undefined
+  /** How far the book's calendar was ahead of the machine's, which dates the import. */
+  aheadMs?: number | undefined
 }
 
 export interface Batch extends BatchTerms {
@@ -63,6 +65,12 @@ export function requireBatch(store: Store, number: number): Batch {
   return batch
 }
 
+/** A time of an import, by the book's calendar. */
+export function toBookTime(store: Store, number: number, at: string): string {
+  const aheadMs = findBatch(store, number)?.aheadMs
+  return aheadMs ? new Date(Date.parse(at) + aheadMs).toISOString() : at
+}
+
 /** A payout on chain leaves only through its order. @throws NexusError `paid-by-order` */
 export function refuseBatch(store: Store, number: number): void {
   if (!findBatch(store, number)) return
@@ -76,21 +84,33 @@ export function refuseBatch(store: Store, number: number): void {
 export const bigintJson = (value: unknown): string =>
   JSON.stringify(value, (_, one) => (typeof one === 'bigint' ? `${one}` : one))
 
-export const parseOrder = (terms: string): DraftOrder =>
-  JSON.parse(terms, (key, value) => (key === 'assets' || key === 'amount' ? BigInt(value) : value))
+export function parseOrder(terms: string): DraftOrder {
+  const draft = JSON.parse(terms)
+  return { ...draft, order: { ...draft.order, assets: BigInt(draft.order.assets), amount: BigInt(draft.order.amount) } }
+}
+
+export type BatchOrder = DraftOrder & { row: number; isPending: boolean }
+
+const ROWS_AT_ONCE = 2_000
 
 /** In the order of their rows. */
-export const listOrders = (store: Store, number: number): (DraftOrder & { row: number; isPending: boolean })[] =>
-  store
-    .all<{ terms: string; row: number; isOpened: number; state: string }>(
-      'SELECT terms, row, isOpened, state FROM payout_orders JOIN payments ON id = paymentId WHERE batch = ? ORDER BY row',
+export function* eachOrder(store: Store, number: number): Generator<BatchOrder> {
+  for (let after = 0; ; ) {
+    const rows = store.all<{ terms: string; row: number; isOpened: number; state: string }>(
+      `SELECT terms, row, isOpened, state FROM payments JOIN payout_orders ON paymentId = id
+       WHERE import = ? AND row > ? ORDER BY row LIMIT ${ROWS_AT_ONCE}`,
       number,
+      after,
     )
-    .map(({ terms, row, isOpened, state }) => ({
-      ...parseOrder(terms),
-      row,
-      isPending: isOpened === 0 && state !== 'refused',
-    }))
+    for (const { terms, row, isOpened, state } of rows) {
+      yield { ...parseOrder(terms), row, isPending: isOpened === 0 && state !== 'refused' }
+      after = row
+    }
+    if (rows.length < ROWS_AT_ONCE) return
+  }
+}
+
+export const listOrders = (store: Store, number: number): BatchOrder[] => [...eachOrder(store, number)]
 
 /** Batches with orders that are not on chain: `imported` ones wait for the officers, `sent` ones for a transaction. */
 export const listPending = (store: Store, state: 'imported' | 'sent'): number[] =>

@@ -1,9 +1,10 @@
 import { canonicalJson } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
 import { zeroAddress, zeroHash } from 'viem'
+import { bookDay, bookNowMs, toMonth } from '../accounts/calendar.ts'
 import type { OpenedOrder } from '../fiat-bridge/book.ts'
 import { currencyCode } from '../fiat-bridge/order.ts'
-import type { Vault } from '../fiat-bridge/vault-types.ts'
+import type { Vault, VaultEntry } from '../fiat-bridge/vault-types.ts'
 import { TEXT_SUFFIX } from '../paid-texts.ts'
 import { personal } from '../personal.ts'
 import { knownName } from '../register/identity.ts'
@@ -11,9 +12,9 @@ import { readReference } from '../shillings/reference.ts'
 import { readTemplate, type Template } from '../template.ts'
 import { type BatchTerms, bigintJson, type DraftOrder, parseOrder } from './batches.ts'
 
-export interface NewBatch extends Omit<BatchTerms, 'saleRate'> {
+export interface NewBatch extends Omit<BatchTerms, 'saleRate' | 'aheadMs'> {
   /** Of one token and currency. The vault has each payee. */
-  orders: readonly DraftOrder[]
+  orders: Iterable<DraftOrder>
   /** Orders do not name theirs. Without it, the rules know nothing of the provider. */
   template?: Template | undefined
   by: string
@@ -33,40 +34,40 @@ const DETAILS = [
   'nationality',
 ] as const
 
-/** Makes an import of orders, which waits for approval. Call it in a transaction. @returns its number */
-export function recordBatch(
-  store: Store,
-  vault: Pick<Vault, 'get'>,
-  { orders, template, by, at, ...terms }: NewBatch,
-): number {
-  const currency = currencyCode(orders[0]?.order.currency ?? '0x')
-  const entries = orders.map(({ order }) => vault.get(order.payee))
-  const generic = entries[0]?.to.startsWith('+') ? 'mobile-money' : 'bank'
+function recordImport(store: Store, { template, by, at }: NewBatch, currency: string, to: string): number {
+  const generic = to.startsWith('+') ? 'mobile-money' : 'bank'
   const layout =
     template?.currency === currency ? template : { ...readTemplate(generic), title: 'Payment orders', currency }
   store.run(
     "INSERT INTO imports (purpose, file, template, currency, importedBy, importedAt) VALUES (?, 'the chain', ?, ?, ?, ?)",
-    `Payouts on chain ${at.slice(0, 7)}`,
+    `Payouts on chain ${toMonth(bookDay(store, Date.parse(at)))}`,
     canonicalJson(layout),
     currency,
     by,
     at,
   )
-  const number = Number(store.get<{ last: number }>('SELECT max(number) AS last FROM imports')?.last)
-  const sales = entries.flatMap(entry => (entry?.saleRate?.endsWith(currency) ? entry : []))
-  const saleRate = sales.sort((a, b) => a.at.localeCompare(b.at)).at(-1)?.saleRate
-  store.run('INSERT INTO payout_batches (import, terms) VALUES (?, ?)', number, JSON.stringify({ ...terms, saleRate }))
+  return Number(store.get<{ last: number }>('SELECT max(number) AS last FROM imports')?.last)
+}
+
+/** Makes an import of orders, which waits for approval. Call it in a transaction. @returns its number */
+export function recordBatch(store: Store, vault: Pick<Vault, 'get'>, batch: NewBatch): number {
   const refused = findRefused(store)
-  for (const [n, { orderId, recipient, order }] of orders.entries()) {
-    const entry = entries[n]
+  let number: number | undefined
+  let lastSale: VaultEntry | undefined
+  let row = 0
+  for (const { orderId, recipient, order } of batch.orders) {
+    const entry = vault.get(order.payee)
     if (!entry) throw new Error(`the vault has no payee of ${orderId}`)
+    const currency = currencyCode(order.currency)
+    number ??= recordImport(store, batch, currency, entry.to)
+    if (entry.saleRate?.endsWith(currency) && entry.at >= (lastSale?.at ?? '')) lastSale = entry
     const id = `N${orderId.slice(2, 21).toUpperCase()}`
     const details = { ...entry, name: knownName(entry), destination: entry.to }
     store.run(
       `INSERT INTO payments (id, import, row, amount, state, replaces, ${DETAILS.join(', ')}) VALUES (?, ?, ?, ?, 'imported', ?, ${DETAILS.map(() => '?').join(', ')})`,
       id,
       number,
-      n + 1,
+      ++row,
       `${order.amount}`,
       refused.get(owedKey(order)) ?? null,
       ...DETAILS.map(detail => personal(store, details[detail] ?? '')),
@@ -83,6 +84,12 @@ export function recordBatch(
     // The seller texts its own buyers, with the trigger and the reading.
     if (entry.saleRate) store.run("INSERT OR IGNORE INTO sms VALUES (?, 'sent', 'seller')", id + TEXT_SUFFIX)
   }
+  if (number === undefined) throw new Error('a batch without orders')
+  const { chainId, contract, asset, signsOnce, rounding, leftOwed } = batch
+  const saleRate = lastSale?.saleRate
+  const aheadMs = bookNowMs(store, 0) || undefined
+  const terms: BatchTerms = { chainId, contract, asset, signsOnce, rounding, leftOwed, saleRate, aheadMs }
+  store.run('INSERT INTO payout_batches (import, terms) VALUES (?, ?)', number, JSON.stringify(terms))
   return number
 }
 

@@ -38,12 +38,14 @@ async function requireSigned(
   number: number,
   officer: Officer,
   given: readonly string[],
+  signsChanges = true,
 ): Promise<Hex[]> {
   const { store, network } = deps
   requireUnaltered(deps, number)
   const { signer, messages } = listMessages(store, number, officer)
   const signatures: Hex[] = []
   for (const [n, message] of messages.entries()) {
+    if (message.primaryType === 'PayeeChanges' && !signsChanges) continue
     const what = `${message.primaryType === 'PayeeChanges' ? 'the changed payees of ' : ''}import ${number}`
     signatures.push(
       await requireSignature(network, { signer, hash: hashTypedData(message), what }, given[n], { number }),
@@ -99,16 +101,20 @@ export async function signPayouts(
  * Approves a batch as any import is approved. From then on its orders can reach the chain, so they count as sent.
  * @throws NexusError `not-signed`, `bad-signature`, `outdated`, `not-screened`, and as `approveImport`
  */
-export async function approvePayouts(deps: PayoutDeps, answer: Answer, given: readonly string[]): Promise<void> {
+export async function approvePayouts(
+  deps: PayoutDeps,
+  answer: Answer & { signsChanges?: boolean },
+  given: readonly string[],
+): Promise<void> {
   const { store } = deps
-  const { number, by, at } = answer
+  const { number, by, at, signsChanges = true } = answer
   requireApprovable(store, number, by)
   if (!requireBatch(store, number).signatures)
     throw inputError('not-signed', `an officer must sign import ${number} first`, { number })
-  const [approval = null] = await requireSigned(deps, number, 'approver', given)
+  const [approval = null] = await requireSigned(deps, number, 'approver', given, signsChanges)
   await shareChecks(store, deps.vault)
   await requireCurrent(deps, number, at)
-  const changes = findOrderChanges(store, listOrders(store, number))
+  const changes = signsChanges ? findOrderChanges(store, listOrders(store, number)) : []
   const signed = changes.length > 0 && (await checkChanges(signingChain(deps.network), changes, given[1]))
   journalOrders(store, listOrders(store, number))
   store.atomically(() => {

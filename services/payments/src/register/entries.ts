@@ -78,6 +78,12 @@ export function writeEntry(store: Store, vault: Keyed, { payee, ...entry }: Kept
 export function eraseEntry(store: Store, payee: Hex): void {
   removeFromSearch(store, payee)
   store.run(
+    `DELETE FROM account_owners WHERE personKey IN (SELECT personKey FROM payees WHERE payee = ?)
+     AND NOT EXISTS (SELECT 1 FROM payees WHERE payees.personKey = account_owners.personKey AND payee <> ?)`,
+    payee,
+    payee,
+  )
+  store.run(
     "UPDATE payees SET entry = '', digest = '', person = '', personKey = '', member = '', account = '', phone = '' WHERE payee = ?",
     payee,
   )

@@ -10,7 +10,7 @@ import { attempt } from '../ledger.ts'
 import { deathHoldFinder } from '../payees/deaths.ts'
 import { findDecision } from '../sanctions/records.ts'
 import { payeeHitFinder, REGISTER, takeInHits, toScreenable } from './checks.ts'
-import { holdsVault, IN_BOOK } from './entries.ts'
+import { holdsVault } from './entries.ts'
 import { exclusionFinder } from './exclusions.ts'
 import { hasCollision, insuredName } from './identity.ts'
 
@@ -67,25 +67,51 @@ export const listRecipientKeys = (store: Store, vault: Vault): Hex[] =>
         .map(row => row.personKey)
     : [...new Set(vault.all().map(({ person }) => vault.recipientKey(person)))]
 
-const PEOPLE_A_TURN = 100
+/** Those who have had another name or number. */
+export function listChangedPayees(store: Store, vault: Vault): RegisteredPayee[] {
+  if (!holdsVault(store, vault) || !vault.entriesWithKeys) return listPayees(store, vault)
+  const rows = store.all<{ personKey: Hex }>(
+    "SELECT personKey FROM payees WHERE personKey > '' GROUP BY personKey HAVING count(*) > 1",
+  )
+  return describePayees(store, vault, vault.entriesWithKeys(rows.map(row => row.personKey)), '')
+}
 
-/** As `listPayees`, for some IDs on chain. On the book, it reads only these people, and lets pages be served in between. */
-export async function findPayees(store: Store, vault: Vault, ids: ReadonlySet<Hex>): Promise<RegisteredPayee[]> {
-  if (ids.size === 0) return []
-  const isWanted = ({ id }: RegisteredPayee) => ids.has(id)
-  if (!holdsVault(store, vault)) return listPayees(store, vault).filter(isWanted)
-  const entries: KeptEntry[] = []
-  for (const [n, id] of [...ids].entries()) {
-    if (n % PEOPLE_A_TURN === 0) await nextTurn()
-    for (const { payee } of store.all<{ payee: Hex }>(
-      `SELECT payee FROM payees WHERE personKey = ? AND ${IN_BOOK}`,
-      id,
-    )) {
-      const entry = vault.get(payee)
-      if (entry) entries.push({ ...entry, payee })
+const PEOPLE_A_TURN = 500
+
+/** On a book, it reads only these people, and lets pages be served in between. */
+async function* readEntries(vault: Vault, ids: Iterable<Hex>): AsyncGenerator<KeptEntry[]> {
+  const keys = [...ids]
+  if (vault.entriesWithKeys)
+    for (let first = 0; first < keys.length; first += PEOPLE_A_TURN) {
+      await nextTurn()
+      yield vault.entriesWithKeys(keys.slice(first, first + PEOPLE_A_TURN))
     }
-  }
-  return describePayees(store, vault, entries.sort(byAge), '').filter(isWanted)
+  else if (keys.length > 0) yield vault.all()
+}
+
+type Ids = Pick<ReadonlySet<Hex>, 'has' | 'keys'>
+
+/** As `listPayees`, for some IDs on chain. */
+export async function findPayees(
+  store: Store,
+  vault: Vault,
+  ids: Ids,
+  unpaidVouchers = '',
+): Promise<RegisteredPayee[]> {
+  const entries = (await Array.fromAsync(readEntries(vault, ids.keys()))).flat()
+  if (entries.length === 0) return []
+  return describePayees(store, vault, entries.sort(byAge), unpaidVouchers).filter(({ id }) => ids.has(id))
+}
+
+/** The same, without holding them all. */
+export async function* eachPayee(
+  store: Store,
+  vault: Vault,
+  ids: Ids,
+  unpaidVouchers = '',
+): AsyncGenerator<RegisteredPayee> {
+  for await (const entries of readEntries(vault, ids.keys()))
+    yield* describePayees(store, vault, entries, unpaidVouchers).filter(({ id }) => ids.has(id))
 }
 
 function describePayees(

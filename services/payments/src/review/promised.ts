@@ -3,7 +3,7 @@ import { amountText } from '@nexus/cover/onchain/asset'
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../currency.ts'
 import type { BatchTerms, DraftOrder } from '../payouts/batches.ts'
-import { shortAmount, sumOf, toAmount } from '../shillings/amounts.ts'
+import { shortAmount, toAmount } from '../shillings/amounts.ts'
 import { findDayRate } from '../shillings/day-rate.ts'
 import type { OfferRate } from '../shillings/offer-rates.ts'
 import { restIn } from '../shillings/rate-rule.ts'
@@ -17,7 +17,7 @@ export interface PromisedOrder extends DraftOrder {
 /** @param stated a recent rate of the market, if the book has one @returns `far`: why a payment of today's value cannot be approved */
 export function reviewPromised(
   store: Store,
-  orders: readonly PromisedOrder[],
+  orders: Iterable<PromisedOrder>,
   { asset, currency }: Pick<BatchTerms, 'asset'> & { currency: string },
   stated: Reference | null,
 ): { texts: string[]; warnings: string[]; far: string | undefined } {
@@ -26,8 +26,10 @@ export function reviewPromised(
   const warnings = new Set<string>()
   const sums = { short: 0n, rest: 0n, gain: 0n }
   const dayRates = new Set<string | undefined>()
+  const assetsByRate = new Map<string, bigint>()
   let far: string | undefined
   for (const { orderId, order, rate } of orders) {
+    assetsByRate.set(show(rate.rate), (assetsByRate.get(show(rate.rate)) ?? 0n) + order.assets)
     const reference = stated ?? {
       rate: Number(rate.rate),
       text: `the offer's rate, ${show(rate.rate)}`,
@@ -56,16 +58,7 @@ export function reviewPromised(
   }
   if (sums.short > 0n) warnings.add(`This pays only today's value: ${money(sums.short)} of your promise stay owed`)
   if (sums.rest > 0n) warnings.add(`${money(sums.rest)} are the rest of earlier payouts, which you pay without tokens`)
-  const texts = [...Map.groupBy(orders, ({ rate }) => show(rate.rate))].map(
-    ([rate, some]) =>
-      `${rate} as published, for ${amountText(
-        sumOf(
-          some.map(({ order }) => order),
-          'assets',
-        ),
-        asset,
-      )}`,
-  )
+  const texts = [...assetsByRate].map(([rate, assets]) => `${rate} as published, for ${amountText(assets, asset)}`)
   if (dayRates.has(undefined)) texts.push("no day's rate was given to value your gain or loss")
   else if (dayRates.size > 0)
     texts.push(

@@ -2,16 +2,16 @@ import { amountText } from '@nexus/cover/onchain/asset'
 import type { Store } from '@nexus/runtime/sqlite'
 import { bookDay } from '../accounts/calendar.ts'
 import { addDays } from '../day.ts'
-import type { Order } from '../fiat-bridge/order.ts'
-import { type Finding, MAX_FINDING_ROWS } from '../finding.ts'
+import { currencyCode } from '../fiat-bridge/order.ts'
+import { addFinding, type Finding } from '../finding.ts'
 import { importOf } from '../ledger.ts'
-import { type BatchTerms, type DraftOrder, findBatch, listOrders } from '../payouts/batches.ts'
+import { type BatchTerms, type DraftOrder, eachOrder, findBatch } from '../payouts/batches.ts'
 import { rateText, statedRates } from '../rates.ts'
-import { sumOf } from '../shillings/amounts.ts'
+import { type Exchanged, sumOf } from '../shillings/amounts.ts'
 import { findOrderRate, type OfferRate } from '../shillings/offer-rates.ts'
 import { findAccepts, isPayable } from '../shillings/rate-rule.ts'
 import { compareRate, findPeg, formatRate, isFar, MAX_PERCENT } from './compare-rate.ts'
-import { reviewPromised } from './promised.ts'
+import { type PromisedOrder, reviewPromised } from './promised.ts'
 import type { Reference } from './reference-rate.ts'
 
 const RECENT_DAYS = 31
@@ -59,7 +59,7 @@ const adviceFor = ({ asset }: BatchTerms, currency: string) =>
   `State it: nexus pay rate "1 ${findPeg(asset.symbol, currency) ?? 'USD'} = … ${currency}" --source TEXT`
 
 /** Compares the rate of each order with a recent stated one, in both directions. */
-function reviewDayRate(orders: readonly Order[], batch: BatchTerms, currency: string, reference: Reference | null) {
+function reviewDayRate(orders: readonly Exchanged[], batch: BatchTerms, currency: string, reference: Reference | null) {
   if (orders.length === 0) return { texts: [], warnings: [], far: undefined }
   const { asset } = batch
   const show = (rate: number) => `1 ${asset.symbol} = ${formatRate(rate)} ${currency}`
@@ -82,39 +82,41 @@ function reviewDayRate(orders: readonly Order[], batch: BatchTerms, currency: st
   }
 }
 
-type RatedOrder = DraftOrder & { row: number; rate: OfferRate | undefined }
-
-/** The orders that the programme's own bridge would return for their rate. */
-function findReturned(store: Store, orders: readonly RatedOrder[], { asset }: BatchTerms, currency: string): Finding[] {
-  return [...Map.groupBy(orders, ({ order }) => order.provider)].flatMap(([provider, own]) => {
-    const accepts = findAccepts(store, provider)
-    if (!accepts) return []
-    const max = accepts.find(one => one.asset.toLowerCase() === asset.address.toLowerCase())?.rate ?? '0'
-    const explain = ({ rate }: RatedOrder) =>
-      rate
-        ? "Your bridge would return orders that pay more than the offer's rate. Let it catch up with the chain, and order again"
-        : `Your bridge pays at most ${max} ${currency} for one ${asset.symbol}, and would return these orders. Raise payments.rate in network.json and apply it, or "accepts" of the bridge`
-    const returned = own.filter(one => !isPayable(store, one, one.rate, accepts))
-    return [...Map.groupBy(returned, explain)].map(([text, some]): Finding => {
-      const rows = some.slice(0, MAX_FINDING_ROWS).map(({ row }) => row)
-      return { check: 'rate', text, problem: null, count: some.length, rows }
-    })
-  })
+/** Why the programme's own bridge would return an order for its rate, if it would. */
+function explainReturn(
+  store: Store,
+  draft: DraftOrder,
+  rate: OfferRate | undefined,
+  { asset }: BatchTerms,
+): string | null {
+  const accepts = findAccepts(store, draft.order.provider)
+  if (!accepts || isPayable(store, draft, rate, accepts)) return null
+  if (rate)
+    return "Your bridge would return orders that pay more than the offer's rate. Let it catch up with the chain, and order again"
+  const max = accepts.find(one => one.asset.toLowerCase() === asset.address.toLowerCase())?.rate ?? '0'
+  return `Your bridge pays at most ${max} ${currencyCode(draft.order.currency)} for one ${asset.symbol}, and would return these orders. Raise payments.rate in network.json and apply it, or "accepts" of the bridge`
 }
 
 /** Null for an import without orders. */
 export function reviewRate(store: Store, number: number, at: string): RateReview | null {
   const batch = findBatch(store, number)
-  const orders = batch ? listOrders(store, number).map(one => ({ ...one, rate: findOrderRate(store, one.order) })) : []
-  if (!batch || orders.length === 0) return null
+  if (!batch) return null
   const { currency } = importOf(store, number)
   const { asset } = batch
-  const promised = orders.flatMap(({ rate, ...one }) => (rate ? { ...one, rate } : []))
-  const others = orders.flatMap(({ rate, order }) => (rate ? [] : order))
+  const others: Exchanged[] = []
+  const returned: Finding[] = []
+  // One pass serves all three reviews.
+  const promised = eachOrder(store, number).flatMap((one): PromisedOrder[] => {
+    const rate = findOrderRate(store, one.order)
+    addFinding(returned, 'rate', explainReturn(store, one, rate, batch), one.row)
+    if (!rate) others.push({ amount: one.order.amount, assets: one.order.assets })
+    return rate ? [{ ...one, rate }] : []
+  })
   const reviews = [
     reviewPromised(store, promised, { asset, currency }, findReference(store, { asset }, currency, at)),
     reviewDayRate(others, batch, currency, findReference(store, batch, currency, at)),
   ]
+  if (reviews.every(({ texts }) => texts.length === 0)) return null
   const problem = `order again at the right rate. If the market has moved, today's rate is needed. ${adviceFor(batch, currency)}`
   return {
     text: reviews.flatMap(({ texts }) => texts).join('; '),
@@ -122,7 +124,7 @@ export function reviewRate(store: Store, number: number, at: string): RateReview
       ...reviews.flatMap(({ far }): Finding[] =>
         far ? [{ check: 'rate', text: far, problem, count: 0, rows: [] }] : [],
       ),
-      ...findReturned(store, orders, batch, currency),
+      ...returned,
     ],
     warning: reviews.flatMap(({ warnings }) => warnings).join('. ') || null,
   }

@@ -16,9 +16,10 @@ export function requireRate(rate: string): string {
   throw inputError('bad-rate', `invalid rate "${rate}": write it like 129.50, with a decimal point and no commas`)
 }
 
-export function recordDayRate(store: Store, orders: readonly OpenedOrder[], dayRate: string | undefined): void {
+export function recordDayRate(store: Store, orders: Iterable<OpenedOrder>, dayRate: string | undefined): void {
   store.atomically(() => {
-    for (const { orderId } of orders.filter(({ order }) => readReference(order) !== 0)) {
+    for (const { orderId, order } of orders) {
+      if (readReference(order) === 0) continue
       store.run('DELETE FROM order_values WHERE orderId = ?', orderId)
       if (dayRate) store.run('INSERT INTO order_values (orderId, dayRate) VALUES (?, ?)', orderId, dayRate)
     }

@@ -6,7 +6,7 @@ import { checkLimits } from '../../limits.ts'
 import { isWarning, type Listed, listingTable, overviewOf, type View } from '../../listing.ts'
 import { wordOf } from '../../lists/columns.ts'
 import { rateText } from '../../rates.ts'
-import { listPayees } from '../../register/payees.ts'
+import { listChangedPayees } from '../../register/payees.ts'
 import { reviewImport } from '../../review/review.ts'
 import { button } from '../forms.ts'
 import { findProvider, isEditor, requireNoEditor, startAutomatically } from '../imports.ts'
@@ -20,7 +20,6 @@ import {
   capital,
   card,
   count,
-  day,
   facts,
   folded,
   link,
@@ -52,7 +51,7 @@ function viewFor({ store, settings, user }: Visit, { desk, isOnChain, approvedAt
     typed.set(row, [...(typed.get(row) ?? []), `${wordOf(column)} typed by the officer${values}`])
   }
   const payees =
-    isOnChain && approvedAt === null && settings.payouts ? listPayees(store, settings.payouts.openVault()) : []
+    isOnChain && approvedAt === null && settings.payouts ? listChangedPayees(store, settings.payouts.openVault()) : []
   return {
     typed,
     showsChangedNumbers: isFull,
@@ -177,7 +176,7 @@ function endedPage({ store }: Visit, one: OpenImport): Page {
   return one.page(
     'Approve',
     card(
-      html`Rejected by ${text(refusedBy)} on ${day(refusedAt)}`,
+      html`Rejected by ${text(refusedBy)} on ${one.showDay(refusedAt)}`,
       [
         when(reason, () => html`<blockquote dir="auto">${reason}</blockquote>`),
         when(one.isOfficer, () =>
@@ -198,7 +197,7 @@ function answerCard(visit: Visit, one: OpenImport, isAllowed: boolean): Content 
   const { user, forms } = visit
   if (one.approvedAt !== null)
     return card('Approved', [
-      html`<p>By ${text(one.approvedBy ?? '')} on ${day(one.approvedAt)}.</p>`,
+      html`<p>By ${text(one.approvedBy ?? '')} on ${one.showDay(one.approvedAt)}.</p>`,
       when(one.isOnChain, () => walletForm(visit, one.number)),
       actions(linkButton(one.path, 'Go on', true)),
       withdrawalForm(visit, one),

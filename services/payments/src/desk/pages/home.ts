@@ -5,6 +5,7 @@ import { ROLES } from '../../approvers.ts'
 import { findLists } from '../../cash/office.ts'
 import { moneyText } from '../../currency.ts'
 import type { ImportRow, Payment } from '../../ledger.ts'
+import { toBookTime } from '../../payouts/batches.ts'
 import { isEncrypted } from '../../personal.ts'
 import { countStillRefused, type Sums, sumImport } from '../imports.ts'
 import { READERS } from '../layout.ts'
@@ -129,7 +130,11 @@ async function homePage(visit: Visit): Promise<Outcome> {
     'Imports',
     [
       { title: 'Purpose', kind: 'lead', cell: one => link(importPath(one), text(one.purpose)) },
-      { title: 'Import', kind: 'labelled', cell: one => `${one.number}, ${day(one.importedAt)}` },
+      {
+        title: 'Import',
+        kind: 'labelled',
+        cell: one => `${one.number}, ${day(toBookTime(store, one.number, one.importedAt))}`,
+      },
       {
         title: 'People',
         kind: 'labelled',

@@ -4,7 +4,7 @@ import { html } from '@nexus/evidence/aep/html'
 import { moneyText } from '../../currency.ts'
 import { type Finding, findingText } from '../../finding.ts'
 import { type ImportRow, importOf, type Payment, type PaymentState } from '../../ledger.ts'
-import { findBatch } from '../../payouts/batches.ts'
+import { findBatch, toBookTime } from '../../payouts/batches.ts'
 import type { Repeat } from '../../repeats.ts'
 import { maskAccount } from '../../same-person.ts'
 import { button } from '../forms.ts'
@@ -79,7 +79,8 @@ export function openImport({ store, id, user }: Visit, number = readNumber(id)) 
   }
   const headline =
     sums.all.people === 0 ? found.purpose : `${found.purpose}: ${people(sums.all.people)}, ${money(sums.all.units)}`
-  const about = html`Import ${number}, by ${text(found.importedBy)} on ${day(found.importedAt)}${when(found.approvedBy, () => html`, approved by ${text(found.approvedBy ?? '')}`)}`
+  const showDay = (at: string | null) => day(at && toBookTime(store, number, at))
+  const about = html`Import ${number}, by ${text(found.importedBy)} on ${showDay(found.importedAt)}${when(found.approvedBy, () => html`, approved by ${text(found.approvedBy ?? '')}`)}`
   return {
     ...found,
     sums,
@@ -90,6 +91,7 @@ export function openImport({ store, id, user }: Visit, number = readNumber(id)) 
     isOfficer,
     headline,
     about,
+    showDay,
     money,
     sumText: ({ people, units }: Sum): Content => html`${people.toLocaleString('en')} <small>${money(units)}</small>`,
     page: (current: Step, ...content: Content[]): Page => ({

@@ -8,7 +8,7 @@ import { paysCash } from '../../template.ts'
 import { button } from '../forms.ts'
 import { chooseRoute, findProvider, keepOrigin } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
-import { actions, type Content, card, count, day, folded, linkButton, note, quiet, text, when } from '../parts.ts'
+import { actions, type Content, card, count, folded, linkButton, note, quiet, text, when } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
 import { cashPage } from './cash.ts'
 import { contactNotes, untakenNote } from './follow.ts'
@@ -62,7 +62,7 @@ function sendPage(visit: Visit): Page {
   return one.page(
     'Send',
     untakenNote(visit, one),
-    card(`Sent on ${day(one.sentAt)}`, actions(linkButton(`${one.path}/follow`, 'Follow the payments', true))),
+    card(`Sent on ${one.showDay(one.sentAt)}`, actions(linkButton(`${one.path}/follow`, 'Follow the payments', true))),
   )
 }
 

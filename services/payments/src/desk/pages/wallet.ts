@@ -5,7 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import { encodeFunctionData, toHex } from 'viem'
 import { importOf } from '../../ledger.ts'
 import { findOrderChanges } from '../../payees/changes.ts'
-import { bigintJson, listOrders, listPending, requireBatch } from '../../payouts/batches.ts'
+import { bigintJson, eachOrder, listPending, requireBatch } from '../../payouts/batches.ts'
 import { listMessages, planOpening } from '../../payouts/messages.ts'
 import { type Content, link, note, quiet, when } from '../parts.ts'
 import { type Download, readNumber, type Visit } from '../routes.ts'
@@ -36,7 +36,7 @@ export function walletForm(visit: Visit, number: number): Content {
     step === 'open'
       ? html`<p>Load ${link(`${path}/requests?file`, 'the next transaction')} into the Safe's Transaction Builder, until none is left.</p>`
       : undefined
-  const changes = step === 'approve' ? findOrderChanges(visit.store, listOrders(visit.store, number)) : []
+  const changes = step === 'approve' ? findOrderChanges(visit.store, eachOrder(visit.store, number)) : []
   return [
     when(changes.length, () => [
       note(
