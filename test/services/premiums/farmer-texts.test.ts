@@ -1,9 +1,11 @@
 import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { systemClock } from '@nexus/runtime/clock'
 import { expect } from 'chai'
 import { applyEvent } from '../../../services/payments/src/fiat-bridge/book.ts'
 import { holdOrders, releaseOrders } from '../../../services/payments/src/fiat-bridge/holds.ts'
 import { nameHeir, recordDeath } from '../../../services/payments/src/payees/deaths.ts'
 import { appendVersion } from '../../../services/payments/src/payees/log.ts'
+import { revokeSales } from '../../../services/payments/src/policies/cancel.ts'
 import { REGISTER, toScreenable } from '../../../services/payments/src/register/checks.ts'
 import { keepAnswer, keepCheck } from '../../../services/payments/src/sanctions/records.ts'
 import { dateText } from '../../../services/payments/src/sms/dates.ts'
@@ -71,6 +73,32 @@ describe('what a farmer is told', () => {
       expect(await world.dial(2, '2')).to.include(sentence)
       world.moveTo('2027-03-02')
       expect(await world.dial(2, '2')).to.include('in time. For the next sale')
+    })
+
+    it('says that she waits for her batch, and until when', async () => {
+      const closesMs = Date.parse('2027-02-02T23:00:00Z')
+      const farmer = world
+        .enrol(2, 'Baraka')
+        .ask(5_000)
+        .step({ state: 'paid', paidAmount: cents(250) })
+      expect(await world.texts()).to.deep.equal([])
+      farmer.step({ dueMs: null, closesMs })
+      const sentence =
+        'not insured yet. Your 250 KES has arrived. We buy your cover by 3 Feb 2027 and confirm it, or send the money back.'
+      expect(await only()).to.include(sentence)
+      expect(await world.dial(2, '2')).to.include(sentence)
+      farmer.step({ state: 'covered' })
+      expect(await only()).to.include('Maize is insured')
+    })
+
+    it('tells her once of a cancellation after a missed PIN', async () => {
+      const { policy } = world.enrol(2, 'Baraka').ask(5_000).step({ state: 'declined', reason: 'PAYMENT_NOT_APPROVED' })
+      await only()
+      const cancel = () => revokeSales({ store: world.store, clock: systemClock }, policy, 'cancelled', 'Olive')
+      cancel()
+      expect(await only()).to.match(/NOT insured: .*cancelled/)
+      cancel()
+      expect(await world.texts()).to.deep.equal([])
     })
 
     it('tells of a cancellation with its refund, and not of a sale that was corrected', async () => {

@@ -104,7 +104,7 @@ export async function startPromises(rows: readonly string[]) {
       holder,
       recipientId: recipientOf(person),
       attempt: count,
-      payee: '0x',
+      payee: vault.all().find(entry => entry.person === person)?.payee ?? '0x',
       phoneKey: '0x',
       network: '',
       name: 'Crop',

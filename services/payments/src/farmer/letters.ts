@@ -86,6 +86,15 @@ export const manualPinLetter = (writer: Writer, policy: Policy, sale: Sale, prom
     manualPinText(voice, prompt),
   ])
 
+/** She has paid, and waits for her batch. */
+export function waitingLetter(writer: Writer, policy: Policy): Letter | null {
+  const { ask } = writer.sms
+  const standing = readStanding(writer, policy, writer.nowMs)
+  return write(writer, policy, (voice, from) =>
+    withQuestions(voice, ask, [`${from}:`, ...standingSentences(voice, standing, ask)]),
+  )
+}
+
 /** Of a sale that was declined, cancelled or refunded. Of one that another has replaced, she hears only the refund. */
 export function endedLetter(writer: Writer, policy: Policy, sale: Sale): Letter | null {
   const { ask } = writer.sms

@@ -12,7 +12,7 @@ import { findApplications } from '../policies/applications.ts'
 import { getPolicy, type Policy, policiesOf } from '../policies/policies.ts'
 import type { Reason } from '../policies/reasons.ts'
 import { isBought } from '../policies/status.ts'
-import type { Sale } from '../premiums/sale-types.ts'
+import { AWAITS_BATCH, type Sale, UNTOLD_CANCELLATION } from '../premiums/sale-types.ts'
 import { findSales, policySales } from '../premiums/sales.ts'
 import { preferGsm } from '../sms/length.ts'
 import { orderTextId } from '../sms/order-outbox.ts'
@@ -27,6 +27,7 @@ import {
   orderLetter,
   resultLetter,
   type Writer,
+  waitingLetter,
 } from './letters.ts'
 import { isCurrent } from './standing.ts'
 import { isUntold, type Letter, queueLetter } from './text-queue.ts'
@@ -62,8 +63,9 @@ async function queueEach<T>({ store, onError }: NewsDeps, items: readonly T[], q
   return isComplete
 }
 
-/** A prepaid member is told again at a corrected number. */
-const saleTextId = ({ id, state, payer, payee }: Sale) => `${id}:${state}${payer ? `:${payee.slice(2, 10)}` : ''}`
+/** A prepaid member is told again at a corrected number, and anybody when a sale that had ended is cancelled. */
+const saleTextId = ({ id, state, payer, payee, told }: Sale) =>
+  `${id}:${told === UNTOLD_CANCELLATION ? 'cancelled:' : ''}${state}${payer ? `:${payee.slice(2, 10)}` : ''}`
 
 /** @param write returns undefined if the text must wait */
 const tellSales = (
@@ -85,10 +87,11 @@ export async function queueSaleNews(deps: NewsDeps): Promise<void> {
   const { store, provider, nowMs, lateMs } = deps
   const untold = findSales(
     store,
-    "id IN (SELECT id FROM sales WHERE told <> state AND state NOT IN ('new', 'paid', 'buying'))",
+    `id IN (SELECT id FROM sales WHERE told <> state AND (state NOT IN ('new', 'paid', 'buying') OR ${AWAITS_BATCH}))`,
   )
   const {
     asked = [],
+    paid = [],
     covered = [],
     declined = [],
     refunding = [],
@@ -96,6 +99,7 @@ export async function queueSaleNews(deps: NewsDeps): Promise<void> {
   } = Object.groupBy(untold, ({ state }) => state)
   const ended = [...declined, ...refunded, ...refunding.filter(({ sinceMs }) => nowMs - sinceMs >= lateMs)]
   await tellSales(deps, ended, (policy, sale) => endedLetter(deps, policy, sale))
+  await tellSales(deps, paid, policy => waitingLetter(deps, policy))
   await tellSales(deps, covered, (policy, sale) => {
     const offer = findOffer(store, sale.cover)
     return offer && confirmationLetter(deps, policy, sale, offer)

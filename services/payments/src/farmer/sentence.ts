@@ -11,6 +11,7 @@ import type { Amount, Fact, Standing } from './standing.ts'
 const PHRASES: Readonly<Record<Fact['kind'], Phrase>> = {
   ordered: 'ordered',
   'awaits-pin': 'awaitsPin',
+  'awaits-batch': 'awaitsBatch',
   unclear: 'checking',
   'not-enrolled': 'notEnrolled',
   'not-insured': 'notInsured',
@@ -55,7 +56,7 @@ function factText(voice: Voice, fact: Fact, { name, currency }: Standing, ask: s
     ask,
     money,
     ...(fact.kind === 'insured' && { sum: `${money}, ${periodText(voice, fact)}` }),
-    ...(fact.kind === 'paid' && { date: dateText(language, fact.at) }),
+    ...('at' in fact && { date: dateText(language, fact.at) }),
     ...(fact.kind === 'prepaid' && { payer: fact.payer }),
     ...('cause' in fact && { why: say(fact.cause[0]) }),
   })

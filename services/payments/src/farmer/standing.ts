@@ -11,7 +11,7 @@ import { readPayeeStatus } from '../payees/deaths.ts'
 import type { Application } from '../policies/applications.ts'
 import type { Policy } from '../policies/policies.ts'
 import { isBought, isPending } from '../policies/status.ts'
-import type { Sale } from '../premiums/sale-types.ts'
+import { PURCHASE_MS, type Sale } from '../premiums/sale-types.ts'
 import { policySales, total } from '../premiums/sales.ts'
 import { isHeldByHit } from '../register/checks.ts'
 import { hasCollision } from '../register/identity.ts'
@@ -37,7 +37,7 @@ export type Fact =
   | { kind: 'insured'; amount: Amount; startsAt: number; endsAt: number }
   | { kind: 'due' | 'small' | 'under-way' | 'unconfirmed' | 'rest' | 'paid-in-all'; amount: Amount }
   | { kind: 'top-up-failed' | 'failed' | 'held'; amount: Amount; cause: Cause }
-  | { kind: 'paid'; amount: bigint; at: number }
+  | { kind: 'paid' | 'awaits-batch'; amount: bigint; at: number }
 
 export interface Standing {
   /** Of the offer. */
@@ -69,6 +69,11 @@ export function insuredFact(policy: Policy, offer: OfferRecord, sales: readonly 
 export const refundFacts = ({ state, paidAmount }: Sale): Fact[] =>
   state === 'refunding' || state === 'refunded' ? [{ kind: state, amount: paidAmount }] : []
 
+const batchFacts = ({ state, dueMs, closesMs, paidAmount }: Sale): Fact[] =>
+  state === 'paid' && dueMs === null && closesMs
+    ? [{ kind: 'awaits-batch', amount: paidAmount, at: (closesMs + PURCHASE_MS) / 1_000 }]
+    : []
+
 export function payoutFact({ state, amount, at, failure, doubt }: Payout): Fact {
   if (doubt?.isLasting) return { kind: 'unconfirmed', amount }
   if (state === 'pending') return { kind: 'under-way', amount }
@@ -85,7 +90,11 @@ function explainSale({ cause, reason }: Pick<Sale, 'cause' | 'reason'>, isOnSale
 function uninsuredFacts({ status, reason }: Policy, sales: readonly Sale[], isOnSale: boolean): Standing['facts'] {
   if (status === 'unclear') return [{ kind: 'unclear' }]
   const asked = sales.find(({ state }) => state === 'asked')
-  if (status === 'pending') return [asked ? { kind: 'awaits-pin', amount: asked.priceAmount } : { kind: 'ordered' }]
+  if (status === 'pending')
+    return [
+      asked ? { kind: 'awaits-pin', amount: asked.priceAmount } : { kind: 'ordered' },
+      ...sales.flatMap(batchFacts),
+    ]
   const last = sales.at(-1)
   const cause = explainSale({ cause: reason, reason: last?.reason ?? '' }, isOnSale)
   const prepaid: Fact[] = last?.payer ? [{ kind: 'prepaid', payer: last.payer }] : []
@@ -96,7 +105,7 @@ function topUpFacts({ sumAmount }: Policy, sales: readonly Sale[], isOnSale: boo
   const last = sales.at(-1)
   if (!last || isBought(last) || (last.totalAmount ?? 0n) <= sumAmount) return []
   const amount = last.sumAmount
-  if (isPending(last)) return [{ kind: 'top-up-waits', amount }]
+  if (isPending(last)) return [{ kind: 'top-up-waits', amount }, ...batchFacts(last)]
   if (!last.cause) return [{ kind: 'unclear' }]
   return [{ kind: 'top-up-failed', amount, cause: explainSale(last, isOnSale) }, ...refundFacts(last)]
 }

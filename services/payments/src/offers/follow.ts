@@ -1,5 +1,6 @@
 /** Keeps the book's offers equal to the chain. */
 
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
@@ -10,15 +11,27 @@ import { permanentBlock } from '@nexus/runtime/finality'
 import { follow, LATE_BLOCKS } from '@nexus/runtime/follow'
 import { errorFields } from '@nexus/runtime/log'
 import { readMulticall } from '@nexus/runtime/multicall'
-import type { Hex } from 'viem'
+import { type Hex, stringify } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
+import { listSoldCovers } from '../premiums/sales.ts'
+import { sumOf } from '../shillings/amounts.ts'
 import { readWorkings, type Workings } from '../sms/workings.ts'
 import { toOfferRecord } from './describe.ts'
 import { findOffer, type OfferRecord, saveOffer } from './records.ts'
 
 type FollowDeps = Pick<SellerDeps, 'store' | 'chain' | 'network' | 'clock' | 'log'> & {
   config: Pick<SellerDeps['config'], 'confirmMs' | 'lateMs'>
+}
+
+/** By default a day. It finds what no anchor's state shows, and evidence that could not be fetched. */
+const QUIET_TURNS = 192
+
+/** A keeper is about to settle it, or its result is about to become final. */
+function isSettling({ outcome, phases, payoutWad, endsAt }: OfferRecord, nowMs: number): boolean {
+  const final = phases.flatMap(({ reading }) => (reading?.isFinal ? reading : []))
+  if (outcome !== 'open' || (final.length === phases.length && nowMs >= endsAt * 1_000)) return true
+  return sumOf(final, 'payoutWad') > payoutWad + BigInt(phases.length)
 }
 
 const isUnchanged = (offer: OfferRecord, cover: PoolCover): boolean =>
@@ -46,7 +59,7 @@ async function reopenCompensated({ store, chain, network }: FollowDeps): Promise
 }
 
 /**
- * A newly sold offer is read at once. One call then watches the results of all open offers, and their readings are read less often.
+ * A newly sold offer is read at once. One call then watches the results and evidence of all open offers, and one is read again when they change.
  * @param listOnSale offers that are read once even before their first sale
  * @returns one pass. It throws the first failure after the other offers are read
  */
@@ -61,6 +74,23 @@ export function createOfferFollower(
   const doneAtMs = new Map<string, number>()
   const isDue = (work: string, everyMs: number) =>
     Math.abs(clock.nowMs() - (doneAtMs.get(work) ?? Number.NEGATIVE_INFINITY)) >= everyMs
+
+  const isKnown = (cover: Hex) => store.get('SELECT cover FROM offers WHERE cover = ?', cover) !== undefined
+  const feedIds = new Map<Hex, Hex[]>()
+  /** By offer: the answers to its `evidenceCalls` before it was last read. */
+  const readWith = new Map<Hex, string>()
+  let checkedAtMs = Number.NEGATIVE_INFINITY
+
+  /** Their answers change with a new anchor, a dispute, and finality. */
+  function evidenceCalls({ cover, phases }: OfferRecord): object[] {
+    const registry = { address: network.manifest.registry, abi: evidenceRegistryAbi }
+    return [
+      ...(feedIds.get(cover) ?? []).map(feedId => ({ ...registry, functionName: 'latestOf', args: [feedId] })),
+      ...phases.flatMap(({ reading }) =>
+        reading ? { ...registry, functionName: 'stateOf', args: [reading.aepId] } : [],
+      ),
+    ]
+  }
 
   async function every(work: string, everyMs: number, run: () => Promise<void>): Promise<void> {
     if (!isDue(work, everyMs)) return
@@ -78,41 +108,60 @@ export function createOfferFollower(
     workings.set(id, new Map([...known, ...fresh]))
     const { number } = await headOf(chain)
     saveOffer(store, toOfferRecord(cover, workings.get(id)), bookNowMs(store, clock.nowMs()), Number(number))
+    feedIds.set(id, [...new Set(cover.parts.flatMap(part => [part, ...part.fallbacks]).map(({ feedId }) => feedId))])
     doneAtMs.set(id, clock.nowMs())
   }
 
-  async function check(offer: OfferRecord, cover: PoolCover | undefined, head: Head): Promise<void> {
+  async function check(offer: OfferRecord, cover: PoolCover | undefined, evidence: string, head: Head): Promise<void> {
     const id = offer.cover
     if (!cover || !isUnchanged(offer, cover)) return read(id)
-    if (offer.outcome === 'open') return isDue(id, readingsMs) ? read(id) : undefined
+    if (offer.outcome === 'open') {
+      if (
+        readWith.get(id) === evidence &&
+        offer.soldAssets === cover.soldAssets &&
+        !isDue(id, QUIET_TURNS * readingsMs)
+      )
+        return
+      await read(id)
+      return void readWith.set(id, evidence)
+    }
     const final = Number(await permanentBlock(chain, head))
     store.run('UPDATE offers SET isClosed = 1 WHERE cover = ? AND changedBlock <= ?', id, final)
   }
 
   async function checkOpen(onError: (error: unknown) => void): Promise<void> {
     const open = store
-      .all<{ cover: Hex }>('SELECT cover FROM offers WHERE isClosed = 0 AND cover IN (SELECT cover FROM sales)')
+      .all<{ cover: Hex }>(
+        'SELECT cover FROM offers WHERE isClosed = 0 AND EXISTS (SELECT 1 FROM sales WHERE sales.cover = offers.cover)',
+      )
       .flatMap(({ cover }) => findOffer(store, cover) ?? [])
-    if (open.length === 0) return
+    const nowMs = bookNowMs(store, clock.nowMs()) // it jumps with a development chain
+    const isTime = isDue('open', readingsMs) || nowMs - checkedAtMs >= readingsMs
+    // A cover can stay open for weeks after its last reading, so only a fresh reading makes us hurry.
+    if (!open.some(offer => isTime || (isSettling(offer, nowMs) && !isDue(offer.cover, 2 * readingsMs)))) return
     const head = await headOf(chain)
     const pools = coverPoolsOf(network.manifest)
-    const calls = open.map(({ cover }) => ({ ...pools, functionName: 'coverOf', args: [BigInt(cover)] }))
-    const covers = await readMulticall<PoolCover>(chain, head, calls)
-    for (const [n, offer] of open.entries()) await check(offer, covers[n], head).catch(onError)
+    const calls = open.map(offer => [
+      { ...pools, functionName: 'coverOf', args: [BigInt(offer.cover)] },
+      ...evidenceCalls(offer),
+    ])
+    const answers = await readMulticall<PoolCover>(chain, head, calls.flat())
+    checkedAtMs = nowMs
+    doneAtMs.set('open', clock.nowMs())
+    for (const [n, offer] of open.entries()) {
+      const [cover, ...evidence] = answers.splice(0, calls[n]?.length)
+      await check(offer, cover, stringify(evidence), head).catch(onError)
+    }
   }
 
   return async () => {
     const failures: unknown[] = []
     const note = (error: unknown) => void failures.push(error)
-    const unread = store.all<{ cover: Hex }>(
-      'SELECT cover FROM (SELECT DISTINCT cover FROM sales) AS sold WHERE cover NOT IN (SELECT cover FROM offers)',
-    )
-    for (const { cover } of unread) await read(cover).catch(note)
+    for (const cover of listSoldCovers(store)) if (!isKnown(cover)) await read(cover).catch(note)
     await every('compensations', readingsMs, () => reopenCompensated(deps)).catch(note)
     await every('results', resultsMs, () => checkOpen(note)).catch(note)
     await every('catalogue', resultsMs, async () => {
-      const known = new Set(store.all<{ cover: Hex }>('SELECT cover FROM offers').map(({ cover }) => cover))
-      for (const { cover } of await listOnSale()) if (!known.has(cover)) await read(cover).catch(note)
+      for (const { cover } of await listOnSale()) if (!isKnown(cover)) await read(cover).catch(note)
     }).catch(note)
     if (failures.length > 0) throw failures[0]
   }

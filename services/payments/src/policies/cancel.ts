@@ -1,7 +1,7 @@
 import { bookNowMs } from '../accounts/calendar.ts'
 import { recordSales } from '../journal/bridge.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
-import type { Sale } from '../premiums/sale-types.ts'
+import { type Sale, UNTOLD_CANCELLATION } from '../premiums/sale-types.ts'
 import { changeSale, policySales } from '../premiums/sales.ts'
 import { addEvent } from './events.ts'
 import { changePolicy } from './policies.ts'
@@ -33,9 +33,11 @@ export function revokeSales(
   const wantedAmount = boughtAmount(sales)
   changePolicy(store, policy, { wantedAmount })
   addEvent(store, { policy, kind: cause === 'cancelled' ? cause : 'corrected', officer, atMs })
-  for (const sale of sales)
-    if (!isLive(sale) && !isRevoked(sale) && (sale.totalAmount ?? 0n) > wantedAmount)
-      changeSale(store, sale, { cause }, nowMs)
+  for (const sale of sales) {
+    if (isLive(sale) || isRevoked(sale) || (sale.totalAmount ?? 0n) <= wantedAmount) continue
+    const isNews = cause === 'cancelled' && sale === sales.at(-1) && sale.told === sale.state
+    changeSale(store, sale, { cause, told: isNews ? UNTOLD_CANCELLATION : sale.told }, nowMs)
+  }
   const revoked = sales.filter(isCancellable).map((sale): Sale => {
     const state = sale.paidAmount > 0n ? 'refunding' : 'declined'
     changeSale(store, sale, { state, cause, reason: reasonTexts[cause] }, nowMs)

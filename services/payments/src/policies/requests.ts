@@ -38,6 +38,7 @@ const buyer = z.strictObject({
 export const salesRequest = z.strictObject({
   ...context,
   buyers: z.array(buyer).max(MAX_BUYERS),
+  part: z.strictObject({ index: z.int().min(0), isLast: z.boolean() }).optional(),
   channel: z.literal('list').optional(),
   retry: flag,
   isTrial: flag,

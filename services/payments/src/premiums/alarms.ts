@@ -1,7 +1,7 @@
 import { setAlarm } from '../fiat-bridge/alarms.ts'
 import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
-import type { Sale } from './sale-types.ts'
+import { AWAITS_BATCH, type Sale } from './sale-types.ts'
 import { findSales } from './sales.ts'
 
 const MAX_NAMED = 5
@@ -18,11 +18,11 @@ export function watchSales(deps: Pick<SellerDeps, 'store' | 'clock' | 'config' |
   // Those who are owed something come first.
   const late = findSales(
     store,
-    "state IN ('new', 'asked', 'paid', 'buying', 'refunding') AND sinceMs < ? ORDER BY state = 'new', sinceMs",
+    `state IN ('new', 'asked', 'paid', 'buying', 'refunding') AND NOT (${AWAITS_BATCH}) AND sinceMs < ? ORDER BY state = 'new', sinceMs`,
     clock.nowMs() - config.lateMs,
   )
   setAlarm(deps, 'premiums-late', late.length > 0 ? `sales wait too long: ${nameSales(late)}` : null)
-  const [unfunded] = findSales(store, "state IN ('new', 'paid') AND reason LIKE ? LIMIT 1", `${LACKS}%`)
+  const [unfunded] = findSales(store, "state IN ('new', 'paid') AND dueMs >= 0 AND reason LIKE ? LIMIT 1", `${LACKS}%`)
   setAlarm(deps, 'premiums-unfunded', unfunded ? `sales wait, because ${unfunded.reason}` : null)
   const unclear = findSales(store, "state = 'unclear' ORDER BY sinceMs")
   setAlarm(deps, 'premiums-unclear', unclear.length > 0 ? `sales need a person: ${nameSales(unclear)}` : null)

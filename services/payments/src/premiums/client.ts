@@ -1,4 +1,4 @@
-import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
 import type { Complaint } from '../complaints/complaints.ts'
 import { asker } from '../counterpart.ts'
@@ -54,9 +54,18 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
     throw inputError('bad-option', `invalid bridge "${url}": expected https://…, or http:// on this computer`)
   const ask = asker(transport, { url: url.replace(/\/+$/, ''), tokenFile }, START_TIMEOUT_MS)
 
+  function explainSilence(error: unknown): never {
+    if (!(error instanceof NexusError) || !['peer-unreachable', 'peer-timeout'].includes(error.code)) throw error
+    const message = `the bridge at ${url} does not answer. Have its node started, then repeat this: nobody is asked or insured twice`
+    throw tryAgainError(error.code, message, { url, problem: error.message }, error)
+  }
+
   async function call<T>(route: string, value?: object): Promise<T> {
     const text = JSON.stringify(value, (_, field) => (typeof field === 'bigint' ? `${field}` : field))
-    const answer = await (value ? ask('POST', route, { body: new TextEncoder().encode(text) }) : ask('GET', route))
+    const answer = await (value
+      ? ask('POST', route, { body: new TextEncoder().encode(text) })
+      : ask('GET', route)
+    ).catch(explainSilence)
     const json = jsonOf(answer)
     if (answer.status === 200 && json !== undefined) return json as T // of a bridge that the caller runs
     if (answer.status === 404 || answer.status === 200)
@@ -83,7 +92,9 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
       const rows = [...Map.groupBy(request.buyers.entries(), ([, { place }]) => place).values()].flat()
       for (let n = 0; n < rows.length; n += MAX_BUYERS) {
         const some = rows.slice(n, n + MAX_BUYERS)
-        const answers = await call<Started[]>('/sales', { ...request, buyers: some.map(([, buyer]) => buyer) })
+        const part =
+          rows.length > MAX_BUYERS ? { index: n / MAX_BUYERS, isLast: n + MAX_BUYERS >= rows.length } : undefined
+        const answers = await call<Started[]>('/sales', { ...request, part, buyers: some.map(([, buyer]) => buyer) })
         for (const [at, [index]] of some.entries()) {
           const one = answers[at] ?? { kind: 'unknown', problem: 'the bridge gave no answer for this person' }
           outcomes[index] = withAmounts(one)

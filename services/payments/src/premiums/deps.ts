@@ -11,6 +11,7 @@ import type { Deposits } from '../deposits.ts'
 import type { IndexedVault } from '../fiat-bridge/vault-types.ts'
 import type { Seals } from '../policies/seals.ts'
 import type { PublishedRates } from '../shillings/publish.ts'
+import type { ArrivingLists } from './arriving-lists.ts'
 import type { PremiumsConfig } from './config.ts'
 import type { Offers } from './offer.ts'
 
@@ -24,6 +25,7 @@ export interface SellerDeps {
   buyers: IndexedVault
   provider: Deposits
   offers: Offers
+  arriving?: ArrivingLists | undefined
   rates?: PublishedRates | undefined
   /** On the book. */
   seals?: Seals | undefined

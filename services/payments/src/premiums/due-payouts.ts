@@ -1,88 +1,89 @@
 /** Tells the officers of payouts and refunds of covers that have no order yet. A keeper does that only for lists. */
 
-import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
-import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
-import { tryAgainError } from '@nexus/kit/errors'
-import { type Chain, headOf } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
-import { erc20Abi, type Hex } from 'viem'
-import { currencyDecimals, moneyText } from '../currency.ts'
+import { coverStatuses, type PoolCover } from '@nexus/cover/onchain/pools/settle'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import { moneyText } from '../currency.ts'
 import { setAlarm } from '../fiat-bridge/alarms.ts'
-import { ordersAt } from '../fiat-bridge/contract.ts'
+import { countsOf, orderOf } from '../fiat-bridge/book.ts'
 import { recipientIdOf } from '../fiat-bridge/order.ts'
 import type { Vault } from '../fiat-bridge/vault-types.ts'
-import { dustAssets } from '../payouts/chain.ts'
-import { findPayees, listRecipientKeys } from '../register/payees.ts'
+import { readSingleOwed } from '../legacy/single-owed.ts'
+import { findOffer } from '../offers/records.ts'
+import { parseOrder } from '../payouts/batches.ts'
+import { isBought } from '../policies/status.ts'
+import { findPayees } from '../register/payees.ts'
 import { sumOf } from '../shillings/amounts.ts'
 import { listRests } from '../shillings/rests.ts'
 import type { SellerDeps } from './deps.ts'
-import type { Sale } from './sale-types.ts'
-import { findSales } from './sales.ts'
+import { readGroupOwed } from './groups/owed.ts'
+import { type Owed, readAll } from './owed.ts'
+import { findSales, listSoldCovers } from './sales.ts'
 
 type WatchDeps = Pick<SellerDeps, 'store' | 'chain' | 'network' | 'clock' | 'config' | 'account' | 'currency'>
 
 /** Longer than a season and the wait for its evidence. */
 const WATCH_MS = 2 * 366 * 86_400_000
-/** About five requests. Each step takes a new head, because full nodes forget the state of old ones. */
-const READS_AT_ONCE = 400
+const PAGE = 400
+/** So many people are enough for an alarm. The others are looked at once these have their orders. */
+const MAX_DUE = 1_000
+const HELD = "state IN ('covered', 'unclear', 'closed') AND (purchase <> '' OR boughtMs IS NOT NULL) AND sinceMs > ?"
 
-async function readAll<T>(chain: Chain, calls: readonly object[]): Promise<T[]> {
-  const results: T[] = []
-  for (let first = 0; first < calls.length; first += READS_AT_ONCE)
-    for (const result of await readMulticall<T>(
-      chain,
-      await headOf(chain),
-      calls.slice(first, first + READS_AT_ONCE),
-    )) {
-      if (result === undefined) throw tryAgainError('chain-refused', 'what a buyer is owed cannot be read')
-      results.push(result)
-    }
+/** @returns for each sold cover that pays, a text that changes with its result. The book answers for a closed one */
+async function readResults({ store, chain, network }: WatchDeps): Promise<Map<Hex, string>> {
+  const offers = listSoldCovers(store).map(cover => ({ cover, offer: findOffer(store, cover) }))
+  const open = offers.flatMap(({ cover, offer }) => (offer?.isClosed ? [] : cover))
+  const pools = coverPoolsOf(network.manifest)
+  const read = await readAll<PoolCover>(
+    chain,
+    open.map(id => ({ ...pools, functionName: 'coverOf', args: [BigInt(id)] })),
+  )
+  const results = new Map<Hex, string>()
+  for (const { cover, offer } of offers) {
+    const live = read[open.indexOf(cover)]
+    const amounts = [
+      offer?.payoutWad,
+      offer?.refundAssets,
+      offer?.compensationAssets,
+      live?.payoutWad,
+      live?.compensationAssets,
+    ]
+    if (amounts.some(Boolean) || (live && coverStatuses[live.status] !== 'open'))
+      results.set(cover, [...amounts, live?.status].join())
+  }
   return results
 }
 
-/** Rounding can leave up to one unit of her currency for each offer. @param sales one for each of her offers */
-const maxLeftover = (sales: readonly Sale[], asset: Asset): bigint =>
-  sales.reduce((sum, { sumAssets, sumAmount, currency }) => {
-    const unit = (sumAssets * 10n ** BigInt(currencyDecimals(currency))) / sumAmount
-    return sum + minOf(dustAssets(asset), maxOf(unit, dustAssets(asset) / 20n))
-  }, 0n)
+/** The people whose orders have come back, from this bridge or another provider. @param seen orders to leave out, which it adds to */
+function findReturned(store: Store, seen: Set<Hex>): Hex[] {
+  const rows = store.all<{ orderId: Hex; terms: string }>(
+    `SELECT order_id AS orderId, '' AS terms FROM fiat_orders WHERE state = 'returned' UNION ALL
+     SELECT orderId, terms FROM payments JOIN payout_orders ON paymentId = id
+     WHERE state = 'refused' AND NOT EXISTS (SELECT 1 FROM fiat_orders WHERE order_id = orderId)`,
+  )
+  return rows.flatMap(({ orderId, terms }) => {
+    if (seen.has(orderId)) return []
+    seen.add(orderId)
+    return (terms ? parseOrder(terms) : orderOf(store, orderId))?.order.recipientId ?? []
+  })
+}
 
-async function readDue({ chain, network }: WatchDeps, sales: readonly Sale[], asset: Asset) {
-  const [pools, orders] = [coverPoolsOf(network.manifest), ordersAt(network.manifest)]
-  const ids = [...new Set(sales.map(({ cover }) => cover))]
-  const covers = await readAll<{ status: number; payoutWad: bigint }>(
-    chain,
-    ids.map(id => ({ ...pools, functionName: 'coverOf', args: [BigInt(id)] })),
-  )
-  const paying = new Set(
-    covers.flatMap(({ status, payoutWad }, n) => (coverStatuses[status] !== 'open' || payoutWad > 0n ? ids[n] : [])),
-  )
+async function readOwed(deps: WatchDeps, people: readonly Hex[], results: ReadonlyMap<Hex, string>): Promise<Owed[]> {
+  const { store, network, clock } = deps
+  const sales = people
+    .flatMap(recipientId => findSales(store, `recipientId = ? AND ${HELD}`, recipientId, clock.nowMs() - WATCH_MS))
+    .filter(sale => results.has(sale.cover) && (!sale.groupId || isBought(sale)))
   // A top-up is a further sale of the same policy.
-  const policies = new Map(sales.map(sale => [sale.cover + sale.holder, sale]))
-  const due = [...policies.values()].filter(({ cover }) => paying.has(cover))
-  const people = [...new Map(due.map(sale => [sale.holder, sale])).values()]
-  const collectable = await readAll<bigint>(
-    chain,
-    due.map(({ cover, holder }) => ({ ...pools, functionName: 'collectable', args: [BigInt(cover), holder] })),
-  )
-  const held = await readAll<bigint>(
-    chain,
-    people.flatMap(({ holder, recipientId }) => [
-      { address: asset.address, abi: erc20Abi, functionName: 'balanceOf', args: [holder] },
-      { ...orders, functionName: 'owedOf', args: [recipientId, asset.address] },
-    ]),
-  )
-  const offers = Map.groupBy(due, ({ holder }) => holder)
-  const inPools = due.map((sale, n) => ({ own: [sale], assets: collectable[n] ?? 0n }))
-  const accounts = people.map(({ holder, recipientId }, n) => ({
-    recipientId,
-    own: offers.get(holder) ?? [],
-    assets: (held[2 * n] ?? 0n) + (held[2 * n + 1] ?? 0n),
-  }))
-  const isDue = ({ own, assets }: (typeof inPools)[number]) => assets > maxLeftover(own, asset)
-  return { inPools: sumOf(inPools.filter(isDue), 'assets'), accounts: accounts.filter(isDue) }
+  const policies = new Map(sales.map(sale => [sale.cover + sale.recipientId, sale]))
+  const owed: Owed[] = []
+  for (const [address, some] of Map.groupBy(policies.values(), sale => sale.asset)) {
+    const asset = await assetAt(network, address)
+    const { members = [], singles = [] } = Object.groupBy(some, sale => (sale.groupId ? 'members' : 'singles'))
+    owed.push(...(await readGroupOwed(deps, members, asset)), ...(await readSingleOwed(deps, singles, asset)))
+  }
+  return owed
 }
 
 /** No officer can order for a person who is held, dead or erased. Her money stays owed, and raises no alarm. */
@@ -93,42 +94,93 @@ async function keepPayable<T extends { recipientId: Hex }>(
 ): Promise<T[]> {
   if (!openPeople || due.length === 0) return due
   const vault = openPeople()
-  const toRecipient = (id: Hex) => recipientIdOf({ ...config, id })
-  const wanted = new Set(due.map(({ recipientId }) => recipientId))
-  const ids = new Set(listRecipientKeys(store, vault).filter(id => wanted.has(toRecipient(id))))
-  const payable = new Set(
-    (await findPayees(store, vault, ids)).flatMap(({ id, held }) => (held ? [] : toRecipient(id))),
-  )
+  const ids = due
+    .flatMap(({ recipientId }) => findSales(store, 'recipientId = ?', recipientId))
+    .flatMap(({ payee }) => vault.get(payee) ?? [])
+    .map(({ person }) => vault.recipientKey(person))
+  const payees = await findPayees(store, vault, new Set(ids))
+  const payable = new Set(payees.flatMap(({ id, held }) => (held ? [] : recipientIdOf({ ...config, id }))))
   return due.filter(({ recipientId }) => payable.has(recipientId))
 }
 
-export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): () => Promise<void> {
-  const { store, network, clock, config } = deps
-  /** By token: what waited in the pools at the last look, and since when it has not fallen. */
-  const waiting = new Map<string, { assets: bigint; sinceMs: number }>()
+/** It looks at a buyer when her cover's result changes or her order comes back, and then until she is owed nothing. */
+function createOwedSearch(deps: WatchDeps, openPeople: (() => Vault) | undefined) {
+  const { store, clock } = deps
+  const watched = new Set<Hex>()
+  const returned = new Set<Hex>()
+  /** By cover whose buyers are being gone through: the last one. */
+  const cursors = new Map<Hex, string>()
+  let lastResults = new Map<Hex, string>()
+
+  function nextBuyers(cover: Hex, after: string): Hex[] {
+    const sql = `SELECT recipientId FROM sales WHERE cover = ? AND recipientId > ? AND ${HELD} ORDER BY recipientId LIMIT ${PAGE}`
+    const people = store
+      .all<{ recipientId: Hex }>(sql, cover, after, clock.nowMs() - WATCH_MS)
+      .map(row => row.recipientId)
+    const last = people[PAGE - 1]
+    if (last) cursors.set(cover, last)
+    else cursors.delete(cover)
+    return [...new Set(people)]
+  }
+
   return async () => {
+    const results = await readResults(deps)
+    for (const [cover, result] of results) if (lastResults.get(cover) !== result) cursors.set(cover, '')
+    lastResults = results
+    for (const person of findReturned(store, returned)) watched.add(person)
+    const waiting = [...watched]
+    const due: Owed[] = []
+    while (due.length < MAX_DUE) {
+      const [cursor] = cursors
+      if (waiting.length === 0 && !cursor) break
+      const people =
+        waiting.length === 0 && cursor
+          ? nextBuyers(...cursor).filter(one => !watched.has(one))
+          : waiting.splice(0, PAGE)
+      for (const person of people) watched.add(person) // a failed read forgets nobody
+      const owed = await readOwed(deps, people, results)
+      for (const person of new Set(people).difference(new Set(owed.map(one => one.recipientId)))) watched.delete(person)
+      const { inPools = [], collected = [] } = Object.groupBy(owed, one => (one.isInPool ? 'inPools' : 'collected'))
+      due.push(...inPools, ...(await keepPayable(deps, openPeople, collected)))
+      await new Promise(setImmediate)
+    }
+    return { due, isComplete: waiting.length + cursors.size === 0 }
+  }
+}
+
+export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): () => Promise<void> {
+  const { store, clock, config } = deps
+  const searchOwed = createOwedSearch(deps, openPeople)
+  /** By token: what waited in the pools at the last look, and since when it has not fallen. */
+  let waiting = new Map<string, { assets: bigint; sinceMs: number }>()
+  let rests: { orders: string; list: ReturnType<typeof listRests> } | undefined
+  return async () => {
+    const { due, isComplete } = await searchOwed()
     const nowMs = clock.nowMs()
-    const sales = findSales(
-      store,
-      "state IN ('covered', 'unclear', 'closed') AND (purchase <> '' OR boughtMs IS NOT NULL) AND sinceMs > ?",
-      nowMs - WATCH_MS,
-    )
+    const before = waiting
+    waiting = new Map()
     const problems: string[] = []
-    for (const [address, group] of Map.groupBy(sales, sale => sale.asset)) {
-      const asset = await assetAt(network, address)
-      const { inPools, accounts } = await readDue(deps, group, asset)
-      const inAccounts = sumOf(await keepPayable(deps, openPeople, accounts), 'assets')
-      const last = waiting.get(address)
+    for (const [address, asset] of new Map(due.map(one => [one.asset.address, one.asset]))) {
+      const sum = (isInPool: boolean) =>
+        sumOf(
+          due.filter(one => one.asset.address === address && one.isInPool === isInPool),
+          'assets',
+        )
+      const text = (assets: bigint) => `${isComplete ? '' : 'at least '}${amountText(assets, asset)}`
+      const [inPools, inAccounts] = [sum(true), sum(false)]
+      const last = before.get(address)
       const sinceMs = last?.assets && inPools >= last.assets ? last.sinceMs : nowMs
       waiting.set(address, { assets: inPools, sinceMs })
       if (nowMs - sinceMs >= config.lateMs)
-        problems.push(`buyers can collect ${amountText(inPools, asset)}, and no keeper does it for them`)
+        problems.push(`buyers can collect ${text(inPools)}, and no keeper does it for them`)
       if (inAccounts > 0n)
         problems.push(
-          `buyers are owed ${amountText(inAccounts, asset)}: ${config.initiator} runs nexus fiat order --approver ${config.approver}, who then runs nexus fiat approve`,
+          `buyers are owed ${text(inAccounts)}: ${config.initiator} runs nexus fiat order --approver ${config.approver}, who then runs nexus fiat approve`,
         )
     }
-    const rest = sumOf(await keepPayable(deps, openPeople, listRests(store)), 'restAmount')
+    const orders = JSON.stringify(countsOf(store))
+    if (rests?.orders !== orders) rests = { orders, list: listRests(store) }
+    const rest = sumOf(await keepPayable(deps, openPeople, rests.list), 'restAmount')
     if (rest > 0n)
       problems.push(
         `buyers got today's value, and are owed the rest of ${moneyText(rest, deps.currency)}: order it when you can pay it`,

@@ -40,7 +40,7 @@ export interface Offers {
   check(cover: Hex, sumInsuredAssets: bigint | null): Promise<Finding[]>
 }
 
-const CLOSED_MS = 86_400_000
+const DAY_MS = 86_400_000
 const MEASUREMENT_MS = 3_600_000
 
 /** A whole description searches the chain's events, so it is read once. What a sale depends on is read each time. */
@@ -68,7 +68,7 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
     return measurement
   }
 
-  function remember<T>(read: (cover: Hex) => Promise<T>, isLasting = (_: T) => false) {
+  function remember<T>(read: (cover: Hex) => Promise<T>, extraMs = (_: T) => 0) {
     const kept = new Map<Hex, { untilMs: number; value: Promise<T> }>()
     return (cover: Hex): Promise<T> => {
       const last = kept.get(cover)
@@ -77,7 +77,7 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
       kept.set(cover, entry)
       entry.value.then(
         value => {
-          if (isLasting(value)) entry.untilMs += CLOSED_MS
+          entry.untilMs += extraMs(value)
         },
         () => kept.delete(cover),
       )
@@ -89,7 +89,11 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
     recent: remember(cover => offers.read(cover)),
     listPool: remember(
       async pool => describeOffers(network, await describePool(network, pool)),
-      all => all.every(({ documentHash, untrustedDocument }) => !documentHash || untrustedDocument),
+      all => {
+        const isComplete = all.every(({ documentHash, untrustedDocument }) => !documentHash || untrustedDocument)
+        if (all.every(({ sale }) => sale === 'closed')) return isComplete ? Number.POSITIVE_INFINITY : DAY_MS
+        return isComplete ? DAY_MS : 0
+      },
     ),
     async read(id) {
       const { offer, products } = known.get(id) ?? {}

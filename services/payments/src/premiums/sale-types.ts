@@ -95,3 +95,12 @@ export interface Sale {
 /** Tells the buyers of a cover apart. Sale IDs and the journal depend on it. */
 export const buyerKey = ({ groupId, recipientId, holder }: Pick<Sale, 'groupId' | 'recipientId' | 'holder'>): Hex =>
   groupId ? recipientId : holder
+
+/** She has paid, and nothing is done until her batch closes. */
+export const AWAITS_BATCH = "state = 'paid' AND dueMs IS NULL"
+
+/** From the close of a batch until its enrolment is final, with room for a failed purchase. */
+export const PURCHASE_MS = 2 * 3_600_000
+
+/** In `told`: she knows that her sale has ended, but not that it is cancelled. */
+export const UNTOLD_CANCELLATION = 'ended'

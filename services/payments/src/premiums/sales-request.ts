@@ -33,6 +33,8 @@ export interface SalesRequest {
   retry?: boolean | undefined
   /** Who has paid the seller for these people, such as their cooperative. No phone is asked. */
   payer?: string | undefined
+  /** Its place among the requests of one list, from 0. */
+  part?: { index: number; isLast: boolean } | undefined
   /** Prices, and keeps nothing. */
   isTrial?: boolean | undefined
   /**

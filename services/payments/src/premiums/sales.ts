@@ -1,4 +1,5 @@
 import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
 import { causeOf } from '../policies/causes.ts'
 import { addEvent } from '../policies/events.ts'
@@ -86,4 +87,13 @@ export function countSales(store: Store): Record<SaleState, number> {
   )
   const countIn = (state: SaleState) => Number(rows.find(row => row.state === state)?.count ?? 0)
   return Object.fromEntries(saleStates.map(state => [state, countIn(state)])) as Record<SaleState, number> // it has each
+}
+
+/** The covers that have a sale. It takes one step in the index for each. */
+export function listSoldCovers(store: Store): Hex[] {
+  const after = (cover: string) =>
+    store.get<{ cover: Hex }>('SELECT cover FROM sales WHERE cover > ? ORDER BY cover LIMIT 1', cover)?.cover
+  const covers: Hex[] = []
+  for (let cover = after(''); cover; cover = after(cover)) covers.push(cover)
+  return covers
 }

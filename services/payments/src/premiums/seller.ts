@@ -14,6 +14,7 @@ import { readConnection } from '../connection.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import { openVault } from '../fiat-bridge/vault.ts'
 import type { IndexedVault } from '../fiat-bridge/vault-types.ts'
+import { cacheFixedReads } from '../offers/fixed-reads.ts'
 import { createOfferFollower } from '../offers/follow.ts'
 import { adoptSales } from '../policies/adopt.ts'
 import { completePolicies } from '../policies/complete.ts'
@@ -22,6 +23,7 @@ import { isBank, type Template } from '../template.ts'
 import { serveUssd } from '../ussd/routes.ts'
 import { admitSales } from './admit.ts'
 import { watchSales } from './alarms.ts'
+import { createArrivingLists } from './arriving-lists.ts'
 import { buyCovers } from './buy.ts'
 import { openBuyers } from './buyers.ts'
 import { listSold } from './catalogue.ts'
@@ -86,7 +88,7 @@ export function startSeller(
   const manifest = readManifest(config.manifest)
   if (manifest.chainId !== bridge.chain.chainId || manifest.fiatOrders?.toLowerCase() !== bridge.chain.fiatOrders)
     throw inputError('bad-config', `${config.manifest} has another chainId or fiatOrders than "chain" of the bridge`)
-  const network = { client: chain.client, manifest }
+  const network = cacheFixedReads({ client: chain.client, manifest })
   const offers = createOffers(network, clock, 6 * config.confirmMs)
   const token = readToken(config.tokenFile)
   const { country, currency } = template
@@ -99,6 +101,7 @@ export function startSeller(
     provider,
     network,
     offers,
+    arriving: createArrivingLists(offers, clock),
     transactions: bridge.transactions,
   }
   correctSaleTimes(deps)
@@ -143,8 +146,12 @@ export function startSeller(
 
   startTexts(repeat, deps, complaints)
   const states = metrics.gauge('sales', 'Sales of covers for mobile money, by state.', ['state'])
-  repeat('sales', config.confirmMs, async () => {
-    watchSales(deps)
+  repeat('sales', config.confirmMs, async () => void watchSales(deps))
+  let countedEvent: unknown
+  repeat('sale-counts', 6 * config.confirmMs, async () => {
+    const lastEvent = store.get('SELECT max(number) AS last FROM policy_events')?.['last']
+    if (lastEvent === countedEvent) return undefined
+    countedEvent = lastEvent
     for (const [state, count] of Object.entries(countSales(store))) states.set({ state }, count)
     return undefined
   })

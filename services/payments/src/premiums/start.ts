@@ -33,8 +33,10 @@ function normalise(deps: SellerDeps, given: readonly Buyer[]): { buyers: Buyer[]
  * @returns an outcome for each buyer, in their order
  * @throws NexusError `which-cover`, a finding's code, and retryable ones of the chain
  */
-export async function startSales(deps: SellerDeps, request: SalesRequest): Promise<Started[]> {
-  const { cover } = request
+export async function startSales(seller: SellerDeps, request: SalesRequest): Promise<Started[]> {
+  const { cover, part, isTrial } = request
+  const { arriving } = seller
+  const deps = part && arriving ? { ...seller, offers: arriving.offersFor(part.index) } : seller
   const catalogue = await listSoldWith(deps, cover)
   const { buyers: all, doubled } = normalise(deps, request.buyers)
   const choices = new Map<string, SoldOffer | string>()
@@ -44,6 +46,7 @@ export async function startSales(deps: SellerDeps, request: SalesRequest): Promi
   const outcomes: Started[] = []
   for (const [sold = '', group] of Map.groupBy(all.entries(), ([, buyer]) => choose(buyer))) {
     const buyers = group.map(([, buyer]) => buyer)
+    if (part && !isTrial && typeof sold !== 'string') arriving?.expect(sold.cover)
     const started =
       typeof sold === 'string'
         ? buyers.map(() => refuse({ reason: sold === TWICE ? 'bad-row' : 'no-offer', problem: sold }))
@@ -56,6 +59,7 @@ export async function startSales(deps: SellerDeps, request: SalesRequest): Promi
     for (const [n, [index]] of group.entries()) outcomes[index] = started[n] as Started // each has one
     keepRefusals(deps, { ...request, buyers, cover: typeof sold === 'string' ? cover : sold.cover }, started)
   }
+  if (part?.isLast && !isTrial) arriving?.expect(undefined)
   return outcomes
 }
 

@@ -9,6 +9,7 @@ export const groupSalesMigration = `
   ALTER TABLE sales ADD COLUMN batch TEXT NOT NULL DEFAULT '';
   ALTER TABLE sales ADD COLUMN closesMs INTEGER;
   CREATE INDEX sales_group ON sales (groupId, state, cover);
+  CREATE INDEX sales_buyers ON sales (cover, recipientId);
   CREATE INDEX sales_single ON sales (cover) WHERE groupId = '';
   CREATE INDEX sales_closing ON sales (state, dueMs, closesMs) WHERE state = 'paid';
   CREATE INDEX sales_paid_since ON sales (state, dueMs, sinceMs) WHERE state = 'paid';
