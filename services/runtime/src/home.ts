@@ -4,3 +4,10 @@ import path from 'node:path'
 /** The folder of the user's vault, ledger and their keys. */
 export const nexusHome = (): string =>
   path.resolve(process.env['NEXUS_HOME'] || path.join(process.env['HOME'] || homedir(), '.nexus'))
+
+/** Where commands keep the lists of groups and runs. Undefined if the user has turned the event cache off. */
+export function findListCache(): string | undefined {
+  const { NEXUS_EVENT_CACHE: chosen, XDG_CACHE_HOME, HOME } = process.env
+  if (chosen === 'off') return undefined
+  return path.join(chosen || path.join(XDG_CACHE_HOME || path.join(HOME || homedir(), '.cache'), 'nexus'), 'lists')
+}

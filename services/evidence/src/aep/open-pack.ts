@@ -1,8 +1,11 @@
 import { fromHex, type Hex, toHex } from '@nexus/kit/canonical'
+import { readBody } from '@nexus/kit/read-body'
 import type { Claims, InputsDocument, SaltsDocument } from './documents.ts'
 import { leafContents, sealLeaves } from './leaves.ts'
 import { merkleRoot } from './merkle.ts'
 import { unzipPack } from './zip.ts'
+
+export { readBody }
 
 const MAX_PACK_BYTES = 256 * 2 ** 20
 
@@ -38,21 +41,6 @@ export async function fetchPack(relayers: readonly string[], aepId: Hex, timeout
   }
   if (failure !== undefined) throw failure
   return null
-}
-
-/** @throws if the answer is longer: a store must not fill the phone's memory */
-export async function readBody({ body, url }: Response, maxBytes: number): Promise<Uint8Array> {
-  const reader = body?.getReader()
-  const parts: Uint8Array<ArrayBuffer>[] = []
-  let length = 0
-  for (let part = await reader?.read(); part?.value; part = await reader?.read()) {
-    length += part.value.length
-    parts.push(part.value)
-    if (length <= maxBytes) continue
-    await reader?.cancel()
-    throw new Error(`${url} has more than ${maxBytes} bytes`)
-  }
-  return new Uint8Array(await new Blob(parts).arrayBuffer())
 }
 
 /** @throws if the zip is not the pack with this root */

@@ -1,9 +1,12 @@
+import { existsSync, readFileSync } from 'node:fs'
+import path from 'node:path'
 import { standsStill } from '@nexus/runtime/chain'
 import { watchChain } from '@nexus/runtime/problems'
 import { createProbes, createServer, listen } from '@nexus/runtime/server'
 import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
 import type { Parts } from './parts.ts'
+import { addListRoute } from './publish/list-route.ts'
 import { addProofRoute } from './publish/proof-route.ts'
 import { isInDoubt } from './recovery.ts'
 import { addScopeRoutes } from './scope.ts'
@@ -83,6 +86,11 @@ export async function serve(parts: Parts): Promise<string> {
   })
   addScopeRoutes(server, parts.scope, operator, () => parts.loops.publish?.wake())
   addProofRoute(server, parts.proofs)
+  // Where relayers are the public stores, the operator's payment member publishes into `storeDir`.
+  addListRoute(server, hash => {
+    const file = path.join(config.storeDir, 'lists', hash)
+    return existsSync(file) ? readFileSync(file) : undefined
+  })
   const url = await listen(server, config.listen)
   life.add('server', () => server.close())
   if (config.probes) {

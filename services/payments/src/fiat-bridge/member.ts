@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { publishedMigration } from '@nexus/evidence/relayer/publish/ledger'
 import { signReport } from '@nexus/evidence/relayer/signatures'
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
@@ -21,6 +22,8 @@ import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
 import { ledgerMigrations } from '../ledger.ts'
 import { createBook } from '../legacy/single-orders/follow.ts'
+import { listBlobsMigration } from '../list-store/blobs.ts'
+import { openMemberLists } from '../list-store/member.ts'
 import { signedDecisionSchema } from '../payees/decision-message.ts'
 import { createDecisionInbox } from '../payees/member-decisions.ts'
 import { paysVouchers, readTemplate } from '../template.ts'
@@ -55,6 +58,8 @@ export const memberMigrations = [
   paymentFeesMigration,
   paymentIndexesMigration,
   runsMigration,
+  listBlobsMigration,
+  publishedMigration,
 ]
 
 /**
@@ -105,11 +110,12 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
   const { log = createLog('fiat-member', config.logLevel) } = deps
   const { chainId, fiatOrders, registry: registryAddress, fromBlock } = config.chain
   const { account, signDigest } = await openKey(config.account)
-  return startService({ log }, async ({ life, keep, serve }) => {
+  return startService({ log }, async ({ life, keep, repeat, serve }) => {
     const store = keep(
       'database',
       openDatabase(config, `member_${account.address.toLowerCase()}`, memberMigrations, log),
     )
+    const lists = openMemberLists(config, { store, account, log })
     const chain = connectChain(config.chain, undefined, { log })
     await requireChainId(chain)
     const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
@@ -188,6 +194,7 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       await work
       return {}
     })
+    if (config.chain.payoutRuns) lists.serve(server, { keep, repeat })
     const url = await serve(server, config.listen)
     log.info({ url, account: account.address, feeds: [...seen.keys()] }, 'member serves')
     return { url, address: account.address }

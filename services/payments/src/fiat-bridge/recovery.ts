@@ -1,4 +1,5 @@
 /** Gets back the money of orders whose provider is late or silent, or whose "paid" was false. */
+
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { reading } from '@nexus/cover/onchain/reading'
@@ -11,6 +12,7 @@ import { anchorData, askMembers } from './committee.ts'
 import { ordersAt } from './contract.ts'
 import { type KnownOrder, knownOrders, type Network } from './known-orders.ts'
 import { feedOf, railName } from './order.ts'
+import { readCommittee } from './read-committee.ts'
 
 export { planRecovery } from './late-orders.ts'
 
@@ -53,7 +55,7 @@ export async function planUnpaid(
   }
   const transport = httpTransport()
   const replies = await askMembers(transport, memberUrls, answers, TIMEOUT_MS).finally(() => transport.close())
-  const committee = await readCommittee(network)
+  const committee = await readCommittee(network.client, network.manifest.registry)
   const { data, signatures } = await anchorData(
     { chainId: manifest.chainId, registry: manifest.registry },
     committee,
@@ -102,14 +104,4 @@ const readLatestSequence = async ({ client, manifest }: Network, feedId: Hex): P
   } as const
   const latest = await unlessRefused(() => client.readContract(call))
   return 'value' in latest ? latest.value[0].sequence : 0
-}
-
-async function readCommittee({ client, manifest }: Network) {
-  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const version = await reading(() => client.readContract({ ...registry, functionName: 'currentConfigVersion' }))
-  if (version === 0) throw inputError('no-committee', 'no committee is in force', {})
-  const [operators, quorum] = await reading(() =>
-    client.readContract({ ...registry, functionName: 'configuration', args: [version] }),
-  )
-  return { version, quorum, operators: operators.map(one => one.toLowerCase() as Hex) }
 }

@@ -17,6 +17,7 @@ export interface DuePack {
 /** Records what is published, so that a restart repeats nothing and forgets nothing. */
 export function openLedger(database: Store, destination: string) {
   return {
+    destination,
     /** Anchored packs that are not published in their stored version, or were last checked before a time. New ones come first. */
     duePacks: (checkedBeforeMs: number): DuePack[] =>
       database.all<DuePack>(
@@ -37,7 +38,8 @@ export function openLedger(database: Store, destination: string) {
       ),
     record(name: string, version: string, nowMs: number): void {
       database.run(
-        'INSERT OR REPLACE INTO published (name, destination, version, checked_at_ms) VALUES (?, ?, ?, ?)',
+        `INSERT INTO published (name, destination, version, checked_at_ms) VALUES (?, ?, ?, ?) ON CONFLICT (name)
+         DO UPDATE SET destination = excluded.destination, version = excluded.version, checked_at_ms = excluded.checked_at_ms`,
         name,
         destination,
         version,

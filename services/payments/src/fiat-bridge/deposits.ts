@@ -1,0 +1,6 @@
+/** A provider's deposit for bonds. Runs and single orders each have their own. */
+import type { Manifest } from '@nexus/chain/manifest'
+
+/** Whether new money of people without keys goes through runs: that takes the contract, and operators who store lists. */
+export const paysInRuns = ({ payoutRuns, listStores = [] }: Manifest): boolean =>
+  payoutRuns !== undefined && listStores.length > 0

@@ -1,0 +1,15 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import type { Hex } from '@nexus/kit/canonical'
+import { inputError } from '@nexus/kit/errors'
+
+/** The committee in force, with addresses in lower case. @throws NexusError `no-committee` */
+export async function readCommittee(client: Pick<Readable['client'], 'readContract'>, address: Hex) {
+  const registry = { address, abi: evidenceRegistryAbi } as const
+  const version = await reading(() => client.readContract({ ...registry, functionName: 'currentConfigVersion' }))
+  if (version === 0) throw inputError('no-committee', 'no committee is in force', {})
+  const [operators, quorum] = await reading(() =>
+    client.readContract({ ...registry, functionName: 'configuration', args: [version] }),
+  )
+  return { version, quorum, operators: operators.map(one => one.toLowerCase() as Hex) }
+}
