@@ -16,7 +16,7 @@ import { z } from 'zod'
 import type { Network } from '../network/network.ts'
 import { listConsent, listenFor, listenForSite, portOffsets, siteRole } from './addresses.ts'
 import { names, openFolder, toJson } from './folder.ts'
-import { mergeSettings, readPath, type Settings } from './overlay.ts'
+import { applyOverlay, mergeSettings, readPath, type Settings } from './overlay.ts'
 import { describeChain, describeMember, listSignedElsewhere, type Provider, providerSchema } from './payments/member.ts'
 import { networkSchema, operatorUrl } from './schema.ts'
 import { configName, getCommand } from './service.ts'
@@ -82,7 +82,7 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
     accessManager: manifest.accessManager,
     consent: [...new Set([...allowed, ...hosts, ...options.consent])],
   }
-  const publish = options.publish ?? { publicUrl, folder: `../${PUBLIC_FOLDER}` }
+  const publish = findPublish(options)
   const listen = listenFor(url)
   mkdirSync(folder.at(PUBLIC_FOLDER), { recursive: true, mode: 0o700 })
   if (!joined) await folder.write(names.manifest, toJson(manifest))
@@ -108,7 +108,9 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
   const signedElsewhere = provider && listSignedElsewhere(manifest, provider.address, read(RELAYER))
   if (signedElsewhere) await folder.write(RELAYER, toJson({ ...read(RELAYER), signedElsewhere }), 0o640)
   if (member) {
-    const settings = mergeSettings({ databaseFile: 'payments.db' }, read(configName(MEMBER)), member)
+    // A bucket replaces a folder, and is not merged with it.
+    const present = applyOverlay(read(configName(MEMBER)), [['lists', 'publish']], {})
+    const settings = mergeSettings({ databaseFile: 'payments.db' }, present, member)
     await folder.write(configName(MEMBER), toJson(settings), 0o640)
   }
   const card = await issueCard(folder.at(RELAYER), { organisation, url, publicUrl })
@@ -151,7 +153,18 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
   }
 }
 
-function planMember({ member, siteUrl, rpcUrls, port }: JoinOptions, manifest: Manifest, provider?: Provider) {
+const findPublish = ({ publish, publicUrl }: JoinOptions) => publish ?? { publicUrl, folder: `../${PUBLIC_FOLDER}` }
+
+/** The site must not send a member to private hosts that its operator has not chosen. */
+function listAllowedStores({ siteUrl, consent }: JoinOptions, { publicStores = [] }: Manifest): string[] {
+  const allowed = [new URL(siteUrl).hostname, ...consent]
+  return publicStores.filter(url =>
+    listConsent([url]).every(({ host, hostname }) => allowed.includes(host) || allowed.includes(hostname)),
+  )
+}
+
+function planMember(options: JoinOptions, manifest: Manifest, provider?: Provider) {
+  const { member, siteUrl, rpcUrls, port } = options
   if (!member) return undefined
   if (!provider) throw inputError('usage', `${siteUrl} publishes no payments to confirm: leave out --payments`)
   const { url, connection, template = provider.template } = member
@@ -164,7 +177,12 @@ function planMember({ member, siteUrl, rpcUrls, port }: JoinOptions, manifest: M
   readConnection(connection)
   const listen = listenForSite(url, port, portOffsets.members)
   const chain = describeChain(manifest, rpcUrls)
-  return describeMember({ operator: 'relayer', chain, listen, provider: provider.address, template, connection })
+  const lists = {
+    publish: findPublish(options),
+    stores: listAllowedStores(options, manifest),
+    publishers: provider.listKey ? [provider.listKey] : [],
+  }
+  return describeMember({ operator: 'relayer', chain, listen, provider: provider.address, template, connection, lists })
 }
 
 /** Undefined for a network without payments. Web servers answer a missing file in many ways. */

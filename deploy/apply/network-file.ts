@@ -100,7 +100,7 @@ function findSecrets(value: unknown, place: readonly string[]): string[] {
 }
 
 const MANAGED =
-  /^(operator|account|sources|publish|tls|relayerConfig|providers|contactsFile|manifestFile|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|payoutRuns|rpcUrls))(\.|$)/
+  /^(operator|account|sources|publish|lists\.publish|tls|relayerConfig|providers|contactsFile|manifestFile|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|payoutRuns|rpcUrls))(\.|$)/
 const MANAGED_ON_DESK = /^payouts\.(bridge|account)(\.|$)/
 
 /** Checks a part of a configuration with the service's own schema. */

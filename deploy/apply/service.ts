@@ -48,14 +48,14 @@ export function readPresent(folder: Folder, service: Named): Settings {
   return folder.has(file) ? readSettings(file) : {}
 }
 
+const READ_ANEW = ['premiums.manifest', 'lists.publish.s3.credentialsFile']
+
 /** The files that a bridge, member or desk reads when it starts: connection, gateway, keys and tokens. */
 export function listStartFiles(folder: Folder, { name, role, settings }: Service): string[] {
   const { files } = roles[role]
   return (files ? namedFiles(settings, files, folder.at(names.node, name)) : [])
     .flatMap(one => [one, ...(one.rule.kind === 'settings' ? allNamedFiles(one.file, one.rule.files ?? {}) : [])])
-    .filter(
-      ({ rule, setting }) => ['fixed', 'settings', 'secret'].includes(rule.kind) && setting !== 'premiums.manifest',
-    )
+    .filter(({ rule, setting }) => ['fixed', 'settings', 'secret'].includes(rule.kind) && !READ_ANEW.includes(setting))
     .map(({ file }) => file)
 }
 
@@ -68,7 +68,9 @@ export function computeRevision(folder: Folder, service: Service, all: readonly 
     { ...service.settings, network: null },
     { ...relayer?.settings, network: null, publish: null, signedElsewhere: null },
     listStartFiles(folder, service).map(file => folder.read(file)),
-    ...(bridge ? [mergeSettings(bridge, { accepts: [], members: [], premiums: { offers: [] } })] : []),
+    ...(bridge
+      ? [mergeSettings({ ...bridge, listStores: undefined }, { accepts: [], members: [], premiums: { offers: [] } })]
+      : []),
   ]
   return createHash('sha256').update(JSON.stringify(inputs)).digest('hex').slice(0, 12)
 }

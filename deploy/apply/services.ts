@@ -131,7 +131,11 @@ export function describeNode(world: World) {
     network,
   })
 
-  const operators = relayers.map(({ name }) => ({ name, number: byAge.indexOf(name) }))
+  const operators = relayers.map(({ name, settings }) => ({
+    name,
+    number: byAge.indexOf(name),
+    publish: settings['publish'],
+  }))
   const payments = describePayments(world, operators, from('../..'))
   payments.push(...describeDesk(world, [...relayers, ...observatories, keeper, ...payments]))
   for (const name of payments.flatMap(one => listStartFiles(folder, one)))

@@ -16,15 +16,21 @@ export const providerSchema = z.object({
     .string()
     .regex(/^[a-z-]+$/)
     .optional(),
+  /** The address with which the programme's officers have lists stored. */
+  listKey: address.optional(),
 })
 export type Provider = z.infer<typeof providerSchema>
 
 export const isTemplateFile = (template: string): boolean => /\.json$/i.test(template)
 
+/** Released networks lack the contract, and go on with single orders. */
+export const findRuns = (_: Manifest): Hex | undefined => undefined
+
 export const describeChain = (manifest: Manifest, rpcUrls: readonly string[]) => ({
   chainId: manifest.chainId,
   rpcUrls,
   fiatOrders: ordersAt(manifest).address,
+  payoutRuns: findRuns(manifest),
   registry: manifest.registry,
   fromBlock: manifest.deployedAtBlock,
 })
@@ -39,6 +45,8 @@ interface MemberOptions {
   connection: string
   /** Only for a member of the seller's own organisation. */
   officers?: readonly Hex[] | undefined
+  /** `publish` is that of the operator's relayer, whose folder is as deep as the member's. */
+  lists: { publish: unknown; stores: readonly string[]; publishers: readonly Hex[] }
 }
 
 export const describeMember = ({
@@ -49,6 +57,7 @@ export const describeMember = ({
   template,
   connection,
   officers,
+  lists,
 }: MemberOptions) => ({
   account: {
     keystoreFile: `../${operator}/${operatorFiles.keystore}`,
@@ -58,10 +67,12 @@ export const describeMember = ({
   listen,
   providers: [{ address: provider, payments: { template, connection, folder: 'files' } }],
   ...(officers && { officers }),
+  ...(chain.payoutRuns && { lists }),
 })
 
-/** A relayer's `signedElsewhere` with a provider's feed. No feed ever leaves it, because its signatures stay on chain. */
+/** A relayer's `signedElsewhere` with a provider's feeds. No feed ever leaves it, because its signatures stay on chain. */
 export function listSignedElsewhere(manifest: Manifest, provider: Hex, ...relayers: Settings[]): unknown[] {
-  const feed = feedOf(manifest.chainId, ordersAt(manifest).address, provider)
-  return [...new Set([feed, ...relayers.flatMap(one => one['signedElsewhere'] ?? [])])]
+  const contracts = [ordersAt(manifest).address, findRuns(manifest)].filter(one => one !== undefined)
+  const feeds = contracts.map(contract => feedOf(manifest.chainId, contract, provider))
+  return [...new Set([...feeds, ...relayers.flatMap(one => one['signedElsewhere'] ?? [])])]
 }

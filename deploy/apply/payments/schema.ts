@@ -19,6 +19,10 @@ export const paymentsSchema = z.strictObject({
     .strictObject({
       premiums: z.string().optional().describe('Tokens with which the bridge buys covers'),
       bonds: z.string().optional().describe('Tokens that back its payouts'),
+      orderBonds: z
+        .string()
+        .optional()
+        .describe('Tokens that back single orders, such as those of holders with a passkey'),
       gas: gasSchema.optional().describe('In place of funding.gas'),
     })
     .default({})

@@ -1,8 +1,10 @@
 /** The bridge and the members that the section `payments` adds to your node. */
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
+import { recipientKeys } from '@nexus/payments/fiat-bridge/vault-entry'
+import { listKey } from '@nexus/payments/list-store/protocol'
 import { listenSchema, parseConfig } from '@nexus/runtime/config'
-import { zeroAddress } from 'viem'
+import { type Hex, zeroAddress } from 'viem'
 import { portOffsets } from '../addresses.ts'
 import { names } from '../folder.ts'
 import { mergeSettings } from '../overlay.ts'
@@ -20,6 +22,12 @@ export function findVault({ folder, file, fileName, deps }: World) {
   return parseConfig(vault, bridgeSchema.shape.vault, `${fileName}: settings.payments.vault`)
 }
 
+/** Undefined until apply has made the vault's key. */
+export function findListKey(world: World): Hex | undefined {
+  const keyFile = world.folder.at(names.node, BRIDGE.name, findVault(world).keyFile)
+  return world.folder.has(keyFile) ? listKey({ recipientKey: recipientKeys(keyFile) }).address : undefined
+}
+
 /** A buyer is paid at the rate of her purchase, so the bridge accepts the highest. */
 export const getMaxRate = ({ rate, premiums }: Payments): string =>
   (premiums?.offers ?? []).reduce((max, one) => (one.rate && Number(one.rate) > Number(max) ? one.rate : max), rate)
@@ -30,7 +38,7 @@ export const getMaxRate = ({ rate, premiums }: Payments): string =>
  */
 export function describePayments(
   world: World,
-  operators: readonly { name: string; number: number }[],
+  operators: readonly { name: string; number: number; publish: unknown }[],
   locate: (name: string) => string,
 ): Service[] {
   const { file, fileName, folder, manifest, asset, deps, provider = zeroAddress } = world
@@ -44,13 +52,20 @@ export function describePayments(
     readPresent(folder, service)['databaseFile'] ?? 'payments.db'
 
   const officers = payments.premiums && [payments.premiums.initiator, payments.premiums.approver]
-  const members = operators.map(({ name: operator, number }) => {
+  const seats = operators.map(({ name: operator, number, publish }) => {
     const member = { name: `${operator}-member`, role: 'payment-member' } as const
     const listen = { port: file.port + portOffsets.members + number }
-    const settings = describeMember({ operator, chain, listen, provider, template, connection, officers })
+    const { port } = listenSchema.parse(createService(file, member, { listen }).settings['listen'])
+    return { operator, member, listen, publish, url: `http://127.0.0.1:${port}` }
+  })
+  const ownUrls = seats.map(({ url }) => url)
+  const publicStores = manifest.publicStores?.toSorted() ?? []
+  const publishers = chain.payoutRuns ? [findListKey(world) ?? zeroAddress] : []
+  const members = seats.map(({ operator, member, listen, publish, url }) => {
+    const lists = { publish, stores: [...ownUrls.filter(other => other !== url).sort(), ...publicStores], publishers }
+    const settings = describeMember({ operator, chain, listen, provider, template, connection, officers, lists })
     return createService(file, member, { ...settings, databaseFile: findDatabase(member) })
   })
-  const ownUrls = members.map(({ settings }) => `http://127.0.0.1:${listenSchema.parse(settings['listen']).port}`)
 
   const { premiums, purpose, rate } = payments
   const bridge = createService(file, BRIDGE, {
@@ -63,6 +78,7 @@ export function describePayments(
     purpose,
     accepts: [{ asset: asset.address, decimals: asset.decimals, rate: getMaxRate(payments) }],
     members: [...new Set([...ownUrls, ...listPartnerUrls(world)])].sort(),
+    listStores: chain.payoutRuns && publicStores,
     premiums: premiums && {
       ...premiums,
       manifest: `../../${names.site}/${names.published}/${names.manifest}`,

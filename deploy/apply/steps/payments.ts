@@ -9,19 +9,19 @@ import { setUpBook } from '@nexus/payments/book/set-up'
 import { whyNoPremiums } from '@nexus/payments/capabilities'
 import { readConnection } from '@nexus/payments/connection'
 import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
-import { depositCalls, ordersAt } from '@nexus/payments/fiat-bridge/contract'
+import { depositAt, depositCalls, ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { createKeyFile } from '@nexus/payments/key-file'
 import { readTemplate } from '@nexus/payments/template'
 import { readEvents } from '@nexus/runtime/events'
 import { readGateway } from '@nexus/runtime/notify/sms'
 import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
-import { erc20Abi } from 'viem'
+import { type Address, erc20Abi } from 'viem'
 import { z } from 'zod'
 import { names } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { readPath } from '../overlay.ts'
 import { whyNoDesk } from '../payments/desk.ts'
-import { isTemplateFile } from '../payments/member.ts'
+import { findRuns, isTemplateFile } from '../payments/member.ts'
 import type { Payments } from '../payments/schema.ts'
 import { BRIDGE, findVault, getMaxRate, secretFiles } from '../payments/services.ts'
 import { readPresent } from '../service.ts'
@@ -102,10 +102,16 @@ function planBook(world: World, { premiums }: Payments): Change[] {
 async function planTokens(world: World, { funding }: Payments): Promise<Change[]> {
   const { fileName, manifest, asset, provider } = world
   const changes: Change[] = []
-  for (const purpose of ['premiums', 'bonds'] as const) {
+  const runs = findRuns(manifest)
+  if (!runs && funding.orderBonds !== undefined)
+    throw badNetwork(fileName, 'this network has only single orders: add payments.funding.orderBonds to "bonds"')
+  const orders = ordersAt(manifest).address
+  const escrows = { premiums: undefined, bonds: runs ?? orders, orderBonds: orders }
+  for (const purpose of ['premiums', 'bonds', 'orderBonds'] as const) {
+    const escrow = escrows[purpose]
     const total = funding[purpose]
     if (total === undefined) continue
-    const assets = parseTotal(total, purpose) - (await readGiven(world, purpose))
+    const assets = parseTotal(total, purpose) - (await readGiven(world, escrow))
     if (assets <= 0n) continue
     const label = `give ${BRIDGE.name} ${amountText(assets, asset)} for ${purpose}`
     changes.push({
@@ -116,7 +122,7 @@ async function planTokens(world: World, { funding }: Payments): Promise<Change[]
       run(admin) {
         if (!provider) throw new Error(`${BRIDGE.name} has no key yet`)
         const transfer = { label, ...transferCall(asset.address, provider, assets) }
-        return send(admin, purpose === 'bonds' ? depositCalls(manifest, provider, asset.address, assets) : [transfer])
+        return send(admin, escrow ? depositCalls(manifest, provider, asset.address, assets, escrow) : [transfer])
       },
     })
   }
@@ -131,13 +137,19 @@ async function planTokens(world: World, { funding }: Payments): Promise<Change[]
   }
 }
 
-async function readGiven(world: World, purpose: 'premiums' | 'bonds'): Promise<bigint> {
+/** @param escrow the contract with the deposit; undefined for the bridge's own tokens */
+async function readGiven(world: World, escrow: Address | undefined): Promise<bigint> {
   const { client, manifest, asset, provider, file, folder } = world
   if (!provider) return 0n
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-  if (purpose === 'bonds') {
+  if (escrow) {
     const args = { asset: asset.address, provider }
-    const deposits = await readEvents(client, { ...ordersAt(manifest), ...range, eventName: 'Deposited', args })
+    const deposits = await readEvents(client, {
+      ...depositAt(manifest, escrow),
+      ...range,
+      eventName: 'Deposited',
+      args,
+    })
     return deposits.reduce((sum, one) => sum + one.args.assets, 0n)
   }
   const token = { address: asset.address, abi: erc20Abi } as const

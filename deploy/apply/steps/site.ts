@@ -1,4 +1,5 @@
 import { type Manifest, manifestSchema } from '@nexus/chain/manifest'
+import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
 import { CARDS_FILE } from '@nexus/runtime/network/card'
 import { version } from '@nexus/runtime/version'
 import { getAddress } from 'viem'
@@ -6,8 +7,9 @@ import { copyPages } from '../../site/pages.ts'
 import { listCards } from '../cards.ts'
 import { names, toJson } from '../folder.ts'
 import { mergeSettings } from '../overlay.ts'
-import { isTemplateFile } from '../payments/member.ts'
-import { storeUrl } from '../services.ts'
+import { findRuns, isTemplateFile } from '../payments/member.ts'
+import { findListKey } from '../payments/services.ts'
+import { describeNode, storeUrl } from '../services.ts'
 import { type Item, planFile, planSettings, type Step, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
@@ -18,12 +20,23 @@ function nameOfficers({ file, provider }: World): Pick<Manifest, 'officers'> {
   return { officers: { provider: getAddress(provider), initiator, approver } }
 }
 
+function nameListStores(world: World): Pick<Manifest, 'listStores'> {
+  if (!world.file.payments || !findRuns(world.manifest)) return {}
+  const bridge = describeNode(world).services.find(({ role }) => role === 'payments')
+  return { listStores: bridgeSchema.shape.members.parse(bridge?.settings['members']) }
+}
+
 export const planSite: Step = async world => {
   const { file, folder, own, partners, deps } = world
   const stores = [...own.map(one => storeUrl(file, one)), ...partners.flatMap(({ card }) => card.publicUrl ?? [])]
   // Earlier stores stay, because they hold the packs of earlier payouts.
   const publicStores = [...new Set([...stores, ...(world.manifest.publicStores ?? [])])]
-  const manifest = manifestSchema.parse({ ...world.manifest, publicStores, ...nameOfficers(world) })
+  const manifest = manifestSchema.parse({
+    ...world.manifest,
+    publicStores,
+    ...nameOfficers(world),
+    ...nameListStores(world),
+  })
   const cards = toJson(await listCards(world))
   const seats = (file.seats ?? []).flatMap(({ owner, name }) => (owner ? [[owner, name]] : []))
   const config = {
@@ -39,7 +52,11 @@ export const planSite: Step = async world => {
   ]
   if (file.payments) {
     const { template } = file.payments
-    const provider = { address: world.provider, template: isTemplateFile(template) ? undefined : template }
+    const provider = {
+      address: world.provider,
+      template: isTemplateFile(template) ? undefined : template,
+      listKey: findRuns(manifest) && findListKey(world),
+    }
     changes.push(...planFile(folder, `${published}/${names.provider}`, toJson(provider)))
   }
   if (folder.lock.pages && !folder.has(names.site) && file.run !== 'helm' && own.some(({ store }) => !store))

@@ -1,22 +1,34 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { depositCalls, ordersAt, withdrawCall } from '@nexus/payments/fiat-bridge/contract'
-import { required } from '../shared/fields.ts'
+import { findEscrow } from '@nexus/payments/fiat-bridge/deposits'
+import { flag, required } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import { assetField } from './fields.ts'
 import { tokenOf } from './shared.ts'
 
+const options = {
+  asset: assetField,
+  singleOrders: flag('Where people are paid in runs: use the separate deposit for single orders'),
+}
+
 export const deposit = transaction({
   description: 'As a provider: deposit money for bonds. Each order needs a bond of the same amount.',
   example: '"5000 USDC"',
   args: { amount: required('amount', 'Amount with its token, such as "5000 USDC"') },
-  options: { asset: assetField },
+  options,
   requires: ordersAt,
   async plan(input, { network, account }) {
     const asset = await tokenOf(network, input.asset)
     const assets = parseAmount(input.amount, asset)
     return {
-      calls: depositCalls(network.manifest, account.address, asset.address, assets),
+      calls: depositCalls(
+        network.manifest,
+        account.address,
+        asset.address,
+        assets,
+        findEscrow(network.manifest, input.singleOrders),
+      ),
       effects: { provider: account.address, assets },
       text: rows('Deposit money for bonds', [['amount', amountText(assets, asset)]]),
     }
@@ -27,13 +39,13 @@ export const withdraw = transaction({
   description: 'As a provider: take out money that no order needs as a bond',
   example: '"5000 USDC"',
   args: { amount: required('amount', 'Amount with its token, such as "5000 USDC"') },
-  options: { asset: assetField },
+  options,
   requires: ordersAt,
   async plan(input, { network, account }) {
     const asset = await tokenOf(network, input.asset)
     const assets = parseAmount(input.amount, asset)
     return {
-      calls: [withdrawCall(network.manifest, asset.address, assets)],
+      calls: [withdrawCall(network.manifest, asset.address, assets, findEscrow(network.manifest, input.singleOrders))],
       effects: { provider: account.address, assets },
       text: rows('Withdraw money', [['amount', amountText(assets, asset)]]),
     }

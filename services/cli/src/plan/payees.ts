@@ -8,6 +8,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Link, openLink, readConnection } from '@nexus/payments/connection'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
 import { readProviderDeposit } from '@nexus/payments/fiat-bridge/contract'
+import { findEscrow } from '@nexus/payments/fiat-bridge/deposits'
 import { exchange } from '@nexus/payments/fiat-bridge/order'
 import { chooseTemplate } from '@nexus/payments/lists/choose-template'
 import { inTurns } from '@nexus/payments/name-check'
@@ -121,7 +122,7 @@ const checkDeposit = (phases: Plan['phases'], account: string, options: PayeesOp
   look(options, async network => {
     const asset = await tokenOf(network, options.asset)
     const needed = totalBudgetAssets(phases, asset.decimals)
-    const held = await readProviderDeposit(network, asset.address, parseAddress(account))
+    const held = await readProviderDeposit(network, asset.address, parseAddress(account), findEscrow(network.manifest))
     const text = `${amountText(held, asset)} for bonds, and the plan needs ${amountText(needed, asset)}`
     return held >= needed
       ? good('deposit', text)

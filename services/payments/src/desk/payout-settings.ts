@@ -94,7 +94,13 @@ export function readPayoutSettings(
   let connected: Awaited<ReturnType<typeof connect>> | undefined
   if (theirs && !existsSync(at(theirs.keyFile)) && !existsSync(at(theirs.folder))) createVaultKey(at(theirs.keyFile))
   return {
-    connect: async () => (connected ??= await connect()),
+    async connect() {
+      connected ??= await connect()
+      // Operators change while the desk runs.
+      const { publicStores, listStores } = readManifest(manifest)
+      Object.assign(connected.network.manifest, { publicStores, listStores })
+      return connected
+    },
     openVault: () => openVault(at(own.folder), at(own.keyFile)),
     openProviderVault: theirs && (() => openVault(at(theirs.folder), at(theirs.keyFile))),
     hasAccount: key !== undefined,

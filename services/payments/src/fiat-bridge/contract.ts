@@ -81,13 +81,20 @@ export async function readOwed(network: Readable, recipientId: Hex, asset: Addre
   return kept + waiting
 }
 
+/** FiatOrders and PayoutRuns each keep their own deposits, with the same functions. @param escrow by default, FiatOrders */
+export const depositAt = (manifest: Manifest, escrow?: Address) =>
+  escrow ? ({ address: escrow, abi: fiatOrdersAbi } as const) : ordersAt(manifest)
+
 /** The base units from which a provider's bonds are taken. */
 export const readProviderDeposit = (
   { client, manifest }: Readable,
   asset: Address,
   provider: Address,
+  escrow?: Address,
 ): Promise<bigint> =>
-  reading(() => client.readContract({ ...ordersAt(manifest), functionName: 'balanceOf', args: [asset, provider] }))
+  reading(() =>
+    client.readContract({ ...depositAt(manifest, escrow), functionName: 'balanceOf', args: [asset, provider] }),
+  )
 
 /** How long the bond of a paid order stays. Undefined for a contract of an earlier release, which knows no debts either. */
 export async function readBondSeconds(chain: Pick<Readable, 'client'>, address: Address): Promise<number | undefined> {
@@ -111,8 +118,14 @@ export function toMulticalls(
 }
 
 /** Adds to the balance from which a provider's bonds are taken. */
-export function depositCalls(manifest: Manifest, provider: Address, asset: Address, assets: bigint): PlannedCall[] {
-  const at = ordersAt(manifest)
+export function depositCalls(
+  manifest: Manifest,
+  provider: Address,
+  asset: Address,
+  assets: bigint,
+  escrow?: Address,
+): PlannedCall[] {
+  const at = depositAt(manifest, escrow)
   return [
     {
       label: 'let the contract take the money',
@@ -123,8 +136,8 @@ export function depositCalls(manifest: Manifest, provider: Address, asset: Addre
 }
 
 /** Takes out a provider's money that no order needs as a bond. */
-export const withdrawCall = (manifest: Manifest, asset: Address, assets: bigint): PlannedCall => ({
-  ...ordersAt(manifest),
+export const withdrawCall = (manifest: Manifest, asset: Address, assets: bigint, escrow?: Address): PlannedCall => ({
+  ...depositAt(manifest, escrow),
   label: 'withdraw',
   functionName: 'withdraw',
   args: [asset, assets],

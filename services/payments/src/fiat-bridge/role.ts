@@ -56,7 +56,8 @@ async function examine(read: 'readBridgeConfig' | 'readMemberConfig', file: stri
     payingNeeds(config, { fiatOrders, ...(payoutRuns && { payoutRuns }) }),
     shared,
   )
-  if (!('vault' in config)) return findings
+  if (!('vault' in config))
+    return payoutRuns ? [...findings, (await import('../list-store/doctor.ts')).examineLists(config)] : findings
   const book = config.premiums || config.book ? [(await import('../book/doctor.ts')).examineBook(config)] : []
   return [...findings, ...book, (await import('../journal/doctor.ts')).examineBridgeJournal(config)]
 }

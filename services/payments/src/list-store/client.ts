@@ -15,15 +15,16 @@ import { uploadList } from './upload.ts'
 
 /** For commands, the SDK and the desk. @param vault the one that the provider's bridge reads. Only `publish` needs it */
 export function openLists({ client, manifest }: Readable, vault?: Pick<Vault, 'recipientKey'>): ListStore {
-  const { publicStores = [], listStores: members = [] } = manifest
+  const { publicStores = [], listStores = [] } = manifest
   const folder = findListCache()
   const { get } = readLists(
-    { publicStores: [...publicStores, ...members] },
+    { publicStores: [...publicStores, ...listStores] },
     { cache: folder ? openDiskCache(folder) : undefined },
   )
   return {
     get,
     async publish(list) {
+      const members = manifest.listStores ?? [] // a desk keeps its manifest up to date
       if (!vault)
         throw inputError('usage', 'the operators take a list only from somebody who has the vault: give --vault')
       if (members.length === 0)

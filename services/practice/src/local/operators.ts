@@ -36,8 +36,10 @@ export const fastObservatory = {
 }
 
 /** The payment committee signs these feeds with the operators' keys. */
-export const paymentFeeds = ({ chainId, fiatOrders }: Manifest): Hex[] =>
-  Object.values(accounts.providers).flatMap(({ address }) => (fiatOrders ? [feedOf(chainId, fiatOrders, address)] : []))
+export const paymentFeeds = ({ chainId, fiatOrders, payoutRuns }: Manifest): Hex[] =>
+  [fiatOrders, payoutRuns]
+    .filter(contract => contract !== undefined)
+    .flatMap(contract => Object.values(accounts.providers).map(({ address }) => feedOf(chainId, contract, address)))
 
 /** A service's own copy of every dataset that comes with the machine, as its configuration names them. */
 export function ownCopies(catalogue: Catalogue, datasets: readonly string[], folder: string) {

@@ -16,7 +16,7 @@ export const containerPort = (port: number): number => (port < 1_024 ? port + 8_
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/
 
 /** A dataset's `url` is part of the evidence, and strangers read the public store. */
-const UNCHANGED = /^(sources\..+\.url|publish\.publicUrl)$/
+const UNCHANGED = /^(sources\..+\.url|(lists\.)?publish\.publicUrl)$/
 
 /**
  * Points URLs of this machine to the services that listened there.
