@@ -246,9 +246,14 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
         'List the payments with `nexus fiat reconcile URL`, and ask the bank or provider for its report. Do not pay them again.',
     },
     'book-outdated': {
-      when: "The book was restored, and lacks people or purchases that the bridge's own database knows. If it lacks only purchases, a restart ends the alarm.",
+      when: "The book was restored without its replica, and lacks people or purchases that the bridge's own database knows. If it lacks only purchases, a restart ends the alarm.",
       remedy:
-        'Put back a newer book, if one exists. Otherwise sell the later lists again, or `nexus fiat import` them once their sale has closed. The approver then signs with `nexus fiat approve --payees`.',
+        "Put back the journal's folder or a newer book, if one exists. Otherwise sell the later lists again, or `nexus fiat import` them once their sale has closed. The approver then signs with `nexus fiat approve --payees`.",
+    },
+    'replica-failing': {
+      when: "The bridge cannot write, read or delete a file of the book's replica. While it cannot write, nobody is asked for a premium.",
+      remedy:
+        "Repair the journal's folder or bucket, and allow deletions there. Put back a damaged file, or move it away and repeat the sales and changes since the backup.",
     },
     'payee-unsigned': {
       when: 'An order goes to a changed payee, for whom the approver has not signed. Left alone, it returns, and the money stays owed.',

@@ -1,4 +1,5 @@
 /** A seller in this process: its book, journal, routes and loops, with pawaPay's sandbox. A model stands for the pools; premiums.test.ts has the real ones. */
+
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -14,6 +15,7 @@ import { httpTransport } from '@nexus/runtime/transport'
 import { decodeFunctionData, type Hex, maxUint256, pad, toHex, zeroAddress, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { bookVault } from '../../../services/payments/src/book/people.ts'
+import { openReplica } from '../../../services/payments/src/book/replica/replica.ts'
 import { openBook } from '../../../services/payments/src/book/set-up.ts'
 import { openPremiums } from '../../../services/payments/src/capabilities.ts'
 import { readConnection } from '../../../services/payments/src/connection.ts'
@@ -111,8 +113,11 @@ function modelPools() {
   return { parts, state, mine, covers }
 }
 
-/** @param databaseUrl in place of a book in SQLite */
-export async function openOffice(databaseUrl?: string) {
+/**
+ * @param databaseUrl in place of a book in SQLite
+ * @param hasReplica without one, only the journal guards a restore
+ */
+export async function openOffice(databaseUrl?: string, { hasReplica = false } = {}) {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-policies-'))
   const file = (name: string) => path.join(folder, name)
   const pawapay = await servePawaPay(TOKEN)
@@ -134,13 +139,18 @@ export async function openOffice(databaseUrl?: string) {
       'secret',
       silentLog,
     )
+    const buyers = bookVault(store, vault)
+    const replica = hasReplica
+      ? openReplica({ store, vault: buyers, log: silentLog }, databaseUrl ?? file('book'))
+      : undefined
     const common = { ...KENYA, store, clock, log: silentLog }
     const deps = {
       ...common,
       ...pools.parts,
       account: account.address,
       seals: openSeals(own, store),
-      buyers: bookVault(store, vault),
+      buyers,
+      replica,
       provider: openPremiums(readConnection(file('pawapay.json')), readTemplate('pawapay'), {
         transport,
         clock: clock.nowMs,
@@ -167,7 +177,7 @@ export async function openOffice(databaseUrl?: string) {
     serveSales(server, deps, TOKEN, createQueue(), () => {})
     const url = await server.listen({ host: '127.0.0.1', port: 0 })
     const client = connectSales(transport, url, file('token'))
-    return { deps, store, url, client, stop: () => server.close().then(store.close) }
+    return { deps, store, replica, url, client, stop: () => server.close().then(store.close) }
   }
 
   async function copyBook(from: string, to: string): Promise<void> {
@@ -180,6 +190,8 @@ export async function openOffice(databaseUrl?: string) {
   const office = {
     ...(await start()),
     pawapay,
+    own,
+    file,
     pools,
     vault,
     tokenFile: file('token'),

@@ -66,6 +66,36 @@ describe('a policy', () => {
       expect(sumPolicies(office.store)[0]?.status).to.equal('unclear')
     })
 
+  for (const hasLostStore of [false, true])
+    it(`is not refunded once it is bought${hasLostStore ? ', also by a bridge with a new database' : ''} (INV-PAYEE-3)`, async () => {
+      await insure([row(2_000)])
+      if (hasLostStore) {
+        for (const table of ['seal_key', 'sale_purchases']) office.own.run(`DELETE FROM ${table}`)
+        await office.backUp()
+      }
+      office.store.run("UPDATE sales SET state = 'refunding', boughtMs = NULL, purchase = '', dueMs = 0")
+      await office.settle()
+      expect([result(), sales()[0]?.state]).to.deep.equal([{ covers: [2_000], moves: [100] }, 'unclear'])
+    })
+
+  for (const [how, more, moves] of [
+    ['cancelled', {}, [100, -100]],
+    ['cancelled', PREPAID, []],
+    ['declined', {}, [100, -100]],
+    ['declined', PREPAID, []],
+  ] as const)
+    it(`is not revived by a writer once it was ${how}${more === PREPAID ? ', if prepaid' : ''} (INV-PAYEE-3)`, async () => {
+      await office.sell([row(2_000)], more)
+      await office.collect()
+      if (how === 'cancelled') await office.client.cancel(policy().number, 'Olive')
+      else office.pools.state.sale = 'closed'
+      await office.settle()
+      office.pools.state.sale = 'open'
+      office.store.run("UPDATE sales SET state = 'paid', cause = '', refundedMs = NULL, dueMs = 0")
+      await office.settle()
+      expect(result()).to.deep.equal({ covers: [], moves })
+    })
+
   it('pays nothing while a later list has her as deceased', async () => {
     await office.sell([row(2_000)], PREPAID)
     await office.settle()

@@ -25,6 +25,7 @@ const CAPITAL = 1_000_000n * USD
 /** Of each offer. */
 const CAPACITY = CAPITAL / 10n
 
+const JOURNAL = '.nexus/payees.key.journal'
 const BOOK = '.nexus/payments/payments.db'
 
 describe('premiums by mobile money (long)', () => {
@@ -60,6 +61,20 @@ describe('premiums by mobile money (long)', () => {
       'an SMS',
       async () => shop.texts().find(({ to, text }) => to === `+${phone}` && text.includes(part))?.text,
     )
+  const copyDatabase = (from: string, to: string) => {
+    for (const ending of ['', '-wal', '-shm']) {
+      rmSync(shop.file(to + ending), { force: true })
+      if (existsSync(shop.file(from + ending))) copyFileSync(shop.file(from + ending), shop.file(to + ending))
+    }
+  }
+  const replicaFolder = () => `${JOURNAL}/${readdirSync(shop.file(JOURNAL)).find(name => name.startsWith('replica-'))}`
+  async function replicated(): Promise<void> {
+    const book = new DatabaseSync(shop.file(BOOK), { readOnly: true, timeout: WITHIN_MS })
+    const behind = book.prepare(
+      "SELECT kind FROM replica_changes UNION SELECT name FROM replica_files WHERE state = 'unwritten'",
+    )
+    await eventually('the replica', async () => !behind.get() || undefined).finally(() => book.close())
+  }
   /** She pays, and the seller hears of it only after this. */
   async function payDuring(person: string, phone: string, cover: Hex, between: () => Promise<unknown>) {
     const hasPaid = () => shop.movesOn(phone).length > 0
@@ -216,15 +231,9 @@ describe('premiums by mobile money (long)', () => {
       expect(await poolsOn(fork.rpc, world).purchases(maize)).to.have.length(2)
     })
 
-    it('buy no second cover after the database is restored from a backup (INV-PREM-1)', async () => {
+    it('buy no second cover after the database is restored without its replica (INV-PREM-1)', async () => {
       await open('restored')
       const phone = '254712000150'
-      const copyDatabase = (from: string, to: string) => {
-        for (const ending of ['', '-wal', '-shm']) {
-          rmSync(shop.file(to + ending), { force: true })
-          if (existsSync(shop.file(from + ending))) copyFileSync(shop.file(from + ending), shop.file(to + ending))
-        }
-      }
       await payDuring('F-1', phone, maize, async () => {
         await shop.kill9()
         copyDatabase(BOOK, 'backup.db')
@@ -233,6 +242,7 @@ describe('premiums by mobile money (long)', () => {
       await reach('F-1', 'covered')
       await shop.kill9()
       copyDatabase('backup.db', BOOK)
+      rmSync(shop.file(replicaFolder()), { recursive: true })
       await shop.start()
       expect((await reach('F-1', 'unclear')).line).to.include('holds the cover already')
       expect(await poolsOn(fork.rpc, world).purchases(maize)).to.have.length(1)
@@ -384,6 +394,10 @@ describe('premiums by mobile money (long)', () => {
       const now = async () => 1_000 * (await world.clock.nowSeconds())
       shop = await openSeller(world, { name: 'shop', now, rpcUrl: world.chain.url, offers, times: { lateMs: 2_000 } })
       await shop.start()
+      await shop.kill9()
+      copyDatabase(BOOK, 'first-book.db')
+      copyDatabase('bridge.db', 'first-bridge.db')
+      await shop.start()
     })
     after(() => shop?.close())
 
@@ -482,8 +496,9 @@ describe('premiums by mobile money (long)', () => {
     })
 
     it('leave a sale to a person if only the provider remembers it', async () => {
+      await replicated()
       await shop.kill9()
-      const lost = ['bridge.db', '.nexus/payments', '.nexus/payees'].map(name => shop.file(name))
+      const lost = ['bridge.db', '.nexus/payments', '.nexus/payees', replicaFolder()].map(name => shop.file(name))
       for (const file of lost) renameSync(file, `${file}.kept`)
       await shop.start()
       await sellTo('F-2', baraka, beans, '--language', 'sw')
@@ -493,9 +508,22 @@ describe('premiums by mobile money (long)', () => {
       expect(await poolsOn(world.rpc, world).purchases(beans)).to.have.length(1)
       await shop.kill9()
       for (const file of lost) {
-        rmSync(file, { recursive: true })
+        rmSync(file, { recursive: true, force: true })
         renameSync(`${file}.kept`, file)
       }
+    })
+
+    it('have all sales again after both databases are restored from before the first (INV-BOOK-3)', async () => {
+      copyDatabase('first-book.db', BOOK)
+      copyDatabase('first-bridge.db', 'bridge.db')
+      await shop.start()
+      expect(
+        (await shop.sales())
+          ?.map(({ person, state }) => `${person} ${state}`)
+          .sort()
+          .join(),
+      ).to.equal('F-1 covered,F-2 covered,F-5 covered,F-5 declined,F-6 refunded,F-7 refunded,F-8 refunded')
+      await shop.kill9()
     })
 
     it("pay a cover's payout, and its refund for lack of evidence, to the phone that paid", async () => {
@@ -528,7 +556,7 @@ describe('premiums by mobile money (long)', () => {
       expect(shop.movesOn(baraka)).to.deep.equal([-50_000, 50_000])
     })
 
-    it('pay a new number and an heir once the approver has signed for them (INV-PAYEE-1)', async () => {
+    it('pay a new number and an heir once the approver has signed for them, also from a restored book (INV-PAYEE-1)', async () => {
       const run = async (line: string) => {
         const { status, stdout, stderr } = await shop.run('fiat', ...line.split(' '), '--json')
         expect(status, stderr).to.equal(0)
@@ -542,6 +570,10 @@ describe('premiums by mobile money (long)', () => {
       const approver = '--key-env MANAGER_KEY --yes'
       expect((await run(`approve --payees --initiator ${officer.address} ${approver}`)).effects.changes).to.equal(1)
       await run(`import numbers.csv ${about}`)
+      await replicated()
+      await shop.kill9()
+      copyDatabase('first-book.db', BOOK)
+      await shop.start()
       await run(
         `order --approver ${manager.address} --provider ${seller.address} --template pawapay --rate 129.50 --out more.json --key-env OFFICER_KEY`,
       )

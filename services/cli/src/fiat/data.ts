@@ -1,12 +1,15 @@
 import { inputError } from '@nexus/kit/errors'
 import { findPersonNotes } from '@nexus/payments/accounts/privacy'
+import { eraseWithReplica } from '@nexus/payments/book/replica/replica'
 import { scrub } from '@nexus/payments/encryption/convert'
 import { readCorrespondence } from '@nexus/payments/farmer/correspondence'
+import type { OpenVault } from '@nexus/payments/fiat-bridge/vault'
 import { findDeath } from '@nexus/payments/payees/deaths'
 import { exportPolicies } from '@nexus/payments/policies/privacy'
-import { eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
+import { type Erasure, eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
 import { findExpired } from '@nexus/payments/register/expired'
 import { listRests } from '@nexus/payments/shillings/rests'
+import type { Store } from '@nexus/runtime/sqlite'
 import { stringify } from 'viem'
 import { readCutOff } from '../pay/records.ts'
 import { count, lines, MAX_BYTES, people, using, writePrivate } from '../pay/shared.ts'
@@ -51,13 +54,24 @@ export async function exportPerson(
   )
 }
 
+const withErasure = <T>(
+  options: Input<typeof eraseOptions>,
+  vault: OpenVault,
+  work: (store: Store, erasure: Erasure) => T,
+): T =>
+  using(openProgramme(options), store => {
+    const isTrial = options.dryRun === true
+    const erase = () => work(store, { isTrial, scrub: () => scrub(store, programmePlace(options)) })
+    return isTrial ? erase() : eraseWithReplica(store, vault, erase, warning => console.error(`warning: ${warning}`))
+  })
+
 /** Removes all that the vault knows of a person. */
 export function erasePerson(person: string, options: Input<typeof eraseOptions>): void {
   if (options.olderThan !== undefined) throw inputError('usage', 'give either an ID or --older-than')
   const vault = vaultOf(options)
   const dryRun = options.dryRun === true
-  const { entries, inLists } = using(openProgramme(options), store =>
-    eraseFromRegister(store, vault, { person, isTrial: dryRun, scrub: () => scrub(store, programmePlace(options)) }),
+  const { entries, inLists } = withErasure(options, vault, (store, erasure) =>
+    eraseFromRegister(store, vault, { ...erasure, person }),
   )
   if (entries === 0) throw unknown(person)
   emit(options.json === true, { entries, dryRun, ...(inLists > 0 && { inLists }) }, () =>
@@ -107,9 +121,7 @@ export async function eraseExpired(options: Input<typeof eraseOptions>): Promise
   const vault = await openRegister(options)
   const owed = new Set(using(openProgramme(options), listRests).map(({ recipientId }) => recipientId))
   const { expired, kept } = await findExpired(await openNetwork(options), vault, { ...request, owed })
-  const { entries } = using(openProgramme(options), store =>
-    eraseEntries(store, vault, expired, { isTrial: dryRun, scrub: () => scrub(store, programmePlace(options)) }),
-  )
+  const { entries } = withErasure(options, vault, (store, erasure) => eraseEntries(store, vault, expired, erasure))
   const erased = new Set(expired.map(({ person }) => person)).size
   emit(options.json === true, { people: erased, entries, kept, dryRun }, () =>
     lines(

@@ -24,6 +24,8 @@ type Config = BookSettings &
   }
 
 export interface BridgeBook {
+  /** Its folder or URL. */
+  place: string
   store: Store
   vault: IndexedVault
   terms: BridgeTerms
@@ -87,7 +89,7 @@ export function joinBook(
       fence(own, ownPlace)
     })
     if (emptyBridge(own)) scrub(own, ownPlace)
-    return { store, vault, terms }
+    return { place, store, vault, terms }
   } catch (error) {
     store.close()
     throw error

@@ -22,6 +22,7 @@ const OWN_TABLES = [
   'run_choices',
   'run_packs',
   'seal_key',
+  'sale_outcomes',
   'sale_purchases',
 ]
 /** The book numbers their rows itself, in the same order. Nothing refers to these numbers. */

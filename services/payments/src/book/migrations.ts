@@ -5,9 +5,10 @@ import { runsMigration } from '../fiat-bridge/runs/tables.ts'
 import { offersMigration } from '../offers/tables.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from '../payees/tables.ts'
 import { draftedRunsMigration } from '../payouts/tables.ts'
-import { policiesMigration, sealsMigration } from '../policies/tables.ts'
+import { outcomesMigration, policiesMigration, sealsMigration } from '../policies/tables.ts'
 import { groupSalesMigration } from '../premiums/groups/tables.ts'
 import { shillingsMigration } from '../shillings/tables.ts'
+import { replicaMigration } from './replica/tables.ts'
 import { sharedBookMigration } from './tables.ts'
 
 /**
@@ -30,4 +31,6 @@ export const bookMigrations: readonly string[] = [
   pinnedPaymentsMigration,
   orderNewsMigration,
   draftedRunsMigration,
+  replicaMigration,
+  outcomesMigration,
 ]

@@ -7,6 +7,7 @@ import { hasLedger, openSharedLedger } from '../ledger.ts'
 import { eraseFromRegister } from '../register/erase.ts'
 import { bookVault, createBookVault } from './people.ts'
 import { linkFile, type VaultFiles } from './place.ts'
+import { eraseWithReplica } from './replica/replica.ts'
 import { transactionFinder } from './transactions.ts'
 
 /** Opens a book that has been set up: an empty one would know nobody. @throws NexusError `no-ledger`, `vault-damaged` */
@@ -61,6 +62,9 @@ export function openLinkedVault(place: string, files: VaultFiles): IndexedVault 
   // Her policies, texts and payouts name her too.
   return {
     ...vault,
-    erase: person => eraseFromRegister(connect(), vault, { person, isTrial: false, scrub: afterErasure }).entries,
+    erase(person) {
+      const erase = () => eraseFromRegister(connect(), vault, { person, isTrial: false, scrub: afterErasure }).entries
+      return findTransaction() ? erase() : eraseWithReplica(connect(), vault, erase)
+    },
   }
 }

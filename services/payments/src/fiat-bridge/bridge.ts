@@ -7,6 +7,7 @@ import { createMetrics } from '@nexus/runtime/metrics'
 import { createServer } from '@nexus/runtime/server'
 import { isHash } from 'viem'
 import { noteChainTime } from '../accounts/calendar.ts'
+import { keepReplica } from '../book/replica/loops.ts'
 import { serveOrders } from '../legacy/single-orders/serve.ts'
 import { recordAccepts } from '../shillings/rate-rule.ts'
 import { paysVouchers } from '../template.ts'
@@ -119,6 +120,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       await orders.answer()
       return choosePause()
     })
+    if (parts.replica) keepReplica(repeat, parts.replica, account.address, pollMs)
     if (describeLoss) repeat('book', MAX_IDLE_MS, async () => void reportLoss(watched, describeLoss()))
     const watch = sparingly(() => watchPayments(watched, clock.nowMs()))
     repeat('alarms', 5 * pollMs, async () => void watch())

@@ -80,7 +80,7 @@ export function openParts({ keep }: Keeper, config: BridgeConfig, { account, clo
     config: config.transactions,
     errors,
     mayStart(key) {
-      if (!mayStart({ store, calls, clock, seals }, key)) return false
+      if (!mayStart({ store, calls, clock, seals, replica: stores.replica }, key)) return false
       guard?.anchorPurchase(key)
       return true
     },

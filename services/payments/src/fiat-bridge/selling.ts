@@ -20,6 +20,7 @@ export function startSelling(
   frame.repeat('rates', config.premiums.confirmMs, async () => void (await rates.check()))
   const { seals, chain, sender, calls } = parts
   const shared = {
+    replica: parts.replica,
     seals,
     rates,
     vault,

@@ -6,6 +6,7 @@ import type { Log } from '@nexus/runtime/log'
 import type { Hex } from 'viem'
 import { joinBook } from '../book/bridge.ts'
 import { createLossCheck } from '../book/outdated.ts'
+import { openReplica } from '../book/replica/replica.ts'
 import { openBookCalls } from '../book/sender.ts'
 import { openBridgeJournal } from '../journal/bridge.ts'
 import { orClose } from '../ledger.ts'
@@ -40,11 +41,13 @@ export function openStores(
   if (joined) keep('sender', own)
   const store = keep('database', openBridgeJournal(joined?.store ?? own, config, journalSecret, log))
   const vault = joined?.vault ?? openVault(config.vault.folder, config.vault.keyFile)
+  const replica = joined && openReplica({ store, vault, log }, joined.place, config.journal)
+  if (replica) keep('replica', replica)
   const describeLoss = joined && createLossCheck(own, store)
   const calls = joined ? openBookCalls(own, store, clock.nowMs()) : openCalls(own)
   const { premiums } = config
   const seals = joined && premiums && openSeals(own, store)
 
-  return { own, store, vault, terms: joined?.terms, calls, seals, describeLoss }
+  return { own, store, vault, terms: joined?.terms, calls, seals, replica, describeLoss }
 }
 export type Stores = ReturnType<typeof openStores>

@@ -1,11 +1,14 @@
 /** What the journal means for a provider's orders and a seller's sales. */
+
 import path from 'node:path'
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type OpenedOrder, ordersIn } from '../fiat-bridge/book.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
+import { policyEvents } from '../policies/events.ts'
+import { isBought } from '../policies/status.ts'
 import { buyerKey, type Sale } from '../premiums/sale-types.ts'
-import { changeSale, findSales } from '../premiums/sales.ts'
+import { changeSale, findSales, isEnded, policySales } from '../premiums/sales.ts'
 import { describeJournalGap, findJournal, recordDepartures, withJournal } from './journal.ts'
 
 type Places = Pick<BridgeConfig, 'journal' | 'databaseUrl' | 'vault'>
@@ -91,6 +94,16 @@ export function releaseSale(store: Store, sale: Sale): void {
 const HELD =
   'another copy of this database may have bought the cover or refunded her: look at the deposit, and whether she holds the cover already'
 
+/** What the book knows of her other sales that are over. A restored book has that from its replica. */
+function listSettledSteps(store: Store, { id, policy }: Sale): string[] {
+  if (!policy) return []
+  const isSettled = (other: Sale) => isBought(other) || isEnded(other) || other.state === 'refunding'
+  const settled = policySales(store, policy).filter(other => other.id !== id && isSettled(other))
+  return policyEvents(store, policy)
+    .filter(({ sale }) => settled.some(other => other.id === sale))
+    .map(({ kind, sale }) => `${kind} ${sale}`)
+}
+
 /** Appends the request, purchase or refund that each sale's state calls for. @returns those that became unclear instead */
 export function recordSales(store: Store, sales: readonly Sale[], nowMs: number): Sale[] {
   const journal = sales.length > 0 && findJournal(store)
@@ -98,11 +111,15 @@ export function recordSales(store: Store, sales: readonly Sale[], nowMs: number)
   return store.atomically(() => {
     journal.catchUp()
     const { held = [], free = [] } = Object.groupBy(sales, sale => {
+      const doubts = journal.doubts(saleName(sale))
+      if (doubts.length === 0) return 'free'
       // The provider ignores a repeated request or refund. The pool would sell twice.
       const repeatable =
         sale.state === 'refunding' || sale.state === 'declined' ? ['asked', 'declined', 'refunding'] : ['asked']
-      const harmless = repeatable.map(state => journal.digest(`${state} ${sale.id}`))
-      return journal.doubts(saleName(sale)).every(({ attempt }) => harmless.includes(attempt)) ? 'free' : 'held'
+      const harmless = [...repeatable.map(state => `${state} ${sale.id}`), ...listSettledSteps(store, sale)].map(
+        journal.digest,
+      )
+      return doubts.every(({ attempt }) => harmless.includes(attempt)) ? 'free' : 'held'
     })
     journal.append(free.map(sale => ({ owed: saleName(sale), attempt: `${sale.state} ${sale.id}` })))
     for (const sale of held)

@@ -9,6 +9,7 @@ async function answer(request: BucketRequest): Promise<string | string[]> {
   const config = resolveBucket(readConfig(file, bucketSchema), resolveFrom(file))
   const bucket = openBucket({ ...config, url: `${config.url}/${id}` })
   if (request.kind === 'write') return bucket.put(request.name, Buffer.from(request.text), 'text/plain')
+  if (request.kind === 'remove') return bucket.delete(request.name).then(() => '')
   if (request.kind === 'read') {
     const found = await bucket.get(request.name)
     if (!found) throw new Error(`the bucket has lost ${request.name}`)

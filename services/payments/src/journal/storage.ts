@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads'
@@ -11,12 +11,15 @@ export interface Storage {
   read(name: string): string
   /** Whole or not at all, and durable when it returns. */
   write(name: string, text: string): void
+  /** Does nothing if the file is not there. */
+  remove(name: string): void
   close(): void
 }
 
 export type BucketRequest =
   | { kind: 'list' }
   | { kind: 'read'; name: string }
+  | { kind: 'remove'; name: string }
   | { kind: 'write'; name: string; text: string }
 
 /** A journal's place is a folder, or a JSON file with the settings of an S3 bucket. */
@@ -37,6 +40,7 @@ export function openStorage(place: string, id: string): Storage {
     list: () => explain(storage.list),
     read: name => explain(() => storage.read(name)),
     write: (name, text) => explain(() => storage.write(name, text)),
+    remove: name => explain(() => storage.remove(name)),
     close: storage.close,
   }
 }
@@ -51,6 +55,10 @@ const openFolder = (folder: string): Storage => ({
     writeFileSync(temporary, text, { flush: true })
     renameSync(temporary, file)
     syncNames(folder)
+  },
+  remove(name) {
+    rmSync(path.join(folder, name), { force: true })
+    if (existsSync(folder)) syncNames(folder)
   },
   close() {},
 })
@@ -76,6 +84,7 @@ function openBucket(file: string, id: string): Storage {
     list: () => ask({ kind: 'list' }),
     read: name => ask({ kind: 'read', name }),
     write: (name, text) => ask({ kind: 'write', name, text }),
+    remove: name => ask({ kind: 'remove', name }),
     close: () => void worker?.terminate(),
   }
 }

@@ -5,13 +5,17 @@ import { type Sale, UNTOLD_CANCELLATION } from '../premiums/sale-types.ts'
 import { changeSale, policySales } from '../premiums/sales.ts'
 import { addEvent } from './events.ts'
 import { changePolicy } from './policies.ts'
-import { reasonTexts } from './reasons.ts'
+import { type Objection, reasonTexts } from './reasons.ts'
 import { boughtAmount, isLive, updateStatus } from './status.ts'
 
 /** No transaction could buy it. */
 export const isCancellable = ({ state }: Sale): boolean => state === 'new' || state === 'asked' || state === 'paid'
 
 export const isRevoked = ({ cause }: Sale): boolean => cause === 'cancelled' || cause === 'replaced'
+
+/** The book shows an ended sale as open after a crash, a restore or a forgery. */
+export const whyEnded = ({ seals }: Pick<SellerDeps, 'seals'>, sale: Sale): Objection | null =>
+  seals?.hasEnded(sale) ? { reason: 'cancelled', problem: reasonTexts.cancelled } : null
 
 export const BEING_BOUGHT = 'her cover is being bought: repeat this when the purchase is final'
 
@@ -22,7 +26,7 @@ export const BEING_BOUGHT = 'her cover is being bought: repeat this when the pur
  * @returns the sales that were under way, and those of them that became unclear instead
  */
 export function revokeSales(
-  { store, clock }: Pick<SellerDeps, 'store' | 'clock'>,
+  { store, clock, seals }: Pick<SellerDeps, 'store' | 'clock' | 'seals'>,
   policy: string,
   cause: 'cancelled' | 'replaced',
   officer: string,
@@ -44,6 +48,7 @@ export function revokeSales(
     return { ...sale, state }
   })
   const unclear = recordSales(store, revoked, nowMs)
+  seals?.noteEnded(policySales(store, policy).filter(isRevoked))
   updateStatus(store, policy, policySales(store, policy), atMs)
   return { revoked, unclear }
 }

@@ -64,6 +64,7 @@ export async function closeSale(deps: SellerDeps, unclear: Sale, by: string): Pr
     if (isDoubtful(sale) && sale.purchase === '') change.cause = 'not-bought'
     changeSale(store, sale, change, clock.nowMs())
     releaseSale(store, sale)
+    deps.seals?.noteEnded([sale])
   })
 }
 

@@ -4,12 +4,14 @@ import { applicationsOf, removeApplication } from './applications.ts'
 import { policyEvents } from './events.ts'
 import { changePolicy, policiesOf } from './policies.ts'
 
-/** Her policies stay in the accounts, and no longer say whose they are. A receipt would lead to her phone. */
+/** It stays in the accounts, and no longer says whose it is. A receipt would lead to her phone. */
+export function erasePolicy(store: Store, number: string): void {
+  changePolicy(store, number, { person: '', nationalId: '' })
+  store.run("UPDATE sales SET receipt = '', refundReceipt = '' WHERE policy = ?", number)
+}
+
 export function erasePolicies(store: Store, person: string): void {
-  for (const { number } of policiesOf(store, person)) {
-    changePolicy(store, number, { person: '', nationalId: '' })
-    store.run("UPDATE sales SET receipt = '', refundReceipt = '' WHERE policy = ?", number)
-  }
+  for (const { number } of policiesOf(store, person)) erasePolicy(store, number)
   for (const { id } of applicationsOf(store, { person })) removeApplication(store, id)
 }
 

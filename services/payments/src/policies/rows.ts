@@ -5,13 +5,13 @@ import { personalColumns } from '../personal-columns.ts'
 type Table = 'policies' | 'applications' | 'sales'
 
 /** Amounts become text, and personal values are encrypted. */
-const toValues = (store: Store, table: Table, fields: object): Value[] =>
+const toValues = (store: Store, table: string, fields: object): Value[] =>
   Object.entries(fields).map(([column, value]) => {
     if (personalColumns[table]?.includes(column)) return personal(store, value)
     return typeof value === 'bigint' ? `${value}` : (value ?? null)
   })
 
-export function insertRow(store: Store, table: Table, fields: object): void {
+export function insertRow(store: Store, table: string, fields: object): void {
   const names = Object.keys(fields)
   const sql = `INSERT INTO ${table} (${names.join(', ')}) VALUES (${names.map(() => '?').join(', ')})`
   store.run(sql, ...toValues(store, table, fields))

@@ -1,4 +1,7 @@
-/** INV-PAYEE-3: others can write the book, so the bridge spends tokens only on sales that it has sealed, with a key in its own store. */
+/**
+ * INV-PAYEE-3: others can write the book, so the bridge buys and refunds only sales that it has sealed, with a key in its own store.
+ * An old seal can be put back, so that store also has which sales were bought, and which have ended.
+ */
 import { createHmac, randomBytes } from 'node:crypto'
 import type { Calls } from '@nexus/runtime/calls'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -42,12 +45,71 @@ function sealAll(own: Store, book: Store): string {
   return secret
 }
 
+type Outcome = 'bought' | 'ended'
+
+function noteOutcomes(own: Store, outcome: Outcome, sales: readonly Pick<Sale, 'id'>[]): void {
+  if (sales.length === 0) return
+  own.atomically(() => {
+    for (const { id } of sales)
+      own.run('INSERT OR IGNORE INTO sale_outcomes (sale, outcome) VALUES (?, ?)', id, outcome)
+  })
+}
+
+/** SQL. A declined request to a phone can still be paid late. */
+const OUTCOMES = [
+  ['bought', "state = 'covered' OR boughtMs IS NOT NULL"],
+  [
+    'ended',
+    "state IN ('refunding', 'refunded', 'closed') OR (state = 'declined' AND (payer <> '' OR cause IN ('cancelled', 'replaced')))",
+  ],
+] as const
+
+/** A new or older store learns them from the book. An outcome only forbids, so a forged one moves no money. */
+function learnOutcomes(own: Store, book: Store): void {
+  for (const [outcome, where] of OUTCOMES) {
+    const known = new Set(own.all('SELECT sale FROM sale_outcomes WHERE outcome = ?', outcome).map(row => row['sale']))
+    const sales = book.all<{ id: string }>(`SELECT id FROM sales WHERE ${where}`)
+    noteOutcomes(
+      own,
+      outcome,
+      sales.filter(({ id }) => !known.has(id)),
+    )
+  }
+}
+
+/** `buying`: an unsigned purchase has it, and the sender is about to sign or to drop that. */
+export type RefundVerdict = 'allowed' | 'altered' | 'bought' | 'buying'
+
 export function openSeals(own: Store, book: Store) {
   const secret = own.get<{ secret: string }>('SELECT secret FROM seal_key')?.secret ?? sealAll(own, book)
   const isPaid = (sale: Sale) => sale.seal === sealOf(secret, sale, true)
   const isIntact = (sale: Sale) => isPaid(sale) || sale.seal === sealOf(secret, sale, false)
+  const has = (outcome: Outcome, { id }: Sale) =>
+    own.get('SELECT sale FROM sale_outcomes WHERE sale = ? AND outcome = ?', id, outcome) !== undefined
+  const noteEnded = (sales: readonly Sale[]) => noteOutcomes(own, 'ended', sales)
+  learnOutcomes(own, book)
   return {
     isPaid,
+    /** No cover is ever bought for these. */
+    noteEnded,
+    /** Ends those of these sales that are prepaid, and declined by now. */
+    noteDeclined: (sales: readonly Sale[]): void =>
+      noteEnded(
+        sales.filter(
+          ({ id, payer }) => payer && book.get("SELECT id FROM sales WHERE id = ? AND state = 'declined'", id),
+        ),
+      ),
+    hasEnded: (sale: Sale): boolean => has('ended', sale),
+    /** Call it before a refund is requested. If that is allowed, the sale has ended. */
+    claimRefund(sale: Sale, calls: Pick<Calls, 'get' | 'attemptsOf'>): RefundVerdict {
+      if (!isIntact(sale)) return 'altered'
+      const purchases = own.all<{ purchase: string }>('SELECT purchase FROM sale_purchases WHERE sale = ?', sale.id)
+      if (has('bought', sale) || purchases.some(({ purchase }) => calls.attemptsOf(purchase).length > 0))
+        return 'bought'
+      if (purchases.some(({ purchase }) => calls.get(purchase)?.state === 'queued')) return 'buying'
+      noteEnded([sale])
+      return 'allowed'
+    },
     sealNew: (sale: Sale): string => sealOf(secret, sale),
     /** Call it when the provider has confirmed her premium. */
     sealPaid: (sale: Sale): string => (isIntact(sale) ? sealOf(secret, sale, true) : ''),
@@ -60,8 +122,12 @@ export function openSeals(own: Store, book: Store) {
     },
     /** Call it once a purchase can never succeed. */
     forgetPurchase: (purchase: string): void => void own.run('DELETE FROM sale_purchases WHERE purchase = ?', purchase),
-    /** Whether a signed purchase has one of its sales. */
+    /** Whether one of its sales has ended, was bought, or is in a signed purchase. */
     isRepeat: (purchase: string, calls: Pick<Calls, 'attemptsOf'>): boolean =>
+      own.get(
+        'SELECT outcome FROM sale_purchases JOIN sale_outcomes USING (sale) WHERE purchase = ? LIMIT 1',
+        purchase,
+      ) !== undefined ||
       own
         .all<{ purchase: string }>(
           'SELECT DISTINCT purchase FROM sale_purchases WHERE sale IN (SELECT sale FROM sale_purchases WHERE purchase = ?)',

@@ -54,3 +54,7 @@ export const sealsMigration = `
   CREATE TABLE seal_key (secret TEXT NOT NULL) STRICT;
   CREATE TABLE sale_purchases (purchase TEXT NOT NULL, sale TEXT NOT NULL, PRIMARY KEY (purchase, sale)) STRICT;
   CREATE INDEX sale_purchases_sale ON sale_purchases (sale)`
+
+/** Sales that were `bought`, or have `ended`. Only in the bridge's own store. */
+export const outcomesMigration = `
+  CREATE TABLE sale_outcomes (sale TEXT NOT NULL, outcome TEXT NOT NULL, PRIMARY KEY (sale, outcome)) STRICT`

@@ -59,7 +59,8 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
 
   const nowMs = clock.nowMs()
   store.atomically(() => {
-    for (const sale of findSales(store, "state = 'new' AND cover = ? ORDER BY sinceMs, id", cover)) {
+    const waiting = findSales(store, "state = 'new' AND cover = ? ORDER BY sinceMs, id", cover)
+    for (const sale of waiting) {
       // A member who has prepaid waits for as long as a pause lasts. Nobody else is asked for money after a day.
       if (paused !== null && (sale.payer || nowMs - sale.sinceMs <= EXPIRY_MS)) {
         const sinceMs = sale.payer ? nowMs : sale.sinceMs
@@ -83,5 +84,6 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
       }
       changeSale(store, sale, change, nowMs)
     }
+    deps.seals?.noteDeclined(waiting)
   })
 }

@@ -4,6 +4,7 @@ import { readBalance } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { encodeFunctionData, type Hex } from 'viem'
 import { recordSales } from '../journal/bridge.ts'
+import { whyEnded } from '../policies/cancel.ts'
 import { prepareLateCheck } from '../policies/late.ts'
 import { whyBuyerLeft } from '../policies/membership.ts'
 import type { Objection } from '../policies/reasons.ts'
@@ -61,7 +62,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
     for (const sale of paid) {
       // INV-PREM-1: an officer may have cancelled it while the chain was read.
       if (findSales(store, "id = ? AND state = 'paid'", sale.id).length === 0) continue
-      const objection = whyBuyerLeft(deps, sale) ?? lateChecks.get(sale)?.()
+      const objection = whyEnded(deps, sale) ?? whyBuyerLeft(deps, sale) ?? lateChecks.get(sale)?.()
       if (lateChecks.has(sale)) changeSale(store, sale, { cause: '' }, nowMs)
       const state = sale.payer ? 'declined' : 'refunding'
       const reason = whyRefund(sale)
@@ -81,6 +82,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
         capacity -= sale.sumAssets
       }
     }
+    deps.seals?.noteDeclined(paid)
     for (let n = 0; n < chosen.length; n += MAX_BATCH) submit(deps, cover, chosen.slice(n, n + MAX_BATCH), nowMs)
   })
 }
@@ -126,11 +128,12 @@ function submit(
  * bring two of its transactions on chain. It gets none if it has waited too long, so that the money can go back without gas.
  */
 export function mayStart(
-  { store, calls, clock, seals }: Pick<SellerDeps, 'store' | 'calls' | 'clock' | 'seals'>,
+  { store, calls, clock, seals, replica }: Pick<SellerDeps, 'store' | 'calls' | 'clock' | 'seals' | 'replica'>,
   key: string,
 ): boolean {
   if (!key.startsWith(PURCHASE)) return true
   const sales = findSales(store, "purchase = ? AND state = 'buying'", key)
   if (clock.nowMs() >= (sales[0]?.dueMs ?? 0) || calls.attemptsOf(key).length > 0) return false
+  replica?.flush()
   return recordSales(store, sales, clock.nowMs()).length === 0 && !seals?.isRepeat(key, calls)
 }

@@ -7,6 +7,7 @@ import type { Log } from '@nexus/runtime/log'
 import type { Sender } from '@nexus/runtime/sender'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'
+import type { Replica } from '../book/replica/types.ts'
 import type { Deposits } from '../deposits.ts'
 import type { IndexedVault } from '../fiat-bridge/vault-types.ts'
 import type { Seals } from '../policies/seals.ts'
@@ -29,6 +30,7 @@ export interface SellerDeps {
   rates?: PublishedRates | undefined
   /** On the book. */
   seals?: Seals | undefined
+  replica?: Pick<Replica, 'flush'> | undefined
   network: Readable
   chain: Chain
   /** Pays the premiums in tokens. */

@@ -11,7 +11,8 @@ import type { SellerDeps } from './deps.ts'
 import type { Sale } from './sale-types.ts'
 import { type Change, changeSale, findSales } from './sales.ts'
 
-type MoneyDeps = Pick<SellerDeps, 'store' | 'provider' | 'buyers' | 'clock' | 'config' | 'log' | 'seals'>
+type MoneyDeps = Pick<SellerDeps, 'store' | 'provider' | 'buyers' | 'clock' | 'config' | 'log' | 'seals' | 'replica'> &
+  Partial<Pick<SellerDeps, 'calls'>>
 
 /** Providers correct results, so we keep asking for this long. */
 const WATCH_MS = 30 * 86_400_000
@@ -56,9 +57,10 @@ const isWaiting = ({ state }: Sale) => state === 'asked' || state === 'refunding
 const recorded = new WeakMap<MoneyDeps['store'], Set<string>>()
 
 /** A sale is looked at many times, and needs one entry in the journal for each state. @returns those that are held */
-function recordWaiting({ store, clock }: MoneyDeps, sales: readonly Sale[]): Sale[] {
+function recordWaiting({ store, clock, replica }: MoneyDeps, sales: readonly Sale[]): Sale[] {
   const known = recorded.get(store) ?? new Set()
   const fresh = sales.filter(({ id, state }) => !known.has(`${state} ${id}`))
+  if (fresh.length > 0) replica?.flush()
   const held = recordSales(store, fresh, clock.nowMs())
   for (const { id, state } of fresh) known.add(`${state} ${id}`)
   recorded.set(store, known)
@@ -142,6 +144,13 @@ async function checkRefunds({ provider }: MoneyDeps, sale: Sale): Promise<Report
   return first('completed') ?? first('pending') ?? latest
 }
 
+const NO_REFUND = {
+  altered:
+    'the book asks for the refund of a sale that the bridge did not write so: tell your auditor, and look at the deposit',
+  bought:
+    "the book asks for a refund, and the bridge has signed this cover's purchase: refund nothing, and tell your auditor",
+}
+
 async function followRefund(deps: MoneyDeps, sale: Sale): Promise<Change> {
   const { provider, clock } = deps
   const report = await checkRefunds(deps, sale)
@@ -156,6 +165,9 @@ async function followRefund(deps: MoneyDeps, sale: Sale): Promise<Change> {
   if (sale.state === 'refunded') return confirmed({ state: 'refunding', reason: cause })
   if (report.status === 'pending') return keep(deps, sale)
 
+  const verdict = deps.calls && deps.seals?.claimRefund(sale, deps.calls)
+  if (verdict === 'buying') return keep(deps, sale)
+  if (verdict === 'altered' || verdict === 'bought') return { state: 'unclear', reason: NO_REFUND[verdict], cause: '' }
   const failure =
     report.status === 'failed'
       ? report.reason

@@ -41,7 +41,7 @@ import { startTexts } from './texts.ts'
 /** What the bridge shares with its seller. */
 export type BridgeParts = Pick<
   SellerDeps,
-  'store' | 'chain' | 'account' | 'sender' | 'calls' | 'clock' | 'log' | 'rates' | 'seals'
+  'store' | 'chain' | 'account' | 'sender' | 'calls' | 'clock' | 'log' | 'rates' | 'seals' | 'replica'
 > & {
   template: Template
   server: FastifyInstance

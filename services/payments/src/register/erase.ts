@@ -21,7 +21,7 @@ export interface ErasedPerson {
   inLists: number
 }
 
-interface Erasure {
+export interface Erasure {
   isTrial: boolean
   /** Removes deleted rows from the ledger's file. */
   scrub(): void

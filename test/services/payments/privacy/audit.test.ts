@@ -161,7 +161,8 @@ const OF_BOOK = `
   fiat_runs run_events run_cursor run_choices run_packs
   book_vault book_bridge book_clock bridge_journal bridge_journal_batches bridge_journal_doubts approved_payees payee_approvals
   offers offer_results offer_rates day_rate_policies order_values order_refusals accepted_rates payee_changes
-  account_entries account_updates account_statements account_tokens closed_months closed_rows seal_key sale_purchases`
+  account_entries account_updates account_statements account_tokens closed_months closed_rows replica replica_triggers replica_changes replica_records replica_files sale_outcomes
+  seal_key sale_purchases`
 
 /** A book's tables from which `nexus fiat erase` removes a person. */
 const ERASED_WITH_PERSON = `
