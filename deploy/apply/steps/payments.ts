@@ -158,13 +158,13 @@ async function readGiven(world: World, escrow: Address | undefined): Promise<big
   return transfers.filter(({ args }) => admins.includes(args.from)).reduce((sum, { args }) => sum + args.value, 0n)
 }
 
-function listWarnings({ file, folder, partners }: World, payments: Payments): Item[] {
+function listWarnings({ file, folder, partners, manifest }: World, payments: Payments): Item[] {
   const warnings: string[] = []
   const absent = partners.filter(({ member }) => !member).map(({ card }) => `"${card.organisation}"`)
   const spare = file.operators.length - absent.length - leastQuorum(file.operators.length)
   if (spare < 1)
     warnings.push(
-      `${spare < 0 ? 'no payout can be confirmed' : 'payouts are not confirmed while one more operator is down'}: have ${absent.join(' and ')} run \`nexus node join\` with --payments, and add "member" to its entry`,
+      `${spare < 0 ? 'no payout can be confirmed' : 'payouts are not confirmed while one more operator is down'}${findRuns(manifest) ? ', and sales wait too' : ''}: have ${absent.join(' and ')} run \`nexus node join\` with --payments, and add "member" to its entry`,
     )
   const earlierRate = readPath(readPresent(folder, BRIDGE), ['accepts', 0, 'rate'])
   if (payments.premiums?.offers.length && Number(earlierRate) > Number(getMaxRate(payments)))

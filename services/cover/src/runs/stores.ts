@@ -3,6 +3,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { readBody } from '@nexus/kit/read-body'
 import { sha256Of } from './bytes.ts'
+import { lruCache } from './cache.ts'
 import { type ListSource, MAX_BLOB_BYTES } from './list.ts'
 
 /** The path of a head or chunk below a store's URL. */
@@ -65,18 +66,6 @@ export async function fetchBlob(url: string): Promise<Uint8Array | undefined> {
 }
 
 function createMemoryCache(): BlobCache {
-  const blobs = new Map<Hex, Uint8Array>()
-  let size = 0
-  return {
-    get: hash => blobs.get(hash),
-    set(hash, bytes) {
-      size += bytes.length - (blobs.get(hash)?.length ?? 0)
-      blobs.set(hash, bytes)
-      for (const [oldest, { length }] of blobs) {
-        if (size <= MAX_CACHED_BYTES) break
-        blobs.delete(oldest)
-        size -= length
-      }
-    },
-  }
+  const { get, set } = lruCache<Uint8Array>(MAX_CACHED_BYTES)
+  return { get, set: (hash, bytes) => set(hash, bytes, bytes.length) }
 }
