@@ -271,6 +271,16 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
         'Fill the wallet, or correct the numbers with `nexus fiat import`. Once `nexus fiat show` calls the orders returned, run `nexus fiat order --retry` and `nexus fiat approve`.',
       level: 'warn',
     },
+    'run-waiting': {
+      when: 'A payout run cannot go on: a list cannot be read or stored, or too few members have recomputed it. If it is not taken in time, it returns, and the money stays owed.',
+      remedy:
+        "Start the members that are down, and check that the bridge reaches them and the operators' stores. The run then goes on by itself.",
+    },
+    'run-refused': {
+      when: 'The bridge has given a whole run back. Ends when its officers open another.',
+      remedy: 'Order again. If the run was wrong, find out first who made and signed it.',
+      level: 'warn',
+    },
     'refusal-unproven': {
       when: "The book calls a payout refused, and the provider's files do not. The bridge does not give it back.",
       remedy:

@@ -19,7 +19,7 @@ import { connectBook } from './set-up.ts'
 
 type Config = BookSettings &
   Pick<BridgeConfig, 'databaseFile' | 'accepts'> & {
-    chain: Pick<BridgeConfig['chain'], 'chainId' | 'fiatOrders'>
+    chain: Pick<BridgeConfig['chain'], 'chainId' | 'fiatOrders' | 'payoutRuns'>
     premiums?: { manifest: string } | undefined
   }
 
@@ -36,6 +36,7 @@ function readTerms({ chain, accepts, premiums }: Config, template: Template): Br
   return {
     chainId: chain.chainId,
     contract: getAddress(chain.fiatOrders),
+    payoutRuns: chain.payoutRuns && getAddress(chain.payoutRuns),
     template,
     findAsset(address) {
       const isIt = (other: string) => other.toLowerCase() === address.toLowerCase()

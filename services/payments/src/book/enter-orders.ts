@@ -11,6 +11,7 @@ import type { Template } from '../template.ts'
 export interface BridgeTerms {
   chainId: number
   contract: Hex
+  payoutRuns?: Hex | undefined
   template: Template
   findAsset(address: Hex): Asset
 }
@@ -32,7 +33,7 @@ const ERASED: VaultEntry = {
 export function enterOrders(
   store: Store,
   vault: Pick<Vault, 'get'>,
-  { findAsset, ...terms }: BridgeTerms,
+  { findAsset, payoutRuns, ...terms }: BridgeTerms,
   orders: readonly KnownOrder[],
 ): void {
   const findRow = ({ orderId }: KnownOrder) =>
@@ -54,7 +55,8 @@ export function enterOrders(
     const [first] = group
     if (!first) continue
     const at = first.sentAt ?? new Date().toISOString()
-    recordOpened(store, people, { ...terms, orders: group, at, asset: findAsset(first.order.asset) })
+    const contract = (first.line && payoutRuns) ?? terms.contract
+    recordOpened(store, people, { ...terms, contract, orders: group, at, asset: findAsset(first.order.asset) })
   }
   for (const known of orders) renamePayment(store, `${findRow(known)?.id}`, known)
 }

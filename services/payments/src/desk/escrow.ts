@@ -17,7 +17,8 @@ export async function readConfirmedSequence(store: Store, network: Network): Pro
 export function escrowText(store: Store, confirmedSequence = 0): string {
   const count = (where: string, ...values: number[]) =>
     Number(store.get<{ count: number }>(`SELECT count(*) AS count FROM fiat_orders WHERE ${where}`, ...values)?.count)
-  const isConfirmed = "state = 'sent' AND aep_id IN (SELECT aep_id FROM answer_packs WHERE sequence <= ?)"
+  const isConfirmed =
+    "state = 'sent' AND aep_id IS NOT NULL AND (run_id IS NOT NULL OR aep_id IN (SELECT aep_id FROM answer_packs WHERE sequence <= ?))"
   const confirmed = count(isConfirmed, confirmedSequence)
   const counts = [
     [count("state IN ('open', 'sent')") - confirmed, 'under way'],

@@ -28,7 +28,8 @@ export interface Admission {
 
 export const WAIT_CAUSES = {
   rate: "the offer's rate is not verified yet",
-  final: 'a rest is paid only once its order is final',
+  final: 'it waits for a block to become final',
+  error: 'its check has failed',
   screening: 'the sanctions check gave no clear answer',
   unsigned: "a changed payee waits for the approver's signature",
   question: 'a hit of the sanctions check waits for a person',

@@ -100,7 +100,8 @@ interface Pass {
   questions: number
   /** Orders whose changed payees the approver has not signed. */
   unsigned?: number
-  shortfalls: readonly { asset: Hex; assets: bigint }[]
+  /** `hint` says into which contract to deposit. */
+  shortfalls: readonly { asset: Hex; assets: bigint; hint?: string }[]
   accepts: readonly Accepted[]
 }
 
@@ -121,7 +122,7 @@ export function reportPass(
   const lacks = accepts.flatMap(({ asset, decimals }) =>
     shortfalls
       .filter(one => one.asset.toLowerCase() === asset.toLowerCase())
-      .map(({ assets }) => `${unscaleDecimal(assets, decimals)} of the token ${asset}`),
+      .map(({ assets, hint = '' }) => `${unscaleDecimal(assets, decimals)} of the token ${asset}${hint}`),
   )
   setAlarm(
     deps,

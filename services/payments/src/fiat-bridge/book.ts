@@ -121,6 +121,30 @@ export const addOrder = (
   store.run(`INSERT OR IGNORE INTO fiat_orders (${columns}) VALUES (${values.map(() => '?').join()})`, ...values)
 }
 
+/** Gives a line's row the terms of the run's list again, if somebody has changed it. @returns when it was handed over first */
+export function repairLine(
+  store: Store,
+  known: Required<Pick<KnownOrder, 'orderId' | 'paymentId' | 'order' | 'line'>>,
+): string | null {
+  const { orderId, paymentId, order, line } = known
+  const rows = store.all<Row>('SELECT * FROM fiat_orders WHERE run_id = ? AND line = ?', line.runId, line.number)
+  const sentAt = rows.find(row => row.sent_at !== null)?.sent_at ?? null
+  if (rows.every(row => row.order_id === orderId && row.payment_id === paymentId && row.terms === termsText(order)))
+    return sentAt
+  store.atomically(() => {
+    store.run(
+      'DELETE FROM fiat_orders WHERE order_id = ? OR payment_id = ? OR run_id = ? AND line = ?',
+      orderId,
+      paymentId,
+      line.runId,
+      line.number,
+    )
+    addOrder(store, { ...known, since: rows[0]?.since ?? 0 })
+    store.run("UPDATE fiat_orders SET state = 'sent', has_bond = 1, sent_at = ? WHERE order_id = ?", sentAt, orderId)
+  })
+  return sentAt
+}
+
 const STATES: Readonly<Record<string, OrderState>> = { OrderSent: 'sent', OrderPaid: 'paid', OrderReturned: 'returned' }
 
 /** An order never goes back in this list. */

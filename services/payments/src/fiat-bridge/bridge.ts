@@ -7,26 +7,27 @@ import { createMetrics } from '@nexus/runtime/metrics'
 import { createServer } from '@nexus/runtime/server'
 import { isHash } from 'viem'
 import { noteChainTime } from '../accounts/calendar.ts'
-import { keepReplica } from '../book/replica/loops.ts'
 import { serveOrders } from '../legacy/single-orders/serve.ts'
 import { recordAccepts } from '../shillings/rate-rule.ts'
 import { paysVouchers } from '../template.ts'
 import type { Admission, WaitCause } from './admission.ts'
 import { reportForged, reportLoss, reportPass, watchPayments } from './alarms.ts'
-import { countsOf, hasWork } from './book.ts'
+import { countsOf } from './book.ts'
 import { packOf } from './committee.ts'
 import type { BridgeConfig } from './config.ts'
 import { reopenLostCalls } from './lost-calls.ts'
 import { createNotices } from './notices.ts'
+import { createPace } from './pace.ts'
 import { openParts } from './parts.ts'
 import { countLate, reconcileOrders } from './reconcile.ts'
+import { serveRuns } from './runs/serve.ts'
+import { findVerdictPack } from './runs/verdicts.ts'
 import { startSelling } from './selling.ts'
 import { sparingly } from './sparingly.ts'
 
 export { bridgeMigrations } from './migrations.ts'
 
-/** Half of the time after which a bridge without a pass is not ready. */
-const MAX_IDLE_MS = 30_000
+const BOOK_CHECK_MS = 30_000
 
 export interface Running {
   url: string
@@ -34,10 +35,10 @@ export interface Running {
   stop(): Promise<void>
 }
 
-/** Pays the orders of one provider. @throws NexusError for a configuration, key or store that cannot be used */
+/** Pays the runs and single orders of one provider. @throws NexusError for a configuration, key or store that cannot be used */
 export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; log?: Log } = {}): Promise<Running> {
   const { clock = systemClock, log = createLog('fiat-bridge', config.logLevel) } = deps
-  const { chainId, fiatOrders, payoutRuns, pollMs, idleMs = 5 * pollMs } = config.chain
+  const { chainId, fiatOrders, payoutRuns, pollMs } = config.chain
   const { account } = await openKey(config.account)
   const metrics = createMetrics('nexus_fiat_bridge')
   const failures = metrics.counter('loop_failures_total', 'Passes that failed and were tried again.', ['loop'])
@@ -48,6 +49,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
 
     const countOrders = sparingly(() => ({ counts: countsOf(store), lateCount: countLate(store, clock.nowMs()) }))
     let passedAtMs = 0
+    let restMs = 0
     let unclear = 0
     const states = metrics.gauge('orders', 'Orders by state.', ['state'])
     const late = metrics.gauge('late_payments', 'Payments without an answer of the provider for more than a week.')
@@ -57,7 +59,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       requestTimeoutMs: 10_000,
       mostConnections: 64,
       readiness: () => ({
-        ready: passedAtMs > clock.nowMs() - Math.max(60_000, config.chain.pollMs * 5) && !standsStill(chain),
+        ready: passedAtMs > clock.nowMs() - Math.max(60_000, pollMs * 5, 2 * restMs) && !standsStill(chain),
         /** Answers of the provider that somebody has to look at. */
         unclear,
         account: account.address,
@@ -65,7 +67,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       }),
     })
     server.get<{ Params: { aepId: string } }>('/answers/:aepId', async ({ params: { aepId } }, reply) => {
-      const found = isHash(aepId) ? packOf(store, aepId) : undefined
+      const found = isHash(aepId) ? (packOf(store, aepId) ?? findVerdictPack(own, aepId)) : undefined
       return found ?? reply.code(404).send({ code: 'not-found', message: 'no such answers', details: {} })
     })
     server.get('/reconciliation', async () => reconcileOrders(store, clock.nowMs()))
@@ -83,21 +85,32 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       isOwnAccount: seals && premiums && (order => seals.isOwnAccount(order, vault, premiums)),
     }
     const orders = serveOrders(parts, admission)
+    const pace = createPace(store, clock, config.chain)
+    const runs = payoutRuns && serveRuns(frame, parts, { payoutRuns, admission, metrics, stir: pace.stir })
     const url = await serve(server, config.listen)
 
     const contracts = [fiatOrders, config.chain.registry, payoutRuns ?? []].flat()
     const watched = { store, account: account.address, isCash: paysVouchers(parts.template) }
-    const choosePause = () => (hasWork(store) ? pollMs : Math.max(pollMs, Math.min(idleMs, MAX_IDLE_MS)))
+    /** Beside the payments: members of the committee can take their time. */
+    const answering = repeat('answer', pollMs, async () => {
+      if (passedAtMs > 0) await orders.answer()
+      return 2 * pace.pauseMs()
+    })
     repeat('pay', pollMs, async () => {
+      if (!pace.isDue(passedAtMs)) return undefined
       if (passedAtMs === 0) await requireChainId(chain)
       const head = await headOf(chain)
       if (isDevelopmentChain(chainId)) noteChainTime(store, head.timestamp, clock.nowMs())
-      await parts.registry.sync()
-      await orders.sync(head, final => reopenLostCalls({ chain, store: own, calls, log }, contracts, final))
+      const finalBlock = await orders.sync(head, final =>
+        reopenLostCalls({ chain, store: own, calls, log }, contracts, final),
+      )
       const refusedFiles = await delivery.exchange()
       await guard?.beginPass()
-      const { unread, waiting, shortfalls } = await orders.pay(head)
-      unclear = unread + refusedFiles
+      const single = await orders.pay(head).finally(() => runs?.see(head, finalBlock))
+      const waiting = single.waiting.concat(runs?.listWaiting() ?? [])
+      const hint = runs ? ' (nexus fiat deposit --single-orders)' : ''
+      const shortfalls = [...single.shortfalls.map(one => ({ ...one, hint })), ...(runs?.shortfalls() ?? [])]
+      unclear = single.unread + refusedFiles
       const { counts, lateCount } = countOrders()
       late.set(lateCount)
       states.reset()
@@ -112,16 +125,11 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       })
       reportForged(watched, parts.witness?.listForged() ?? [])
       passedAtMs = clock.nowMs()
-      return choosePause()
+      restMs = pace.pauseMs()
+      answering.wake()
+      return undefined
     })
-    /** Beside the payments: members of the committee can take their time. */
-    repeat('answer', pollMs, async () => {
-      if (passedAtMs === 0) return undefined // nothing is known yet
-      await orders.answer()
-      return choosePause()
-    })
-    if (parts.replica) keepReplica(repeat, parts.replica, account.address, pollMs)
-    if (describeLoss) repeat('book', MAX_IDLE_MS, async () => void reportLoss(watched, describeLoss()))
+    if (describeLoss) repeat('book', BOOK_CHECK_MS, async () => void reportLoss(watched, describeLoss()))
     const watch = sparingly(() => watchPayments(watched, clock.nowMs()))
     repeat('alarms', 5 * pollMs, async () => void watch())
     repeat('send', pollMs, () => parts.sender.step())

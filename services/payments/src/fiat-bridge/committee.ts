@@ -1,7 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { isReportSignature } from '@nexus/evidence/relayer/signatures'
 import type { Hex } from '@nexus/kit/canonical'
-import { packAttestation, packHeader } from '@nexus/kit/report'
+import { packAttestation, packHeader, type Report } from '@nexus/kit/report'
 import { hash } from '@nexus/runtime/config'
 import type { Configuration } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -22,37 +22,58 @@ export const packOf = (store: Store, aepId: Hex): Answers | undefined => {
 }
 
 /**
- * The orders without which so many more members would sign. Those who deny least count, so one that denies everything holds up nothing.
+ * The orders or lines without which so many more members would sign. Those who deny least count, so one that denies everything holds up nothing.
  * @returns undefined if too few have replied
  */
-export function findDenied(orderIds: readonly Hex[], replies: readonly Reply[], needed: number): Set<Hex> | undefined {
-  const asked = new Set(orderIds)
+export function findDenied<Id>(
+  ids: readonly Id[],
+  replies: readonly ({ signature: Hex } | { unconfirmed: Id[] })[],
+  needed: number,
+): Set<Id> | undefined {
+  const asked = new Set(ids)
   const denials = replies
-    .map(reply => ('unconfirmed' in reply ? reply.unconfirmed.filter(orderId => asked.has(orderId)) : []))
+    .map(reply => ('unconfirmed' in reply ? reply.unconfirmed.filter(id => asked.has(id)) : []))
     .filter(({ length }) => length > 0)
     .sort((a, b) => a.length - b.length)
   return denials.length < needed ? undefined : new Set(denials.slice(0, needed).flat())
 }
 
-/** Sends answers to all members at once. Who does not reply is left out. */
-export async function askMembers(
+interface Members {
+  transport: Transport
+  /** URLs. */
+  members: readonly string[]
+  timeoutMs: number
+}
+
+/** Enough for the numbers of a million lines. */
+const MAX_REPLY_BYTES = 8_000_000
+
+/** Asks all members at once. Who gives no valid reply is left out. */
+export async function postToMembers<T>(
+  { transport, members, timeoutMs }: Members,
+  route: string,
+  request: object,
+  schema: z.ZodType<T>,
+): Promise<T[]> {
+  const body = new TextEncoder().encode(JSON.stringify(request))
+  const replies = await Promise.allSettled(
+    members.map(member =>
+      transport.request({ method: 'POST', url: `${member}/${route}`, body, timeoutMs, mostBytes: MAX_REPLY_BYTES }),
+    ),
+  )
+  return replies.flatMap(reply => {
+    const parsed =
+      reply.status === 'fulfilled' && reply.value.status === 200 ? schema.safeParse(jsonOf(reply.value)) : undefined
+    return parsed?.success ? [parsed.data] : []
+  })
+}
+
+export const askMembers = (
   transport: Transport,
   members: readonly string[],
   answers: Answers,
   timeoutMs: number,
-): Promise<Reply[]> {
-  const body = new TextEncoder().encode(JSON.stringify(answers))
-  const replies = await Promise.allSettled(
-    members.map(member =>
-      transport.request({ method: 'POST', url: `${member}/answers`, body, timeoutMs, mostBytes: 1_000_000 }),
-    ),
-  )
-  return replies.flatMap(reply =>
-    reply.status === 'fulfilled' && reply.value.status === 200
-      ? (replySchema.safeParse(jsonOf(reply.value)).data ?? [])
-      : [],
-  )
-}
+): Promise<Reply[]> => postToMembers({ transport, members, timeoutMs }, 'answers', answers, replySchema)
 
 /** The call that puts answers on chain, or null if too few members signed. @param committee with addresses in small letters */
 export async function anchorData(
@@ -61,16 +82,25 @@ export async function anchorData(
   answers: Answers,
   replies: readonly Reply[],
 ): Promise<{ data: Hex | null; signatures: number; unconfirmed: number }> {
-  const report = reportOf(answers, committee.version)
+  const unconfirmed = new Set(replies.flatMap(reply => ('unconfirmed' in reply ? reply.unconfirmed : []))).size
+  return { ...(await encodeAnchor(at, committee, reportOf(answers, committee.version), replies)), unconfirmed }
+}
+
+/** The same for any report. */
+export async function encodeAnchor(
+  at: { chainId: number; registry: Hex },
+  committee: Pick<Configuration, 'quorum' | 'operators'>,
+  report: Report,
+  replies: readonly ({ signature: Hex } | { unconfirmed: unknown } | { problem: string })[],
+): Promise<{ data: Hex | null; signatures: number }> {
   const signed = new Map<Hex, Hex>()
   for (const reply of replies)
     if ('signature' in reply)
       for (const operator of committee.operators)
         if (await isReportSignature(at, report, operator, reply.signature)) signed.set(operator, reply.signature)
-  const unconfirmed = new Set(replies.flatMap(reply => ('unconfirmed' in reply ? reply.unconfirmed : []))).size
-  if (signed.size < committee.quorum) return { data: null, signatures: signed.size, unconfirmed }
+  if (signed.size < committee.quorum) return { data: null, signatures: signed.size }
   const { signers, signatures } = packAttestation(committee.operators, new Map([...signed].slice(0, committee.quorum)))
   const args = [report.feedId, report.aepRoot, report.receiptsRoot, packHeader(report, signers), signatures] as const
   const data = encodeFunctionData({ abi: evidenceRegistryAbi, functionName: 'anchor', args })
-  return { data, signatures: signed.size, unconfirmed }
+  return { data, signatures: signed.size }
 }

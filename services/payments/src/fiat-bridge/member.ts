@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs'
 import { publishedMigration } from '@nexus/evidence/relayer/publish/ledger'
 import { signReport } from '@nexus/evidence/relayer/signatures'
 import type { Hex } from '@nexus/kit/canonical'
-import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
+import type { Report } from '@nexus/kit/report'
 import { connectChain, headOf, requireChainId } from '@nexus/runtime/chain'
 import { parseConfig } from '@nexus/runtime/config'
 import { followMigration } from '@nexus/runtime/follow'
@@ -15,8 +15,6 @@ import { createMetrics } from '@nexus/runtime/metrics'
 import { createRegistry, registryMigration } from '@nexus/runtime/registry'
 import { createServer } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
-import { voucherRail } from '../cash/rail.ts'
-import { currencyDecimals } from '../currency.ts'
 import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
@@ -26,23 +24,19 @@ import { listBlobsMigration } from '../list-store/blobs.ts'
 import { openMemberLists } from '../list-store/member.ts'
 import { signedDecisionSchema } from '../payees/decision-message.ts'
 import { createDecisionInbox } from '../payees/member-decisions.ts'
-import { paysVouchers, readTemplate } from '../template.ts'
 import { type Answers, aepIdOf, answersSchema, reportOf } from './answers.ts'
 import { bookMigration, orderOf } from './book.ts'
 import type { Running } from './bridge.ts'
 import type { Reply } from './committee.ts'
 import type { MemberConfig } from './config.ts'
+import { isConfirmed, openSight } from './confirm.ts'
 import { openDatabase } from './database.ts'
-import { openDelivery } from './delivery.ts'
-import {
-  answerFilesMigration,
-  answerVersionsMigration,
-  listPayments,
-  type ProviderAnswers,
-  providerAnswers,
-} from './files.ts'
-import { currencyCode, feedOf } from './order.ts'
+import { answerFilesMigration, answerVersionsMigration, type ProviderAnswers } from './files.ts'
+import { feedOf } from './order.ts'
 import { paymentIndexesMigration } from './provider-answers.ts'
+import { followRuns } from './runs/events.ts'
+import { checkRequestSchema, sealVerdict, verdictPackSchema } from './runs/protocol.ts'
+import { createReview } from './runs/review.ts'
 import { runsMigration } from './runs/tables.ts'
 
 const signedMigration = `
@@ -79,38 +73,40 @@ export function unconfirmedOf(
   })
   seen.refresh()
   return known.flatMap(({ orderId, isPaid, found }) => {
-    if (!found) return [orderId]
+    if (!found || found.line) return [orderId]
     applyDecision?.(orderId, found.paymentId)
-    const { kind } = seen.ask(found.paymentId)
-    // A "paid" is corrected only by what the bank or two people said since. Silence is not enough.
-    if (found.state === 'paid') return !isPaid && kind === 'refused' ? [] : [orderId]
-    if (found.state !== 'sent') return [orderId]
-    const isRight = isPaid ? kind === 'paid' : kind === 'refused' || (kind === 'unknown' && unpaid.has(orderId))
-    return isRight ? [] : [orderId]
+    const claim = { state: found.state, isPaid, answer: seen.ask(found.paymentId), isFoundUnpaid: unpaid.has(orderId) }
+    return isConfirmed(claim) ? [] : [orderId]
   })
 }
 
 /** Remembers what is signed under a number: two packs with one number cost the bond. @returns whether this one may be signed */
-export function claimSequence(store: Store, answers: Answers): boolean {
-  const { feedId, sequence } = answers
-  store.run('INSERT OR IGNORE INTO signed_answers VALUES (?, ?, ?)', feedId, sequence, aepIdOf(answers))
+function claimReport(
+  store: Store,
+  { feedId, sequence, aepRoot }: Pick<Report, 'feedId' | 'sequence' | 'aepRoot'>,
+): boolean {
+  store.run('INSERT OR IGNORE INTO signed_answers VALUES (?, ?, ?)', feedId, sequence, aepRoot)
   const signed = store.get<{ aep_id: Hex }>(
     'SELECT aep_id FROM signed_answers WHERE feed_id = ? AND sequence = ?',
-    ...[feedId, sequence],
+    feedId,
+    sequence,
   )
-  return signed?.aep_id === aepIdOf(answers)
+  return signed?.aep_id === aepRoot
 }
 
-/** Order IDs of a file that people keep. It is read each time, so that they need not restart anything. */
+export const claimSequence = (store: Store, answers: Answers): boolean =>
+  claimReport(store, { ...answers, aepRoot: aepIdOf(answers) })
+
+/** The IDs of orders and runs in a file that people keep. It is read each time, so that they need not restart anything. */
 const unpaidIn = (file: string | undefined): Set<string> =>
   new Set(file !== undefined && existsSync(file) ? readLimited(file).toString().toLowerCase().split(/\s+/) : [])
 
-/** Signs answers on orders for the payment committee, after it has looked at the answers of the provider's bank itself. */
+/** Signs verdicts on runs and answers on orders for the payment committee, after it has looked at the answers of the provider's bank itself. */
 export async function startMember(config: MemberConfig, deps: { log?: Log } = {}): Promise<Running> {
   const { log = createLog('fiat-member', config.logLevel) } = deps
-  const { chainId, fiatOrders, registry: registryAddress, fromBlock } = config.chain
+  const { chainId, fiatOrders, payoutRuns, registry: registryAddress, fromBlock } = config.chain
   const { account, signDigest } = await openKey(config.account)
-  return startService({ log }, async ({ life, keep, repeat, serve }) => {
+  return startService({ log }, async ({ keep, repeat, serve }) => {
     const store = keep(
       'database',
       openDatabase(config, `member_${account.address.toLowerCase()}`, memberMigrations, log),
@@ -121,54 +117,58 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
     const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
     const providers = config.providers.map(({ address }) => address)
     const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers })
-    const seen = new Map(
-      config.providers.map(({ address, payments }) => {
-        const { folder } = payments
-        const template = readTemplate(payments.template)
-        const delivery = openDelivery(payments, log)
-        life.add('delivery', () => delivery.close())
-        const openAnswers = paysVouchers(template) ? voucherRail : providerAnswers
-        const answers = openAnswers(store, { template, purpose: 'checked', folder })
-        return [feedOf(chainId, fiatOrders, address), { answers, delivery, folder }]
-      }),
-    )
+    const runs = payoutRuns && followRuns(chain, store, { payoutRuns, fromBlock, lists })
+    const sights = new Map(config.providers.map(one => [one.address, keep('delivery', openSight(store, one, log))]))
+    const readUnpaid = () => unpaidIn(config.unpaidFile)
 
     const decisions = createDecisionInbox(
       store,
       { client: chain.client, chainId, contract: fiatOrders },
       config.officers,
     )
-    const readChain = async () => {
+    /** @returns the chain's time */
+    async function readChain(): Promise<number> {
       await registry.sync()
-      await book.sync(await headOf(chain))
+      const head = await headOf(chain)
+      await book.sync(head)
+      await runs?.sync(book.finalBlock())
+      return head.timestamp
     }
-    const sign = async (answers: Answers): Promise<Reply> => {
-      const answered = seen.get(answers.feedId)
-      if (!answered)
-        throw inputError('unknown-provider', 'this member does not check that provider', { feedId: answers.feedId })
-      await readChain()
-      const asked = answers.answers.flatMap(({ orderId }) => orderOf(store, orderId) ?? [])
-      await listPayments(
-        answered.folder,
-        asked.map(({ paymentId, order: { amount, currency } }) => ({
-          id: paymentId,
-          amount: unscaleDecimal(amount, currencyDecimals(currencyCode(currency))),
-        })),
-      )
-      await answered.delivery.exchange()
-      const unconfirmed = unconfirmedOf(store, answered.answers, answers, unpaidIn(config.unpaidFile), decisions.apply)
-      if (unconfirmed.length > 0) return { unconfirmed }
+    /** @returns undefined if the pack's number is used: whoever asks needs another one */
+    async function sign(toReport: (version: number) => Report): Promise<{ signature: Hex } | undefined> {
       const version = registry.configuration()?.version
       if (version === undefined) throw inputError('no-committee', 'no committee is in force', {})
-      // the number is used: whoever asks needs another one
-      if (!claimSequence(store, answers)) return { unconfirmed: answers.answers.map(({ orderId }) => orderId) }
-      const report = reportOf(answers, version)
-      log.info({ aepId: report.aepRoot, answers: answers.answers.length }, 'answers confirmed')
+      const report = toReport(version)
+      if (!claimReport(store, report)) return undefined
+      log.info({ aepId: report.aepRoot, answers: Number(report.value) }, 'answers confirmed')
       return { signature: await signReport({ chainId, registry: registryAddress }, report, signDigest) }
+    }
+    async function answer(answers: Answers): Promise<Reply> {
+      const [, sight] = [...sights].find(([provider]) => feedOf(chainId, fiatOrders, provider) === answers.feedId) ?? []
+      if (!sight)
+        throw inputError('unknown-provider', 'this member does not check that provider', { feedId: answers.feedId })
+      await readChain()
+      const orderIds = answers.answers.map(({ orderId }) => orderId)
+      const asked = orderIds.flatMap(orderId => orderOf(store, orderId) ?? [])
+      await sight.fetch(
+        asked.map(({ paymentId, order: { amount, currency } }) => ({ id: paymentId, amount, currency })),
+      )
+      const unconfirmed = unconfirmedOf(store, sight.answers, answers, readUnpaid(), decisions.apply)
+      if (unconfirmed.length > 0) return { unconfirmed }
+      return (await sign(version => reportOf(answers, version))) ?? { unconfirmed: orderIds }
     }
     /** One after the other: they share the database. The first takes longest, and nobody waits for it yet. */
     let last: Promise<unknown> = readChain().catch(error => log.warn(errorFields(error), 'the chain is read later'))
-    const underWay = new Map<Hex, Promise<Reply>>()
+    const underWay = new Map<string, Promise<object>>()
+    /** A bridge that got no reply in time asks again. This must not make more work. */
+    function inTurn(key: string, work: () => Promise<object>): Promise<object> {
+      const known = underWay.get(key)
+      if (known) return known
+      const reply = last.then(work).finally(() => underWay.delete(key))
+      underWay.set(key, reply)
+      last = reply.catch(() => {})
+      return reply
+    }
     const server = createServer(log, createMetrics('nexus_fiat_member'), {
       tls: config.tls,
       mostBodyBytes: 2_000_000,
@@ -178,14 +178,7 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
     })
     server.post('/answers', async ({ body }) => {
       const answers = parseConfig(body, answersSchema, 'answers')
-      const aepId = aepIdOf(answers)
-      // A bridge that got no reply in time asks again. This must not make more work.
-      const known = underWay.get(aepId)
-      if (known) return known
-      const work = last.then(() => sign(answers)).finally(() => underWay.delete(aepId))
-      underWay.set(aepId, work)
-      last = work.catch(() => {})
-      return work
+      return inTurn(aepIdOf(answers), () => answer(answers))
     })
     server.post('/decisions', async ({ body }) => {
       const signed = parseConfig(body, signedDecisionSchema.array().max(1_000), 'decisions')
@@ -194,9 +187,28 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       await work
       return {}
     })
-    if (config.chain.payoutRuns) lists.serve(server, { keep, repeat })
+    if (runs) {
+      const review = createReview({ store, runs, lists, account, sights, readUnpaid, applyDecision: decisions.apply })
+      server.post('/runs', async ({ body }) => {
+        const { runId } = parseConfig(body, checkRequestSchema, 'run')
+        return inTurn(runId, async () => review.checkRun(runId, await readChain()))
+      })
+      server.post('/verdicts', async ({ body }) => {
+        const pack = parseConfig(body, verdictPackSchema, 'verdict')
+        const sealed = sealVerdict(pack)
+        const used = { problem: 'this member has signed another pack with that number' }
+        return inTurn(
+          sealed.aepId,
+          async () => (await review.checkVerdict(pack, await readChain())) ?? (await sign(sealed.reportOf)) ?? used,
+        )
+      })
+      lists.serve(server, { keep, repeat })
+    }
     const url = await serve(server, config.listen)
-    log.info({ url, account: account.address, feeds: [...seen.keys()] }, 'member serves')
+    const feeds = [fiatOrders, payoutRuns ?? []]
+      .flat()
+      .flatMap(contract => providers.map(provider => feedOf(chainId, contract, provider)))
+    log.info({ url, account: account.address, feeds }, 'member serves')
     return { url, address: account.address }
   })
 }

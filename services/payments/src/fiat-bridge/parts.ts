@@ -1,6 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import type { Call } from '@nexus/runtime/calls'
 import { connectChain } from '@nexus/runtime/chain'
 import type { Clock } from '@nexus/runtime/clock'
@@ -70,7 +71,7 @@ export function openParts({ keep }: Keeper, config: BridgeConfig, { account, clo
   const guard =
     witness &&
     guardBook({ store, own, vault, witness, chain: signing, payoutRuns, officers: config.premiums, provider, log })
-  const errors = [...fiatOrdersAbi, ...evidenceRegistryAbi, ...coverPoolsAbi]
+  const errors = [...fiatOrdersAbi, ...payoutRunsAbi, ...evidenceRegistryAbi, ...coverPoolsAbi]
   const sender = createSender({
     chain,
     account,

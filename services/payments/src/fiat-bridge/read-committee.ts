@@ -1,5 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 
@@ -12,4 +13,16 @@ export async function readCommittee(client: Pick<Readable['client'], 'readContra
     client.readContract({ ...registry, functionName: 'configuration', args: [version] }),
   )
   return { version, quorum, operators: operators.map(one => one.toLowerCase() as Hex) }
+}
+
+/** 0 for a feed without an anchor. */
+export async function readLatestSequence(
+  client: Pick<Readable['client'], 'readContract'>,
+  address: Hex,
+  feedId: Hex,
+): Promise<number> {
+  const latest = await unlessRefused(() =>
+    client.readContract({ address, abi: evidenceRegistryAbi, functionName: 'latestOf', args: [feedId] }),
+  )
+  return 'value' in latest ? latest.value[0].sequence : 0
 }

@@ -68,16 +68,26 @@ function differenceOf({ state, ledger, is_handed: isHanded }: Row): string | nul
   return null
 }
 
+const PAGE = 2_000
+
+function* eachRow(store: Store): Generator<Row> {
+  for (let after: string | undefined = ''; after !== undefined; ) {
+    const rows: Row[] = store.all<Row>(
+      `SELECT order_id, payment_id, fiat_orders.state AS state, terms, sent_at, is_handed, payments.state AS ledger, answer,
+     (SELECT max(fee) FROM payment_answers WHERE payment = payment_id AND said = 'returned') AS fee
+     FROM fiat_orders LEFT JOIN payments ON id = payment_id WHERE order_id > ? ORDER BY order_id LIMIT ${PAGE}`,
+      after,
+    )
+    yield* rows
+    after = rows.at(-1)?.order_id
+  }
+}
+
 /** INV-FIAT-9: every order counts once on each side, and each contradiction is named. It changes nothing. */
 export function reconcileOrders(store: Store, nowMs: number): OrderReport[] {
-  const rows = store.all<Row>(
-    `SELECT order_id, payment_id, fiat_orders.state AS state, terms, sent_at, is_handed, payments.state AS ledger, answer,
-     (SELECT max(fee) FROM payment_answers WHERE payment = payment_id AND said = 'returned') AS fee
-     FROM fiat_orders LEFT JOIN payments ON id = payment_id ORDER BY order_id`,
-  )
   const reports = new Map<string, ReturnType<typeof newReport>>()
   const unclear = new Set(contradictionsIn(store))
-  for (const row of rows) {
+  for (const row of eachRow(store)) {
     const { currency, amount } = JSON.parse(row.terms) as Omit<Order, 'amount'> & { amount: string } // by `addOrder`
     const code = currencyCode(currency)
     const report = reports.get(code) ?? newReport()
@@ -107,7 +117,11 @@ function newReport() {
         add(AGES.find(([max]) => days < max + 1)?.[1] ?? '', amount)
       }
       const problem = isUnclear ? CONTRADICTION : differenceOf(row)
-      if (problem !== null) differences.set(problem, [...(differences.get(problem) ?? []), row.order_id])
+      if (problem !== null) {
+        const orders = differences.get(problem) ?? []
+        orders.push(row.order_id)
+        differences.set(problem, orders)
+      }
     },
     result: () => ({
       chain: Object.fromEntries(

@@ -3,16 +3,15 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { reading } from '@nexus/cover/onchain/reading'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { httpTransport } from '@nexus/runtime/transport'
-import { decodeFunctionData, encodeFunctionData, type Hex } from 'viem'
+import { decodeFunctionData, encodeFunctionData } from 'viem'
 import { type Answers, proverOf } from './answers.ts'
 import { anchorData, askMembers } from './committee.ts'
 import { ordersAt } from './contract.ts'
 import { type KnownOrder, knownOrders, type Network } from './known-orders.ts'
 import { feedOf, railName } from './order.ts'
-import { readCommittee } from './read-committee.ts'
+import { readCommittee, readLatestSequence } from './read-committee.ts'
 
 export { planRecovery } from './late-orders.ts'
 
@@ -48,7 +47,7 @@ export async function planUnpaid(
   const { timestamp } = await reading(() => client.getBlock())
   const answers: Answers = {
     feedId,
-    sequence: (await readLatestSequence(network, feedId)) + 1,
+    sequence: (await readLatestSequence(client, manifest.registry, feedId)) + 1,
     from: Number(timestamp) - 86_400,
     to: Number(timestamp),
     answers: orders.map(({ orderId }) => ({ orderId, isPaid: false })),
@@ -93,15 +92,4 @@ export async function planAnswers(
   )
   const calls = data.length === 0 ? [] : [{ ...at, label: 'answer', functionName: 'multicall', args: [data] }]
   return { calls, orders: orders.length }
-}
-
-const readLatestSequence = async ({ client, manifest }: Network, feedId: Hex): Promise<number> => {
-  const call = {
-    address: manifest.registry,
-    abi: evidenceRegistryAbi,
-    functionName: 'latestOf',
-    args: [feedId],
-  } as const
-  const latest = await unlessRefused(() => client.readContract(call))
-  return 'value' in latest ? latest.value[0].sequence : 0
 }

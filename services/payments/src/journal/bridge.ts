@@ -3,7 +3,7 @@
 import path from 'node:path'
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
-import { type OpenedOrder, ordersIn } from '../fiat-bridge/book.ts'
+import type { OpenedOrder } from '../fiat-bridge/book.ts'
 import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import { policyEvents } from '../policies/events.ts'
 import { isBought } from '../policies/status.ts'
@@ -16,7 +16,10 @@ type Places = Pick<BridgeConfig, 'journal' | 'databaseUrl' | 'vault'>
 const isBook = (store: Store): boolean => store.get('SELECT bridge FROM book_bridge') !== undefined
 const journalTable = (store: Store) => (isBook(store) ? 'bridge_journal' : 'journal')
 
-const orderName = ({ orderId }: OpenedOrder) => `order ${orderId}`
+export const wasJournalLost = (store: Store): boolean =>
+  store.get(`SELECT place FROM ${journalTable(store)} WHERE wasLost = 1`) !== undefined
+
+export const orderName = ({ orderId }: Pick<OpenedOrder, 'orderId'>) => `order ${orderId}`
 const saleName = (sale: Sale) => `sale ${sale.cover} ${buyerKey(sale)}`
 
 export const defaultBridgeJournal = ({ vault }: Places): string => `${path.resolve(vault.keyFile)}.journal`
@@ -30,7 +33,9 @@ export function openBridgeJournal(database: Store, config: Places, secret: strin
     isShared: config.databaseUrl !== undefined,
     keyed: () => secret,
     onLost(own, journal) {
-      const orders = ordersIn(own, 'open', 'sent')
+      const orders = own.all<Pick<OpenedOrder, 'orderId'>>(
+        "SELECT order_id AS orderId FROM fiat_orders WHERE state IN ('open', 'sent')",
+      )
       // Covered and refunded ones are not touched again from here, but an older copy still has them open.
       const sales = findSales(own, "state <> 'declined'")
       log.error({ orders: orders.length }, 'the journal is lost, so open orders and sales are held')
@@ -69,8 +74,7 @@ export function findDoubtedOrders<T extends OpenedOrder>(
 }
 
 function findUntaken<T extends OpenedOrder>(store: Store, orders: readonly T[], isOwn: (order: T) => boolean): T[] {
-  const wasLost = findJournal(store) && store.get(`SELECT place FROM ${journalTable(store)} WHERE wasLost = 1`)
-  if (!wasLost) return []
+  if (!findJournal(store) || !wasJournalLost(store)) return []
   // The sender remembers an order also after the book was restored.
   const isTaken = ({ orderId }: T) =>
     !isBook(store) || store.get('SELECT order_id FROM taken_orders WHERE order_id = ?', orderId)

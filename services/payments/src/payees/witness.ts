@@ -67,6 +67,7 @@ export function openWitness(book: Store, exchange: Exchange) {
     store,
     expect,
     history,
+    has: (id: string): boolean => has(store, id),
     /** Whether the provider may have paid it, or may yet. */
     mayBePaid: (id: string): boolean => has(store, id) && !isRefused(id),
     /** Payments that only the book calls refused. */

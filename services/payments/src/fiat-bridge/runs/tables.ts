@@ -1,6 +1,6 @@
 /**
  * A line of a payout run is a row of `fiat_orders`. Nothing here is personal.
- * - fiat_runs: how many of a run's events those rows show.
+ * - fiat_runs: how many of a run's events those rows show, and the block for their receipt codes.
  *
  * Only in a bridge's or member's own store:
  * - run_events, run_cursor: the contract's final events, and the last block that was read.
@@ -13,7 +13,7 @@ export const runsMigration = `
   ALTER TABLE fiat_orders ADD COLUMN origin TEXT;
   CREATE INDEX fiat_orders_line ON fiat_orders (run_id, line);
   CREATE INDEX fiat_orders_work ON fiat_orders (run_id, state, is_handed);
-  CREATE TABLE fiat_runs (run_id TEXT PRIMARY KEY, events INTEGER NOT NULL) STRICT;
+  CREATE TABLE fiat_runs (run_id TEXT PRIMARY KEY, opened_block INTEGER NOT NULL, events INTEGER NOT NULL) STRICT;
   CREATE TABLE run_events (
     block_number INTEGER NOT NULL, log_index INTEGER NOT NULL, event TEXT NOT NULL, PRIMARY KEY (block_number, log_index)
   ) STRICT;

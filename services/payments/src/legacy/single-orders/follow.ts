@@ -62,19 +62,22 @@ export function createBook(chain: Chain, store: Store, { address, fromBlock, pro
       } else applyEvent(store, eventName, orderId, at)
     },
   }
-  let [permanent, seen] = [-1n, -1n]
+  let [permanent, seen, settled] = [-1n, -1n, -1n]
   return {
+    /** -1 before the first `sync`. */
+    finalBlock: (): bigint => permanent,
     /** @param onFinal told of the blocks that have become final, before the book has them; of some again after a restart */
     async sync(head: Head, onFinal?: (blocks: Blocks) => Promise<void>): Promise<void> {
       if (performance.now() < restUntilMs) return
       const final = await permanentBlock(chain, head)
-      if (final < 0n) return
+      if (final < 0n || final === settled) return
       const last = permanent < 0n ? BigInt(cursorOf(store, followed)) : permanent
       if (final > last) await onFinal?.({ from: last + 1n, to: final })
       permanent = final
       // Where blocks are final at once, an endpoint can have a final block and not yet its events.
       const config = { ...chain.config, confirmations: LATE_BLOCKS }
       await follow({ ...chain, config }, store, { ...head, number: permanent }, followed)
+      if (head.number - final >= LATE_BLOCKS) settled = final
     },
     /** Orders in new blocks, each once. What is missed here comes with `sync`. */
     async fresh({ number: toBlock }: Head): Promise<OpenedOrder[]> {

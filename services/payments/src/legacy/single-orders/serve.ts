@@ -1,12 +1,11 @@
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Head } from '@nexus/runtime/chain'
-import { readChain } from '@nexus/runtime/chain'
 import type { Blocks } from '@nexus/runtime/logs'
 import { encodeFunctionData } from 'viem'
 import type { Admission, WaitCause } from '../../fiat-bridge/admission.ts'
 import type { Answers } from '../../fiat-bridge/answers.ts'
-import { createBondCheck } from '../../fiat-bridge/bonds.ts'
-import type { OpenedOrder } from '../../fiat-bridge/book.ts'
+import { createBondCheck, depositReader } from '../../fiat-bridge/bonds.ts'
+import { hasWork, type OpenedOrder } from '../../fiat-bridge/book.ts'
 import { askMembers } from '../../fiat-bridge/committee.ts'
 import { readBondSeconds } from '../../fiat-bridge/contract.ts'
 import { feedOf } from '../../fiat-bridge/order.ts'
@@ -43,15 +42,7 @@ export function serveOrders(parts: Parts, admission: Admission) {
   const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers: [provider] })
   const batches = createBatches({ store: own, sender, submitAlone: submit, to: fiatOrders })
   const checkBonds = createBondCheck({
-    readDeposit: asset =>
-      readChain(() =>
-        chain.client.readContract({
-          address: fiatOrders,
-          abi: fiatOrdersAbi,
-          functionName: 'balanceOf',
-          args: [asset, provider],
-        }),
-      ),
+    readDeposit: depositReader(chain, fiatOrders, provider),
     isUnmined: ({ orderId }) => batches.isUnmined(`markSent:${orderId}`),
   })
   const isCalled = (step: Step, { orderId }: OpenedOrder) => batches.has(`${step}:${orderId}`)
@@ -78,9 +69,13 @@ export function serveOrders(parts: Parts, admission: Admission) {
   }
 
   return {
-    async sync(head: Head, onFinal: (blocks: Blocks) => Promise<void>): Promise<void> {
+    /** @returns the last final block */
+    async sync(head: Head, onFinal: (blocks: Blocks) => Promise<void>): Promise<bigint> {
       contract ??= { bondSeconds: await readBondSeconds(chain, fiatOrders) }
       await book.sync(head, onFinal)
+      if (hasWork(store) || store.get("SELECT aep_id FROM answer_packs WHERE state = 'asking' LIMIT 1"))
+        await registry.sync()
+      return book.finalBlock()
     },
     async pay(head: Head) {
       const wanted = new Map<string, OpenedOrder>()
