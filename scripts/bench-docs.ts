@@ -1,4 +1,4 @@
-/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/{duties,first-run,gas,rates,programme}.json: `node scripts/bench-docs.ts`. */
+/** Renders docs/reference/benchmarks.md and docs/reference/gas.md from the figures in docs/{duties,first-run,gas,rates,programme,runs}.json: `node scripts/bench-docs.ts`. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { GasLedger } from '../test/contracts/gas/ledger.ts'
 import { listProgrammeRows } from './bench-programme.ts'
@@ -84,6 +84,7 @@ export function renderBenchmarks(): Record<string, string> {
   const rates: Rates = JSON.parse(readFileSync(docs('rates.json'), 'utf8'))
   const firstRun: FirstRun = JSON.parse(readFileSync(docs('first-run.json'), 'utf8'))
   const duties: string[][] = JSON.parse(readFileSync(docs('duties.json'), 'utf8'))
+  const runs: { machine: string; rows: string[][] } = JSON.parse(readFileSync(docs('runs.json'), 'utf8'))
   const gasUsed = (key: string) => {
     const entry = gas[key]
     if (!entry) throw new Error(`docs/gas.json has no "${key}": run \`node scripts/bench-gas.ts\``)
@@ -127,6 +128,14 @@ ${table(sizes, programme)}
 - **Time** counts from the source's publication. The 24 hours are this network's challenge window. The seconds are the services' work, on two cores shared with the chain and other runs, with files in memory. Add your chain's finality, the officers' time and the provider's.
 - **Memory** is highest in commands that read the chain. They load all events of the network, so they need more with each season.
 - **Requests** are those of the busiest service of its kind. The calendar skips idle days, so add [a service's cost at rest](../explanation/scaling.md#cost-at-rest).
+
+## A million farmers
+
+One [payout run](../../standards/runs.md) on the real contracts, for 30 offers that were sold in batches of 1,000. \`node scripts/bench-runs.ts\` writes this table.
+
+${table(runs.rows[0] ?? [], runs.rows.slice(1))}
+
+One ERC-20 transfer takes ${figure(gasUsed('peer, ERC-20: transfer'))} gas. Each officer is a process: its CPU time, peak memory and RPC requests, on ${runs.machine}. The lists lie in a folder. The register, the payment book, the provider and the weather's evidence are not included.
 
 ## Duties
 

@@ -137,8 +137,8 @@ async function checkLines(view: RunsView, funded: FundedRun, isOpened: boolean):
 }
 
 /**
- * Recomputes every line and the funding. An opened run is checked as of its opening, from events and lists alone, so the answer never
- * changes once it is known. Rates, payees and signatures are for the caller to check.
+ * Recomputes every line and the funding. An opened run is checked as of its opening, from events and lists alone, so later
+ * events never change the answer. Rates, payees and signatures are for the caller to check.
  * @throws NexusError if the chain cannot be read
  */
 export async function checkRun(view: RunsView, funded: FundedRun): Promise<RunCheck> {
