@@ -1,6 +1,6 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { type ShopSale, shopSale } from '@nexus/payments/premiums/shop-api'
+import { type ShopLeaf, type ShopSale, shopSale } from '@nexus/payments/premiums/shop-api'
 import { useEffect, useState } from 'react'
 import { type Address, getAddress } from 'viem'
 import { useLive } from '../ui/live.tsx'
@@ -62,14 +62,16 @@ export function OrderStatus({ cover, order, isNew, back }: OrderStatusProps) {
   const { answer, isUnreachable } = useSale(order, isNew)
   const { seller, contact } = order.shop
   const sale = answer?.kind === 'sale' ? answer : null
-  const key = answer?.kind === 'refused' ? (`shop.${answer.reason}` as const) : STATE_TEXTS[sale?.state ?? 'new']
+  const stateKey = sale?.awaitsBatch ? 'shop.batch' : STATE_TEXTS[sale?.state ?? 'new']
+  const key = answer?.kind === 'refused' ? (`shop.${answer.reason}` as const) : stateKey
   // Leaving is safe: a number has one sale of a cover.
-  const canLeave = isUnreachable || sale?.state === 'unclear' || (answer !== undefined && isOver(answer))
+  const canLeave =
+    isUnreachable || sale?.awaitsBatch || sale?.state === 'unclear' || (answer !== undefined && isOver(answer))
   return (
     <>
       <div role="status" tabIndex={-1} ref={isNew ? focus : null}>
         {sale?.state === 'covered' ? (
-          <Covered cover={cover} holder={getAddress(sale.holder)} />
+          <Covered cover={cover} holder={getAddress(sale.holder)} leaf={sale.leaf} />
         ) : (
           <p key={key}>{say(key, { seller, contact })}</p>
         )}
@@ -96,10 +98,20 @@ export function focus(element: HTMLElement | null): void {
 }
 
 /** The seller's word is not enough for a tick: the chain must have the cover. */
-function Covered({ cover: { coverId, pool }, holder }: { cover: OfferDescription; holder: Address }) {
+function Covered({
+  cover: { coverId, pool },
+  holder,
+  leaf,
+}: {
+  cover: OfferDescription
+  holder: Address
+  leaf: ShopLeaf | undefined
+}) {
   const { say } = useShopWords()
-  const { data: units } = useLive(`units ${coverId} ${holder}`, ({ client, manifest }) =>
-    client.readContract({ ...coverPoolsOf(manifest), functionName: 'balanceOf', args: [holder, BigInt(coverId)] }),
+  const { data: units } = useLive(`units ${coverId} ${leaf?.member ?? holder}`, async ({ client, manifest }) =>
+    leaf
+      ? (await import('./insured.ts')).readInsured({ client, manifest }, coverId, leaf)
+      : client.readContract({ ...coverPoolsOf(manifest), functionName: 'balanceOf', args: [holder, BigInt(coverId)] }),
   )
   if (units === undefined) return <p key="reading">{say('shop.paid')}</p>
   if (units === 0n) return <p key="missing">{say('shop.not-on-chain')}</p>
@@ -112,7 +124,7 @@ function Covered({ cover: { coverId, pool }, holder }: { cover: OfferDescription
           { label: 'sum', assets: `${units}`, unit: pool.asset },
         ]}
       />
-      <a href={`#/account/${holder}`}>{say('shop.follow')}</a>
+      {!leaf && <a href={`#/account/${holder}`}>{say('shop.follow')}</a>}
     </div>
   )
 }

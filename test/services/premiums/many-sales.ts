@@ -24,10 +24,22 @@ interface Run {
   count: number
   kills: number
   seed: number
+  /** For a sale in groups: each person's leaves. */
+  readLeaves?(): Promise<(person: string) => { coverId: bigint; coverAssets: bigint }[]>
 }
 
 /** Sells to many farmers while everything fails, and judges each by pawaPay's books and the chain's events. @returns what happened */
-export async function sellUnderFaults({ world, fork, shop, covers, capacityAssets, count, kills, seed }: Run) {
+export async function sellUnderFaults({
+  world,
+  fork,
+  shop,
+  covers,
+  capacityAssets,
+  count,
+  kills,
+  seed,
+  readLeaves,
+}: Run) {
   const random = seededRandom(seed)
   const chance = (probability: number) => random() < probability
   const pools = poolsOn(fork.rpc, world)
@@ -131,6 +143,7 @@ export async function sellUnderFaults({ world, fork, shop, covers, capacityAsset
     const sales = await shop.sales()
     if (!sales) return undefined
     const bought = Map.groupBy((await Promise.all(covers.map(pools.purchases))).flat(), ({ holder }) => holder)
+    const leavesOf = await readLeaves?.()
     const byPerson = Map.groupBy(sales, ({ person }) => person)
     const moves = Map.groupBy(wallet.entries, ({ phone }) => phone)
     const texts = Map.groupBy(shop.texts(), ({ to }) => to)
@@ -138,7 +151,7 @@ export async function sellUnderFaults({ world, fork, shop, covers, capacityAsset
     for (const { person, phone, sumAssets, priceCents, cover, ending } of farmers) {
       const [sale, ...others] = byPerson.get(person) ?? []
       const cents = (moves.get(`${phone}`) ?? []).map(one => one.cents)
-      const held = (sale && bought.get(sale.holder)) ?? []
+      const held = leavesOf?.(person) ?? (sale && bought.get(sale.holder)) ?? []
       const about = `${person}, ending ${ending}: ${sale?.line}, moves ${cents}`
       expect(others, about).to.deep.equal([])
       expect(sale?.state, about).not.to.equal('unclear')

@@ -61,6 +61,8 @@ export async function forkChain(world: RecordsWorld) {
   const chain = await openSimulated({ chainId: world.manifest.chainId, forking: { url: world.chain.url, blockNumber } })
   /** Every transaction that the seller has handed over. */
   const signed = new Set<Hex>()
+  /** The seller's requests. A call is named by its selector. */
+  const requests: string[] = []
   const faults: {
     finalized?: number | undefined
     /** Whether the node takes a transaction and then forgets it. */
@@ -69,6 +71,7 @@ export async function forkChain(world: RecordsWorld) {
   } = {}
 
   async function answer(isSeller: boolean, method: string, params: unknown[]): Promise<unknown> {
+    if (isSeller) requests.push(method === 'eth_call' ? (params[0] as { data: Hex }).data.slice(0, 10) : method) // as it takes it
     if (isSeller && params[0] === 'finalized' && faults.finalized !== undefined)
       return chain.request(method, `0x${faults.finalized.toString(16)}`, false)
     if (!isSeller || method !== 'eth_sendRawTransaction') return chain.request(method, ...params)
@@ -100,6 +103,7 @@ export async function forkChain(world: RecordsWorld) {
     rpc: localRpc(`${url}/direct`),
     request: chain.request,
     signed,
+    requests,
     faults,
     close: () => close().then(() => chain.close()),
   }

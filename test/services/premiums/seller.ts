@@ -56,6 +56,8 @@ interface SellerOptions {
   /** Further settings of `premiums`. */
   more?: object
   shop?: { maxOrdersPerHour?: number }
+  /** The operators' list stores. With them, it sells in groups. */
+  listStores?: string[]
   /** In place of the file `bridge.db`. */
   databaseUrl?: string
   /** Dates pawaPay's transactions. */
@@ -65,7 +67,7 @@ interface SellerOptions {
 /** A seller's bridge as a process of its own, with pawaPay's sandbox and a gateway for SMS. */
 export async function openSeller(
   world: Pick<RecordsWorld, 'file' | 'manifest' | 'manifestFile'>,
-  { name, rpcUrl, offers, times, shop, more, databaseUrl, now }: SellerOptions,
+  { name, rpcUrl, offers, times, shop, more, databaseUrl, now, listStores }: SellerOptions,
 ) {
   const folder = world.file(name)
   const file = (name: string) => path.join(folder, name)
@@ -89,7 +91,16 @@ export async function openSeller(
   const { chainId, fiatOrders, registry, deployedAtBlock: fromBlock, assets } = world.manifest
   write('bridge.json', {
     account: { keystoreFile: 'key.json', passphraseFile: 'pass' },
-    chain: { chainId, rpcUrls: [rpcUrl], fiatOrders, registry, fromBlock, confirmations: 1, pollMs: 300 },
+    chain: {
+      chainId,
+      rpcUrls: [rpcUrl],
+      fiatOrders,
+      payoutRuns: listStores && world.manifest.payoutRuns,
+      registry,
+      fromBlock,
+      confirmations: 1,
+      pollMs: 300,
+    },
     listen: { port: 0 },
     databaseFile: 'bridge.db',
     ...(databaseUrl && { journal: 'journal' }),
@@ -98,7 +109,7 @@ export async function openSeller(
     vault: { folder: '.nexus/payees', keyFile: '.nexus/payees.key' },
     purpose: 'Cover payout',
     accepts: [{ asset: assets['nxUSD'], decimals: 6, rate: '130' }],
-    members: [new URL(gateway.url).origin], // it signs nothing: people are paid before the committee answers
+    members: listStores ?? [new URL(gateway.url).origin], // it signs nothing: people are paid before the committee answers
     premiums: {
       manifest: world.manifestFile,
       tokenFile: 'sales.token',

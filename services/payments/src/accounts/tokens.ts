@@ -1,5 +1,8 @@
 /** The chain's side of a month's end. */
+
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { minOf } from '@nexus/cover/onchain/pools/shares'
 import { reading } from '@nexus/cover/onchain/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
@@ -12,9 +15,9 @@ export interface Holding {
   decimals: number
   /** In the bridge's account, to buy covers. */
   bridgeAssets: bigint
-  /** Its free balance in the orders' contract. */
+  /** Its free balance in the contracts of orders and runs. */
   depositAssets: bigint
-  /** Of its orders that are neither paid nor returned. */
+  /** Of its orders and lines that are neither paid nor returned. */
   escrowAssets: bigint
   bondAssets: bigint
   /** Since the start. */
@@ -60,6 +63,32 @@ async function readLocked({ client, manifest }: Network, bridge: Address, toBloc
   return [...orders.values()]
 }
 
+/** A run holds the escrow of its open lines, and the rest as bond. */
+async function readRunHolding({ client, manifest }: Network, bridge: Address, asset: Address, blockNumber: bigint) {
+  const held = { depositAssets: 0n, escrowAssets: 0n, bondAssets: 0n, lostAssets: 0n }
+  const address = manifest.payoutRuns
+  // A network can get the contract after the month's end.
+  if (!address || !(await client.getCode({ address, blockNumber }))) return held
+  const runs = { address, abi: payoutRunsAbi } as const
+  const query = { ...runs, fromBlock: BigInt(manifest.deployedAtBlock), toBlock: blockNumber, strict: true } as const
+  held.depositAssets = await client.readContract({
+    ...runs,
+    functionName: 'balanceOf',
+    args: [asset, bridge],
+    blockNumber,
+  })
+  const losses = await readEvents(client, { ...query, eventName: 'RunBondLost' })
+  for (const { args } of await readEvents(client, { ...query, eventName: 'RunOpened', args: { provider: bridge } })) {
+    if (args.run.asset.toLowerCase() !== asset.toLowerCase()) continue
+    const progress = await client.readContract({ ...runs, functionName: 'progressOf', args: [args.runId], blockNumber })
+    const escrowAssets = minOf(progress.heldAssets, args.run.assets - progress.paidAssets - progress.returnedAssets)
+    held.escrowAssets += escrowAssets
+    held.bondAssets += progress.heldAssets - escrowAssets
+    for (const loss of losses) if (loss.args.runId === args.runId) held.lostAssets += loss.args.assets
+  }
+  return held
+}
+
 /** What a bridge held at the end of a month, or else holds now. @throws NexusError if the chain cannot be read */
 export async function readTokenBalances(
   network: Network,
@@ -73,6 +102,7 @@ export async function readTokenBalances(
     const readHolding = async (address: Address): Promise<Holding> => {
       const { symbol, decimals } = await assetAt(network, address)
       const own = orders.filter(({ asset }) => asset.toLowerCase() === address.toLowerCase())
+      const inRuns = await readRunHolding(network, bridge, address, blockNumber)
       return {
         symbol,
         decimals,
@@ -83,15 +113,17 @@ export async function readTokenBalances(
           args: [bridge],
           blockNumber,
         }),
-        depositAssets: await client.readContract({
-          ...ordersAt(manifest),
-          functionName: 'balanceOf',
-          args: [address, bridge],
-          blockNumber,
-        }),
-        escrowAssets: own.reduce((sum, order) => (order.isOpen ? sum + order.assets : sum), 0n),
-        bondAssets: own.reduce((sum, order) => (order.hasBond ? sum + order.assets : sum), 0n),
-        lostAssets: own.reduce((sum, order) => sum + order.lost, 0n),
+        depositAssets:
+          inRuns.depositAssets +
+          (await client.readContract({
+            ...ordersAt(manifest),
+            functionName: 'balanceOf',
+            args: [address, bridge],
+            blockNumber,
+          })),
+        escrowAssets: own.reduce((sum, order) => (order.isOpen ? sum + order.assets : sum), inRuns.escrowAssets),
+        bondAssets: own.reduce((sum, order) => (order.hasBond ? sum + order.assets : sum), inRuns.bondAssets),
+        lostAssets: own.reduce((sum, order) => sum + order.lost, inRuns.lostAssets),
       }
     }
     const holdings = await Promise.all(assets.map(readHolding))

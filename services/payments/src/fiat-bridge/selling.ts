@@ -1,4 +1,5 @@
 import type { Frame } from '@nexus/runtime/frame'
+import { openBridgeLists } from '../list-store/client.ts'
 import type { BridgeParts } from '../premiums/seller.ts'
 import { startSeller } from '../premiums/seller.ts'
 import { openRateCopies } from '../shillings/copies.ts'
@@ -19,8 +20,11 @@ export function startSelling(
   serveRates(server, store, rates)
   frame.repeat('rates', config.premiums.confirmMs, async () => void (await rates.check()))
   const { seals, chain, sender, calls } = parts
+  const { payoutRuns } = config.chain
+  const lists = openBridgeLists(config, { account, transport: parts.transport, client: chain.client })
   const shared = {
     replica: parts.replica,
+    runs: payoutRuns && { address: payoutRuns, lists },
     seals,
     rates,
     vault,

@@ -89,9 +89,9 @@ export function recordTaken(store: Store, orders: readonly OpenedOrder[]): void 
     })
 }
 
-/** An officer has settled this sale, so its request and its refund hold no later one. A purchase still does. */
+/** An officer has settled this sale, so its request and its refund hold no later one. A purchase still does, unless the book has it. */
 export function releaseSale(store: Store, sale: Sale): void {
-  for (const state of ['asked', 'declined', 'refunding'])
+  for (const state of ['asked', 'declined', 'refunding', ...(sale.state === 'covered' ? ['buying'] : [])])
     findJournal(store)?.adopt({ owed: saleName(sale), attempt: `${state} ${sale.id}` })
 }
 

@@ -5,6 +5,7 @@ import { bookNowMs } from '../accounts/calendar.ts'
 import { releaseSale } from '../journal/bridge.ts'
 import { readPlace } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
+import { findUnclaimed, recoverBatches } from '../premiums/groups/recover.ts'
 import { findInsured } from '../premiums/holdings.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { type Change, changeSale, findSales, policySales } from '../premiums/sales.ts'
@@ -46,7 +47,9 @@ async function recoverPurchases(deps: SellerDeps, cover: Hex, sales: readonly Sa
     const payment: Change =
       report?.status === 'completed' ? { paidAmount: report.amount, paidMs: atMs, receipt: report.receipt ?? '' } : {}
     store.atomically(() => {
-      if (!changeSale(store, sale, { ...payment, boughtMs: atMs }, clock.nowMs())) return
+      const batch = findUnclaimed(store, sale)?.batch ?? ''
+      if (sale.groupId && !batch) return // another loop has claimed it
+      if (!changeSale(store, sale, { ...payment, batch, boughtMs: atMs }, clock.nowMs())) return
       addEvent(store, { policy, sale: id, kind: 'covered', atMs })
       updateStatus(store, policy, policySales(store, policy), atMs)
     })
@@ -75,6 +78,9 @@ export async function completePolicies(deps: SellerDeps, withClosed = false): Pr
   const note = (error: unknown) => void failures.push(error) // one cover holds up no other
   for (const { cover } of store.all<{ cover: Hex }>('SELECT DISTINCT cover FROM sales WHERE grossAmount IS NULL'))
     await completeOffer(deps, cover).catch(note)
+  // A restored book's buyers may wait for a batch that is bought.
+  const waiting = withClosed ? store.all<{ cover: Hex }>("SELECT DISTINCT cover FROM sales WHERE state = 'paid'") : []
+  for (const { cover } of waiting) await recoverBatches(deps, cover).catch(note)
   const states = withClosed ? "'unclear', 'closed'" : "'unclear'"
   const unclear = findSales(store, `state IN (${states}) AND boughtMs IS NULL ORDER BY attempt`)
   for (const [cover, sales] of Map.groupBy(unclear, sale => sale.cover))

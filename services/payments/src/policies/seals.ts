@@ -28,7 +28,7 @@ const TERMS = [
 const sealOf = (secret: string, sale: Sale, isPaid = Boolean(sale.payer) || sale.paidAmount > 0n): string =>
   createHmac('sha256', secret)
     .update(JSON.stringify([isPaid, ...TERMS.map(term => `${sale[term] ?? ''}`)]))
-    .update(`${sale.groupId ?? ''}${sale.member ?? ''}`)
+    .update(sale.groupId ? `${sale.groupId} ${sale.member}` : '')
     .digest('base64url')
 
 /** At an upgrade, and after the loss of the bridge's store, the book's sales count as they are. The key is kept last, so a stop repeats this. */

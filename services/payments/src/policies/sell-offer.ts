@@ -1,7 +1,9 @@
 /** Sells one offer to some buyers. Each row is judged twice: before the provider is asked about it, and in the transaction that keeps it. */
+
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { requireNoRefusal } from '@nexus/cover/sale/findings'
 import { NexusError } from '@nexus/kit/errors'
+import { errorFields } from '@nexus/runtime/log'
 import type { Address, Hex } from 'viem'
 import { readPhone } from '../destination.ts'
 import { readInboxes } from '../fiat-bridge/contract.ts'
@@ -10,6 +12,9 @@ import type { SoldOffer } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { draftSale, findBuyerWallet } from '../premiums/draft.ts'
 import { findUnminedSales } from '../premiums/funds.ts'
+import { chooseGroup } from '../premiums/groups/group.ts'
+import { addGroup } from '../premiums/groups/records.ts'
+import { recoverBatches } from '../premiums/groups/recover.ts'
 import type { Offer } from '../premiums/offer.ts'
 import { deriveRecipientId } from '../premiums/person.ts'
 import type { Sale } from '../premiums/sale-types.ts'
@@ -155,12 +160,14 @@ export async function sellOffer(
   const { pool } = await deps.offers.recent(cover)
   let described: Promise<Offer> | undefined
   let inboxes: Promise<Address[]> | undefined
-  async function readHolder(n: number): Promise<Address> {
+  const group = chooseGroup(deps, cover)
+  async function readHolder(n: number) {
+    if (group) return group
     inboxes ??= readInboxes(
       deps.network,
       request.buyers.map(({ person }) => deriveRecipientId(deps, person)),
     )
-    return (await inboxes)[n] as Address // each has one
+    return { holder: (await inboxes)[n] as Address } // each has one
   }
 
   async function prepare(given: Buyer, n: number): Promise<Prepared | Started> {
@@ -188,6 +195,17 @@ export async function sellOffer(
   await described // An offer that cannot be read fails the whole request.
   const drafted = rows.flatMap(one => ('draft' in one ? one : []))
   if (drafted.length > 0) await requireSellable(deps, cover, drafted)
-  if (drafted.length > 0 && !request.isTrial) await deps.rates?.fix(sold, pool.asset)
-  return deps.store.atomically(() => rows.map(one => ('kind' in one ? one : commit(deps, one, sold, catalogue))))
+  if (drafted.length > 0 && !request.isTrial) {
+    await deps.rates?.fix(sold, pool.asset)
+    if (group) addGroup(deps.store, group)
+  }
+  const outcomes = deps.store.atomically(() =>
+    rows.map(one => ('kind' in one ? one : commit(deps, one, sold, catalogue))),
+  )
+  // The provider knows a deposit that the book had lost, so the chain may know her leaf. `completePolicies` repeats this.
+  if (group && !request.isTrial && drafted.some(({ draft }) => draft?.state === 'unclear'))
+    await recoverBatches(deps, cover).catch(error =>
+      deps.log.warn(errorFields(error), 'lost batches cannot be read yet'),
+    )
+  return outcomes
 }

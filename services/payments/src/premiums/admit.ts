@@ -1,21 +1,28 @@
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
+import { poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { headOf, readChain, standsStill } from '@nexus/runtime/chain'
 import { formatNative } from '@nexus/runtime/chain-profiles'
 import { bumpFees, readFeeData, toWei } from '@nexus/runtime/fees'
 import { readL1Fee } from '@nexus/runtime/l1-fee'
 import type { Hex } from 'viem'
 import { whyBuyerLeft } from '../policies/membership.ts'
+import { sumOf } from '../shillings/amounts.ts'
 import type { SellerDeps } from './deps.ts'
-import { ensureAllowance, findUnminedSales } from './funds.ts'
+import { ensureAllowance, listReserved } from './funds.ts'
+import { awaitsRows, closeBatch } from './groups/closing.ts'
+import { groupsOf } from './groups/records.ts'
+import { recoverBatches } from './groups/recover.ts'
 import { SOLD_OUT, whyNotAsk, whyPaused, whyStop } from './offer.ts'
-import { type Change, changeSale, findSales, total } from './sales.ts'
+import type { Sale } from './sale-types.ts'
+import { type Change, changeSale, findSales } from './sales.ts'
 
-/** The gas limit of a purchase for one buyer, with room to spare. */
+/** The gas limit of a purchase for one buyer or one batch, with room to spare. */
 const GAS_PER_SALE = 400_000n
 /** Its calldata, likewise. */
 const BYTES_PER_SALE = 1_000
 /** After this long she no longer expects the request, and the rate is old. */
 const EXPIRY_MS = 86_400_000
+const RESERVED = 'others were asked for the rest of the offer'
 /** Reasons with this beginning raise an alarm at once. */
 export const LACKS = 'the seller lacks'
 
@@ -25,8 +32,10 @@ export const LACKS = 'the seller lacks'
  */
 export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
   const { store, chain, network, account, clock, config, transactions } = deps
+  if (groupsOf(store, cover).length > 0 && awaitsRows(deps, cover)) return
+  await recoverBatches(deps, cover)
   // Read before the chain: a purchase that is mined in between then counts twice, and never not at all.
-  const promised = [...findSales(store, "state IN ('asked', 'paid')"), ...findUnminedSales(deps)]
+  const promised = listReserved(deps)
   const offer = await deps.offers.read(cover)
   const { asset } = offer.pool
   const paused = whyPaused(offer)
@@ -42,19 +51,31 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
   const fees = bumpFees(feeData, [], transactions)
   const inAsset = promised.filter(sale => sale.asset === asset.address)
   const ofCover = promised.filter(sale => sale.cover === cover)
-  let count = BigInt(promised.length)
-  let priceAssets = total(inAsset, 'priceAssets')
-  let sumAssets = total(ofCover, 'sumAssets')
+  const ofPool = promised.filter(sale => poolIdOf(sale.cover) === offer.pool.poolId)
+  let priceAssets = sumOf(inAsset, 'priceAssets')
+  let sumAssets = sumOf(ofCover, 'sumAssets')
+  // The offers of a pool share its capital.
+  const otherAssets = sumOf(ofPool, 'sumAssets') - sumAssets
+  const isTaken = (assets: bigint) => offer.capacityAssets < assets || offer.pool.capacityAssets < otherAssets + assets
+  /** By group, and under '' those who are bought for one by one. */
+  const buyers = new Map<string, number>()
+  for (const { groupId = '', count } of promised) buyers.set(groupId, (buyers.get(groupId) ?? 0) + count)
+  const countWith = ({ groupId = '' }: Sale) => [groupId, (buyers.get(groupId) ?? 0) + 1] as const
+  const purchasesWith = (sale: Sale) =>
+    [...new Map([...buyers, countWith(sale)])].reduce(
+      (sum, [groupId, count]) => sum + BigInt(groupId ? Math.ceil(count / config.batchMembers) : count),
+      0n,
+    )
 
-  const whyWait = (sale: { priceAssets: bigint; sumAssets: bigint }): string | null => {
+  const whyWait = (sale: Sale): string | null => {
     if (standsStill(chain)) return 'the chain stands still'
     if (!fees) return 'gas costs more than transactions.mostGweiPerGas'
-    if (ether < (count + 1n) * (GAS_PER_SALE * fees.feePerGas + l1Fee))
+    if (ether < purchasesWith(sale) * (GAS_PER_SALE * fees.feePerGas + l1Fee))
       return `${LACKS} gas: ${account} has only ${formatNative(ether, chainId)}`
     if (tokens < priceAssets + sale.priceAssets)
       return `${LACKS} tokens: ${account} has only ${amountText(tokens, asset)}`
     if (!isApproved) return 'the token is being approved'
-    return offer.capacityAssets < sumAssets + sale.sumAssets ? 'others were asked for the rest of the offer' : null
+    return isTaken(sumAssets + sale.sumAssets) ? RESERVED : null
   }
 
   const nowMs = clock.nowMs()
@@ -78,7 +99,7 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
       else if (end !== null) change = { state: 'declined', reason: end, dueMs: null }
       else if (wait !== null) change = { reason: wait, dueMs: nowMs + config.confirmMs }
       else {
-        count++
+        buyers.set(...countWith(sale))
         priceAssets += sale.priceAssets
         sumAssets += sale.sumAssets
       }
@@ -86,4 +107,7 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
     }
     deps.seals?.noteDeclined(waiting)
   })
+  // Nothing on chain holds the rest for those who have paid, and the others should not wait a day for their refusal.
+  if (store.get("SELECT id FROM sales WHERE state = 'new' AND cover = ? AND reason = ? LIMIT 1", cover, RESERVED))
+    for (const other of new Set(ofPool.map(sale => sale.cover))) closeBatch(deps, other)
 }

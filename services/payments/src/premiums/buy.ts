@@ -1,9 +1,7 @@
-import { hash } from 'node:crypto'
-import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { readBalance } from '@nexus/cover/onchain/asset'
-import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { encodeFunctionData, type Hex } from 'viem'
+import type { Hex } from 'viem'
 import { recordSales } from '../journal/bridge.ts'
+import { buySingleCovers, takeSingleSales } from '../legacy/single-covers.ts'
 import { whyEnded } from '../policies/cancel.ts'
 import { prepareLateCheck } from '../policies/late.ts'
 import { whyBuyerLeft } from '../policies/membership.ts'
@@ -11,25 +9,25 @@ import type { Objection } from '../policies/reasons.ts'
 import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
+import { takeClosedBatches } from './groups/closing.ts'
+import { buyBatches } from './groups/purchase.ts'
+import { groupsOf } from './groups/records.ts'
+import { findUnclaimed } from './groups/recover.ts'
 import { findInsured } from './holdings.ts'
 import { SOLD_OUT, whyNotBuy, whyPaused, whyStop } from './offer.ts'
 import { priceInAssets } from './price.ts'
 import type { Sale } from './sale-types.ts'
 import { changeSale, findSales, total } from './sales.ts'
+import { ALTERED, PURCHASE } from './submit.ts'
 
-const PURCHASE = 'buy-covers:'
-const MAX_BATCH = 50
-const MAX_GATHER_MS = 60_000
 const MAX_FAILED_PURCHASES = 3
-const SIGNED = 'the bridge has signed a purchase that this book does not know: look whether she holds the cover already'
-const ALTERED = 'the book does not have this sale as the bridge wrote it: tell your auditor, and look at the deposit'
 const INSURED = 'she has paid and holds the cover already, and this database does not know the purchase: refund nothing'
 
 /** Buys a cover for those who have paid for it, or gives their money back. A sale in state `paid` has no transaction that could succeed. */
 export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
   const { store, network, account, clock, config } = deps
-  const paid = findSales(store, "state = 'paid' AND cover = ? ORDER BY sinceMs, id", cover)
-  if (isGathering(deps, cover, paid)) return
+  const paid = groupsOf(store, cover).length > 0 ? await takeClosedBatches(deps, cover) : takeSingleSales(deps, cover)
+  if (paid.length === 0) return
   const unmined = findUnminedSales(deps)
   const insured = await findInsured(deps, cover, paid)
   const lateChecks = new Map<Sale, () => Objection | null>()
@@ -57,8 +55,8 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
     return sale.failedPurchases >= MAX_FAILED_PURCHASES ? sale.reason : null
   }
 
+  const chosen: Sale[] = []
   store.atomically(() => {
-    const chosen: Sale[] = []
     for (const sale of paid) {
       // INV-PREM-1: an officer may have cancelled it while the chain was read.
       if (findSales(store, "id = ? AND state = 'paid'", sale.id).length === 0) continue
@@ -67,7 +65,8 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
       const state = sale.payer ? 'declined' : 'refunding'
       const reason = whyRefund(sale)
       const dueMs = nowMs + config.confirmMs
-      if (insured.has(sale)) changeSale(store, sale, { state: 'unclear', reason: INSURED }, nowMs)
+      if (insured.has(sale) || findUnclaimed(store, sale))
+        changeSale(store, sale, { state: 'unclear', reason: INSURED }, nowMs)
       else if (deps.seals?.isPaid(sale) === false) changeSale(store, sale, { state: 'unclear', reason: ALTERED }, nowMs)
       else if (objection) changeSale(store, sale, { state, reason: objection.problem, cause: objection.reason }, nowMs)
       // the time of a pause counts against no limit
@@ -83,44 +82,16 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
       }
     }
     deps.seals?.noteDeclined(paid)
-    for (let n = 0; n < chosen.length; n += MAX_BATCH) submit(deps, cover, chosen.slice(n, n + MAX_BATCH), nowMs)
+    buySingleCovers(
+      deps,
+      cover,
+      chosen.filter(sale => !sale.groupId),
+    )
   })
-}
-
-/** People enter their PINs one by one. While others are being asked, a purchase waits for them: by default for a minute. */
-function isGathering({ store, clock, config }: SellerDeps, cover: Hex, paid: readonly Sale[]): boolean {
-  const waitedMs = Math.abs(clock.nowMs() - (paid[0]?.sinceMs ?? 0))
-  if (paid.length >= MAX_BATCH || waitedMs >= Math.min(6 * config.confirmMs, MAX_GATHER_MS)) return false
-  return findSales(store, "state = 'asked' AND cover = ? LIMIT 1", cover).length > 0
-}
-
-/**
- * The sender has its own database, so a crash can leave it a call that the book does not know. The key names the whole batch, so such a
- * call never stands for other sales: see `mayStart`. A key that has failed is not used again, because each of its sales counts the failure.
- */
-function submit(
-  { store, sender, calls, network, config, seals }: SellerDeps,
-  cover: Hex,
-  batch: readonly Sale[],
-  nowMs: number,
-) {
-  const members = hash('sha256', batch.map(({ id }) => id).join()).slice(0, 12)
-  const purchase = `${PURCHASE}${batch[0]?.id}:${batch[0]?.failedPurchases}:${members}`
-  if (calls.attemptsOf(purchase).length > 0) {
-    for (const sale of batch)
-      changeSale(store, sale, { state: 'unclear', reason: SIGNED, purchase, dueMs: null }, nowMs)
-    return
-  }
-  for (const sale of batch)
-    changeSale(store, sale, { state: 'buying', purchase, sinceMs: sale.sinceMs, dueMs: nowMs + config.buyMs }, nowMs)
-  const sums = batch.map(({ sumAssets }) => sumAssets)
-  const holders = batch.map(({ holder }) => holder)
-  seals?.notePurchase(purchase, batch)
-  sender.submit({
-    key: purchase,
-    to: coverPoolsOf(network.manifest).address,
-    data: encodeFunctionData({ abi: coverPoolsAbi, functionName: 'buyMany', args: [BigInt(cover), sums, holders] }),
-  })
+  await buyBatches(
+    deps,
+    chosen.filter(sale => sale.groupId),
+  )
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Readable } from '@nexus/cover/onchain/reading'
+import type { ListStore } from '@nexus/cover/runs/list'
 import type { Calls } from '@nexus/runtime/calls'
 import type { Chain } from '@nexus/runtime/chain'
 import type { Clock } from '@nexus/runtime/clock'
@@ -31,6 +32,8 @@ export interface SellerDeps {
   /** On the book. */
   seals?: Seals | undefined
   replica?: Pick<Replica, 'flush'> | undefined
+  /** With it, new offers are sold in groups. */
+  runs?: { address: Address; lists: ListStore } | undefined
   network: Readable
   chain: Chain
   /** Pays the premiums in tokens. */

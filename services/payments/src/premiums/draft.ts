@@ -1,7 +1,6 @@
 /** Prices one sale, and asks the provider whether it can take place. It writes nothing. */
 import { createHash } from 'node:crypto'
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
-import type { Address } from 'viem'
 import { moneyText } from '../currency.ts'
 import type { Limits, Wallet } from '../deposits.ts'
 import { causeOf } from '../policies/causes.ts'
@@ -13,7 +12,7 @@ import type { SellerDeps } from './deps.ts'
 import { type Offer, whyNotAsk } from './offer.ts'
 import { deriveRecipientId, phoneKeyOf } from './person.ts'
 import { quote } from './price.ts'
-import type { Sale } from './sale-types.ts'
+import { buyerKey, type Sale } from './sale-types.ts'
 
 /** A ported number keeps the phone company that an officer has named. */
 export async function findBuyerWallet({ provider, buyers }: SellerDeps, { buyer }: Row): Promise<Wallet | Objection> {
@@ -28,7 +27,7 @@ export async function draftSale(
   row: Row,
   { addedAmount: sumAmount, totalAmount, attempt }: NewSale,
   { cover, name, rate, offer }: SoldOffer & { offer: Offer },
-  readHolder: () => Promise<Address>,
+  readHolder: () => Promise<Pick<Sale, 'holder' | 'groupId'>>,
 ): Promise<Sale | Objection> {
   const { provider, network, buyers, currency, clock } = deps
   const { buyer, request } = row
@@ -46,8 +45,9 @@ export async function draftSale(
   if (price.sumAssets > offer.capacityAssets)
     return { reason: 'sold-out', problem: 'the offer has less left than this sum insured' }
 
-  const holder = await readHolder()
-  const origin = `${network.manifest.chainId} ${cover} ${holder.toLowerCase()} ${attempt}`
+  const { holder, groupId = '' } = await readHolder()
+  const recipientId = deriveRecipientId(deps, buyer.person)
+  const origin = `${network.manifest.chainId} ${cover} ${buyerKey({ holder, groupId, recipientId }).toLowerCase()} ${attempt}`
   const id = `S${createHash('sha256').update(origin).digest('hex').slice(0, 19).toUpperCase()}`
   // The ID follows from the sale, so the provider still knows it after our database was lost or replaced by an older copy.
   const isKnown = (await provider.checkDeposit(id)).status !== 'not-found'
@@ -58,7 +58,9 @@ export async function draftSale(
     id,
     cover,
     holder,
-    recipientId: deriveRecipientId(deps, buyer.person),
+    groupId,
+    member: groupId && buyers.recipientKey(buyer.person),
+    recipientId,
     attempt,
     payee: '0x',
     phoneKey: phoneKeyOf(buyers, buyer.phone),

@@ -139,7 +139,8 @@ function createOwedSearch(deps: WatchDeps, openPeople: (() => Vault) | undefined
           : waiting.splice(0, PAGE)
       for (const person of people) watched.add(person) // a failed read forgets nobody
       const owed = await readOwed(deps, people, results)
-      for (const person of new Set(people).difference(new Set(owed.map(one => one.recipientId)))) watched.delete(person)
+      const stillOwed = new Set(owed.map(one => one.recipientId))
+      for (const person of people) if (!stillOwed.has(person)) watched.delete(person)
       const { inPools = [], collected = [] } = Object.groupBy(owed, one => (one.isInPool ? 'inPools' : 'collected'))
       due.push(...inPools, ...(await keepPayable(deps, openPeople, collected)))
       await new Promise(setImmediate)

@@ -32,3 +32,23 @@ export async function ensureAllowance({ network, account, sender }: SellerDeps, 
   })
   return false
 }
+
+/** What some sales of one cover will take. */
+export interface Reserved extends Pick<Sale, 'cover' | 'asset' | 'groupId' | 'sumAssets' | 'priceAssets'> {
+  count: number
+}
+
+/** For all who were asked or have paid, and whose purchase is not mined. */
+export function listReserved(deps: Pick<SellerDeps, 'store' | 'calls'>): Reserved[] {
+  const fields = 'cover, asset, groupId, sumAssets, priceAssets'
+  const waiting = deps.store
+    .all<Omit<Reserved, 'sumAssets' | 'priceAssets'> & Record<'sumAssets' | 'priceAssets', string>>(
+      `SELECT ${fields}, count(*) AS count FROM sales WHERE id IN (SELECT id FROM sales WHERE state IN ('asked', 'paid')) GROUP BY ${fields}`,
+    )
+    .map(row => ({
+      ...row,
+      sumAssets: BigInt(row.sumAssets) * BigInt(row.count),
+      priceAssets: BigInt(row.priceAssets) * BigInt(row.count),
+    }))
+  return [...waiting, ...findUnminedSales(deps).map(sale => ({ ...sale, count: 1 }))]
+}

@@ -16,6 +16,8 @@ export const findPersonSales = (deps: SellerDeps, person: string): Sale[] =>
 export const isRegistered = (person: string): boolean => !/^(web|ussd)-[0-9a-f]{24}$/.test(person)
 
 export const isSelfSold = ({ soldBy }: Sale): boolean => soldBy === 'ussd' || soldBy === 'shop'
+/** The same in SQL. */
+export const SELF_SOLD = "soldBy IN ('ussd', 'shop')"
 
 /** The ID of a member whose list has none. It stays when her number changes. */
 export const phoneId = (phone: string): string => `tel-${phone.replace('+', '')}`

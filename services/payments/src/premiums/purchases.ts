@@ -1,17 +1,17 @@
-import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { type Head, headOf, readChain } from '@nexus/runtime/chain'
 import { permanentBlock } from '@nexus/runtime/finality'
 import { readReceipt } from '@nexus/runtime/transactions/outcome'
 import type { Hex } from 'viem'
+import { holdsSingleCover } from '../legacy/single-covers.ts'
 import type { SellerDeps } from './deps.ts'
-import { assetsAfter } from './holdings.ts'
+import { isBatchEnrolled, keepBatch } from './groups/purchase.ts'
 import type { Sale } from './sale-types.ts'
 import { changeSale, findSales } from './sales.ts'
 
 /** A block in which a purchase's nonce is used up. Full nodes forget its state before it is final, so we read that at once. */
 interface Spent {
   block: Head
-  /** Whether the first buyer has the cover there. */
+  /** Whether its batch is enrolled there, or its first buyer has her cover. */
   isHeld: boolean
 }
 
@@ -22,9 +22,10 @@ interface Spent {
  * the offer has room again. So a purchase has failed only when its nonce is used up in a final block, and not by its success.
  */
 export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
-  const { store, calls, chain, network, account, sender, clock, log } = deps
+  const { store, calls, chain, account, sender, clock, log } = deps
   const { client } = chain
   const spent = new Map<string, Spent>()
+  let lookedAtMs = 0
 
   const readStatus = async (hash: Hex) => (await readChain(() => readReceipt(client, hash)))?.status
 
@@ -46,15 +47,8 @@ export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
         useUp(used)
         return undefined
       }
-      const held = await readChain(() =>
-        client.readContract({
-          ...coverPoolsOf(network.manifest),
-          functionName: 'balanceOf',
-          args: [first.holder, BigInt(first.cover)],
-          blockNumber,
-        }),
-      )
-      seen = { block: head, isHeld: held >= assetsAfter(store, first) }
+      const isHeld = await (first.groupId ? isBatchEnrolled : holdsSingleCover)(deps, first, blockNumber)
+      seen = { block: head, isHeld }
       spent.set(key, seen)
     }
     const { block, isHeld } = seen
@@ -69,13 +63,22 @@ export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
   }
 
   return async () => {
-    const open = Map.groupBy(findSales(store, "state = 'buying' ORDER BY id"), sale => sale.purchase)
-    if (open.size === 0) return
+    const open = store.all<{ purchase: string }>("SELECT DISTINCT purchase FROM sales WHERE state = 'buying'")
+    if (open.length === 0) return
+    // Finality takes minutes, so it is not asked for at every poll.
+    const isWaiting = open.every(
+      ({ purchase }) => spent.has(purchase) || ['queued', 'sent'].includes(calls.get(purchase)?.state ?? ''),
+    )
+    if (isWaiting && Math.abs(clock.nowMs() - lookedAtMs) < 3 * deps.config.confirmMs) return
+    lookedAtMs = clock.nowMs()
     const head = await headOf(chain)
     const permanent = await permanentBlock(chain, head)
-    for (const [key, sales] of open) {
-      const isBought = await judge(key, sales[0] as Sale, head, permanent) // a group is never empty
-      if (isBought === undefined) continue
+    for (const { purchase: key } of open) {
+      const buying = "purchase = ? AND state = 'buying'"
+      const [first] = findSales(store, `${buying} LIMIT 1`, key)
+      const isBought = first && (await judge(key, first, head, permanent))
+      if (!first || isBought === undefined) continue
+      const sales = findSales(store, buying, key)
       if (!isBought) deps.seals?.forgetPurchase(key)
       const reason = `the purchase failed: ${calls.get(key)?.reason ?? 'its transaction had no effect'}`
       const nowMs = clock.nowMs()
@@ -85,6 +88,7 @@ export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
           if (isBought) changeSale(store, sale, { state: 'covered' }, nowMs)
           else changeSale(store, sale, { state: 'paid', reason, failedPurchases, sinceMs: sale.sinceMs }, nowMs)
         }
+        if (isBought && first.groupId) keepBatch(deps, first)
       })
       if (isBought) log.info({ call: key, sales: sales.length }, 'covers bought')
       else log.warn({ call: key, sales: sales.length }, reason)

@@ -30,6 +30,7 @@ import { listSold } from './catalogue.ts'
 import type { PremiumsConfig } from './config.ts'
 import type { SellerDeps } from './deps.ts'
 import { createPayoutWatch } from './due-payouts.ts'
+import { closeDueBatches } from './groups/closing.ts'
 import { correctSaleTimes, followMoney } from './money.ts'
 import { createOffers } from './offer.ts'
 import { createPurchaseFollower } from './purchases.ts'
@@ -41,7 +42,7 @@ import { startTexts } from './texts.ts'
 /** What the bridge shares with its seller. */
 export type BridgeParts = Pick<
   SellerDeps,
-  'store' | 'chain' | 'account' | 'sender' | 'calls' | 'clock' | 'log' | 'rates' | 'seals' | 'replica'
+  'store' | 'chain' | 'account' | 'sender' | 'calls' | 'clock' | 'log' | 'rates' | 'seals' | 'replica' | 'runs'
 > & {
   template: Template
   server: FastifyInstance
@@ -120,6 +121,7 @@ export function startSeller(
     const failures: unknown[] = []
     const note = (error: unknown) => void failures.push(error) // one cover holds up no other
     await followPurchases().catch(note)
+    closeDueBatches(deps)
     for (const { cover } of dueCovers('paid')) await buyCovers(deps, cover).catch(note)
     for (const { cover } of dueCovers('new')) await admitSales(deps, cover).catch(note)
     money.wake()

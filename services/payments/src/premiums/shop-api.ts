@@ -27,6 +27,19 @@ export const shopQuote = z.union([
 ])
 export type ShopQuote = z.infer<typeof shopQuote>
 
+const hex = z.templateLiteral(['0x', z.string().regex(/^[\da-fA-F]{0,1000}$/)])
+
+/** Her leaf in a group's list, with what `PayoutRuns.insuredOf` needs to prove it. */
+const shopLeaf = z.object({
+  group: z.object({ initiator: hex, approver: hex, seller: hex }),
+  member: hex,
+  assets: units,
+  siblings: z.array(z.object({ hash: hex, total: units, count: z.number() })).max(32),
+  path: units,
+  tail: hex,
+})
+export type ShopLeaf = z.infer<typeof shopLeaf>
+
 export const shopSale = z.union([
   refusal,
   z.object({
@@ -45,6 +58,9 @@ export const shopSale = z.union([
       'closed',
     ]),
     holder: z.string().regex(/^0x[\da-fA-F]{40}$/),
+    /** She has paid, and her cover is bought with others. */
+    awaitsBatch: z.boolean().optional(),
+    leaf: shopLeaf.optional(),
   }),
 ])
 export type ShopSale = z.infer<typeof shopSale>

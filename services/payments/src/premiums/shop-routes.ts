@@ -94,7 +94,7 @@ export function serveShop(
     routes.post('/shop/orders', async ({ body }) => {
       const order = parse(orderRequest, body)
       async function placeOnce() {
-        const known = findOrder(deps, order.ticket)
+        const known = await findOrder(deps, order.ticket)
         if (known) return known
         if (!mayOrder()) return turnAway()
         setAlarm(deps, 'premiums-shop-busy', null)
@@ -106,7 +106,10 @@ export function serveShop(
     routes.post('/shop/status', async ({ body }) => {
       const { ticket } = parse(statusRequest, body)
       // An order that is still being placed must not count as unknown.
-      return findOrder(deps, ticket) ?? admit(() => enqueue(async () => findOrder(deps, ticket) ?? refusal('unknown')))
+      return (
+        (await findOrder(deps, ticket)) ??
+        admit(() => enqueue(async () => (await findOrder(deps, ticket)) ?? refusal('unknown')))
+      )
     })
   })
 }

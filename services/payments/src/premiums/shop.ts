@@ -6,6 +6,7 @@ import type { Hex } from 'viem'
 import { readPhone } from '../destination.ts'
 import { listSold, listSoldWith, type SoldOffer } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
+import { proveLeaf } from './groups/leaf.ts'
 import { whyNotAsk } from './offer.ts'
 import { findPersonSales, phoneKeyOf } from './person.ts'
 import { quote } from './price.ts'
@@ -81,9 +82,12 @@ export async function listShopOffers(deps: SellerDeps): Promise<SoldOffer[]> {
 export const quoteInShop = async (deps: SellerDeps, request: QuoteRequest): Promise<ShopQuote> =>
   (await isReserved(deps, request.cover)) ? refusal('closed') : quoteOrder(deps, request)
 
-export function findOrder(deps: SellerDeps, ticket: string): ShopSale | null {
+export async function findOrder(deps: SellerDeps, ticket: string): Promise<ShopSale | null> {
   const [sale] = findPersonSales(deps, personOf(ticket))
-  return sale ? { kind: 'sale', sale: sale.id, state: sale.state, holder: sale.holder } : null
+  if (!sale) return null
+  const { id, state, holder, dueMs } = sale
+  const awaitsBatch = (state === 'paid' && dueMs === null) || undefined
+  return { kind: 'sale', sale: id, state, holder, awaitsBatch, leaf: await proveLeaf(deps, sale) }
 }
 
 export const placeOrder = async (deps: SellerDeps, order: Order): Promise<ShopSale> =>

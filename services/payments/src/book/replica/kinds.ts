@@ -19,11 +19,7 @@ export const recordKinds: Record<string, readonly ReplicatedTable[]> = {
     { name: 'sales', key: 'policy', volatile: ['dueMs', 'sinceMs', 'heard', 'reason'] },
     { name: 'policy_events', key: 'policy', omitted: ['number'] },
   ],
-  group: [
-    { name: 'sale_groups', key: 'groupId' },
-    { name: 'sale_batches', key: 'groupId' },
-    { name: 'unclaimed_covers', key: 'groupId' },
-  ],
+  group: [{ name: 'sale_groups', key: 'groupId' }],
   rate: [
     { name: 'offer_rates', key: 'cover' },
     { name: 'day_rate_policies', key: 'cover' },

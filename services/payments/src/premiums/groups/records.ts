@@ -1,4 +1,5 @@
 /** The book's groups and batches. */
+import type { ListRoot } from '@nexus/cover/runs/list'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
 
@@ -23,26 +24,18 @@ export function addGroup(store: Store, { groupId, cover, holder, initiator, appr
   store.run(sql, groupId, cover, holder, initiator, approver, seller)
 }
 
-export interface Batch {
-  groupId: Hex
-  /** Of its member list. */
-  root: Hex
-  assets: bigint
-  /** Of its purchase. */
-  txHash: Hex
-  /** `bought` → `enrolled`, or `lapsed` if enrolment ended first. Each is final on chain. */
-  state: 'bought' | 'enrolled' | 'lapsed'
+export function addBatch(store: Store, groupId: string, { hash, total }: ListRoot): void {
+  store.run('INSERT OR IGNORE INTO sale_batches (groupId, root, assets) VALUES (?, ?, ?)', groupId, hash, `${total}`)
 }
 
-export const findBatches = (store: Store, where: string, ...values: string[]): Batch[] =>
-  store
-    .all<Omit<Batch, 'assets'> & { assets: string }>(`SELECT * FROM sale_batches WHERE ${where}`, ...values)
-    .map(row => ({ ...row, assets: BigInt(row.assets) }))
+/** The total of each batch, by its root. */
+export const listBatches = (store: Store, groupId: Hex): Map<string, bigint> =>
+  new Map(
+    store
+      .all<{ root: Hex; assets: string }>('SELECT root, assets FROM sale_batches WHERE groupId = ?', groupId)
+      .map(({ root, assets }) => [root, BigInt(assets)]),
+  )
 
-export function addBatch(store: Store, { groupId, root, assets, txHash }: Omit<Batch, 'state'>): void {
-  const sql = "INSERT OR IGNORE INTO sale_batches (groupId, root, assets, txHash, state) VALUES (?, ?, ?, ?, 'bought')"
-  store.run(sql, groupId, root, `${assets}`, txHash)
-}
-
-export const boughtAssets = (store: Store, groupId: string): bigint =>
-  findBatches(store, 'groupId = ?', groupId).reduce((sum, { assets }) => sum + assets, 0n)
+/** It has several only if the officers or the seller have changed. */
+export const groupsOf = (store: Store, cover: Hex): SaleGroup[] =>
+  store.all('SELECT * FROM sale_groups WHERE cover = ?', cover)

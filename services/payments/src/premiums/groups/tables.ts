@@ -1,14 +1,14 @@
 /**
  * - sale_groups: the accounts for which this seller buys.
  * - sale_batches: each batch whose purchase is final.
- * - unclaimed_covers: what a member has enrolled beyond her sales, as after a restore.
+ * - recovered_leaves: the members of batches that the book learned from the chain, as after a restore.
  */
 export const groupSalesMigration = `
   ALTER TABLE sales ADD COLUMN groupId TEXT NOT NULL DEFAULT '';
   ALTER TABLE sales ADD COLUMN member TEXT NOT NULL DEFAULT '';
   ALTER TABLE sales ADD COLUMN batch TEXT NOT NULL DEFAULT '';
   ALTER TABLE sales ADD COLUMN closesMs INTEGER;
-  CREATE INDEX sales_group ON sales (groupId, state, cover);
+  CREATE INDEX sales_of_state ON sales (cover, state);
   CREATE INDEX sales_buyers ON sales (cover, recipientId);
   CREATE INDEX sales_single ON sales (cover) WHERE groupId = '';
   CREATE INDEX sales_closing ON sales (state, dueMs, closesMs) WHERE state = 'paid';
@@ -19,10 +19,9 @@ export const groupSalesMigration = `
     seller TEXT NOT NULL
   ) STRICT;
   CREATE TABLE sale_batches (
-    groupId TEXT NOT NULL, root TEXT NOT NULL, assets TEXT NOT NULL, txHash TEXT NOT NULL, state TEXT NOT NULL,
-    PRIMARY KEY (groupId, root)
+    groupId TEXT NOT NULL, root TEXT NOT NULL, assets TEXT NOT NULL, PRIMARY KEY (groupId, root)
   ) STRICT;
-  CREATE INDEX sale_batches_state ON sale_batches (state);
-  CREATE TABLE unclaimed_covers (
-    groupId TEXT NOT NULL, member TEXT NOT NULL, batch TEXT NOT NULL, assets TEXT NOT NULL, PRIMARY KEY (groupId, member)
+  CREATE TABLE recovered_leaves (
+    groupId TEXT NOT NULL, member TEXT NOT NULL, batch TEXT NOT NULL, number INTEGER NOT NULL, assets TEXT NOT NULL,
+    PRIMARY KEY (groupId, member, batch, number)
   ) STRICT`
