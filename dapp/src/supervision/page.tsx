@@ -1,3 +1,4 @@
+import { UNKNOWN } from '@nexus/payout/report/facts'
 import type { Figure } from '@nexus/payout/report/figures'
 import { makeReport, type Report } from '@nexus/payout/report/report'
 import { useState } from 'react'
@@ -45,7 +46,11 @@ function Figures({ firstDay }: { firstDay: string }) {
   const period = { from: since, to: '9999-12-31' }
   const { data, error, again } = useRead(
     `supervision ${since}`,
-    () => makeReport(suite, { audience: 'supervisor', period, pools: null, pages: null, withRails: true }),
+    () =>
+      makeReport(
+        { client: suite.client, manifest: { ...suite.manifest, publicStores: [...suite.config.relayers] } },
+        { audience: 'supervisor', period, pools: null, pages: null, withRails: true },
+      ),
     READ_EVERY_MS,
   )
   const title = say('supervision.title')
@@ -111,6 +116,7 @@ const nameOf = ({ say }: SupervisionWords, { id, title }: Figure): string =>
   say(`supervision.${id}` as keyof SupervisionMessages) || title
 
 function textOf({ say, locale }: SupervisionWords, value: string, { unit }: Figure): string {
+  if (value === UNKNOWN) return say('supervision.unknown')
   const text = formats.number(locale, value)
   if (unit === 'days') return say('supervision.days', { value: text })
   return unit === '' ? text : `${text}\u00a0${unit}`

@@ -1,3 +1,4 @@
+import { UNKNOWN } from '@nexus/payout/report/facts'
 import type { Row } from '@nexus/payout/report/tables'
 import { Card } from '../ui/layout.tsx'
 import { Table } from '../ui/table.tsx'
@@ -12,6 +13,7 @@ export function Rails({ rows }: { rows: readonly Row[] }) {
     isNumeric: true,
     cell({ [name]: value, unit }: Row) {
       if (value === null) return '–'
+      if (value === UNKNOWN) return say('supervision.unknown')
       return formats.number(locale, `${value}`) + (isMoney && unit ? `\u00a0${unit}` : '')
     },
   })

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
-import { inputError, verificationError } from '@nexus/kit/errors'
+import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { printable } from '@nexus/kit/printable'
 import { sentences } from '@nexus/payout/control/sentences'
@@ -10,7 +10,7 @@ import { parseIatiActivity } from '@nexus/payout/exports/iati-activity'
 import type { Audience } from '@nexus/payout/report/figures'
 import { reportFiles } from '@nexus/payout/report/page'
 import { reasonLines } from '@nexus/payout/report/reasons'
-import { differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
+import { countUnknown, differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
 import type { Command } from 'commander'
 import { table } from '../fund/text.ts'
 import { readCardsBeside } from '../shared/cards.ts'
@@ -117,6 +117,10 @@ async function make(audience: Audience, options: Input<typeof donorOptions>, wit
   const cards = await readCardsBeside(options.manifest)
   const request = { audience, cards, withRails, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
   const report = await look(options, network => makeReport(network, request))
+  if (countUnknown(report) > 0)
+    process.stderr.write(
+      "Some numbers are unknown, because no store gives their lists: check the manifest's publicStores.\n",
+    )
   if (out) {
     const files = reportFiles(report)
     if (activity) files.set('iati.xml', toIati(report, activity))
@@ -155,6 +159,11 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
       `the report is about chain ${stated.chainId}, another one: check --rpc and --manifest`,
     )
   })
+  if (countUnknown(computed) > countUnknown(stated))
+    throw tryAgainError(
+      'list-unread',
+      "the report counts people by lists that no store gives now: check the manifest's publicStores, and try again",
+    )
   const wrong = [...differences(stated, computed), ...(await changedFiles(folder, computed))]
   if (wrong.length > 0)
     throw verificationError('wrong-report', `the report is wrong:\n${wrong.join('\n')}`, { differences: wrong })

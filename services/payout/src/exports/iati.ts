@@ -2,6 +2,7 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { escaped } from '@nexus/kit/markup'
+import { UNKNOWN } from '../report/facts.ts'
 import type { Report } from '../report/report.ts'
 import type { IatiActivity, IatiOrganisation } from './iati-activity.ts'
 
@@ -32,6 +33,7 @@ const MOVEMENTS: Readonly<Record<string, [type: keyof typeof TransactionType, si
   compensation: ['incomingFunds', 1n, 'Compensation received for holders'],
   'payout due': ['outgoingCommitment', 1n, 'Payout due'],
   'to a holder': ['disbursement', 1n, 'Paid to holders of covers'],
+  'to a group': ['disbursement', 1n, 'Paid to holders of covers'],
   'to a list of households': ['disbursement', 1n, 'Paid to lists of households'],
   'premium share paid': ['expenditure', 1n, 'Commissions and other premium shares'],
 }
@@ -99,7 +101,7 @@ function resultElement({ figures, period, lastBlock }: Report): Lines {
       element('period', {}, [
         element('period-start', { 'iso-date': period.from.slice(0, 10) }),
         element('period-end', { 'iso-date': lastDay }),
-        element('actual', { value }),
+        value === UNKNOWN ? [] : element('actual', { value }),
       ]),
     ]),
   )

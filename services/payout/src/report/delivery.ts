@@ -1,10 +1,14 @@
 /** Whether money has reached people: through lists of households, and by phone or bank. */
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { type Asset, assetAt, readBalance } from '@nexus/cover/onchain/asset'
+import { orderIdOf } from '@nexus/cover/runs/order'
+import { toOrder } from '@nexus/cover/runs/run'
+import { isReturnedWhole, readLines, readStates } from '@nexus/cover/runs/states'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import type { Blocks, Chain } from './facts.ts'
 import { householdsOf, type List, listsOf } from './people.ts'
+import { listSourceAccounts, readOrigins, readRuns } from './runs.ts'
 
 const STATES = { OrderSent: 'sent', OrderPaid: 'paid', OrderReturned: 'returned' } as const
 
@@ -20,7 +24,7 @@ export interface Recipient {
   tx: Hex
 }
 
-/** Everybody for whom a payment by phone or bank was ordered. */
+/** Everybody with a single order. `readPeople` adds the lines of runs. */
 export async function readRecipients({ client, manifest }: Chain): Promise<Recipient[]> {
   if (!manifest.fiatOrders) return []
   const events = await readEvents(client, {
@@ -39,8 +43,12 @@ export async function readRecipients({ client, manifest }: Chain): Promise<Recip
       if (order) orders.set(args.orderId, { ...order, state: STATES[eventName], tx })
     }
   }
+  return byPerson(orders.values())
+}
+
+function byPerson(orders: Iterable<Recipient>): Recipient[] {
   const recipients = new Map<Hex, Recipient>()
-  for (const order of orders.values())
+  for (const order of orders)
     if ((recipients.get(order.recipientId)?.state ?? 'paid') === 'paid') recipients.set(order.recipientId, order)
   return [...recipients.values()]
 }
@@ -49,7 +57,7 @@ export interface ListDelivery {
   list: Address
   holder: Address
   asset: Asset
-  /** The accounts that got a share. The chain does not know how many the list has. */
+  /** The accounts that got a share. The chain does not know how many the list has, and one can be a group's. */
   accounts: ReadonlySet<Address>
   sharedAssets: bigint
   /** Paid to the list, and not claimed yet. */
@@ -93,4 +101,49 @@ export async function recipientsOfList(
     ),
   )
   return recipients.filter((_, n) => accounts.has(found[n] ?? '0x'))
+}
+
+export interface People {
+  recipients: Recipient[]
+  /** How many accounts they are paid from. A group has one. */
+  accounts: number
+  /** Runs whose lists no store gives. Their people are missing, or have the state of an earlier payment. */
+  unreadRuns: Hex[]
+}
+
+/** Everybody with an order or a line; with a list, those who are paid from its shares. */
+export async function readPeople(chain: Chain, list?: ListDelivery): Promise<People> {
+  const all = await readRecipients(chain)
+  const singles = list ? await recipientsOfList(chain, list, all) : all
+  if (!chain.manifest.payoutRuns) return { recipients: singles, accounts: singles.length, unreadRuns: [] }
+  const view = await readRuns(chain)
+  const counts = (account: Address) => list?.accounts.has(account) ?? true
+  const orders = new Map(singles.map(one => [one.orderId, one]))
+  const accounts = new Set<Address>()
+  const unreadRuns: Hex[] = []
+  for (const record of view.runs.values()) {
+    const { runId, run, opened, taken } = record
+    if (!listSourceAccounts(view, record).some(counts)) continue
+    const origins = await readOrigins(view, record)
+    if (!origins && !isReturnedWhole(record)) unreadRuns.push(runId)
+    for (const { origin, account } of origins?.filter(({ account }) => counts(account)) ?? []) {
+      const { stepOf } = await readStates(view, runId)
+      accounts.add(account)
+      for await (const lines of readLines(view, runId, origin.id))
+        for (const line of lines) {
+          const order = toOrder(run, line)
+          const { recipientId } = order
+          const orderId = orderIdOf(view.chainId, view.payoutRuns, order)
+          const state = line.state === 'open' && taken ? 'sent' : line.state
+          if (orders.get(line.replaces)?.recipientId === recipientId) orders.delete(line.replaces)
+          orders.set(orderId, {
+            recipientId,
+            orderId,
+            state,
+            tx: (stepOf(line.number)?.at ?? taken ?? opened).transactionHash,
+          })
+        }
+    }
+  }
+  return { recipients: byPerson(orders.values()), accounts: singles.length + accounts.size, unreadRuns }
 }

@@ -4,6 +4,9 @@ import type { Subject } from '@nexus/cover/onchain/subjects'
 import type { ResultUnit } from '@nexus/cover/plan/results/pays'
 import type { Hex } from 'viem'
 
+/** Stands for a number that needs a list which no store gives. */
+export const UNKNOWN = 'unknown'
+
 /** Where something happened. */
 export interface Place {
   block: bigint
@@ -23,8 +26,8 @@ export interface CoverFact extends Subject {
   /** Unix seconds, half-open. */
   from: number
   to: number
-  /** How many accounts hold it; each is a cover of its own for the holder. */
-  holders: number
+  /** How many accounts and members of groups hold it; for each, it is a cover of its own. Null if a list of members is unread. */
+  holders: number | null
   /** Of all holders. Absent for earlier contracts. */
   sumInsuredAssets?: bigint | undefined
   /** The most that it can still pay; 0 once it is closed. */
@@ -33,6 +36,7 @@ export interface CoverFact extends Subject {
   manager?: Hex
   /** For whom it was bought. A report names them only as the recipients of a payment for results. */
   buyers?: readonly Hex[]
+  /** A member of a group is there with her recipient ID. */
   holderAccounts?: readonly Hex[]
   /** Who may subsidise it. */
   sponsor?: Hex | null
@@ -75,6 +79,7 @@ export interface MoneyFact extends Place {
   aepIds?: Hex[]
   /** The account that was paid. Reports give it a number instead. */
   paidTo?: Hex
+  isToGroup?: boolean
   /** The account that paid a deposit. */
   depositor?: Hex
 }

@@ -1,6 +1,6 @@
 import { RESULT_DECIMALS } from '@nexus/cover/plan/results/pays'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import type { ReportVersion } from './facts.ts'
+import { type ReportVersion, UNKNOWN } from './facts.ts'
 import { formatResult, sumResults } from './results.ts'
 import type { Row, TableName, Tables } from './tables.ts'
 
@@ -38,19 +38,33 @@ const decimal = (value: bigint): string => trimDecimal(unscaleDecimal(value, DEC
 const money = (id: string, title: string, table: TableName, totals: Map<string, bigint>): Figure[] =>
   [...totals].map(([token, total]) => ({ id, token, title, value: decimal(total), unit: token, table }))
 
+/** @param value NaN if a row's number is unknown */
 const count = (id: string, title: string, table: TableName, value: number): Figure => ({
-  ...{ id, token: null, title, value: String(value), unit: '', table },
+  id,
+  token: null,
+  title,
+  value: Number.isNaN(value) ? UNKNOWN : String(value),
+  unit: '',
+  table,
 })
+
+/** A row of a run stands for many payments. */
+const paymentsOf = (row: Row): number => Number(row['payments'] ?? 1)
+const isUnread = (row: Row): boolean => row['amount'] === UNKNOWN
+const asUnknown = (figure: Figure): Figure => ({ ...figure, value: UNKNOWN })
 
 /** The middle one, and the longest. */
 function waits(id: string, title: string, table: TableName, rows: readonly Row[]): Figure[] {
-  const days = rows.flatMap(row => (typeof row['days'] === 'number' ? [row['days']] : [])).sort((a, b) => a - b)
+  const days = rows
+    .flatMap(row => (typeof row['days'] === 'number' ? Array<number>(paymentsOf(row) || 1).fill(row['days']) : []))
+    .sort((a, b) => a - b)
   const [middle, longest] = [days[Math.floor((days.length - 1) / 2)], days.at(-1)]
   if (middle === undefined || longest === undefined) return []
-  return [
+  const found = [
     { id, token: null, title: `${title}, usually`, value: String(middle), unit: 'days', table },
     { id: `${id} at most`, token: null, title: `${title}, at most`, value: String(longest), unit: 'days', table },
   ]
+  return rows.some(isUnread) ? found.map(asUnknown) : found
 }
 
 const having = (rows: readonly Row[], column: string, value: string) => rows.filter(row => row[column] === value)
@@ -75,10 +89,19 @@ function premiums({ premiums: rows }: Tables): Figure[] {
 const payouts = ({ payouts: rows }: Tables) => money('payouts', 'Payouts that became due', 'payouts', sums(rows))
 const timeToPay = ({ payouts: rows }: Tables) =>
   waits('time to pay', 'From the end of the measured time to the payout', 'payouts', rows)
-const peopleIn = (rows: readonly Row[]) => new Set(rows.flatMap(row => row['account'] ?? [])).size
+
+/** A group counts with its members whose payments are confirmed, and any other account once. */
+function peopleIn(rows: readonly Row[]): number {
+  const accounts = new Set(rows.flatMap(row => row['account'] ?? []))
+  for (const { what, people, account } of rows)
+    if (account && (what === 'to a group' || people !== undefined)) accounts.delete(account)
+  return rows.reduce((sum, row) => sum + Number(row['people'] ?? 0), accounts.size)
+}
 
 /** The chain shows that a person has the money only if a payment to a bank account or phone is confirmed. The rest is in some account. */
-function reached({ payments, orders }: Tables): Figure[] {
+function reached({ payments, orders: all }: Tables): Figure[] {
+  const unread = new Set(all.filter(isUnread).map(row => row['unit']))
+  const orders = all.map(row => (isUnread(row) ? { ...row, amount: '0' } : row))
   const none = [...sums([...payments, ...orders]).keys()].map(unit => [unit, 0n] as const)
   const byAccount = Map.groupBy([...payments, ...orders], row => row['account'])
   const fromLists = sums(having(payments, 'what', 'to a household'))
@@ -97,7 +120,7 @@ function reached({ payments, orders }: Tables): Figure[] {
       new Map([...none, ...sums(orders)]),
     ),
     ...money('in accounts', "In holders' accounts, with no payment to a person on record", 'payments', inAccounts),
-  ]
+  ].map(figure => (unread.has(figure.unit) ? asUnknown(figure) : figure))
 }
 
 /** Computed from the rows of a report alone: who has the report can add them up. */
@@ -175,7 +198,12 @@ const figures: Record<Audience, (tables: Tables, version: ReportVersion) => Figu
       ...resultFigures(tables.covers),
       count('people', 'People or groups who were paid', 'payments', peopleIn([...toPeople, ...orders])),
       ...timeToPay(tables),
-      count('orders', 'Payments to bank accounts and phones', 'orders', orders.length),
+      count(
+        'orders',
+        'Payments to bank accounts and phones',
+        'orders',
+        orders.reduce((sum, row) => sum + paymentsOf(row), 0),
+      ),
       ...waits('time by bank', 'From the order to the money in a bank account or phone', 'orders', orders),
       ...money('returned', 'Returned to those who had put it in', 'capital', one('capital returned')),
       ...held(tables),

@@ -72,7 +72,7 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
   const before = new Map<string, bigint>()
   for (const one of money) if (one.block < first) before.set(one.pool, (before.get(one.pool) ?? 0n) + changeOf(one))
   const subjectOf = subjects(chain)
-  return {
+  const facts: Facts = {
     pools: counted.map(({ pool, asset, heldAssets }) => ({
       ...{ pool, asset, heldBefore: before.get(pool) ?? 0n, heldAssets },
     })),
@@ -112,6 +112,9 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
       })),
     ),
   }
+  if (!manifest.payoutRuns) return facts
+  const { readRuns, withMembers } = await import('./runs.ts')
+  return withMembers(await readRuns(chain, last.number), facts)
 }
 
 type ReadParts = (offer: OfferedProduct) => Promise<CoverParts>

@@ -8,7 +8,7 @@ import type { Blocks, Chain, MoneyFact, Place } from './facts.ts'
 
 /** Money that somebody received. */
 export interface Payment extends Place {
-  what: 'to a holder' | 'to a list of households' | 'to a household'
+  what: 'to a holder' | 'to a group' | 'to a list of households' | 'to a household'
   asset: Asset
   assets: bigint
   account: Address
@@ -25,11 +25,11 @@ const LISTS_PER_QUERY = 200
 export async function paymentsIn(chain: Chain, blocks: Blocks, money: readonly MoneyFact[]): Promise<Payment[]> {
   const lists = await listsOf(chain, blocks)
   const isList = (account: Address) => lists.some(({ holder }) => isAddressEqual(holder, account))
-  const toHolders = money.flatMap(({ kind, paidTo, asset, assets, block, tx }): Payment[] =>
+  const toHolders = money.flatMap(({ kind, paidTo, isToGroup, asset, assets, block, tx }): Payment[] =>
     kind === 'payment' && paidTo
       ? [
           {
-            what: isList(paidTo) ? 'to a list of households' : 'to a holder',
+            what: isList(paidTo) ? 'to a list of households' : isToGroup ? 'to a group' : 'to a holder',
             account: paidTo,
             asset,
             assets,
@@ -107,6 +107,7 @@ export async function householdsOf(chain: Chain, blocks: Blocks, lists: readonly
 /** A payment to a bank account or phone. */
 export interface Order extends Place {
   order: Hex
+  recipientId: Hex
   openedAt: bigint
   /** The account of who was paid. */
   account: Address
@@ -141,6 +142,7 @@ export async function ordersIn(chain: Chain, blocks: Blocks): Promise<Order[]> {
       return {
         ...{ order: orderId, openedAt: order.blockNumber, block: blockNumber, tx: transactionHash },
         account: await client.readContract({ ...contract, functionName: 'accountOf', args }),
+        recipientId: order.args.recipientId,
         token: order.args.order.asset,
         assets: order.args.order.assets,
       }

@@ -8,6 +8,7 @@ import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import { measuredUntil } from './cases.ts'
 import type { Blocks, Chain, CoverFact, Facts, MoneyFact, MoneyKind } from './facts.ts'
+import { UNKNOWN } from './facts.ts'
 import { listsOf } from './people.ts'
 import { daysOf, decimalOf, type Row } from './tables.ts'
 
@@ -80,7 +81,7 @@ export function compareRails(facts: RailFacts, period: Period): Row[] {
       .sort((a, b) => a - b)
       .map(daysOf)
     return {
-      people: holders.size - listCount,
+      people: running.some(one => one.holders === null) ? UNKNOWN : holders.size - listCount,
       lists: listCount,
       insured: amount(running.reduce((all, { sumInsuredAssets = 0n }) => all + sumInsuredAssets, 0n)),
       subsidy: amount(sum(sponsored, 'subsidy') - sum(sponsored, 'subsidy due back')),

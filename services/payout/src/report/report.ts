@@ -6,7 +6,7 @@ import { type Control, describeControl, readControl } from '../control/read.ts'
 import { formatStatement } from '../control/sentences.ts'
 import { factsOfEarlier } from '../legacy/report.ts'
 import { blocksOf } from './blocks.ts'
-import type { Chain, Facts, ReportVersion } from './facts.ts'
+import { type Chain, type Facts, type ReportVersion, UNKNOWN } from './facts.ts'
 import { type Audience, audiences, type Figure, figuresOf } from './figures.ts'
 import { factsOfOffers } from './offers.ts'
 import { readRailRows } from './rails.ts'
@@ -125,6 +125,10 @@ function choose(found: readonly Facts[], pools: readonly string[] | null): Facts
 }
 
 const keyOf = ({ id, token }: Pick<Figure, 'id' | 'token'>) => `${id} ${token}`
+
+/** The numbers for which no store gave a list. */
+export const countUnknown = ({ tables }: Report): number =>
+  [...tables.covers, ...tables.orders].filter(({ holders, payments }) => (holders ?? payments) === UNKNOWN).length
 
 /** Differences between a report and the chain. Empty if all is right. */
 export function differences(stated: Report, computed: Report): string[] {

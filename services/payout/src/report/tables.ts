@@ -4,8 +4,17 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import type { Address } from 'viem'
 import { complaintsIn, disputesIn, measuredUntil } from './cases.ts'
-import type { Blocks, Chain, Facts, MoneyKind, Place, ReportVersion } from './facts.ts'
-import { type Order, ordersIn, paymentsIn, returnedOrders } from './people.ts'
+import {
+  type Blocks,
+  type Chain,
+  type Facts,
+  type MoneyKind,
+  type Place,
+  type ReportVersion,
+  UNKNOWN,
+} from './facts.ts'
+import { readConfirmed } from './orders.ts'
+import { paymentsIn } from './people.ts'
 import { describeReason } from './reasons.ts'
 import { describeResults } from './results.ts'
 
@@ -69,24 +78,41 @@ export async function tablesOf(
       },
     )
   const payments = await paymentsIn(chain, blocks, money)
-  const confirmed = await ordersIn(chain, blocks)
-  const orders =
-    form.version > 1
-      ? await ordersThatCount(chain, blocks, confirmed, form.isOfAllPools ? null : facts.money)
-      : confirmed
+  const { orders, runs } = await readConfirmed(chain, blocks, form.version, form.isOfAllPools ? null : facts.money)
   const tokens = new Map<Address, Asset>()
   if (form.version > 1)
-    for (const { token } of orders) tokens.set(token, tokens.get(token) ?? (await assetAt(chain, token)))
-  const numberOf = numbers([...payments, ...orders].map(({ account }) => account))
-  const openedAt = new Map(
-    await Promise.all(orders.map(async ({ order, openedAt: at }) => [order, await timeOf(at)] as const)),
+    for (const { token } of [...orders, ...runs]) tokens.set(token, tokens.get(token) ?? (await assetAt(chain, token)))
+  const numberOf = numbers(
+    [...payments, ...orders, ...runs.flatMap(({ lines }) => lines ?? [])].map(({ account }) => account),
   )
+  const openings = new Map(
+    await Promise.all([...orders, ...runs].map(async ({ openedAt }) => [openedAt, await timeOf(openedAt)] as const)),
+  )
+  const daysSince = (block: bigint, time: number) => daysOf(time - (openings.get(block) ?? time))
+  const orderRows = await rowsOf(orders, ({ order, openedAt, account, token, assets }, time) => {
+    const asset = tokens.get(token)
+    return { order, account: numberOf(account), days: daysSince(openedAt, time), ...(asset && amount(assets, asset)) }
+  })
+  const runRows = await rowsOf(runs, ({ runId, openedAt, token, lines }, time) => {
+    const asset = tokens.get(token)
+    const row = { order: runId, account: lines && numberOf(lines.account), days: daysSince(openedAt, time) }
+    if (!asset) return row
+    return lines
+      ? { ...row, ...amount(lines.assets, asset), payments: lines.payments, people: lines.people }
+      : { ...row, amount: UNKNOWN, unit: asset.symbol, payments: UNKNOWN, people: UNKNOWN }
+  })
   return {
     pools: facts.pools.map(({ pool, asset, heldBefore, heldAssets }) => ({
       ...{ pool, before: decimalOf(heldBefore, asset), ...amount(heldAssets, asset) },
     })),
     covers: facts.covers.map(({ id, name, pool, asset, peril, place, from, to, holders, atRiskAssets, ...rest }) => ({
-      ...{ cover: id, pool, peril, data: place, from: formatUtcSeconds(from), to: formatUtcSeconds(to), holders },
+      cover: id,
+      pool,
+      peril,
+      data: place,
+      from: formatUtcSeconds(from),
+      to: formatUtcSeconds(to),
+      holders: holders ?? UNKNOWN,
       ...amount(atRiskAssets, asset),
       ...(name !== undefined && { name }),
       ...describeResults(rest, blocks),
@@ -106,11 +132,7 @@ export async function tablesOf(
       account: what === 'to a list of households' ? null : numberOf(account),
     })),
     capital: await moneyRows('deposit', 'repayment', 'capital returned', 'subsidy budget', 'budget returned'),
-    orders: await rowsOf(orders, ({ order, account, token, assets }, time) => {
-      const asset = tokens.get(token)
-      const days = daysOf(time - (openedAt.get(order) ?? time))
-      return { order, account: numberOf(account), days, ...(asset && amount(assets, asset)) }
-    }),
+    orders: [...orderRows, ...runRows],
     disputes: await rowsOf(await disputesIn(chain, blocks), ({ aepId, outcome }) => ({ evidence: aepId, outcome })),
     complaints: await rowsOf(await complaintsIn(chain, blocks), ({ caseId, outcome }) => ({
       ...{ complaint: String(caseId), outcome },
@@ -119,22 +141,6 @@ export async function tablesOf(
       ...{ pool, ...amount(statedAssets, asset), computed: decimalOf(computedAssets, asset) },
     })),
   }
-}
-
-/**
- * Orders in a token of the manifest whose money has not come back.
- * @param money of the chosen pools: only accounts that they ever paid count. Null: all pools
- */
-async function ordersThatCount(chain: Chain, blocks: Blocks, orders: readonly Order[], money: Facts['money'] | null) {
-  if (orders.length === 0) return []
-  const returned = await returnedOrders(chain, blocks)
-  const ever = { ...blocks, first: BigInt(chain.manifest.deployedAtBlock) }
-  const paid = money && new Set((await paymentsIn(chain, ever, money)).map(({ account }) => account.toLowerCase()))
-  const tokens = new Set(Object.values(chain.manifest.assets).map(token => token.toLowerCase()))
-  return orders.filter(
-    ({ order, account, token }) =>
-      !returned.has(order) && tokens.has(token.toLowerCase()) && (paid?.has(account.toLowerCase()) ?? true),
-  )
 }
 
 /** Accounts as numbers: 1 is who was paid first. */

@@ -1,12 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import {
-  type ListDelivery,
-  type Recipient,
-  readListDelivery,
-  readLists,
-  readRecipients,
-  recipientsOfList,
-} from '@nexus/payout/report/delivery'
+import { type ListDelivery, type People, readListDelivery, readLists, readPeople } from '@nexus/payout/report/delivery'
 import type { List } from '@nexus/payout/report/people'
 import { isAddressEqual } from 'viem'
 import { z } from 'zod'
@@ -32,15 +25,15 @@ export const peoplePaid = tool({
   }),
   answer: ({ list, skip, skipNotPaid = 0 }, world) =>
     world.onChain(async network => {
-      const [lists, recipients] = await Promise.all([readLists(network), readRecipients(network)])
-      if (list !== undefined) return oneList(network, findList(lists, list), recipients, skipNotPaid)
+      const lists = await readLists(network)
+      if (list !== undefined) return oneList(network, findList(lists, list), skipNotPaid)
       const shown = await readPage(
         lists.toReversed().slice(skip, skip + MAX_LISTS),
         ({ address }) => ({ list: address }),
         async one => listAnswer(network, await readListDelivery(network, one)),
       )
       return {
-        byPhoneOrBank: ordersAnswer(recipients, skipNotPaid),
+        byPhoneOrBank: ordersAnswer(await readPeople(network), skipNotPaid),
         lists: shown,
         ...nextPage(skip + shown.length, lists.length),
       }
@@ -54,14 +47,18 @@ function findList(lists: readonly List[], text: string): List {
   throw inputError('no-such-list', `no list ${wanted} has been opened: call people_paid without a list to see all`)
 }
 
-async function oneList(network: Network, list: List, all: readonly Recipient[], skip: number) {
+async function oneList(network: Network, list: List, skip: number) {
   const delivery = await readListDelivery(network, list)
-  const recipients = await recipientsOfList(network, delivery, all)
-  const others = delivery.accounts.size - recipients.length
+  const people = await readPeople(network, delivery)
+  const others = delivery.accounts.size - people.accounts
   return {
     ...listAnswer(network, delivery),
-    byPhoneOrBank: ordersAnswer(recipients, skip),
-    ...(others > 0 && { note: own`${others} got tokens, and no payment by phone or bank is ordered for them` }),
+    householdsWithShare: people.unreadRuns.length > 0 ? own`unknown` : others + people.recipients.length,
+    byPhoneOrBank: ordersAnswer(people, skip),
+    ...(others > 0 &&
+      people.unreadRuns.length === 0 && {
+        note: own`${others} got tokens, and no payment by phone or bank is ordered for them`,
+      }),
   }
 }
 
@@ -76,11 +73,14 @@ function listAnswer({ manifest }: Network, delivery: ListDelivery) {
   }
 }
 
-function ordersAnswer(recipients: readonly Recipient[], skip: number) {
+function ordersAnswer({ recipients, unreadRuns }: People, skip: number) {
   const end = skip + MAX_UNPAID
   const unpaid = recipients.filter(({ state }) => state !== 'paid')
   return {
     paid: own`${recipients.length - unpaid.length} of ${recipients.length}`,
+    ...(unreadRuns.length > 0 && {
+      unknown: own`the people of ${unreadRuns.length} payout runs are not counted, because no store gives their lists`,
+    }),
     notPaid: unpaid.slice(skip, end).map(({ orderId, state, tx }) => ({ order: orderId, state, transaction: tx })),
     ...(unpaid.length > end && { moreNotPaid: unpaid.length - end, next: own`call again with skipNotPaid ${end}` }),
   }
