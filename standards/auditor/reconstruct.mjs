@@ -4,6 +4,7 @@
 // FIPS 202, SEC 1, EIP-712, EIP-2098, RFC 8785, RFC 9162 and the zip format, so that it errs apart from the rest.
 //
 //   node reconstruct.mjs TX --rpc URL [--store URL|DIR] [--proof FILE|URL] [--book ADDRESS] [--from-block N] [--json]
+//   node reconstruct.mjs RUN:LINE --runs ADDRESS --rpc URL --store URL|DIR      one person's line of a payout run, then its payout
 //
 // Exit: 0 every step holds, 2 wrong usage or no settlement, 3 a step does not hold, 75 chain or store out of reach.
 import { spawn } from 'node:child_process'
@@ -528,17 +529,20 @@ const MOST_PACK_BYTES = 256 * 2 ** 20
 /** Null where the store answers that it does not have the pack. */
 async function fetchPack({ place: store, packs }, aepId) {
   if (Object.hasOwn(packs, aepId)) return Buffer.from(packs[aepId], 'base64')
-  if (!store) return null
+  return store ? fetchFile(store, 'packs', `${aepId}.zip`) : null
+}
+
+async function fetchFile(store, folder, name) {
   if (!/^https?:\/\//.test(store)) {
     if (!(await stat(store).catch(() => null))?.isDirectory()) throw wrong('no-such-store', `${store} is no folder`)
-    for (const file of [path.join(store, `${aepId}.zip`), path.join(store, 'packs', `${aepId}.zip`)]) {
+    for (const file of [path.join(store, name), path.join(store, folder, name)]) {
       const found = await stat(file).catch(() => null)
       if (found && found.size > MOST_PACK_BYTES) throw mismatch('pack-too-large', `${file} has ${found.size} bytes`)
       if (found) return readFile(file)
     }
     return null
   }
-  const url = `${store.replace(/\/+$/, '')}/packs/${aepId}.zip`
+  const url = `${store.replace(/\/+$/, '')}/${folder}/${name}`
   try {
     const response = await fetch(url, { signal: AbortSignal.timeout(60_000) })
     if (response.status === 404) return null
@@ -2322,6 +2326,221 @@ async function secondVersionSteps(f) {
   return steps
 }
 
+// —— a line of a payout run —————————————————————————————————————————————————————————————————————————————————————————————————————————
+
+const SUM_ROOT = '(bytes32,uint128,uint32)'
+const RUN = '(address,address,address,address,uint128,uint128,bytes3,bytes32,uint32,bytes32,bytes32,uint40,uint40)'
+const RUN_EVENTS = {
+  enrolled: `Enrolled(bytes32,uint256,address,address,address,${SUM_ROOT})`,
+  opened: `RunOpened(bytes32,address,address,${RUN},(bytes32,bytes32,uint128,uint128,uint256,uint128)[])`,
+  returned: `LinesReturned(bytes32,${SUM_ROOT})`,
+  answered: 'RunAnswered(bytes32,bytes32,(uint128,uint128,uint128,bytes32))',
+  abandoned: 'RunAbandoned(bytes32,uint256)',
+  changed: 'RunChanged(bytes32,uint256,uint256,uint256)',
+}
+/** The kind of each list, and the bytes of its records. */
+const LIST = { members: [1, 48], lines: [2, 164], returns: [3, 20], states: [4, 17] }
+const LIST_TAG = hex(utf8('NexusLst'))
+
+const pieces = (bytes, size) =>
+  Array.from({ length: Math.ceil(bytes.length / size) }, (_, n) => bytes.subarray(n * size, (n + 1) * size))
+const weightOf = record => number(record.subarray(-16))
+const hashAt = (data, n) => hex(wordAt(data, n))
+const numberAt = (data, n) => number(wordAt(data, n))
+const rootAt = (data, n) => ({ hash: hashAt(data, n), total: numberAt(data, n + 1), count: numberAt(data, n + 2) })
+const packNode = ({ hash, total, count }) => concat(hash, unsigned(total, 16), unsigned(count, 4))
+
+function sumRoot(nodes) {
+  if (nodes.length === 1) return nodes[0]
+  const half = 2 ** (31 - Math.clz32(nodes.length - 1))
+  const [left, right] = [sumRoot(nodes.slice(0, half)), sumRoot(nodes.slice(half))]
+  const hash = sha256(Buffer.of(1), packNode(left), packNode(right))
+  return { hash, total: left.total + right.total, count: left.count + right.count }
+}
+
+/** Null if the store does not give these very bytes. */
+async function fetchBlob(store, hash) {
+  const bytes = await fetchFile(store, 'lists', hash)
+  return bytes && hex(sha256(bytes)) === hash ? bytes : null
+}
+
+/**
+ * Verifies a whole list.
+ * @returns the records that `keep` wants, each with its number; or the `fault`, which is `unread` or `invalid`
+ */
+async function readSumList(store, [kind, size], root, keep = (_record, _number) => true) {
+  const head = await fetchBlob(store, root.hash)
+  if (!head) return { fault: 'unread' }
+  const entries = pieces(head.subarray(86), 84)
+  if (entries.at(-1)?.length !== 84 || head[52] !== kind || head[53] !== size) return { fault: 'invalid' }
+  const [tops, kept] = [[], []]
+  for (const [n, entry] of entries.entries()) {
+    const chunk = await fetchBlob(store, hashAt(entry, 0))
+    if (!chunk) return { fault: 'unread' }
+    const records = pieces(chunk, size)
+    const isFull = n === entries.length - 1 ? records.length <= 1024 : records.length === 1024
+    if (!isFull || records.at(-1)?.length !== size) return { fault: 'invalid' }
+    tops.push(sumRoot(records.map(one => ({ hash: sha256(Buffer.of(0), one), total: weightOf(one), count: 1n }))))
+    if (!packNode(tops[n]).equals(entry.subarray(32))) return { fault: 'invalid' }
+    for (const [at, record] of records.entries())
+      if (keep(record, 1024 * n + at)) kept.push({ record, at: 1024 * n + at })
+  }
+  const top = sumRoot(tops)
+  const isStated = top.total === (root.total ?? top.total) && top.count === (root.count ?? top.count)
+  if (!isStated || top.total >> 128n || !packNode(top).equals(head.subarray(0, 52))) return { fault: 'invalid' }
+  return { kept, total: top.total, salt: hex(head.subarray(54, 86)) }
+}
+
+async function requireList(store, format, root, keep) {
+  const list = await readSumList(store, format, root, keep)
+  if (!list.fault) return list
+  throw (list.fault === 'unread' ? outOfReach : mismatch)(
+    `list-${list.fault}`,
+    `the list ${root.hash} is ${list.fault}`,
+  )
+}
+
+const runIn = log => ({
+  ...log,
+  id: log.topics[1],
+  officers: log.data.subarray(0, 64),
+  payer: [0, 1, 3].map(n => hashAt(log.data, n)).join(),
+  lines: { hash: hashAt(log.data, 9), total: numberAt(log.data, 4), count: numberAt(log.data, 8) },
+  sources: pieces(log.data.subarray(15 * 32), 6 * 32).map(one => ({
+    id: hashAt(one, 0),
+    received: numberAt(one, 3),
+    coverId: hashAt(one, 4),
+    cover: numberAt(one, 5),
+  })),
+})
+
+/** Her lines of an earlier run, without those whose tokens came back. The provider repays returned lines in the order of their return. */
+async function spentIn(store, run, logs, isHers, unread) {
+  const changed = logs.findLast(({ name }) => name === 'changed')
+  let back = changed ? numberAt(changed.data, 1) - numberAt(changed.data, 2) : 0n
+  const whole = logs.find(({ name, data }, n) => {
+    if (name !== 'abandoned') return name === 'returned' && canonical(rootAt(data, 0)) === canonical(run.lines)
+    const verdict = logs.slice(0, n).findLast(one => one.name === 'answered')
+    return !verdict || numberAt(verdict.data, 0) === 0n
+  })
+  if (whole && back === run.lines.total) return 0n
+  const assets = []
+  const { kept: hers } = await requireList(store, LIST.lines, run.lines, record => {
+    assets.push(weightOf(record))
+    return isHers(record)
+  })
+  async function readOwn(format, root, isValid) {
+    const { fault, salt, kept } = await readSumList(store, format, root)
+    if (fault === 'unread') unread.push(root.hash)
+    return salt === run.id && kept.every(isValid) ? kept : null
+  }
+  const returned = new Set()
+  let open = [...assets.keys()]
+  for (const log of logs) {
+    let lines = []
+    if (log === whole) lines = [...assets.keys()]
+    else if (log.name === 'abandoned') lines = open
+    else if (log.name === 'returned') {
+      const lineOf = ({ record }) => record.readUInt32BE()
+      const isValid = (one, n, all) =>
+        weightOf(one.record) === assets[lineOf(one)] && (n === 0 || lineOf(all[n - 1]) < lineOf(one))
+      lines = (await readOwn(LIST.returns, rootAt(log.data, 0), isValid))?.map(lineOf) ?? []
+    } else if (log.name === 'answered') {
+      const root = { hash: hashAt(log.data, 3), total: numberAt(log.data, 0), count: run.lines.count }
+      const isValid = ({ record, at }) => record[0] < 3 && weightOf(record) === (record[0] === 1 ? assets[at] : 0n)
+      const states = (await readOwn(LIST.states, root, isValid)) ?? []
+      ;[open, lines] = [0, 2].map(state => states.flatMap(({ record, at }) => (record[0] === state ? at : [])))
+    }
+    for (const line of lines) returned.add(line)
+  }
+  for (const line of returned) {
+    back -= assets[line]
+    if (back >= 0n) assets[line] = 0n
+  }
+  return total(hers.map(({ at }) => assets[at]))
+}
+
+/** Her weight, and that of all with whom she shares a source. */
+async function weighMember(store, { origin, member, source, batches }, unread) {
+  const isHers = record => hashAt(record, 0) === member
+  const weigh = ({ kept = [] }) => total(kept.map(({ record }) => weightOf(record)))
+  if (source.id !== origin) {
+    const list = await requireList(store, LIST.members, { hash: origin }, isHers)
+    return [weigh(list), list.total]
+  }
+  if (batches.length === 0) return [member === origin ? 1n : 0n, 1n]
+  if (batches[0].topics[2] !== source.coverId)
+    throw mismatch('other-cover', "the run names another cover than the group's")
+  let sum = 0n
+  for (const { data } of batches) {
+    const list = await readSumList(store, LIST.members, rootAt(data, 2), isHers)
+    if (list.fault === 'unread') unread.push(hashAt(data, 2))
+    sum += weigh(list)
+  }
+  return [sum, source.cover]
+}
+
+/** Recomputes what one person was owed when a run was opened. For a group cover, it then audits the payout that she shares. */
+async function auditLine(runId, place, options) {
+  const { rpc, store, runs: address, fromBlock } = options
+  const chain = chainAt(rpc, BigInt(fromBlock))
+  const names = new Map(Object.entries(RUN_EVENTS).map(([name, signature]) => [topic(signature), name]))
+  const [opened] = await chain.logs(address, [topic(RUN_EVENTS.opened), runId], await chain.newestBlock())
+  if (!opened) throw wrong('no-such-run', `${address} has no run ${runId}`)
+  const run = runIn(opened)
+  const logs = (await chain.logs(address, [[...names.keys()]], run.block))
+    .filter(log => before(log, run))
+    .map(log => ({ ...log, name: names.get(log.topics[0]) }))
+  const runs = logs.filter(({ name }) => name === 'opened').map(runIn)
+
+  const [own] = (await requireList(store, LIST.lines, run.lines, (_, at) => at === place)).kept
+  if (!own) throw wrong('no-such-line', `the run has the lines 0 to ${run.lines.count - 1n}`)
+  const [origin, member] = [hashAt(own.record, 0), hashAt(own.record, 1)]
+  const isHers = record => record.subarray(0, 64).equals(own.record.subarray(0, 64))
+  const groupId = hex(keccak256(concat(run.officers, bytesOf(origin))))
+  const batches = logs.filter(({ name, topics }) => name === 'enrolled' && topics[1] === groupId)
+  const ids = batches.length > 0 ? [origin] : [LIST_TAG + origin.slice(LIST_TAG.length), origin]
+  const [source] = ids.flatMap(id => run.sources.filter(one => one.id === id))
+  if (!source || origin.startsWith(LIST_TAG) || runs.some(({ id }) => id === origin))
+    throw mismatch('no-source', `the origin ${origin} is no group or person among the run's sources`)
+
+  const unread = []
+  const [sumAssets, totalAssets] = await weighMember(store, { origin, member, source, batches }, unread)
+  const entitledAssets = totalAssets === 0n ? 0n : (sumAssets * source.received) / totalAssets
+  let spent = 0n
+  for (const earlier of runs)
+    if (earlier.payer === run.payer && earlier.sources.some(({ id }) => id === source.id))
+      spent += await spentIn(
+        store,
+        earlier,
+        logs.filter(({ topics }) => topics[1] === earlier.id),
+        isHers,
+        unread,
+      )
+  const earlierAssets = least(spent, entitledAssets)
+  const owedAssets = entitledAssets - earlierAssets
+  const { kept: hers } = await requireList(store, LIST.lines, run.lines, isHers)
+  const ok = total(hers.map(({ record }) => weightOf(record))) <= owedAssets
+  if (!ok && unread.length > 0) throw outOfReach('list-unread', `the list ${unread[0]} is unread`)
+  const share = { sumAssets, totalAssets, receivedAssets: source.received, entitledAssets, earlierAssets, owedAssets }
+  const line = { runId, number: place, member, assets: weightOf(own.record), share, ok }
+  if (batches.length === 0) return { ok, line }
+
+  const book = addressOf(await chain.call(address, selector('pools()')))
+  const account = await chain.call(address, concat(selector('accountOf(bytes32)'), bytesOf(groupId)))
+  let [left, tx] = [source.received, '']
+  for (const log of await chain.logs(book, [EVENT.collected, source.coverId, hex(account)], run.block))
+    if (left > 0n && before(log, run)) [left, tx] = [left - number(log.data.subarray(-32)), log.tx]
+  const paid = tx ? await audit(tx, { book, ...options }) : { ok }
+  return { ...paid, ok: ok && paid.ok, line: { ...line, share: { ...share, otherAssets: greatest(0n, left) } } }
+}
+
+function printLine(result) {
+  const { runId, number: place, assets, share, ok } = result.line
+  const rest = result.steps ? print(result) : "no group cover's payout is behind it, so no evidence was checked"
+  return `line ${place} of run ${runId}\n  ${ok ? '✓' : '✗'} share      takes ${assets}; ${brief(share)}\n\n${rest}`
+}
+
 // —— the program ————————————————————————————————————————————————————————————————————————————————————————————————————————————————————
 
 async function audit(tx, { rpc, store: place, proof: proofAt, book, fromBlock }) {
@@ -2415,6 +2634,7 @@ async function main() {
     store: { type: 'string' },
     proof: { type: 'string' },
     book: { type: 'string' },
+    runs: { type: 'string' },
     'from-block': { type: 'string' },
     json: { type: 'boolean' },
   }
@@ -2428,7 +2648,7 @@ async function main() {
     positionals: [tx = '', ...more],
     values,
   } = parsed
-  if (!/^0x[0-9a-f]{64}$/i.test(tx) || more.length || !values.rpc || !(values.store || values.proof))
+  if (!/^0x[0-9a-f]{64}(:\d{1,10})?$/i.test(tx) || more.length || !values.rpc || !(values.store || values.proof))
     throw wrong(
       'usage',
       'node reconstruct.mjs TX --rpc URL [--store URL|DIR] [--proof FILE|URL] [--book ADDRESS] [--from-block N] [--json]: give a store, a proof file or both',
@@ -2436,8 +2656,12 @@ async function main() {
   const { book = '', 'from-block': fromBlock = '0' } = values
   if (!/^(0x[0-9a-f]{40})?$/i.test(book) || !/^\d{1,15}$/.test(fromBlock))
     throw wrong('usage', '--book is an address, --from-block a number')
-  const result = await audit(tx.toLowerCase(), { ...values, fromBlock })
-  process.stdout.write(`${values.json ? canonical(result) : print(result)}\n`)
+  const [hash, line] = tx.toLowerCase().split(':')
+  if (line && !(values.store && /^0x[0-9a-f]{40}$/i.test(values.runs ?? '')))
+    throw wrong('usage', 'RUN:LINE needs --store, and --runs with the address of PayoutRuns')
+  const given = { ...values, fromBlock }
+  const result = await (line ? auditLine(hash, Number(line), given) : audit(hash, given))
+  process.stdout.write(`${values.json ? canonical(result) : (line ? printLine : print)(result)}\n`)
   process.exitCode = result.ok ? 0 : 3
 }
 

@@ -22,6 +22,7 @@ import { useProofWords } from './words.ts'
 
 const PolicyPayoutView = lazy(async () => ({ default: (await import('./policy-view.tsx')).PolicyPayoutView }))
 const Statement = lazy(async () => (await import('../statement/load.ts')).loadStatement())
+const GroupNote = lazy(async () => ({ default: (await import('./group-note.tsx')).GroupNote }))
 const CoverChecks = lazy(async () => ({ default: (await import('./proof-checks.tsx')).CoverChecks }))
 
 /** The amount of the link's holder, or else of the reader, comes first. */
@@ -64,6 +65,7 @@ function CoverPayoutView({
 }) {
   const { say, locale } = useProofWords()
   const { coverId, tx, asset, payments, readings, isShared, combine } = payout
+  const { payoutRuns, listStores } = useSuite().manifest
   const summary = summarizeCover(payout)
   const [title, lead] = own
     ? [
@@ -98,6 +100,11 @@ function CoverPayoutView({
     <article className="page payout">
       <Answer title={title} lead={lead} eyebrow={<OfferName coverId={coverId} />} actions={actions} />
       {isShared && <a href="#/claim">{say('payout.shared')}</a>}
+      {payoutRuns && listStores && (
+        <Suspense>
+          <GroupNote address={payoutRuns} coverId={coverId} />
+        </Suspense>
+      )}
       <Figures payout={payout} />
       <Split aside={checks}>
         {readings.length === 0 && <Empty>{say('paid.no-reading')}</Empty>}

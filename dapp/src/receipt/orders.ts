@@ -29,6 +29,15 @@ export interface FiatOrder {
   steps: readonly Step[]
 }
 
+export interface FoundPayment extends FiatOrder {
+  /** The code of the payment that was made instead. */
+  replacedBy: string | null
+  /** All single orders of this person, oldest first. */
+  all: readonly FiatOrder[]
+  /** Of a payout run. Its state is not known if a list with later news is unread. */
+  line?: { approver: Hex; isKnown: boolean }
+}
+
 export type OrderState = 'open' | 'sent' | 'paid' | 'returned'
 
 export function stateOf({ steps }: FiatOrder): OrderState {

@@ -1,4 +1,5 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { lazy, Suspense } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { linkOf } from '../complaint/draft.ts'
 import { fetchCards } from '../control/cards.ts'
@@ -18,6 +19,8 @@ import { Why } from './why.tsx'
 import { type ReceiptKey, useReceiptWords } from './words.ts'
 import './receipt.css'
 
+const OwnShare = lazy(async () => ({ default: (await import('./share.tsx')).OwnShare }))
+
 export const ReceiptPage = ({ code }: { code: string }) => (code ? <OneReceipt code={code} /> : <EnterCode />)
 
 function OneReceipt({ code }: { code: string }) {
@@ -29,6 +32,7 @@ function OneReceipt({ code }: { code: string }) {
 /** Where the payment stands, and what the person can do. */
 function standing({ say, locale }: Words<ReceiptKey>, receipt: Receipt): { lead: string; next: string | null } {
   const { state, isLate, replacedBy, order, steps } = receipt
+  if (receipt.line?.isKnown === false) return { lead: say('receipt.unread'), next: say('receipt.unread.next') }
   const since = formats.day(locale, steps.findLast(({ kind }) => kind === state)?.at ?? 0)
   if (state === 'open')
     return isLate
@@ -48,8 +52,10 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
   const words = useReceiptWords()
   const { say, locale } = words
   const suite = useSuite()
-  const { order, asset, all, from, provider, replacedBy, state, isLate, steps, code } = receipt
-  const reason = useRead(`reason of ${code}`, () => payoutBehind(suite, receipt, all))
+  const { order, asset, all, from, provider, replacedBy, state, isLate, steps, code, line } = receipt
+  const reason = useRead(`reason of ${code}`, async () =>
+    line ? (await import('./line.ts')).readLineReason(suite, code) : payoutBehind(suite, receipt, all),
+  )
   const confirmers = useRead(`confirmers of ${code}`, async () => {
     const { readConfirmers } = await import('@nexus/payout/control/confirmers')
     return readConfirmers(suite, { account: order.provider, name: provider }, steps[0]?.at ?? 0, await fetchCards())
@@ -116,6 +122,11 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
           <Facts isAmounts rows={rows.map(([name, value]) => [name, <bdi key={name}>{value}</bdi>])} />
         </Card>
         <Why reason={reason} />
+        {line && (
+          <Suspense>
+            <OwnShare receipt={receipt} />
+          </Suspense>
+        )}
       </Split>
       <p className="source">
         {say('receipt.private')} {say(`receipt.confirmers.${confirmers.data ?? 'unchecked'}`)}

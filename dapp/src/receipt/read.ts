@@ -2,13 +2,21 @@ import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals } from '@nexus/payments/currency'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
-import { readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
+import { type ReceiptCode, readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { contractOf, type FiatOrder, type OrderState, ordersIn, type Step, stateOf } from './orders.ts'
+import {
+  contractOf,
+  type FiatOrder,
+  type FoundPayment,
+  type OrderState,
+  ordersIn,
+  type Step,
+  stateOf,
+} from './orders.ts'
 
-export interface Receipt extends FiatOrder {
+export interface Receipt extends FoundPayment {
   state: OrderState
   /** The deadline of this state is over. */
   isLate: boolean
@@ -18,24 +26,18 @@ export interface Receipt extends FiatOrder {
   /** The programme, as far as `nexus.json` knows it. */
   from: string | null
   provider: string
-  /** The payment that was made instead. */
-  replacedBy: string | null
-  /** All orders of this person, oldest first. */
-  all: readonly FiatOrder[]
 }
 
-/** @returns null if no payment has this code */
-export async function readReceipt(suite: Suite, text: string): Promise<Receipt | null> {
-  const { client, chain, config } = suite
+async function findOrder(suite: Suite, wanted: ReceiptCode): Promise<FoundPayment | null> {
+  const { client, chain } = suite
   const contract = contractOf(suite)
-  const wanted = readReceiptCode(text)
-  if (!contract || !wanted || wanted.blockNumber > (await client.getBlockNumber())) return null
+  if (!contract) return null
   const inBlock = { fromBlock: wanted.blockNumber, toBlock: wanted.blockNumber }
   const opened = await readEvents(client, { ...contract, eventName: 'OrderOpened', strict: true, ...inBlock })
   const found = opened.find(({ args }) => receiptCodeOf(wanted.blockNumber, args.orderId) === wanted.code)
   if (!found) return null
 
-  const { orderId, recipientId, order } = found.args
+  const { orderId, recipientId } = found.args
   const later = { ...contract, args: { orderId }, strict: true, fromBlock: wanted.blockNumber } as const
   const [ofPerson, ...happened] = await Promise.all([
     readEvents(client, {
@@ -48,10 +50,24 @@ export async function readReceipt(suite: Suite, text: string): Promise<Receipt |
   ])
   const all = ordersIn([...ofPerson, ...happened.flat()])
   const own = all.find(one => one.orderId === orderId)
-  if (!own) return null
+  return own ? { ...own, all, replacedBy: all.find(one => one.order.replaces === orderId)?.code ?? null } : null
+}
+
+/** @returns null if no payment has this code */
+export async function readReceipt(suite: Suite, text: string): Promise<Receipt | null> {
+  const { client, config } = suite
+  const wanted = readReceiptCode(text)
+  if (!wanted || wanted.blockNumber > (await client.getBlockNumber())) return null
+  const own = await (wanted.line === undefined
+    ? findOrder(suite, wanted)
+    : (await import('./line.ts')).findLinePayment(suite, wanted.code))
+  const opened = own?.steps[0]
+  if (!own || !opened) return null
+  const { order, line } = own
   const [{ timestamp: now }, { from, to }, asset, ...times] = await Promise.all([
     client.getBlock(),
-    client.getTransaction({ hash: found.transactionHash }),
+    // Anybody can send a run that its officers have signed.
+    line ? { from: line.approver, to: null } : client.getTransaction({ hash: opened.tx }),
     assetAt(suite, order.asset),
     ...own.steps.map(({ blockNumber }) => client.getBlock({ blockNumber })),
   ])
@@ -61,12 +77,10 @@ export async function readReceipt(suite: Suite, text: string): Promise<Receipt |
     ...own,
     state,
     asset,
-    all,
     isLate: (state === 'open' && now >= order.sendBy) || (state === 'sent' && now >= order.answerBy),
     steps: own.steps.map((step, n) => ({ ...step, at: Number(times[n]?.timestamp ?? 0) })),
     from: nameOf(from) ?? nameOf(to),
     provider: nameOf(order.provider) ?? order.provider,
-    replacedBy: all.find(one => one.order.replaces === orderId)?.code ?? null,
   }
 }
 

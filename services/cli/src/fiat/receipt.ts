@@ -23,7 +23,7 @@ const CONFIRMERS = {
   unchecked: 'nobody has checked that those who confirm payments are separate from the provider',
 } as const
 
-/** Shows the payment of a receipt from the chain alone. It needs no vault, and names no person. */
+/** Shows the payment of a receipt from public records. It needs no vault, and names no person. */
 export async function checkReceipt(text: string, options: LookOptions): Promise<void> {
   const wanted = readReceiptCode(text)
   if (!wanted)
@@ -31,7 +31,7 @@ export async function checkReceipt(text: string, options: LookOptions): Promise<
       text,
     })
   const { code } = wanted
-  const { orderId, order, account, asset, approvedAt, state, transaction, confirmers } = await look(
+  const { orderId, order, account, asset, approvedAt, state, transaction, confirmers, line } = await look(
     options,
     async network => {
       const found = await findReceipt(network, wanted)
@@ -65,12 +65,15 @@ export async function checkReceipt(text: string, options: LookOptions): Promise<
     approvedAt,
     transaction,
     confirmers,
+    ...(line && { line }),
   }
   emit(options.json === true, document, () =>
     rows(`${code}: ${state}`, [
       ['payment', `${moneyText(amount, currency)} for ${amountText(assets, asset)}`],
       ['state', meaning],
-      ['account on the list', account],
+      line
+        ? ['line', `${line.number} of run ${line.runId}: nexus reconstruct ${code} recomputes it`]
+        : ['account on the list', account],
       ['provider', `${provider}, by ${rail}`],
       ...(rail === 'token' ? [] : [['confirmation', CONFIRMERS[confirmers]] as const]),
       ['approved', `${approvedAt}, in ${transaction}`],

@@ -2,11 +2,13 @@ import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { encodeProof } from '@nexus/kit/proof-file'
+import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
 import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
 import { checkByUrl, prove, type ReconstructOptions } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { renderReconstruction } from '@nexus/payout/reconstruct/text'
 import type { Command } from 'commander'
+import { isHex } from 'viem'
 import { action, build } from '../shared/define.ts'
 import { flag, type Input, jsonOption, optional, required } from '../shared/fields.ts'
 import { requireAbsent, writeBytes } from '../shared/files.ts'
@@ -14,6 +16,7 @@ import { lastManifest, lastStores, runAt, withLastChain } from '../shared/last-r
 import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 import { workbookField } from '../shared/workbook-file.ts'
+import type { LineName } from './line.ts'
 
 const options = {
   rpc: rpcField('JSON-RPC URL of the chain (default: the chain of the last `nexus up` run)'),
@@ -42,14 +45,26 @@ export function command(): Command {
       description:
         'Recompute a payout of a policy or cover from the chain and its evidence packs, and compare it with what was paid. Exit status 3 if they differ, or if a step could not be checked.',
       example: '0x4a1c8f0b2d7e63955ce0a8b17f42d9e6c3b05a7d18f6e2945b0c7d3e8a9f1624',
-      args: { tx: required('payout-tx', 'Hash of the transaction that paid') },
+      args: {
+        tx: required(
+          'payout-tx',
+          "Hash of the transaction that paid; or one person's line of a payout run, as her receipt code or RUN:LINE",
+        ),
+      },
       options,
       run: (input, self) => run(input.tx, input, self),
     }),
   )
 }
 
-async function run(tx: string, options: Options, self: Command): Promise<void> {
+function readLineName(text: string): LineName | undefined {
+  const [, runId, line] = /^(0x[0-9a-f]{64}):(\d{1,10})$/.exec(text.toLowerCase()) ?? []
+  if (isHex(runId)) return { runId, line: Number(line) }
+  const code = readReceiptCode(text)
+  return code?.line === undefined ? undefined : code
+}
+
+async function run(wanted: string, options: Options, self: Command): Promise<void> {
   // --dir names a chain and its contracts, so it wins over the environment.
   const given = (name: 'rpc' | 'manifest') =>
     options.dir && self.getOptionValueSource(name) === 'env' ? undefined : options[name]
@@ -60,7 +75,7 @@ async function run(tx: string, options: Options, self: Command): Promise<void> {
   const manifest = manifestFile ? readManifest(manifestFile) : rpc ? undefined : lastManifest(kept)
   const proof = options.proof === undefined ? undefined : await readProofFile(options.proof)
   const stores = options.store ? [options.store] : await defaultStores(rpc ? manifest : undefined, kept, options)
-  const check = async (rpcUrl: string) => {
+  const checkPayout = async (rpcUrl: string, tx: string) => {
     const request = { tx, rpcUrl, packs: firstOf(stores.map(packSource)), proof, scan: options.scan, manifest }
     const { result, describe, workbook } = await (options.writeProof
       ? writeProof(options.writeProof, request)
@@ -68,9 +83,22 @@ async function run(tx: string, options: Options, self: Command): Promise<void> {
     if (options.workbook) await writeWorkbook(options.workbook, workbook(manifest))
     return { result, payout: await describe(manifest) }
   }
-  const { result, payout } = rpc ? await check(rpc) : await withLastChain(check, kept)
-  emit(options.json === true, { ...result, payout }, () => renderReconstruction(result, payout))
-  if (!result.ok) process.exitCode = ExitCode.verification
+  async function check(rpcUrl: string) {
+    const name = readLineName(wanted)
+    if (!name) {
+      const { result, payout } = await checkPayout(rpcUrl, wanted)
+      return { document: { ...result, payout }, text: renderReconstruction(result, payout) }
+    }
+    const { renderLine, traceLine } = await import('./line.ts')
+    const line = await traceLine(name, rpcUrl, manifest, stores)
+    if (!line.payout) return { document: { ok: line.run.kind === 'right', line }, text: renderLine(line) }
+    const { result, payout } = await checkPayout(rpcUrl, line.payout.tx)
+    const document = { ...result, ok: result.ok && line.run.kind === 'right', payout, line }
+    return { document, text: `${renderLine(line)}\n\n${renderReconstruction(document, payout)}` }
+  }
+  const { document, text } = rpc ? await check(rpc) : await withLastChain(check, kept)
+  emit(options.json === true, document, () => text)
+  if (!document.ok) process.exitCode = ExitCode.verification
 }
 
 /** A run that has ended serves nothing, so its stores are read from its folder. */

@@ -66,7 +66,7 @@ export const statesRootOf = ({ count }: { count: number }, { states, paidAssets 
 })
 
 /** The step after which every line is returned, whatever the lists say. The provider may give back the run's own root. */
-function findWholeReturn({ run, steps }: RunRecord): RunStep | undefined {
+export function findWholeReturn({ run, steps }: RunRecord): RunStep | undefined {
   let paidAssets = 0n
   for (const step of steps) {
     if (step.kind === 'verdict') paidAssets = step.verdict.paidAssets

@@ -110,6 +110,8 @@ export function renderReconstruction(
     '',
     ok ? 'every step holds' : 'NOT every step holds',
     ...new Set(payout?.covers.flatMap(laterNotes)),
-    ...(byProof && !ok ? ['A wrong proof file also causes this. To rule that out, check again with --scan.'] : []),
+    ...(byProof && steps.some(step => !step.ok)
+      ? ['A wrong proof file also causes this. To rule that out, check again with --scan.']
+      : []),
   ].join('\n')
 }

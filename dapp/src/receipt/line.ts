@@ -1,0 +1,60 @@
+/** The receipt of a line in a payout run. Only such a receipt loads this. */
+import type { EventPlace } from '@nexus/cover/runs/history'
+import { findReplacement, readProgress } from '@nexus/cover/runs/one-line'
+import { runsOf } from '@nexus/cover/runs/reader'
+import { readLists } from '@nexus/cover/runs/stores'
+import { findLine, lineCodeOf } from '@nexus/payments/fiat-bridge/line-receipt'
+import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
+import { checkLine, findLinePayout } from '@nexus/payout/reconstruct/line'
+import type { Suite } from '../chain/open.ts'
+import { keepOnce } from '../ui/read.ts'
+import type { FoundPayment, Step } from './orders.ts'
+
+async function open(suite: Suite, code: string) {
+  const wanted = readReceiptCode(code)
+  if (!wanted || !suite.manifest.payoutRuns) return null
+  const reader = await keepOnce('payout runs', async () =>
+    runsOf(suite, readLists({ publicStores: suite.config.relayers })),
+  )
+  const view = await reader.read()
+  const one = await findLine(view, wanted)
+  return one ? { view, one } : null
+}
+
+const toStep = (kind: Step['kind'], { transactionHash, blockNumber }: EventPlace): Step => ({
+  kind,
+  tx: transactionHash,
+  blockNumber,
+})
+
+export async function findLinePayment(suite: Suite, code: string): Promise<FoundPayment | null> {
+  const found = await open(suite, code)
+  if (!found) return null
+  const { view, one } = found
+  const { opened, taken, run } = one.record
+  const { state, changes, isKnown } = await readProgress(view, one)
+  const replacement = state === 'returned' ? await findReplacement(view, one) : 'none'
+  return {
+    orderId: one.orderId,
+    code,
+    order: one.order,
+    steps: [
+      toStep('opened', opened),
+      ...(taken ? [toStep('sent', taken)] : []),
+      ...changes.map(({ state, step }) => toStep(state, step.at)),
+    ],
+    all: [],
+    replacedBy: typeof replacement === 'string' ? null : lineCodeOf(replacement),
+    line: { approver: run.approver, isKnown: isKnown && replacement !== 'unknown' },
+  }
+}
+
+export async function readLineReason(suite: Suite, code: string) {
+  const found = await open(suite, code)
+  return found && findLinePayout(suite, found.view, found.one)
+}
+
+export async function readLineCheck(suite: Suite, code: string) {
+  const found = await open(suite, code)
+  return found && checkLine(found.view, found.one)
+}

@@ -1,0 +1,94 @@
+/** `nexus reconstruct` for one line of a payout run. */
+import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import type { Manifest } from '@nexus/chain/manifest'
+import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { requireRun } from '@nexus/cover/runs/history'
+import { readLine } from '@nexus/cover/runs/one-line'
+import { runsOf } from '@nexus/cover/runs/reader'
+import { fetchBlob, readLists } from '@nexus/cover/runs/stores'
+import { inputError } from '@nexus/kit/errors'
+import { moneyText } from '@nexus/payments/currency'
+import { findLine, lineCodeOf } from '@nexus/payments/fiat-bridge/line-receipt'
+import { currencyCode } from '@nexus/payments/fiat-bridge/order'
+import type { ReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
+import { openChain } from '@nexus/payout/reconstruct/chain'
+import { checkLine, findLinePayout } from '@nexus/payout/reconstruct/line'
+import type { Hex } from 'viem'
+
+export type LineName = ReceiptCode | { runId: Hex; line: number }
+
+async function download(place: string): Promise<Uint8Array | undefined> {
+  if (/^https?:\/\//.test(place)) return fetchBlob(place)
+  return existsSync(place) ? readFile(place) : undefined
+}
+
+/** @throws NexusError `no-such-run`, `no-such-line`, `list-unread` */
+export async function traceLine(
+  name: LineName,
+  rpcUrl: string,
+  manifest: Manifest | undefined,
+  stores: readonly string[],
+) {
+  if (!manifest) throw inputError('usage', "a line needs the contracts' addresses: give --manifest")
+  const chain = await openChain(rpcUrl, BigInt(manifest.deployedAtBlock), manifest)
+  const network = { chain, client: chain.client, manifest }
+  const view = await runsOf(network, readLists({ publicStores: stores }, { download })).read()
+  const found = await ('runId' in name ? readLine(view, requireRun(view, name.runId), name.line) : findLine(view, name))
+  if (!found) throw inputError('no-such-line', 'no payment of this network has this code: check it for typing errors')
+  const { record, line } = found
+  return {
+    runId: record.runId,
+    number: line.number,
+    code: lineCodeOf(found),
+    member: line.member,
+    asset: await assetAt(network, record.run.asset),
+    assets: line.assets,
+    amount: line.amount,
+    currency: currencyCode(record.run.currency),
+    ...(await checkLine(view, found)),
+    payout: await findLinePayout(network, view, found),
+  }
+}
+
+export type LineTrace = Awaited<ReturnType<typeof traceLine>>
+
+const MARKS = { right: '✓', wrong: '✗', unknown: '?' } as const
+
+export function renderLine({
+  runId,
+  number,
+  code,
+  asset,
+  assets,
+  amount,
+  currency,
+  share,
+  run,
+  payout,
+}: LineTrace): string {
+  const money = (units: bigint) => amountText(units, asset)
+  const lines = [`line ${number} of run ${runId}, receipt ${code}`]
+  const step = (kind: keyof typeof MARKS, name: string, text: string) =>
+    lines.push(`  ${MARKS[kind]} ${name.padEnd(10)} ${text}`)
+  step('right', 'line', `orders ${moneyText(amount, currency)} for ${money(assets)}`)
+  if (share) {
+    const { kind, sumAssets, totalAssets, receivedAssets, entitledAssets, earlierAssets, owedAssets } = share
+    const part = {
+      cover: `is insured for ${money(sumAssets)} of her group's ${money(totalAssets)}`,
+      list: `has a weight of ${sumAssets} of her list's ${totalAssets}`,
+      single: 'has an account of her own',
+    }
+    step('right', 'member', part[kind])
+    step(
+      assets <= owedAssets ? 'right' : 'wrong',
+      'share',
+      `${money(entitledAssets)} of the ${money(receivedAssets)} received, less ${money(earlierAssets)} of earlier lines: ${money(owedAssets)} was owed`,
+    )
+  } else step(run.kind, 'member', 'the lists that were read give her no such share')
+  step(run.kind, 'run', run.kind === 'right' ? 'no line takes more than its member is owed' : run.reason)
+  if (!payout) lines.push('  No payout of a cover was found behind this money, so no evidence was checked.')
+  else if (payout.otherAssets)
+    lines.push(`  ${money(payout.otherAssets)} of what the group received did not come from its cover.`)
+  return lines.join('\n')
+}
