@@ -1,4 +1,8 @@
-import { rmSync, writeFileSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import {
@@ -14,7 +18,7 @@ import { readSettings } from '@nexus/payments/desk/settings'
 import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
-import { paymentsOf } from '@nexus/payments/ledger'
+import { openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { balances } from '@nexus/payments/owed/balances'
 import { listOrders, requireBatch } from '@nexus/payments/payouts/batches'
 import { followOrders } from '@nexus/payments/payouts/follow'
@@ -50,11 +54,17 @@ describeLedgers('payouts on chain', newLedger => {
     await w.stop()
   })
 
+  async function serveNoChain(): Promise<string> {
+    const server = createServer((_, response) => response.writeHead(503).end()).listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    closing.push(async () => void server.close())
+    return `http://127.0.0.1:${(server.address() as AddressInfo).port}` // it is TCP
+  }
+
   /** Three people who are owed 10 dollars each. */
-  async function start(hasAccount = true) {
-    const p = w.newProgramme(hasAccount)
+  async function start(hasAccount = true, p = w.newProgramme(hasAccount), openStore = newLedger) {
     await p.register(THREE, 10)
-    const store = newLedger()
+    const store = openStore()
     programme(store).rate('1 USD = 129.50 KES', now().slice(0, 10))
     const desk = openDesk(store, p.settings)
     closing.push(() => desk.server.close().then(store.close))
@@ -108,6 +118,35 @@ describeLedgers('payouts on chain', newLedger => {
     await desk.background.run()
     await give(1, 1_000_000n)
     expect((await order()).map(([amount]) => amount)).to.deep.equal([13_000n])
+  })
+
+  it('need no vault file in a new programme whose provider has a vault of its own (deep)', async () => {
+    const p = w.newProgramme()
+    const at = (name: string) => path.join(p.folder, name)
+    rmSync(p.own.files.keyFile)
+    const { initiator, approver, provider } = w.terms
+    const chain = { manifest: 'manifest.json', rpcUrls: [await serveNoChain()], initiator, approver, provider }
+    const payouts = { ...chain, through: 'phones', asset: 'nxUSD', vault: p.own.files, providerVault: p.theirs.files }
+    writeFileSync(at('manifest.json'), JSON.stringify(w.manifest))
+    writeFileSync(at('desk.json'), JSON.stringify({ providers: { phones: { template: 'pawapay' } }, payouts }))
+    const args = ['services/cli/src/main.ts', 'pay', 'serve', '--config', at('desk.json'), '--listen', '127.0.0.1:0']
+    const child = spawn(process.execPath, args, { env: { HOME: p.folder }, stdio: ['ignore', 'pipe', 'ignore'] })
+    const exit = once(child, 'exit')
+    await Promise.race([once(child.stdout, 'data'), exit])
+    child.kill('SIGKILL')
+    await exit
+
+    const { desk, prepare, approve } = await start(true, p, () => openLedger(at('.nexus/payments')))
+    await prepare()
+    await approve(1)
+    await desk.background.run()
+    expect(readdirSync(p.own.files.folder).filter(name => /^[0-9a-f]{64}|book/.test(name))).to.deep.equal(['book.json'])
+    expect(
+      p.theirs
+        .open()
+        .all()
+        .map(({ to }) => to.slice(-2)),
+    ).to.have.members(['21', '22', '23'])
   })
 
   it('reach the people of a lost vault, but nobody who was erased or left out', async () => {

@@ -66,6 +66,11 @@ export async function servePage(options: ServeOptions): Promise<void> {
   // The pages of policies would show another ledger as an empty programme.
   const settings = read && !book ? { ...read, readProgramme: undefined } : read
   if (!book) prepareLedger(options, settings)
+  const vault = settings?.payouts?.privateVault
+  if (vault && (await import('@nexus/payments/book/set-up')).beginBook(folderOf(options), vault))
+    console.error(
+      `new vault key: ${printable(vault.keyFile)}. Back it up: without it and the ledger, nobody can be paid`,
+    )
   const configured = options.listen === DEFAULT_LISTEN ? settings?.listen : undefined
   const { host, port } = configured ? { ...configured, host: listenHost(configured.host) } : given
   const stopped = terminationSignal()

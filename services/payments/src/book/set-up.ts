@@ -3,11 +3,11 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { findVaultKey } from '../encryption/key.ts'
 import { listVaultFiles } from '../fiat-bridge/vault-files.ts'
 import { openLedgerJournal } from '../journal/payments.ts'
-import { readVaultKey } from '../key-file.ts'
-import { openSharedLedger } from '../ledger.ts'
+import { createKeyFile, readVaultKey } from '../key-file.ts'
+import { openLedger, openSharedLedger } from '../ledger.ts'
 import { migrateVault } from './migrate-vault.ts'
 import { openLinkedBook } from './open.ts'
-import { type BookSettings, findBook, linkFile } from './place.ts'
+import { type BookSettings, findBook, linkFile, type VaultFiles } from './place.ts'
 
 /** Opens the book without a journal. It makes one only for a vault that never had one. */
 export function connectBook(place: string, { vault }: BookSettings): Store {
@@ -30,6 +30,23 @@ export function setUpBook(settings: BookSettings): string {
     store.close()
   }
   return place
+}
+
+/**
+ * Makes an unused ledger the book of a programme that has no vault yet. A used one may be shared with earlier releases, which a book shuts out.
+ * @returns whether it did, and so made the vault's key
+ */
+export function beginBook(ledger: string, vault: VaultFiles): boolean {
+  if (existsSync(vault.keyFile) || existsSync(vault.folder)) return false
+  const store = openLedger(ledger, { encryptIfNew: true })
+  try {
+    if (['imports', 'payees', 'book_vault'].some(table => store.get(`SELECT 1 FROM ${table} LIMIT 1`))) return false
+  } finally {
+    store.close()
+  }
+  createKeyFile(vault.keyFile)
+  setUpBook({ vault, book: ledger })
+  return true
 }
 
 /** The book of a bridge's programme, for a desk or a command. @throws NexusError `no-ledger`, `bad-vault-key`, `vault-damaged` */

@@ -6,6 +6,7 @@ import { address, resolveFrom, url } from '@nexus/runtime/config'
 import { addressIn, openKey } from '@nexus/runtime/keystore'
 import { type Account, getAddress } from 'viem'
 import { z } from 'zod'
+import type { VaultFiles } from '../book/place.ts'
 import { readBridgeConfig } from '../fiat-bridge/config.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
 import { createVaultKey, openVault } from '../fiat-bridge/vault.ts'
@@ -39,6 +40,8 @@ export interface PayoutSettings {
   connect(): Promise<{ network: Network; terms: PayoutTerms; account?: Account | undefined }>
   openVault(): OpenVault
   openProviderVault?: (() => OpenVault) | undefined
+  /** The programme's vault, if no bridge reads it: the provider gets one of its own. */
+  privateVault?: VaultFiles | undefined
   hasAccount: boolean
   /** What the programme's own bridge pays at most, if it has no book in which to say so. */
   readAccepts?(): readonly Accepted[] | undefined
@@ -103,6 +106,7 @@ export function readPayoutSettings(
     },
     openVault: () => openVault(at(own.folder), at(own.keyFile)),
     openProviderVault: theirs && (() => openVault(at(theirs.folder), at(theirs.keyFile))),
+    privateVault: theirs && !bridge ? { folder: at(own.folder), keyFile: at(own.keyFile) } : undefined,
     hasAccount: key !== undefined,
     readAccepts: () =>
       given.bridge === undefined || given.provider || bridge?.premiums

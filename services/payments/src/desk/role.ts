@@ -1,13 +1,13 @@
 import type { FileRules } from '@nexus/runtime/backup/named-files'
 import type { Role } from '@nexus/runtime/node/role'
-import { connectionFiles, templateFiles } from '../fiat-bridge/role.ts'
+import { connectionFiles, findBookFile, templateFiles } from '../fiat-bridge/role.ts'
 
-/** The book is backed up with the bridge, which names it. */
+/** The book is backed up with whichever service names its vault. */
 const files: FileRules = {
   'payouts.bridge': 'external',
   'payouts.manifest': 'fixed',
   'payouts.account.keystoreFile': 'fixed',
-  'payouts.vault.folder': 'input',
+  'payouts.vault.folder': { kind: 'input', linked: findBookFile },
   'payouts.providerVault.folder': 'input',
   'providers.*.template': templateFiles,
   'providers.*.connection': connectionFiles,

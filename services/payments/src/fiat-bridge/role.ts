@@ -24,7 +24,7 @@ const paymentFiles = (at: string): FileRules => ({
   [`${at}.folder`]: 'external',
 })
 
-function findBookFile(vaultFolder: string): string | undefined {
+export function findBookFile(vaultFolder: string): string | undefined {
   const folder = findLinkedFolder(vaultFolder)
   return folder && ledgerFile(folder)
 }

@@ -32,8 +32,8 @@ export function openStores(
   { address, template, clock, log }: Deps,
 ) {
   const { chainId, fiatOrders } = config.chain
-  // A seller's first people come through the bridge. A key that is missing beside an old vault is an error.
-  if (config.premiums && !existsSync(config.vault.keyFile) && !existsSync(config.vault.folder))
+  // A new book needs a key before its first people. A key that is missing beside an old vault is an error.
+  if ((config.premiums || config.book) && !existsSync(config.vault.keyFile) && !existsSync(config.vault.folder))
     createVaultKey(config.vault.keyFile)
   const journalSecret = recipientKeys(config.vault.keyFile)(`\0journal ${chainId} ${fiatOrders} ${address}`)
   const own = openDatabase(config, `bridge_${address.toLowerCase()}`, bridgeMigrations, log)
