@@ -21,6 +21,8 @@ import type { World } from './world.ts'
 
 /** With two, one can fail. */
 const OBSERVATORIES = 2
+/** The node's services share their endpoints, so the keeper probes them for all. */
+const RARE_PROBES = { probeMs: 300_000 }
 
 export const storeUrl = ({ site }: NetworkFile, { name, store }: OwnOperator): string =>
   store?.publicUrl ?? `${site.url}/stores/${name}`
@@ -100,11 +102,11 @@ export function describeNode(world: World) {
         ? { s3: resolveBucket(one.store.s3, from('../..')) }
         : { folder: `../../${names.site}/stores/${one.name}` }
       const publish = { publicUrl: storeUrl(file, one), ...place }
-      return service(one.name, 'relayer', { listen: listenFor(one.url), publish, sources, network })
+      return service(one.name, 'relayer', { chain: RARE_PROBES, listen: listenFor(one.url), publish, sources, network })
     }),
     ...leavers.map(({ name }) => {
       const { listen, publish } = readPresent(folder, { name, role: 'relayer' })
-      return service(name, 'relayer', { listen, publish, sources, network })
+      return service(name, 'relayer', { chain: RARE_PROBES, listen, publish, sources, network })
     }),
   ]
 
@@ -120,7 +122,10 @@ export function describeNode(world: World) {
   if (!observers.some(signs)) observers.push(...[...oldest, ...leavers].filter(signs).slice(0, 1))
   const observatories = observers.map(({ name }) => {
     const port = file.port + portOffsets.observatories + byAge.indexOf(name)
-    return { ...service(`${name}-observatory`, 'observatory', { listen: { port } }), operator: name }
+    return {
+      ...service(`${name}-observatory`, 'observatory', { chain: RARE_PROBES, listen: { port } }),
+      operator: name,
+    }
   })
 
   const officers = Object.entries(file.officers).map(([account, channels]) => [account, toChannels(channels, '../..')])

@@ -92,6 +92,8 @@ export const chainSchema = z.strictObject({
   pollMs: milliseconds.default(2_000),
   /** Between two looks while nothing is; left out, 30 times `pollMs`. */
   idleMs: milliseconds.optional(),
+  /** While somebody asks `/ready`, the endpoint is tried this often between two looks; left out, every 15 s. */
+  probeMs: milliseconds.optional(),
   timeoutMs: milliseconds.default(10_000),
   /** Most blocks in one request for logs. */
   logBlocks: z.int().min(1).max(100_000).default(2_000),

@@ -6,11 +6,11 @@ import type { Poller } from './polling.ts'
 
 /** Chains make a block every few seconds. A service stays ready for longer: see `maxStillMs`. */
 const NAMED_STILL_MS = 30_000
-const CHECK_EVERY_MS = 15_000
+const PROBE_MS = 15_000
 
 /**
  * Names the problems of a service's view of the chain. At rest, a service looks at the chain only once a minute. So while somebody
- * asks for its problems, it also asks for the newest block every 15 s: the next answer has the result.
+ * asks for its problems, it also asks for the newest block every `probeMs`: the next answer has the result.
  * @returns the problems, given the events that are missing
  */
 export function watchChain(
@@ -18,6 +18,7 @@ export function watchChain(
   looks: Pick<Poller, 'failure' | 'lastAtMs'>,
   clock: Pick<Clock, 'nowMs'>,
 ): (missing?: readonly string[]) => string[] {
+  const { probeMs = PROBE_MS } = chain.config
   let askedAtMs = clock.nowMs()
   let checked: { atMs: number; failure?: string } = { atMs: 0 }
   async function check(): Promise<void> {
@@ -34,7 +35,7 @@ export function watchChain(
     lastAtMs: () => Math.max(looks.lastAtMs(), checked.atMs),
   }
   return (missing = []) => {
-    if (clock.nowMs() - Math.max(askedAtMs, looks.lastAtMs()) >= CHECK_EVERY_MS) void check()
+    if (clock.nowMs() - Math.max(askedAtMs, looks.lastAtMs()) >= probeMs) void check()
     return chainProblems(chain, both, missing, clock.nowMs())
   }
 }

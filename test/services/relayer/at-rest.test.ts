@@ -19,6 +19,7 @@ import { type Answer, passOnTo, startFaultyEndpoint } from '@nexus/practice/sand
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
+import { FREE_PLANS, shareOfPlan } from '../../support/free-plans.ts'
 import { withMulticall3 } from '../../support/multicall3.ts'
 import { getJson } from '../../support/process.ts'
 import { startForgettingGauge } from '../collecting/gauge.ts'
@@ -31,21 +32,7 @@ const READY_SECONDS = 15
 const STEP_SECONDS = 3
 const HOURS = 1
 
-/**
- * The limits of free plans in 30 days, and the cost of a request in their units; docs/explanation/scaling.md has the result.
- * `maxBlocks`: they give the events of so many at once.
- */
-const plans = {
-  infura: { free: 90_000_000, maxBlocks: 10_000, each: 80, others: { eth_getLogs: 255, eth_chainId: 5 } },
-  alchemy: {
-    free: 30_000_000,
-    maxBlocks: 10,
-    each: 20,
-    others: { eth_getLogs: 60, eth_call: 26, eth_blockNumber: 10, eth_chainId: 0 },
-  },
-  chainstack: { free: 3_000_000, maxBlocks: 100, each: 1, others: {} },
-} as const
-type Plan = keyof typeof plans
+type Plan = keyof typeof FREE_PLANS
 /** The tightest one; deep tests take all, and print the figures of docs/explanation/scaling.md. */
 const isDeep = process.env['NEXUS_DEEP'] !== undefined
 const tested: readonly Plan[] = isDeep ? ['infura', 'alchemy', 'chainstack'] : ['alchemy']
@@ -69,8 +56,7 @@ describe('services while nothing happens (long)', () => {
     loops: number,
     start: (rpcUrl: string, clock: Clock) => Promise<{ url: string; stop(): Promise<void> }>,
   ): Promise<{ requests: number; bytes: number; share: number }> {
-    const { free, maxBlocks, each, others } = plans[plan]
-    const prices: Readonly<Record<string, number>> = others
+    const { maxBlocks } = FREE_PLANS[plan]
     const { clock } = cluster
     let bytes = 0
     const endpoint = await startFaultyEndpoint((method, params) => {
@@ -101,11 +87,9 @@ describe('services while nothing happens (long)', () => {
     await endpoint.close()
     expect(ready, 'the cost includes the check for unpaid covers').to.include({ oldestUnpaidSeconds: 0 })
     const aDay = (count: number) => Math.round((count * 24) / HOURS)
-    const [requests, units] = [...endpoint.asked].reduce(
-      ([all, sum], [method, count]) => [all + count, sum + count * (prices[method] ?? each)],
-      [0, 0],
-    )
-    const cost = { requests: aDay(requests), bytes: aDay(bytes), share: (aDay(units) * 30) / free }
+    const methods = new Map([...endpoint.asked].map(([method, count]) => [method, aDay(count)]))
+    const requests = methods.values().reduce((sum, count) => sum + count, 0)
+    const cost = { requests, bytes: aDay(bytes), share: shareOfPlan(FREE_PLANS[plan], methods) }
     if (isDeep) console.log(plan, JSON.stringify(cost))
     return cost
   }

@@ -116,6 +116,20 @@ describe('what a service tells of what it lacks', () => {
     expect(await later(1_000), 'a later look has succeeded').to.deep.equal([2])
   })
 
+  it('leaves the probing to another service, if its setting says so', () => {
+    const time = manualClock()
+    let asked = 0
+    const config = chainSchema.parse({ chainId: 1, rpcUrls: ['https://a.example'], probeMs: 300_000 })
+    const chain = { config, client: { getBlockNumber: async () => asked++ } } as unknown as Chain // no more is looked at
+    const problems = watchChain(chain, { failure: () => undefined, lastAtMs: () => 0 }, time.clock)
+    const counts = [299_000, 1_000].map(ms => {
+      time.pass(ms)
+      problems()
+      return asked
+    })
+    expect(counts).to.deep.equal([0, 1])
+  })
+
   it('raises an alarm when it has not been ready for five minutes, and says why', () => {
     let now = 0
     const look = watchReadiness(() => now)

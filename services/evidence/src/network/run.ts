@@ -21,6 +21,9 @@ export interface FollowDeps {
   log?: Log | undefined
 }
 
+/** Unchanged files are compared with the chain once in so many checks. Only the first committee can start without notice. */
+const RESTING_CHECKS = 10
+
 /** Keeps the last good copy and the alarm up to date. */
 function createTracker<Config extends ServiceConfig>(
   { chain, log }: { chain: Chain; log: Log },
@@ -33,6 +36,8 @@ function createTracker<Config extends ServiceConfig>(
   let obstacles: Obstacle[] = []
   let raised: Obstacle[] = []
   let failedChecks = 0
+  /** What last agreed with the chain. */
+  let agreed: { inputs: unknown; atMs: number } | undefined
 
   async function update(): Promise<void> {
     const config = { ...first, network: readConfig().network ?? first.network }
@@ -42,6 +47,10 @@ function createTracker<Config extends ServiceConfig>(
       failures,
     } = await readPublished(config.network.source)
     published = { manifest, cards, failures }
+    const inputs = { network: config.network, published }
+    const restMs = RESTING_CHECKS * config.network.checkMs
+    if (agreed && Math.abs(Date.now() - agreed.atMs) < restMs && isDeepStrictEqual(agreed.inputs, inputs)) return
+    agreed = undefined
     const planned = await planUpdate(chain, follower, config, published, keepValid(config, adopted))
     if (!isDeepStrictEqual(planned.adopted, adopted)) {
       mkdirSync(path.dirname(config.databaseFile), { recursive: true })
@@ -49,6 +58,7 @@ function createTracker<Config extends ServiceConfig>(
     }
     adopted = planned.adopted
     obstacles = planned.obstacles
+    if (obstacles.length === 0 && planned.hasCommittee) agreed = { inputs, atMs: Date.now() }
   }
 
   /** @returns the configuration to run with */

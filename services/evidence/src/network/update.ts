@@ -14,7 +14,7 @@ export async function planUpdate<Config extends ServiceConfig>(
   config: FollowingConfig<Config>,
   { manifest, cards }: Published,
   before: Adopted,
-): Promise<{ adopted: Adopted; obstacles: Obstacle[] }> {
+): Promise<{ adopted: Adopted; obstacles: Obstacle[]; hasCommittee: boolean }> {
   const { chainId, registry } = config.chain
   const { accessManager, source } = config.network
   const reader = createBatchReader(chain, await headOf(chain))
@@ -23,11 +23,13 @@ export async function planUpdate<Config extends ServiceConfig>(
     readMembers(reader, registry),
     follower.listConfigured(config),
   ])
+  const hasCommittee = members.length > 0
   const others = members.filter(one => !configured.includes(one))
   const { operators, obstacles } = await adoptOperators(follower, config, others, cards, before.operators)
   const withoutContracts = (...more: Obstacle[]) => ({
     adopted: { ...before, operators },
     obstacles: [...more, ...obstacles],
+    hasCommittee,
   })
   if (manager !== accessManager)
     return withoutContracts({
@@ -47,6 +49,7 @@ export async function planUpdate<Config extends ServiceConfig>(
   return {
     adopted: { ...before, operators, contracts: found.contracts },
     obstacles: [...found.obstacles, ...obstacles],
+    hasCommittee,
   }
 }
 

@@ -1,0 +1,62 @@
+/**
+ * `node scripts/bench-rest.ts [MINUTES] [BLOCK_SECONDS]` counts the RPC requests of one organisation's node at rest. The installed package
+ * sells the reference programme's first season. Then the node runs with its default settings, in real time.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { measureRun } from '../test/reference/figures.ts'
+import { createSchedule } from '../test/reference/schedule.ts'
+import { applyNetwork, startNode } from '../test/reference/set-up.ts'
+import { steps } from '../test/reference/steps.ts'
+import { openWorld, type World } from '../test/reference/world.ts'
+import { FREE_PLANS, shareOfPlan } from '../test/support/free-plans.ts'
+
+const [minutes = 10, blockSeconds = 12] = process.argv.slice(2).map(Number)
+if (!(minutes > 0 && blockSeconds > 0)) throw new Error('expected minutes and the seconds of a block, such as: 10 12')
+const WARM_UP_MINUTES = 2
+const aDay = (count: number) => Math.round((count * 1_440) / minutes)
+
+async function mineFor({ network }: World, minutes: number): Promise<void> {
+  const endMs = performance.now() + minutes * 60_000
+  for (let atMs = performance.now(); atMs < endMs; ) {
+    atMs += blockSeconds * 1_000
+    await sleep(Math.max(0, Math.min(atMs, endMs) - performance.now()))
+    // Each block of a public chain has events of strangers. Without any, readers search back for the last one.
+    const minted = network.mint(network.addressIn('donor'), 1n)
+    while ((await network.miner.countPending()) === 0) await sleep(20)
+    await network.chain.moveTo(Number((await network.chain.client.getBlock()).timestamp) + blockSeconds)
+    await minted
+  }
+}
+
+async function countByProcess(world: World): Promise<Map<string, number>> {
+  const { processes } = await measureRun(world, await world.network.chain.client.getBlockNumber())
+  return new Map(processes.map(({ name, requests }) => [name, requests]))
+}
+
+const world = await openWorld(createSchedule(1, { districts: 3, farmers: 20 }, []))
+try {
+  const { network } = world
+  for (const [name, step] of steps) {
+    await step(world)
+    if (name.endsWith(': sell')) break
+  }
+  await network.stopProcess('node')
+  network.write('network.json', { ...network.read('network.json'), settings: {} })
+  await applyNetwork(world)
+  await startNode(world)
+  await world.miner.stop()
+  await mineFor(world, WARM_UP_MINUTES)
+
+  const before = await countByProcess(world)
+  network.endpoint.asked.clear()
+  await mineFor(world, minutes)
+  const methods = new Map([...network.endpoint.asked].map(([method, count]) => [method, aDay(count)]))
+  for (const [name, count] of await countByProcess(world))
+    if (count > (before.get(name) ?? 0)) console.log(`${name}: ${aDay(count - (before.get(name) ?? 0))}`)
+  for (const [method, count] of methods) console.log(`${method}: ${count}`)
+  console.log(`${methods.values().reduce((sum, count) => sum + count, 0)} requests a day`)
+  for (const [name, plan] of Object.entries(FREE_PLANS))
+    console.log(`${Math.round(100 * shareOfPlan(plan, methods))} % of the free plan of ${name}`)
+} finally {
+  await world.close()
+}
