@@ -19,6 +19,8 @@ const docs = (name: string) => new URL(`../docs/${name}`, import.meta.url)
 
 const VAULT = "OpenZeppelin's ERC-4626 vault"
 
+const formatRatio = (ratio: number) => (ratio < 0.01 ? ratio.toPrecision(1) : ratio.toFixed(2))
+
 /** What a user does, its key in gas.json, the peer, and the peer's key. */
 const HEADLINES = [
   ['Buy a cover', 'pools: buy a cover', `a deposit into ${VAULT}`, 'peer, ERC-4626 vault: deposit'],
@@ -32,6 +34,18 @@ const HEADLINES = [
   [
     'Pay one of 1,000 households, in a batch',
     'distribution of 1,000: claim, a head in a batch of 50',
+    'one ERC-20 transfer',
+    'peer, ERC-20: transfer',
+  ],
+  [
+    'Insure and pay one of 5,000 farmers, for a season',
+    'runs: a season, each of 5,000 farmers',
+    'one ERC-20 transfer',
+    'peer, ERC-20: transfer',
+  ],
+  [
+    'The same, one of a million',
+    'runs: a season, each of 1,000,000 farmers',
     'one ERC-20 transfer',
     'peer, ERC-20: transfer',
   ],
@@ -94,7 +108,7 @@ export function renderBenchmarks(): Record<string, string> {
     what,
     figure(gasUsed(key)),
     figure(gasUsed(peerKey)),
-    (gasUsed(key) / gasUsed(peerKey)).toFixed(2),
+    formatRatio(gasUsed(key) / gasUsed(peerKey)),
     peer,
   ])
   const entries = Object.entries(gas)
@@ -167,11 +181,12 @@ The other \`bench-*.ts\` files in [scripts](../../scripts) print further figures
 `,
     'reference/gas.md': `# Gas reference
 
-\`node scripts/bench-gas.ts\` writes this page from receipts; [the benchmarks](benchmarks.md) have the ten main figures. A test fails when a figure
+\`node scripts/bench-gas.ts\` writes this page from receipts; [the benchmarks](benchmarks.md) have the main figures. A test fails when a figure
 exceeds its limit, or moves by more than half a per cent without this page.
 
 - **Anchor:** the smallest quorum signs a feed's second or a later report. Networks use the rows "with history".
 - **Pools:** a purchase is for a holder that the chain has never seen. A compensated cover has one window, with a false pack and a true one.
+- **Runs:** a season has 30 offers, four batches of sales for each, and two payouts. 2 % of payments are refused and 0.1 % reversed; both are paid again. It counts sales, runs and the verdicts' anchors, and not the pool's opening or the weather's evidence. Its roots have true totals and made-up hashes.
 - **Distribution:** a claim pays an account that has held the token before, unless the row says otherwise.
 - **NVM:** three of six seats decide one call that writes two words. An execution checks each condition twice ("both looks"): cold before the calls, and warm after them.
 

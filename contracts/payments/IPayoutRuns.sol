@@ -48,7 +48,7 @@ struct Source {
 /// @notice The payment committee's finding on a whole run so far. It is a leaf of an evidence pack: `abi.encode(runId, verdict)`.
 struct Verdict {
     uint128 paidAssets; // lines that are paid and not returned
-    uint128 returnedAssets; // all that was given back or abandoned, and all further lines that are not paid
+    uint128 returnedAssets; // lines that were given back or abandoned, or that it finds unpaid
     uint128 deniedAssets; // the part of it that the committee found unpaid before it was ever confirmed or given back
     bytes32 states; // hash of the list of each line's state
 }

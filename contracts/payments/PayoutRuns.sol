@@ -117,8 +117,10 @@ contract PayoutRuns is IPayoutRuns, GroupCovers, EIP712, Multicall {
     function answer(Run calldata run, Verdict calldata verdict, VerdictProof calldata said) external {
         (RunId runId, RunProgress storage progress) = _load(run);
         Anchor memory anchor = _requireFinal(runId, run.provider, abi.encode(runId, verdict), said);
-        if (anchor.to < progress.observedAt || (anchor.to == progress.observedAt && anchor.sequence <= progress.sequence))
-            revert Runs_VerdictTooOld(runId, progress.observedAt, progress.sequence);
+        if (
+            anchor.to < progress.observedAt ||
+            (anchor.to == progress.observedAt && anchor.sequence <= progress.sequence)
+        ) revert Runs_VerdictTooOld(runId, progress.observedAt, progress.sequence);
         (progress.observedAt, progress.sequence) = (anchor.to, anchor.sequence);
         emit RunAnswered(runId, said.aepId, verdict);
         _apply(run, runId, verdict);

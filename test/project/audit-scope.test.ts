@@ -25,7 +25,7 @@ describe('the scope of an audit', () => {
   const lines = [...sources].reduce((sum, file) => sum + countCode(file), 0)
 
   it(`has ${lines} lines in ${[...sources].map(file => path.basename(file, '.sol')).join(', ')}`, () => {
-    expect(core).to.have.length(10)
+    expect(core).to.have.length(11)
     const stated = Number(/about ([\d,]+) lines/.exec(readme)?.[1]?.replace(',', ''))
     expect(lines, 'the figure in contracts/README.md').to.be.closeTo(stated, 100)
   })
