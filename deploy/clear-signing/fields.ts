@@ -66,6 +66,24 @@ export const ownLabels: Readonly<Record<string, Readonly<Record<string, string>>
     replaces: 'Instead of the payment',
     sendBy: 'Last day to send',
   },
+  PayoutRuns: {
+    amount: 'All people get, in the smallest unit',
+    answerBy: 'Last day to confirm',
+    approver: 'Approved by',
+    approverSignature: 'Signature',
+    count: 'Number of payments',
+    currency: 'Currency',
+    id: 'Source of the money',
+    initiator: 'Signed by',
+    initiatorSignature: 'Signature',
+    lines: 'Hash of the payments',
+    previous: 'Its last run',
+    provider: 'Paid by',
+    rail: 'Way of payment',
+    receivedAssets: 'It has received',
+    sendBy: 'Last day to send',
+    sources: 'Hash of the sources',
+  },
   Facilities: {
     couponBps: 'Coupon of senior money',
     curator: 'Names the next facility',
@@ -157,6 +175,8 @@ function formatOf(name: string, type: string, place: Place & { isList: boolean }
   if (name === 'premiumPpm') return { format: 'unit', params: { base: '%', decimals: 4 } }
   // each payment names its own token
   if (isMoney && contract === 'FiatOrders') return { format: 'tokenAmount', params: { tokenPath: `${path}asset` } }
+  if (isMoney && contract === 'PayoutRuns')
+    return { format: 'tokenAmount', params: { tokenPath: isCall ? 'run.asset' : 'asset' } }
   if (isMoney && asset) return { format: 'tokenAmount', params: { token: asset } }
   // calls inside of a call: the contract stands beside them
   if (name === 'calldatas') return { format: 'calldata', params: { calleePath: 'targets.[]' } }

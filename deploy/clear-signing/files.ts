@@ -8,6 +8,7 @@ import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Manifest } from '@nexus/chain/manifest'
 import { coverQuoteTypedData } from '@nexus/cover/legacy/cover/quote'
 import { quoteTypedData } from '@nexus/cover/legacy/policy/quote'
+import { RUN_DOMAIN, runTypes } from '@nexus/cover/runs/run'
 import { giftBallotTypedData } from '@nexus/funding/chain/ballot'
 import { contractsOf } from '@nexus/governance/contracts'
 import { ballotTypedData, datedBallotTypedData, openTypedData, withdrawalTypedData } from '@nexus/governance/decision'
@@ -146,6 +147,7 @@ export function clearSigningFiles(
     ],
     ['NexusValidationModule', governance?.nvm, ballots],
     ['GrievanceRail', grievance?.rail, [settlementData(chainId, zeroAddress, settlement)]],
+    ['PayoutRuns', manifest.payoutRuns, [{ domain: RUN_DOMAIN, types: runTypes, primaryType: 'Run' }]],
     ['QuadraticRound', funding && ANY_ROUND, [giftBallotTypedData({ chainId, round: zeroAddress, ...roundBallot })]],
   ] as const) {
     if (!address) continue

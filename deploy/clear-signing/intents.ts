@@ -16,6 +16,23 @@ export const unsigned: Readonly<Record<string, readonly string[]>> = {
     'takeBond',
     'withdraw',
   ],
+  PayoutRuns: [
+    'abandon',
+    'answer',
+    'collect',
+    'deposit',
+    'enrol',
+    'forward',
+    'giveBack',
+    'onERC1155Received',
+    'releaseBond',
+    'releaseSurplus',
+    'repay',
+    'report',
+    'take',
+    'takeBond',
+    'withdraw',
+  ],
   // only its brake has words: the others publish or read, and move no money
   CoverProducts: [
     'checkpoint',
@@ -76,6 +93,7 @@ const pool = {
 /** The effect of each function, as wallets show it before people sign. By contract and function. */
 export const intents: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   FiatOrders: { multicall: 'Do several things with payments', open: 'Approve a payment to a person' },
+  PayoutRuns: { multicall: 'Do several things with payments', open: 'Send payments that both officers have signed' },
   CoverPools: {
     accept: 'Become the seller of a pool; this cannot be undone',
     buy: 'Buy a cover',
@@ -244,5 +262,6 @@ export const messageIntents: Readonly<Record<string, Readonly<Record<string, str
     Withdrawal: 'Withdraw your vote on a decision',
   },
   GrievanceRail: { Settlement: 'Settle a complaint' },
+  PayoutRuns: { Run: 'Approve payments to a list of people' },
   QuadraticRound: { Ballot: 'Give to projects' },
 }

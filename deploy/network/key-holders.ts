@@ -211,10 +211,10 @@ const readUnderwriters: Reader = async network => {
   )
 }
 
-/** A provider needs a balance for its bonds. */
+/** A provider needs a balance for its bonds. Both contracts have the same event. */
 const readProviders: Reader = async network => {
-  const address = network.manifest.fiatOrders
-  if (!address) return []
+  const address = [network.manifest.fiatOrders ?? [], network.manifest.payoutRuns ?? []].flat()
+  if (address.length === 0) return []
   const range = { address, abi: fiatOrdersAbi, ...since(network) } as const
   const deposits = await readEvents(network.client, { ...range, eventName: 'Deposited' })
   return deposits.map(({ args }) => hold('provider', args.provider, 'the orders that name it'))

@@ -18,6 +18,7 @@ const openToAll = listFunctions({
     EvidenceHearings: 'open openUndisputed',
     FeedFees: 'fund open pay payForCover',
     FiatOrders: 'collect deposit multicall withdraw',
+    PayoutRuns: 'collect deposit multicall releaseSurplus withdraw',
     DeviceRegistry: 'announceSite',
     DisputeBond: 'dispute hold',
     PoolCompensation: 'compensate refund',

@@ -2,6 +2,7 @@
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { reading } from '@nexus/cover/onchain/reading'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
@@ -14,7 +15,7 @@ export interface LostBond {
   account: Address
   asset: Address
   assets: bigint
-  /** The evidence pack, the operator's offence or the payment order; null for a complaint. */
+  /** The evidence pack, the operator's offence, the payment order or the run; null for a complaint. */
   about: Hex | null
   blockNumber: bigint
   tx: Hex
@@ -22,7 +23,7 @@ export interface LostBond {
 
 /** Oldest first. It leaves out the deposits of complainants and appellants. */
 export async function listLostBonds(network: ChainReader): Promise<LostBond[]> {
-  const readers = [ofOperators, ofDisputers, ofComplaints, ofProviders]
+  const readers = [ofOperators, ofDisputers, ofComplaints, ofProviders, ofRuns]
   const lost = await reading(() => Promise.all(readers.map(read => read(network))))
   return lost.flat().sort((a, b) => Number(a.blockNumber - b.blockNumber))
 }
@@ -95,5 +96,21 @@ async function ofProviders(network: ChainReader): Promise<LostBond[]> {
     if (!order) throw new Error(`no OrderOpened event of ${orderId}`)
     const { provider, asset } = order
     return { role: 'payment provider', account: provider, asset, assets, about: orderId, ...placeOf(log) }
+  })
+}
+
+async function ofRuns(network: ChainReader): Promise<LostBond[]> {
+  const { client, manifest } = network
+  if (!manifest.payoutRuns) return []
+  const runs = { address: manifest.payoutRuns, abi: payoutRunsAbi, ...ever(network) } as const
+  const lost = await readEvents(client, { ...runs, eventName: 'RunBondLost' })
+  if (lost.length === 0) return []
+  const opened = await readEvents(client, { ...runs, eventName: 'RunOpened' })
+  const byId = new Map(opened.map(({ args }) => [args.runId, args.run]))
+  return lost.map(log => {
+    const { runId, assets } = log.args
+    const run = byId.get(runId)
+    if (!run) throw new Error(`no RunOpened event of ${runId}`)
+    return { role: 'payment provider', account: run.provider, asset: run.asset, assets, about: runId, ...placeOf(log) }
   })
 }

@@ -45,7 +45,7 @@ const abiOf = async (contract: string): Promise<Abi> =>
   Object.values(await import(`@nexus/chain/abi/${contract}`))[0] as Abi // each such module has its ABI only
 
 describe('what wallets say in words (ERC-7730)', () => {
-  const files = clearSigningFiles({ ...manifest, governance, fiatOrders: nvm })
+  const files = clearSigningFiles({ ...manifest, governance, fiatOrders: nvm, payoutRuns: nvm })
   const formats = [...files].flatMap(([name, { metadata, display }]) =>
     Object.entries(display.formats).map(([signature, format]) => ({ name, ...metadata, signature, ...format })),
   )
@@ -135,6 +135,14 @@ describe('what wallets say in words (ERC-7730)', () => {
       { path: 'data.[]', label: 'Call', format: 'calldata', params: { calleePath: '@.to' } },
       { path: 'recipient.id', label: 'Person', format: 'raw' },
       { path: 'order.assets', label: 'Amount', format: 'tokenAmount', params: { tokenPath: 'order.asset' } },
+    ])
+  })
+
+  it('shows who signs a run its total as money, its provider and its number of payments', () => {
+    expect(formats.find(one => one.name === 'eip712-PayoutRuns.json')?.fields).to.deep.include.members([
+      { path: 'assets', label: 'Amount', format: 'tokenAmount', params: { tokenPath: 'asset' } },
+      { path: 'provider', label: 'Paid by', format: 'addressName' },
+      { path: 'count', label: 'Number of payments', format: 'raw' },
     ])
   })
 

@@ -11,6 +11,7 @@ export const ofContracts: Record<string, string> = {
   TermsStore: 'withdrawTemplate',
   CommonsFund: 'awardCompensation',
   RoundFactory: 'openRailRound',
+  PayoutRuns: 'onERC1155Received',
   GrievanceDesk: 'admit endWaiver',
   GrievanceLedger: 'collect move',
   ArbiterRegister: 'penalise',
@@ -63,6 +64,8 @@ export const ofAnyAccount: Record<string, string> = {
   FeedFees: 'fund giveNotice open openForCover pay payForCover takeBack withdraw',
   FiatOrders:
     'answer collect deposit forward giveBack markSent multicall open openBatch releaseBond repay reportPaid takeBond withdraw',
+  PayoutRuns:
+    'abandon answer collect deposit enrol forward giveBack multicall open releaseBond releaseSurplus repay report take takeBond withdraw',
   DeviceRegistry: 'announcePart announceSite installLogger recordCheck',
   DisputeBond: 'addOperatorBonds settle settleHold',
   NexusValidationModule: 'cast execute open relay relayDated withdrawBallots',

@@ -75,9 +75,11 @@ const sourceFields = [
   { name: 'coverAssets', type: 'uint128' },
 ] as const
 
+export const RUN_DOMAIN = { name: 'Nexus Payout Runs', version: '1' } as const
+
 export const runTypedData = (chainId: number, verifyingContract: Address, message: Run) =>
   ({
-    domain: { name: 'Nexus Payout Runs', version: '1', chainId, verifyingContract },
+    domain: { ...RUN_DOMAIN, chainId, verifyingContract },
     types: runTypes,
     primaryType: 'Run',
     message,

@@ -157,14 +157,17 @@ export const keys = {
     term: "The initiator or the approver of a person's payments, permanently",
     worst:
       "Refuse to sign, or lose its key: that person's money then stays in the contract without end. So an officer should be an account whose keys can be replaced. It takes both officers to redirect a payment",
-    functions: { FiatOrders: 'open openBatch' },
+    functions: { FiatOrders: 'open openBatch', PayoutRuns: 'open' },
   },
   provider: {
     name: 'provider',
-    term: 'Named by the officers in each order',
+    term: 'Named by the officers in each order or run. It is also the seller of its groups',
     worst:
-      'Take an order and not pay: the person waits up to 90 days beyond `answerBy`. Keep a payment that the bank returns after its bond is free',
-    functions: { FiatOrders: 'giveBack markSent reportPaid' },
+      'Take an order and not pay: the person waits up to 90 days beyond `answerBy`. Keep a payment that the bank returns after its bond is free. As a seller, leave a buyer out of her batch; it cannot remove her later',
+    functions: {
+      FiatOrders: 'giveBack markSent reportPaid',
+      PayoutRuns: 'abandon enrol giveBack onERC1155Received report take',
+    },
   },
   reviewer: {
     name: 'reviewer',

@@ -8,6 +8,13 @@ import { ordersAt } from '../fiat-bridge/contract.ts'
 import type { KnownOrder } from '../fiat-bridge/known-orders.ts'
 import { dustAssets } from '../payouts/chain.ts'
 
+export interface Payout {
+  /** Of the cover. */
+  id: bigint
+  to: Address
+  assets: bigint
+}
+
 export interface Unordered {
   asset: Asset
   assets: bigint
@@ -23,7 +30,8 @@ function inboxesAt(contract: Address): (recipientId: Hex) => Address {
   return salt => getContractAddress({ opcode: 'CREATE2', from: contract, salt, bytecode })
 }
 
-async function readPayouts({ client, manifest }: Readable, provider: Address) {
+/** What the pools have paid to the holders for whom a provider bought. */
+export async function readPayouts({ client, manifest }: Readable, provider: Address): Promise<Payout[]> {
   const range = { ...coverPoolsOf(manifest), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   const bought = await readEvents(client, { ...range, eventName: 'CoverBought', args: { payer: provider } })
   if (bought.length === 0) return []
@@ -35,10 +43,9 @@ async function readPayouts({ client, manifest }: Readable, provider: Address) {
 /** One entry for each token in which somebody is owed more than rounding leaves. */
 export async function readUnordered(
   network: Readable,
-  provider: Address,
+  payouts: readonly Payout[],
   orders: readonly KnownOrder[],
 ): Promise<Unordered[]> {
-  const payouts = await readPayouts(network, provider)
   const poolOf = (coverId: bigint) => poolIdOf(tokenIdText(coverId))
   const pools = [...new Set(payouts.map(({ id }) => poolOf(id)))]
   const assets = new Map(await Promise.all(pools.map(async id => [id, await assetOfPool(network, id)] as const)))

@@ -40,6 +40,8 @@ export const keeperSchema = payingServiceSchema.extend({
     distributions: address.optional(),
     /** The FiatOrders contract, for lists whose households are paid by bank or phone. */
     fiatOrders: address.optional(),
+    /** The PayoutRuns contract, for late runs, and for lists that are paid by runs. */
+    payoutRuns: address.optional(),
     /** The contracts of complaints. Hearings need `panels` for draws by time. */
     grievance: z
       .strictObject({ rail: address, panels: address, ledger: address, orders: address, register: address })

@@ -55,6 +55,7 @@ export function configurationOf({ rpcUrls, manifest, port, relayers, network }: 
       ...{ hearings: contracts?.['EvidenceHearings'], seasonPools },
       distributions: manifest.distributions,
       fiatOrders: manifest.fiatOrders,
+      payoutRuns: manifest.payoutRuns,
       grievance: grievance && {
         rail: grievance.rail,
         panels: grievance.panels,

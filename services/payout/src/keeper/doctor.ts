@@ -34,6 +34,7 @@ function contractsOf(chain: KeeperConfig['chain']): Record<string, Hex | undefin
     hearings,
     distributions: chain.distributions,
     fiatOrders: chain.fiatOrders,
+    payoutRuns: chain.payoutRuns,
     fundingRounds: chain.fundingRounds,
     railFactory: chain.railFactory,
     railBook: chain.railBook,

@@ -39,6 +39,15 @@ export const deadlines: Deadlines = {
       "The provider's own bond returns. A later correction becomes its debt, and nobody can know of one before the bank does.",
   },
 
+  'GroupCovers._enrol': { harmless: 'It ends with the sale, and the purchase fails with it.' },
+  'GroupCovers.groupOf': { harmless: 'The share of cover without members waits for its seller without end.' },
+  'PayoutRuns._apply': RECORDS,
+  'PayoutRuns._load': { duties: ['payments.report'] },
+  'PayoutRuns._requireSound': { duties: ['payments.order'] },
+  'PayoutRuns.abandon': { duties: ['payments.report', 'payments.recover'] },
+  'PayoutRuns.releaseBond': { harmless: 'As for FiatOrders.' },
+  'PayoutRuns.take': { duties: ['payments.recover'] },
+
   'PasskeyAccounts._setKey': { duties: ['payments.stopRecovery'] },
   'PasskeyAccounts.execute': { harmless: 'An order that has expired does nothing.' },
   'PasskeyAccounts.support': { duties: ['payments.stopRecovery'] },

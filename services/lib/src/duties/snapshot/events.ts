@@ -70,6 +70,7 @@ function listQuiet(manifest: Manifest): string[] {
     funding?.attestations,
     termsStore,
     fiatOrders,
+    manifest.payoutRuns,
   ]
   return placed
     .map(([, place]) => addressAt(manifest, place))

@@ -8,6 +8,7 @@ import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
 import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { locateGateway } from '@nexus/cover/onchain/gateway'
 import type { Hex } from '@nexus/kit/canonical'
@@ -52,6 +53,7 @@ import { createOrdersJob, ORDERS } from './orders.ts'
 import { coverToken, HOLDERS, idText, sharesToken } from './pool-tokens.ts'
 import { createRailJobs } from './rails.ts'
 import { ROUND } from './round-events.ts'
+import { createRunsJob } from './runs.ts'
 import { createSettlements, SETTLE, wakeCover } from './settlements.ts'
 import { createSubsidiesJob } from './subsidies.ts'
 import { createTokens } from './tokens.ts'
@@ -92,6 +94,7 @@ export const jobErrors = [
   grievanceLedgerAbi,
   grievanceOrdersAbi,
   grievanceRailAbi,
+  payoutRunsAbi,
   quadraticRoundAbi,
 ].flatMap((abi: Abi) => abi.filter(({ type }) => type === 'error'))
 
@@ -100,7 +103,7 @@ export type Jobs = ReturnType<typeof createJobs>
 /** The steps after a settlement, and those of complaints, rounds and votes: all that the configuration names contracts for. */
 export function createJobs(deps: JobsDeps) {
   const { config, chain, store, calls, transport, officers, postedResultOf, isDoubted, log } = deps
-  const { chainId, fromBlock, coverPools: pools, distributions: factory, fiatOrders } = config.chain
+  const { chainId, fromBlock, coverPools: pools, distributions: factory, fiatOrders, payoutRuns } = config.chain
   const { grievance, hearings, fundingRounds, bonds, disputeBond, poolCompensation: book } = config.chain
   const { gas } = config
   const tasks = openTasks(store)
@@ -136,16 +139,17 @@ export function createJobs(deps: JobsDeps) {
       )
   }
   if (config.chain.facilities) jobs.push(createFacilitiesJob(config.chain.facilities, tokens))
+  const wakeOrders = () => {
+    for (const { distribution, list } of lists.all()) if (list.fiat) tasks.wake(ORDERS, distribution)
+  }
+  if (payoutRuns) jobs.push(createRunsJob({ payoutRuns, tokens, onChanged: wakeOrders }))
   if (factory) {
-    const onClaimed = () => {
-      for (const { distribution, list } of lists.all()) if (list.fiat) tasks.wake(ORDERS, distribution)
-    }
-    const listsDeps = { factory, lists, tokens, ignored: config.ignoredLists, onClaimed }
+    const listsDeps = { factory, lists, tokens, ignored: config.ignoredLists, onClaimed: wakeOrders }
     jobs.push(createListsJob(listsDeps), createOpenedListsJob(listsDeps, pools))
   }
   if (factory && fiatOrders) {
     const folder = path.join(lists.folder, '..', 'orders')
-    jobs.push(createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, officers }))
+    jobs.push(createOrdersJob({ chainId, fiatOrders, payoutRuns, folder, lists, tokens, officers }))
   }
   const awaitDraw = grievance && createDraws({ panels: grievance.panels, drandUrls: config.drandUrls, transport })
   if (grievance && awaitDraw)

@@ -14,12 +14,14 @@ import {
 import { DAY, eventsOf, HOUR, type Job, type Overdue, type Plan, type Step, sourceOf, type View } from '../tasks/job.ts'
 import type { KnownList, KnownLists } from './known-lists.ts'
 import { type Officers, REMINDER_SECONDS } from './officers.ts'
+import { ROUNDING_TOKENS, readWaiting } from './runs.ts'
 import { balanceCall, lower, type Token, type Tokens } from './tokens.ts'
 
 export interface OrdersDeps {
   chainId: number
   /** The FiatOrders contract. */
   fiatOrders: Hex
+  payoutRuns?: Hex | undefined
   /** Where the files for `nexus fiat order --due` go. */
   folder: string
   lists: KnownLists
@@ -57,12 +59,15 @@ const MAX_BATCH = 50
 const orderParameters = getAbiItem({ abi: fiatOrdersAbi, name: 'giveBack' }).inputs
 const events = eventsOf(fiatOrdersAbi, 'OrderOpened', 'OrderPaid', 'OrderReturned', 'DebtChanged')
 const peopleText = (count: number) => (count === 1 ? '1 person' : `${count} people`)
+const worthOrdering = (owed: readonly Owed[], token: Token) =>
+  owed.filter(({ assets }) => assets >= token.minAssets && token.wholeTokens(assets) >= ROUNDING_TOKENS)
 
 /**
  * Prepares the payments of lists to banks and phones, and watches them until they are paid. It signs no order, and knows people only by
  * salted hashes.
  */
-export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, officers }: OrdersDeps): Job {
+export function createOrdersJob(deps: OrdersDeps): Job {
+  const { chainId, fiatOrders, payoutRuns, folder, lists, tokens, officers } = deps
   const contract = { address: fiatOrders, abi: fiatOrdersAbi } as const
   /** By recipient and token: the list that answers for it. One person can be on the lists of several seasons. */
   let owners = new Map<string, Hex>()
@@ -84,10 +89,16 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
     return [...new Set([...lists.changed(), ...owners.values()])]
   }
 
-  async function requireSameContract(view: View, { file }: KnownList, { recipients: [first] }: FiatRecipients) {
-    const account = await view.read<Hex>({ ...contract, functionName: 'accountOf', args: [first?.recipientId] })
-    if (lower(account) !== first?.account)
-      throw inputError('wrong-contract', `the accounts of ${file} are not those of chain.fiatOrders, ${fiatOrders}`)
+  /** The contract that has a list's accounts. Both have the same `accountOf`. */
+  async function findContract(view: View, { file }: KnownList, { recipients: [first] }: FiatRecipients): Promise<Hex> {
+    for (const address of payoutRuns ? [payoutRuns, fiatOrders] : [fiatOrders]) {
+      const call = { ...contract, address, functionName: 'accountOf', args: [first?.recipientId] }
+      if (lower(await view.read<Hex>(call)) === first?.account) return address
+    }
+    throw inputError(
+      'wrong-contract',
+      `the accounts of ${file} are not those of chain.fiatOrders, ${fiatOrders}, or of chain.payoutRuns`,
+    )
   }
 
   /** Contracts of earlier releases refuse the question: they know no debts. */
@@ -167,7 +178,7 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
   }
 
   /** Writes who is owed how much, and tells both officers. @returns the same in words, if anybody is owed money */
-  function prepare(known: KnownList, fiat: FiatRecipients, token: Token, owed: Owed[], now: number) {
+  function prepare(known: KnownList, fiat: FiatRecipients, token: Token, owed: Owed[], now: number, at: Hex) {
     const { distribution } = known
     const { initiator, approver } = fiat
     const file = path.join(folder, `${distribution}.json`)
@@ -180,14 +191,15 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
     writeDue(file, {
       version: 1,
       chainId,
-      contract: fiatOrders,
+      contract: at,
       distribution,
       asset: lower(token.address),
       initiator,
       approver,
       owed: owed.map(({ recipientId, assets }) => ({ recipientId, assets: `${assets}` })),
     })
-    const what = `${token.text(total)} wait to be paid to ${peopleText(owed.length)} of ${path.basename(known.file)}, by bank or phone`
+    const people = at === payoutRuns ? 'the people' : peopleText(owed.length)
+    const what = `${token.text(total)} wait to be paid to ${people} of ${path.basename(known.file)}, by bank or phone`
     const order = `nexus fiat order --approver ${approver} --asset ${lower(token.address)} --provider PROVIDER --template TEMPLATE --rate RATE --out orders.json`
     const approve = 'nexus fiat approve orders.json'
     officers.notify(
@@ -202,6 +214,22 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
     return `${what}. The officer ${initiator} signs the orders: ${order} --due ${file}. Then the manager ${approver} runs: ${approve}`
   }
 
+  /** The job for runs takes the steps. This tells the officers, and raises the alarms. */
+  async function planRuns(view: View, known: KnownList, fiat: FiatRecipients, token: Token, at: Hex): Promise<Plan> {
+    const now = view.head.timestamp
+    const accounts = await Promise.all(
+      [...fiat.recipients].map(async one => ({ ...one, ...(await readWaiting(view, at, token, one)) })),
+    )
+    const due = prepare(known, fiat, token, worthOrdering(accounts, token), now, at)
+    const overdue: Overdue[] = due ? [{ code: 'orders-due', message: due, afterSeconds: 0 }] : []
+    const [first] = accounts.flatMap(({ running }) => running)
+    if (first) {
+      const message = `run ${first.runId} of ${path.basename(known.file)} has lines that are not confirmed as paid. Ask the provider ${first.run.provider}; nexus fiat show says how far each is`
+      overdue.push({ code: 'payout-late', message, afterSeconds: now >= first.run.answerBy ? 0 : LATE_PAYMENT_SECONDS })
+    } else if (due) overdue.push({ code: 'payout-late', message: due, afterSeconds: LATE_ORDER_SECONDS })
+    return { overdue, lookAt: now + (overdue.length > 0 ? REMINDER_SECONDS : 7 * DAY) }
+  }
+
   async function plan(id: string, view: View): Promise<Plan> {
     const known = lists.get(id)
     const fiat = known?.list.fiat
@@ -209,10 +237,11 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
     const { distribution, file } = known
     const { asset } = known.list.terms
     const now = view.head.timestamp
-    const [token] = await Promise.all([tokens.get(view, asset), requireSameContract(view, known, fiat)])
+    const [token, at] = await Promise.all([tokens.get(view, asset), findContract(view, known, fiat)])
     const own = [...fiat.recipients].filter(
       ({ recipientId }) => owners.get(ownerKey(recipientId, asset)) === distribution,
     )
+    if (at === payoutRuns) return planRuns(view, known, { ...fiat, recipients: own }, token, at)
     const people = await Promise.all(
       own.map(async ({ account, recipientId }) => {
         const [arrived, kept, orders] = await Promise.all([
@@ -223,10 +252,8 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
         return { recipientId, assets: arrived + kept, ...orders }
       }),
     )
-    // An order pays whole cents, and leaves less than one owed.
-    const owed = people.filter(({ assets }) => assets >= token.minAssets && token.wholeTokens(assets) >= 0.05)
     const running = people.flatMap(person => person.running)
-    const due = prepare(known, fiat, token, owed, now)
+    const due = prepare(known, fiat, token, worthOrdering(people, token), now, at)
 
     const overdue: Overdue[] = []
     if (due) overdue.push({ code: 'orders-due', message: due, afterSeconds: 0 })
