@@ -45,8 +45,11 @@ export const isListGroupId = (id: Hex): boolean => id.startsWith(LIST_TAG)
 export const sourceIdOf = ({ kind, id }: Origin): Hex => (kind === 'list' ? listGroupId(id) : lower(id))
 
 /** As the contract's `accountOf`: an ERC-1167 clone of the inbox, which is the first contract that it created. */
-export function accountOf(payoutRuns: Address, recipient: Recipient): Address {
-  const inbox = getContractAddress({ from: payoutRuns, nonce: 1n })
+export function accountsAt(contract: Address): (recipientId: Hex) => Address {
+  const inbox = getContractAddress({ from: contract, nonce: 1n })
   const bytecode = concat(['0x3d602d80600a3d3981f3363d3d373d3d3d363d73', inbox, '0x5af43d82803e903d91602b57fd5bf3'])
-  return getContractAddress({ opcode: 'CREATE2', from: payoutRuns, salt: recipientIdOf(recipient), bytecode })
+  return salt => getContractAddress({ opcode: 'CREATE2', from: contract, salt, bytecode })
 }
+
+export const accountOf = (payoutRuns: Address, recipient: Recipient): Address =>
+  accountsAt(payoutRuns)(recipientIdOf(recipient))

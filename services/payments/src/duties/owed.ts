@@ -2,8 +2,9 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { assetOfPool, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import type { Readable } from '@nexus/cover/onchain/reading'
+import { accountsAt } from '@nexus/cover/runs/groups'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, concat, getContractAddress, type Hex } from 'viem'
+import type { Address, Hex } from 'viem'
 import { ordersAt } from '../fiat-bridge/contract.ts'
 import type { KnownOrder } from '../fiat-bridge/known-orders.ts'
 import { dustAssets } from '../payouts/chain.ts'
@@ -21,13 +22,6 @@ export interface Unordered {
   people: number
   /** The last cover that has paid one of them. */
   newestCoverId: Hex
-}
-
-/** As `FiatAccounts.accountOf`: a clone (EIP-1167) of the first contract that it created. */
-function inboxesAt(contract: Address): (recipientId: Hex) => Address {
-  const original = getContractAddress({ from: contract, nonce: 1n })
-  const bytecode = concat(['0x3d602d80600a3d3981f3363d3d373d3d3d363d73', original, '0x5af43d82803e903d91602b57fd5bf3'])
-  return salt => getContractAddress({ opcode: 'CREATE2', from: contract, salt, bytecode })
 }
 
 /** What the pools have paid to the holders for whom a provider bought. */
@@ -49,7 +43,7 @@ export async function readUnordered(
   const poolOf = (coverId: bigint) => poolIdOf(tokenIdText(coverId))
   const pools = [...new Set(payouts.map(({ id }) => poolOf(id)))]
   const assets = new Map(await Promise.all(pools.map(async id => [id, await assetOfPool(network, id)] as const)))
-  const inboxOf = inboxesAt(ordersAt(network.manifest).address)
+  const inboxOf = accountsAt(ordersAt(network.manifest).address)
   const tokens = new Map([...assets.values()].map(asset => [asset.address, asset]))
 
   return [...tokens.values()].flatMap(asset => {
