@@ -245,6 +245,17 @@ describe('what a farmer is told', () => {
       expect(await only()).to.match(/^2,000 KES was paid/)
     })
 
+    it("gives her the code of her line's receipt, within one SMS", async () => {
+      const farmer = await afterDrought()
+      await only()
+      expect(Number(farmer.pay(2_000))).to.equal(2)
+      world.store.run("INSERT INTO fiat_runs (run_id, opened_block, events) VALUES ('0x01', ?, 0)", 32 ** 5)
+      world.store.run("UPDATE fiat_orders SET run_id = '0x01', origin = '0x02', line = ?", 32 ** 3)
+      expect(await only())
+        .to.match(/ Receipt 100000000002U1000$/)
+        .and.have.length.at.most(160)
+    })
+
     it('says that a small amount can wait, after what she was paid', async () => {
       const farmer = await afterDrought()
       world.enrol(2, 'B').buy(30)

@@ -16,7 +16,7 @@ import { preferGsm } from '../sms/length.ts'
 import { createVoice, type Voice } from '../sms/phrases.ts'
 import { splitMessage } from '../sms/split.ts'
 import { languageOf } from '../sms/text.ts'
-import { readPayout } from './payouts.ts'
+import { findReceiptCode, readPayout } from './payouts.ts'
 import { manualPinText, phaseSentences, standingSentences, standingText } from './sentence.ts'
 import {
   applicationStanding,
@@ -55,6 +55,12 @@ export function heirText({ vault }: Book, voice: Voice, person: string): string 
   if (!entries.at(-1)?.isHeir) return ''
   const name = insuredName(entries)
   return voice.say('asHeir', { name: name && ` (${name})` })
+}
+
+/** A line has no account on chain, so this code is her only way to find it. */
+export function receiptText({ store }: Book, voice: Voice, orderId: Hex): string {
+  const code = findReceiptCode(store, orderId)
+  return code && voice.say('receipt', { code })
 }
 
 const withQuestions = (voice: Voice, ask: string, sentences: string[]): string[] =>
@@ -166,6 +172,7 @@ export function orderLetter(writer: Writer, orderId: Hex, state: 'paid' | 'retur
       heirText(writer, voice, policy.person),
       `${from}.`,
       facts[0].kind === 'paid' ? voice.say('notReceived', { ask: sms.ask }) : '',
+      state === 'paid' ? receiptText(writer, voice, orderId) : '',
     ]),
   )
   return letter && { ...letter, messages: [letter.messages.join(' ')] }

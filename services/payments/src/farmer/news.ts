@@ -25,6 +25,7 @@ import {
   heirText,
   manualPinLetter,
   orderLetter,
+  receiptText,
   resultLetter,
   type Writer,
   waitingLetter,
@@ -166,7 +167,8 @@ export async function queueResultNews(deps: NewsDeps, done = new Set<string>()):
 }
 
 /** A buyer also hears of money that belongs to none of her policies. The desk tells all other people. */
-function otherMoneyLetter({ store, vault, sms }: Writer, orderId: Hex): Letter | null {
+function otherMoneyLetter(writer: Writer, orderId: Hex): Letter | null {
+  const { store, vault, sms } = writer
   const order = orderOf(store, orderId)?.order
   const entry = order && vault.get(order.payee)
   const contact = entry?.saleRate && findContact(store, vault, entry.person)
@@ -174,11 +176,12 @@ function otherMoneyLetter({ store, vault, sms }: Writer, orderId: Hex): Letter |
   const money = moneyText(order.amount, currencyCode(order.currency))
   const language = languageOf(contact.language ?? '') ?? sms.language
   const text = messageText(language, 'paid', money, '', { payer: sms.seller, ask: sms.ask })
-  const why = heirText({ store, vault }, createVoice(language), contact.person)
+  const voice = createVoice(language)
+  const sentences = [text, heirText(writer, voice, contact.person), receiptText(writer, voice, orderId)]
   return {
     person: contact.person,
     phone: contact.phone ?? contact.to,
-    messages: [preferGsm(`${text} ${why}`.trimEnd())],
+    messages: [preferGsm(sentences.filter(Boolean).join(' '))],
   }
 }
 

@@ -125,7 +125,7 @@ function payoutTable(view: View, { policy, payouts }: PolicyFile): Content {
     [
       { title: 'Date', kind: 'lead', cell: one => date(one.at * 1_000) },
       { title: 'Status', kind: 'wide', cell: status },
-      { title: 'Receipt', cell: one => text(one.receipt) },
+      { title: 'Receipt', cell: one => [text(one.receipt), small(policy.person && one.code && `Code ${one.code}`)] },
       {
         title: 'Amount',
         kind: 'side',
