@@ -222,6 +222,9 @@ describe('a term sheet of two perils, with real operators', () => {
       const audited = await auditJson(transactionHash, world.chain.url, `${relayers[0]}`)
       expect(audited.status, JSON.stringify(audited)).to.equal(0)
     }
+    const file = world.file('payout.xlsx')
+    await world.look('reconstruct', `${payments[2]?.transactionHash}`, '--store', `${relayers[0]}`, '--workbook', file)
+    expect(Buffer.concat(Object.values(unzipSync(readFileSync(file)))).toString()).to.include('2: Little rain')
   })
 
   it('states its perils, and texts which days counted', async () => {
@@ -233,7 +236,9 @@ describe('a term sheet of two perils, with real operators', () => {
     const workings = await readWorkings({ publicStores: relayers }, cover)
     expect(describeTriggers(createVoice('en'), cover, workings))
       .to.match(/^Heat: most days in a row.* These days counted: 2 April to 12 April\. The index counts as 11 days\./)
-      .and.match(/Wilting: total rain.* These days counted: 11 April to 30 April\. The index was 140 mm\.$/)
+      .and.match(
+        /Little rain - Wilting: total rain.* These days counted: 11 April to 30 April\. The index was 140 mm\.$/,
+      )
     for (const language of ['en', 'es', 'fr', 'sw'] as const)
       expect(smsLength(describeTriggers(createVoice(language), cover, workings)).max, language).to.equal(160)
 
@@ -278,7 +283,11 @@ describe('a term sheet of two perils, with real operators', () => {
         page.getByRole('button', { name: /Excel/ }).click(),
       ])
       const sheets = Buffer.concat(Object.values(unzipSync(readFileSync(await download.path())))).toString()
-      expect(sheets).to.include(transactionHash).and.include('<v>44.1</v>').and.include('<v>6800')
+      expect(sheets)
+        .to.include(transactionHash)
+        .and.include('<v>44.1</v>')
+        .and.include('<v>6800')
+        .and.include('2: Little rain')
     }
     const page = await open('sw-KE', `cover/${toHex(coverId, { size: 32 })}`)
     await page.getByText('Vipimo vikikosekana').first().waitFor()

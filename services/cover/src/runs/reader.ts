@@ -115,7 +115,10 @@ export function openRuns(options: RunsOptions): RunsReader {
 }
 
 /** @throws NexusError `no-payout-runs` */
-export function runsOf({ client, manifest }: Readable, lists: ListSource): RunsReader {
+export function runsOf(
+  { client, manifest }: Pick<Readable, 'manifest'> & Pick<RunsOptions, 'client'>,
+  lists: ListSource,
+): RunsReader {
   const { chainId, payoutRuns } = manifest
   if (!payoutRuns)
     throw inputError('no-payout-runs', 'this network has no payout runs: its manifest does not list them')

@@ -6,7 +6,8 @@ export interface ChainReader {
   client: Pick<
     PublicClient,
     'getBlock' | 'getBlockNumber' | 'getContractEvents' | 'getTransaction' | 'getTransactionReceipt' | 'readContract'
-  >
+  > &
+    Partial<Pick<PublicClient, 'getCode'>>
   chainId: number
   /** Nothing of the suite happened before this block. */
   firstBlock: bigint
@@ -16,6 +17,8 @@ export interface ChainReader {
   ask<T>(what: string, read: () => Promise<T>): Promise<T>
   /** Present if events come from the blocks that a proof file names. */
   hinted?: {
+    /** For what is no part of the check. */
+    base?: ChainReader['client']
     /** The events of one cover and of the holders that a transaction paid. */
     coverEvents(settlement: {
       book: Address

@@ -1,13 +1,14 @@
 /** Collects what the workbook of a checked payout needs: amounts from the chain, and the packs that counted. */
 import type { Manifest } from '@nexus/chain/manifest'
 import { assetAt } from '@nexus/cover/onchain/asset'
-import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
+import { readCoverDocument } from '@nexus/cover/onchain/pools/document'
 import { paidAssetsOf, payoutAt, WAD } from '@nexus/cover/terms/formula'
 import { namePhase } from '@nexus/cover/wording/phase-name'
 import { payoutWorkbook, type StatedCover } from '@nexus/cover/workbook/payout'
 import { openPack } from '@nexus/evidence/aep/open-pack'
 import { zipPack } from '@nexus/evidence/aep/zip'
-import { verificationError } from '@nexus/kit/errors'
+import { NexusError, verificationError } from '@nexus/kit/errors'
+import { isHex } from 'viem'
 import type { SettledCover } from './describe.ts'
 import type { CheckDeps } from './types.ts'
 
@@ -33,6 +34,18 @@ async function openReading({ evidence }: CheckDeps, facts: Evidence) {
   }
 }
 
+/** Its names only label the figures. Parts keep their numbers on an endpoint that refuses to search for it. */
+async function readDocument({ chain }: CheckDeps, manifest: Manifest, coverId: string) {
+  const { getCode, ...client } = chain.hinted?.base ?? chain.client
+  if (!getCode || !isHex(coverId)) return null
+  try {
+    return (await readCoverDocument({ client: { ...client, getCode }, manifest }, coverId)).untrustedDocument
+  } catch (error) {
+    if (error instanceof NexusError) return null
+    throw error
+  }
+}
+
 async function stateCover(
   deps: CheckDeps,
   cover: SettledCover,
@@ -45,15 +58,11 @@ async function stateCover(
   const basket = evidence[0]?.part?.basket
   const stated = { coverId, asset, payments, combine: basket?.combine ?? null, partCount: basket?.parts.length ?? 1 }
   if (cover.totals) {
-    // Names only label the figures. A proof does not hold the offer's document, so parts then keep their numbers.
-    const offer =
-      manifest && basket && !deps.chain.hinted
-        ? await describeCover({ client: deps.chain.client, manifest }, coverId)
-        : undefined
+    const document = manifest && basket && (await readDocument(deps, manifest, coverId))
     const readings = [...Map.groupBy(all, ({ part }) => part).values()]
       .map(ofPart => ofPart.reduce((a, b) => (a.payoutWad > b.payoutWad ? a : b)))
       .sort((a, b) => a.part - b.part)
-      .map(reading => ({ ...reading, name: namePhase(offer?.untrustedDocument, reading.part) }))
+      .map(reading => ({ ...reading, name: namePhase(document, reading.part) }))
     return [{ ...stated, ...(await cover.totals()), readings }]
   }
   // In the earlier contracts, each reading has terms and an amount of its own.

@@ -13,7 +13,7 @@ import type { BasketLimits, WindowedPeriod } from './basket.ts'
 import type { PoolDescription } from './describe-pool.ts'
 import { type CoverParts, readCoverParts } from './parts.ts'
 import type { Product } from './product.ts'
-import { readOpening } from './read.ts'
+import { coverAt, coverIdOf, poolIdOf, readOpening } from './read.ts'
 
 export interface DocumentDescription {
   /** The hash to which the offer commits; null if it has no document. */
@@ -79,6 +79,23 @@ export async function describeDocument(
   return check.status === 'checked'
     ? { ...facts, documentProblem: null, untrustedDocument: check.document }
     : { ...facts, documentProblem: check.problem, untrustedDocument: null }
+}
+
+/** A cover's checked document and its pool's opening, without the rules of a sale that `describeOffer` loads. */
+export async function readCoverDocument(network: Readable, coverId: Hex) {
+  const poolId = poolIdOf(coverId)
+  const [{ terms, opening }, covered] = await Promise.all([
+    readOpening(network, poolId),
+    coverAt(network, coverId).then(({ offer }) => readCoverParts(network, offer)),
+  ])
+  const pool = {
+    poolId,
+    opening,
+    manager: terms.manager,
+    documentHashes: terms.offers.map(offer => offer.documentHash),
+  }
+  const offer = Number(BigInt(coverId) - BigInt(coverIdOf(poolId, 0)))
+  return { pool, ...(await describeDocument(network, pool, offer, covered)) }
 }
 
 /** The document describes the product that was offered, which a fallback may have replaced. */

@@ -75,6 +75,7 @@ export function hintedChain(
     ...chain,
     client,
     hinted: {
+      base,
       coverEvents: settlement => chain.ask('events of the cover', () => coverEvents(client, hints, settlement)),
     },
     usedHints: hints.used,
