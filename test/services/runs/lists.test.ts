@@ -51,10 +51,10 @@ describe('the lists of payout runs', () => {
   })
 
   it('reads any range across chunks', async () => {
-    const chunks = await Array.fromAsync(
-      readRange(lists, MEMBERS, await readHead(lists, MEMBERS, list.root), [1023, 2049]),
-    )
-    expect(chunks.flat()).to.deep.equal(members.map((member, number) => ({ ...member, number })).slice(1023))
+    const head = await readHead(lists, MEMBERS, list.root)
+    const read: unknown[] = []
+    for await (const chunk of readRange(lists, MEMBERS, head, [1023, 2049])) read.push(...chunk)
+    expect(read).to.deep.equal(members.map((member, number) => ({ ...member, number })).slice(1023))
   })
 
   it('proves a record with two downloads, and no other amount or number', async () => {

@@ -386,7 +386,8 @@ describe('payout runs, computed beside the real contract', () => {
     const view = await reader.read()
     for (const { built, lines } of runs) {
       expect(await checkRun(view, built)).to.deep.equal({ kind: 'right' })
-      const read = (await Array.fromAsync(readLines(view, built.runId))).flat()
+      const read: { state: LineState }[] = []
+      for await (const chunk of readLines(view, built.runId)) read.push(...chunk)
       expect(read.map(line => line.state)).to.deep.equal(lines.map(line => line.state))
     }
   }
