@@ -29,6 +29,7 @@ export interface ServiceSpec {
 export interface Service {
   readonly url: string
   isRunning(): boolean
+  pid(): number | undefined
   /** Resolves when it is ready, or has killed itself as it was to. `entry`: another program in its place. */
   start(as?: { crashAfter: string } | { entry: readonly string[] }): Promise<void>
   /** Resolves when a process that is to kill itself has done so. */
@@ -59,6 +60,7 @@ export function serviceProcess({ name, url, logFile, args, crashing }: ServiceSp
   return {
     url,
     isRunning: () => child !== undefined && !hasEnded(child),
+    pid: () => child?.pid,
     async start(as) {
       const crashAfter = as && 'crashAfter' in as ? as.crashAfter : undefined
       const entry = as && 'entry' in as ? as.entry : crashAfter ? crashing : [cli, ...args]

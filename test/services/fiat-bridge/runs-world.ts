@@ -144,6 +144,7 @@ export async function startRunsBridge(pollMs = 100) {
     const origin = { kind: 'list', id: group.root.hash } as const
     const payer = { initiator: officer.address, approver: manager.address, asset }
     await mint(accountOf(payoutRuns, { ...payer, id: sourceIdOf(origin) }), BigInt(count) * TOKEN)
+    await clock.moveBy(600) // runs with the same deadlines are checked against each other
     const sendBy = Number((await rpc.client.getBlock()).timestamp) + 20 * DAY
     const terms = {
       ...payer,
@@ -235,6 +236,7 @@ export async function startRunsBridge(pollMs = 100) {
     reader,
     send,
     draft,
+    readSent,
     stopBridge,
     store: () => store,
     async startBridge(): Promise<string> {

@@ -5,7 +5,7 @@ import { draftVerdict } from '../../../services/payments/src/fiat-bridge/runs/pr
 import { planUnpaidLines, planVerdict } from '../../../services/payments/src/fiat-bridge/runs/unpaid.ts'
 import { hear } from '../../../services/payments/src/heard.ts'
 import { findRefusal } from '../../../services/payments/src/shillings/account-orders.ts'
-import { eventually } from '../../support/process.ts'
+import { eventually, getJson } from '../../support/process.ts'
 import { seller } from '../premiums/seller.ts'
 import { alarm, DAY, type RunsBridge, startRunsBridge, TOKEN } from './runs-world.ts'
 import { word } from './world.ts'
@@ -60,9 +60,9 @@ describe('a payout run, through a running bridge and committee', () => {
     await eventually('the bond', async () => run.rows().every(({ hasBond }) => !hasBond) || undefined)
     expect(await w.readDeposit()).to.equal(6 + 2)
     expect(run.timesSent()).to.deep.equal([1, 1, 1, 1, 0, 0])
-    expect(await (await fetch(`${url}/reconciliation`)).json()).to.deep.nested.include({
-      '[0].chain': { paid: { count: 2, total: '20000' }, returned: { count: 4, total: '40001' } },
-      '[0].differences': [],
+    expect((await getJson<object[]>(`${url}/reconciliation`))?.[0]).to.deep.include({
+      chain: { paid: { count: 2, total: '20000' }, returned: { count: 4, total: '40001' } },
+      differences: [],
     })
 
     run.answer({ 0: 'Reversed' })

@@ -323,6 +323,14 @@ describe('payees in a book that others can write', () => {
 
     await propose('unpaid')
     await b.sign(b.approver, page)
+    const replace = (from: string, to: string) =>
+      b.store.run('UPDATE fiat_orders SET terms = replace(terms, ?, ?)', from, to)
+    replace(known.order.payee, orderId)
+    expect(await verdict(), 'forged terms').to.equal('paid')
+    replace(orderId, known.order.payee)
+    await propose('unpaid')
+    await b.sign(b.approver, page)
     expect(await verdict()).to.equal('unpaid')
+    expect((await b.officer.get('/payouts')).body).to.contain('1 refused payout is not back yet')
   })
 })

@@ -2,6 +2,7 @@
 import { stateOf } from '@nexus/cover/onchain/evidence'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
+import { AWAITS_RETURN } from '../fiat-bridge/book.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
 
 /** The number of the committee's last answer that is on chain, while any is open. Only the newest can lack its anchor. */
@@ -28,4 +29,15 @@ export function escrowText(store: Store, confirmedSequence = 0): string {
   ] as const
   const parts = counts.flatMap(([n, state]) => (n > 0 ? `${n.toLocaleString('en')} ${state}` : []))
   return parts.length > 0 ? `Orders on chain: ${parts.join(', ')}.` : ''
+}
+
+export const REFUSAL_WAIT =
+  'A refused payout can be ordered again once the provider has repeated its refusal, because some pay after they have said "failed". A connected provider is asked for that after 15 minutes.'
+
+/** Why refused payouts are not owed again yet. Empty if there are none. */
+export function refusalsText(store: Store): string {
+  const { count = 0 } =
+    store.get<{ count: number }>(`SELECT count(*) AS count FROM fiat_orders WHERE ${AWAITS_RETURN}`) ?? {}
+  if (count === 0) return ''
+  return `${count.toLocaleString('en')} refused ${count === 1 ? 'payout is' : 'payouts are'} not back yet. ${REFUSAL_WAIT}`
 }

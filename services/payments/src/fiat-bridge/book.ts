@@ -78,6 +78,9 @@ export const findOrders = (store: Store, where: string, ...values: (string | num
 export const ordersIn = (store: Store, ...states: OrderState[]): KnownOrder[] =>
   states.flatMap(state => findOrders(store, 'state = ?', state))
 
+/** SQL: the ledger calls its payment refused or reversed, and the chain does not show that yet. */
+export const AWAITS_RETURN = "payment_id IN (SELECT id FROM payments WHERE state = 'refused') AND state <> 'returned'"
+
 const hasPayment = (condition: string) => `EXISTS (SELECT 1 FROM payments WHERE id = payment_id AND (${condition}))`
 
 /** Handed single orders of which the provider may have said something that the chain lacks. */

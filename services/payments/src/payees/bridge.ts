@@ -9,6 +9,7 @@ export function guardBook(deps: GuardDeps & VerifierDeps) {
   return {
     ...orders,
     anchorPurchase: payees.anchorPurchase,
+    anchorOrders: payees.anchorOrders,
     checkPayee: payees.check,
     async beginPass(): Promise<void> {
       await payees.follow()

@@ -35,6 +35,8 @@ export interface PayeeGuard {
   follow(): Promise<void>
   /** Call it before a purchase is signed. */
   anchorPurchase(key: string): void
+  /** Notes the first payees of many orders in a few transactions. `check` would take two for each. */
+  anchorOrders(orders: readonly Pick<Order, 'recipientId' | 'payee'>[]): void
   check(order: Pick<Order, 'recipientId' | 'payee'>): PayeeVerdict
 }
 
@@ -47,6 +49,21 @@ export function createPayeeGuard(deps: GuardDeps): PayeeGuard {
       if (deps.officers) cursor = anchorImported(deps, deps.officers, cursor)
     },
     anchorPurchase: key => anchorPurchase(deps, key),
+    anchorOrders(orders) {
+      // Reversed, so that an account's first order counts.
+      const payees = new Map(orders.map(({ recipientId, payee }) => [recipientId, payee] as const).reverse())
+      const unknown = [...payees].filter(([recipientId]) => !findTrusted(deps, recipientId))
+      trust(
+        deps,
+        unknown.flatMap(([recipientId, payee]) => {
+          try {
+            return firstVersions(deps, recipientId, readPayee(deps.store, payee))
+          } catch {
+            return [] // `check` fails for this order alone
+          }
+        }),
+      )
+    },
     check: order => checkOrder(deps, order),
   }
 }

@@ -5,6 +5,7 @@ import { contradictionsIn } from '../../heard.ts'
 import { eachPayment, type Payment } from '../../ledger.ts'
 import { plainText } from '../../same-person.ts'
 import { paysCash } from '../../template.ts'
+import { REFUSAL_WAIT } from '../escrow.ts'
 import { button } from '../forms.ts'
 import { countStillRefused, findProvider, hasUntakenFiles } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
@@ -163,11 +164,7 @@ function followPage(visit: Visit): Page {
     when(sums.refused.people - refused, () =>
       quiet(`Of the refused, ${count(sums.refused.people - refused, 'has', 'have')} a new payment in a later import.`),
     ),
-    when(one.isOnChain && refused > 0, () =>
-      quiet(
-        'A refused payout can be ordered again once the provider has repeated its refusal. A connected provider is asked for that after 15 minutes.',
-      ),
-    ),
+    when(one.isOnChain && refused > 0, () => quiet(REFUSAL_WAIT)),
     doubtedNotes(store, one.number),
     contradicted
       .slice(0, MAX_NOTES)

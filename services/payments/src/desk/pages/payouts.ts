@@ -12,6 +12,7 @@ import { findReference } from '../../review/rate.ts'
 import { maskAccount } from '../../same-person.ts'
 import { screenImport } from '../../screen-import.ts'
 import { sumOf } from '../../shillings/amounts.ts'
+import { refusalsText } from '../escrow.ts'
 import { button } from '../forms.ts'
 import { findProvider, keepOrigin, readDeskImport, requireNoEditor, startAutomatically } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
@@ -102,7 +103,9 @@ function payoutsPage(visit: Visit): Page {
   const owed = found.owed
     .filter(({ id }) => !ordered.has(id))
     .sort((a, b) => Number(a.held === null) - Number(b.held === null))
-  if (owed.length === 0) return { title, content: [problemNotes(visit), quiet('Nobody waits for an order.')] }
+  const refusals = refusalsText(store)
+  const notes = [problemNotes(visit), when(refusals.length, () => note(refusals))]
+  if (owed.length === 0) return { title, content: [notes, quiet('Nobody waits for an order.')] }
   const { asset, template } = found.terms
   const reference = findReference(store, { asset }, template.currency, at)
   const { offset, links } = paginate('/payouts', query, owed.length)
@@ -138,7 +141,7 @@ function payoutsPage(visit: Visit): Page {
     title,
     about: `${people(owed.length)}, ${owedText(owed, found.terms)}`,
     content: [
-      problemNotes(visit),
+      notes,
       card('Orders', user.role === 'officer' ? form() : quiet('An officer prepares them.')),
       card('People', [rows, links]),
     ],

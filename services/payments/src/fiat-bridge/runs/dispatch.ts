@@ -85,8 +85,10 @@ export function createDispatch(deps: RunDeps, verify: (record: FollowedRun) => P
     for (const known of due) {
       const fate = stateOf(known.line.number) === 'paid' ? 'hold' : recallFate(known, elsewhere(known))
       if (fate) recalled.set(known, fate)
-      else admitted.set(known, await admit(known))
     }
+    const unchecked = due.filter(known => !recalled.has(known))
+    deps.guard?.anchorOrders(unchecked.map(({ order }) => order))
+    for (const known of unchecked) admitted.set(known, await admit(known))
     const payable = due.filter(known => recalled.get(known) === 'pay' || admitted.get(known)?.kind === 'payable')
     if (payable.length === 0) return { recalled, admitted }
     const problem = await verify(record)

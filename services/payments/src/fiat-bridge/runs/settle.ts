@@ -4,7 +4,7 @@ import { buildReturns } from '@nexus/cover/runs/formats'
 import { DAY } from '@nexus/kit/time'
 import { encodeFunctionData, type Hex } from 'viem'
 import { contradictionsIn } from '../../heard.ts'
-import { orderOfPayment } from '../book.ts'
+import { AWAITS_RETURN, orderOfPayment } from '../book.ts'
 import { linePaymentId } from '../order.ts'
 import type { RunDeps } from './deps.ts'
 import { type FollowedRun, openAssetsOf } from './events.ts'
@@ -14,7 +14,7 @@ import { sumAssets, type Tally } from './tally.ts'
 /** By run: the lines that the book calls refused or reversed, and that are not returned yet. */
 export function listRefused({ store }: RunDeps): Map<Hex, number[]> {
   const rows = store.all<{ run_id: Hex | null; line: number }>(
-    "SELECT run_id, line FROM fiat_orders WHERE payment_id IN (SELECT id FROM payments WHERE state = 'refused') AND state <> 'returned'",
+    `SELECT run_id, line FROM fiat_orders WHERE ${AWAITS_RETURN}`,
   )
   const byRun = [...Map.groupBy(rows, row => row.run_id)]
   return new Map(byRun.flatMap(([runId, its]) => (runId ? [[runId, its.map(({ line }) => line)]] : [])))
@@ -61,11 +61,13 @@ export function createSettlement(deps: RunDeps) {
 
     report(record: FollowedRun, tally: Tally): void {
       const { runId, run, events } = record
-      if (tally.paid.length === 0 || nowSeconds() >= run.answerBy) return
+      if (tally.openCount === 0 || nowSeconds() >= run.answerBy) return
       const reports = events.flatMap(event => (event.eventName === 'RunReported' ? event.args.paidAssets : []))
       const key = `report:${runId}:${reports.length}`
       const paidAssets = tally.assets.paid + tally.paidAssets
-      if (paidAssets === reports.at(-1) || isCalled(key)) return
+      const last = reports.at(-1) ?? 0n
+      // A report that a reversal has made too high could cost the bond.
+      if (paidAssets === last || (paidAssets > last && tally.paid.length === 0) || isCalled(key)) return
       if (isUrgent(record) || isGathered(`report ${runId}`, reports.length))
         submit({ key, to, data: encodeFunctionData({ abi, functionName: 'report', args: [run, paidAssets] }) })
     },

@@ -35,6 +35,8 @@ interface Pending {
 
 /** After a failure. The members check each line again, so a large pack rests longer. */
 const REST_MS_PER_LINE = 2
+/** After a pack that the registry did not take. */
+const REST_POLLS = 30
 /** A member may ask its provider about each line. What it has learnt by then serves the next pack. */
 const WAIT_MS_PER_LINE = 10
 const MAX_WAIT_MS = 600_000
@@ -144,6 +146,7 @@ export function createVerdicts(deps: RunDeps) {
     const state = await registry.stateOf(aepId)
     if (state === 'void') log.error({ aepId }, 'a ruling voided a verdict on our run: look what was wrong')
     if (state === 'void' || (state === 'none' && !isCalled(`anchor:${aepId}`))) {
+      restsUntilMs.set(pack.runId, clock.nowMs() + REST_POLLS * config.chain.pollMs)
       move(one, 'dropped')
       return false
     }
