@@ -37,8 +37,8 @@ async function start(folder: string) {
       orderOf(n, vault.addSync(entry(`P${n}`, `+25471234502${n}`)), { amount: 100n, currency: currencyHex('KES') }),
     )
     applyEvent(store, 'OrderSent', word(n), NOW)
+    await world.work()
   }
-  await world.work()
   const client = createPublicClient({ transport: custom({ request: () => expect.fail('the chain is not needed') }) })
   const { mayReturn } = createOrderVerifier({
     store,

@@ -138,7 +138,7 @@ export function createDispatch(deps: RunDeps, verify: (record: FollowedRun) => P
     }
     const [paid, held] = [having('pay'), having('hold')]
     if (witness) pinPaymentIds(own, [...paid, ...held])
-    await handOver(deps, [...paid, ...held], new Set(held))
+    await handOver(deps, [...held, ...paid], new Set(held))
     log.info(
       { run: record.runId, sent: paid.length, held: held.length, refused: having('return').length },
       'lines dispatched',
