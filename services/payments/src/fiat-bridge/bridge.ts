@@ -7,6 +7,7 @@ import { createMetrics } from '@nexus/runtime/metrics'
 import { createServer } from '@nexus/runtime/server'
 import { isHash } from 'viem'
 import { noteChainTime } from '../accounts/calendar.ts'
+import { keepReplica } from '../book/replica/loops.ts'
 import { serveOrders } from '../legacy/single-orders/serve.ts'
 import { recordAccepts } from '../shillings/rate-rule.ts'
 import { paysVouchers } from '../template.ts'
@@ -129,6 +130,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       answering.wake()
       return undefined
     })
+    if (parts.replica) keepReplica(repeat, parts.replica, account.address, pollMs)
     if (describeLoss) repeat('book', BOOK_CHECK_MS, async () => void reportLoss(watched, describeLoss()))
     const watch = sparingly(() => watchPayments(watched, clock.nowMs()))
     repeat('alarms', 5 * pollMs, async () => void watch())
