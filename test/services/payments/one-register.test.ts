@@ -1,10 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import path from 'node:path'
-import { text } from 'node:stream/consumers'
 import { sendCalls } from '@nexus/cover/onchain/send-calls'
 import { createSafe } from '@nexus/governance/create-safe'
 import { safeContracts } from '@nexus/governance/establish'
@@ -58,18 +55,9 @@ describe('lists, commands and the desk', () => {
   const closing: (() => unknown)[] = []
   before(async () => {
     w = await startPayouts('2015-01-01')
-    const answer = ({ id, ...request }: { id: number; method: string }) =>
-      w.wallet.request(request).then(
-        result => ({ id, jsonrpc: '2.0', result }),
-        ({ message, data }) => ({ id, jsonrpc: '2.0', error: { code: 3, message, data } }),
-      )
-    const node = createServer(async (request, response) => {
-      const asked = JSON.parse(await text(request))
-      response.end(JSON.stringify(await (Array.isArray(asked) ? Promise.all(asked.map(answer)) : answer(asked))))
-    })
-    await once(node.listen(0, '127.0.0.1'), 'listening')
-    url = `http://127.0.0.1:${(node.address() as AddressInfo).port}` // it listens on a port
-    closing.push(() => node.close())
+    const node = await w.serve()
+    url = node.url
+    closing.push(node.close)
   })
   after(async () => {
     for (const close of closing.reverse()) await close()

@@ -1,6 +1,10 @@
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { text } from 'node:stream/consumers'
 import { findAsset } from '@nexus/cover/onchain/asset'
 import { connect } from '@nexus/lib/connect'
 import { registerPeople } from '@nexus/lib/payments'
@@ -73,9 +77,25 @@ export async function startPayouts(initialDate = new Date().toISOString()) {
     return { body, answers }
   }
 
+  /** The chain over HTTP, for commands. */
+  async function serve() {
+    const answer = ({ id, ...request }: { id: number; method: string }) =>
+      connection.provider.request(request).then(
+        result => ({ id, jsonrpc: '2.0', result }),
+        ({ message, data }) => ({ id, jsonrpc: '2.0', error: { code: 3, message, data } }),
+      )
+    const node = createServer(async (request, response) => {
+      const asked = JSON.parse(await text(request))
+      response.end(JSON.stringify(await (Array.isArray(asked) ? Promise.all(asked.map(answer)) : answer(asked))))
+    })
+    await once(node.listen(0, '127.0.0.1'), 'listening')
+    const url = `http://127.0.0.1:${(node.address() as AddressInfo).port}` // it listens on a port
+    return { url, close: () => node.close() }
+  }
+
   async function stop() {
     await connection.close()
     rmSync(root, { recursive: true })
   }
-  return { client, manifest, network, terms, wallet: connection.provider, newProgramme, useWallet, stop }
+  return { client, manifest, network, terms, wallet: connection.provider, newProgramme, useWallet, serve, stop }
 }

@@ -10,6 +10,7 @@ import { type Abi, type Address, erc20Abi, type Hex } from 'viem'
 import { mnemonicToAccount } from 'viem/accounts'
 import { writeContract } from 'viem/actions'
 import { readCommitteeVersion, signAnchorCall } from '../../../services/lib/src/testing/committee.ts'
+import { openBook } from '../../../services/payments/src/book/set-up.ts'
 import { proverOf, reportOf } from '../../../services/payments/src/fiat-bridge/answers.ts'
 import { addOrder, applyEvent, type OpenedOrder } from '../../../services/payments/src/fiat-bridge/book.ts'
 import { ordersAt } from '../../../services/payments/src/fiat-bridge/contract.ts'
@@ -23,6 +24,7 @@ import { toOfferRecord } from '../../../services/payments/src/offers/describe.ts
 import { saveOffer } from '../../../services/payments/src/offers/records.ts'
 import { readOrders } from '../../../services/payments/src/payouts/chain.ts'
 import { quote } from '../../../services/payments/src/premiums/price.ts'
+import type { Sale } from '../../../services/payments/src/premiums/sale-types.ts'
 import { addSale } from '../../../services/payments/src/premiums/sales.ts'
 import { createPublisher } from '../../../services/payments/src/shillings/publish.ts'
 import { recordAccepts } from '../../../services/payments/src/shillings/rate-rule.ts'
@@ -32,13 +34,16 @@ import { startPayouts } from '../payments/payouts-world.ts'
 export const testAccount = (addressIndex: number) => mnemonicToAccount(`${'test '.repeat(11)}junk`, { addressIndex })
 
 /** A seller's book beside real pools and orders. Maize has three equal phases and beans have one; both cost 6 %. */
-export async function startPromises(rows: readonly string[]) {
+export async function startPromises(rows: readonly string[], isOnBook = false) {
   const world = await startPayouts('2017-12-01T00:00:00Z')
   const { client, manifest, network, terms } = world
   const { asset, provider } = terms
   const programme = world.newProgramme()
+  const store = isOnBook
+    ? openBook({ vault: programme.own.files, book: path.join(programme.folder, 'book') })
+    : openLedger(null)
   const { people } = await programme.register(rows)
-  const [store, vault] = [openLedger(null), programme.own.open()]
+  const vault = programme.own.open()
   for (const entry of vault.all()) await vault.add({ ...entry, saleRate: '125 KES' })
   const [pools, orders] = [coverPoolsOf(manifest), ordersAt(manifest)]
   const send = (
@@ -88,7 +93,14 @@ export async function startPromises(rows: readonly string[]) {
   const holderOf = (person: string) => people.find(one => one.person === person)?.account ?? '0x'
   let count = 0
 
-  async function sell(person: string, cover: Hex, shillings: number, rate: string) {
+  /** @param buy in place of a purchase for her own account */
+  async function sell(
+    person: string,
+    cover: Hex,
+    shillings: number,
+    rate: string,
+    buy?: (assets: bigint) => Promise<Partial<Sale>>,
+  ) {
     const [sumAmount, holder] = [BigInt(shillings * 100), holderOf(person)]
     const priced = quote({ premiumPpm: 60_000, subsidy: null }, sumAmount, {
       currency: 'KES',
@@ -96,7 +108,7 @@ export async function startPromises(rows: readonly string[]) {
       assetDecimals: 6,
       step: 100n,
     })
-    await send(pools, 'buyMany', [BigInt(cover), [priced.sumAssets], [holder]])
+    if (!buy) await send(pools, 'buyMany', [BigInt(cover), [priced.sumAssets], [holder]])
     addSale(store, {
       ...priced,
       id: `S${++count}`,
@@ -121,6 +133,7 @@ export async function startPromises(rows: readonly string[]) {
       failedPurchases: 0,
       failedRefunds: 0,
       told: '',
+      ...(await buy?.(priced.sumAssets)),
     })
   }
 
@@ -184,6 +197,8 @@ export async function startPromises(rows: readonly string[]) {
   return {
     ...world,
     settings: programme.settings,
+    programme,
+    send,
     store,
     vault,
     maize,

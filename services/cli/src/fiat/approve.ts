@@ -1,77 +1,29 @@
 import { existsSync } from 'node:fs'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
-import { csvText } from '@nexus/kit/csv'
-import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { currencyDecimals, moneyText } from '@nexus/payments/currency'
+import { moneyText } from '@nexus/payments/currency'
 import { planApproval } from '@nexus/payments/fiat-bridge/approve-orders'
 import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
-import { nextPartName, type OrderFile, readOrderFile } from '@nexus/payments/fiat-bridge/order-file'
+import { nextPartName, readOrderFile } from '@nexus/payments/fiat-bridge/order-file'
 import { findingText } from '@nexus/payments/finding'
-import { countNames } from '@nexus/payments/name-check'
 import { journalOrders } from '@nexus/payments/payouts/journal'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
+import { sumPayments, withLines } from '@nexus/payments/payouts/runs/lines'
+import { readRuns } from '@nexus/payments/payouts/runs/view'
 import { reviewWarnings } from '@nexus/payments/review/review'
-import { maskAccount } from '@nexus/payments/same-person'
 import { readTemplate } from '@nexus/payments/template'
+import { getAddress } from 'viem'
 import { ledgerOptions } from '../pay/fields.ts'
 import { namesText, now, writePrivate } from '../pay/shared.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { readJson, requireAbsent } from '../shared/files.ts'
-import { type Row, rows } from '../shared/output.ts'
+import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
+import { describePeople, peopleTable } from './approved-people.ts'
 import { vaultOptions } from './fields.ts'
 import { changeRows, planChanges, readOrderChanges, signChanges } from './payee-changes.ts'
-import { type Known, openRegister, withProgramme } from './shared.ts'
-
-const MAX_SHOWN = 20
-
-/** Whom the orders pay, by the approver's own copy of the vault. */
-function listOf(orders: OrderFile['orders'], known: readonly Known[]) {
-  const byPayee = new Map(known.map(one => [one.payee, one]))
-  const byPerson = Map.groupBy(known, ({ person }) => person)
-  return orders.map(({ orderId, order }) => {
-    const { person = '', name = '', listedName = '', to = '', at = '' } = byPayee.get(order.payee) ?? {}
-    const before = byPerson.get(person)?.findLast(one => one.at < at && one.to !== to)
-    return {
-      orderId,
-      person,
-      name: name || listedName,
-      to: maskAccount(to),
-      amount: order.amount,
-      currency: currencyCode(order.currency),
-      change: before ? `another number than ${maskAccount(before.to)} before` : '',
-    }
-  })
-}
-
-/** Those whose number changed come first, because they need the second person most. */
-const listText = (list: ReturnType<typeof listOf>): Row[] => [
-  ...list
-    .toSorted((a, b) => Number(b.change !== '') - Number(a.change !== ''))
-    .slice(0, MAX_SHOWN)
-    .map(({ name, to, amount, currency, change }): Row => {
-      const money = moneyText(amount, currency)
-      return [name, change ? `${to}, ${money}: ${change}` : `${to}, ${money}`]
-    }),
-  ...(list.length > MAX_SHOWN ? [['', `and ${list.length - MAX_SHOWN} more: add --people FILE`] as const] : []),
-]
-
-/** The page for staff reads it too. */
-const tableOf = (list: ReturnType<typeof listOf>): string =>
-  csvText([
-    ['ID', 'Name', 'Number', 'Amount', 'Currency', 'Changed', 'Order'],
-    ...list.map(({ person, name, to, amount, currency, change, orderId }) => [
-      person,
-      name,
-      to,
-      unscaleDecimal(amount, currencyDecimals(currency)),
-      currency,
-      change,
-      orderId,
-    ]),
-  ])
+import { openRegister, withProgramme } from './shared.ts'
 
 export const approve = transaction({
   description: 'Approve orders that another person signed: their money goes into escrow, and the provider can pay',
@@ -95,12 +47,20 @@ export const approve = transaction({
     const file = readOrderFile(name, await readJson(name))
     const vault = await openRegister(input)
     const { network, account } = deps
-    const { calls, orders: open } = await planApproval(network, { name, file, approver: account.address, vault })
+    const view = file.run && (await readRuns(network))
+    const { calls, orders, listed } = await planApproval(network, {
+      name,
+      file,
+      approver: account.address,
+      vault,
+      view,
+    })
+    const open = withLines(orders, listed)
     const [first] = open
     if (!first) return { calls: [], effects: { orders: 0 }, text: 'all orders of this file were sent already' }
     const template = input.template === undefined ? undefined : readTemplate(input.template)
     const review = await withProgramme(input, store =>
-      reviewOrderFile({ store, vault, network }, { ...file, orders: open }, now(), template),
+      reviewOrderFile({ store, vault, network }, { ...file, orders, listed }, now(), template),
     )
     const { findings, exchange } = review
     if (findings.length > 0)
@@ -110,38 +70,37 @@ export const approve = transaction({
     const changes = await readOrderChanges(input, vault, open)
     const cautions = reviewWarnings(review)
     if (existsSync(nextPartName(name))) cautions.push(`More orders follow: approve ${nextPartName(name)} too`)
-    const list = listOf(open, vault.all())
-    if (people) await writePrivate(people, tableOf(list))
-    const warnings = list.filter(({ change }) => change !== '').length
-    const names = countNames(open.map(({ order }) => vault.get(order.payee)?.nameCheck?.result))
-    const sum = (field: 'assets' | 'amount') => open.reduce((total, { order }) => total + order[field], 0n)
+    if (people) await writePrivate(people, peopleTable(open, vault))
+    const { shown, warnings, names } = describePeople(open, vault)
+    const total = sumPayments(orders, listed)
     const asset = await assetAt(network, first.order.asset)
     return {
       calls,
       async before() {
         await signChanges(input, deps, changes)
-        await withProgramme(input, store => journalOrders(store, open))
+        await withProgramme(input, store => journalOrders(store, orders, listed?.draft.runId))
       },
       effects: {
-        orders: open.length,
-        assets: sum('assets'),
-        amount: sum('amount'),
+        orders: total.count,
+        assets: total.assets,
+        amount: total.amount,
         names,
         exchange,
         cautions,
+        ...(listed && { run: listed.draft.runId }),
         ...(changes.length > 0 && { changes: changes.length }),
       },
       text: rows('Approve payment orders', [
-        ['people', `${new Set(open.map(({ recipient }) => recipient.id)).size}`],
-        ['they get', moneyText(sum('amount'), currencyCode(first.order.currency))],
-        ['for', amountText(sum('assets'), asset)],
-        ...(names.unchecked < open.length ? [['names at the bank', namesText(names)] as const] : []),
+        ['people', `${total.people}`],
+        ['they get', moneyText(total.amount, currencyCode(first.order.currency))],
+        ['for', amountText(total.assets, asset)],
+        ...(names.unchecked < total.count ? [['names at the bank', namesText(names)] as const] : []),
         ['rate', exchange ?? ''],
         ...(review.rules?.sentences ?? []).map(sentence => ['passes the rule', sentence] as const),
         ...cautions.map(caution => ['look at', caution] as const),
-        ['provider', first.order.provider],
-        ['signed by', first.recipient.initiator],
-        ...(process.stderr.isTTY ? listText(list) : []), // logs must not name people
+        ['provider', getAddress(first.order.provider)],
+        ['signed by', getAddress(first.recipient.initiator)],
+        ...(process.stderr.isTTY ? shown : []), // logs must not name people
         ...changeRows(changes),
         ...(warnings > 0 ? [['look at', `${warnings} with another number than before: ask them`] as const] : []),
       ]),

@@ -19,7 +19,15 @@ import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { eraseOptions } from './fields.ts'
-import { openProgramme, openRegister, programmePlace, type VaultOptions, vaultOf, withRegister } from './shared.ts'
+import {
+  openProgramme,
+  openRegister,
+  programmePlace,
+  type VaultOptions,
+  vaultOf,
+  withProgramme,
+  withRegister,
+} from './shared.ts'
 
 const unknown = (person: string) =>
   inputError('no-such-person', 'the vault has nobody with this ID: use the ID of the spreadsheet', {
@@ -120,7 +128,10 @@ export async function eraseExpired(options: Input<typeof eraseOptions>): Promise
   }
   const vault = await openRegister(options)
   const owed = new Set(using(openProgramme(options), listRests).map(({ recipientId }) => recipientId))
-  const { expired, kept } = await findExpired(await openNetwork(options), vault, { ...request, owed })
+  const network = await openNetwork(options)
+  const { expired, kept } = await withProgramme(options, store =>
+    findExpired(network, vault, { ...request, owed, store }),
+  )
   const { entries } = withErasure(options, vault, (store, erasure) => eraseEntries(store, vault, expired, erasure))
   const erased = new Set(expired.map(({ person }) => person)).size
   emit(options.json === true, { people: erased, entries, kept, dryRun }, () =>

@@ -36,6 +36,7 @@ export const importOptions = {
   initiator: optional('address', 'Account that will sign the orders of these people'),
   approver: optional('address', 'Account of another person, who will approve them'),
   accounts: optional('file', 'New table of their accounts on chain, for `nexus distribution create`'),
+  singleOrders: flag('With --accounts: give each person her own account, also on a network where a list shares one'),
   ledger: ledgerOptions.ledger,
   dryRun: flag('Show what would happen, but write nothing'),
   ...networkOptions,
@@ -60,7 +61,7 @@ export const orderOptions = {
   ),
   out: required(
     'file',
-    'New file for the orders. It names no person. Above about 14,000 orders, further files follow it',
+    'New file for the orders. It names no person. Above about 14,000 single orders, further files follow it',
   ),
   asset: assetField,
   unpaidVouchers: optional('file', 'Cash vouchers that were not paid, from `nexus pay cash escrow --unpaid`'),

@@ -1,12 +1,14 @@
 import { existsSync } from 'node:fs'
+import type { Officers } from '@nexus/cover/runs/groups'
 import { FIAT_COLUMNS } from '@nexus/cover/terms/distribution/fiat-table'
 import { csvLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { printWarning } from '@nexus/kit/tables/list'
 import { readInboxes } from '@nexus/payments/fiat-bridge/contract'
+import { paysInRuns } from '@nexus/payments/fiat-bridge/deposits'
 import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
-import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
+import { createVaultKey, type IndexedVault } from '@nexus/payments/fiat-bridge/vault'
 import { openLedger } from '@nexus/payments/ledger'
 import { enrolHeirs } from '@nexus/payments/payees/heir-list'
 import type { Person } from '@nexus/payments/people'
@@ -14,6 +16,7 @@ import { holdListedDeaths } from '@nexus/payments/policies/listed-deaths'
 import { readContacts } from '@nexus/payments/premiums/members'
 import { differencesText } from '@nexus/payments/register/compare'
 import { enrol } from '@nexus/payments/register/enrol'
+import { createListGroup } from '@nexus/payments/register/list-group'
 import { readTemplate } from '@nexus/payments/template'
 import { writeProblems } from '../pay/import.ts'
 import { columnsLine, listChoices } from '../pay/list-options.ts'
@@ -21,7 +24,7 @@ import { count, folderOf, lines, MAX_BYTES, nameOf, now, people, reading, writeP
 import type { Input } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { keepHeapLean } from '../shared/lean-heap.ts'
-import { openNetwork } from '../shared/network.ts'
+import { type Network, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { APPROVE_NEXT, needsLedger } from './death.ts'
@@ -85,12 +88,11 @@ export async function importPayees(file: string, options: ImportOptions): Promis
     }
     if (!isDry && pair && options.accounts) {
       const network = await openNetwork(options)
-      const readAccounts = async (some: readonly Person[]) => {
-        const ids = some.map(({ person }) => recipientIdOf({ ...pair, id: vault.recipientKey(person) }))
-        const inboxes = await readInboxes(network, ids)
-        return some.map(({ amount }, n) => [`${inboxes[n]}`, `${amount}`, `${ids[n]}`, pair.initiator, pair.approver])
-      }
-      await writePrivate(options.accounts, accountLines(read.people, readAccounts))
+      const isGroup = paysInRuns(network.manifest) && !options.singleOrders && read.people.length > 0
+      await writePrivate(
+        options.accounts,
+        isGroup ? await groupTable(network, vault, pair, read.people) : accountLines(network, vault, pair, read.people),
+      )
     }
   }
   const [problemsFile = null] = isDry || read.problems.length === 0 ? [] : await writeProblems(file, read.problems)
@@ -121,11 +123,30 @@ export async function importPayees(file: string, options: ImportOptions): Promis
 /** The chain is asked for so many accounts at once. */
 const ACCOUNTS_AT_ONCE = 500
 
-async function* accountLines(all: readonly Person[], readAccounts: (some: readonly Person[]) => Promise<string[][]>) {
-  const [account, ...forKeepers] = FIAT_COLUMNS
-  yield csvLines([[account, 'weight', ...forKeepers]])
-  for (let first = 0; first < all.length; first += ACCOUNTS_AT_ONCE)
-    yield csvLines(await readAccounts(all.slice(first, first + ACCOUNTS_AT_ONCE)))
+const HEADER = [FIAT_COLUMNS[0], 'weight', ...FIAT_COLUMNS.slice(1)]
+
+async function groupTable(
+  network: Network,
+  vault: IndexedVault,
+  pair: Officers,
+  all: readonly Person[],
+): Promise<string> {
+  const { account, weight, recipientId } = await createListGroup(network, vault, pair, all)
+  return csvLines([HEADER, [account, `${weight}`, recipientId, pair.initiator, pair.approver]])
+}
+
+async function* accountLines(network: Network, vault: IndexedVault, pair: Officers, all: readonly Person[]) {
+  yield csvLines([HEADER])
+  for (let first = 0; first < all.length; first += ACCOUNTS_AT_ONCE) {
+    const some = all.slice(first, first + ACCOUNTS_AT_ONCE)
+    const keys = some.map(({ person }) => vault.recipientKey(person))
+    const ids = keys.map(id => recipientIdOf({ ...pair, id }))
+    const inboxes = await readInboxes(network, ids)
+    vault.accounts.keepOwners?.(keys)
+    yield csvLines(
+      some.map(({ amount }, n) => [`${inboxes[n]}`, `${amount}`, `${ids[n]}`, pair.initiator, pair.approver]),
+    )
+  }
 }
 
 function staffOf({ initiator, approver, accounts }: ImportOptions) {

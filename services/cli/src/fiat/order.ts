@@ -6,11 +6,13 @@ import { DAY } from '@nexus/kit/time'
 import { moneyText } from '@nexus/payments/currency'
 import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
 import { nextPartName, orderFileText, splitOrders } from '@nexus/payments/fiat-bridge/order-file'
-import { draftOrders, signDrafts } from '@nexus/payments/fiat-bridge/sign-orders'
 import { findingText } from '@nexus/payments/finding'
+import { draftPayouts } from '@nexus/payments/payouts/draft'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
+import { sumPayments, withLines } from '@nexus/payments/payouts/runs/lines'
+import { signDraft } from '@nexus/payments/payouts/sign-files'
 import { shareChecks } from '@nexus/payments/register/checks'
-import { listPayees, OPEN_HIT } from '@nexus/payments/register/payees'
+import { OPEN_HIT, type RegisteredPayee } from '@nexus/payments/register/payees'
 import { recordDayRate } from '@nexus/payments/shillings/day-rate'
 import { listOfferRates } from '@nexus/payments/shillings/offer-rates'
 import { readTemplate } from '@nexus/payments/template'
@@ -54,12 +56,14 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const vault = await openRegister(options)
   const unpaid = options.unpaidVouchers ? await readDocument(options.unpaidVouchers) : ''
   if (!dryRun) await withChecksLedger(options, store => shareChecks(store, vault))
-  const payees = await withProgramme(options, store => listPayees(store, vault, unpaid))
-  const held = payees.flatMap(({ person, held, hasOpenHit }) =>
-    held || hasOpenHit ? [{ person, reason: held ?? OPEN_HIT }] : [],
-  )
+  const reasons = new Map<string, string>()
   const request = {
-    people: payees.filter(({ held, hasOpenHit }) => held === null && !hasOpenHit),
+    admits({ person, held, hasOpenHit }: RegisteredPayee) {
+      if (held || hasOpenHit) reasons.set(person, held ?? OPEN_HIT)
+      return !reasons.has(person)
+    },
+    unpaidVouchers: unpaid,
+    initiator: account.address,
     approver: parseAddress(named),
     provider: parseAddress(options.provider),
     template,
@@ -72,33 +76,43 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     todaysValue: options.todaysValue,
     due,
   }
-  const drafted = await withProgramme(options, book => draftOrders(network, account.address, { ...request, book }))
-  const { orders, refusedBefore, belowVoucher, heldForVoucher, notInVault, rounding, leftOwed } = drafted
-  const file = { chainId: network.manifest.chainId, contract: ordersAt(network.manifest).address, orders, dayRate }
+  const drafted = await withProgramme(options, store => draftPayouts({ store, vault, network }, request))
+  const held = Array.from(reasons, ([person, reason]) => ({ person, reason }))
+  const { orders, listed, refusedBefore, belowVoucher, heldForVoucher, notInVault, rounding, leftOwed } = drafted
+  const file = {
+    chainId: network.manifest.chainId,
+    contract: ordersAt(network.manifest).address,
+    orders,
+    listed,
+    dayRate,
+  }
+  const total = sumPayments(orders, listed)
   const review =
-    file.orders.length === 0
+    total.count === 0
       ? null
       : await withProgramme(options, store => reviewOrderFile({ store, vault, network }, file, now(), template))
   const breaches = review?.findings.map(findingText) ?? []
-  const sum = (field: 'assets' | 'amount') => file.orders.reduce((total, { order }) => total + order[field], 0n)
-  const parts = splitOrders(file, orders)
+  const parts = splitOrders({ ...file, run: listed?.draft }, orders)
   // Each file is approved by itself, and could pass a rule that they break together.
   const isWritten = !dryRun && (parts.length === 1 || (parts.length > 1 && breaches.length === 0))
   const files = [out]
   while (files.length < parts.length) files.push(nextPartName(files.at(-1) ?? out))
   if (isWritten) {
     for (const name of files) await requireAbsent(name)
-    if (hasPromises) await withProgramme(options, store => recordDayRate(store, orders, dayRate))
-    for (const [n, name] of files.entries())
-      await writePrivate(name, orderFileText(await signDrafts(network, account, parts[n] ?? [])))
+    if (hasPromises) await withProgramme(options, store => recordDayRate(store, withLines(orders, listed), dayRate))
+    for (const [n, name] of files.entries()) {
+      const part = { orders: parts[n] ?? [], listed: n === 0 ? listed : undefined }
+      await writePrivate(name, orderFileText(await signDraft({ network, vault }, account, part)))
+    }
   }
   const notes = hasPromises && review ? [`Rate: ${review.exchange}`, ...review.warnings] : []
   const document = {
-    orders: file.orders.length,
-    assets: sum('assets'),
-    amount: sum('amount'),
+    orders: total.count,
+    assets: total.assets,
+    amount: total.amount,
     currency,
     refusedBefore,
+    ...(listed && { run: listed.draft.runId }),
     ...(rounding && { rounding }),
     ...(leftOwed && { leftOwed }),
     ...(notes.length > 0 && { notes }),
@@ -112,7 +126,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   }
   emit(options.json === true, document, () =>
     lines(
-      `${people(new Set(orders.map(({ recipient }) => recipient.id)).size)}, ${moneyText(sum('amount'), currency)} for ${amountText(sum('assets'), asset)}`,
+      `${people(total.people)}, ${moneyText(total.amount, currency)} for ${amountText(total.assets, asset)}`,
       ...notes,
       rounding ?? false,
       ...(leftOwed ?? []),

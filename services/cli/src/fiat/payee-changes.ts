@@ -32,7 +32,7 @@ export const changeRows = (changes: readonly PayeeChange[]): Row[] =>
 export async function readOrderChanges(
   options: Options,
   vault: OpenVault,
-  orders: readonly DraftOrder[],
+  orders: Iterable<DraftOrder>,
 ): Promise<PayeeChange[]> {
   const changes = await withProgramme(options, store => findOrderChanges(store, orders))
   if (changes.some(({ entry }) => vault.entries(entry.person).at(-1)?.payee !== entry.payee))

@@ -1,12 +1,13 @@
-import { answersSchema } from '@nexus/payments/fiat-bridge/answers'
 import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
-import { planAnswers, planRecovery, planUnpaid } from '@nexus/payments/fiat-bridge/recovery'
-import { parseConfig } from '@nexus/runtime/config'
+import { planDenial, planPack, planRecovery } from '@nexus/payments/fiat-bridge/recovery'
 import { count } from '../pay/shared.ts'
 import { required, requiredList } from '../shared/fields.ts'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
+
+const countBoth = (orders: number, runs: number): string =>
+  [(orders > 0 || runs === 0) && count(orders, 'order'), runs > 0 && count(runs, 'run')].filter(Boolean).join(' and ')
 
 export const recover = transaction({
   description:
@@ -14,17 +15,17 @@ export const recover = transaction({
   example: '',
   requires: ordersAt,
   async plan(_, { network }) {
-    const { calls, returned, bonds, debts } = await planRecovery(network)
+    const { calls, returned, bonds, debts, runs } = await planRecovery(network)
     return {
       calls,
-      effects: { returned, bonds, ...(debts > 0 && { debts }) },
+      effects: { returned, bonds, ...(debts > 0 && { debts }), ...(Object.values(runs).some(Boolean) && { runs }) },
       text:
         calls.length === 0
           ? 'no provider is late'
           : rows('Act on providers that are late', [
-              ['money comes back', count(returned, 'order')],
-              ['bonds are lost', count(bonds, 'order')],
-              ...(debts > 0 ? [['debts are collected', count(debts, 'order')] as const] : []),
+              ['money comes back', countBoth(returned, runs.returned)],
+              ['bonds are lost', countBoth(bonds, runs.bonds)],
+              ...(debts + runs.debts > 0 ? [['debts are collected', countBoth(debts, runs.debts)] as const] : []),
             ]),
     }
   },
@@ -34,7 +35,7 @@ export const unpaid = transaction({
   description:
     'Have the payment committee state that orders were not paid, also after a false "paid", so that the money comes back',
   example: '0x… --member https://member-1.example.org https://member-2.example.org --out answers.json',
-  args: { orders: requiredList('orders', 'IDs of the orders') },
+  args: { orders: requiredList('orders', 'IDs of the orders, or of one run for all its open payments') },
   options: {
     member: requiredList('urls', 'URLs of the members of the committee'),
     out: required('file', 'New file for the answers, which `nexus fiat apply` needs'),
@@ -42,8 +43,7 @@ export const unpaid = transaction({
   requires: ordersAt,
   async plan({ orders: ids, member, out }, { network }) {
     await requireAbsent(out)
-    const { call, answers, signatures } = await planUnpaid(network, ids, member)
-    const orders = answers.answers.length
+    const { call, pack, orders, signatures } = await planDenial(network, ids, member)
     return {
       calls: [call],
       effects: { orders, signatures },
@@ -52,7 +52,7 @@ export const unpaid = transaction({
         ['confirmed by', count(signatures, 'member')],
         ['next', `once nobody can dispute it any more: nexus fiat apply ${out}`],
       ]),
-      before: () => writeJson(out, answers),
+      before: () => writeJson(out, pack),
     }
   },
 })
@@ -63,7 +63,7 @@ export const apply = transaction({
   args: { file: required('file', 'File from `nexus fiat unpaid`') },
   requires: ordersAt,
   async plan({ file }, { network }) {
-    const { calls, orders } = await planAnswers(network, parseConfig(await readJson(file), answersSchema, file))
+    const { calls, orders } = await planPack(network, await readJson(file), file)
     return {
       calls,
       effects: { orders },

@@ -1,9 +1,10 @@
-import { csvText } from '@nexus/kit/csv'
+import { csvLines, csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { printWarning } from '@nexus/kit/tables/list'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { currencyDecimals } from '@nexus/payments/currency'
-import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
+import { type CurrentPayment, eachCurrentPayment } from '@nexus/payments/payouts/current'
 import { followOrders } from '@nexus/payments/payouts/follow'
 import { count, lines, now, writePrivate } from '../pay/shared.ts'
 import { requireAbsent } from '../shared/files.ts'
@@ -21,44 +22,46 @@ const WORDS = {
   late: 'The payment is late: we are waiting for the bank',
 }
 
+const HEADER = ['ID', 'Amount', 'Currency', 'State', 'Answer by', 'What to say', 'Order', 'Receipt']
+const ROWS_AT_ONCE = 2_000
+
+function toRow(person: string, { orderId, code, order, state, isLate }: CurrentPayment): string[] {
+  const currency = currencyCode(order.currency)
+  const amount = unscaleDecimal(order.amount, currencyDecimals(currency))
+  return [
+    person,
+    amount,
+    currency,
+    state,
+    formatUtcSeconds(order.answerBy),
+    WORDS[isLate ? 'late' : state],
+    orderId,
+    code,
+  ]
+}
+
 /** Shows what became of the orders whose payees are in the vault. */
 export async function show(options: LookOptions & VaultOptions & { out?: string; ledger?: string }): Promise<void> {
   const vault = options.ledger === undefined ? vaultOf(options) : await openRegister(options)
   if (options.out) await requireAbsent(options.out)
-  const orders = await look(options, async network => {
+  const { states, late, table } = await look(options, async network => {
     if (options.ledger !== undefined)
       await withProgramme(options, store => followOrders({ store, vault, network }, now()))
-    return knownOrders(network)
+    const states: Record<string, number> = {}
+    const table = [csvText([HEADER])]
+    const rows: string[][] = []
+    let late = 0
+    for await (const one of eachCurrentPayment(network, { vault, warn: printWarning })) {
+      const known = vault.get(one.order.payee)
+      if (!known) continue
+      states[one.state] = (states[one.state] ?? 0) + 1
+      if (one.isLate) late++
+      if (options.out && rows.push(toRow(known.person, one)) === ROWS_AT_ONCE) table.push(csvLines(rows.splice(0)))
+    }
+    if (rows.length > 0) table.push(csvLines(rows))
+    return { states, late, table }
   })
-  const replaced = new Set(orders.map(({ order }) => order.replaces))
-  const found = orders.flatMap(one => {
-    const known = vault.get(one.order.payee)
-    return known && !replaced.has(one.orderId) ? [{ ...one, person: known.person }] : []
-  })
-  const states = Object.fromEntries(
-    [...Map.groupBy(found, ({ state }) => state)].map(([state, { length }]) => [state, length]),
-  )
-  const late = found.filter(({ isLate }) => isLate).length
-  if (options.out) {
-    const rows = found.map(({ orderId, code, person, order, state, isLate }) => {
-      const currency = currencyCode(order.currency)
-      const amount = unscaleDecimal(order.amount, currencyDecimals(currency))
-      return [
-        person,
-        amount,
-        currency,
-        state,
-        formatUtcSeconds(order.answerBy),
-        WORDS[isLate ? 'late' : state],
-        orderId,
-        code,
-      ]
-    })
-    await writePrivate(
-      options.out,
-      csvText([['ID', 'Amount', 'Currency', 'State', 'Answer by', 'What to say', 'Order', 'Receipt'], ...rows]),
-    )
-  }
+  if (options.out) await writePrivate(options.out, table)
   emit(options.json === true, { states, late, out: options.out ?? null }, () =>
     lines(
       Object.entries(states)

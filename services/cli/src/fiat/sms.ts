@@ -44,7 +44,7 @@ export async function sendSms(options: SmsOptions): Promise<void> {
   if (vault.isOnBook) using(openOutbox(), book => adoptOrderOutbox(book, vault.keyFile))
   const texted = await withProgramme(options, findTextedOrders)
   const { messages, withoutPhone, errors } = await look(options, async network => {
-    const news = await readOrderNews(network)
+    const news = await readOrderNews(network, vault)
     const untold = using(openOutbox(), outbox =>
       news.filter(
         ({ orderId, event }) =>

@@ -17,6 +17,7 @@ import { relayOrders } from '@nexus/payments/payouts/relay'
 import { approvePayouts, signPayouts } from '@nexus/payments/payouts/sign'
 import { holdListedDeaths } from '@nexus/payments/policies/listed-deaths'
 import { enrol } from '@nexus/payments/register/enrol'
+import { createListGroup } from '@nexus/payments/register/list-group'
 import { syncRegister } from '@nexus/payments/register/sync'
 import { type Address, type Client, getAddress, type Hex } from 'viem'
 import { signTypedData } from 'viem/actions'
@@ -37,10 +38,13 @@ export interface Officers {
 
 export type OrderParameters = LedgerParameters & VaultParameters & WriteParameters
 
-/** Registers a list's people for payouts on chain. With `ledger`, it also compares them with the people of its lists. @returns each one's account, which can hold a cover */
+/** Registers a list's people for payouts on chain. With `ledger`, it also compares them with the people of its lists. @returns each one's account, which can hold a cover. With `asGroup`, all share one by their amounts, and are paid by runs */
 export async function registerPeople(
   client: Client,
-  parameters: VaultParameters & ListParameters & Officers & Partial<LedgerParameters> & { consent: string },
+  parameters: VaultParameters &
+    ListParameters &
+    Officers &
+    Partial<LedgerParameters> & { consent: string; asGroup?: boolean },
 ): Promise<{ people: { person: string; account: Address }[]; problems: RowProblem[] }> {
   const network = await connect(client, parameters?.manifest)
   const {
@@ -79,10 +83,19 @@ export async function registerPeople(
           },
           true,
         ))
-    const ids = done.people.map(({ person }) => recipientIdOf({ initiator, approver, id: vault.recipientKey(person) }))
-    const inboxes = await readInboxes(network, ids)
+    const problems = [...read.problems, ...done.held]
+    if (parameters.asGroup && done.people.length > 0) {
+      const { account } = await createListGroup(network, vault, parameters, done.people)
+      return { people: done.people.map(({ person }) => ({ person, account })), problems }
+    }
+    const keys = done.people.map(({ person }) => vault.recipientKey(person))
+    const inboxes = await readInboxes(
+      network,
+      keys.map(id => recipientIdOf({ initiator, approver, id })),
+    )
+    vault.accounts.keepOwners?.(keys)
     const people = done.people.map(({ person }, n) => ({ person, account: inboxes[n] as Address })) // each has one
-    return { people, problems: [...read.problems, ...done.held] }
+    return { people, problems }
   } catch (error) {
     throw refusalAsInputError(error, { file: 'the list' })
   }
@@ -201,7 +214,7 @@ export function sendOrders(
   return withPayouts(client, parameters, async (deps, at) => {
     await followOrders(deps, at)
     const problems = await relayOrders(deps, (await connectSender(client, parameters)).account)
-    await followOrders(deps, at)
+    problems.push(...(await followOrders(deps, at)))
     return { problems, balances: balances(deps.store) }
   })
 }

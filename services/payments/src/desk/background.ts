@@ -14,7 +14,7 @@ import { syncPayments } from '../sync.ts'
 import { readDeskImport } from './imports.ts'
 import { createJobs, waitAtMost } from './jobs.ts'
 import { discardOldLists } from './lists.ts'
-import { type ChainContact, connectPayouts, followPayouts } from './payouts.ts'
+import { type ChainContact, connectPayouts, followPayouts, hasOrdersUnderWay } from './payouts.ts'
 import type { OfferMoney } from './season.ts'
 import type { Provider, Settings } from './settings.ts'
 import type { WithLedger } from './shared-ledger.ts'
@@ -38,6 +38,10 @@ interface Deps {
 /** A page waits so long for a round, and then shows how far it is. */
 const PATIENCE_MS = 5_000
 const KEPT_MS = 600_000
+/** Who is owed money matters only to pages, so rounds find it out for so long after a page has asked. */
+const WATCHED_MS = 120_000
+/** How often a desk with no visitor and no order under way reads the chain. */
+const RESTING_MS = 3_600_000
 
 export const TEXTED_DAYS = 30
 /** A text about an older payment would pass for a new one. */
@@ -51,6 +55,9 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
   let timer: NodeJS.Timeout | undefined
   let isStopped = false
   let chain: ChainContact = { problems: [] }
+  let watchedMs = Date.parse(now())
+  let lookedMs = 0
+  const isWatched = () => Date.parse(now()) - watchedMs < WATCHED_MS
 
   /** One failure stops nothing else. */
   function explain(error: unknown): string {
@@ -106,14 +113,22 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
     }
   }
 
+  async function followChain(store: Store): Promise<void> {
+    // This round sends their orders, and the first page must not offer them again meanwhile.
+    const ordered = findOrdered(store, 'sent')
+    if (chain.found) chain.found.owed = chain.found.owed.filter(({ id }) => !ordered.has(id))
+    const findsOwed = isWatched()
+    if (!findsOwed && !hasOrdersUnderWay(store) && Date.parse(now()) - lookedMs < RESTING_MS) return
+    lookedMs = Date.parse(now())
+    const contact = await followPayouts(store, settings, now(), explain, findsOwed)
+    chain = findsOwed ? contact : { ...chain, ...contact }
+  }
+
   const round = async (): Promise<void> =>
     withLedger(async store => {
       discardOldLists(store, now())
       for (const provider of settings.providers) await sync(store, provider)
-      // This round sends their orders, and the first page must not offer them again meanwhile.
-      const ordered = findOrdered(store, 'sent')
-      if (chain.found) chain.found.owed = chain.found.owed.filter(({ id }) => !ordered.has(id))
-      if (settings.payouts) chain = await followPayouts(store, settings, now(), explain)
+      if (settings.payouts) await followChain(store)
       if (settings.sms) await sendTexts(store, settings.sms)
     })
 
@@ -137,10 +152,20 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
     return running
   }
 
+  function runWatched(): Promise<void> {
+    watchedMs = Date.parse(now())
+    return run()
+  }
+
   return {
-    run,
+    run: runWatched,
+    /** For a page that shows `chainContact`. After a rest, it waits a little for a round. */
+    async watchChain(): Promise<void> {
+      if (settings.payouts && !isWatched()) await waitAtMost(PATIENCE_MS, runWatched())
+      watchedMs = Date.parse(now())
+    },
     /** Starts a round, and waits a little for its end. */
-    nudge: (): Promise<void> => waitAtMost(PATIENCE_MS, run()),
+    nudge: (): Promise<void> => waitAtMost(PATIENCE_MS, runWatched()),
     /** For a job, which can outlast its request. */
     withLedger,
     previews: createJobs<ListResult>(KEPT_MS),

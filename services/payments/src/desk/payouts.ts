@@ -1,8 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
+import { IS_TRANSFERRED } from '../book/transfers.ts'
 import { listPending } from '../payouts/batches.ts'
 import { followOrders } from '../payouts/follow.ts'
-import { listOwedPayouts, type OwedPayout, type PayoutTerms } from '../payouts/prepare.ts'
+import { type OwedPayout, type PayoutTerms, readOwedPayouts } from '../payouts/owed.ts'
 import { relayOrders, sharePayees } from '../payouts/relay.ts'
 import { shareChecks } from '../register/checks.ts'
 import { shareExclusions, syncRegister } from '../register/sync.ts'
@@ -28,19 +29,26 @@ export async function connectPayouts(store: Store, { payouts }: Settings) {
   return { store, vault, ...connected }
 }
 
-/** One round: follows the orders, sends the approved ones, and looks for new payouts. A step that fails stops no other. */
+/** Those that the book's own bridge has handed over do not count: it keeps their state. */
+export const hasOrdersUnderWay = (store: Store): boolean =>
+  store.get(
+    `SELECT id FROM payments JOIN payout_orders ON paymentId = id WHERE state = 'sent' AND NOT ${IS_TRANSFERRED} LIMIT 1`,
+  ) !== undefined
+
+/** One round: follows the orders, sends the approved ones, and looks for new payouts if somebody may see them. A step that fails stops no other. */
 export async function followPayouts(
   store: Store,
   settings: Settings,
   at: string,
   explain: (error: unknown) => string,
+  isWatched = true,
 ): Promise<ChainContact> {
   const problems: string[] = []
   const note = (error: unknown) => void problems.push(explain(error))
   try {
     const deps = await connectPayouts(store, settings)
     const { terms, account } = deps
-    await followOrders(deps, at, terms.template)
+    problems.push(...(await followOrders(deps, at, terms.template)))
     await shareChecks(store, deps.vault).catch(note)
     await shareExclusions(store, deps.vault).catch(note)
     const theirs = settings.payouts?.openProviderVault?.()
@@ -50,7 +58,9 @@ export async function followPayouts(
       await followOrders(deps, at, terms.template)
     }
     const confirmedSequence = await readConfirmedSequence(store, deps.network).catch(note)
-    return { confirmedSequence, found: { terms, owed: await listOwedPayouts(deps, terms) }, problems }
+    if (!isWatched) return { confirmedSequence, problems }
+    const { owed, notes } = await readOwedPayouts(deps, terms)
+    return { confirmedSequence, found: { terms, owed }, problems: [...problems, ...notes] }
   } catch (error) {
     note(error)
     return { problems }

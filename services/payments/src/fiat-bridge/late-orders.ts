@@ -1,13 +1,14 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { reading } from '@nexus/cover/onchain/reading'
 import { encodeFunctionData } from 'viem'
+import { type LateRuns, planLateRuns } from '../payouts/runs/late.ts'
 import { ordersAt, readProviderDeposit, toMulticalls } from './contract.ts'
 import { type KnownOrder, knownOrders, type Network } from './known-orders.ts'
 
-/** Ends orders that no provider took in time or whose provider vanished, takes the bonds of silent providers, and collects debts. */
+/** Ends orders and runs that no provider took in time or whose provider vanished, takes the bonds of silent providers, and collects debts. */
 export async function planRecovery(
   network: Network,
-): Promise<{ calls: PlannedCall[]; returned: number; bonds: number; debts: number }> {
+): Promise<{ calls: PlannedCall[]; returned: number; bonds: number; debts: number; runs: LateRuns }> {
   const { abi } = ordersAt(network.manifest)
   const orders = await reading(() => knownOrders(network))
   const left = orders.filter(({ isLeft }) => isLeft)
@@ -19,7 +20,14 @@ export async function planRecovery(
     ...silent.map(({ order }) => encodeFunctionData({ abi, functionName: 'takeBond', args: [order] })),
   ]
   const calls = toMulticalls(network.manifest, data, count => `end ${count} ${count === 1 ? 'order' : 'orders'}`)
-  return { calls, returned: left.length, bonds: silent.length, debts: debts.length }
+  const late = await planLateRuns(network)
+  return {
+    calls: [...calls, ...late.calls],
+    runs: late.runs,
+    returned: left.length,
+    bonds: silent.length,
+    debts: debts.length,
+  }
 }
 
 /** The debts that the balances of their providers reach, oldest order first. */

@@ -1,7 +1,9 @@
+import { hashSources, runIdOf } from '@nexus/cover/runs/run'
 import { inputError } from '@nexus/kit/errors'
 import { parseConfig } from '@nexus/runtime/parse-config'
 import type { Hex } from 'viem'
 import { z } from 'zod'
+import { type RunDraft, runDraftSchema } from '../payouts/runs/lines.ts'
 import { type Order, orderIdOf, type Recipient } from './order.ts'
 
 /** Orders that an initiator signed and an approver may send. It names no person. */
@@ -9,6 +11,8 @@ export interface OrderFile {
   chainId: number
   contract: Hex
   orders: { orderId: Hex; recipient: Recipient; order: Order; signature: Hex }[]
+  /** For the money in groups. The operators' stores have its lines. */
+  run?: (RunDraft & { signature: Hex }) | undefined
 }
 
 const hex = z
@@ -39,6 +43,7 @@ const schema = z.strictObject({
       signature: hex,
     }),
   ),
+  run: runDraftSchema.extend({ signature: hex }).optional(),
 })
 
 export const orderFileText = (file: OrderFile): string =>
@@ -48,17 +53,21 @@ export const orderFileText = (file: OrderFile): string =>
 const MAX_FILE_BYTES = 16 * 1_024 ** 2
 const ANY_SIGNATURE = `0x${'00'.repeat(65)}` as const
 
-/** Divides orders into as few files as an approver can read, of about 14,000 each. */
+/** Divides orders into as few files as an approver can read, of about 14,000 each. The first has room for the run. */
 export function splitOrders<T extends Omit<OrderFile['orders'][number], 'signature'>>(
-  { chainId, contract }: Omit<OrderFile, 'orders'>,
+  { chainId, contract, run }: Pick<OrderFile, 'chainId' | 'contract'> & { run?: RunDraft | undefined },
   orders: readonly T[],
 ): T[][] {
   const sizeOf = (...some: T[]) =>
     orderFileText({ chainId, contract, orders: some.map(one => ({ signature: ANY_SIGNATURE, ...one })) }).length
   // A list that is not empty ends on a line of its own, and has no comma after its last item.
   const frame = sizeOf() + 2
-  const parts: T[][] = []
-  let free = 0
+  const parts: T[][] = run ? [[]] : []
+  let free = run
+    ? MAX_FILE_BYTES -
+      2 -
+      orderFileText({ chainId, contract, orders: [], run: { ...run, signature: ANY_SIGNATURE } }).length
+    : 0
   for (const order of orders) {
     const bytes = sizeOf(order) - frame
     if (bytes > free) {
@@ -83,5 +92,10 @@ export function readOrderFile(file: string, json: unknown): OrderFile {
     throw inputError('changed', `${file} was changed after it was signed: order ${wrong.orderId} says something else`, {
       file,
     })
+  if (read.run) {
+    const { chainId, contract, runId, run, sources } = read.run
+    if (chainId !== read.chainId || runIdOf(chainId, contract, run) !== runId || hashSources(sources) !== run.sources)
+      throw inputError('changed', `${file} was changed after it was signed: run ${runId} says something else`, { file })
+  }
   return read
 }

@@ -1,95 +1,47 @@
-/** Gets back the money of orders whose provider is late or silent, or whose "paid" was false. */
-
-import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+/** Gets back the money of payments whose provider is late or silent, or whose "paid" was false. */
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { reading } from '@nexus/cover/onchain/reading'
-import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { httpTransport } from '@nexus/runtime/transport'
-import { decodeFunctionData, encodeFunctionData } from 'viem'
-import { type Answers, proverOf } from './answers.ts'
-import { anchorData, askMembers } from './committee.ts'
-import { ordersAt } from './contract.ts'
-import { type KnownOrder, knownOrders, type Network } from './known-orders.ts'
-import { feedOf, railName } from './order.ts'
-import { readCommittee, readLatestSequence } from './read-committee.ts'
+import { parseConfig } from '@nexus/runtime/parse-config'
+import { isHash } from 'viem'
+import { planAnswers, planUnpaid } from '../legacy/single-orders/unpaid.ts'
+import { findLines } from '../payouts/runs/find-lines.ts'
+import { readRuns, requireRuns } from '../payouts/runs/view.ts'
+import { answersSchema } from './answers.ts'
+import { readEach } from './contract.ts'
+import type { Network } from './known-orders.ts'
+import { verdictPackSchema } from './runs/protocol.ts'
+import { planUnpaidLines, planVerdict } from './runs/unpaid.ts'
 
 export { planRecovery } from './late-orders.ts'
-
-const TIMEOUT_MS = 30_000
-
-/** "Not paid" can answer an order that a provider took, and correct one that was answered "paid". */
-const canBeUnpaid = ({ state, order }: KnownOrder): boolean =>
-  state === 'sent' || (state === 'paid' && railName(order.rail) !== 'token')
+export { planAnswers, planUnpaid }
 
 /**
- * Asks the payment committee to sign that orders of one provider were not paid, and plans the call that anchors this.
- * @throws NexusError `wrong-order`, `no-committee`, `not-confirmed`
+ * Asks the payment committee to sign that payments were not made, and plans the call that anchors this.
+ * @param ids of single orders of one provider, of lines of one run, or of one run for all its open lines
+ * @returns `pack` for `planPack` @throws NexusError `wrong-order`, `no-committee`, `not-confirmed`
  */
-export async function planUnpaid(
+export async function planDenial(
   network: Network,
   ids: readonly string[],
-  memberUrls: readonly string[],
-): Promise<{ call: PlannedCall; answers: Answers; signatures: number }> {
-  const { client, manifest } = network
-  const at = ordersAt(manifest)
-  const orders = (await reading(() => knownOrders(network))).filter(({ orderId }) => ids.includes(orderId))
-  const [first] = orders
-  const wrong = orders.find(one => !canBeUnpaid(one) || one.order.provider !== first?.order.provider)
-  if (!first || orders.length < new Set(ids).size || wrong)
-    throw inputError(
-      'wrong-order',
-      'give the IDs of orders that one provider took and that are not returned: see `nexus fiat show --out`',
-      {
-        order: wrong?.orderId ?? null,
-      },
-    )
-  const feedId = feedOf(manifest.chainId, at.address, first.order.provider)
-  const { timestamp } = await reading(() => client.getBlock())
-  const answers: Answers = {
-    feedId,
-    sequence: (await readLatestSequence(client, manifest.registry, feedId)) + 1,
-    from: Number(timestamp) - 86_400,
-    to: Number(timestamp),
-    answers: orders.map(({ orderId }) => ({ orderId, isPaid: false })),
+  members: readonly string[],
+): Promise<{ call: PlannedCall; pack: object; orders: number; signatures: number }> {
+  const isSingle = (await readEach(network, 'progressOf', ids.filter(isHash))).some(([state]) => state !== 0)
+  const view = isSingle ? undefined : await readRuns(network)
+  const found = view && (await findLines(view, ids))
+  if (view && found) {
+    const { call, pack, lines, signatures } = await planUnpaidLines(network, view, found, members)
+    return { call, pack, orders: lines, signatures }
   }
-  const transport = httpTransport()
-  const replies = await askMembers(transport, memberUrls, answers, TIMEOUT_MS).finally(() => transport.close())
-  const committee = await readCommittee(network.client, network.manifest.registry)
-  const { data, signatures } = await anchorData(
-    { chainId: manifest.chainId, registry: manifest.registry },
-    committee,
-    answers,
-    replies,
-  )
-  if (!data)
-    throw tryAgainError(
-      'not-confirmed',
-      `${signatures} of ${committee.quorum} needed members confirm this: ask the others to look`,
-      {
-        signatures,
-        quorum: committee.quorum,
-      },
-    )
-  const { functionName, args = [] } = decodeFunctionData({ abi: evidenceRegistryAbi, data })
-  const label = 'state that they were not paid'
-  const call = { label, address: manifest.registry, abi: evidenceRegistryAbi, functionName, args }
-  return { call, answers, signatures }
+  const { call, answers, signatures } = await planUnpaid(network, ids, members)
+  return { call, pack: answers, orders: answers.answers.length, signatures }
 }
 
-/** Plans the call that applies final answers of the committee to the orders that they still change. */
-export async function planAnswers(
+/** Plans the call that applies such a pack once it is final. @throws NexusError `bad-config`, `outdated` */
+export async function planPack(
   network: Network,
-  answers: Answers,
+  json: unknown,
+  file: string,
 ): Promise<{ calls: PlannedCall[]; orders: number }> {
-  const at = ordersAt(network.manifest)
-  const isPaid = new Map(answers.answers.map(answer => [answer.orderId, answer.isPaid]))
-  const orders = (await reading(() => knownOrders(network))).filter(
-    one => isPaid.has(one.orderId) && (isPaid.get(one.orderId) ? one.state === 'sent' : canBeUnpaid(one)),
-  )
-  const prove = proverOf(answers)
-  const data = orders.map(({ orderId, order }) =>
-    encodeFunctionData({ abi: at.abi, functionName: 'answer', args: [order, prove(orderId)] }),
-  )
-  const calls = data.length === 0 ? [] : [{ ...at, label: 'answer', functionName: 'multicall', args: [data] }]
-  return { calls, orders: orders.length }
+  if (typeof json === 'object' && json && 'runId' in json)
+    return planVerdict(network, await requireRuns(network), parseConfig(json, verdictPackSchema, file))
+  return planAnswers(network, parseConfig(json, answersSchema, file))
 }

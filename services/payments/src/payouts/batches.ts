@@ -41,6 +41,8 @@ export interface DraftOrder {
   orderId: Hex
   recipient: Recipient
   order: Order
+  /** Its place in a run. A single order has none. */
+  line?: { runId: Hex; number: number; origin: Hex } | undefined
 }
 
 export function findBatch(store: Store, number: number): Batch | undefined {
@@ -81,6 +83,13 @@ export function refuseBatch(store: Store, number: number): void {
   )
 }
 
+export const alteredRow = (number: number, row?: number) =>
+  inputError(
+    'outdated',
+    `${row ? `row ${row}` : 'the run'} of import ${number} was changed in the book, or names another provider. Prepare the orders again`,
+    { number },
+  )
+
 export const bigintJson = (value: unknown): string =>
   JSON.stringify(value, (_, one) => (typeof one === 'bigint' ? `${one}` : one))
 
@@ -93,12 +102,14 @@ export type BatchOrder = DraftOrder & { row: number; isPending: boolean }
 
 const ROWS_AT_ONCE = 2_000
 
-/** In the order of their rows. */
-export function* eachOrder(store: Store, number: number): Generator<BatchOrder> {
+const KINDS = { all: '', lines: 'AND runId IS NOT NULL', single: 'AND runId IS NULL' }
+
+/** In the order of their rows. Single orders come before lines. */
+export function* eachOrder(store: Store, number: number, kind: keyof typeof KINDS = 'all'): Generator<BatchOrder> {
   for (let after = 0; ; ) {
     const rows = store.all<{ terms: string; row: number; isOpened: number; state: string }>(
       `SELECT terms, row, isOpened, state FROM payments JOIN payout_orders ON paymentId = id
-       WHERE import = ? AND row > ? ORDER BY row LIMIT ${ROWS_AT_ONCE}`,
+       WHERE import = ? AND row > ? ${KINDS[kind]} ORDER BY row LIMIT ${ROWS_AT_ONCE}`,
       number,
       after,
     )

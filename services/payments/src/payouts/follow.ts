@@ -1,107 +1,31 @@
-import { assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
-import type { Store } from '@nexus/runtime/sqlite'
-import type { Hex } from 'viem'
-import { IS_TRANSFERRED } from '../book/transfers.ts'
-import { ordersAt } from '../fiat-bridge/contract.ts'
-import type { Network } from '../fiat-bridge/known-orders.ts'
-import { currencyCode, recipientIdOf } from '../fiat-bridge/order.ts'
-import type { Vault } from '../fiat-bridge/vault-types.ts'
-import { personal } from '../personal.ts'
+import { readOrderChanges } from '../legacy/single-orders/follow-ledger.ts'
 import { takeInChecks } from '../register/checks.ts'
 import { holdsVault } from '../register/entries.ts'
 import type { Template } from '../template.ts'
-import { findBatch, listOrders, listPending, parseOrder } from './batches.ts'
-import { type ChainOrder, readOrders } from './chain.ts'
-import { batchKey, dropBatch, type OpenedBatch, recordOpened } from './record.ts'
+import type { PayoutDeps } from './deps.ts'
+import { readRunChanges } from './runs/follow.ts'
 
-export interface PayoutDeps {
-  store: Store
-  vault: Vault
-  network: Network
-  /** The programme's officers, if they are known. */
-  terms?: { initiator: Hex; approver: Hex; provider?: Hex }
-}
-
-const STATES = {
-  open: ['sent', ''],
-  paid: ['paid', ''],
-  returned: ['refused', 'its order was returned'],
-  expired: ['refused', 'its order did not reach the chain in time'],
-} as const
+export type { PayoutDeps }
 
 /**
  * Makes the ledger say what the chain says of the register's orders. It also takes in those that the ledger lacks: from commands, from an earlier release,
  * or from after a backup. It only reads the vault, and is safe to repeat and to stop at any moment.
+ * @returns a sentence for each run that could not be read
  */
-export async function followOrders(deps: PayoutDeps, at: string, template?: Template): Promise<void> {
-  deps.store.atomically(await readChanges(deps, at, template))
+export async function followOrders(deps: PayoutDeps, at: string, template?: Template): Promise<string[]> {
+  const problems = deps.store.atomically(await readChanges(deps, at, template))
   if (!holdsVault(deps.store, deps.vault)) takeInChecks(deps.store, deps.vault.all())
+  return problems
 }
 
 /** Reads the chain for `followOrders`. @returns the function that changes the ledger, to call in a transaction */
-export async function readChanges(deps: PayoutDeps, at: string, template?: Template): Promise<() => void> {
-  const { store, vault, network } = deps
-  const { client, manifest } = network
-  const { chainId } = manifest
-  const contract = ordersAt(manifest).address
-  const nowSeconds = Number((await reading(() => client.getBlock())).timestamp)
-  const orders = await readOrders(network)
-  const isNew = ({ orderId }: { orderId: Hex }) =>
-    !store.get('SELECT batch FROM payout_orders WHERE orderId = ? AND isOpened = 1', orderId)
-  const unseen = orders.values().filter(isNew).filter(ownOrderTest(deps, orders))
-  const batches: OpenedBatch[] = []
-  for (const group of Map.groupBy(unseen, batchKey).values()) {
-    const [first] = group
-    if (!first) continue
-    const asset = await assetAt(network, first.order.asset)
-    const block = await reading(() => client.getBlock({ blockNumber: first.blockNumber }))
-    const openedAt = new Date(Math.min(Number(block.timestamp) * 1_000, Date.parse(at))).toISOString()
-    batches.push({ orders: group, template, at: openedAt, chainId, contract, asset })
-  }
+export async function readChanges(deps: PayoutDeps, at: string, template?: Template): Promise<() => string[]> {
+  const nowSeconds = Number((await reading(() => deps.network.client.getBlock())).timestamp)
+  const changeOrders = await readOrderChanges(deps, at, nowSeconds, template)
+  const { changes, problems } = await readRunChanges(deps, { at, nowSeconds, template })
   return () => {
-    // Its money has left another way, so it must be prepared again.
-    for (const number of listPending(store, 'imported'))
-      if (listOrders(store, number).some(({ orderId }) => orders.has(orderId))) dropBatch(store, number)
-    for (const { batch } of store.all<{ batch: number }>('SELECT DISTINCT batch FROM payout_orders')) {
-      const terms = findBatch(store, batch)
-      if (terms?.chainId === chainId && terms.contract === contract) updateBatch(store, batch, orders, nowSeconds)
-    }
-    for (const batch of batches) {
-      const missing = batch.orders.filter(isNew)
-      if (missing.length === 0) continue
-      const number = recordOpened(store, vault, { ...batch, orders: missing })
-      updateBatch(store, number, orders, nowSeconds)
-    }
-  }
-}
-
-/** Anyone can copy a payee's hash into an order of her own. Where the officers are not known, the first order with it names the true recipient. */
-function ownOrderTest({ vault, network, terms }: PayoutDeps, orders: ReadonlyMap<Hex, ChainOrder>) {
-  const currencies = new Set(Intl.supportedValuesOf('currency'))
-  const owners = new Map([...orders.values()].reverse().map(({ order }) => [order.payee, order.recipientId]))
-  return ({ order }: ChainOrder): boolean => {
-    const entry = currencies.has(currencyCode(order.currency)) && vault.get(order.payee)
-    if (!entry) return false
-    if (terms) return recipientIdOf({ ...terms, id: vault.recipientKey(entry.person) }) === order.recipientId
-    return owners.get(order.payee) === order.recipientId && isListedAsset(network.manifest, order.asset)
-  }
-}
-
-function updateBatch(store: Store, number: number, orders: ReadonlyMap<Hex, ChainOrder>, nowSeconds: number): void {
-  const rows = store.all<{ orderId: Hex; id: string; terms: string; state: string; isOpened: number }>(
-    `SELECT orderId, id, terms, state, isOpened FROM payout_orders JOIN payments ON id = paymentId WHERE batch = ? AND NOT ${IS_TRANSFERRED}`,
-    number,
-  )
-  for (const row of rows) {
-    const found = orders.get(row.orderId)
-    if (!found && row.state === 'imported') continue
-    const [state, reason] =
-      STATES[found?.state ?? (parseOrder(row.terms).order.sendBy <= nowSeconds ? 'expired' : 'open')]
-    if (state !== row.state)
-      store.run('UPDATE payments SET state = ?, reason = ? WHERE id = ?', state, personal(store, reason), row.id)
-    const isOpened = found ? 1 : 0
-    if (isOpened !== row.isOpened)
-      store.run('UPDATE payout_orders SET isOpened = ? WHERE orderId = ?', isOpened, row.orderId)
+    for (const change of [changeOrders, ...changes]) change()
+    return problems
   }
 }

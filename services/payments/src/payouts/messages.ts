@@ -1,109 +1,44 @@
 /** What the officers sign for a batch, and the calls that bring it on chain. */
-
-import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { openCall } from '@nexus/cover/runs/calls'
+import { runTypedData } from '@nexus/cover/runs/run'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { type Address, concat, encodeFunctionData, type Hex, keccak256, type TypedDataDefinition, zeroHash } from 'viem'
-import { orderTypedData } from '../fiat-bridge/order.ts'
+import type { Address, TypedDataDefinition } from 'viem'
+import { listOrderMessages, planOrders } from '../legacy/single-orders/messages.ts'
 import { findOrderChanges } from '../payees/changes.ts'
 import { changesTypedData } from '../payees/message.ts'
-import { listOrders, requireBatch } from './batches.ts'
-
-const types = {
-  Batch: [
-    { name: 'initiator', type: 'address' },
-    { name: 'approver', type: 'address' },
-    { name: 'provider', type: 'address' },
-    { name: 'asset', type: 'address' },
-    { name: 'maxAssets', type: 'uint256' },
-    { name: 'root', type: 'bytes32' },
-  ],
-} as const
-
-/** The levels of a Merkle tree with sorted pairs, from the leaves to the root. A node without a sibling moves up. */
-function buildLevels(level: readonly Hex[]): (readonly Hex[])[] {
-  if (level.length <= 1) return [level]
-  const parents = level.flatMap((node, n) => {
-    const sibling = level[n + 1]
-    return n % 2 === 1 ? [] : sibling ? keccak256(concat([node, sibling].sort())) : node
-  })
-  return [level, ...buildLevels(parents)]
-}
-
-function openBatch(store: Store, number: number) {
-  const batch = requireBatch(store, number)
-  const orders = listOrders(store, number)
-  const [first] = orders
-  if (!first)
-    throw inputError('replaced', `import ${number} was replaced or rejected: prepare the orders again`, { number })
-  const levels = buildLevels(orders.map(({ orderId }) => orderId))
-  const message = {
-    initiator: first.recipient.initiator,
-    approver: first.recipient.approver,
-    provider: first.order.provider,
-    asset: first.order.asset,
-    maxAssets: orders.reduce((sum, { order }) => sum + order.assets, 0n),
-    root: levels.at(-1)?.[0] ?? zeroHash,
-  }
-  return { batch, orders, levels, message, domain: orderTypedData(batch.chainId, batch.contract, first.order).domain }
-}
+import { eachOrder, requireBatch } from './batches.ts'
+import { findRun, isRunPending } from './runs/record.ts'
 
 export type Officer = 'initiator' | 'approver'
 
-/** One message, but for the initiator of a contract of an earlier release: that takes one for each order. The approver also signs changed payees. */
+/** In this order: those of its single orders, its run, and for the approver its changed payees. @throws NexusError `replaced` */
 export function listMessages(
   store: Store,
   number: number,
   officer: Officer,
 ): { signer: Address; messages: TypedDataDefinition[] } {
-  const { batch, orders, message, domain } = openBatch(store, number)
-  const signer = message[officer]
-  if (batch.signsOnce || officer === 'approver') {
-    const messages: TypedDataDefinition[] = [{ domain, types, primaryType: 'Batch', message }]
-    const changes = officer === 'approver' ? findOrderChanges(store, orders) : []
-    if (changes.length > 0) messages.push(changesTypedData(batch, changes))
-    return { signer, messages }
-  }
-  return {
-    signer,
-    messages: orders.map(({ order }) => ({
-      ...orderTypedData(batch.chainId, batch.contract, order),
-      message: { ...order },
-    })),
-  }
+  const batch = requireBatch(store, number)
+  const [first] = eachOrder(store, number)
+  if (!first)
+    throw inputError('replaced', `import ${number} was replaced or rejected: prepare the orders again`, { number })
+  const messages = listOrderMessages(store, number, officer)
+  const draft = findRun(store, number)
+  if (draft) messages.push({ ...runTypedData(draft.chainId, draft.contract, draft.run), message: { ...draft.run } })
+  const changes = officer === 'approver' ? findOrderChanges(store, eachOrder(store, number)) : []
+  if (changes.length > 0) messages.push(changesTypedData(batch, changes))
+  return { signer: first.recipient[officer], messages }
 }
 
-/** About 8 million gas, if each person's account is new. */
-const ORDERS_AT_ONCE = 40
-
 /**
- * The orders of an approved batch that are not on chain yet, as transactions. Only the approver can send those for a contract of an earlier release.
- * @returns each call, and the same orders one by one
+ * What of an approved batch is not on chain yet, as transactions.
+ * @returns each call, and the smallest calls that do the same
  */
 export function planOpening(store: Store, number: number): { call: PlannedCall; singly(): PlannedCall[] }[] {
-  const { batch, orders, levels, message } = openBatch(store, number)
-  const { signatures, approval, contract: address } = batch
-  if (!signatures || !approval) return []
-  const abi = fiatOrdersAbi
-  const pending = [...orders.entries()].filter(([, { isPending }]) => isPending)
-  const toCall = (some: typeof pending): PlannedCall => {
-    const label = `open ${some.length} orders of import ${number}`
-    if (!batch.signsOnce) {
-      const data = some.map(([n, { recipient, order }]) =>
-        encodeFunctionData({ abi, functionName: 'open', args: [recipient, order, signatures[n] ?? '0x'] }),
-      )
-      return { label, address, abi, functionName: 'multicall', args: [data] }
-    }
-    const proved = some.map(([n, { recipient, order }]) => ({
-      id: recipient.id,
-      order,
-      proof: levels.flatMap((level, depth) => level[(n >> depth) ^ 1] ?? []),
-    }))
-    return { label, address, abi, functionName: 'openBatch', args: [message, proved, signatures[0], approval] }
-  }
-  return [...Map.groupBy(pending, (_, n) => Math.floor(n / ORDERS_AT_ONCE)).values()].map(some => ({
-    call: toCall(some),
-    singly: () => some.map(one => toCall([one])),
-  }))
+  const orders = planOrders(store, number)
+  const draft = findRun(store, number)
+  if (!draft?.signature || !draft.approval || !isRunPending(store, number)) return orders
+  const call = openCall(draft.contract, draft, { initiator: draft.signature, approver: draft.approval })
+  return [{ call, singly: () => [call] }, ...orders]
 }

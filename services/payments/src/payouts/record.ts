@@ -55,7 +55,7 @@ export function recordBatch(store: Store, vault: Pick<Vault, 'get'>, batch: NewB
   let number: number | undefined
   let lastSale: VaultEntry | undefined
   let row = 0
-  for (const { orderId, recipient, order } of batch.orders) {
+  for (const { orderId, recipient, order, line } of batch.orders) {
     const entry = vault.get(order.payee)
     if (!entry) throw new Error(`the vault has no payee of ${orderId}`)
     const currency = currencyCode(order.currency)
@@ -75,11 +75,12 @@ export function recordBatch(store: Store, vault: Pick<Vault, 'get'>, batch: NewB
     refused.delete(owedKey(order))
     store.run('DELETE FROM payout_orders WHERE orderId = ?', orderId) // of a batch that was rejected
     store.run(
-      'INSERT INTO payout_orders (orderId, paymentId, batch, terms, isOpened) VALUES (?, ?, ?, ?, 0)',
+      'INSERT INTO payout_orders (orderId, paymentId, batch, terms, runId, isOpened) VALUES (?, ?, ?, ?, ?, 0)',
       orderId,
       id,
       number,
-      bigintJson({ orderId, recipient, order }),
+      bigintJson({ orderId, recipient, order, line }),
+      line?.runId ?? null,
     )
     // The seller texts its own buyers, with the trigger and the reading.
     if (entry.saleRate) store.run("INSERT OR IGNORE INTO sms VALUES (?, 'sent', 'seller')", id + TEXT_SUFFIX)
@@ -96,14 +97,21 @@ export function recordBatch(store: Store, vault: Pick<Vault, 'get'>, batch: NewB
 /** An event does not name the officers, and nobody signs such an order again. */
 const NO_RECIPIENT = { initiator: zeroAddress, approver: zeroAddress, id: zeroHash }
 
-export type OpenedBatch = Omit<NewBatch, 'orders' | 'by' | 'signsOnce'> & { orders: readonly OpenedOrder[] }
+export type OpenedBatch = Omit<NewBatch, 'orders' | 'by' | 'signsOnce'> & {
+  orders: Iterable<Omit<DraftOrder, 'recipient'>>
+}
 
 /** The same for orders that were signed together. */
 export const batchKey = ({ order }: OpenedOrder): string => `${order.sendBy} ${order.asset} ${order.currency}`
 
 /** Makes an approved import of orders that were found on chain. Call it in a transaction. @returns its number */
 export function recordOpened(store: Store, vault: Pick<Vault, 'get'>, batch: OpenedBatch): number {
-  const orders = batch.orders.map(({ orderId, order }) => ({ orderId, order, recipient: NO_RECIPIENT }))
+  const orders = Iterator.from(batch.orders).map(({ orderId, order, line }) => ({
+    orderId,
+    order,
+    line,
+    recipient: NO_RECIPIENT,
+  }))
   const number = recordBatch(store, vault, { ...batch, orders, by: 'the officers on chain', signsOnce: false })
   store.run(
     'UPDATE imports SET approvedBy = importedBy, approvedAt = importedAt, sentAt = importedAt WHERE number = ?',
@@ -131,6 +139,15 @@ export function dropBatch(store: Store, number: number): void {
   store.run('DELETE FROM payments WHERE import = ?', number)
   store.run('UPDATE imports SET isReplaced = 1 WHERE number = ?', number)
 }
+
+/** What the chain says of an order, as the state and reason of its payment. */
+export const ORDER_STATES = {
+  open: ['sent', ''],
+  paid: ['paid', ''],
+  returned: ['refused', 'its order was returned'],
+  expired: ['refused', 'its order did not reach the chain in time'],
+  overtaken: ['refused', 'another run or sale of its group came first'],
+} as const
 
 /** SQL that takes the person out of a payment. */
 export const WITHOUT_PERSON = DETAILS.map(detail => `${detail} = ''`).join(', ')

@@ -3,7 +3,7 @@ import { sendCalls } from '@nexus/cover/onchain/send-calls'
 import { NexusError } from '@nexus/kit/errors'
 import { type Account, isAddressEqual } from 'viem'
 import type { OpenVault } from '../fiat-bridge/vault-types.ts'
-import { listOrders, listPending, requireBatch } from './batches.ts'
+import { eachOrder, listPending, requireBatch } from './batches.ts'
 import type { PayoutDeps } from './follow.ts'
 import { listMessages, planOpening } from './messages.ts'
 
@@ -43,7 +43,7 @@ export async function sharePayees({ store, vault }: PayoutDeps, provider: string
   const batches = store.all<{ batch: number }>(
     "SELECT DISTINCT batch FROM payout_orders JOIN payments ON id = paymentId WHERE state = 'sent'",
   )
-  for (const { order } of batches.flatMap(({ batch }) => listOrders(store, batch))) {
+  for (const { order } of batches.values().flatMap(({ batch }) => eachOrder(store, batch))) {
     const entry =
       order.provider.toLowerCase() === provider.toLowerCase() && !theirs.get(order.payee) && vault.get(order.payee)
     if (!entry) continue

@@ -3,6 +3,7 @@
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverPoolsOf, isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { reading } from '@nexus/cover/onchain/reading'
+import { printWarning } from '@nexus/kit/tables/list'
 import { readEvents } from '@nexus/runtime/events'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Hex } from 'viem'
@@ -11,7 +12,7 @@ import { orderLetter } from '../farmer/letters.ts'
 import type { Book } from '../farmer/standing.ts'
 import { type Letter, queueLetter } from '../farmer/text-queue.ts'
 import { readInboxes } from '../fiat-bridge/contract.ts'
-import { type KnownOrder, knownOrders, type Network } from '../fiat-bridge/known-orders.ts'
+import type { Network } from '../fiat-bridge/known-orders.ts'
 import { currencyCode } from '../fiat-bridge/order.ts'
 import type { OpenVault, Vault } from '../fiat-bridge/vault-types.ts'
 import { previewTexts, TEXT_SUFFIX, type TextRequest, textPaid } from '../paid-texts.ts'
@@ -24,15 +25,17 @@ import { languageOf, type Sender, type SmsEvent, type SmsLanguage, smsText } fro
 import { readWorkings, type Workings } from '../sms/workings.ts'
 import { parseOrder } from './batches.ts'
 import { readOrders } from './chain.ts'
+import { type CurrentPayment, eachCurrentPayment } from './current.ts'
 import type { PayoutDeps } from './follow.ts'
+import { readRuns } from './runs/view.ts'
 
 type ExplainedCover = CoverDescription & { workings: Workings }
 
-/** @returns a function that finds the covers behind an order: those that paid into her account since her last order that did not come back */
+/** @returns a function that finds the covers behind an order: her group's, or those that paid into her account since her last order that did not come back */
 async function coverFinder(
   network: Network,
   news: readonly OrderNews[],
-): Promise<(orderId: Hex) => Promise<ExplainedCover[]>> {
+): Promise<(orderId: Hex, origin?: Hex) => Promise<ExplainedCover[]>> {
   const { client, manifest } = network
   if (!manifest.contracts?.['CoverPools']) return async () => []
   const orders = await readOrders(network)
@@ -45,7 +48,7 @@ async function coverFinder(
     events.filter(({ args }) => isCoverId(args.id)),
     ({ args }) => args.to,
   )
-  const recipientIds = [...new Set(news.map(({ order }) => order.recipientId))]
+  const recipientIds = [...new Set(news.flatMap(({ order, line }) => (line ? [] : order.recipientId)))]
   const inboxes = await readInboxes(network, recipientIds)
   const received = new Map(inboxes.map((inbox, n) => [recipientIds[n], byInbox.get(inbox)]))
   const described = new Map<bigint, Promise<ExplainedCover>>()
@@ -55,7 +58,11 @@ async function coverFinder(
     described.set(id, cover)
     return cover
   }
-  return async orderId => {
+  const view = news.some(({ line }) => line) ? await readRuns(network) : undefined
+  const groups = new Map(view?.groups.values().map(({ id, cover }) => [id, cover]))
+  return async (orderId, origin) => {
+    const cover = origin && groups.get(origin)
+    if (cover) return [await describe(BigInt(cover))]
     const own = orders.get(orderId)
     if (!own) return []
     const { recipientId, asset, assets } = own.order
@@ -83,21 +90,20 @@ export interface OrderWording {
   book?: Book | undefined
 }
 
-export interface OrderNews extends Pick<KnownOrder, 'orderId' | 'order'> {
+export interface OrderNews extends Pick<CurrentPayment, 'orderId' | 'order' | 'line'> {
   event: SmsEvent
   /** Of the receipt. */
   code?: string
 }
 
 /** What people can be told now of each order that no other has replaced. */
-export async function readOrderNews(network: Network): Promise<OrderNews[]> {
-  const orders = await knownOrders(network)
-  const replaced = new Set(orders.map(({ order }) => order.replaces))
-  return orders.flatMap(({ state, isLate, orderId, order, code }) =>
-    state === 'none' || state === 'open' || replaced.has(orderId)
-      ? []
-      : { orderId, order, code, event: isLate ? 'late' : state },
-  )
+export async function readOrderNews(network: Network, vault?: Vault): Promise<OrderNews[]> {
+  const news: OrderNews[] = []
+  for await (const payment of eachCurrentPayment(network, { vault, warn: printWarning })) {
+    const { orderId, order, line, code, state, isLate } = payment
+    if (state !== 'none' && state !== 'open') news.push({ orderId, order, line, code, event: isLate ? 'late' : state })
+  }
+  return news
 }
 
 /**
@@ -119,7 +125,7 @@ export async function writeOrderTexts(
   const messages: Sms[] = []
   const errors: unknown[] = []
   let withoutPhone = 0
-  for (const { orderId, order, event, code } of news) {
+  for (const { orderId, order, line, event, code } of news) {
     const id = orderTextId(orderId, event)
     const person = vault.get(order.payee)?.person ?? ''
     const contact = book ? findContact(book.store, book.vault, person) : contacts.get(person)
@@ -137,7 +143,9 @@ export async function writeOrderTexts(
     }
     if (!pages) findCovers ??= await coverFinder(network, news)
     const covers =
-      event === 'paid' && findCovers ? await findCovers(orderId).catch(error => void errors.push(error)) : []
+      event === 'paid' && findCovers
+        ? await findCovers(orderId, line?.origin).catch(error => void errors.push(error))
+        : []
     if (!covers) continue
     const voice = createVoice(languageOf(contact.language ?? '') ?? language)
     const reasons = covers.flatMap(cover => [

@@ -13,7 +13,8 @@ const PENDING: Partial<Record<SaleState, Reason>> = {
 export const isPending = ({ state }: Sale): boolean => state in PENDING
 
 /** Also if the sale has become unclear since. */
-export const isBought = ({ state, boughtMs }: Sale): boolean => state === 'covered' || typeof boughtMs === 'number'
+export const isBought = ({ state, boughtMs }: Pick<Sale, 'state' | 'boughtMs'>): boolean =>
+  state === 'covered' || typeof boughtMs === 'number'
 
 export const boughtAmount = (sales: readonly Sale[]): bigint =>
   sales.filter(isBought).reduce((sum, sale) => sum + sale.sumAmount, 0n)

@@ -5,14 +5,22 @@ import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { coverAt, coverPoolsOf, isCoverId, poolHoldings, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { reading } from '@nexus/cover/onchain/reading'
+import { accountOf, isSameOfficers, sourceIdOf } from '@nexus/cover/runs/groups'
+import { findGroup, listOrigins } from '@nexus/cover/runs/history'
+import { unreadList } from '@nexus/cover/runs/list'
+import { readOwed as readShares } from '@nexus/cover/runs/owed'
+import type { RunsView } from '@nexus/cover/runs/view'
 import { DAY } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
+import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
 import { readInbox, readOwed } from '../fiat-bridge/contract.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
 import { recipientIdOf } from '../fiat-bridge/order.ts'
 import type { KeptEntry, Vault } from '../fiat-bridge/vault-types.ts'
+import { listAccountOwners } from '../legacy/single-orders/owners.ts'
 import { dustAssets, readOrders } from '../payouts/chain.ts'
+import { listMemberLists, readRuns } from '../payouts/runs/view.ts'
 
 /** `untraced`: the chain has never seen her account under these officers, so it may be another. */
 export type Retention = 'recent' | 'covered' | 'owed' | 'untraced'
@@ -20,6 +28,8 @@ export type Retention = 'recent' | 'covered' | 'owed' | 'untraced'
 export interface ExpiryRequest {
   /** Accounts that are owed the rest of a promise, which the chain does not fund. */
   owed?: ReadonlySet<Hex>
+  /** With it, members of groups who have no account of their own cost no request. */
+  store?: Store
   before: string
   initiator: Address
   approver: Address
@@ -56,16 +66,52 @@ function memoize<T>(read: (id: Hex) => Promise<T>): (id: Hex) => Promise<T> {
   }
 }
 
-/** @returns the entries that may go, and how many people stay for each reason */
-export async function findExpired(
+/** Why each member of the officers' groups must stay; null if her groups are done with her. @throws NexusError `list-unread` */
+async function examineGroups(
   network: Network,
   vault: Vault,
-  { before, initiator, approver, listed, owed }: ExpiryRequest,
+  view: RunsView,
+  { initiator, approver, listed }: ExpiryRequest,
+  endedBy: number,
 ) {
+  const officers = { initiator, approver }
+  const reasons = new Map<Hex, Retention | null>()
+  for (const origin of [...listOrigins(view, officers), ...listMemberLists(vault, officers)]) {
+    const group = findGroup(view, officers, origin.id)
+    const cover = group && (await coverAt(network, group.cover))
+    const account = accountOf(view.payoutRuns, { ...officers, id: sourceIdOf(origin) })
+    const isCovered = cover ? coverStatuses[cover.status] === 'open' : listed.has(account.toLowerCase())
+    const ordered = [...view.runs.values()].flatMap(({ run }) => (isSameOfficers(run, officers) ? run.asset : []))
+    const assets = group
+      ? [(await describePool(network, poolIdOf(group.cover))).asset.address]
+      : new Set([...Object.values(network.manifest.assets), ...ordered])
+    for (const asset of assets) {
+      const dust = dustAssets(await assetAt(network, asset))
+      const { members, unread, shortAssets } = await readShares(view, { ...officers, asset }, origin)
+      if (unread[0]) throw unreadList(unread[0])
+      for (const [id, { owedAssets, lines }] of members) {
+        const isUnsettled = lines.some(({ state, isFunded }) => state !== 'paid' && !isFunded)
+        if (isCovered) reasons.set(id, 'covered')
+        else if (owedAssets > dust || shortAssets > 0n || isUnsettled) reasons.set(id, 'owed')
+        else if ((cover && cover.offer.to >= endedBy) || lines.some(({ run }) => run.answerBy >= endedBy))
+          reasons.set(id, reasons.get(id) ?? 'recent')
+        else if (cover || lines.length > 0) reasons.set(id, reasons.get(id) ?? null)
+      }
+    }
+  }
+  return reasons
+}
+
+/** @returns the entries that may go, and how many people stay for each reason */
+export async function findExpired(network: Network, vault: Vault, request: ExpiryRequest) {
+  const { before, initiator, approver, listed, owed, store } = request
   const { timestamp } = await reading(() => network.client.getBlock())
   const endedBy = Math.min(Date.parse(before) / 1_000, Number(timestamp) - CORRECTION_SECONDS)
   const byPayee = Map.groupBy((await readOrders(network)).values(), ({ order }) => order.payee)
   const received = await readReceived(network)
+  const view = await readRuns(network)
+  const inGroups = view && (await examineGroups(network, vault, view, request, endedBy))
+  const owners = store && (await listAccountOwners({ store, vault, network }, view, request))
   const readCover = memoize(id => coverAt(network, id))
   const readPool = memoize(id => describePool(network, id))
   const readAsset = memoize(address => assetAt(network, address))
@@ -93,11 +139,15 @@ export async function findExpired(
     if (entries.some(({ at }) => at >= before)) return 'recent'
     const orders = entries.flatMap(({ payee }) => byPayee.get(payee) ?? [])
     if (orders.some(({ state }) => state === 'open')) return 'owed'
-    const own = recipientIdOf({ initiator, approver, id: vault.recipientKey(person) })
+    const id = vault.recipientKey(person)
+    const own = recipientIdOf({ initiator, approver, id })
+    const inGroup = inGroups?.get(id)
+    if (inGroup) return inGroup
+    if (inGroup === null && owners?.has(id) === false && orders.length === 0) return owed?.has(own) ? 'owed' : null
     for (const recipientId of new Set([own, ...orders.map(({ order }) => order.recipientId)])) {
       const ordered = orders.flatMap(({ order }) => (order.recipientId === recipientId ? order.asset : []))
       const reason = await examineAccount(recipientId, ordered)
-      if (reason) return reason
+      if (reason && !(reason === 'untraced' && inGroup === null)) return reason
     }
     return orders.some(({ order }) => order.answerBy >= endedBy) ? 'recent' : null
   }

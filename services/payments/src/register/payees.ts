@@ -98,7 +98,9 @@ export async function findPayees(
   ids: Ids,
   unpaidVouchers = '',
 ): Promise<RegisteredPayee[]> {
-  const entries = (await Array.fromAsync(readEntries(vault, ids.keys()))).flat()
+  const pages: KeptEntry[][] = []
+  for await (const page of readEntries(vault, ids.keys())) pages.push(page)
+  const entries = pages.flat()
   if (entries.length === 0) return []
   return describePayees(store, vault, entries.sort(byAge), unpaidVouchers).filter(({ id }) => ids.has(id))
 }
@@ -112,6 +114,27 @@ export async function* eachPayee(
 ): AsyncGenerator<RegisteredPayee> {
   for await (const entries of readEntries(vault, ids.keys()))
     yield* describePayees(store, vault, entries, unpaidVouchers).filter(({ id }) => ids.has(id))
+}
+
+/** Each order with its person as the register has her now. */
+export async function* withPayees<T extends { recipient: { id: Hex } }>(
+  store: Store,
+  vault: Vault,
+  orders: Iterable<T>,
+): AsyncGenerator<[T, RegisteredPayee | undefined]> {
+  let page: T[] = []
+  async function finishPage() {
+    const people = await findPayees(store, vault, new Set(page.map(({ recipient }) => recipient.id)))
+    const byId = new Map(people.map(person => [person.id, person]))
+    return page.map((order): [T, RegisteredPayee | undefined] => [order, byId.get(order.recipient.id)])
+  }
+  for (const order of orders) {
+    // A vault of files is read whole, so only once.
+    if (page.push(order) < PEOPLE_A_TURN || !vault.entriesWithKeys) continue
+    yield* await finishPage()
+    page = []
+  }
+  yield* await finishPage()
 }
 
 function describePayees(

@@ -1,17 +1,17 @@
 /** Which of an account's tokens are promised at which rate. What has come and gone is read from the chain, so a restored book orders nothing twice. */
+
 import { holdersRefund, readCoverLedger } from '@nexus/cover/onchain/pools/ledger'
-import { coverAt, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { coverAt } from '@nexus/cover/onchain/pools/read'
 import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
-import { reading } from '@nexus/cover/onchain/reading'
-import { readEvents } from '@nexus/runtime/events'
-import type { Store } from '@nexus/runtime/sqlite'
-import type { Address, Hex } from 'viem'
+import type { Hex } from 'viem'
 import type { Network } from '../fiat-bridge/known-orders.ts'
-import { dueAssets } from '../offers/shares.ts'
-import { type ChainOrder, readOrders } from '../payouts/chain.ts'
-import { dueAmounts, isNear, ROUNDING_ASSETS, sumOf, toAmount } from './amounts.ts'
-import { type Holding, listHoldings } from './holdings.ts'
-import { findPolicyRate, isIntact, listOfferRates, namesOffer, type OfferRate } from './offer-rates.ts'
+import type { OfferResult } from '../offers/records.ts'
+import type { ChainOrder } from '../payouts/chain.ts'
+import { isNear, sumOf, toAmount } from './amounts.ts'
+import { namesOffer, type OfferRate } from './offer-rates.ts'
+
+/** An earlier order or line of one person. */
+export type PastOrder = Pick<ChainOrder, 'order' | 'state'>
 
 /** What one offer has brought into an account, and no order has taken. */
 export interface Claim {
@@ -20,7 +20,7 @@ export interface Claim {
   /** Promised. After a payment of today's value, it is more than the tokens are worth. */
   amount: bigint
   /** The offer's orders, oldest first. */
-  orders: ChainOrder[]
+  orders: PastOrder[]
 }
 
 export interface AccountClaims {
@@ -34,28 +34,13 @@ export interface AccountClaims {
 export const RATE_ALTERED =
   "the book does not have the offer's rate as the seller signed it: start the bridge, which repairs it"
 
-async function readCover(network: Network, coverId: Hex) {
-  const { client, manifest } = network
+export async function readResult(network: Network, coverId: Hex): Promise<OfferResult> {
   const cover = await coverAt(network, coverId)
-  const refundAssets = holdersRefund(cover, await readCoverLedger(network, coverId, cover, 2))
-  const events = await reading(() =>
-    readEvents(client, {
-      ...coverPoolsOf(manifest),
-      eventName: 'Collected',
-      args: { id: BigInt(coverId) },
-      fromBlock: BigInt(manifest.deployedAtBlock),
-      strict: true,
-    } as const),
-  )
-  const collections = Map.groupBy(
-    events.map(({ args }) => args),
-    ({ account }) => account.toLowerCase(),
-  )
-  return { result: { ...cover, refundAssets }, collections }
+  return { ...cover, refundAssets: holdersRefund(cover, await readCoverLedger(network, coverId, cover, 2)) }
 }
 
 /** @param promised by the offer's result. It counts in place of the tokens' worth once they have all arrived */
-export function toClaim(rate: OfferRate, collected: bigint, promised: bigint, history: readonly ChainOrder[]): Claim {
+export function toClaim(rate: OfferRate, collected: bigint, promised: bigint, history: readonly PastOrder[]): Claim {
   const orders = history.filter(({ order }) => namesOffer(order, rate))
   const live = orders.filter(({ state }) => state !== 'returned').map(({ order }) => order)
   const worth = toAmount(collected, rate)
@@ -69,73 +54,11 @@ export function toClaim(rate: OfferRate, collected: bigint, promised: bigint, hi
 }
 
 /** Tokens that left by an order without a reference, or that a provider owes, take their promise along. Those of the oldest offer left first. */
-function fitClaims(claims: readonly Claim[], owed: bigint): Claim[] {
+export function fitClaims(claims: readonly Claim[], owed: bigint): Claim[] {
   let missing = maxOf(0n, sumOf(claims, 'assets') - owed)
   return claims.map(claim => {
     const gone = minOf(missing, claim.assets)
     missing -= gone
     return { ...claim, assets: claim.assets - gone, amount: maxOf(0n, claim.amount - toAmount(gone, claim.rate)) }
   })
-}
-
-/** An endpoint can show a balance before its event. Such tokens must not pass for money at the day's rate. */
-async function readUnseen({ client, manifest }: Network, { cover, holder }: Holding, awaited: bigint): Promise<bigint> {
-  if (awaited <= ROUNDING_ASSETS) return 0n
-  const inPool = await reading(() =>
-    client.readContract({ ...coverPoolsOf(manifest), functionName: 'collectable', args: [BigInt(cover), holder] }),
-  )
-  return awaited - inPool > ROUNDING_ASSETS ? awaited - inPool : 0n
-}
-
-export type ClaimReader = (recipientId: Hex, owed: bigint) => Promise<AccountClaims>
-
-export const readHistories = async (network: Network): Promise<Map<Hex, ChainOrder[]>> =>
-  Map.groupBy((await readOrders(network)).values(), ({ order }) => order.recipientId)
-
-/** Read the balances first. Each offer is then read once, when the first account needs it. */
-export async function openClaims(
-  store: Store | undefined,
-  network: Network,
-  asset: Address,
-  known?: ReadonlyMap<Hex, ChainOrder[]>,
-): Promise<ClaimReader> {
-  const rates = store ? listOfferRates(store) : []
-  const withoutClaims = (dayAssets: bigint, isAltered = false) => ({ claims: [], dayAssets, isAltered })
-  if (!store || rates.length === 0) return async (_, owed) => withoutClaims(owed)
-  const intact = new Map<Hex, OfferRate | null>()
-  for (const rate of rates) intact.set(rate.cover, (await isIntact(store, rate)) ? rate : null)
-  const histories = known ?? (await readHistories(network))
-  const covers = new Map<Hex, Awaited<ReturnType<typeof readCover>>>()
-
-  return async (recipientId, owed) => {
-    const holdings = owed > 0n ? listHoldings(store, recipientId) : []
-    if (holdings.some(({ cover }) => intact.get(cover) === null)) return withoutClaims(0n, true)
-    const claims: Claim[] = []
-    const awaited = new Map<Holding, bigint>()
-    async function add(holding: Holding): Promise<void> {
-      const rate = holding.rate && intact.get(holding.cover)
-      if (!rate || rate.chainId !== network.manifest.chainId || rate.asset !== asset.toLowerCase()) return
-      const cover = covers.get(rate.cover) ?? (await readCover(network, rate.cover))
-      covers.set(rate.cover, cover)
-      const collected = sumOf(cover.collections.get(holding.holder.toLowerCase()) ?? [], 'assets')
-      const promised = dueAmounts(cover.result, holding.sumAmount).totalAmount
-      if (collected > 0n) claims.push(toClaim(rate, collected, promised, histories.get(recipientId) ?? []))
-      awaited.set(holding, dueAssets(cover.result, holding.sumAssets).totalAssets - collected)
-    }
-    for (const holding of holdings) await add(holding)
-    const [first] = holdings
-    // Other tokens may be of a sale that a restored book lacks.
-    if (first && owed > sumOf(claims, 'assets'))
-      for (const { cover } of rates.filter(rate => !holdings.some(one => one.cover === rate.cover)))
-        await add({
-          ...first,
-          cover,
-          sumAmount: 0n,
-          sumAssets: 0n,
-          rate: findPolicyRate(store, { cover, recipientId }),
-        })
-    let dayAssets = owed - sumOf(claims, 'assets')
-    for (const [holding, assets] of awaited) if (dayAssets > 0n) dayAssets -= await readUnseen(network, holding, assets)
-    return { claims: fitClaims(claims, owed), dayAssets: maxOf(0n, dayAssets), isAltered: false }
-  }
 }

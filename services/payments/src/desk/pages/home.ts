@@ -121,6 +121,7 @@ async function homePage(visit: Visit): Promise<Outcome> {
   const { store, user, query, settings, at } = visit
   const isSeller = settings.readProgramme !== undefined
   if (user.role === 'administrator') return { to: '/team' }
+  await visit.background.watchChain()
   const total = store.get<{ count: number }>(`SELECT count(*) AS count ${SHOWN}`)?.count ?? 0
   const { offset, links } = paginate('/', query, total)
   const imports = store

@@ -93,9 +93,10 @@ export function payoutsCard(visit: Visit): Content {
   )
 }
 
-function payoutsPage(visit: Visit): Page {
+async function payoutsPage(visit: Visit): Promise<Page> {
   const { store, background, user, forms, query, at, log } = visit
   const title = 'Payouts on chain'
+  await background.watchChain()
   const { found } = background.chainContact()
   if (!found) return { title, content: [problemNotes(visit), quiet('The server has not read the chain yet.')] }
   log('saw', 'saw who is owed payouts')
@@ -186,7 +187,11 @@ export function addPayouts(routes: Routes): void {
     async visit => {
       const { store, settings, user, at, log } = visit
       const number = readNumber(visit.id)
-      await signPayouts(await connectPayouts(store, settings), { number, by: user.name, at }, readSignatures(visit))
+      const deps = {
+        ...(await connectPayouts(store, settings)),
+        providerVault: settings.payouts?.openProviderVault?.(),
+      }
+      await signPayouts(deps, { number, by: user.name, at }, readSignatures(visit))
       log('changed', `signed import ${number}`)
       return { to: `/payouts/${number}`, done: `Import ${number} is signed.` }
     },

@@ -52,7 +52,8 @@ function history({ store, settings, user, forms }: Visit, id: string): Content {
   ]
 }
 
-function registerPage(visit: Visit): Page {
+async function registerPage(visit: Visit): Promise<Page> {
+  await visit.background.watchChain()
   const { store, forms, sent, user, query, log } = visit
   const id = sent.text('id')
   log('saw', id ? 'looked a person up in the register' : 'saw the register')

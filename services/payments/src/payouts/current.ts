@@ -1,0 +1,83 @@
+/** Where each payment stands on chain, for those who tell people. It needs no ledger. */
+import { reading } from '@nexus/cover/onchain/reading'
+import { LINES } from '@nexus/cover/runs/formats'
+import { isSameOfficers } from '@nexus/cover/runs/groups'
+import type { RunRecord } from '@nexus/cover/runs/history'
+import { listFault, readList } from '@nexus/cover/runs/list'
+import { linesRootOf } from '@nexus/cover/runs/run'
+import { isReturnedWhole, readLines, readStates } from '@nexus/cover/runs/states'
+import type { RunsView } from '@nexus/cover/runs/view'
+import type { Hex } from 'viem'
+import { type KnownOrder, knownOrders, type Network } from '../fiat-bridge/known-orders.ts'
+import { receiptCodeOf } from '../fiat-bridge/receipt-code.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
+import type { DraftOrder } from './batches.ts'
+import { toDraftOrder } from './runs/lines.ts'
+import { readRuns } from './runs/view.ts'
+
+export type CurrentPayment = Pick<KnownOrder, 'orderId' | 'code' | 'order' | 'state' | 'isLate'> &
+  Pick<DraftOrder, 'line'>
+
+export interface PaymentReading {
+  /** With it, the runs of officers who pay nobody of it are left out. */
+  vault?: Vault | undefined
+  /** Hears of runs whose lists cannot be read. */
+  warn(text: string): void
+}
+
+/** Of somebody else's run, it reads one chunk. */
+async function paysVault(view: RunsView, { run }: RunRecord, vault: Vault): Promise<boolean> {
+  for await (const lines of readList(view.lists, LINES, linesRootOf(run)))
+    return lines.some(({ payee }) => vault.get(payee))
+  return false
+}
+
+async function selectRuns(view: RunsView, { vault, warn }: PaymentReading) {
+  const unread = new Set<Hex>()
+  const note = (record: RunRecord, error: unknown) => {
+    if (listFault(error) === 'unread' && !isReturnedWhole(record)) unread.add(record.runId)
+  }
+  const own: RunRecord[] = []
+  const isOwn = ({ run }: RunRecord) => !vault || own.some(one => isSameOfficers(one.run, run))
+  for (const record of view.runs.values())
+    if (vault && !isOwn(record) && (await paysVault(view, record, vault).catch(error => note(record, error))))
+      own.push(record)
+  const runs: RunRecord[] = []
+  const replaced = new Set<Hex>()
+  for (const record of view.runs.values().filter(isOwn))
+    try {
+      for await (const lines of readLines(view, record.runId)) for (const { replaces } of lines) replaced.add(replaces)
+      if ((await readStates(view, record.runId)).unread.length > 0) unread.add(record.runId)
+      runs.push(record)
+    } catch (error) {
+      note(record, error)
+    }
+  const [first] = unread
+  if (first)
+    warn(
+      `payments may be missing or out of date: the lists of ${unread.size} of the network's runs cannot be read, such as ${first}. Check the operators' stores`,
+    )
+  return { runs, replaced }
+}
+
+/** Each single order and line that no other has replaced. */
+export async function* eachCurrentPayment(network: Network, options: PaymentReading): AsyncGenerator<CurrentPayment> {
+  const orders = await knownOrders(network)
+  const replacedOrders = new Set(orders.map(({ order }) => order.replaces))
+  yield* orders.filter(({ orderId }) => !replacedOrders.has(orderId))
+  const view = await readRuns(network)
+  if (!view?.runs.size) return
+  const { timestamp } = await reading(() => network.client.getBlock())
+  const { runs, replaced } = await selectRuns(view, options)
+  for (const record of runs) {
+    const draft = { ...record, chainId: view.chainId, contract: view.payoutRuns }
+    for await (const lines of readLines(view, record.runId))
+      for (const one of lines) {
+        const { orderId, order, line } = toDraftOrder(draft, one)
+        if (one.state === 'returned' && replaced.has(orderId)) continue
+        const state = one.state === 'open' && record.taken ? 'sent' : one.state
+        const code = receiptCodeOf(record.opened.blockNumber, orderId, one.number)
+        yield { orderId, order, line, code, state, isLate: state === 'sent' && timestamp >= record.run.answerBy }
+      }
+  }
+}

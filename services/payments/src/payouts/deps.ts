@@ -1,0 +1,14 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import type { Network } from '../fiat-bridge/known-orders.ts'
+import type { Vault } from '../fiat-bridge/vault-types.ts'
+
+export interface PayoutDeps {
+  store: Store
+  vault: Vault
+  /** An outside provider's copy. Its key has lists stored. */
+  providerVault?: Vault | undefined
+  network: Network
+  /** The programme's officers, if they are known. */
+  terms?: { initiator: Hex; approver: Hex; provider?: Hex }
+}

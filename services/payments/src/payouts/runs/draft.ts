@@ -1,0 +1,92 @@
+import { buildRun, MAX_ORIGINS } from '@nexus/cover/runs/build'
+import type { NewLine } from '@nexus/cover/runs/formats'
+import type { Origin, Payer } from '@nexus/cover/runs/groups'
+import { listOrigins } from '@nexus/cover/runs/history'
+import type { RunsView } from '@nexus/cover/runs/view'
+import { NexusError } from '@nexus/kit/errors'
+import { zeroHash } from 'viem'
+import { railOf } from '../../fiat-bridge/files.ts'
+import { currencyHex, orderIdOf, railHex } from '../../fiat-bridge/order.ts'
+import { eachPayee, type RegisteredPayee } from '../../register/payees.ts'
+import { answerSecondsWith } from '../../shillings/reference.ts'
+import { dustAssets } from '../chain.ts'
+import type { PayoutDeps } from '../deps.ts'
+import type { Pricer } from '../price.ts'
+import type { DraftRequest } from '../request.ts'
+import type { ListedRun } from './lines.ts'
+import { groupIdOf, listFundedGroups, readShares } from './shares.ts'
+import { listMemberLists } from './view.ts'
+
+export interface RunRequest extends DraftRequest {
+  /** Whether a person may get a payment now. */
+  admits(person: RegisteredPayee): boolean
+  /** The cash vouchers that were not paid. */
+  unpaidVouchers?: string | undefined
+}
+
+const MORE_GROUPS = `A run pays at most ${MAX_ORIGINS} offers or lists, and others may be owed: order again once this one is on chain`
+const OTHER_LIST =
+  "The keeper's file has a list that this vault does not know: name its --vault, or import the same spreadsheet with --accounts again"
+
+/** A run of all that the officers' groups owe; undefined if it would have no line. `notes` are about money that stays. */
+export async function draftRun(
+  deps: PayoutDeps,
+  view: RunsView,
+  payer: Payer,
+  request: RunRequest,
+  pricer: Pricer,
+): Promise<{ listed?: ListedRun; notes: string[] }> {
+  const { store, vault } = deps
+  const { chainId, payoutRuns: contract } = view
+  const { provider, template, asset, due } = request
+  const isDue = (origin: Origin) => due?.owed.some(one => one.recipientId === groupIdOf(payer, origin)) ?? true
+  const origins = (await listFundedGroups(deps, view, payer)).filter(isDue)
+  const notes = new Set<string>()
+  if (due && [...listOrigins(view, payer), ...listMemberLists(vault, payer)].filter(isDue).length < due.owed.length)
+    notes.add(OTHER_LIST)
+
+  async function* linesOf(origin: Origin): AsyncGenerator<NewLine> {
+    const shares = await readShares(deps, view, payer, origin)
+    for (const note of shares.notes) notes.add(note)
+    const unknown = new Map(shares.members)
+    for await (const person of eachPayee(store, vault, shares.members, request.unpaidVouchers)) {
+      const { id: member, payee } = person
+      unknown.delete(member)
+      if (!request.admits(person)) continue
+      for (const { assets, amount, reference, replaced } of await pricer.price(person, shares.fundsOf(member))) {
+        const replaces = replaced ? orderIdOf(chainId, contract, replaced) : zeroHash
+        yield { member, origin: origin.id, payee, assets, amount, reference, replaces }
+      }
+    }
+    for (const [id, { owedAssets }] of unknown)
+      if (owedAssets > dustAssets(asset))
+        pricer.skip(id, 'this vault does not have them: import them under the same IDs')
+  }
+
+  async function* lines(): AsyncGenerator<NewLine> {
+    const paid = new Set<Origin>()
+    for (const origin of origins) {
+      if (paid.size === MAX_ORIGINS) return void notes.add(MORE_GROUPS)
+      for await (const line of linesOf(origin)) {
+        paid.add(origin)
+        yield line
+      }
+    }
+  }
+
+  const terms = {
+    ...payer,
+    provider,
+    currency: currencyHex(template.currency),
+    rail: railHex(railOf(template)),
+    sendBy: pricer.sendBy,
+    answerBy: pricer.sendBy + answerSecondsWith(0, request.answerSeconds),
+  }
+  try {
+    const { runId, run, sources, list } = await buildRun(view, terms, origins, lines())
+    return { listed: { draft: { chainId, contract, runId, run, sources }, list }, notes: [...notes] }
+  } catch (error) {
+    if (error instanceof NexusError && error.code === 'nobody-to-pay') return { notes: [...notes] }
+    throw error
+  }
+}

@@ -1,0 +1,38 @@
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { dueFunctionOf, readUnfinishedRuns } from '@nexus/cover/runs/late'
+import { readProviderDeposit } from '../../fiat-bridge/contract.ts'
+
+/** How many runs get each step. */
+export type LateRuns = Record<'returned' | 'bonds' | 'debts', number>
+
+const STEPS = {
+  abandon: { counted: 'returned', label: 'end a run' },
+  takeBond: { counted: 'bonds', label: "take a run's bond" },
+  repay: { counted: 'debts', label: "collect a run's debt" },
+} as const
+
+/** A debt is collected only as far as its provider's balance goes, oldest run first. */
+export async function planLateRuns(network: Readable): Promise<{ calls: PlannedCall[]; runs: LateRuns }> {
+  const calls: PlannedCall[] = []
+  const runs = { returned: 0, bonds: 0, debts: 0 }
+  const address = network.manifest.payoutRuns
+  if (!address) return { calls, runs }
+  const { timestamp } = await reading(() => network.client.getBlock())
+  const balances = new Map<string, bigint>()
+  for (const one of await reading(() => readUnfinishedRuns(network))) {
+    const functionName = dueFunctionOf(one, Number(timestamp))
+    if (!functionName) continue
+    if (functionName === 'repay') {
+      const { asset, provider } = one.run
+      const balance = balances.get(asset + provider) ?? (await readProviderDeposit(network, asset, provider, address))
+      balances.set(asset + provider, balance - one.progress.debtAssets)
+      if (balance <= 0n) continue
+    }
+    const { counted, label } = STEPS[functionName]
+    runs[counted]++
+    calls.push({ label, address, abi: payoutRunsAbi, functionName, args: [one.run] })
+  }
+  return { calls, runs }
+}

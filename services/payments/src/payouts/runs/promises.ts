@@ -1,0 +1,34 @@
+import { findOrigin } from '@nexus/cover/runs/check'
+import type { RunsView } from '@nexus/cover/runs/view'
+import type { Hex } from 'viem'
+import type { AccountClaims } from '../../shillings/claims.ts'
+import { listOfferRates } from '../../shillings/offer-rates.ts'
+import { spend } from '../../shillings/spend.ts'
+import type { DraftOrder } from '../batches.ts'
+import type { PayoutDeps } from '../deps.ts'
+import type { RunDraft } from './lines.ts'
+import { readShares, type Shares } from './shares.ts'
+
+/** Compares a run's local money with what its members are still promised. @returns the problems, by the number of their line */
+export async function checkPromises(
+  deps: PayoutDeps,
+  view: RunsView,
+  draft: RunDraft,
+  orders: Iterable<DraftOrder>,
+): Promise<Map<number, string>> {
+  const problems = new Map<number, string>()
+  if (listOfferRates(deps.store).length === 0) return problems
+  let group: { id: Hex; shares: Shares | undefined; left: Map<Hex, AccountClaims> } | undefined
+  for (const { line, recipient, order } of orders) {
+    if (!line) continue
+    if (group?.id !== line.origin) {
+      const origin = findOrigin(view, draft, line.origin)?.origin
+      group = { id: line.origin, shares: origin && (await readShares(deps, view, draft.run, origin)), left: new Map() }
+    }
+    const funds = group.left.get(recipient.id) ?? group.shares?.fundsOf(recipient.id)
+    if (funds) group.left.set(recipient.id, funds)
+    const problem = funds ? spend(funds, order) : 'its group is not among the sources'
+    if (problem) problems.set(line.number, problem)
+  }
+  return problems
+}

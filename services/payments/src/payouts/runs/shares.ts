@@ -1,0 +1,111 @@
+/** What the members of a group are owed, and at which rate. It is read from the chain and its lists, so a restored book orders nothing twice. */
+import { balanceOf, listReturns, readBasis } from '@nexus/cover/runs/funding'
+import { type Origin, type Payer, sourceIdOf } from '@nexus/cover/runs/groups'
+import { findGroup, listOrigins } from '@nexus/cover/runs/history'
+import { recipientIdOf } from '@nexus/cover/runs/order'
+import { type MemberOwed, readOwed } from '@nexus/cover/runs/owed'
+import { toOrder } from '@nexus/cover/runs/run'
+import type { RunsView } from '@nexus/cover/runs/view'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import { isBought } from '../../policies/status.ts'
+import type { Sale } from '../../premiums/sale-types.ts'
+import { dueAmounts, sumOf } from '../../shillings/amounts.ts'
+import { type AccountClaims, fitClaims, type PastOrder, readResult, toClaim } from '../../shillings/claims.ts'
+import { findOfferRate, isIntact, listExceptions } from '../../shillings/offer-rates.ts'
+import type { PayoutDeps } from '../deps.ts'
+import type { Funds } from '../price.ts'
+import { listMemberLists } from './view.ts'
+
+export const groupIdOf = ({ initiator, approver }: Payer, origin: Origin): Hex =>
+  recipientIdOf({ initiator, approver, id: sourceIdOf(origin) })
+
+/** The groups that may owe something. Those that the book does not know come last: a stranger's must not fill a run. */
+export async function listFundedGroups({ store, vault }: PayoutDeps, view: RunsView, payer: Payer): Promise<Origin[]> {
+  const { own = [], other = [] } = Object.groupBy(listOrigins(view, payer), origin =>
+    store.get('SELECT cover FROM sale_groups WHERE groupId = ?', groupIdOf(payer, origin)) ? 'own' : 'other',
+  )
+  const hasReturns = listReturns(view, payer).length > 0
+  const funded: Origin[] = []
+  for (const origin of [...own, ...listMemberLists(vault, payer), ...other]) {
+    const basis = await readBasis(view, payer, origin)
+    if ((hasReturns ? basis.receivedAssets : balanceOf(view, payer, origin, basis)) > 0n) funded.push(origin)
+  }
+  return funded
+}
+
+/** By member, in local money. */
+function readSumsInsured(store: Store, groupId: Hex): Map<Hex, bigint> {
+  const sums = new Map<Hex, bigint>()
+  const sql = 'SELECT member, sumAmount, state, boughtMs FROM sales WHERE groupId = ?'
+  for (const sale of store.all<Pick<Sale, 'state' | 'boughtMs'> & { member: Hex; sumAmount: string }>(sql, groupId))
+    sums.set(sale.member, (sums.get(sale.member) ?? 0n) + (isBought(sale) ? BigInt(sale.sumAmount) : 0n))
+  return sums
+}
+
+type ClaimFinder = (id: Hex, owed: MemberOwed, earlier: readonly PastOrder[]) => AccountClaims
+
+const atDayRate: ClaimFinder = (_, { owedAssets }) => ({ claims: [], dayAssets: owedAssets, isAltered: false })
+
+async function openGroupClaims(
+  { store, network }: PayoutDeps,
+  view: RunsView,
+  payer: Payer,
+  origin: Origin,
+): Promise<ClaimFinder> {
+  const group = findGroup(view, payer, origin.id)
+  const rate = group && findOfferRate(store, group.cover)
+  if (!rate) return atDayRate
+  if (!(await isIntact(store, rate))) return () => ({ claims: [], dayAssets: 0n, isAltered: true })
+  if (rate.chainId !== view.chainId || rate.asset !== payer.asset.toLowerCase()) return atDayRate
+  const result = await readResult(network, rate.cover)
+  const sums = readSumsInsured(store, groupIdOf(payer, origin))
+  const exceptions = new Set(listExceptions(store, rate.cover))
+  /** As `findOrderRate`: only somebody who has bought here. A restored book can lack her last sale. */
+  function hasRate(id: Hex): boolean {
+    if (exceptions.size === 0 && sums.has(id)) return true
+    const recipientId = recipientIdOf({ ...payer, id })
+    return (
+      !exceptions.has(recipientId) &&
+      store.get('SELECT id FROM sales WHERE recipientId = ? LIMIT 1', recipientId) !== undefined
+    )
+  }
+  return (id, owed, earlier) => {
+    if (!hasRate(id)) return atDayRate(id, owed, earlier)
+    const promised = dueAmounts(result, sums.get(id) ?? 0n).totalAmount
+    const claims = fitClaims([toClaim(rate, owed.entitledAssets, promised, earlier)], owed.owedAssets)
+    return { claims, dayAssets: owed.owedAssets - sumOf(claims, 'assets'), isAltered: false }
+  }
+}
+
+export interface Shares {
+  /** Those who are owed something. */
+  members: ReadonlyMap<Hex, MemberOwed>
+  fundsOf(member: Hex): Funds
+  /** Say why members may be owed more. */
+  notes: string[]
+}
+
+/** Read one group after the other: the result holds all of its members. */
+export async function readShares(deps: PayoutDeps, view: RunsView, payer: Payer, origin: Origin): Promise<Shares> {
+  const { members, unread, shortAssets } = await readOwed(view, payer, origin)
+  for (const [id, { owedAssets }] of members) if (owedAssets === 0n) members.delete(id)
+  const findClaims = members.size > 0 ? await openGroupClaims(deps, view, payer, origin) : atDayRate
+  const notes = unread
+    .slice(0, 1)
+    .map(
+      hash =>
+        `Some people may be owed more, because the list ${hash} cannot be read: check the operators' stores, and order again`,
+    )
+  if (shortAssets > 0n)
+    notes.push(
+      `The group ${origin.id} lacks ${shortAssets} base units that a wrong run took, so each member gets less until they are returned`,
+    )
+  function fundsOf(id: Hex): Funds {
+    const owed = members.get(id)
+    if (!owed) return { claims: [], dayAssets: 0n, isAltered: false, earlier: [] }
+    const earlier = owed.lines.map(line => ({ order: toOrder(line.run, line), state: line.state }))
+    return { ...findClaims(id, owed, earlier), earlier }
+  }
+  return { members, fundsOf, notes }
+}

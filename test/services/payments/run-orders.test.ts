@@ -1,0 +1,316 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { approveOrders, draftOrders, registerPeople, sendOrders, signOrders } from '@nexus/lib/payments'
+import { mintTokens, skipTo } from '@nexus/lib/testing'
+import { expect } from 'chai'
+import { getAddress, parseEther, zeroHash } from 'viem'
+import { buildRun } from '../../../services/cover/src/runs/build.ts'
+import { LINES, type Line } from '../../../services/cover/src/runs/formats.ts'
+import { listOrigins } from '../../../services/cover/src/runs/history.ts'
+import { recordsOf } from '../../../services/cover/src/runs/list.ts'
+import { withLedger } from '../../../services/lib/src/payments/ledger.ts'
+import { noteChainTime } from '../../../services/payments/src/accounts/calendar.ts'
+import { planApproval } from '../../../services/payments/src/fiat-bridge/approve-orders.ts'
+import { planRecovery } from '../../../services/payments/src/fiat-bridge/late-orders.ts'
+import { recipientIdOf } from '../../../services/payments/src/fiat-bridge/order.ts'
+import { type OrderFile, orderFileText, readOrderFile } from '../../../services/payments/src/fiat-bridge/order-file.ts'
+import { findingText } from '../../../services/payments/src/finding.ts'
+import { openLedger, paymentsOf } from '../../../services/payments/src/ledger.ts'
+import { listAccountOwners } from '../../../services/payments/src/legacy/single-orders/owners.ts'
+import { listKey } from '../../../services/payments/src/list-store/protocol.ts'
+import { appendVersion, findCurrent } from '../../../services/payments/src/payees/log.ts'
+import { listPending } from '../../../services/payments/src/payouts/batches.ts'
+import { draftPayouts, type PayoutRequest } from '../../../services/payments/src/payouts/draft.ts'
+import { followOrders } from '../../../services/payments/src/payouts/follow.ts'
+import { listMessages } from '../../../services/payments/src/payouts/messages.ts'
+import { reviewOrderFile } from '../../../services/payments/src/payouts/review-file.ts'
+import { withLines } from '../../../services/payments/src/payouts/runs/lines.ts'
+import { requireRuns } from '../../../services/payments/src/payouts/runs/view.ts'
+import { approvePayouts } from '../../../services/payments/src/payouts/sign.ts'
+import { signDraft } from '../../../services/payments/src/payouts/sign-files.ts'
+import { readOrderNews } from '../../../services/payments/src/payouts/texts.ts'
+import { exclude } from '../../../services/payments/src/register/exclusions.ts'
+import { findExpired } from '../../../services/payments/src/register/expired.ts'
+import { failure } from '../lib/pool-fixtures.ts'
+import { testAccount } from '../premiums/promise-world.ts'
+import { openDesk, type TestBrowser } from './desk-world.ts'
+import { startRunOrders } from './run-orders-world.ts'
+
+const now = () => new Date().toISOString()
+
+/** One season, in order. In the maize group, Ann has 6,000 KES with a top-up, Ben 3,000 and Cara 1,500. Ben also has an account of his own. */
+describe('the officers of a payout run', () => {
+  let w: Awaited<ReturnType<typeof startRunOrders>>
+  let desk: ReturnType<typeof openDesk>
+  let officer: TestBrowser
+  let approver: TestBrowser
+
+  before(async () => {
+    w = await startRunOrders(['ben,Ben Kiptoo,0712345022'])
+    await w.addBuyer('ann', '+254712345021')
+    await w.addBuyer('cara', '+254712345023')
+    await w.rates.fix({ cover: w.maize, rate: '129' }, w.terms.asset)
+    for (const sum of [500, 5_500]) await w.sellInGroup('ann', w.maize, sum, '129')
+    await w.sellInGroup('ben', w.maize, 3_000, '129')
+    await w.sellInGroup('cara', w.maize, 1_500, '129')
+    await w.measure(w.maize, '0', 0)
+    await w.give('ben', 2_000_000n)
+    desk = openDesk(w.store, w.settings)
+    officer = await desk.logIn('Olive', 'officer')
+    approver = await desk.logIn('Peter', 'approver')
+    await desk.background.run()
+  })
+  after(async () => {
+    await desk.server.close()
+    await w.stop()
+    expect(desk.errors).to.deep.equal([])
+  })
+
+  const draft = (more: Partial<PayoutRequest> = {}, store = w.store) =>
+    draftPayouts(
+      { ...w, store },
+      {
+        ...w.terms,
+        admits: ({ held }) => !held,
+        rateWad: 0n,
+        sendSeconds: 6 * 86_400,
+        answerSeconds: 21 * 86_400,
+        retry: false,
+        ...more,
+      },
+    )
+  const shillings = ({ orders, listed }: Awaited<ReturnType<typeof draft>>) =>
+    Array.from(
+      withLines(orders, listed),
+      ({ recipient, order }) => `${w.vault.personWithKey(recipient.id)} ${Number(order.amount) / 100}`,
+    ).sort()
+  const onChain = async () =>
+    (await w.lastRun()).lines.map(({ person, amount }) => `${person} ${Number(amount) / 100}`).sort()
+  const states = (number: number, store = w.store) =>
+    paymentsOf(store, number)
+      .map(({ person, state }) => `${person} ${state}`)
+      .sort()
+  const sign = async (more: Partial<PayoutRequest> = {}) => signDraft(w, testAccount(1), await draft(more))
+  const plan = (file: OrderFile, account = w.terms.approver) =>
+    planApproval(w.network, {
+      name: 'orders.json',
+      file: readOrderFile('orders.json', JSON.parse(orderFileText(file))),
+      approver: account,
+    })
+  async function open(file: OrderFile) {
+    for (const call of (await plan(file)).calls) await w.send(call, call.functionName, call.args, w.terms.approver)
+  }
+  async function prepare(fields: Record<string, string> = {}) {
+    const { body } = await officer.post('/payouts', fields)
+    return listPending(w.store, 'imported')[0] ?? expect.fail(body)
+  }
+  async function approve(number: number) {
+    await w.useWallet(officer, number, 'sign')
+    const { body } = await w.useWallet(approver, number, 'approve')
+    await desk.background.run()
+    return body
+  }
+
+  it('see both kinds of money, and ask the chain only about people with an account of their own', async () => {
+    expect((await officer.get('/')).body).to.contain('3,500 KES and 2 nxUSD are owed to 3 people')
+    const owners = await listAccountOwners(w, await requireRuns(w.network), w.terms)
+    expect([...owners]).to.deep.equal([w.vault.recipientKey('ben')])
+  })
+
+  it('refuse a file that pays too much, pays another person, or was changed', async () => {
+    const { draft: right, list } = (await draft()).listed ?? expect.fail()
+    const view = await requireRuns(w.network)
+    const [first = expect.fail(), second = expect.fail()] = recordsOf(LINES, list)
+    async function forge(change: Partial<Line>) {
+      const { list, ...built } = await buildRun(view, right.run, listOrigins(view, w.terms), [{ ...first, ...change }])
+      return { orders: [], listed: { draft: { ...right, ...built }, list } }
+    }
+    const review = async (change: Partial<Line>) =>
+      (await reviewOrderFile(w, { ...right, ...(await forge(change)) }, now())).findings.map(findingText).join()
+    expect(
+      await failure(plan(await signDraft(w, testAccount(1), await forge({ assets: first.assets + 100n })))),
+    ).to.equal('wrong-run')
+    expect(await review({})).to.equal('')
+    expect(await review({ amount: first.amount + 100n })).to.contain('more than is still promised')
+    expect(await review({ reference: 0, amount: (first.amount * 9n) / 10n })).to.contain("promised at an offer's rate")
+    expect(await review({ payee: second.payee })).to.contain('another name or number')
+    const unpublished = { ...(await forge({ amount: 1n })).listed.draft, signature: zeroHash }
+    const file = await sign()
+    expect(await failure(plan({ ...file, run: unpublished }))).to.equal('list-unread')
+    expect(await failure(plan(file, w.terms.provider))).to.equal('not-approver')
+    expect(() => readOrderFile('f', JSON.parse(orderFileText(file).replace('"350000"', '"35000"')))).to.throw(
+      'was changed',
+    )
+  })
+
+  it('sign nothing that the book no longer shows, or that too few operators have stored', async () => {
+    const altered = await prepare()
+    w.store.run('DELETE FROM payments WHERE import = ? AND row = 2', altered)
+    expect((await w.useWallet(officer, altered, 'sign')).body).to.contain('was changed in the book')
+    const number = await prepare()
+    await w.stores.stop(0)
+    await w.useWallet(officer, number, 'sign').finally(() => w.stores.start(0))
+    expect((await approver.get(`/payouts/${number}`)).body).to.contain('An officer signs it first')
+  })
+
+  it('pay both in one batch, dated by the book, and nothing again from a file or a ledger of before', async () => {
+    const earlier = await sign()
+    noteChainTime(w.store, Date.parse('2018-02-20T12:00Z') / 1_000)
+    const number = await prepare({ rate: '120' })
+    expect(await approve(number))
+      .to.contain('Payouts on chain 2018-02')
+      .and.contain('on 2018-02-20')
+    expect(await onChain()).to.deep.equal(['ann 2000', 'ben 1000', 'cara 500'])
+    expect((await w.listOpen()).map(({ order }) => order.amount)).to.deep.equal([24_000n])
+    expect(await failure(plan(earlier))).to.equal('outdated')
+    const restored = openLedger(null)
+    expect(shillings(await draft({ rateWad: parseEther('120') }, restored))).to.deep.equal([])
+    await w.confirm(await w.listOpen())
+    await w.pay('cara')
+    await desk.background.run()
+    expect(states(number)).to.deep.equal(['ann paid', 'ben paid', 'ben paid', 'cara refused'])
+    for (const _ of [1, 2]) await followOrders({ ...w, store: restored }, now())
+    expect([2, 3].map(one => states(one, restored))).to.deep.equal([['ann paid', 'ben paid', 'cara refused'], []])
+  })
+
+  it('order a refused payment again only when asked or corrected, as a run of one line', async () => {
+    const refused = (await readOrderNews(w.network, w.vault)).filter(({ event }) => event === 'returned')
+    expect(await draft()).to.include({ listed: undefined, refusedBefore: 1 })
+    const number = await prepare({ retry: 'on' })
+    await w.addBuyer('cara', '+254712345099')
+    expect(await approve(number)).to.contain('the person was changed')
+    await approve(await prepare())
+    expect(await onChain()).to.deep.equal(['cara 500'])
+    expect((await w.lastRun()).lines.map(line => line.replaces)).to.deep.equal(refused.map(one => one.orderId))
+    await w.pay()
+    expect((await readOrderNews(w.network, w.vault)).map(({ event }) => event)).to.deep.equal(Array(4).fill('paid'))
+  })
+
+  it('free a batch that another run has overtaken, before or after its approval', async () => {
+    await w.measure(w.maize, '0', 1)
+    const only = (name: string) => sign({ admits: ({ person }) => person === name })
+    const waiting = await prepare()
+    await open(await only('ben'))
+    expect(await approve(waiting)).to.contain('another run or sale of its groups came first')
+    await w.pay()
+    const number = await prepare()
+    await w.useWallet(officer, number, 'sign')
+    const [message = expect.fail()] = listMessages(w.store, number, 'approver').messages
+    await approvePayouts(w, { number, by: 'Peter', at: now(), hasLogin: true }, [
+      await testAccount(2).signTypedData(message),
+    ])
+    expect((await officer.post('/payouts')).body).to.contain(`waits until import ${number} is on chain`)
+    await open(await only('cara'))
+    await desk.background.run()
+    expect(states(number)).to.deep.equal(['ann refused', 'cara refused'])
+    expect(shillings(await draft())).to.deep.equal(['ann 2000'])
+    await w.pay()
+  })
+
+  it("pay today's value, and the rest once that is confirmed", async () => {
+    await approve(await prepare({ rate: '116.1', todaysValue: 'on' }))
+    expect(await onChain()).to.deep.equal(['ann 1800'])
+    expect(shillings(await draft())).to.deep.equal([])
+    await w.pay()
+    await open(await sign())
+    expect(await onChain()).to.deep.equal(['ann 200'])
+    await w.pay()
+    expect(shillings(await draft())).to.deep.equal([])
+  })
+
+  it('find new money when they come back to a resting desk', async () => {
+    await desk.background.run()
+    await w.measure(w.maize, '0', 2)
+    desk.clock.ms += 180_000
+    await officer.get('/')
+    while (desk.background.isRunning()) await new Promise(setImmediate)
+    expect((await officer.get('/')).body).to.contain('3,500 KES are owed to 3 people')
+  })
+
+  it('get back a run that no provider took, and keep a held member and her money', async () => {
+    exclude(w.store, { person: 'cara', reason: 'moved away', by: 'Olive', at: now() })
+    const tooOld = await sign({ sendSeconds: 86_400 })
+    await approve(await prepare())
+    await skipTo(w.client, { time: '2018-07-01' })
+    const { calls, runs } = await planRecovery(w.network)
+    expect(runs).to.deep.equal({ returned: 1, bonds: 0, debts: 0 })
+    for (const call of calls) await w.send(call, call.functionName, call.args)
+    expect(await plan(tooOld).catch(String)).to.contain('too old')
+    await approve(await prepare({ retry: 'on' }))
+    expect(await onChain()).to.deep.equal(['ann 2000', 'ben 1000'])
+    await w.pay()
+    await skipTo(w.client, { time: '2019-06-01' })
+    const { expired, kept } = await findExpired(w.network, w.vault, {
+      ...w.terms,
+      store: w.store,
+      before: '2999-01-01',
+      listed: new Set(),
+    })
+    expect(expired.map(({ person }) => person)).to.have.members(['ann', 'ben'])
+    expect(kept).to.include({ owed: 1, untraced: 0 })
+  })
+
+  it('pay a list by weight through the SDK, which signs only the changed payees that it showed', async () => {
+    const { client, manifest, terms } = w
+    const { own, folder } = w.newProgramme()
+    const at = { manifest, vault: own.files, ledger: `${folder}/ledger`, keyFile: `${folder}/ledger.key`, by: 'Olive' }
+    w.stores.allow(listKey(own.open()).address)
+    const register = (phone: string) =>
+      registerPeople(client, {
+        ...at,
+        ...terms,
+        template: 'pawapay',
+        consent: 'forms',
+        asGroup: true,
+        bytes: Buffer.from(`id,name,phone,amount\n1,Dan Ouma,${phone},1\n2,Eve Auma,0712345032,3`),
+      })
+    const to = (await register('0712345031')).people[0]?.account ?? expect.fail()
+    const personKey = own.open().recipientKey('1')
+    const recipientId = recipientIdOf({ ...terms, id: personKey })
+    const payee = own.open().entries('1')[0]?.payee ?? expect.fail()
+    await withLedger(at, store => appendVersion(store, { recipientId, sequence: 1, personKey, payee, kind: 'first' }))
+    expect((await register('0712345033')).people[0]?.account).to.equal(to)
+    async function pay(confirming: { confirmPayee?: () => boolean }) {
+      await mintTokens(client, { manifest, to, assets: 8_000_000n })
+      const { number } = await draftOrders(client, {
+        ...at,
+        ...terms,
+        template: 'pawapay',
+        asset: 'nxUSD',
+        rate: '100',
+      })
+      await signOrders(client, { ...at, number, account: terms.initiator })
+      await approveOrders(client, { ...at, ...confirming, number, account: terms.approver, by: 'Peter' })
+      expect((await sendOrders(client, at)).problems).to.deep.equal([])
+      expect((await w.lastRun()).lines.map(({ amount }) => amount)).to.have.members([20_000n, 60_000n])
+      return withLedger(at, store => findCurrent(store, 'recipientId = ?', recipientId)[0]?.kind)
+    }
+    expect(await pay({})).to.equal('first')
+    expect(await pay({ confirmPayee: () => true })).to.equal('number')
+  })
+
+  it('pay a list and an own account by the same commands (long)', async () => {
+    const { initiator, approver, provider } = w.terms
+    writeFileSync(w.file('list.csv'), 'id,name,phone,amount\nfay,Fay Auma,0712345041,1\ngil,Gil Ouma,0712345042,4\n')
+    const common = `--template pawapay --approver ${approver}`
+    await w.fiat(
+      `import list.csv ${common} --initiator ${initiator} --consent forms --by Olive --accounts accounts.csv`,
+    )
+    const [, group = '', ...others] = readFileSync(w.file('accounts.csv'), 'utf8').trim().split('\n')
+    expect(others).to.deep.equal([])
+    await mintTokens(w.client, { manifest: w.manifest, to: getAddress(group.slice(0, 42)), assets: 10_000_000n })
+    await w.give('ben', 1_000_000n)
+    expect(await w.fiat(`order ${common} --provider ${provider} --rate 120 --out orders.json --key-env OFFICER`))
+      .to.contain('3 people, 1,320 KES for 11 nxUSD')
+      .and.contain('ID cara gets no order')
+    expect(await w.fiat('approve orders.json --people people.csv --key-env MANAGER --yes')).to.match(
+      /they get +1,320 KES/,
+    )
+    expect(await onChain()).to.deep.equal(['fay 240', 'gil 960'])
+    expect(readFileSync(w.file('people.csv'), 'utf8')).to.match(/gil,Gil Ouma,.*,960/)
+    expect(
+      (await plan(readOrderFile('f', JSON.parse(readFileSync(w.file('orders.json'), 'utf8'))))).calls,
+    ).to.deep.equal([])
+    expect(await w.fiat('show --out shown.csv')).to.contain('3 open')
+    expect(readFileSync(w.file('shown.csv'), 'utf8')).to.match(/fay,240.00,KES,open,.*U[01]\r?\n/)
+  })
+})
