@@ -1,19 +1,22 @@
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { NexusError } from '@nexus/kit/errors'
-import { planApproval } from '@nexus/payments/fiat-bridge/approve-orders'
+import { isForNetwork, planApproval } from '@nexus/payments/fiat-bridge/approve-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { type OrderFile, readOrderFile } from '@nexus/payments/fiat-bridge/order-file'
-import { useState } from 'react'
+import { withLines } from '@nexus/payments/payouts/runs/lines'
+import { useMemo, useState } from 'react'
 import { type Address, getAddress, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { sentenceOf } from '../wallet/messages.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { NameOf } from './names.ts'
 import { RateReview } from './rate.tsx'
+import type { ExaminedRun } from './runs.ts'
 import { sumsText } from './sums.ts'
 import { usePaymentWords } from './words.ts'
 
@@ -33,10 +36,8 @@ export function Approve({ nameOf, changed }: ApproveProps) {
   function open(text: string) {
     setFile(null)
     const read = readOrderFile(say('approve.file'), JSON.parse(text))
-    const { chainId, fiatOrders } = suite.manifest
-    const isHere = read.chainId === chainId && fiatOrders && isAddressEqual(read.contract, fiatOrders)
-    if (!isHere) throw new Impossible(say('approve.elsewhere'))
-    if (read.orders.length === 0) throw new Impossible(say('approve.bad'))
+    if (!isForNetwork(read, suite.manifest)) throw new Impossible(say('approve.elsewhere'))
+    if (read.orders.length === 0 && !read.run) throw new Impossible(say('approve.bad'))
     setFile(read)
   }
   const explain = (error: unknown) => (error instanceof Impossible ? error.message : say('approve.bad'))
@@ -45,47 +46,85 @@ export function Approve({ nameOf, changed }: ApproveProps) {
       <summary>{say('approve.title')}</summary>
       <p>{say('approve.intro')}</p>
       <OpenFile label={say('approve.file')} opened={open} explain={explain} />
-      {file && <Orders key={file.orders[0]?.orderId} {...{ file, nameOf, changed }} />}
+      {file && (
+        <Checked key={`${file.run?.runId} ${file.orders[0]?.orderId}`} file={file} nameOf={nameOf} changed={changed} />
+      )}
     </details>
   )
 }
 
-function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
+const loadRuns = () => import('./runs.ts')
+
+/** A run is offered for approval only once it is recomputed. */
+function Checked({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
+  const { say } = usePaymentWords()
+  const suite = useSuite()
+  const { run } = file
+  const { data, error, again } = useRead(
+    `run ${run?.runId}`,
+    async () => run && (await loadRuns()).examineRun(suite, run),
+  )
+  if (run && !data) return <Pending error={error} retry={again} />
+  if (typeof data === 'string') return <p role="alert">{say(`approve.${data}`)}</p>
+  return <Orders file={file} examined={data} nameOf={nameOf} changed={changed} />
+}
+
+function Orders({
+  file,
+  examined,
+  nameOf,
+  changed,
+}: ApproveProps & { file: OrderFile; examined: ExaminedRun | undefined }) {
   const { say, locale } = usePaymentWords()
   const suite = useSuite()
   const { names } = suite.config
-  const { orders } = file
-  const [first] = orders
+  const { shown, unknown } = useMemo(() => {
+    const shown = []
+    let unknown = 0
+    for (const one of withLines(file.orders, examined)) {
+      if (shown.length < MAX_SHOWN) shown.push(one)
+      else if (!nameOf) break
+      if (nameOf && !nameOf(one)) unknown++
+    }
+    return { shown, unknown }
+  }, [file, examined, nameOf])
+  const [first] = shown
   if (!first) throw new Error('no orders')
   const { asset: token, provider } = first.order
   const { data: asset } = useRead(`asset ${token}`, () => assetAt(suite, token))
-  const isSame = orders.every(({ order }) => order.asset === token && order.provider === provider)
-  if (!isSame) return <p role="alert">{say('approve.bad')}</p>
-  const assets = orders.reduce((sum, { order }) => sum + order.assets, 0n)
-  const byCurrency = Map.groupBy(
-    orders.map(({ order }) => order),
-    order => currencyCode(order.currency),
+  const run = file.run?.run
+  const totals = [...file.orders, ...(run ? [{ order: run }] : [])]
+  const isSame = totals.every(
+    ({ order }) => isAddressEqual(order.asset, token) && isAddressEqual(order.provider, provider),
   )
-  const unknown = nameOf ? orders.filter(one => !nameOf(one)).length : 0
-  const who = (account: Address) => names[account.toLowerCase()] ?? account
+  if (!isSame) return <p role="alert">{say('approve.bad')}</p>
+  const count = file.orders.length + (run?.count ?? 0)
+  const assets = totals.reduce((sum, { order }) => sum + order.assets, 0n)
+  const byCurrency = Map.groupBy(totals, ({ order }) => currencyCode(order.currency))
+  const paymentsIn = (some: typeof totals) =>
+    some.flatMap(({ order }) => (examined && order === run ? examined.amounts : [order]))
+  const who = (account: Address) => names[account.toLowerCase()] ?? getAddress(account)
 
   async function plan(account: Address) {
-    const approval = { name: say('approve.file'), file, approver: getAddress(account) }
+    const view = run && (await (await loadRuns()).readRuns(suite))
+    const approval = { name: say('approve.file'), file, approver: getAddress(account), view }
     const { calls } = await planApproval(suite, approval).catch(error => {
-      if (!(error instanceof NexusError) || error.code !== 'not-approver') throw error
+      if (!(error instanceof NexusError)) throw error
+      if (error.code === 'outdated' || error.code === 'wrong-run') throw new Impossible(say(`approve.${error.code}`))
+      if (error.code !== 'not-approver') throw error
       throw new Impossible(say('approve.not-yours', { account: `${error.details['approver']}` }))
     })
     if (calls.length === 0) throw new Impossible(say('approve.all-done'))
-    // Each is a multicall with one entry for each order.
-    const countOf = ([data]: readonly unknown[]) => (data as readonly unknown[]).length
+    // Each opens the run, or is a multicall with one entry for each order.
+    const countOf = ([data]: readonly unknown[]) => (Array.isArray(data) ? data.length : (run?.count ?? 0))
     return calls.map(call => ({ ...call, sentence: sentenceOf('approvePayments', { count: countOf(call.args) }) }))
   }
   return (
     <>
       <Facts
         rows={[
-          [say('approve.people'), formats.number(locale, `${orders.length}`)],
-          [say('approve.money'), sumsText(locale, orders)],
+          [say('approve.people'), formats.number(locale, `${count}`)],
+          [say('approve.money'), sumsText(locale, totals)],
           [say('approve.for'), asset && formats.amount(locale, assets, asset)],
           [say('approve.provider'), who(provider)],
           [say('approve.signed'), who(first.recipient.initiator)],
@@ -94,16 +133,16 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
       />
       {asset &&
         [...byCurrency].map(([currency, same]) => (
-          <RateReview key={currency} orders={same} asset={asset} currency={currency} />
+          <RateReview key={currency} orders={paymentsIn(same)} asset={asset} currency={currency} />
         ))}
       <ul className="list">
-        {orders.slice(0, MAX_SHOWN).map(one => (
+        {shown.map(one => (
           <li key={one.orderId}>
             <strong>{sumsText(locale, [one])}</strong> <bdi>{nameOf?.(one) ?? formats.short(one.recipient.id)}</bdi>
           </li>
         ))}
       </ul>
-      {orders.length > MAX_SHOWN && <p>{say('payments.more', { shown: MAX_SHOWN })}</p>}
+      {count > MAX_SHOWN && <p>{say('payments.more', { shown: MAX_SHOWN })}</p>}
       {unknown > 0 && <p role="alert">{say('approve.unknown', { count: unknown })}</p>}
       <Sending
         name={`approve.${first.orderId.slice(2, 34)}`}

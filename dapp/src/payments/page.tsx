@@ -8,7 +8,7 @@ import { Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
 import { Approve } from './approve.tsx'
 import { type NameOf, readNames } from './names.ts'
-import { type Listed, readPayments } from './read.ts'
+import { type Listed, readOverview } from './read.ts'
 import { sumsText } from './sums.ts'
 import { usePaymentWords } from './words.ts'
 import './payments.css'
@@ -16,7 +16,7 @@ import './payments.css'
 /** For staff of a programme: where payments are, and which need somebody. */
 export function PaymentsPage() {
   const { say, locale } = usePaymentWords()
-  const { data, again, pending } = useLive('payments', readPayments)
+  const { data, again, pending } = useLive('payments', readOverview)
   const [nameOf, setNameOf] = useState<NameOf | null>(null)
   if (data === undefined) return pending
 
@@ -39,16 +39,17 @@ export function PaymentsPage() {
   return (
     <Page title={say('payments.title')} lead={say('payments.intro')}>
       <Stats
-        items={data.map(({ group, orders }) => ({
+        items={data.listed.map(({ group, count }) => ({
           label: say(`payments.${group}`),
-          value: formats.number(locale, `${orders.length}`),
+          value: formats.number(locale, `${count}`),
         }))}
       />
       <Split aside={tools} isAsideFirst>
-        {data.every(({ orders }) => orders.length === 0) && <Empty>{say('payments.empty')}</Empty>}
-        {data.map(
-          listed => listed.orders.length > 0 && <Payments key={listed.group} listed={listed} nameOf={nameOf} />,
+        {data.uncountedRuns > 0 && <p role="status">{say('payments.uncounted', { count: data.uncountedRuns })}</p>}
+        {data.uncountedRuns === 0 && data.listed.every(({ count }) => count === 0) && (
+          <Empty>{say('payments.empty')}</Empty>
         )}
+        {data.listed.map(listed => listed.count > 0 && <Payments key={listed.group} listed={listed} nameOf={nameOf} />)}
       </Split>
     </Page>
   )
@@ -56,7 +57,7 @@ export function PaymentsPage() {
 
 function Payments({ listed, nameOf }: { listed: Listed; nameOf: NameOf | null }) {
   const { say, locale } = usePaymentWords()
-  const { group, orders, shown } = listed
+  const { group, count, sums, shown } = listed
   const { names } = useSuite().config
   const links = shown.map(one => {
     const provider = names[one.order.provider.toLowerCase()] ?? formats.short(one.order.provider)
@@ -70,12 +71,10 @@ function Payments({ listed, nameOf }: { listed: Listed; nameOf: NameOf | null })
   })
   return (
     <Card title={say(`payments.${group}`)}>
-      <p>
-        {say('payments.count', { count: formats.number(locale, `${orders.length}`), money: sumsText(locale, orders) })}
-      </p>
+      <p>{say('payments.count', { count: formats.number(locale, `${count}`), money: sumsText(locale, sums) })}</p>
       {(group === 'late' || group === 'returned') && <p>{say(`payments.${group}.next`)}</p>}
       <Links links={links} />
-      {shown.length < orders.length && <p>{say('payments.more', { shown: shown.length })}</p>}
+      {shown.length < count && <p>{say('payments.more', { shown: shown.length })}</p>}
     </Card>
   )
 }

@@ -8,7 +8,15 @@ import * as formats from '../words/formats.ts'
 import { usePaymentWords } from './words.ts'
 
 /** The page has no ledger, and must not take the reference from the file's author. So the approver states it. */
-export function RateReview({ orders, asset, currency }: { orders: readonly Order[]; asset: Asset; currency: string }) {
+export function RateReview({
+  orders,
+  asset,
+  currency,
+}: {
+  orders: readonly Pick<Order, 'amount' | 'assets'>[]
+  asset: Asset
+  currency: string
+}) {
   const { say, locale } = usePaymentWords()
   const [stated, setStated] = useState('')
   const isPegged = findPeg(asset.symbol, currency) === currency

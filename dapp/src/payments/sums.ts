@@ -3,8 +3,12 @@ import { currencyDecimals } from '@nexus/payments/currency'
 import { currencyCode, type Order } from '@nexus/payments/fiat-bridge/order'
 import * as formats from '../words/formats.ts'
 
+export interface Summed {
+  order: Pick<Order, 'amount' | 'currency'>
+}
+
 /** The sums of orders, by currency. */
-export const sumsOf = (orders: readonly { order: Order }[]): { decimal: string; currency: string }[] =>
+export const sumsOf = (orders: readonly Summed[]): { decimal: string; currency: string }[] =>
   [...Map.groupBy(orders, ({ order }) => currencyCode(order.currency))].map(([currency, same]) => {
     const sum = same.reduce((total, { order }) => total + order.amount, 0n)
     return { currency, decimal: unscaleDecimal(sum, currencyDecimals(currency)) }

@@ -1,22 +1,18 @@
 /** The receipt of a line in a payout run. Only such a receipt loads this. */
+
 import type { EventPlace } from '@nexus/cover/runs/history'
 import { findReplacement, readProgress } from '@nexus/cover/runs/one-line'
-import { runsOf } from '@nexus/cover/runs/reader'
-import { readLists } from '@nexus/cover/runs/stores'
 import { findLine, lineCodeOf } from '@nexus/payments/fiat-bridge/line-receipt'
 import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
 import { checkLine, findLinePayout } from '@nexus/payout/reconstruct/line'
 import type { Suite } from '../chain/open.ts'
-import { keepOnce } from '../ui/read.ts'
+import { readRuns } from '../chain/runs.ts'
 import type { FoundPayment, Step } from './orders.ts'
 
 async function open(suite: Suite, code: string) {
   const wanted = readReceiptCode(code)
   if (!wanted || !suite.manifest.payoutRuns) return null
-  const reader = await keepOnce('payout runs', async () =>
-    runsOf(suite, readLists({ publicStores: suite.config.relayers })),
-  )
-  const view = await reader.read()
+  const view = await readRuns(suite)
   const one = await findLine(view, wanted)
   return one ? { view, one } : null
 }

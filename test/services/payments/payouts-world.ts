@@ -77,7 +77,7 @@ export async function startPayouts(initialDate = new Date().toISOString()) {
     return { body, answers }
   }
 
-  /** The chain over HTTP, for commands. */
+  /** The chain over HTTP, for commands and pages. */
   async function serve() {
     const answer = ({ id, ...request }: { id: number; method: string }) =>
       connection.provider.request(request).then(
@@ -85,6 +85,8 @@ export async function startPayouts(initialDate = new Date().toISOString()) {
         ({ message, data }) => ({ id, jsonrpc: '2.0', error: { code: 3, message, data } }),
       )
     const node = createServer(async (request, response) => {
+      response.setHeader('access-control-allow-origin', '*').setHeader('access-control-allow-headers', '*')
+      if (request.method === 'OPTIONS') return void response.end()
       const asked = JSON.parse(await text(request))
       response.end(JSON.stringify(await (Array.isArray(asked) ? Promise.all(asked.map(answer)) : answer(asked))))
     })

@@ -104,6 +104,7 @@ export async function startRunOrders(owners: readonly string[]) {
     ...w,
     runs,
     stores,
+    rpcUrl: node.url,
     lists,
     file,
     sellInGroup,

@@ -13,6 +13,7 @@ import { planApproval } from '../../../services/payments/src/fiat-bridge/approve
 import { planRecovery } from '../../../services/payments/src/fiat-bridge/late-orders.ts'
 import { recipientIdOf } from '../../../services/payments/src/fiat-bridge/order.ts'
 import { type OrderFile, orderFileText, readOrderFile } from '../../../services/payments/src/fiat-bridge/order-file.ts'
+import { planDenial } from '../../../services/payments/src/fiat-bridge/recovery.ts'
 import { findingText } from '../../../services/payments/src/finding.ts'
 import { openLedger, paymentsOf } from '../../../services/payments/src/ledger.ts'
 import { listAccountOwners } from '../../../services/payments/src/legacy/single-orders/owners.ts'
@@ -23,6 +24,7 @@ import { draftPayouts, type PayoutRequest } from '../../../services/payments/src
 import { followOrders } from '../../../services/payments/src/payouts/follow.ts'
 import { listMessages } from '../../../services/payments/src/payouts/messages.ts'
 import { reviewOrderFile } from '../../../services/payments/src/payouts/review-file.ts'
+import { findLines } from '../../../services/payments/src/payouts/runs/find-lines.ts'
 import { withLines } from '../../../services/payments/src/payouts/runs/lines.ts'
 import { requireRuns } from '../../../services/payments/src/payouts/runs/view.ts'
 import { approvePayouts } from '../../../services/payments/src/payouts/sign.ts'
@@ -183,6 +185,17 @@ describe('the officers of a payout run', () => {
     expect((await w.lastRun()).lines.map(line => line.replaces)).to.deep.equal(refused.map(one => one.orderId))
     await w.pay()
     expect((await readOrderNews(w.network, w.vault)).map(({ event }) => event)).to.deep.equal(Array(4).fill('paid'))
+  })
+
+  it('ask the committee about the lines of one run, by their order IDs', async () => {
+    const ids = (await readOrderNews(w.network, w.vault)).flatMap(({ orderId, line }) => (line ? orderId : []))
+    const view = await requireRuns(w.network)
+    const { runId } = await w.lastRun()
+    expect(await findLines(view, ids.slice(-1))).to.deep.equal({ runId, lines: [0] })
+    expect(await findLines(view, [runId])).to.deep.equal({ runId })
+    expect(await failure(planDenial(w.network, ids.slice(-1), []))).to.equal('not-confirmed')
+    for (const wrong of [ids, [zeroHash], ['nonsense']])
+      expect(await failure(planDenial(w.network, wrong, []))).to.equal('wrong-order')
   })
 
   it('free a batch that another run has overtaken, before or after its approval', async () => {

@@ -5,10 +5,12 @@ import { recordsOf } from '@nexus/cover/runs/list'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
-import { planRun } from '../payouts/runs/approve.ts'
 import type { ListedRun } from '../payouts/runs/lines.ts'
 import { ordersAt, readEach, toMulticalls } from './contract.ts'
 import type { OrderFile } from './order-file.ts'
+
+/** Pages load it only for a file with a run. */
+const loadRunCheck = () => import('../payouts/runs/approve.ts')
 
 /** What this needs of a vault. */
 interface Payees {
@@ -45,7 +47,7 @@ export async function planApproval(
     file.orders.map(({ orderId }) => orderId),
   )
   const orders = file.orders.filter((_, n) => states[n]?.[0] === 0)
-  const listed = file.run && (await planRun({ client, manifest }, file.run, name, view))
+  const listed = file.run && (await (await loadRunCheck()).planRun({ client, manifest }, file.run, name, view))
   const pairs = orders.map(({ recipient }) => recipient)
   if (listed) {
     const { runId, run } = listed.draft
