@@ -1,6 +1,5 @@
 import { csvLines, csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { printWarning } from '@nexus/kit/tables/list'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { currencyDecimals } from '@nexus/payments/currency'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
@@ -51,7 +50,7 @@ export async function show(options: LookOptions & VaultOptions & { out?: string;
     const table = [csvText([HEADER])]
     const rows: string[][] = []
     let late = 0
-    for await (const one of eachCurrentPayment(network, { vault, warn: printWarning })) {
+    for await (const one of eachCurrentPayment(network, vault)) {
       const known = vault.get(one.order.payee)
       if (!known) continue
       states[one.state] = (states[one.state] ?? 0) + 1

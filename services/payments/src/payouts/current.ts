@@ -18,13 +18,6 @@ import { readRuns } from './runs/view.ts'
 export type CurrentPayment = Pick<KnownOrder, 'orderId' | 'code' | 'order' | 'state' | 'isLate'> &
   Pick<DraftOrder, 'line'>
 
-export interface PaymentReading {
-  /** With it, the runs of officers who pay nobody of it are left out. */
-  vault?: Vault | undefined
-  /** Hears of runs whose lists cannot be read. */
-  warn(text: string): void
-}
-
 /** Of somebody else's run, it reads one chunk. */
 async function paysVault(view: RunsView, { run }: RunRecord, vault: Vault): Promise<boolean> {
   for await (const lines of readList(view.lists, LINES, linesRootOf(run)))
@@ -32,7 +25,7 @@ async function paysVault(view: RunsView, { run }: RunRecord, vault: Vault): Prom
   return false
 }
 
-async function selectRuns(view: RunsView, { vault, warn }: PaymentReading) {
+async function selectRuns(view: RunsView, vault: Vault | undefined) {
   const unread = new Set<Hex>()
   const note = (record: RunRecord, error: unknown) => {
     if (listFault(error) === 'unread' && !isReturnedWhole(record)) unread.add(record.runId)
@@ -54,21 +47,24 @@ async function selectRuns(view: RunsView, { vault, warn }: PaymentReading) {
     }
   const [first] = unread
   if (first)
-    warn(
-      `payments may be missing or out of date: the lists of ${unread.size} of the network's runs cannot be read, such as ${first}. Check the operators' stores`,
+    console.error(
+      `warning: payments may be missing or out of date: the lists of ${unread.size} of the network's runs cannot be read, such as ${first}. Check the operators' stores`,
     )
   return { runs, replaced }
 }
 
-/** Each single order and line that no other has replaced. */
-export async function* eachCurrentPayment(network: Network, options: PaymentReading): AsyncGenerator<CurrentPayment> {
+/**
+ * Each single order and line that no other has replaced. It warns of runs whose lists cannot be read.
+ * @param vault with it, the runs of officers who pay nobody of it are left out
+ */
+export async function* eachCurrentPayment(network: Network, vault?: Vault): AsyncGenerator<CurrentPayment> {
   const orders = await knownOrders(network)
   const replacedOrders = new Set(orders.map(({ order }) => order.replaces))
   yield* orders.filter(({ orderId }) => !replacedOrders.has(orderId))
   const view = await readRuns(network)
   if (!view?.runs.size) return
   const { timestamp } = await reading(() => network.client.getBlock())
-  const { runs, replaced } = await selectRuns(view, options)
+  const { runs, replaced } = await selectRuns(view, vault)
   for (const record of runs) {
     const draft = { ...record, chainId: view.chainId, contract: view.payoutRuns }
     for await (const lines of readLines(view, record.runId))

@@ -3,7 +3,6 @@
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverPoolsOf, isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { reading } from '@nexus/cover/onchain/reading'
-import { printWarning } from '@nexus/kit/tables/list'
 import { readEvents } from '@nexus/runtime/events'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Hex } from 'viem'
@@ -99,7 +98,7 @@ export interface OrderNews extends Pick<CurrentPayment, 'orderId' | 'order' | 'l
 /** What people can be told now of each order that no other has replaced. */
 export async function readOrderNews(network: Network, vault?: Vault): Promise<OrderNews[]> {
   const news: OrderNews[] = []
-  for await (const payment of eachCurrentPayment(network, { vault, warn: printWarning })) {
+  for await (const payment of eachCurrentPayment(network, vault)) {
     const { orderId, order, line, code, state, isLate } = payment
     if (state !== 'none' && state !== 'open') news.push({ orderId, order, line, code, event: isLate ? 'late' : state })
   }

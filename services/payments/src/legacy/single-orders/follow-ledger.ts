@@ -47,7 +47,7 @@ export async function readOrderChanges(
       if (terms?.chainId === chainId && terms.contract === contract) updateBatch(store, batch, orders, nowSeconds)
     }
     for (const batch of batches) {
-      const missing = batch.orders.filter(isNew)
+      const missing = [...batch.orders].filter(isNew)
       if (missing.length === 0) continue
       const number = recordOpened(store, vault, { ...batch, orders: missing })
       updateBatch(store, number, orders, nowSeconds)

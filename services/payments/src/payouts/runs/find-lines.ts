@@ -1,4 +1,3 @@
-import { lower } from '@nexus/cover/runs/bytes'
 import { listFault } from '@nexus/cover/runs/list'
 import { readLines } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
@@ -14,7 +13,7 @@ export async function findLines(
   view: RunsView,
   ids: readonly string[],
 ): Promise<{ runId: Hex; lines?: number[] } | undefined> {
-  const wanted = new Set(ids.map(lower))
+  const wanted = new Set(ids.map(id => id.toLowerCase()))
   const runs = [...view.runs.values()].reverse()
   const whole = runs.find(({ runId }) => wanted.has(runId))
   if (whole && wanted.size === 1) return { runId: whole.runId }
