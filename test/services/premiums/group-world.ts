@@ -169,8 +169,10 @@ export async function openGroupSeller(world: GroupWorld, more: object = {}) {
       await stop()
       cpSync(shop.file('.'), backup, { recursive: true })
       await start()
-      return async () => {
+      return async ({ keepsJournal = false } = {}) => {
         await stop()
+        const journal = '.nexus/payees.key.journal'
+        if (keepsJournal) cpSync(shop.file(journal), `${backup}/${journal}`, { recursive: true })
         for (const name of readdirSync(shop.file('.'))) rmSync(shop.file(name), { recursive: true })
         cpSync(backup, shop.file('.'), { recursive: true })
         await start()

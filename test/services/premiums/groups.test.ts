@@ -77,6 +77,14 @@ describe('covers that are sold in groups (long)', () => {
     await s.reach('covered', 7)
     expect((await purchases(sponsored)).map(one => one.coverAssets)).to.deep.equal([8n * USD, 8n * USD, 4n * USD])
 
+    // INV-BOOK-3: with the replica, no list is sold again.
+    await restore({ keepsJournal: true })
+    await s.reach('covered', 7)
+    await s.sell(maize, [1], 1_500)
+    await s.reach('covered', 8)
+    expect((await purchases(maize)).map(one => one.coverAssets)).to.deep.equal([24n * USD, 16n * USD, 4n * USD])
+    expect([s.shop.movesOn(phoneOf(1)), (await purchases(sponsored)).length]).to.deep.equal([[-5_000, -2_500], 3])
+
     const answer = shopSale.parse(await s.status(9))
     const leaf = (answer.kind === 'sale' && answer.leaf) || expect.fail('the shop gave no proof')
     const network = { client: s.fork.rpc.client, manifest: world.manifest }

@@ -41,7 +41,7 @@ export async function servePawaPayRelay(target: string) {
         .request({
           method: method === 'POST' ? 'POST' : 'GET',
           url: `${target}${path}`,
-          headers: { authorization: `${headers.authorization}` },
+          headers: headers.authorization ? { authorization: headers.authorization } : {},
           ...(body && { body: Buffer.from(body) }),
           timeoutMs: 60_000,
           mostBytes: 1_000_000,
