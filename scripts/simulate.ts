@@ -85,8 +85,19 @@ async function runSeed(seed: number): Promise<void> {
     const figures = await runProgramme(createSchedule(seed, { districts, farmers }, kinds), options)
     writeFileSync(file, JSON.stringify(figures, null, 2))
     console.log(`✔ seed ${seed} (${figures.seconds} s): ${figures.struck.join(', ') || 'no troubles'}`)
+    if (total === 1) printCosts(figures)
   }
   if (values.record) toRecord.push({ seed, file })
+}
+
+function printCosts({
+  processes,
+  perFarmerAndSeason: { gas, requests },
+}: Awaited<ReturnType<typeof runProgramme>>): void {
+  console.table(Object.fromEntries(processes.map(({ name, ...usage }) => [name, usage])))
+  console.log(
+    `For each farmer and season, with all fixed costs: ${Math.round(gas)} gas, ${requests.toFixed(2)} requests`,
+  )
 }
 
 function report(error: unknown): void {

@@ -8,7 +8,6 @@ import { expect } from 'chai'
 import type { Address } from 'viem'
 import { asStranger } from '../more/support/stranger.ts'
 import {
-  countOrders,
   findContracts,
   findSeller,
   listAnchors,
@@ -20,6 +19,7 @@ import {
 } from './chain.ts'
 import { BONDS, computeBooks, computeFunds, shareFees, sum } from './checker.ts'
 import { type Alarm, readStatus, run } from './people.ts'
+import { countLines } from './runs.ts'
 import { pick } from './schedule.ts'
 import { applyNetwork, usdc } from './set-up.ts'
 import { HOUR_MS } from './time.ts'
@@ -102,7 +102,7 @@ export async function auditBonds(world: World): Promise<void> {
   await calendar.skip(91 * 24 * HOUR_MS)
   if (has('lie') || has('operator-replaced')) await applyNetwork(world)
   await waitUntil(world, 'the bonds to be free', async () => {
-    const { paid, released } = await countOrders(world)
+    const { paid, released } = await countLines(world)
     expect(released, "the provider's bonds").to.equal(paid)
     expect(await readBalance(world, operatorBonds), "the operators' bonds").to.equal(4 * BONDS.operator)
     expect(await readBalance(world, disputeBond), 'the bonds of disputes').to.equal(0)
@@ -123,7 +123,7 @@ export async function auditSeller(world: World): Promise<void> {
   await Promise.all(['node', 'partner'].map(network.stopProcess))
   await run(world, `fiat withdraw "${usdc(bonds + farmersGot - carried)}" --yes`, 'node/payments')
   expect(await readBalance(world, findSeller(world))).to.equal(premiums - farmersPaid + bonds + farmersGot - carried)
-  expect(await readBalance(world, findContracts(world).orders.address), 'locked').to.be.at.most(carried)
+  expect(await readBalance(world, findContracts(world).runs.address), 'locked').to.be.at.most(carried)
 }
 
 const CHECK_PAYOUTS = `

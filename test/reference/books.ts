@@ -1,8 +1,9 @@
-/** Compares the insurer's accounts with the provider's wallet and the chain's events. */
+/** Compares the insurer's accounts with the provider's wallet, the chain's events and the public lists. */
 import { expect } from 'chai'
-import { findContracts, readEvents, readPayouts, waitUntil } from './chain.ts'
-import { computeGain, sum, toCents } from './checker.ts'
+import { waitUntil } from './chain.ts'
+import { computeGain, computeShare, sum, toCents } from './checker.ts'
 import { run } from './people.ts'
+import { readGroups, readRuns } from './runs.ts'
 import type { World } from './world.ts'
 
 const CLOSE = 'pay close --config node/payments/bridge.json --by officer'
@@ -10,13 +11,15 @@ const CLOSE = 'pay close --config node/payments/bridge.json --by officer'
 /** In cents. Debits are positive. */
 async function computeBalances(world: World) {
   const { wallet, payouts } = world.pawapay
-  const { orders } = findContracts(world)
-  const paid = new Set((await readEvents(world, orders, 'OrderPaid')).map(({ args }) => args.orderId))
-  const gains = (await readEvents(world, orders, 'OrderOpened')).map(({ args: { orderId, order } }, n) =>
-    paid.has(orderId) ? computeGain(Number(order.assets), Number(order.amount), world.orderRates[n] ?? Number.NaN) : 0,
+  const gains = (await readRuns(world)).flatMap(({ lines, states }, run) =>
+    lines.map(({ assets, cents }, n) =>
+      states[n] === 'paid' ? computeGain(assets, cents, world.runRates[run] ?? Number.NaN) : 0,
+    ),
   )
-  const policies = Map.groupBy(await readPayouts(world, world.seasons), ({ args }) => `${args.id} ${args.account}`)
-  const dueCents = sum([...policies.values()].map(all => toCents(sum(all.map(({ args }) => Number(args.assets))))))
+  const shares = [...(await readGroups(world)).values()].flatMap(({ insured, received, cover }) =>
+    [...insured.values()].map(own => computeShare(own, received, cover)),
+  )
+  const dueCents = sum(shares.map(toCents))
   const spent = (rows: readonly { cents: number }[]) => sum(rows.map(one => -one.cents))
   return {
     wallet: wallet.cents(),

@@ -3,6 +3,7 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { unpackHeader } from '@nexus/kit/report'
 import { until } from '@nexus/practice/local/poll'
 import type { Abi, Address, ContractEventName, Log, parseEventLogs } from 'viem'
@@ -58,11 +59,12 @@ export async function readEvents<const A extends Abi, N extends ContractEventNam
 }
 
 export function findContracts({ network }: World) {
-  const { contracts, registry, fiatOrders, operatorBonds } = network.read('manifest.json')
+  const { contracts, registry, fiatOrders, payoutRuns, operatorBonds } = network.read('manifest.json')
   return {
     pools: { address: contracts.CoverPools, abi: coverPoolsAbi },
     registry: { address: registry, abi: evidenceRegistryAbi },
     orders: { address: fiatOrders, abi: fiatOrdersAbi },
+    runs: { address: payoutRuns, abi: payoutRunsAbi },
     bonds: { address: operatorBonds, abi: evidenceBondsAbi },
   } as const
 }
@@ -81,7 +83,7 @@ export function readCovers(world: World, season: Season) {
   )
 }
 
-/** What the pools have sent to farmers' accounts. */
+/** What the pools have sent to the groups' accounts. */
 export async function readPayouts(world: World, seasons: readonly Season[]) {
   const ids = new Set(seasons.flatMap(listCoverIds))
   return (await readEvents(world, findContracts(world).pools, 'Collected')).filter(({ args }) => ids.has(args.id))
@@ -113,14 +115,3 @@ export async function passChallengeWindow(world: World): Promise<void> {
 
 export const readSlashed = async (world: World) =>
   (await readEvents(world, findContracts(world).bonds, 'BondSlashed')).map(({ args }) => args.operator)
-
-export async function countOrders(world: World) {
-  const { orders } = findContracts(world)
-  const count = async (name: ContractEventName<typeof fiatOrdersAbi>) => (await readEvents(world, orders, name)).length
-  return {
-    opened: await count('OrderOpened'),
-    paid: await count('OrderPaid'),
-    returned: await count('OrderReturned'),
-    released: await count('BondReleased'),
-  }
-}

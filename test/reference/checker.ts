@@ -25,6 +25,10 @@ export const sum = (values: readonly number[]): number => values.reduce((total, 
 /** At the promised rate, to the nearest cent. */
 export const toCents = (units: number): number => Math.round(units / UNITS_PER_CENT)
 
+/** A member's part of what her group has received, rounded down. */
+export const computeShare = (insured: number, received: number, cover: number): number =>
+  Number((BigInt(insured) * BigInt(received)) / BigInt(cover))
+
 /** In cents: what the tokens of a payout are worth on its day, less what it paid. */
 export const computeGain = (units: number, cents: number, dayRate: number): number =>
   Math.round((units * dayRate) / 10_000) - cents
@@ -112,7 +116,7 @@ export function computeBooks(schedule: Schedule, seasons: readonly { premiums: R
   const fees: number[] = []
   const phones: Record<string, { paidCents: number; gotCents: number }> = {}
   const phone = (number: string) => (phones[number] ??= { paidCents: 0, gotCents: 0 })
-  /** Less than half a cent of each policy stays in her account. */
+  /** Less than half a cent of each policy stays with her group. */
   let carried = 0
   for (const [season, { premiums }] of seasons.entries()) {
     const year = pick(YEARS, season)

@@ -37,8 +37,11 @@ export async function measureRun(world: World, deployedAtBlock: bigint) {
     processorSeconds: Math.round(sum(runs.map(one => one.seconds))),
     peakMegabytes: Math.round(Math.max(...runs.map(one => one.peakBytes)) / 1e6),
   }))
+  const gas = await sumGas(world, deployedAtBlock)
+  const policies = world.schedule.members.length * world.seasons.length
   return {
-    gas: await sumGas(world, deployedAtBlock),
+    gas,
+    perFarmerAndSeason: { gas: gas / policies, requests: sum(processes.map(one => one.requests)) / policies },
     payments: world.pawapay.payouts.size,
     commands: world.typed.length,
     payoutSeconds: world.payoutSeconds,

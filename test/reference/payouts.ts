@@ -1,19 +1,12 @@
 /** A season after its sale. Services measure and pay, and two officers approve. */
 import { expect } from 'chai'
-import {
-  countOrders,
-  findSeller,
-  passChallengeWindow,
-  readAnchors,
-  readCovers,
-  readPayouts,
-  waitUntil,
-} from './chain.ts'
+import { findSeller, passChallengeWindow, readAnchors, readCovers, readPayouts, waitUntil } from './chain.ts'
 import { computeBooks, computePayout, judgePhase, sum, sumInsured, UNITS_PER_CENT, WAIT_DAYS } from './checker.ts'
 import { nameHeirs, readHeld } from './deaths.ts'
 import { strike } from './faults.ts'
 import { decidePayments, followSource, punishLiars, stopOperator, voidRevised } from './incidents.ts'
 import { hearAlarm, meet, readStatus, type } from './people.ts'
+import { countLines } from './runs.ts'
 import { addDays, DELAY_DAYS, findDayRate, listLiving, listPhaseDays, pick, type Trouble } from './schedule.ts'
 import { MINUTE_MS } from './time.ts'
 import type { Season, World } from './world.ts'
@@ -85,7 +78,7 @@ export async function measurePhase(world: World, season: Season, phase: number):
 const readCollected = async (world: World, seasons: readonly Season[]) =>
   sum((await readPayouts(world, seasons)).map(({ args }) => Number(args.assets)))
 
-/** Less than a cent for each farmer stays in her account. */
+/** Less than a cent for each farmer stays with her group. */
 async function isAnybodyOwed(world: World): Promise<boolean> {
   const sentCents = sum([...world.pawapay.payouts.values()].map(({ amount }) => Math.round(100 * Number(amount))))
   const payable = (await readCollected(world, world.seasons)) - (await readHeld(world))
@@ -100,7 +93,7 @@ function meetOnce({ schedule, struck }: World, kind: Trouble['kind'], year: numb
 }
 
 async function payPhones(world: World, year: number, phase: number, beganMs?: number): Promise<void> {
-  const { network, pawapay, schedule, calendar, orderRates } = world
+  const { network, pawapay, schedule, calendar, runRates } = world
   const parties = `--approver ${network.addressIn('manager')} --provider ${findSeller(world)}`
   for (let round = 1; await isAnybodyOwed(world); round++) {
     expect(round, 'rounds of orders for one payout').to.be.at.most(3)
@@ -114,7 +107,7 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
       const last = pawapay.payouts.size + (empty.target % 10)
       pawapay.wallet.covers = () => pawapay.payouts.size < last
     }
-    const [before, file] = [await countOrders(world), `orders-${world.typed.length}-${year}-${phase}-${round}.json`]
+    const [before, file] = [await countLines(world), `orders-${world.typed.length}-${year}-${phase}-${round}.json`]
     await type(
       world,
       `fiat order ${parties} --template pawapay --rate ${rate}${isShort ? ' --todays-value' : ''} --out ${file}${before.returned > 0 ? ' --retry' : ''}`,
@@ -122,8 +115,8 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
     )
     await type(world, `fiat approve ${file} --yes`, 'manager')
     await strike(world, year, phase, 'payment')
-    await waitUntil(world, 'the provider to pay or refuse each order', async () => {
-      const { opened, returned } = await countOrders(world)
+    await waitUntil(world, 'the provider to pay or refuse each line', async () => {
+      const { opened, returned } = await countLines(world)
       expect(opened).to.be.above(before.opened)
       expect(pawapay.payouts.size + returned).to.be.at.least(opened)
     })
@@ -131,8 +124,8 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
     if (empty) await hearAlarm(world, 'payments-refused', 'wallet')
     pawapay.wallet.covers = covers
     await confirmPayments(world)
-    const { opened } = await countOrders(world)
-    while (orderRates.length < opened) orderRates.push(rate)
+    const { runs } = await countLines(world)
+    while (runRates.length < runs) runRates.push(rate)
   }
 }
 
@@ -141,7 +134,7 @@ const confirmPayments = (world: World) =>
     if (world.miner.quietMs() > 1_500) await passChallengeWindow(world)
     const alarm = (await readStatus(world)).alarms.find(({ code }) => code === 'payments-unconfirmed')
     if (alarm) decidePayments(world, alarm)
-    const { opened, paid, returned } = await countOrders(world)
+    const { opened, paid, returned } = await countLines(world)
     expect(paid + returned).to.equal(opened)
   })
 

@@ -10,6 +10,7 @@ import { backUp, strike } from './faults.ts'
 import { meet, run, type } from './people.ts'
 import { COUPON_PERCENT, findPhone, findTopUp, listDying, listLiving, pick } from './schedule.ts'
 import { applyNetwork, usdc } from './set-up.ts'
+import { HOUR_MS } from './time.ts'
 import { buyByUssd } from './ussd.ts'
 import type { Season, World } from './world.ts'
 
@@ -114,8 +115,12 @@ const listBuyers = ({ schedule }: World, year: number): Member[] =>
 async function awaitCovers(world: World, season: Season, members: readonly Member[]): Promise<void> {
   const expected = [...season.premiums.keys()].map(name => sumInsured(members.filter(one => one.district === name)))
   const readSold = async () => (await readCovers(world, season)).map(one => Number(one.soldAssets))
+  let daysLeft = 2
   await waitUntil(world, 'every farmer to be insured', async () => {
     const { sales } = JSON.parse(await askBridge(world, '/sales/summary'))
+    // Those who dialled wait for the day's batch.
+    const isWaiting = sales.paid > 0 && sales.new + sales.asked + sales.buying === 0
+    if (isWaiting && world.miner.quietMs() > 3_000 && daysLeft-- > 0) await world.calendar.skip(24 * HOUR_MS)
     for (const state of ['new', 'asked', 'paid', 'buying', 'refunding'])
       expect(sales[state], JSON.stringify(sales)).to.equal(0)
     const sold = sum(await readSold())

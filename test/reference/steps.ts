@@ -12,6 +12,7 @@ import { recordDeaths } from './deaths.ts'
 import { replaceOperator } from './incidents.ts'
 import { closeSeason, measurePhase } from './payouts.ts'
 import { meet } from './people.ts'
+import { auditLines } from './runs.ts'
 import { changeNumbers, openSale, openSeason, priceSeason, raiseCapital, sellCovers, topUpCovers } from './sale.ts'
 import { pick, YEARS } from './schedule.ts'
 import { designCover, startNetwork } from './set-up.ts'
@@ -36,6 +37,7 @@ function listSeasonSteps(year: number, n: number): Step[] {
     ),
     ['close', world => closeSeason(world, season(world))],
     ["compare the farmers' money", auditPhones],
+    ['recompute every line', world => auditLines(world, season(world))],
     ["compare the donor's money", auditDonor],
     ["compare the operators' fees", auditFees],
   ]

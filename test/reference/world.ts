@@ -6,6 +6,7 @@ import type { Address, Hex } from 'viem'
 import type { Member } from '../../examples/maize/invent.ts'
 import { openWorkplace } from '../more/support/installed-network.ts'
 import { startPublishers } from '../support/publishers.ts'
+import { openLists } from './lists.ts'
 import { isStanding, readPublished, type Schedule, type Trouble } from './schedule.ts'
 import { openCalendar } from './time.ts'
 
@@ -17,6 +18,8 @@ export interface Season {
   premiums: Map<string, number>
 }
 
+/** Of four operators. */
+const QUORUM = 3
 const FIRST_DAY = '2027-01-05'
 /** The endpoint is no archive node. At the full size, anvil needs 18 GB for the states of so many blocks. */
 const STATE_BLOCKS = 256
@@ -55,6 +58,7 @@ export async function openWorld(schedule: Schedule) {
     schedule,
     network,
     calendar,
+    lists: openLists(() => network.read('manifest.json').publicStores, QUORUM),
     miner: network.miner,
     pawapay,
     source,
@@ -66,8 +70,8 @@ export async function openWorld(schedule: Schedule) {
     /** Troubles of the data and of the provider's answers are there from the start. */
     struck: new Set<Trouble>(schedule.troubles.filter(isStanding)),
     withoutHeir: [] as Member[],
-    /** The day's rate of each order, in the chain's order. */
-    orderRates: [] as number[],
+    /** The day's rate of each run, in the chain's order. */
+    runRates: [] as number[],
     /** The first month that the officer has not closed. */
     openMonth: '',
     /** The commands that people had to type. */
