@@ -24,7 +24,7 @@ export type Provider = z.infer<typeof providerSchema>
 export const isTemplateFile = (template: string): boolean => /\.json$/i.test(template)
 
 /** Released networks lack the contract, and go on with single orders. */
-export const findRuns = (_: Manifest): Hex | undefined => undefined
+export const findRuns = (manifest: Manifest): Hex | undefined => manifest.payoutRuns
 
 export const describeChain = (manifest: Manifest, rpcUrls: readonly string[]) => ({
   chainId: manifest.chainId,
