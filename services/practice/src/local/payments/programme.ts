@@ -68,17 +68,18 @@ export function programme(deps: NetworkDeps) {
       const table = shell.write('payees.csv', [...lines, ''].join('\n'))
       return makeList(deps, { name: 'payees', table, claimsEndAt })
     },
-    /** Waits until the keeper has prepared the orders for so many people of a list. @returns its file, as commands name it */
-    async dueOrders({ distribution }: MadeList, people: number, withinMs: number): Promise<string> {
+    /** Waits until the keeper has prepared the orders for so many accounts of a list. @returns its file, as commands name it */
+    async dueOrders({ distribution }: MadeList, count: number, withinMs: number): Promise<string> {
       const file = path.join(layout.keeper.folder, 'orders', `${distribution.toLowerCase()}.json`)
       const isComplete = async () =>
-        readDueOrders(file, JSON.parse(readFileSync(file, 'utf8'))).owed.length === people || undefined
+        readDueOrders(file, JSON.parse(readFileSync(file, 'utf8'))).owed.length === count || undefined
       await until(isComplete, { what: 'the keeper to prepare the orders', withinMs })
       return shell.relative(file)
     },
     /**
      * The officer signs an order for everybody who is owed money, and the manager approves them.
      * @param due the keeper's file; without it, the command looks at everybody in the vault
+     * @returns the number of payments
      */
     async order(provider: Provider, name: string, due?: string) {
       const file = layout.files(`${name}.json`)
@@ -92,7 +93,8 @@ export function programme(deps: NetworkDeps) {
       }
       await shell.sign(officer, 'fiat order', flags)
       await shell.send(manager, `fiat approve ${shell.relative(file)}`, vaultFlags(provider))
-      return readOrderFile(file, JSON.parse(readFileSync(file, 'utf8'))).orders
+      const { orders, run } = readOrderFile(file, JSON.parse(readFileSync(file, 'utf8')))
+      return orders.length + (run?.run.count ?? 0)
     },
   }
 }

@@ -1,9 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Manifest } from '@nexus/chain/manifest'
+import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
+import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { leastQuorum } from '@nexus/kit/report'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
+import { recipientKeys } from '@nexus/payments/fiat-bridge/vault-entry'
+import { listKey } from '@nexus/payments/list-store/protocol'
 import { freePorts } from '@nexus/runtime/ports'
 import { type Account, accounts } from '../accounts.ts'
 import { isReady } from '../http.ts'
@@ -46,11 +49,13 @@ export async function paymentServices(
     rpcUrl,
     manifest,
     purpose = 'Drought relief',
-  }: { layout: RunLayout; rpcUrl: string; manifest: Manifest; purpose?: string | undefined },
+    inRuns = false,
+  }: { layout: RunLayout; rpcUrl: string; manifest: Manifest; purpose?: string | undefined; inRuns?: boolean },
   providers: readonly Provider[],
 ): Promise<PaymentServices> {
   const { chainId, fiatOrders, registry, deployedAtBlock: fromBlock } = manifest
-  const chain = { ...localChain(rpcUrl, chainId), fiatOrders, registry, fromBlock }
+  const payoutRuns = inRuns ? manifest.payoutRuns : undefined
+  const chain = { ...localChain(rpcUrl, chainId), fiatOrders, payoutRuns, registry, fromBlock }
   const operators = accounts.operators.slice(0, leastQuorum(accounts.operators.length))
   const ports = await freePorts(operators.length + 2 * providers.length)
   const take = () => {
@@ -65,6 +70,18 @@ export async function paymentServices(
   }
   const paymentsOf = ({ name, template }: Provider) => ({ template, folder: layout.payments(name) })
 
+  const keyFiles = providers.map(provider => vaultOf(layout, provider).keyFile)
+  for (const file of keyFiles) createVaultKey(file)
+  const publishers = keyFiles.map(file => listKey({ recipientKey: recipientKeys(file) }).address)
+  /** Here, relayers are the public stores. They serve the lists after the members have stopped. */
+  const describeLists = (index: number) => {
+    const { listen, storeDir } = readRelayerConfig(layout.operator(index).config)
+    return { publishers, publish: { publicUrl: `http://127.0.0.1:${listen.port}`, folder: path.resolve(storeDir) } }
+  }
+  const nameListStores = (listStores: string[] | undefined) => {
+    if (payoutRuns) writeManifest(layout.manifest, { ...readManifest(layout.manifest), listStores })
+  }
+
   const members = operators.map((_, index) => {
     const { port, url } = take()
     const { keystore, passphrase } = layout.operator(index)
@@ -72,6 +89,7 @@ export async function paymentServices(
       account: { keystoreFile: keystore, passphraseFile: passphrase },
       listen: { port },
       providers: providers.map(provider => ({ address: provider.account.address, payments: paymentsOf(provider) })),
+      lists: payoutRuns && describeLists(index),
     })
     return { url, config }
   })
@@ -85,13 +103,11 @@ export async function paymentServices(
         layout.payments(name, account.keystoreFile),
         layout.payments(name, account.passphraseFile),
       )
-      const vault = vaultOf(layout, provider)
-      createVaultKey(vault.keyFile)
       const config = configure(name, {
         account,
         listen: { port },
         payments: paymentsOf(provider),
-        vault,
+        vault: vaultOf(layout, provider),
         purpose,
         accepts: [{ asset: Object.values(manifest.assets)[0], decimals: 6, rate: provider.rate }],
         members: members.map(member => member.url),
@@ -120,13 +136,17 @@ export async function paymentServices(
     logFile: layout.log('payments'),
   })
   return {
-    start: () => running.start(),
+    start() {
+      nameListStores(members.map(({ url }) => url))
+      return running.start()
+    },
     passDay: async () =>
       void (await Promise.all(banks.map(({ url }) => fetch(`${url}/days?count=1`, { method: 'POST' })))),
     async stop() {
       const served = [...members, ...bridges].map(({ url }) => fetch(`${url}/metrics`).then(answer => answer.text()))
       const metrics = await Promise.allSettled(served)
       await running.stop()
+      nameListStores(undefined)
       const texts = metrics.flatMap(one => (one.status === 'fulfilled' ? [one.value] : []))
       if (texts.length > 0) writeFileSync(layout.log('payments-metrics'), texts.join('\n'))
     },
