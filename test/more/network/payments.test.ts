@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { createValues } from '@nexus/cli/node/values/values'
 import { openChain, openNetwork } from '@nexus/cli/shared/network'
 import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
@@ -43,6 +44,7 @@ describe('payments in the network file', () => {
     applyNetwork(deps, { fileName: at('network.json'), account: admin, say, confirm: async () => true })
   const provider = () => read('network.lock.json').keys.payments
   const orders = () => ({ address: read('manifest.json').fiatOrders, abi: fiatOrdersAbi }) as const
+  const runs = () => ({ address: read('manifest.json').payoutRuns, abi: payoutRunsAbi }) as const
   const passHours = async (hours: number) =>
     chain.moveTo(Number((await chain.client.getBlock()).timestamp) + hours * 3_600)
 
@@ -71,6 +73,7 @@ describe('payments in the network file', () => {
     const token = read('manifest.json').assets.nxUSD
     return Promise.all([
       chain.client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [provider()] }),
+      chain.client.readContract({ ...runs(), functionName: 'balanceOf', args: [token, provider()] }),
       chain.client.readContract({ ...orders(), functionName: 'balanceOf', args: [token, provider()] }),
     ])
   }
@@ -110,7 +113,7 @@ describe('payments in the network file', () => {
         connection: 'pawapay.json',
         purpose: 'Maize cover',
         rate: '129',
-        funding: { premiums: '50 nxUSD', bonds: '200 nxUSD' },
+        funding: { premiums: '50 nxUSD', bonds: '200 nxUSD', orderBonds: '7 nxUSD' },
         premiums: {
           initiator: officer,
           approver: manager,
@@ -133,7 +136,7 @@ describe('payments in the network file', () => {
       expect(await apply(stop).catch((error: Error) => error.message), label).to.include('cut off')
     }
     expect((await apply()).left.changes).to.deep.equal([])
-    expect(await readFunds()).to.deep.equal([50_000_000n, 200_000_000n])
+    expect(await readFunds()).to.deep.equal([50_000_000n, 200_000_000n, 7_000_000n])
     edit({ payments: { funding: { premiums: '80 nxUSD', bonds: '100 nxUSD' } } })
     expect((await apply()).done).to.deep.equal(['give payments 30 nxUSD for premiums'])
   })
@@ -200,8 +203,9 @@ describe('payments in the network file', () => {
     await apply()
     expect(read('node/node.json').roles).not.to.have.property('operator-1-member')
     const feed = await chain.client.readContract({ ...orders(), functionName: 'feedOf', args: [provider()] })
+    const verdicts = await chain.client.readContract({ ...runs(), functionName: 'feedOf', args: [provider()] })
     for (const name of ['partner/relayer', 'node/operator-2'])
-      expect(read(`${name}/relayer.json`).signedElsewhere).to.deep.equal([feed])
+      expect(read(`${name}/relayer.json`).signedElsewhere).to.deep.equal([feed, verdicts])
 
     for (const name of ['partner/member', 'node/operator-3-member', 'node/operator-4-member'])
       running.push(await startMember(readMemberConfig(at(`${name}/member.json`)), { log: silentLog }))
@@ -224,6 +228,9 @@ describe('payments in the network file', () => {
       return (await getJson<{ orders: { paid?: number } }>(`${bridge.url}/ready`))?.orders.paid
     })
     expect(pawapay.wallet.entries.map(({ cents }) => cents)).to.deep.equal([-130_000])
+    const { lines } = read('orders.json').run.run
+    for (const store of ['partner/public', 'site/stores/operator-3', 'site/stores/operator-4'])
+      await eventually(`the run's list in ${store}`, async () => existsSync(at(`${store}/lists/${lines}`)) || undefined)
     expect((await apply()).done, 'a bond in use is not refilled').to.deep.equal([])
   })
 })
