@@ -1,5 +1,5 @@
 /**
- * `npm run simulate -- 1-30 [--size 30,5000] [--troubles kill,lie] [--jobs 2] [--again] [--hold] [--record]` runs the reference programme for each seed.
+ * `npm run simulate -- 1-30 [--size 30,5000] [--troubles kill,lie] [--until STEP] [--jobs 2] [--again] [--hold] [--record]` runs the reference programme for each seed.
  * It skips the runs that have passed with the same sources. test/reference/README.md has more.
  */
 import { hash } from 'node:crypto'
@@ -10,6 +10,7 @@ import { parseArgs } from 'node:util'
 import { OLD_FAULTS, type OldFault } from '../test/reference/old-faults.ts'
 import { type RunOptions, runProgramme } from '../test/reference/run.ts'
 import { createSchedule, KINDS } from '../test/reference/schedule.ts'
+import { steps } from '../test/reference/steps.ts'
 import type { World } from '../test/reference/world.ts'
 import { installedPackage } from '../test/support/installed.ts'
 import { writeBenchmarks } from './bench-docs.ts'
@@ -19,6 +20,7 @@ const { values, positionals } = parseArgs({
   options: {
     size: { type: 'string', default: '3,50' },
     troubles: { type: 'string' },
+    until: { type: 'string' },
     jobs: { type: 'string', default: '1' },
     again: { type: 'boolean' },
     record: { type: 'boolean' },
@@ -48,6 +50,9 @@ if (!/^[1-9]\d*$/.test(values.jobs)) refuse(`invalid --jobs "${values.jobs}": ex
 for (const kind of kinds ?? [])
   if (!KINDS.some(one => one === kind))
     refuse(`unknown trouble "${kind}": expected none, or some of ${KINDS.join(', ')}`)
+if (values.until !== undefined && !steps.some(([name]) => name === values.until))
+  refuse(`unknown step "${values.until}": expected one of ${steps.map(([name]) => `"${name}"`).join(', ')}`)
+if (values.until !== undefined && values.record) refuse('--record needs a whole run: leave out --until')
 
 process.env['NODE_COMPILE_CACHE'] ??= path.resolve('.nexus/compile-cache')
 const sources = [installedPackage().tarball, ...globSync('test/reference/*.{ts,mjs}').sort()]
@@ -58,6 +63,7 @@ let failed = 0
 const toRecord: { seed: number; file: string }[] = []
 
 const options: RunOptions = {
+  until: values.until,
   onStep(name, seconds) {
     if (total === 1) console.log(`${`${seconds}`.padStart(5)} s  ${name}`)
   },
@@ -78,7 +84,7 @@ async function putBack(name: string, { seed, troubles, patches, caughtAt }: OldF
 }
 
 async function runSeed(seed: number): Promise<void> {
-  const variant = kinds ? `-${hash('sha256', kinds.join()).slice(0, 6)}` : ''
+  const variant = kinds || values.until ? `-${hash('sha256', `${kinds} ${values.until}`).slice(0, 6)}` : ''
   const file = `${folder}/${districts}x${farmers}-seed-${seed}${variant}.json`
   if (existsSync(file) && !values.again) console.log(`✔ seed ${seed} has passed before`)
   else {

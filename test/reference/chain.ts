@@ -32,7 +32,7 @@ export async function waitUntil<T>(world: World, what: string, assert: () => Pro
   }
   const scale = Math.max(1, world.schedule.members.length / 1_000)
   const withinMs = scale * Number(process.env['NEXUS_WAIT_MS'] ?? WITHIN_MS)
-  return (await until(ask, { what, withinMs, everyMs: 500 * scale })).value
+  return (await until(ask, { what, withinMs, everyMs: Math.min(5_000, 500 * scale) })).value
 }
 
 const finalEvents = new WeakMap<World, Map<string, { next: bigint; events: Log[] }>>()

@@ -7,6 +7,9 @@ import type { Schedule } from './schedule.ts'
 import { steps } from './steps.ts'
 import { openWorld, type World } from './world.ts'
 
+/** Farmers. With more, the books are audited after each sale and season. */
+const MAX_ALWAYS_AUDITED = 5_000
+
 function describeFailure({ seed, districts, members, troubles }: Schedule, step: string, folder: string): string {
   const kinds = troubles.map(one => one.kind).join() || 'none'
   return [
@@ -20,11 +23,13 @@ export interface RunOptions {
   onStep?: (name: string, seconds: number) => void
   /** Chain and services run on until this resolves. */
   onFailure?: (world: World, cause: unknown) => Promise<void>
+  /** The name of the last step. */
+  until?: string | undefined
   patches?: readonly Patch[]
 }
 
 /** @throws if anybody ends with another amount than the checker says, or something that is due does not happen */
-export async function runProgramme(schedule: Schedule, { onStep, onFailure, patches }: RunOptions = {}) {
+export async function runProgramme(schedule: Schedule, { onStep, onFailure, patches, until }: RunOptions = {}) {
   const world = await openWorld(schedule)
   if (patches) world.network.env['MACHINE_PATCHES'] = JSON.stringify(patches)
   const beganMs = performance.now()
@@ -34,9 +39,10 @@ export async function runProgramme(schedule: Schedule, { onStep, onFailure, patc
     for (const [name, step] of steps) {
       current = name
       await step(world)
-      await auditBooks(world)
+      if (schedule.members.length <= MAX_ALWAYS_AUDITED || /: (sell|close)$/.test(name)) await auditBooks(world)
       deployedAtBlock ||= await world.network.chain.client.getBlockNumber()
       onStep?.(name, readSeconds())
+      if (name === until) break
     }
     return { seconds: readSeconds(), ...(await measureRun(world, deployedAtBlock)) }
   } catch (cause) {

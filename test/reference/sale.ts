@@ -15,6 +15,7 @@ import { buyByUssd } from './ussd.ts'
 import type { Season, World } from './world.ts'
 
 const TOKEN_FILE = 'node/payments/sales.token'
+const MAX_STILL_LOOKS = 20
 const readSecret = ({ network }: World, name: string) => readFileSync(network.file(name), 'utf8').trim()
 
 async function askBridge(world: World, path: string): Promise<string> {
@@ -115,12 +116,12 @@ const listBuyers = ({ schedule }: World, year: number): Member[] =>
 async function awaitCovers(world: World, season: Season, members: readonly Member[]): Promise<void> {
   const expected = [...season.premiums.keys()].map(name => sumInsured(members.filter(one => one.district === name)))
   const readSold = async () => (await readCovers(world, season)).map(one => Number(one.soldAssets))
-  let daysLeft = 2
+  let stillLooks = 0
   await waitUntil(world, 'every farmer to be insured', async () => {
     const { sales } = JSON.parse(await askBridge(world, '/sales/summary'))
     // Those who dialled wait for the day's batch.
-    const isWaiting = sales.paid > 0 && sales.new + sales.asked + sales.buying === 0
-    if (isWaiting && world.miner.quietMs() > 3_000 && daysLeft-- > 0) await world.calendar.skip(24 * HOUR_MS)
+    stillLooks = sales.paid > 0 && sales.new + sales.asked + sales.buying === 0 ? stillLooks + 1 : 0
+    if (stillLooks === MAX_STILL_LOOKS) await world.calendar.skip(24 * HOUR_MS)
     for (const state of ['new', 'asked', 'paid', 'buying', 'refunding'])
       expect(sales[state], JSON.stringify(sales)).to.equal(0)
     const sold = sum(await readSold())

@@ -13,10 +13,15 @@ import type { World } from './world.ts'
 
 export const usdc = (units: number): string => `${units / 1e6} USDC`
 
-/** Documented settings, because a season passes in a minute. */
+/** Documented settings, because a small season passes in a minute. A large one takes longer, and gets about the defaults. */
 function describeQuickSettings(farmers: number): Settings {
-  const chain = { pollMs: 400, idleMs: 3_000, logBlocks: 50_000 }
-  const resting = { ...chain, pollMs: 700, idleMs: 15_000 }
+  const between = (minMs: number, ms: number, maxMs: number) => Math.min(maxMs, Math.max(minMs, Math.round(ms)))
+  const chain = {
+    pollMs: between(400, farmers / 20, 2_000),
+    idleMs: between(3_000, farmers / 2, 30_000),
+    logBlocks: 50_000,
+  }
+  const resting = { ...chain, pollMs: Math.max(700, chain.pollMs), idleMs: between(15_000, farmers, 60_000) }
   const sender = { chain, transactions: { rebroadcastMs: 3_000 } }
   return {
     relayer: {
@@ -28,7 +33,11 @@ function describeQuickSettings(farmers: number): Settings {
     },
     observatory: { chain: resting, sourceRetryMs: 30_000, delivery: { retryMs: 700 } },
     keeper: { ...sender, retryMs: 1_000 },
-    payments: { ...sender, retryMs: Math.max(1_000, farmers), premiums: { confirmMs: Math.max(200, farmers) } },
+    payments: {
+      ...sender,
+      retryMs: between(1_000, farmers, 10_000),
+      premiums: { confirmMs: between(200, farmers, 10_000) },
+    },
     'payment-member': { chain },
   }
 }
