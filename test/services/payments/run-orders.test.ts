@@ -32,6 +32,8 @@ import { signDraft } from '../../../services/payments/src/payouts/sign-files.ts'
 import { readOrderNews } from '../../../services/payments/src/payouts/texts.ts'
 import { exclude } from '../../../services/payments/src/register/exclusions.ts'
 import { findExpired } from '../../../services/payments/src/register/expired.ts'
+import { createListGroup } from '../../../services/payments/src/register/list-group.ts'
+import { readTemplate } from '../../../services/payments/src/template.ts'
 import { failure } from '../lib/pool-fixtures.ts'
 import { testAccount } from '../premiums/promise-world.ts'
 import { openDesk, type TestBrowser } from './desk-world.ts'
@@ -299,6 +301,23 @@ describe('the officers of a payout run', () => {
     }
     expect(await pay({})).to.equal('first')
     expect(await pay({ confirmPayee: () => true })).to.equal('number')
+  })
+
+  it('order a cash voucher once, whichever of her groups could pay it (INV-CASH-6)', async () => {
+    await w.addBuyer('hal', `CASH-${'A'.repeat(64)}-1-10000KES-2019-06-02`)
+    for (const amount of [1n, 2n]) {
+      const { account } = await createListGroup(w.network, w.vault, w.terms, [{ person: 'hal', amount }])
+      await mintTokens(w.client, { manifest: w.manifest, to: account, assets: 1_000_000n })
+    }
+    const cash = {
+      template: { ...readTemplate('cash'), currency: 'KES' },
+      rateWad: parseEther('100'),
+      answerSeconds: 80 * 86_400,
+    }
+    await open(await sign(cash))
+    expect(await onChain()).to.deep.equal(['hal 100'])
+    expect(shillings(await draft(cash))).to.deep.equal([])
+    await w.pay()
   })
 
   it('pay a list and an own account by the same commands (long)', async () => {

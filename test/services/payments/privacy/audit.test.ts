@@ -158,7 +158,7 @@ const WITHOUT_PEOPLE = [
 const OF_BOOK = `
   calls attempts batched_calls followed anchors configurations alerts notices earlier_defaults answer_files answer_folder answer_packs
   fiat_orders fiat_screenings told_orders held_orders taken_orders handed_orders transfers transfer_layouts sales policy_events
-  fiat_runs run_events run_cursor run_choices run_packs
+  fiat_runs run_events run_cursor run_choices run_packs followed_runs member_lists
   book_vault book_bridge book_clock bridge_journal bridge_journal_batches bridge_journal_doubts approved_payees payee_approvals
   offers offer_results offer_rates day_rate_policies order_values order_refusals accepted_rates payee_changes
   account_entries account_updates account_statements account_tokens closed_months closed_rows replica replica_triggers replica_changes replica_records replica_files sale_outcomes
@@ -167,7 +167,7 @@ const OF_BOOK = `
 /** A book's tables from which `nexus fiat erase` removes a person. */
 const ERASED_WITH_PERSON = `
   policies applications complaints complaint_answers deaths payout_decisions account_notes farmer_texts
-  search_sources search_terms search_words`
+  search_sources search_terms search_words account_owners`
 
 describe('the tables of a ledger', () => {
   it('are erased with their payout, or hold nothing about a payee', () => {
