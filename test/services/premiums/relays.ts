@@ -86,6 +86,7 @@ export async function forkChain(world: RecordsWorld) {
     await faults.afterSending?.()
     return hash
   }
+  let open = 0
   const { url, close } = await serve(async (request, body) => {
     const one = ({ id, method, params = [] }: { id: number; method: string; params?: unknown[] }) =>
       answer(request.url !== '/direct', method, params).then(
@@ -97,9 +98,12 @@ export async function forkChain(world: RecordsWorld) {
         }),
       )
     const asked = JSON.parse(body)
+    open++
     return {
       status: 200,
-      body: JSON.stringify(await (Array.isArray(asked) ? Promise.all(asked.map(one)) : one(asked))),
+      body: JSON.stringify(
+        await (Array.isArray(asked) ? Promise.all(asked.map(one)) : one(asked)).finally(() => open--),
+      ),
     }
   })
   return {
@@ -108,6 +112,7 @@ export async function forkChain(world: RecordsWorld) {
     request: chain.request,
     signed,
     requests,
+    isIdle: () => open === 0,
     faults,
     close: () => close().then(() => chain.close()),
   }

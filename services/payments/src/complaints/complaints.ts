@@ -86,10 +86,10 @@ export function openComplaints(deps: Pick<SellerDeps, 'store' | 'clock' | 'confi
 }
 
 /** The claim for the grievance rail. Arbiters read it, so it leaves out her number. */
-export const claimText = ({ reference, madeAtMs, cover, holder, text, answers }: Complaint): string =>
+export const claimText = ({ reference, madeAtMs, cover, holder, member, text, answers }: Complaint): string =>
   [
     `Complaint ${reference}, made by phone on ${new Date(madeAtMs).toISOString().slice(0, 10)}`,
-    ...(cover ? [`Cover ${cover}, account ${holder}`] : []),
+    ...(cover ? [`Cover ${cover}, account ${holder}${member ? `, member ${member}` : ''}`] : []),
     text,
     ...answers.map(({ answer, officer }) => `Answer by ${officer}: ${answer}`),
     '',

@@ -27,8 +27,10 @@ export interface Complaint extends Received {
   reference: string
   madeAtMs: number
   cover: string | null
-  /** Her account on chain. */
+  /** Her account on chain, or her group's. */
   holder: string | null
+  /** Her ID in that group's lists. */
+  member?: string
   policy?: string
   answers: Answer[]
 }
@@ -53,12 +55,12 @@ export function openComplaintRecords(book: Store, vault: Pick<Vault, 'recipientK
   /** @param where SQL, which may end with an order and a limit */
   const find = (where: string, ...values: Value[]): Complaint[] =>
     store.all<Row>(`SELECT * FROM complaints WHERE ${where}`, ...values).map(({ words, ...row }) => {
-      const { cover = null, holder = null, policy } = findSales(book, 'id = ?', row.sale)[0] ?? {}
+      const { cover = null, holder = null, policy, member } = findSales(book, 'id = ?', row.sale)[0] ?? {}
       const answers = store.all<Answer>(
         'SELECT number, answer, officer, answeredAtMs FROM complaint_answers WHERE reference = ? ORDER BY number',
         row.reference,
       )
-      return { ...row, text: words, cover, holder, ...(policy && { policy }), answers }
+      return { ...row, text: words, cover, holder, ...(member && { member }), ...(policy && { policy }), answers }
     })
   const get = (reference: string): Complaint | undefined => find('reference = ?', reference)[0]
   const fromPhone = (phone: string) => find('phone = ?', seal(phone))
