@@ -1,4 +1,4 @@
-/** The figures of docs/how-to/scaling.md for a bridge that sells. */
+/** The figures of docs/explanation/scaling.md for a bridge that sells. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { chainClock } from '@nexus/practice/local/clock'
 import { DAY } from '@nexus/practice/local/scenario'
@@ -18,10 +18,10 @@ describe('the requests of a bridge that sells', () => {
     const s = await openGroupSeller(world)
     const realClock = { ...systemClock }
     const time = manualClock(Date.now())
-    const { requests, rpc } = s.fork
+    const { requests } = s.fork
     async function pass(blocks: number, seconds = BLOCK_SECONDS): Promise<void> {
       for (let n = 0; n < blocks; n++) {
-        await chainClock(rpc).moveBy(seconds)
+        await chainClock(s.fork.request).moveBy(seconds)
         time.pass(seconds * 1_000)
         // Until the loops sleep again.
         for (let [quiet, last] = [0, '']; quiet < 5; await pause(10)) {

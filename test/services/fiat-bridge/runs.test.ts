@@ -1,6 +1,7 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
+import { readTokenBalances } from '../../../services/payments/src/accounts/tokens.ts'
 import { draftVerdict } from '../../../services/payments/src/fiat-bridge/runs/protocol.ts'
 import { planUnpaidLines, planVerdict } from '../../../services/payments/src/fiat-bridge/runs/unpaid.ts'
 import { hear } from '../../../services/payments/src/heard.ts'
@@ -50,6 +51,19 @@ describe('a payout run, through a running bridge and committee', () => {
     await wait(17)
     await run.reaches('paid returned returned sent returned returned')
     expect(await run.totals()).to.deep.equal({ paid: 1, returned: 4, held: 3 })
+    const { manifest, rpc } = w.world
+    const { holdings } = await readTokenBalances(
+      { client: rpc.client, manifest },
+      run.run.provider,
+      [run.run.asset],
+      Number.POSITIVE_INFINITY,
+    )
+    expect(holdings[0]).to.include({
+      escrowAssets: TOKEN,
+      bondAssets: 2n * TOKEN,
+      depositAssets: 5n * TOKEN,
+      lostAssets: 0n,
+    })
     expect(await alarm('payments-refused')).to.contain(run.paymentOf(2))
 
     run.answer({ 3: 'Completed' })

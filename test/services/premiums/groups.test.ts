@@ -1,11 +1,14 @@
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { getCover, settleCover } from '@nexus/lib/actions'
 import { shopSale } from '@nexus/payments/premiums/shop-api'
 import { chainClock } from '@nexus/practice/local/clock'
 import { seconds, USD } from '@nexus/practice/local/scenario'
+import { listAlarms } from '@nexus/runtime/alarms'
 import { expect } from 'chai'
 import { type Hex, toFunctionSelector } from 'viem'
 import { readInsured } from '../../../dapp/src/shop/insured.ts'
 import { eventually } from '../../support/process.ts'
+import { poolHelpers } from '../lib/pool-fixtures.ts'
 import {
   CAPACITY,
   type GroupSeller,
@@ -41,7 +44,7 @@ describe('covers that are sold in groups (long)', () => {
   }
   const sizes = async () => (await s.batches()).map(({ length }) => length)
   const purchases = (cover: Hex) => poolsOn(s.fork.rpc, world).purchases(cover)
-  const moveTo = (time: number) => chainClock(s.fork.rpc).moveTo(time)
+  const moveTo = (time: number) => chainClock(s.fork.request).moveTo(time)
   const saleOf = async (member: number) =>
     (await s.client().list()).find(({ phone }) => phone === `+${phoneOf(member)}`)
   const cancel = async (member: number) => s.client().cancel(`${(await saleOf(member))?.policy}`, 'Olive')
@@ -136,7 +139,7 @@ describe('covers that are sold in groups (long)', () => {
 
   it("buys only once a quorum has the list, and takes no stranger's cover for hers (deep)", async () => {
     await open()
-    for (const n of [0, 1]) await world.stores.stop(n)
+    for (const n of [0, 1, 2]) await world.stores.stop(n)
     try {
       const [first] = await s.sell(maize, [1, 2], 1_000)
       const args = [BigInt(maize), 100n * USD, first && 'holder' in first ? first.holder : '0x'] as const
@@ -145,7 +148,7 @@ describe('covers that are sold in groups (long)', () => {
       expect([await purchases(maize), s.shop.texts()]).to.deep.equal([[], []])
       await cancel(2)
     } finally {
-      for (const n of [0, 1]) await world.stores.start(n)
+      for (const n of [0, 1, 2]) await world.stores.start(n)
     }
     await s.reach('covered', 1)
     expect((await purchases(maize)).map(one => one.coverAssets)).to.deep.equal([8n * USD])
@@ -166,6 +169,28 @@ describe('covers that are sold in groups (long)', () => {
     await s.sell(beans, [3, 4], 1_000, PREPAID)
     await s.reach('covered', 4)
     expect([(await purchases(maize)).length, await sizes()]).to.deep.equal([2, [2]])
+  })
+
+  it('tells members of their payout, and officers that it needs an order (deep)', async () => {
+    await open({ lateMs: 4_000 })
+    const [first] = await s.sell(maize, [1, 2], 1_000, PREPAID)
+    await s.reach('covered', 2)
+    const { manifest } = world
+    const helpers = poolHelpers({ ...world, rpc: s.fork.rpc, chain: { ...world.chain, url: `${s.fork.url}/direct` } })
+    const client = helpers.clientFor(rival)
+    const { feedId } = await getCover(client, { manifest, coverId: maize })
+    await moveTo(seconds('2018-02-12'))
+    await helpers.measure(feedId, '2018-02-01', '2018-02-11', 50n) // 5 mm pay three quarters
+    await moveTo(seconds('2018-04-15'))
+    await settleCover(client, { manifest, coverId: maize })
+    expect(await s.textTo(2, '750 KES is due')).to.include('5 mm')
+    const alarm = (text: string) =>
+      eventually(text, async () => listAlarms().find(({ message }) => message.includes(text)))
+    await alarm('buyers can collect 12 nxUSD')
+    const holder = first && 'holder' in first ? first.holder : '0x'
+    const args = [BigInt(maize), holder, holder] as const
+    await s.fork.rpc.send(rival, { ...coverPoolsOf(manifest), functionName: 'collect', args })
+    await alarm('buyers are owed 12 nxUSD')
   })
 
   it('reads terms once, and asks no more for 300 farmers than for 60 (deep)', async () => {
