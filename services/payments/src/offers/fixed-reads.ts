@@ -1,4 +1,5 @@
 import type { Readable } from '@nexus/cover/onchain/reading'
+import { readEvents } from '@nexus/runtime/events'
 import { stringify } from 'viem'
 
 /** Their arguments are hashes of their answers, or the answers are part of a contract's code. */
@@ -42,9 +43,9 @@ export function cacheFixedReads({ client, manifest }: Readable): Readable {
         const read = () => client.readContract(call)
         return FIXED_VIEWS.has(call.functionName) ? once([call.address, call.functionName, call.args], read) : read()
       },
-      getContractEvents(query) {
+      getContractEvents: query => {
         const { address, eventName, args, fromBlock, toBlock } = query
-        const read = () => client.getContractEvents(query)
+        const read = () => readEvents(client, query)
         return args && FIXED_EVENTS.has(`${eventName}`)
           ? once([address, eventName, args, fromBlock, toBlock], read)
           : read()
