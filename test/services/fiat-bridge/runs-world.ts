@@ -75,6 +75,7 @@ export async function startRunsBridge(pollMs = 100) {
       fromBlock,
       confirmations: 1,
       pollMs,
+      timeoutMs: 300_000, // all members share this process
       idleMs: 2 * pollMs,
     }
     return { account, chain, listen: { port: 0 }, databaseFile: file(`${name}.db`) }

@@ -83,8 +83,10 @@ describe('a writer of the book cannot have a paid order given back (INV-PAYEE-4)
 
   it("by changing what the provider's words mean", async () => {
     w.store.run(
-      `UPDATE transfer_layouts SET template = replace(template, '"paid":[', '"returned":["completed"],"paid":[')`,
+      `INSERT INTO transfer_layouts (number, wording, currency, template)
+       SELECT 2, wording, currency, replace(template, '"paid":[', '"returned":["completed"],"paid":[') FROM transfer_layouts`,
     )
+    w.store.run('UPDATE transfers SET layout = 2')
     await w.answer(FIRST, 'Completed')
     expect([w.calls, w.witness.listForged()]).to.deep.equal([[], [FIRST]])
   })

@@ -1,4 +1,5 @@
 import { runService } from '@nexus/runtime/clock-reset'
+import { limitHeapGrowth } from '@nexus/runtime/heap-growth'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import { type Running, startBridge } from './bridge.ts'
 import { readBridgeConfig, readMemberConfig } from './config.ts'
@@ -12,10 +13,16 @@ const withDatabase = <T extends { databaseUrl?: string | undefined }>(config: T)
   return url !== undefined && isPostgresUrl(url) ? { ...config, databaseUrl: url } : config
 }
 
+/** A large run leaves much garbage. */
+function run(start: () => Promise<Running>, onServing: OnServing): Promise<void> {
+  limitHeapGrowth()
+  return runService(start, onServing)
+}
+
 /** Runs a bridge until it is told to stop. `onServing` learns where it listens. */
 export const runBridge = (configFile: string, onServing: OnServing): Promise<void> =>
-  runService(() => startBridge(withDatabase(readBridgeConfig(configFile))), onServing)
+  run(() => startBridge(withDatabase(readBridgeConfig(configFile))), onServing)
 
 /** Runs a member of the payment committee until it is told to stop. */
 export const runMember = (configFile: string, onServing: OnServing): Promise<void> =>
-  runService(() => startMember(withDatabase(readMemberConfig(configFile))), onServing)
+  run(() => startMember(withDatabase(readMemberConfig(configFile))), onServing)

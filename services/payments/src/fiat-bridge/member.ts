@@ -35,7 +35,7 @@ import { answerFilesMigration, answerVersionsMigration, type ProviderAnswers } f
 import { feedOf } from './order.ts'
 import { paymentIndexesMigration } from './provider-answers.ts'
 import { followRuns } from './runs/events.ts'
-import { checkRequestSchema, sealVerdict, verdictPackSchema } from './runs/protocol.ts'
+import { checkRequestSchema, reviewMs, sealVerdict, verdictPackSchema } from './runs/protocol.ts'
 import { createReview } from './runs/review.ts'
 import { runsMigration } from './runs/tables.ts'
 
@@ -193,8 +193,9 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
         const { runId } = parseConfig(body, checkRequestSchema, 'run')
         return inTurn(runId, async () => review.checkRun(runId, await readChain()))
       })
-      server.post('/verdicts', async ({ body }) => {
+      server.post('/verdicts', async ({ body, socket }) => {
         const pack = parseConfig(body, verdictPackSchema, 'verdict')
+        socket.setTimeout(reviewMs(pack)) // the server ends a silent connection much sooner
         const sealed = sealVerdict(pack)
         const used = { problem: 'this member has signed another pack with that number' }
         return inTurn(

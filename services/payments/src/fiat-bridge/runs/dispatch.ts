@@ -1,4 +1,5 @@
 /** INV-FIAT-13: each line of a taken run is handed over or returned unsent, and never both. One that waits holds up no other. */
+import { setImmediate } from 'node:timers/promises'
 import { tryAgainError } from '@nexus/kit/errors'
 import { headOf } from '@nexus/runtime/chain'
 import { errorFields } from '@nexus/runtime/log'
@@ -61,6 +62,7 @@ export function createDispatch(deps: RunDeps, verify: (record: FollowedRun) => P
   }
 
   async function admit(known: DueLine): Promise<Admitted> {
+    await setImmediate() // the same process answers buyers
     try {
       return await admitOrder(deps.admission, known, deps.nowSeconds())
     } catch (error) {

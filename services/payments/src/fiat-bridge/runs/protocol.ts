@@ -47,6 +47,9 @@ export type VerdictPack = z.infer<typeof verdictPackSchema>
 export const verdictReplySchema = z.union([signed, declined, z.object({ unconfirmed: z.array(z.int().min(0)) })])
 export type VerdictReply = z.infer<typeof verdictReplySchema>
 
+/** How long a member may take: it can have to ask its provider about each line. What it has learnt by then serves the next pack. */
+export const reviewMs = ({ findings }: VerdictPack): number => Math.min(600_000, 30_000 + 10 * findings.length)
+
 export const findingAt = (findings: string, number: number): LineState => lineStates[Number(findings[number])] ?? 'open'
 
 /** The lines of which a pack says something new. */

@@ -106,7 +106,10 @@ export function createReview({ store, runs, lists, account, sights, readUnpaid, 
           asked.push({ id: linePaymentId(runId, number), amount, currency: run.currency })
     await sight.fetch(asked)
     sight.answers.refresh()
-    return found.filter(number => !isSeen(number, true))
+    const unconfirmed: number[] = []
+    for await (const lines of pageLines(view, record, found))
+      for (const { number } of lines) if (!isSeen(number, true)) unconfirmed.push(number)
+    return unconfirmed
   }
 
   return {

@@ -20,6 +20,9 @@ export function listRefused({ store }: RunDeps): Map<Hex, number[]> {
   return new Map(byRun.flatMap(([runId, its]) => (runId ? [[runId, its.map(({ line }) => line)]] : [])))
 }
 
+/** Of the call that makes a run's next return. */
+export const returnKey = ({ runId, returnedAssets }: FollowedRun): string => `giveBack:${runId}:${returnedAssets}`
+
 export function createSettlement(deps: RunDeps) {
   const { store, rail, runs, lists, submit, isCalled, nowSeconds, log } = deps
   const to = runs.address
@@ -38,7 +41,7 @@ export function createSettlement(deps: RunDeps) {
       refused: readonly number[],
     ): Promise<void> {
       const { runId, run, steps, returnedAssets } = record
-      const key = `giveBack:${runId}:${returnedAssets}`
+      const key = returnKey(record)
       if (unsent.size + refused.length === 0 || isCalled(key)) return
       const proven = refused.filter(number => rail.ask(linePaymentId(runId, number)).kind === 'refused')
       const lines = [...new Set([...unsent, ...proven])].filter(number => tally.stateOf(number) !== 'returned')

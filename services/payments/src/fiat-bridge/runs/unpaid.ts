@@ -18,12 +18,11 @@ import {
   describeProblems,
   draftVerdict,
   listFound,
+  reviewMs,
   sealVerdict,
   type VerdictPack,
   verdictReplySchema,
 } from './protocol.ts'
-
-const TIMEOUT_MS = 120_000
 
 /**
  * Asks the payment committee to sign that lines of a run were not paid, and plans the call that anchors this.
@@ -60,7 +59,7 @@ export async function planUnpaidLines(
   const committee = await readCommittee(client, manifest.registry)
   const transport = httpTransport()
   const replies = await postToMembers(
-    { transport, members, timeoutMs: TIMEOUT_MS },
+    { transport, members, timeoutMs: reviewMs(pack) },
     'verdicts',
     pack,
     verdictReplySchema,

@@ -18,10 +18,12 @@ import {
   draftVerdict,
   findingAt,
   listFound,
+  reviewMs,
   sealVerdict,
   type VerdictPack,
   verdictReplySchema,
 } from './protocol.ts'
+import { returnKey } from './settle.ts'
 import type { Tally } from './tally.ts'
 
 /** `asking` → `anchored` → `done`, once it or a later verdict is applied. It is `dropped` if it cannot be anchored, or a ruling voids it. */
@@ -37,9 +39,6 @@ interface Pending {
 const REST_MS_PER_LINE = 2
 /** After a pack that the registry did not take. */
 const REST_POLLS = 30
-/** A member may ask its provider about each line. What it has learnt by then serves the next pack. */
-const WAIT_MS_PER_LINE = 10
-const MAX_WAIT_MS = 600_000
 
 export const findVerdictPack = (own: Store, aepId: Hex): VerdictPack | undefined => {
   const row = own.get<{ pack: string }>('SELECT pack FROM run_packs WHERE aep_id = ?', aepId)
@@ -96,8 +95,12 @@ export function createVerdicts(deps: RunDeps) {
     move(one, 'anchored')
   }
 
+  /** Members build a verdict only on the same returns as the bridge. */
+  const isChanging = (record: FollowedRun): boolean =>
+    isCalled(returnKey(record)) || runs.find(record.runId)?.steps.length !== record.steps.length
+
   /** A pack that fails is dropped, so that it holds up no other run. Its lines wait apart. */
-  async function anchor(one: Pending): Promise<void> {
+  async function anchor(one: Pending, record: FollowedRun): Promise<void> {
     const { aepId, pack } = one
     const found = listFound(pack)
     const { members } = config
@@ -111,7 +114,7 @@ export function createVerdicts(deps: RunDeps) {
     const patience = {
       transport,
       members,
-      timeoutMs: timeoutMs + Math.min(MAX_WAIT_MS, pack.findings.length * WAIT_MS_PER_LINE),
+      timeoutMs: Math.max(timeoutMs, reviewMs(pack)),
     }
     const replies = await postToMembers(patience, 'verdicts', pack, verdictReplySchema)
     const { data, signatures } = await encodeAnchor(
@@ -121,6 +124,7 @@ export function createVerdicts(deps: RunDeps) {
       replies,
     )
     if (data) return submit({ key: `anchor:${aepId}`, to: config.chain.registry, data })
+    if (isChanging(record)) return move(one, 'dropped')
     log.info(
       { run: pack.runId, signatures, quorum: committee.quorum },
       `too few members confirm the verdict${describeProblems(replies)}`,
@@ -189,7 +193,7 @@ export function createVerdicts(deps: RunDeps) {
     const { runId, steps } = record
     // The feed takes its packs in the order of their numbers.
     if (covered.has(tally) || pending.some(({ state }) => state === 'asking')) return
-    if (clock.nowMs() < (restsUntilMs.get(runId) ?? 0)) return
+    if (isChanging(record) || clock.nowMs() < (restsUntilMs.get(runId) ?? 0)) return
     const earlier = pending.filter(({ pack }) => pack.runId === runId)
     const lines = chooseLines(record, tally, earlier)
     const count = earlier.length + steps.filter(({ kind }) => kind === 'verdict').length
@@ -197,7 +201,7 @@ export function createVerdicts(deps: RunDeps) {
     if (!lines || !(isWhole || isGathered(`verdict ${runId}`, count))) return
     const last = own.get<{ last: number | null }>('SELECT max(sequence) AS last FROM run_packs')?.last ?? 0
     const lastSequence = Math.max(last, await registry.latestSequence(feedId))
-    if (runs.find(runId)?.steps.length !== steps.length) return
+    if (isChanging(record)) return
     const pack = await draftVerdict(runs.view(), record, {
       lines,
       finding: 'paid',
@@ -212,7 +216,7 @@ export function createVerdicts(deps: RunDeps) {
       JSON.stringify(pack),
     )
     pending.push(one)
-    await anchor(one)
+    await anchor(one, record)
   }
 
   return {
