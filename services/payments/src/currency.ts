@@ -9,13 +9,20 @@ const DECIMALS: readonly (readonly [number, string])[] = [
   [4, 'CLF UYW'],
 ]
 
+/** `supportedValuesOf` makes its list anew for each call, and each payment needs several. */
+const known = new Map<string, number>()
+
 /** @throws NexusError `unknown-currency` */
 export function currencyDecimals(currency: string): number {
+  const cached = known.get(currency)
+  if (cached !== undefined) return cached
   if (!Intl.supportedValuesOf('currency').includes(currency))
     throw inputError('unknown-currency', `unknown currency "${currency}": use its code of three letters, such as KES`, {
       currency,
     })
-  return DECIMALS.find(([, codes]) => codes.split(' ').includes(currency))?.[0] ?? 2
+  const decimals = DECIMALS.find(([, codes]) => codes.split(' ').includes(currency))?.[0] ?? 2
+  known.set(currency, decimals)
+  return decimals
 }
 
 /** An amount that somebody typed, such as `181,200,000` or `12.50`. @throws NexusError `bad-amount` */

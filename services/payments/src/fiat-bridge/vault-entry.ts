@@ -1,6 +1,6 @@
 /** The rules of a vault's entries, in the book or in files. */
 
-import { createHmac, randomBytes } from 'node:crypto'
+import { createHmac, createSecretKey, randomBytes } from 'node:crypto'
 import path from 'node:path'
 import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/canonical'
 import { readVoucherAccount } from '../cash/account.ts'
@@ -33,7 +33,7 @@ export const voucherPayee = (to: string): Hex =>
   commitmentOf({ salt: NO_SALT, name: '', to, bank: '', town: '', country: '' })
 
 export function recipientKeys(keyFile: string): (person: string) => Hex {
-  const key = readVaultKey(keyFile)
+  const key = createSecretKey(readVaultKey(keyFile)) // or each HMAC would spend most of its time on checking the bytes
   return person => toHex(createHmac('sha256', key).update(`recipient ${person}`).digest())
 }
 

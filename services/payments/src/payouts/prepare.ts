@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { hasFunction } from '@nexus/cover/onchain/has-function'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
@@ -67,6 +68,8 @@ export async function preparePayouts(
   const signsOnce =
     drafted.orders.length === 0 ||
     (await hasFunction(network, contract, toFunctionSignature(getAbiItem({ abi, name: 'openBatch' }))))
+  // Hashes the lines before the book is locked, and lets pages be served in between.
+  for (const { line } of withLines([], drafted.listed)) if (line && line.number % 500 === 0) await nextTurn()
   return store.atomically(() => {
     const approvedSince = findOrdered(store, 'sent')
     const single = drafted.orders.filter(({ recipient }) => !approvedSince.has(recipient.id))

@@ -1,7 +1,7 @@
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { inputError } from '@nexus/kit/errors'
 import type { OrderFile } from '../fiat-bridge/order-file.ts'
-import { addFinding } from '../finding.ts'
+import { addFinding, type Finding } from '../finding.ts'
 import { attempt } from '../ledger.ts'
 import { checkOrders } from '../legacy/single-orders/check.ts'
 import { OPEN_HIT, withPayees } from '../register/payees.ts'
@@ -42,6 +42,19 @@ export async function reviewOrderFile(
     throw inputError('mixed-orders', 'the orders of a file must have one token and one currency: sign them again')
   if (listed && new Set(terms.map(({ provider }) => provider.toLowerCase())).size > 1)
     throw inputError('mixed-orders', 'the run and the orders of a file must have one provider: sign them again')
+  // This pass comes first, so that the lines are hashed before the book is locked.
+  const findings: Finding[] = []
+  const orderProblems = listOfferRates(store).length > 0 ? await checkOrders(store, network, single) : []
+  const lineProblems = listed && (await checkPromises(deps, await requireRuns(network), listed.draft, orders))
+  let row = 0
+  let waiting = 0
+  for await (const [{ order, line }, person] of withPayees(store, vault, orders)) {
+    const problem = line ? lineProblems?.get(line.number) : orderProblems[row]
+    row++
+    if (person?.hasOpenHit) waiting++
+    addFinding(findings, 'register', person?.held ?? (line && person?.payee !== order.payee ? OTHER_PAYEE : null), row)
+    addFinding(findings, 'rate', problem && `Order again, because ${problem}`, row)
+  }
   const catchUp = await readChanges({ ...deps, terms: first.recipient }, at, template)
   const asset = await assetAt(network, first.order.asset)
   const review = attempt(store, true, () => {
@@ -66,22 +79,7 @@ export async function reviewOrderFile(
     if (dayRate) recordDayRate(store, eachOrder(store, number), dayRate)
     return reviewImport(store, number, at)
   })
-  const orderProblems = listOfferRates(store).length > 0 ? await checkOrders(store, network, single) : []
-  const lineProblems = listed && (await checkPromises(deps, await requireRuns(network), listed.draft, orders))
-  let row = 0
-  let waiting = 0
-  for await (const [{ order, line }, person] of withPayees(store, vault, orders)) {
-    const problem = line ? lineProblems?.get(line.number) : orderProblems[row]
-    row++
-    if (person?.hasOpenHit) waiting++
-    addFinding(
-      review.findings,
-      'register',
-      person?.held ?? (line && person?.payee !== order.payee ? OTHER_PAYEE : null),
-      row,
-    )
-    addFinding(review.findings, 'rate', problem && `Order again, because ${problem}`, row)
-  }
+  review.findings.push(...findings)
   if (waiting > 0) review.warnings.push(`For ${waiting} of these people, ${OPEN_HIT}`)
   return review
 }

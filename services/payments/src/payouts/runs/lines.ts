@@ -45,18 +45,25 @@ export interface ListedRun {
   list: List
 }
 
+const hashedIds = new WeakMap<ListedRun, { ids: Cursor; count: number }>()
+
 /** Single orders, and then a run's lines. The lines stay packed, and can be read again and again. Each ID is hashed once. */
 export function withLines(orders: readonly DraftOrder[], listed: ListedRun | undefined): Iterable<DraftOrder> {
   if (!listed) return orders
   const { draft, list } = listed
-  const ids = new Cursor(new Uint8Array(32 * list.root.count))
-  let hashed = 0
+  const hashed = hashedIds.get(listed) ?? { ids: new Cursor(new Uint8Array(32 * list.root.count)), count: 0 }
+  hashedIds.set(listed, hashed)
+  const { ids } = hashed
   return {
     *[Symbol.iterator]() {
       yield* orders
       for (const line of recordsOf(LINES, list)) {
-        const one = toDraftOrder(draft, line, line.number < hashed ? ids.seek(32 * line.number).hash() : undefined)
-        if (line.number === hashed) ids.seek(32 * hashed++).putHex(one.orderId)
+        const one = toDraftOrder(
+          draft,
+          line,
+          line.number < hashed.count ? ids.seek(32 * line.number).hash() : undefined,
+        )
+        if (line.number === hashed.count) ids.seek(32 * hashed.count++).putHex(one.orderId)
         yield one
       }
     },
