@@ -77,9 +77,11 @@ struct RunProgress {
     // slot 2
     uint128 reportedAssets; // open, and paid according to the provider
     uint128 deniedAssets; // by the last verdict
-    // slot 3: 16 + 1 bytes
+    // slot 3: 16 + 1 + 1 + 5 bytes
     uint128 debtAssets; // returned, and still owed by the provider
     bool wasReported; // a report awaited its verdict at `answerBy`
+    bool isAbandoned;
+    uint40 reopenedAt; // when a verdict last lowered the paid assets, or 0
 }
 
 /// @title Payouts to any number of bank accounts and phones, as one order
@@ -136,7 +138,8 @@ interface IPayoutRuns is IGroupCovers {
     error Runs_VerdictTooOld(RunId runId, uint256 observedAt, uint256 sequence);
 
     /// @notice Collects the sources, from the pool too, and moves their money into escrow. Anyone may call, until `sendBy`.
-    /// @param initiatorSignature over the run's ID: by its key, or by ERC-1271. So is the approver's
+    /// @param initiatorSignature over the run's ID: by its key, or by ERC-1271
+    /// @param approverSignature the same; not read if the approver is the caller
     function open(
         Run calldata run,
         Source[] calldata sources,
@@ -166,6 +169,7 @@ interface IPayoutRuns is IGroupCovers {
     function answer(Run calldata run, Verdict calldata verdict, VerdictProof calldata said) external;
 
     /// @notice Returns all open lines. Anyone may call from `abandonableAt`. The provider may refuse a run so, until it takes it.
+    /// @dev After a return, it works once even if no assets are open: that return's list may be missing, and its lines still open.
     function abandon(Run calldata run) external;
 
     /// @notice Takes the bond of the part about which the provider was silent until `answerBy`. Anyone may call.
@@ -182,6 +186,7 @@ interface IPayoutRuns is IGroupCovers {
     function progressOf(RunId runId) external view returns (RunProgress memory);
 
     /// @notice `sendBy` until the run is taken. Then 30 days after `answerBy`, or 90 if a report awaited its verdict at that time.
+    /// Never within 30 days of `reopenedAt`: a verdict that was kept back must not return paid lines before the committee can answer.
     function abandonableAt(Run calldata run) external view returns (uint256);
 
     /// @notice The last run that named a source, or 0.

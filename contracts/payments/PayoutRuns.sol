@@ -55,7 +55,7 @@ contract PayoutRuns is IPayoutRuns, GroupCovers, EIP712, Multicall {
         RunProgress storage progress = _inState(runId, RunState.None);
         _requireSound(run, keccak256(abi.encode(sources)));
         _requireSigned(run.initiator, runId, initiatorSignature);
-        _requireSigned(run.approver, runId, approverSignature);
+        if (msg.sender != run.approver) _requireSigned(run.approver, runId, approverSignature);
         uint256 assets;
         for (uint256 i; i < sources.length; ++i) assets += _draw(run, runId, sources[i]);
         if (assets != run.assets) revert Runs_TotalsDiffer(assets, run.assets);
@@ -138,7 +138,8 @@ contract PayoutRuns is IPayoutRuns, GroupCovers, EIP712, Multicall {
         else _load(run);
         if (block.timestamp < from && !(isUntaken && msg.sender == run.provider)) revert Runs_TooEarly(runId, from);
         uint128 assets = _openOf(run, progress);
-        if (assets == 0) revert Runs_NothingOpen(runId);
+        if (assets == 0 && (progress.isAbandoned || progress.returnedAssets == 0)) revert Runs_NothingOpen(runId);
+        progress.isAbandoned = true;
         emit RunAbandoned(runId, assets);
         _return(run, runId, assets);
         _settle(run, runId);
@@ -182,7 +183,8 @@ contract PayoutRuns is IPayoutRuns, GroupCovers, EIP712, Multicall {
         RunProgress storage progress = _progress[runIdOf(run)];
         if (progress.state != RunState.Taken) return run.sendBy;
         bool isReported = progress.wasReported || progress.reportedAssets != 0;
-        return run.answerBy + (isReported ? REPORTED_SECONDS : SILENT_SECONDS);
+        uint40 wait = isReported ? REPORTED_SECONDS : SILENT_SECONDS;
+        return Math.max(run.answerBy + wait, progress.reopenedAt + SILENT_SECONDS);
     }
 
     /// @inheritdoc IPayoutRuns
@@ -233,6 +235,7 @@ contract PayoutRuns is IPayoutRuns, GroupCovers, EIP712, Multicall {
         _return(run, runId, returned);
         uint128 paid = _min(verdict.paidAssets, run.assets - progress.returnedAssets);
         uint128 confirmed = _excess(paid, progress.paidAssets);
+        if (paid < progress.paidAssets) progress.reopenedAt = uint40(block.timestamp);
         progress.paidAssets = paid;
         uint128 openAssets = _openOf(run, progress);
         // a confirmation beside an equal reversal shows only in the open assets

@@ -93,7 +93,7 @@ const pool = {
 /** The effect of each function, as wallets show it before people sign. By contract and function. */
 export const intents: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   FiatOrders: { multicall: 'Do several things with payments', open: 'Approve a payment to a person' },
-  PayoutRuns: { multicall: 'Do several things with payments', open: 'Send payments that both officers have signed' },
+  PayoutRuns: { multicall: 'Do several things with payments', open: 'Approve payments to a list of people' },
   CoverPools: {
     accept: 'Become the seller of a pool; this cannot be undone',
     buy: 'Buy a cover',

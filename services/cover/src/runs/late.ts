@@ -27,7 +27,8 @@ export const silentAssetsOf = (one: RunStanding): bigint =>
 export function abandonableAt(one: RunStanding): number {
   const { run, progress } = one
   if (!isTaken(one)) return run.sendBy
-  return run.answerBy + (progress.wasReported || progress.reportedAssets > 0n ? 90 : 30) * DAY
+  const days = progress.wasReported || progress.reportedAssets > 0n ? 90 : 30
+  return Math.max(run.answerBy + days * DAY, progress.reopenedAt + 30 * DAY)
 }
 
 /** The function of PayoutRuns that is due. Each takes the run alone. `repay` reverts while the provider has no balance. */

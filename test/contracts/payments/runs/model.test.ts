@@ -119,10 +119,12 @@ async function play(seed: number, decimals: number, seen: Set<string>) {
 
   async function confirm(run: ModelRun) {
     passDeadline(run, (await time.latest()) + CHALLENGE)
+    const { paid } = findingOf(run)
     judge(balance, run)
     const signed = await signVerdict(w, run, findingOf(run))
     await time.increase(CHALLENGE)
     await w.runs.answer(...signed)
+    if (findingOf(run).paid < paid) run.loweredAt = await time.latest()
     verdicts.push(signed)
     if (run.debtAssets > 0n) seen.add('debt')
   }
@@ -269,6 +271,7 @@ async function play(seed: number, decimals: number, seen: Set<string>) {
   await deposit(10_000n * w.one)
   for (const run of runs) {
     if (run.isTaken) await confirm(run)
+    await time.increase(30 * DAY)
     await abandon(run)
   }
   await dishonestSeller()

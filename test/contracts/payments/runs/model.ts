@@ -29,6 +29,8 @@ export interface ModelRun extends Draft {
   isPastDeadline?: boolean
   wasReported?: boolean
   isReleased?: boolean
+  /** When a verdict last lowered the paid total. */
+  loweredAt?: number
   debtAssets: bigint
 }
 
@@ -49,7 +51,7 @@ export function heldBy(run: ModelRun): bigint {
 export function abandonableAt(run: ModelRun): number {
   if (!run.isTaken) return run.run.sendBy
   const isReported = run.wasReported || linesIn(run, 'open').some(line => line.isReported)
-  return run.run.answerBy + (isReported ? 90 : 30) * DAY
+  return Math.max(run.run.answerBy + (isReported ? 90 : 30) * DAY, (run.loweredAt ?? 0) + 30 * DAY)
 }
 
 export function passDeadline(run: ModelRun, now: number): void {

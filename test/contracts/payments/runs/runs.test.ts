@@ -66,6 +66,14 @@ describe('Payout runs', () => {
       await refuses(other.open(one.run, one.sources, ...signatures), 'Runs_BadSignature')
     })
 
+    it("INV-RUN-4: take the approver's own call as its signature, and nobody else's", async () => {
+      const signature = await signatureOf(w, one, initiator)
+      await refuses(w.runs.connect(initiator).open(one.run, one.sources, signature, '0x'), 'Runs_BadSignature')
+      await refuses(w.runs.connect(approver).open(one.run, one.sources, '0x', '0x'), 'Runs_BadSignature')
+      await w.runs.connect(approver).open(one.run, one.sources, signature, '0x')
+      await expectBooks({ held: 1_000, balance: 10_000 })
+    })
+
     it("pay one person's own account, with an officer that signs by ERC-1271", async () => {
       const wallet = await ethers.deployContract('ContractWallet', [approver])
       const id = hash('one person')
@@ -254,6 +262,26 @@ describe('Payout runs', () => {
         await refuses(w.runs.abandon(one.run), 'Runs_NothingOpen')
         await expectBooks({ returns: 1_000, balance: 9_000 + reported, lost: 1_000 - reported })
       })
+
+    it('INV-RUN-10: give the committee 30 days to answer a verdict that was kept back, and lacks the paid lines', async () => {
+      await find(1_000)
+      const kept = await signVerdict(w, one, { returned: whole(10) })
+      await goTo(one.run.answerBy + 30 * DAY)
+      await w.runs.answer(...kept)
+      expect(await w.runs.abandonableAt(one.run)).to.equal((await time.latest()) + 30 * DAY)
+      await refuses(w.runs.abandon(one.run), 'Runs_TooEarly')
+      await find(990, 10)
+      await expectBooks({ held: 990, returns: 10, balance: 10_000 })
+    })
+
+    it('INV-RUN-10: can be abandoned once after a return whose list nobody has', async () => {
+      await giveBack(1_000)
+      await refuses(w.runs.abandon(one.run), 'Runs_TooEarly')
+      await goTo(one.run.answerBy + 30 * DAY)
+      await expect(w.runs.abandon(one.run)).to.emit(w.runs, 'RunAbandoned').withArgs(one.runId, 0)
+      await refuses(w.runs.abandon(one.run), 'Runs_NothingOpen')
+      await expectBooks({ returns: 1_000, balance: 10_000 })
+    })
 
     it('INV-RUN-9: make a late correction a debt, which comes before all else that the provider does', async () => {
       await find(1_000)
