@@ -2420,8 +2420,7 @@ async function spentIn(store, run, logs, isHers, unread) {
   let back = changed ? numberAt(changed.data, 1) - numberAt(changed.data, 2) : 0n
   const whole = logs.find(({ name, data }, n) => {
     if (name !== 'abandoned') return name === 'returned' && canonical(rootAt(data, 0)) === canonical(run.lines)
-    const verdict = logs.slice(0, n).findLast(one => one.name === 'answered')
-    return !verdict || numberAt(verdict.data, 0) === 0n
+    return !logs.slice(0, n).some(one => one.name === 'answered' && numberAt(one.data, 0) > 0n)
   })
   if (whole && back === run.lines.total) return 0n
   const assets = []
@@ -2436,10 +2435,11 @@ async function spentIn(store, run, logs, isHers, unread) {
   }
   const returned = new Set()
   let open = [...assets.keys()]
+  let isVerdictValid = true
   for (const log of logs) {
     let lines = []
     if (log === whole) lines = [...assets.keys()]
-    else if (log.name === 'abandoned') lines = open
+    else if (log.name === 'abandoned') lines = isVerdictValid ? open : []
     else if (log.name === 'returned') {
       const lineOf = ({ record }) => record.readUInt32BE()
       const isValid = (one, n, all) =>
@@ -2448,8 +2448,10 @@ async function spentIn(store, run, logs, isHers, unread) {
     } else if (log.name === 'answered') {
       const root = { hash: hashAt(log.data, 3), total: numberAt(log.data, 0), count: run.lines.count }
       const isValid = ({ record, at }) => record[0] < 3 && weightOf(record) === (record[0] === 1 ? assets[at] : 0n)
-      const states = (await readOwn(LIST.states, root, isValid)) ?? []
-      ;[open, lines] = [0, 2].map(state => states.flatMap(({ record, at }) => (record[0] === state ? at : [])))
+      const states = await readOwn(LIST.states, root, isValid)
+      isVerdictValid = states !== null
+      open = unread.includes(root.hash) ? [] : open.filter(at => states?.[at].record[0] !== 1)
+      lines = states?.flatMap(({ record, at }) => (record[0] === 2 ? at : [])) ?? []
     }
     for (const line of lines) returned.add(line)
   }

@@ -1,8 +1,14 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
+import { buildReturns } from '../../../services/cover/src/runs/formats.ts'
 import { readTokenBalances } from '../../../services/payments/src/accounts/tokens.ts'
-import { draftVerdict } from '../../../services/payments/src/fiat-bridge/runs/protocol.ts'
+import {
+  draftVerdict,
+  requestedMessage,
+  sealVerdict,
+} from '../../../services/payments/src/fiat-bridge/runs/protocol.ts'
 import { planUnpaidLines, planVerdict } from '../../../services/payments/src/fiat-bridge/runs/unpaid.ts'
 import { hear } from '../../../services/payments/src/heard.ts'
 import { findRefusal } from '../../../services/payments/src/shillings/account-orders.ts'
@@ -137,9 +143,18 @@ describe('a payout run, through a running bridge and committee', () => {
         lastSequence: 0,
       })
       const inflated = { ...pack, verdict: { ...pack.verdict, paidAssets: `${3n * TOKEN}` } }
-      expect(await askMember('verdicts', inflated))
+      const signature = await privateKeyToAccount(seller.privateKey).signTypedData(
+        requestedMessage(sealVerdict(inflated).aepId),
+      )
+      expect(await askMember('verdicts', { ...inflated, signature }))
         .to.have.property('problem')
         .that.contains('does not follow')
+      for (const request of [pack, { ...pack, signature }])
+        expect(await askMember('verdicts', request))
+          .to.have.property('problem')
+          .that.contains("only the run's provider")
+      const blank = { ...pack, findings: '000', verdict: { ...pack.verdict, paidAssets: '0' } }
+      expect(await askMember('verdicts', blank)).to.deep.equal({ problem: 'the verdict says nothing new' })
 
       // The verdict still calls it paid, so another must correct the totals.
       run.answer({ 2: 'Reversed' })
@@ -216,6 +231,32 @@ describe('a payout run, through a running bridge and committee', () => {
         await wait(21)
         await run.reaches('paid sent sent')
       })
+
+    it('gets back the tokens of an unpaid line whose verdict has crossed a return, without the provider (deep)', async () => {
+      const run = await w.draft(2)
+      await w.stopBridge()
+      await run.open()
+      await w.send({ ...w.at, functionName: 'take', args: [run.run] }, seller)
+      writeFileSync(w.world.file('unpaid.txt'), run.runId)
+      await wait(21)
+      const plan = async () =>
+        planUnpaidLines(w.network, await w.reader.read(), { runId: run.runId, lines: [1] }, w.urls)
+      async function apply({ call, pack }: Awaited<ReturnType<typeof plan>>) {
+        await w.send(call)
+        await awaitChallenge()
+        for (const one of (await planVerdict(w.network, await w.reader.read(), pack)).calls) await w.send(one)
+        await wait(1)
+      }
+      const crossed = await plan()
+      const returned = buildReturns(run.runId, [{ number: 0, assets: TOKEN }])
+      await w.lists.publish(returned)
+      await w.send({ ...w.at, functionName: 'giveBack', args: [run.run, returned.root, 0n, 0n] }, seller)
+      await apply(crossed)
+      expect(await run.totals()).to.include({ returned: 1 })
+      await apply(await plan())
+      expect(await run.totals()).to.deep.equal({ paid: 0, returned: 2, held: 0 })
+      expect(await plan().catch(String)).to.contain('that are not returned')
+    })
 
     it("returns a silent provider's lines that the members found unpaid, once it can no longer send them (deep)", async () => {
       const run = await w.draft(3)

@@ -15,8 +15,9 @@ import {
   type NewLine,
 } from '../../../services/cover/src/runs/formats.ts'
 import { listGroupId, type Origin } from '../../../services/cover/src/runs/groups.ts'
-import { listOrigins } from '../../../services/cover/src/runs/history.ts'
+import { listOrigins, requireRun } from '../../../services/cover/src/runs/history.ts'
 import { buildList, type List, memoryLists, proveRecord, recordsOf } from '../../../services/cover/src/runs/list.ts'
+import { readLine, readProgress } from '../../../services/cover/src/runs/one-line.ts'
 import { orderIdOf, recipientIdOf } from '../../../services/cover/src/runs/order.ts'
 import { readOwed } from '../../../services/cover/src/runs/owed.ts'
 import {
@@ -265,6 +266,25 @@ describe('payout runs, computed beside the real contract', () => {
     expect(await owed(north)).to.deep.equal([500n, 0n, 0n])
     expect(await answer(built)).to.include({ paidAssets: 1000n, returnedAssets: 1250n, deniedAssets: 750n })
     expect(await owed(north)).to.deep.equal([500n, 750n, 0n])
+  })
+
+  it('keeps a line paid that a verdict, signed meanwhile, leaves open', async () => {
+    const built = await payNorth()
+    const { verdict, list } = await buildVerdict(await look(), built.runId, n => (n === 1 ? 'returned' : 'open'))
+    await store.publish(list)
+    const { states } = await answer(built, 'paid')
+    await w.answer(built, verdict)
+    await w.abandon(built)
+    async function showFirstLine() {
+      const view = await look()
+      return readProgress(view, await readLine(view, requireRun(view, built.runId), 0))
+    }
+    expect(await owed(north)).to.deep.equal([0n, 750n, 1000n])
+    expect(await showFirstLine()).to.include({ state: 'paid', isKnown: true })
+    hidden.add(states)
+    expect(await owed(north)).to.deep.equal([0n, 750n, 0n])
+    expect(await showFirstLine()).to.include({ state: 'open', isKnown: false })
+    await rejects(answer(built), { code: 'list-unread' })
   })
 
   it("owes a late reversal as the provider's debt is repaid", async () => {

@@ -52,6 +52,7 @@ export async function readProgress(view: RunsView, one: RunLine): Promise<LinePr
   const whole = findWholeReturn(one.record)
   const progress: LineProgress = { state: 'open', changes: [], isKnown: true }
   let knowsVerdict = true
+  let hasUnreadVerdict = false
   for (const step of one.record.steps) {
     let state: LineState | undefined
     try {
@@ -59,12 +60,14 @@ export async function readProgress(view: RunsView, one: RunLine): Promise<LinePr
       else if (step.kind !== 'abandon') state = await readStep(view, one, step)
       else if (progress.state === 'open' && knowsVerdict) state = 'returned'
     } catch (error) {
-      if (listFault(error) === 'unread') progress.isKnown = false
+      if (listFault(error) === 'unread') {
+        progress.isKnown = false
+        hasUnreadVerdict ||= step.kind === 'verdict'
+      }
     }
-    if (step.kind === 'verdict') knowsVerdict = state !== undefined
-    if (!state) continue
-    if (state === 'open') progress.changes = []
-    else if (state !== progress.state) progress.changes.push({ state, step })
+    if (step.kind === 'verdict') knowsVerdict = state !== undefined && !hasUnreadVerdict
+    if (!state || state === 'open') continue
+    if (state !== progress.state) progress.changes.push({ state, step })
     progress.state = state
     progress.isKnown = true
     if (state === 'returned') break

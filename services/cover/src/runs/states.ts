@@ -27,6 +27,7 @@ export interface StatedLine extends Line {
   isFunded: boolean
 }
 
+/** A line only moves forwards through these. */
 const [OPEN, PAID, RETURNED] = [0, 1, 2]
 
 /** Of one list: a state for each line of a verdict, or the line numbers of a return. */
@@ -67,10 +68,10 @@ export const statesRootOf = ({ count }: { count: number }, { states, paidAssets 
 
 /** The step after which every line is returned, whatever the lists say. The provider may give back the run's own root. */
 export function findWholeReturn({ run, steps }: RunRecord): RunStep | undefined {
-  let paidAssets = 0n
+  let hasPaidLines = false
   for (const step of steps) {
-    if (step.kind === 'verdict') paidAssets = step.verdict.paidAssets
-    else if (step.kind === 'abandon' ? paidAssets === 0n : isSameNode(step.lines, linesRootOf(run))) return step
+    if (step.kind === 'verdict') hasPaidLines ||= step.verdict.paidAssets > 0n
+    else if (step.kind === 'abandon' ? !hasPaidLines : isSameNode(step.lines, linesRootOf(run))) return step
   }
   return undefined
 }
@@ -78,6 +79,10 @@ export function findWholeReturn({ run, steps }: RunRecord): RunStep | undefined 
 /** Such a run counts against nobody, so its lists are not needed: they may be wrong, or unpublished. */
 export const isReturnedWhole = (record: RunRecord): boolean =>
   creditedAssets(record) === record.run.assets && findWholeReturn(record) !== undefined
+
+/** Without this list, any open line may be paid. */
+export const findUnreadVerdict = (steps: readonly RunStep[], unread: readonly Hex[]): Hex | undefined =>
+  unread.find(hash => steps.some(step => step.kind === 'verdict' && step.verdict.states === hash))
 
 async function replay(view: RunsView, record: RunRecord): Promise<LineStates> {
   const { run, steps } = record
@@ -104,7 +109,8 @@ async function replay(view: RunsView, record: RunRecord): Promise<LineStates> {
 
   for (const [place, step] of steps.entries()) {
     const set = (code: number, line: number) => {
-      if (codes[line] === RETURNED || codes[line] === code) return
+      // A verdict can be signed while an earlier one awaits finality, so it may lack that one's findings.
+      if (code <= (codes[line] ?? OPEN)) return
       codes[line] = code
       causes[line] = place + 1
       if (code !== RETURNED) return
@@ -120,7 +126,7 @@ async function replay(view: RunsView, record: RunRecord): Promise<LineStates> {
     } else {
       const found = await readEntries(step)
       found?.forEach(set)
-      knowsPaidLines = found !== undefined
+      knowsPaidLines = found !== undefined && !findUnreadVerdict(steps, faults.unread)
     }
   }
   return {

@@ -35,7 +35,7 @@ import { answerFilesMigration, answerVersionsMigration, type ProviderAnswers } f
 import { feedOf } from './order.ts'
 import { paymentIndexesMigration } from './provider-answers.ts'
 import { followRuns } from './runs/events.ts'
-import { checkRequestSchema, reviewMs, sealVerdict, verdictPackSchema } from './runs/protocol.ts'
+import { checkRequestSchema, reviewMs, sealVerdict, verdictRequestSchema } from './runs/protocol.ts'
 import { createReview } from './runs/review.ts'
 import { runsMigration } from './runs/tables.ts'
 
@@ -194,12 +194,12 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
         return inTurn(runId, async () => review.checkRun(runId, await readChain()))
       })
       server.post('/verdicts', async ({ body, socket }) => {
-        const pack = parseConfig(body, verdictPackSchema, 'verdict')
+        const pack = parseConfig(body, verdictRequestSchema, 'verdict')
         socket.setTimeout(reviewMs(pack)) // the server ends a silent connection much sooner
         const sealed = sealVerdict(pack)
         const used = { problem: 'this member has signed another pack with that number' }
         return inTurn(
-          sealed.aepId,
+          `${sealed.aepId} ${pack.signature}`,
           async () => (await review.checkVerdict(pack, await readChain())) ?? (await sign(sealed.reportOf)) ?? used,
         )
       })

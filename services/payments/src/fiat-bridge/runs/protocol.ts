@@ -43,6 +43,18 @@ export const verdictPackSchema = z.strictObject({
 })
 export type VerdictPack = z.infer<typeof verdictPackSchema>
 
+/** The provider signs this when it asks for a verdict. The pack's ID contains feed, run and verdict. */
+export const requestedMessage = (aepId: Hex) =>
+  ({
+    domain: { name: 'Nexus run check', version: '1' },
+    types: { VerdictRequested: [{ name: 'aepId', type: 'bytes32' }] },
+    primaryType: 'VerdictRequested',
+    message: { aepId },
+  }) as const
+
+export const verdictRequestSchema = verdictPackSchema.extend({ signature: signed.shape.signature.optional() })
+export type VerdictRequest = z.infer<typeof verdictRequestSchema>
+
 /** `unconfirmed` has numbers of lines. */
 export const verdictReplySchema = z.union([signed, declined, z.object({ unconfirmed: z.array(z.int().min(0)) })])
 export type VerdictReply = z.infer<typeof verdictReplySchema>

@@ -1,11 +1,11 @@
 /** A member's side of protocol.ts. It takes nothing on the bridge's word. */
 import { checkRun, type RunCheck } from '@nexus/cover/runs/check'
 import type { ListStore } from '@nexus/cover/runs/list'
-import { readStates } from '@nexus/cover/runs/states'
-import { buildVerdict, verdictLeaf } from '@nexus/cover/runs/verdict'
+import { findUnreadVerdict, readStates } from '@nexus/cover/runs/states'
+import { buildVerdict, changesTotals, verdictLeaf } from '@nexus/cover/runs/verdict'
 import type { RunsView } from '@nexus/cover/runs/view'
 import type { Store } from '@nexus/runtime/sqlite'
-import type { Hex, LocalAccount } from 'viem'
+import { type Hex, isAddressEqual, type LocalAccount, recoverTypedDataAddress } from 'viem'
 import { isConfirmed, type Sight } from '../confirm.ts'
 import { feedOf, linePaymentId } from '../order.ts'
 import type { FollowedRun, FollowedRuns } from './events.ts'
@@ -16,8 +16,11 @@ import {
   checkedMessage,
   findingAt,
   listFound,
+  requestedMessage,
+  sealVerdict,
   type VerdictPack,
   type VerdictReply,
+  type VerdictRequest,
   verdictIn,
 } from './protocol.ts'
 
@@ -37,6 +40,18 @@ export interface ReviewDeps {
 const MAX_AHEAD_SECONDS = 600
 const NOT_SEEN = 'this member does not see the run in a final block yet'
 const OTHER_PROVIDER = 'this member does not check that provider'
+
+/** A later verdict outdates those that await finality. If anybody could get one at will, no paid line would ever be confirmed. */
+async function checkRequest(record: FollowedRun, request: VerdictRequest): Promise<string | null> {
+  const { findings, signature = '0x' } = request
+  if (!findings.includes('1'))
+    return findings.includes('2') || changesTotals(record, verdictIn(request)) ? null : 'the verdict says nothing new'
+  const message = requestedMessage(sealVerdict(request).aepId)
+  const signer = await recoverTypedDataAddress({ ...message, signature }).catch(() => undefined)
+  return signer && isAddressEqual(signer, record.run.provider)
+    ? null
+    : "only the run's provider may ask to confirm a payment"
+}
 
 export function createReview({ store, runs, lists, account, sights, readUnpaid, applyDecision }: ReviewDeps) {
   const checks = new Map<Hex, RunCheck>()
@@ -127,7 +142,7 @@ export function createReview({ store, runs, lists, account, sights, readUnpaid, 
     },
 
     /** Stores the verdict's list if the pack may be signed. @returns why it may not */
-    async checkVerdict(pack: VerdictPack, nowSeconds: number): Promise<VerdictReply | undefined> {
+    async checkVerdict(pack: VerdictRequest, nowSeconds: number): Promise<VerdictReply | undefined> {
       const { runId, findings } = pack
       const record = runs.find(runId)
       if (record?.state !== 'taken' || record.steps.length !== pack.steps) {
@@ -140,12 +155,14 @@ export function createReview({ store, runs, lists, account, sights, readUnpaid, 
       if (!sight || pack.feedId !== feedOf(view.chainId, view.payoutRuns, provider)) return { problem: OTHER_PROVIDER }
       if (findings.length !== count) return { problem: `the run has ${count} lines, not ${findings.length}` }
       if (pack.to > nowSeconds + MAX_AHEAD_SECONDS) return { problem: "the pack's window ends in the future" }
+      const problem = await checkRequest(record, pack)
+      if (problem !== null) return { problem }
       const check = await recompute(record)
       if (check.kind === 'right') await projectRun(store, () => view, record)
       else if (findings.includes('1')) return { problem: check.reason }
       // An unpublished return costs only the provider. Without a verdict's list, its lines would lose their state.
       const { unread } = await readStates(view, runId)
-      if (record.steps.some(step => step.kind === 'verdict' && unread.includes(step.verdict.states)))
+      if (findUnreadVerdict(record.steps, unread))
         return { problem: 'this member cannot read the list of an earlier verdict' }
       const unconfirmed = await findUnconfirmed(view, record, sight, pack, nowSeconds)
       if (unconfirmed.length > 0) return { unconfirmed }

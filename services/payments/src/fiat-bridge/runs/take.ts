@@ -3,9 +3,10 @@ import { payoutRunsAbi as abi } from '@nexus/chain/abi/PayoutRuns'
 import { checkRun } from '@nexus/cover/runs/check'
 import { loadList } from '@nexus/cover/runs/list'
 import { tryAgainError } from '@nexus/kit/errors'
-import { encodeFunctionData, type Hex, isAddressEqual, recoverTypedDataAddress } from 'viem'
+import { encodeFunctionData, type Hex, recoverTypedDataAddress } from 'viem'
 import { recordRunTaken } from '../../journal/runs.ts'
 import { findRefusal, recordRefusal } from '../../shillings/account-orders.ts'
+import { listOfferRates } from '../../shillings/offer-rates.ts'
 import { checkTerms } from '../admission.ts'
 import { createBondCheck, depositReader } from '../bonds.ts'
 import { postToMembers } from '../committee.ts'
@@ -90,7 +91,9 @@ export function createTaker(deps: RunDeps) {
       const problem =
         findRefusal(store, runId) ??
         checkTerms(rail, run, deps.nowSeconds()) ??
-        (config.premiums || config.accepts.some(({ asset }) => isAddressEqual(asset, run.asset))
+        ([...config.accepts, ...listOfferRates(store)].some(
+          ({ asset }) => asset.toLowerCase() === run.asset.toLowerCase(),
+        )
           ? await verify(record)
           : 'this provider does not take that token')
       if (problem === null) await projectRun(store, runs.view, record)

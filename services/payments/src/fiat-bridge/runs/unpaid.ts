@@ -26,7 +26,7 @@ import {
 
 /**
  * Asks the payment committee to sign that lines of a run were not paid, and plans the call that anchors this.
- * @param unpaid without `lines`, all that are open
+ * @param unpaid without `lines`, all that are open. A line that is returned without its tokens counts too: the verdict corrects the totals
  * @throws NexusError `wrong-order`, `no-committee`, `not-confirmed`
  */
 export async function planUnpaidLines(
@@ -37,13 +37,10 @@ export async function planUnpaidLines(
 ): Promise<{ call: PlannedCall; pack: VerdictPack; lines: number; signatures: number }> {
   const record = requireRun(view, unpaid.runId)
   const { runId, run } = record
-  const { stateOf } = await readStates(view, runId)
-  const lines = unpaid.lines ?? [...Array(run.count).keys()].filter(number => stateOf(number) === 'open')
-  if (
-    record.state !== 'taken' ||
-    lines.length === 0 ||
-    lines.some(number => number >= run.count || stateOf(number) === 'returned')
-  )
+  const { stateOf, isFunded } = await readStates(view, runId)
+  const named =
+    unpaid.lines ?? [...Array(run.count).keys()].filter(number => stateOf(number) !== 'paid' && !isFunded(number))
+  if (record.state !== 'taken' || named.length === 0 || named.some(number => number >= run.count || isFunded(number)))
     throw inputError(
       'wrong-order',
       'give lines of one run that its provider took, and that are not returned: see `nexus fiat show --out`',
@@ -55,6 +52,7 @@ export async function planUnpaidLines(
     manifest.registry,
     feedOf(view.chainId, view.payoutRuns, run.provider),
   )
+  const lines = named.filter(number => stateOf(number) !== 'returned')
   const pack = await draftVerdict(view, record, { lines, finding: 'returned', nowSeconds, lastSequence })
   const committee = await readCommittee(client, manifest.registry)
   const transport = httpTransport()

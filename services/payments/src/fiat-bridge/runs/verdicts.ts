@@ -1,5 +1,6 @@
 /** Has the committee confirm the paid lines of each run, and applies its verdicts in order. */
 import { isFinal } from '@nexus/chain/states'
+import { changesTotals } from '@nexus/cover/runs/verdict'
 import type { Store } from '@nexus/runtime/sqlite'
 import { encodeFunctionData, type Hex } from 'viem'
 import { sendDecisions } from '../../payees/member-decisions.ts'
@@ -18,6 +19,7 @@ import {
   draftVerdict,
   findingAt,
   listFound,
+  requestedMessage,
   reviewMs,
   sealVerdict,
   type VerdictPack,
@@ -116,7 +118,8 @@ export function createVerdicts(deps: RunDeps) {
       members,
       timeoutMs: Math.max(timeoutMs, reviewMs(pack)),
     }
-    const replies = await postToMembers(patience, 'verdicts', pack, verdictReplySchema)
+    const signature = await deps.account.signTypedData(requestedMessage(aepId))
+    const replies = await postToMembers(patience, 'verdicts', { ...pack, signature }, verdictReplySchema)
     const { data, signatures } = await encodeAnchor(
       config.chain,
       committee,
@@ -168,7 +171,7 @@ export function createVerdicts(deps: RunDeps) {
     const last = earlier.at(-1)?.pack.findings ?? ''
     const isClaimed = (number: number) => findingAt(last, number) === 'paid'
     const { paid, returned } = tally.assets
-    const isOff = returned > record.returnedAssets || (returned === record.returnedAssets && paid !== record.paidAssets)
+    const isOff = changesTotals(record, { paidAssets: paid, returnedAssets: returned })
     if (isOff && earlier.length === 0) return [] // it only corrects the contract's totals
     if (tally.paid.every(isClaimed)) {
       covered.add(tally)

@@ -12,7 +12,7 @@ import type { Hex } from 'viem'
 import type { ListedRun, RunDraft } from './lines.ts'
 
 /** Without a cache on disk. */
-function readPublicRuns(network: Readable): Promise<RunsView> {
+export function readPublicRuns(network: Readable): Promise<RunsView> {
   const { publicStores = [], listStores = [] } = network.manifest
   return runsOf(network, readLists({ publicStores: [...publicStores, ...listStores] })).read()
 }

@@ -34,5 +34,17 @@ export async function planLateRuns(network: Readable): Promise<{ calls: PlannedC
     runs[counted]++
     calls.push({ label, address, abi: payoutRunsAbi, functionName, args: [one.run] })
   }
+  // Pages load the readers of lists only now.
+  const [{ listFrozenRuns }, { readPublicRuns }] = await Promise.all([
+    import('@nexus/cover/runs/frozen'),
+    import('./approve.ts'),
+  ])
+  for (const { run } of await listFrozenRuns(await readPublicRuns(network), Number(timestamp))) {
+    const call = { address, abi: payoutRunsAbi, args: [run] } as const
+    if (timestamp < (await reading(() => network.client.readContract({ ...call, functionName: 'abandonableAt' }))))
+      continue
+    runs.returned++
+    calls.push({ ...call, label: STEPS.abandon.label, functionName: 'abandon' })
+  }
   return { calls, runs }
 }

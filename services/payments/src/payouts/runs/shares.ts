@@ -15,21 +15,29 @@ import { type AccountClaims, fitClaims, type PastOrder, readResult, toClaim } fr
 import { findOfferRate, isIntact, listExceptions } from '../../shillings/offer-rates.ts'
 import type { PayoutDeps } from '../deps.ts'
 import type { Funds } from '../price.ts'
+import { hasSaleEnded, isCoverIn } from './group-checks.ts'
 import { listMemberLists } from './view.ts'
 
 export const groupIdOf = ({ initiator, approver }: Payer, origin: Origin): Hex =>
   recipientIdOf({ initiator, approver, id: sourceIdOf(origin) })
 
 /** The groups that may owe something. Those that the book does not know come last: a stranger's must not fill a run. */
-export async function listFundedGroups({ store, vault }: PayoutDeps, view: RunsView, payer: Payer): Promise<Origin[]> {
+export async function listFundedGroups(
+  { store, vault, network }: PayoutDeps,
+  view: RunsView,
+  payer: Payer,
+): Promise<Origin[]> {
   const { own = [], other = [] } = Object.groupBy(listOrigins(view, payer), origin =>
     store.get('SELECT cover FROM sale_groups WHERE groupId = ?', groupIdOf(payer, origin)) ? 'own' : 'other',
   )
   const hasReturns = listReturns(view, payer).length > 0
   const funded: Origin[] = []
   for (const origin of [...own, ...listMemberLists(vault, payer), ...other]) {
+    const cover = findGroup(view, payer, origin.id)?.cover
+    if (cover && !own.includes(origin) && !(await isCoverIn(network, cover, payer.asset))) continue
     const basis = await readBasis(view, payer, origin)
-    if ((hasReturns ? basis.receivedAssets : balanceOf(view, payer, origin, basis)) > 0n) funded.push(origin)
+    if ((hasReturns ? basis.receivedAssets : balanceOf(view, payer, origin, basis)) === 0n) continue
+    if (!cover || (await hasSaleEnded(network, view.payoutRuns, cover))) funded.push(origin)
   }
   return funded
 }
