@@ -3,7 +3,7 @@ import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { readManifest } from '@nexus/chain/manifest'
 import type { LineState } from '@nexus/cover/runs/formats'
 import { openRuns } from '@nexus/cover/runs/reader'
-import { readLines } from '@nexus/cover/runs/states'
+import { readLines, type StatedLine } from '@nexus/cover/runs/states'
 import { readLists } from '@nexus/cover/runs/stores'
 import { readEvents } from '@nexus/runtime/events'
 import { chainClock } from '@nexus/runtime/localchain/clock'
@@ -35,10 +35,11 @@ export function watchRuns({ rpc, layout }: NetworkDeps) {
   async function readAll() {
     const view = await reader.read()
     return Promise.all(
-      [...view.runs.values()].map(async record => ({
-        ...record,
-        lines: (await Array.fromAsync(readLines(view, record.runId))).flat(),
-      })),
+      [...view.runs.values()].map(async record => {
+        const lines: StatedLine[] = []
+        for await (const chunk of readLines(view, record.runId)) lines.push(...chunk)
+        return { ...record, lines }
+      }),
     )
   }
   const count = async (state: LineState) =>
