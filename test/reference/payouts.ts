@@ -101,18 +101,18 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
     await hearAlarm(world, 'premium-payouts-due', 'nexus fiat order')
     const isShort = meetOnce(world, 'todays-value', year)
     const rate = isShort ? FALLEN_RATE : findDayRate(schedule, calendar.today())
-    const { covers } = pawapay.wallet
-    const empty = meetOnce(world, 'empty-wallet', year)
-    if (empty) {
-      const last = pawapay.payouts.size + (empty.target % 10)
-      pawapay.wallet.covers = () => pawapay.payouts.size < last
-    }
     const [before, file] = [await countLines(world), `orders-${world.typed.length}-${year}-${phase}-${round}.json`]
-    await type(
+    const { orders } = await type(
       world,
       `fiat order ${parties} --template pawapay --rate ${rate}${isShort ? ' --todays-value' : ''} --out ${file}${before.returned > 0 ? ' --retry' : ''}`,
       'officer',
     )
+    const { covers } = pawapay.wallet
+    const empty = meetOnce(world, 'empty-wallet', year)
+    if (empty) {
+      const last = pawapay.payouts.size + (empty.target % Math.min(10, orders))
+      pawapay.wallet.covers = () => pawapay.payouts.size < last
+    }
     await type(world, `fiat approve ${file} --yes`, 'manager')
     await strike(world, year, phase, 'payment')
     await waitUntil(world, 'the provider to pay or refuse each line', async () => {
