@@ -24,6 +24,7 @@ const TIERS: [Tier, string][] = [
   ['more', 'services/cli/{first-pool-bonds,grievance,harmed-by-a-lie,implausible,nvm,nvm-seats,operator-bonds}'],
   ['more', 'services/cli/{plan-pool,policy,pool-offers,report,round}'],
   ['more', 'services/{localchain/durable,relayer/{dispute,hostile,station-owners}}'],
+  ['more', 'services/fiat-bridge/runs'],
   ['more', 'services/keeper/{covers,keeper,node,offers,operate,payouts,pool-rules,reconstructed-rules}'],
   ['more', 'services/lib/{first-pools,governance,pool-terms,testing,user-client}'],
   ['more', 'services/payments/{desk-access,desk-payments,postgres}'],
