@@ -53,9 +53,7 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
   const { say, locale } = words
   const suite = useSuite()
   const { order, asset, all, from, provider, replacedBy, state, isLate, steps, code, line } = receipt
-  const reason = useRead(`reason of ${code}`, async () =>
-    line ? (await import('./line.ts')).readLineReason(suite, code) : payoutBehind(suite, receipt, all),
-  )
+  const reason = useRead(`reason of ${code}`, () => payoutBehind(suite, receipt, all))
   const confirmers = useRead(`confirmers of ${code}`, async () => {
     const { readConfirmers } = await import('@nexus/payout/control/confirmers')
     return readConfirmers(suite, { account: order.provider, name: provider }, steps[0]?.at ?? 0, await fetchCards())

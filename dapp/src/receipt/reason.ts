@@ -7,6 +7,7 @@ export type { Reason }
 
 /** The payout of a cover from which an order was paid: follows the money back. @param all orders of the same person, oldest first */
 export async function payoutBehind(suite: Suite, order: FiatOrder, all: readonly FiatOrder[]): Promise<Reason | null> {
+  if ('line' in order) return (await import('./line.ts')).readLineReason(suite, order.code)
   const contract = contractOf(suite)
   if (!contract) return null
   const first = firstOf(order, all)

@@ -1,9 +1,15 @@
+import { cpSync } from 'node:fs'
 import path from 'node:path'
 import { writeManifest } from '@nexus/chain/manifest'
 import { readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
 import { readPeople } from '@nexus/payout/report/delivery'
 import { makeReport } from '@nexus/payout/report/report'
+import { runLayout } from '@nexus/practice/local/layout'
 import { expect } from 'chai'
+import { openSuite } from '../../../dapp/src/chain/open.ts'
+import { readConfig } from '../../../dapp/src/config.ts'
+import { readReceipt } from '../../../dapp/src/receipt/read.ts'
+import { payoutBehind } from '../../../dapp/src/receipt/reason.ts'
 import { nexus } from '../../support/nexus.ts'
 import { audit } from './auditor.ts'
 import { type GroupSeason, playGroupSeason } from './group-season.ts'
@@ -104,6 +110,24 @@ describe('a stranger who follows payout runs (long)', () => {
         .and.include(`${line} of run`)
     expect((await run('fiat', 'receipt', season.second.code(1))).stdout).to.include('3,750 KES for 30 nxUSD')
     expect((await run('fiat', 'receipt', season.first.code(0).replace(/0$/, '1'))).stderr).to.include('typing errors')
+  })
+
+  it("gives the receipt's page the payment that replaced hers, and the payout behind it", async () => {
+    const { rpcUrl, manifest, first, second } = season
+    const suite = await openSuite(readConfig({ rpcUrls: [rpcUrl], manifest }))
+    const receipt = (await readReceipt(suite, first.code(1))) ?? expect.fail()
+    expect(receipt).to.include({ state: 'returned', replacedBy: second.code(1) })
+    expect(await payoutBehind(suite, receipt, receipt.all)).to.include({ tx: first.tx })
+  })
+
+  it('reads the lists of a practice run that has ended from its folder (deep)', async () => {
+    const ended = runLayout(file('ended'))
+    cpSync(file('lists'), path.join(ended.operator(1).store, 'lists'), { recursive: true })
+    cpSync(file('chain.jsonl'), ended.journal)
+    cpSync(file('manifest.json'), ended.manifest)
+    season.store.hidden.add(season.second.run.lines)
+    const { status, stderr } = await nexus(['fiat', 'receipt', season.second.code(0), '--dir', ended.root])
+    expect(status, stderr).to.equal(0)
   })
 
   it('derives a line from her leaves and earlier lines, and checks the evidence', async () => {

@@ -9,6 +9,7 @@ import type { LookOptions } from '../shared/look.ts'
 import { type Network, openNetwork, reading } from '../shared/network.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import type { SignerOptions } from '../shared/signer.ts'
+import { storedLists } from '../shared/stored-lists.ts'
 import type { World } from './tool.ts'
 
 export interface WorldOptions extends LookOptions, SignerOptions {
@@ -41,9 +42,10 @@ export function openWorld(options: WorldOptions): World & { close(): void } {
     const listed = rpc ? ((await network()).manifest.publicStores ?? []) : []
     return listed.length > 0 ? listed : lastStores(kept)
   })
+  const listSource = storedLists(stores)
   const packs = once(async () => firstOf((await stores()).map(packSource)))
   return {
-    onChain: use => asVerdict(async () => reading(async () => use(await network()))),
+    onChain: use => asVerdict(async () => reading(async () => use({ ...(await network()), listSource }))),
     directory: once(async () => {
       const { client, manifest } = await network()
       return getDirectory(client, { manifest, subgraph: options.subgraph })

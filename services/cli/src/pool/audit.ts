@@ -5,7 +5,7 @@ import { type Balance, readAudit } from '@nexus/cover/onchain/pools/read-audit'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import { auditGroups, type GroupAudit, type GroupsAudit, type RunAudit } from '@nexus/cover/runs/audit'
 import { runsOf } from '@nexus/cover/runs/reader'
-import { readLists } from '@nexus/cover/runs/stores'
+import { publicLists } from '@nexus/cover/runs/stores'
 import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type LookOptions, look } from '../shared/look.ts'
@@ -14,7 +14,7 @@ import { emit, type Row, rows } from '../shared/output.ts'
 async function readGroups(network: Readable, pools: readonly PoolAudit[]): Promise<GroupsAudit> {
   if (!network.manifest.payoutRuns) return { groups: [], runs: [] }
   const covers = pools.flatMap(({ asset, tokens }) => tokens.map(({ id }) => [tokenIdText(id), asset] as const))
-  return auditGroups(await runsOf(network, readLists(network.manifest)).read(), new Map(covers))
+  return auditGroups(await runsOf(network, publicLists(network)).read(), new Map(covers))
 }
 
 export async function audit(prefix: string | undefined, options: LookOptions): Promise<void> {

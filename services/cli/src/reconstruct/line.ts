@@ -1,12 +1,9 @@
 /** `nexus reconstruct` for one line of a payout run. */
-import { existsSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import type { Manifest } from '@nexus/chain/manifest'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { requireRun } from '@nexus/cover/runs/history'
 import { readLine } from '@nexus/cover/runs/one-line'
 import { runsOf } from '@nexus/cover/runs/reader'
-import { fetchBlob, readLists } from '@nexus/cover/runs/stores'
 import { inputError } from '@nexus/kit/errors'
 import { moneyText } from '@nexus/payments/currency'
 import { findLine, lineCodeOf } from '@nexus/payments/fiat-bridge/line-receipt'
@@ -15,13 +12,9 @@ import type { ReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
 import { openChain } from '@nexus/payout/reconstruct/chain'
 import { checkLine, findLinePayout } from '@nexus/payout/reconstruct/line'
 import type { Hex } from 'viem'
+import { storedLists } from '../shared/stored-lists.ts'
 
 export type LineName = ReceiptCode | { runId: Hex; line: number }
-
-async function download(place: string): Promise<Uint8Array | undefined> {
-  if (/^https?:\/\//.test(place)) return fetchBlob(place)
-  return existsSync(place) ? readFile(place) : undefined
-}
 
 /** @throws NexusError `no-such-run`, `no-such-line`, `list-unread` */
 export async function traceLine(
@@ -33,7 +26,10 @@ export async function traceLine(
   if (!manifest) throw inputError('usage', "a line needs the contracts' addresses: give --manifest")
   const chain = await openChain(rpcUrl, BigInt(manifest.deployedAtBlock), manifest)
   const network = { chain, client: chain.client, manifest }
-  const view = await runsOf(network, readLists({ publicStores: stores }, { download })).read()
+  const view = await runsOf(
+    network,
+    storedLists(async () => stores),
+  ).read()
   const found = await ('runId' in name ? readLine(view, requireRun(view, name.runId), name.line) : findLine(view, name))
   if (!found) throw inputError('no-such-line', 'no payment of this network has this code: check it for typing errors')
   const { record, line } = found

@@ -1,8 +1,9 @@
 import { jsonOption, optional } from './fields.ts'
-import { runAt, withLastChain } from './last-run.ts'
+import { lastStores, runAt, withLastChain } from './last-run.ts'
 import { type Network, type NetworkOptions, openNetwork, reading } from './network.ts'
 import { networkOptions } from './network-options.ts'
 import { asVerdict } from './refusal.ts'
+import { storedLists } from './stored-lists.ts'
 
 export interface LookOptions extends NetworkOptions {
   dir?: string
@@ -19,11 +20,13 @@ export const lookOptions = {
 export async function look<T>({ rpc, manifest, dir }: LookOptions, use: (network: Network) => Promise<T>): Promise<T> {
   const kept = runAt(dir)
   const addresses = manifest ? { manifest } : dir ? { manifest: kept.manifest } : {}
-  const on = (url: { rpc?: string }): Promise<T> =>
+  const on = (url: { rpc?: string }, more: Pick<Network, 'listSource'> = {}): Promise<T> =>
     asVerdict(async () => {
       const network = await openNetwork({ ...addresses, ...url })
-      return reading(() => use(network))
+      return reading(() => use({ ...network, ...more }))
     })
   if (rpc) return on({ rpc })
-  return manifest && !dir ? on({}) : withLastChain(url => on({ rpc: url }), kept)
+  // A run that has ended serves nothing, so its lists are read from its folder.
+  const listSource = storedLists(() => lastStores(kept))
+  return manifest && !dir ? on({}) : withLastChain(url => on({ rpc: url }, { listSource }), kept)
 }

@@ -1,5 +1,6 @@
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { reading } from '@nexus/cover/onchain/reading'
+import type { ListSource } from '@nexus/cover/runs/list'
 import { inputError } from '@nexus/kit/errors'
 import { confirmChain, isChainOf } from '@nexus/runtime/chain-identity'
 import { chainProfile, nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
@@ -21,6 +22,8 @@ export interface Network {
   manifest: Manifest
   /** Over any transport that has a URL. */
   client: PublicClient<Transport<string, { url?: string | undefined }>, Chain>
+  /** In place of the manifest's public stores. */
+  listSource?: ListSource
 }
 
 /** Local chains make a block at once; others take seconds, for which asking this often costs little. */

@@ -57,6 +57,12 @@ export function readLists(
   }
 }
 
+/** Where a stranger reads a network's lists: its public stores, unless it brings its own source. */
+export const publicLists = (network: {
+  manifest: Parameters<typeof readLists>[0]
+  listSource?: ListSource
+}): ListSource => network.listSource ?? readLists(network.manifest)
+
 export async function fetchBlob(url: string): Promise<Uint8Array | undefined> {
   const response = await fetch(url, { signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS) })
   if (response.ok) return readBody(response, MAX_BLOB_BYTES)

@@ -3,7 +3,7 @@ import { findOrigin } from '@nexus/cover/runs/check'
 import { accountOf } from '@nexus/cover/runs/groups'
 import { readProgress } from '@nexus/cover/runs/one-line'
 import { runsOf } from '@nexus/cover/runs/reader'
-import { readLists } from '@nexus/cover/runs/stores'
+import { publicLists } from '@nexus/cover/runs/stores'
 import { tryAgainError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
@@ -39,7 +39,7 @@ async function findOrder(network: Network, { code, blockNumber }: ReceiptCode) {
 
 async function findInRun(network: Network, wanted: ReceiptCode) {
   if (!network.manifest.payoutRuns) return undefined
-  const view = await runsOf(network, readLists(network.manifest)).read()
+  const view = await runsOf(network, publicLists(network)).read()
   const found = await findLine(view, wanted)
   if (!found) return undefined
   const { record, line, order, orderId } = found

@@ -8,13 +8,13 @@ import { recipientIdOf } from '@nexus/cover/runs/order'
 import { readMembers } from '@nexus/cover/runs/owed'
 import { runsOf } from '@nexus/cover/runs/reader'
 import { readLines, readStates } from '@nexus/cover/runs/states'
-import { readLists } from '@nexus/cover/runs/stores'
+import { publicLists } from '@nexus/cover/runs/stores'
 import type { RunsView } from '@nexus/cover/runs/view'
 import type { Address, Hex } from 'viem'
 import type { Chain, CoverFact, Facts, Place } from './facts.ts'
 
 export const readRuns = (chain: Chain, toBlock?: bigint): Promise<RunsView> =>
-  runsOf(chain, readLists(chain.manifest)).read({ toBlock })
+  runsOf(chain, publicLists(chain)).read({ toBlock })
 
 /** Counts a group's members in place of its account. A top-up, or a second seller, makes no second person. */
 export async function withMembers(view: RunsView, facts: Facts): Promise<Facts> {
