@@ -595,6 +595,8 @@ describe('premiums by mobile money (long)', () => {
       )
       book.close()
       await poolsOn(world.rpc, world).mint(seller.address, 7n * USD)
+      // Over HTTP, a statement is fetched only from the API's own origin, so the close goes without the relay.
+      shop.write('pawapay.json', { url: shop.pawapay.url, tokenFile: 'pawapay.token', pawapay: {} })
       const { status, stdout, stderr } = await shop.run(
         'pay',
         'close',

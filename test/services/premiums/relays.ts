@@ -47,11 +47,7 @@ export async function servePawaPayRelay(target: string) {
           mostBytes: 1_000_000,
         })
         .then(
-          // A statement is fetched over HTTP only from the origin of the API.
-          ({ status, bytes }) => ({
-            status,
-            body: Buffer.from(bytes).toString().replaceAll(target, `http://${headers.host}`),
-          }),
+          ({ status, bytes }) => ({ status, body: Buffer.from(bytes).toString() }),
           () => null,
         )
     return faults.meddle ? faults.meddle(`${method} ${path}`, forward) : forward()
