@@ -310,7 +310,7 @@ describe('the officers of a payout run', () => {
       await mintTokens(w.client, { manifest: w.manifest, to: account, assets: 1_000_000n })
     }
     const cash = {
-      template: { ...readTemplate('cash'), currency: 'KES' },
+      template: { ...readTemplate('voucher'), currency: 'KES' },
       rateWad: parseEther('100'),
       answerSeconds: 80 * 86_400,
     }
@@ -320,7 +320,7 @@ describe('the officers of a payout run', () => {
     await w.pay()
   })
 
-  it('pay a list and an own account by the same commands (long)', async () => {
+  it('pay a list and an own account by the same commands (deep)', async () => {
     const { initiator, approver, provider } = w.terms
     writeFileSync(w.file('list.csv'), 'id,name,phone,amount\nfay,Fay Auma,0712345041,1\ngil,Gil Ouma,0712345042,4\n')
     const common = `--template pawapay --approver ${approver}`
