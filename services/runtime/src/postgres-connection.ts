@@ -52,7 +52,9 @@ export function connect(url: string, options: { maxWaitMs?: number }): Connectio
       Atomics.store(turn, 0, 0)
       port.postMessage({ sql, ...(values ? { values } : {}) } satisfies Question)
       // A late answer must not be taken for that of the next question.
-      if (Atomics.wait(turn, 0, 0, maxWaitMs) === 'timed-out') throw lose(`no answer within ${maxWaitMs / 1_000} s`)
+      // The worker's notice of its last answer can come late too, and then wakes this thread too early.
+      while (Atomics.load(turn, 0) === 0)
+        if (Atomics.wait(turn, 0, 0, maxWaitMs) === 'timed-out') throw lose(`no answer within ${maxWaitMs / 1_000} s`)
       const answer = receiveMessageOnPort(port)?.message as Answered // sent by postgres-worker.ts
       if (!('error' in answer)) return answer
       // Codes of two letters and digits are PostgreSQL's own; class 08 is a broken connection, 57 a server that stops.
