@@ -162,7 +162,7 @@ const OF_BOOK = `
   book_vault book_bridge book_clock bridge_journal bridge_journal_batches bridge_journal_doubts approved_payees payee_approvals
   offers offer_results offer_rates day_rate_policies order_values order_refusals accepted_rates payee_changes
   account_entries account_updates account_statements account_tokens closed_months closed_rows replica replica_triggers replica_changes replica_records replica_files sale_outcomes
-  seal_key sale_purchases`
+  seal_key sale_purchases sale_groups sale_batches recovered_leaves`
 
 /** A book's tables from which `nexus fiat erase` removes a person. */
 const ERASED_WITH_PERSON = `
