@@ -8,6 +8,7 @@ import { systemClock } from '@nexus/runtime/clock'
 import { startService } from '@nexus/runtime/frame'
 import { silentLog as log } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
+import { isPostgresUrl, openPostgres } from '@nexus/runtime/postgres'
 import { createServer } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
@@ -16,16 +17,22 @@ import { listBlobsMigration } from '../../services/payments/src/list-store/blobs
 import { openMemberLists } from '../../services/payments/src/list-store/member.ts'
 import type { ListDomain } from '../../services/payments/src/list-store/protocol.ts'
 
+const MIGRATIONS = [listBlobsMigration, publishedMigration]
+
+/** @param place a file, or the URL of a PostgreSQL database */
 export const startListStore = (
   chain: ListDomain,
   key: Hex,
-  file: string,
+  place: string,
   settings: MemberConfig['lists'],
   port = 0,
   clock = systemClock,
 ) =>
   startService({ log }, async frame => {
-    const store = frame.keep('database', openStore(file, [listBlobsMigration, publishedMigration]))
+    const store = frame.keep(
+      'database',
+      isPostgresUrl(place) ? openPostgres(place, 'nexus_lists', MIGRATIONS) : openStore(place, MIGRATIONS),
+    )
     const lists = openMemberLists(
       { chain, providers: [], lists: settings },
       { store, account: privateKeyToAccount(key), log, clock },

@@ -16,6 +16,7 @@ import { openDiskCache } from '../../../services/payments/src/list-store/disk-ca
 import { listMessage } from '../../../services/payments/src/list-store/protocol.ts'
 import { uploadList } from '../../../services/payments/src/list-store/upload.ts'
 import { startListStore } from '../../support/list-stores.ts'
+import { startPostgres } from '../../support/postgres.ts'
 import { eventually } from '../../support/process.ts'
 
 const word = (n: number) => toHex(n, { size: 32 })
@@ -156,6 +157,25 @@ describe("the operators' stores of lists", () => {
     }
     await member.stop()
     await expectWhole((await start(1, { publish }, 'empty.db')).lists)
+  })
+
+  it('keeps, limits and publishes lists with PostgreSQL (deep)', async () => {
+    const [database, { url }] = await Promise.all([startPostgres(), startSite()])
+    running.push(database)
+    const settings = {
+      publishers: [publisher.address],
+      maxMegabytesPerDay: 0.08,
+      publish: { publicUrl: url, folder: at('site') },
+    }
+    const member = await startListStore(domain, word(1), database.url, settings)
+    running.push(member)
+    await upload([member])
+    await eventually(
+      'the public copy',
+      async () => member.store.all('SELECT name FROM published').length === 3 || undefined,
+    )
+    await expectWhole(readLists({ publicStores: [url] }))
+    expect(await refusal(upload([member], { sent: makeList(1_000) }))).to.include('may store 0.08 MB')
   })
 
   it('reads past a store that is down or wrong, never takes that for "missing", and mends its cache', async () => {
