@@ -59,7 +59,7 @@ async function replay(
 
   const packs = new Map([...files].filter(([name]) => name.startsWith('packs/')))
   const operator = createServer((request, response) => {
-    const pack = packs.get(`${request.url}`.slice(1))
+    const pack = (request.url?.startsWith('/lists/') ? files : packs).get(`${request.url}`.slice(1))
     response.writeHead(pack ? 200 : 404, { 'access-control-allow-origin': '*' }).end(pack)
   })
   await new Promise<void>(resolve => operator.listen(0, '127.0.0.1', resolve))
