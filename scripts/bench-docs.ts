@@ -140,7 +140,7 @@ ${table(sizes, programme)}
 - **Gas** is everybody's after the deployment: pools, sales, evidence, payouts, payment orders and their confirmations.
 - **Commands** include the set-up and the remedies of troubles. A payout takes two, one from each officer.
 - **Time** counts from the source's publication. The 24 hours are this network's challenge window. The seconds are the services' work, on two cores shared with the chain and other runs, with files in memory. Add your chain's finality, the officers' time and the provider's.
-- **Memory** is highest in commands that read the chain. They load all events of the network, so they need more with each season.
+- **These columns are of single orders**, as released networks use them. [Payout runs](#a-million-farmers) cost less.
 - **Requests** are those of the busiest service of its kind. The calendar skips idle days, so add [a service's cost at rest](../explanation/scaling.md#cost-at-rest).
 
 ## A million farmers

@@ -12,7 +12,7 @@ const FORMS = [
   String.raw`\bcode: ${CODE},\s+subject\b`,
   String.raw`\bcode: ${CODE},\s+message\b.*\s*afterSeconds`,
   String.raw`createAlarmGroup\(${CODE}`,
-  String.raw`setAlarm\(\s*(?:deps|\{ account: [\w.]+ \}),\s+${CODE}`,
+  String.raw`setAlarm\(\s*(?:\w+|\{ account[^}]*\}),\s+${CODE}`,
 ]
 const GATEWAY_FORMS = [String.raw`\bkind: ${CODE},\s+subject\b`, String.raw`\badd\(${CODE}, \x60`]
 

@@ -264,7 +264,7 @@ describe('the officers of a payout run', () => {
     expect(kept).to.include({ owed: 1, untraced: 0 })
   })
 
-  it('pay a list by weight through the SDK, which signs only the changed payees that it showed', async () => {
+  it('pay a list by weight through the SDK, which signs a changed payee unless its caller declines', async () => {
     const { client, manifest, terms } = w
     const { own, folder } = w.newProgramme()
     const at = { manifest, vault: own.files, ledger: `${folder}/ledger`, keyFile: `${folder}/ledger.key`, by: 'Olive' }
@@ -285,7 +285,6 @@ describe('the officers of a payout run', () => {
     await withLedger(at, store => appendVersion(store, { recipientId, sequence: 1, personKey, payee, kind: 'first' }))
     expect((await register('0712345033')).people[0]?.account).to.equal(to)
     async function pay(confirming: { confirmPayee?: () => boolean }) {
-      await mintTokens(client, { manifest, to, assets: 8_000_000n })
       const { number } = await draftOrders(client, {
         ...at,
         ...terms,
@@ -299,8 +298,9 @@ describe('the officers of a payout run', () => {
       expect((await w.lastRun()).lines.map(({ amount }) => amount)).to.have.members([20_000n, 60_000n])
       return withLedger(at, store => findCurrent(store, 'recipientId = ?', recipientId)[0]?.kind)
     }
-    expect(await pay({})).to.equal('first')
-    expect(await pay({ confirmPayee: () => true })).to.equal('number')
+    await mintTokens(client, { manifest, to, assets: 8_000_000n })
+    expect(await pay({ confirmPayee: () => false }).catch(error => error.code)).to.equal('not-allowed')
+    expect(await pay({})).to.equal('number')
   })
 
   it('order a cash voucher once, whichever of her groups could pay it (INV-CASH-6)', async () => {

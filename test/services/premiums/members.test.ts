@@ -33,13 +33,15 @@ describe("a cooperative's list", () => {
     const read = (header: string) =>
       readMembers(vault, Buffer.from(`${header}\n17,0712345041,Siaya,Bondo,9000\n`), template, {}).read.people[0]
     for (const header of [
-      'M/No,Phone,County,Sub-County,Cover (Kshs)',
-      'Membership #,M-Pesa,Region,SUBCOUNTY,Insured amount in KES',
-      'Farmer Code,Simu,Mkoa,Wilaya,Amount',
-      'Reg. No.,Phone,Sub County,District,S.I. KSh',
+      'Member No,Phone,County,Sub-County,Cover (Kshs)',
+      'Member #,M-Pesa,Region,SUBCOUNTY,Insured amount in KES',
+      'ID,Simu,Mkoa,Wilaya,Amount',
+      'Member No.,Phone,Sub County,District,S.I. KSh',
     ])
       expect(read(header), header).to.include({ person: '17', place: 'Bondo', amount: 900_000n })
-    expect(read('S/No,Phone,County,Ward,Sum assured'), "a row's number").to.include({ person: 'tel-254712345041' })
+    expect(read('M/No,Phone,County,Ward,Sum assured'), 'IDs stay as released').to.include({
+      person: 'tel-254712345041',
+    })
     expect(() => read('M/No,Phone,County,Ward,Cover')).to.throw('no column of the amount')
     expect(() => read('M/No,Phone,County,Ward,Cover (USD)')).to.throw('USD')
   })

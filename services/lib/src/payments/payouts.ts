@@ -150,7 +150,7 @@ export function draftOrders(
 export interface ApproveOrdersParameters {
   number: number
   by: string
-  /** Asked for each order that goes to another payee than the approved one. Without it, no change is signed, and the bridge holds these orders until one is. */
+  /** Asked for each order that goes to another payee than the approved one. Without it, all are signed, with a warning. */
   confirmPayee?(change: {
     person: string
     kind: string
@@ -162,9 +162,7 @@ export interface ApproveOrdersParameters {
 async function confirmPayees({ store }: PayoutDeps, { number, confirmPayee }: ApproveOrdersParameters): Promise<void> {
   const changes = findOrderChanges(store, eachOrder(store, number))
   if (changes.length > 0 && !confirmPayee)
-    console.error(
-      `warning: ${changes.length} changed payees are not signed without \`confirmPayee\`. Their orders wait for \`nexus fiat approve --payees\``,
-    )
+    console.error(`warning: this also signs ${changes.length} changed payees: check each with \`confirmPayee\``)
   for (const { entry, kind, earlierNumber } of changes)
     if (confirmPayee && !(await confirmPayee({ person: entry.person, kind, to: entry.to, earlierNumber })))
       throw inputError(
@@ -184,12 +182,8 @@ function signAs(
     const signatures: Hex[] = []
     const { messages } = listMessages(deps.store, answer.number, officer)
     if (officer === 'approver') await confirmPayees(deps, parameters)
-    const signsChanges = parameters.confirmPayee !== undefined
-    for (const message of messages)
-      if (signsChanges || message.primaryType !== 'PayeeChanges')
-        signatures.push(await signTypedData(client, { ...message, account }))
-    if (officer === 'initiator') await signPayouts(deps, answer, signatures)
-    else await approvePayouts(deps, { ...answer, signsChanges }, signatures)
+    for (const message of messages) signatures.push(await signTypedData(client, { ...message, account }))
+    await (officer === 'initiator' ? signPayouts : approvePayouts)(deps, answer, signatures)
   })
 }
 
@@ -201,7 +195,7 @@ export function signOrders(
   return signAs('initiator', client, parameters)
 }
 
-/** Signs it as its approver, with the changed payees that `confirmPayee` confirms. @throws NexusError `not-allowed`, `bad-signature`, `outdated`; `needs-login` once the desk has logins */
+/** Signs it, and its changed payees, as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`; `needs-login` once the desk has logins */
 export function approveOrders(client: Client, parameters: OrderParameters & ApproveOrdersParameters): Promise<void> {
   return signAs('approver', client, parameters)
 }

@@ -40,13 +40,11 @@ async function requireSigned(
   number: number,
   officer: Officer,
   given: readonly string[],
-  signsChanges = true,
 ) {
   const { signer, messages } = listMessages(store, number, officer)
   const signatures: Record<'orders' | 'run' | 'changes', Hex[]> = { orders: [], run: [], changes: [] }
   for (const [n, message] of messages.entries()) {
     const isChanges = message.primaryType === 'PayeeChanges'
-    if (isChanges && !signsChanges) continue
     const what = `${isChanges ? 'the changed payees of ' : ''}import ${number}`
     const kind = message.primaryType === 'Run' ? 'run' : 'orders'
     signatures[isChanges ? 'changes' : kind].push(
@@ -122,21 +120,17 @@ export async function signPayouts(
  * Approves a batch as any import is approved. From then on its orders can reach the chain, so they count as sent.
  * @throws NexusError `not-signed`, `bad-signature`, `outdated`, `wrong-run`, `not-screened`, and as `approveImport`
  */
-export async function approvePayouts(
-  deps: PayoutDeps,
-  answer: Answer & { signsChanges?: boolean },
-  given: readonly string[],
-): Promise<void> {
+export async function approvePayouts(deps: PayoutDeps, answer: Answer, given: readonly string[]): Promise<void> {
   const { store } = deps
-  const { number, by, at, signsChanges = true } = answer
+  const { number, by, at } = answer
   requireApprovable(store, number, by)
   if (!requireBatch(store, number).signatures)
     throw inputError('not-signed', `an officer must sign import ${number} first`, { number })
   requireUnaltered(deps, number)
-  const signatures = await requireSigned(deps, number, 'approver', given, signsChanges)
+  const signatures = await requireSigned(deps, number, 'approver', given)
   await shareChecks(store, deps.vault)
   await requireCurrent(deps, number, at)
-  const changes = signsChanges ? findOrderChanges(store, eachOrder(store, number)) : []
+  const changes = findOrderChanges(store, eachOrder(store, number))
   const signed = changes.length > 0 && (await checkChanges(signingChain(deps.network), changes, signatures.changes[0]))
   journalOrders(store, [...eachOrder(store, number, 'single')], findRun(store, number)?.runId)
   const [approval = null] = [...signatures.orders, ...signatures.run]

@@ -3,7 +3,7 @@
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { readPhone } from '../destination.ts'
 import { readPayees } from '../fiat-bridge/read-payees.ts'
-import { COLUMNS, type Column, headerKey, knownHeaders } from '../lists/columns.ts'
+import { COLUMNS, type Column, headerKey } from '../lists/columns.ts'
 import { findCurrencies } from '../lists/currencies.ts'
 import type { Mapping } from '../lists/header.ts'
 import { type FieldChoice, Question } from '../lists/question.ts'
@@ -20,16 +20,14 @@ const SUM_INSURED =
   /^(?:(?:sum|amount|value)(?:insured|assured|covered)|insured(?:sum|amount|value)|cover(?:age)?(?:amount|sum)|(?:somme|montant|capital)assuree?|(?:suma|monto)asegurad[ao]|kiasichabima)(?:in|en)?$/
 /** Without a currency, these can name a product or a year. */
 const COVER = /^(?:cover(?:age)?|si|couverture|cobertura)(?:in|en)?$/
-const MEMBER_NUMBER =
-  /^(?:(?:m|mem|memb|mbr|members?|membership|farmers?|growers?|reg|registration)(?:no|num|number|id|code)|namba(?:ri)?ya(?:mwanachama|mkulima))$/
+/** No further header may count: a list that was sold without IDs would get others. The officer can choose one. */
+const MEMBER_NUMBER = /^member[ _](?:no\.?|#)$/i
 
 function isSumInsured(header: string): boolean {
   const { codes, rest } = findCurrencies(header)
   const bare = findCurrencies(header.replace(/[([].*/, '')).rest
   return SUM_INSURED.test(headerKey(bare)) || (codes.length > 0 && COVER.test(headerKey(rest)))
 }
-
-const isMemberNumber = (header: string): boolean => MEMBER_NUMBER.test(headerKey(header.replace('#', 'no')))
 
 /** The sum and the ID, where the officer has not chosen them and only one header fits. */
 function guessColumns(headers: readonly string[], fields: readonly FieldChoice[], choices: ListChoices): Mapping {
@@ -38,12 +36,9 @@ function guessColumns(headers: readonly string[], fields: readonly FieldChoice[]
     const [only, other] = headers.filter(header => fits(header) && !Object.values(columns).includes(header))
     return other || columns[column] !== undefined ? undefined : only
   }
-  const isOpen = (wanted: Column) => fields.some(({ column, chosen }) => column === wanted && chosen === null)
-  const amount = isOpen('amount') && choices.amount === undefined && guess('amount', isSumInsured)
-  // IDs must not change between releases, and beside a sum insured this header has always outranked a national ID.
-  const usual = amount && guess('person', header => /^member[ _](?:no\.?|#)$/i.test(header))
-  const hasRival = headers.some(header => !isMemberNumber(header) && knownHeaders('person').includes(headerKey(header)))
-  const person = usual || (isOpen('person') && !hasRival && guess('person', isMemberNumber))
+  const lacksSums = fields.some(({ column, chosen }) => column === 'amount' && chosen === null)
+  const amount = lacksSums && choices.amount === undefined && guess('amount', isSumInsured)
+  const person = amount && guess('person', header => MEMBER_NUMBER.test(header.trim()))
   return { ...(amount && { amount }), ...(person && { person }) }
 }
 
