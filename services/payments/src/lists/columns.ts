@@ -50,11 +50,6 @@ export const FALLBACK_HEADERS: Partial<Record<Column, RegExp>> = {
   phone: /^(?:(?:mobile|tel|telephone|mpesa|cell)no|cellphone|mpesa(?:line|phone)?|(?:namba(?:ri)?ya)?simu)$/,
 }
 
-/** Other areas, the smallest first. In a list without a usual header of the place, the first of these counts. */
-export const AREA_HEADERS =
-  `kijiji, kebele, parish, kata, commune, municipio, sub-county, sub-district, woreda, lga, constituency, wilaya,
-  county, kaunti, département, province, provincia, mkoa, region`.split(',')
-
 const LABELS: Partial<Record<Column, string>> = {
   person: 'ID',
   bank: 'bank code',

@@ -3,7 +3,7 @@ import type { Dialect } from '@nexus/kit/tables/dialect'
 import { headerCandidates } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
 import { isBank, type Template } from '../template.ts'
-import { AREA_HEADERS, COLUMNS, type Column, columnsOf, FALLBACK_HEADERS, headerKey, readHeader } from './columns.ts'
+import { COLUMNS, type Column, columnsOf, FALLBACK_HEADERS, headerKey, readHeader } from './columns.ts'
 import { findCurrencies } from './currencies.ts'
 import { withoutDirection, wordSet } from './letters.ts'
 
@@ -94,9 +94,6 @@ function placeColumns(fields: readonly string[], template: Template, { columns, 
     const found = plain.flatMap((name, place) => (FALLBACK_HEADERS[column]?.test(headerKey(name)) ? place : []))
     if (found.length === 1 || required.includes(column)) places[column] = found
   }
-  // A pay point is never guessed from an area.
-  if (places.place.length === 0 && mapping.place === undefined && !required.includes('place'))
-    places.place = AREA_HEADERS.flatMap(area => findChosen(plain, area)).slice(0, 1)
   separateIds(places, plain, mapping)
   const missing = required.filter(column => places[column].length === 0 && !(column === 'name' && hasParts))
   return { names, signature, mapping, places, missing }
