@@ -6,7 +6,10 @@ import { deriveJobs } from '@nexus/evidence/observatory/derive'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { migrations, openState } from '@nexus/evidence/observatory/state'
 import { type WorkDeps, work } from '@nexus/evidence/observatory/work'
+import { variablesSource } from '@nexus/evidence/packs/feed-sources'
+import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { windowObjection } from '@nexus/evidence/scope/rules'
+import { tryAgainError } from '@nexus/kit/errors'
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
 import { systemClock } from '@nexus/runtime/clock'
 import { silentLog } from '@nexus/runtime/log'
@@ -17,9 +20,11 @@ import { zeroAddress } from 'viem'
 import { watchCorrections } from '../../../services/evidence/src/observatory/corrections.ts'
 import { anchorOf, fakeRegistry } from '../relayer/support/parts.ts'
 import { floodFeed, rainTable } from '../relayer/support/sheet-feed.ts'
-import { catalogue, cover, DAY, days, MARCH, operatorScope, rain } from './fixture.ts'
+import { bytesOf, FIRST, gauge, levels, optionsFor, recordsOf, signedBy, station } from '../stations/records/river.ts'
+import { catalogue, cover, DAY, days, MARCH, operatorScope, rain, sources } from './fixture.ts'
 
-const scope = operatorScope()
+const era5 = { kind: 'pinned', path: '/data/era5.csv', url: 'file:///data/era5.csv', licence: 'none' } as const
+const scope = operatorScope({}, { sources: { ...sources, era5 } })
 const listed = (feed: FeedSpec): FeedSpec => ({ ...feed, source: { ...feed.source, dataset: rain.source.dataset } })
 const [early, plain] = [listed(floodFeed({ lastDay: '03-08' })), listed(floodFeed({}))]
 const sell = (feed: FeedSpec) => ({
@@ -38,7 +43,11 @@ describe('cumulative readings of a season of eight days', () => {
   after(() => rmSync(storeDir, { recursive: true, force: true }))
 
   /** Each morning the source has one day more. What the observatory seals is anchored at once. */
-  async function observe(feed: FeedSpec, published: (day: number) => string, voidedDay = 0) {
+  async function observe(
+    feed: FeedSpec,
+    published: (day: number, windowDays: number) => string | Uint8Array,
+    voidedDay = 0,
+  ) {
     const { fake, registry } = fakeRegistry()
     const [anchored, alarms]: [string[], string[]] = [[], []]
     let day = 0
@@ -52,7 +61,12 @@ describe('cumulative readings of a season of eight days', () => {
       config: { relayers: [], storeDir, sourceRetryMs: 1, delivery: { retryMs: 1, timeoutMs: 1, abandonMs: 1 } },
       onStep() {},
       async produce({ window }, sequence, revises) {
-        const obtain = async () => rainTable(MARCH, published(day).split(' ').slice(0, day).join(' '), fake.timestamp)
+        const obtain = async () => {
+          const answer = published(day, (window.to - MARCH) / DAY)
+          if (typeof answer === 'string')
+            return rainTable(MARCH, answer.split(' ').slice(0, day).join(' '), fake.timestamp)
+          return rainTable(MARCH, '', fake.timestamp).map(input => ({ ...input, name: 'level.json', bytes: answer }))
+        }
         const clock = { nowSeconds: () => fake.timestamp }
         const produced = await produceAep({ catalogue, feed, window, sequence, revises, obtain, clock })
         report = produced.kind === 'aep' ? produced.pack.report : undefined
@@ -60,12 +74,13 @@ describe('cumulative readings of a season of eight days', () => {
       },
     }
     const findCorrections = watchCorrections(deps)
-    for (day = 1; day <= 12; day++) {
+    for (day = 1; day <= 18; day++) {
       fake.timestamp = MARCH + day * DAY
       const { jobs } = deriveJobs({
         sold: [sell(feed)],
         feeds: new Map([[feedIdOf(feed), feed]]),
         own: scope,
+        catalogue,
         members: [{ operator: zeroAddress, scope }],
         quorum: 1,
         now: fake.timestamp,
@@ -93,6 +108,36 @@ describe('cumulative readings of a season of eight days', () => {
     const anchored = ['day 3: 140 of 3 days', 'day 6: 180 of 6 days', 'day 8: 180 of 8 days']
     expect(await observe(early, () => TWO_STORMS)).to.deep.equal({ anchored, alarms: [] })
     expect((await observe(early, () => TWO_STORMS, 3)).anchored).to.have.members([...anchored, 'day 4: 140 of 3 days'])
+  })
+
+  it('pay a flood 72 hours after its day, when the gauges have settled', async () => {
+    const river = levels(['2', '6', '2', '2', '2', '2', '2', '2']).map(one => ({ ...one, at: one.at - FIRST + MARCH }))
+    const stations = ['harbour', 'weir', 'town'].map(gauge).map(one => station(one, signedBy(one, river)))
+    const records = recordsOf(stations, 8)
+    const feed = feedSpecFor({
+      catalogue,
+      model: 'expression',
+      params: { expression: 'max(level)', 'level.unit': 'm', payout: '4:0/0/0 5:1/1/1', lastDay: '03-08' },
+      ...variablesSource({ level: { adapter: 'stations', dataset: 'rain', options: optionsFor(records) } }),
+      datasetVersion: 'one',
+      decimals: 0,
+      uncertainty: null,
+    })
+    const { anchored } = await observe(feed, (day, windowDays) =>
+      bytesOf({ ...records, from: MARCH, to: MARCH + windowDays * DAY, asOf: MARCH + day * DAY }),
+    )
+    expect(anchored).to.deep.equal(['day 5: 5 of 2 days', 'day 11: 5 of 8 days'])
+  })
+
+  it('follow a source at its stated delay, or sooner if it answers sooner', async () => {
+    const feed = { ...early, source: { ...early.source, dataset: 'era5' } } // up to ten days late
+    const late = await observe(feed, (day, windowDays) => {
+      if (day < windowDays + 10) throw tryAgainError('source-unavailable', 'not published yet')
+      return TWO_STORMS
+    })
+    expect(late.anchored).to.deep.equal(['day 13: 140 of 3 days', 'day 16: 180 of 6 days', 'day 18: 180 of 8 days'])
+    const prompt = await observe(feed, () => TWO_STORMS)
+    expect(prompt.anchored).to.deep.equal(['day 3: 140 of 3 days', 'day 6: 180 of 6 days', 'day 8: 180 of 8 days'])
   })
 
   it('close with a gap at the feed’s time, and are not revised when it is filled', async () => {

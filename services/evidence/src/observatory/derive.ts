@@ -4,13 +4,14 @@ import type { Window } from '@nexus/kit/observation'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { byImportance } from '@nexus/runtime/unpaid/late-evidence'
+import type { Catalogue } from '../packs/catalogue.ts'
 import { DEFAULT_MAX_PACKS_PER_DAY } from '../scope/config.ts'
 import { type Member, pollOperators } from '../scope/quorum.ts'
 import { budgetRemedy, feedObjections, isListed, objectionText } from '../scope/rules.ts'
 import type { Scope } from '../scope/scope.ts'
 import { windowsUntil } from '../scope/windows.ts'
 import type { Job } from './config.ts'
-import { listInterimJobs } from './interim.ts'
+import { findDelaysSeconds, listInterimJobs } from './interim.ts'
 
 /** A sold cover that is not measured, or one window of it. */
 export interface Skipped {
@@ -29,6 +30,8 @@ export interface DeriveInput {
   refused?: ReadonlyMap<SoldWindow, string>
   /** The observatory's own sources and code. */
   own: Scope
+  /** Knows the sources' delays. Released callers leave it out, and get only the newest cumulative window. */
+  catalogue?: Catalogue | undefined
   members: readonly Member[]
   quorum: number
   /** By the chain's clock. */
@@ -92,9 +95,11 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
     }
     const isFree = agreeing.filter(({ scope }) => isListed(scope, cover)).length >= quorum
     const maxPerDay = maxPerDayOf(agreeing, quorum)
-    if (cover.interimSeconds !== undefined)
-      for (const job of listInterimJobs(name, feed, cover, now, input.listAnchored?.(cover) ?? []))
+    if (cover.interimSeconds !== undefined) {
+      const delays = input.catalogue && findDelaysSeconds(input.catalogue, feed)
+      for (const job of listInterimJobs(name, feed, cover, now, input.listAnchored?.(cover) ?? [], delays))
         interim.push({ job, isFree, maxPerDay })
+    }
     let waiting: Window | undefined
     for (const window of schedule ? windowsUntil(schedule, cover, now) : [{ from, to }]) {
       const job = { name: schedule ? `${name}, ${formatUtcSeconds(window.from)}` : name, feed, feedId, window, coverId }

@@ -8,6 +8,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
 import type { SuspensionCheck } from '../marketplace/suspension.ts'
+import type { Catalogue } from '../packs/catalogue.ts'
 import { objectionText } from '../scope/rules.ts'
 import type { Scope } from '../scope/scope.ts'
 import type { Job } from './config.ts'
@@ -26,6 +27,7 @@ export interface FollowCoversDeps {
   readFeed: ReadFeed
   scopes: ReturnType<typeof operatorScopes>
   own: Scope
+  catalogue: Catalogue
   checkSuspension: SuspensionCheck
 }
 
@@ -47,6 +49,7 @@ export async function followCovers(deps: FollowCoversDeps): Promise<ReturnType<t
     feeds,
     refused: await findRefused(deps, sold, feeds),
     own,
+    catalogue: deps.catalogue,
     members,
     quorum,
     now: head.timestamp,

@@ -194,7 +194,8 @@ function assemble(
       const checkSuspension = createSuspensionCheck({ client: chain.client, clock }, settings, config.addedPacks)
       return {
         unpaid,
-        follow: () => followCovers({ clock, database, registry, unpaid, readFeed, scopes, own, checkSuspension }),
+        follow: () =>
+          followCovers({ clock, database, registry, unpaid, readFeed, scopes, own, catalogue, checkSuspension }),
         async wanted() {
           const head = registry.head()
           // Passes keep the list of covers fresh, and `/ready` says if there is none.

@@ -2,7 +2,7 @@
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
 import type { Catalogue } from './create-catalogue.ts'
-import { type FeedDataset, listDatasets, PLAN } from './feed-sources.ts'
+import { type FeedDataset, listDatasets, listSignedDatasets, PLAN } from './feed-sources.ts'
 import { findGridSource } from './grid-sources.ts'
 import { choicesIn, findNamedSource } from './named-sources.ts'
 import { HOLD_DAYS } from './revisions.ts'
@@ -41,6 +41,29 @@ export const sourceDelaySeconds = (catalogue: Catalogue, feed: FeedSpec): number
   feed.source.adapter === PLAN
     ? 0
     : Math.max(0, ...listDatasets(feed).map(source => describeDelay(catalogue, feed, source).seconds))
+
+/** For so long after a window, its source can still add to it, and nothing is sealed. @throws NexusError for unknown code */
+export function settlingSeconds(catalogue: Catalogue, feed: FeedSpec): number {
+  const { adapter, codeHash, dataset } = feed.source
+  const known = catalogue.datasets().find(({ id }) => id === dataset)
+  // The newest version speaks for the service, also to feeds of older code.
+  const ofSource = Math.max(
+    catalogue.source(adapter).settlesAfterSeconds,
+    ...listSignedDatasets(feed).map(signed => catalogue.source(signed.adapter).settlesAfterSeconds),
+    catalogue.source(adapter, codeHash).settlesAfterSeconds,
+  )
+  return known?.settlesAfterHours === undefined ? ofSource : known.settlesAfterHours * 3600
+}
+
+/**
+ * The ages at which a window may first give final evidence, shortest first: when it can be sealed, and when each source is due.
+ * A stated delay is a maximum, and some sources answer for a part of a window, so the longest alone would pay late.
+ */
+export function listDelaysSeconds(catalogue: Catalogue, feed: FeedSpec): number[] {
+  const min = settlingSeconds(catalogue, feed)
+  const stated = listDatasets(feed).map(source => describeDelay(catalogue, feed, source).seconds)
+  return [...new Set([min, ...stated.filter(seconds => seconds > min)])].sort((a, b) => a - b)
+}
 
 /** For so long after its window, a feed leaves a gap open. */
 export const gapSeconds = (feed: FeedSpec): number =>

@@ -8,8 +8,9 @@ import type { Catalogue } from './catalogue.ts'
 import { isCollected } from './collected-name.ts'
 import { type Computed, type NamedInput, runCode } from './compute.ts'
 import { isExpressionResult } from './expression.ts'
-import { listSignedDatasets, PLAN } from './feed-sources.ts'
+import { PLAN } from './feed-sources.ts'
 import { isProvisional } from './provisional.ts'
+import { settlingSeconds } from './source-delay.ts'
 
 export interface WaitingInput {
   catalogue: Catalogue
@@ -63,15 +64,8 @@ export const MAX_HOLD_SECONDS = 90 * SECONDS_PER_DAY
 
 function stillGrowing(input: WaitingInput): string[] {
   const { catalogue, feed, window } = input
-  const { adapter, codeHash, dataset } = feed.source
-  const known = catalogue.datasets().find(({ id }) => id === dataset)
-  // The newest version speaks for the service, also to feeds of older code.
-  const ofSource = Math.max(
-    catalogue.source(adapter).settlesAfterSeconds,
-    ...listSignedDatasets(feed).map(signed => catalogue.source(signed.adapter).settlesAfterSeconds),
-    catalogue.source(adapter, codeHash).settlesAfterSeconds,
-  )
-  const settlesAfter = known?.settlesAfterHours === undefined ? ofSource : known.settlesAfterHours * 3600
+  const { dataset } = feed.source
+  const settlesAfter = settlingSeconds(catalogue, feed)
   if (settlesAfter === 0) return []
   const settledAt = window.to + settlesAfter
   const earliest = asOfSeconds(input)
