@@ -159,7 +159,19 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       : undefined
     if (sending)
       metrics.gauge('waiting_readings', 'Readings that the receiver has not acknowledged.', [], sending.waiting)
-    const warning = { server, store, spool, devices, key, clock, life, repeat, take, onStep: () => onStep('warning') }
+    const warning = {
+      server,
+      store,
+      spool,
+      devices,
+      key,
+      clock,
+      log,
+      life,
+      repeat,
+      take,
+      onStep: () => onStep('warning'),
+    }
     const warnings =
       config.warnings.length > 0 // others start faster without it
         ? (await import('./warnings/start.ts')).startWarnings(warning, config.warnings)

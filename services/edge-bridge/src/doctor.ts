@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs'
 import path from 'node:path'
+import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { MIN_FREE_BYTES } from '@nexus/runtime/disk'
@@ -56,7 +57,7 @@ export async function examine(config: BridgeConfig, shared?: SharedChecks): Prom
         : []),
       ...(await checkOpcua(config.opcua, path.dirname(config.databaseFile))),
       ...(await checkReceivers(config, receivers, transport)),
-      ...(await checkWarnings(config.warnings, url => stateOf(url, transport))),
+      ...(await checkWarnings(config.warnings, url => stateOf(url, transport), readSigners(config))),
     ]
   } finally {
     transport.close()
@@ -71,6 +72,16 @@ function checkKey(file: string): Finding {
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
     return bad('key', error.message, 'Put the key in place and let nobody else read it.')
+  }
+}
+
+/** Undefined if the key cannot be read, which `checkKey` reports. */
+function readSigners({ devices, keyFile }: BridgeConfig) {
+  try {
+    return { devices, ownKey: publicKeyOf(readKey(keyFile)) }
+  } catch (error) {
+    if (error instanceof NexusError) return undefined
+    throw error
   }
 }
 

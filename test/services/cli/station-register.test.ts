@@ -1,6 +1,7 @@
-import { readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { deviceRegistryAbi } from '@nexus/chain/abi/DeviceRegistry'
+import { checkSale } from '@nexus/cover/sale/check-sale'
 import { readKey, startBridge } from '@nexus/edge-bridge/bridge'
 import { readBridgeConfig } from '@nexus/edge-bridge/config'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
@@ -178,7 +179,8 @@ describe('stations in the register on chain, by command', () => {
     const written = await design('rain.json', sites)
     expect(written.status, written.stderr).to.equal(0)
     const register = w.manifest.devices?.toLowerCase()
-    expect(written.json().design.gauges).to.deep.equal({ register, sites, metric: 'rain' })
+    expect(written.json().design.gauges).to.deep.equal({ register, sites, metric: 'rain', trustsOneSigner: true })
+    expect(written.json().notes.join()).to.include('signs for 3 of 3 gauges')
     await w.act(owner, 'cover', 'deploy', w.file('rain.json'), '--year', '2027', '--asset', 'nxUSD', '--min-eql', '1')
     const { source } = JSON.parse(await readFile(w.file('rain-2027/rain-terms.json'), 'utf8')).feed
     expect(source).to.deep.include({ adapter: 'variables', dataset: 'rain' })
@@ -188,6 +190,40 @@ describe('stations in the register on chain, by command', () => {
       'rain.sites': sites.join(),
       'rain.metric': 'rain',
     })
+  })
+
+  it('warn seller and buyer for as long as one key signs for half of them', async () => {
+    const file = w.file('pool.json')
+    const sale = ['--year', '2027', '--asset', 'nxUSD', '--min-eql', '1', '--starts-at', '2026-01-01']
+    const seller = ['--manager', owner.address, '--complaint-bond', '0']
+    const written = await w.nexus(owner, 'cover', 'pool', w.file('rain.json'), ...sale, ...seller, '--out', file)
+    expect(written.status, written.stderr).to.equal(0)
+    expect(await readFile(file, 'utf8')).to.include('Its holder could decide the payout')
+    const opened = await w.act(owner, 'pool', 'create', file, '--source', 'rain=none')
+    expect(opened.stdout).to.include('signs for 3 of 3 gauges')
+    const [coverId] = (await w.look('pool', 'show')).json().pools[0].coverIds
+    expect(await w.read('pool', 'show', coverId)).to.match(/Warning: .*signs for 3 of 3 gauges/)
+
+    const found = []
+    for (const [who, place] of [
+      [checker, '-0.19,34.92'],
+      [witness, '-0.20,34.92'],
+    ] as const) {
+      const folder = w.file(who.address)
+      await mkdir(folder)
+      writeBridge(folder, { devices: [{ name: 'ahero' }], listen: { host: '127.0.0.1', port: 0 } })
+      await w.act(who, ...about('ARG100', place).slice(0, -1), `${folder}/devices.json`)
+      const { findings } = await checkSale(
+        { client: w.rpc.client, manifest: w.manifest },
+        { coverId, sumInsuredAssets: null },
+      )
+      found.push(
+        findings
+          .filter(({ code }) => code === 'one-signer')
+          .map(({ severity, details }) => [severity, details['count']]),
+      )
+    }
+    expect(found).to.deep.equal([[['warning', 2]], []])
   })
 
   it('are refused with what to do', async () => {

@@ -26,6 +26,7 @@ const WORDS: Record<FindingCode, RegExp> = {
   'feed-capped': /is capped/,
   'measurement-unknown': /too few operators have stated|"patchy\\?" is not listed/,
   'no-waiting-period': /no waiting period/,
+  'one-signer': /one key .*signs for/,
   'plans-exceed-bonds': /could make plans pay/,
   'author-unpaid': /does not pay the author|author-unpaid/,
   'pack-suspended': /pack is suspended|pack-suspended/,

@@ -1,6 +1,7 @@
 import { type BrakeScope, readBrake } from '@nexus/cover/onchain/brake'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
+import { checkSigners } from '@nexus/cover/sale/check-signers'
 import { readEndorsers } from '@nexus/governance/rail/dealings'
 import { printable } from '@nexus/kit/printable'
 import { getCover } from '@nexus/lib/actions/get-cover'
@@ -15,6 +16,7 @@ import { type Network, reading } from '../shared/network.ts'
 import { showBrake } from './brake-text.ts'
 import { findFacility } from './facility.ts'
 import { facilityLine, facilityText } from './facility-text.ts'
+import { findingWarnings } from './measurement-text.ts'
 import { coverText, poolLine, poolText } from './text.ts'
 
 /** A result in both its forms. */
@@ -54,7 +56,10 @@ async function withBrake(network: Network, scope: BrakeScope, shown: Shown): Pro
 
 export async function showCover({ client, manifest }: Network, coverId: Hex, holder?: Address): Promise<Shown> {
   const cover = await getCover(client, { manifest, coverId, holder })
-  return { document: cover, text: coverText(cover) }
+  const feeds = cover.parts.flatMap(part => [part, ...part.fallbacks]).map(({ untrusted }) => untrusted?.feed)
+  const findings = await checkSigners({ client, manifest }, 'this cover', feeds)
+  const document = findings.length > 0 ? { ...cover, findings } : cover
+  return { document, text: [coverText(cover), ...findingWarnings(findings)].join('\n') }
 }
 
 async function showPools({ client, manifest }: Network): Promise<Shown> {

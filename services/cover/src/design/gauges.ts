@@ -1,19 +1,23 @@
 import type { Manifest } from '@nexus/chain/manifest'
+import { findControl, ONE_SIGNER_REMEDY, oneSignerText } from '@nexus/evidence/stations/independence'
 import { Part } from '@nexus/evidence/stations/records/register'
 import { registerOf } from '@nexus/evidence/stations/register/contract'
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'
-import { type Hex, type PublicClient, zeroAddress, zeroHash } from 'viem'
+import { getAddress, type Hex, type PublicClient, zeroAddress, zeroHash } from 'viem'
+import { readSigners } from '../onchain/gauge-signers.ts'
 import type { WrittenGauges } from './schema.ts'
 
 /**
  * Checks field stations in the register on chain: each has a sensor in service, and no owner controls their median.
+ * If one key does, the result says so. That is no refusal, because released commands accept such stations.
  * @throws NexusError `unknown-site`, `no-sensor`, `same-owner`
  */
 export async function checkGauges(
   { client, manifest }: { client: PublicClient; manifest: Manifest },
   sites: readonly Hex[],
   metric: WrittenGauges['metric'],
+  warn?: (message: string) => void,
 ): Promise<WrittenGauges> {
   const register = registerOf({ manifest })
   const { timestamp } = await client.getBlock()
@@ -30,14 +34,18 @@ export async function checkGauges(
       return owner
     }),
   )
-  for (const owner of new Set(owners)) {
-    const own = owners.filter(one => one === owner).length
-    if (own > 1 && 2 * own >= owners.length)
-      throw inputError(
-        'same-owner',
-        `${owner} owns ${own} of these ${owners.length} stations, and could decide what they measure: choose stations of more owners`,
-        { owner },
-      )
+  const owned = findControl(owners)
+  if (owned) {
+    const owner = getAddress(owned.holder)
+    throw inputError(
+      'same-owner',
+      `${owner} owns ${owned.count} of these ${owned.total} stations, and could decide what they measure: choose stations of more owners`,
+      { owner },
+    )
   }
-  return { register: register.address.toLowerCase(), sites: [...sites], metric }
+  const gauges = { register: register.address.toLowerCase(), sites: [...sites], metric }
+  const signed = findControl(await readSigners({ client, manifest }, register.address, sites))
+  if (!signed) return gauges
+  warn?.(`${oneSignerText(signed)}. The design has "trustsOneSigner", and buyers are told. ${ONE_SIGNER_REMEDY}`)
+  return { ...gauges, trustsOneSigner: true }
 }

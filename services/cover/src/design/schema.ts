@@ -41,6 +41,7 @@ const gauges = z.strictObject({
   sites: z.array(hex(32)).min(1).max(31),
   metric: z.enum(['rain', 'level', 'down']),
   lastsMinutes: z.int().min(0).max(1_440).optional(),
+  trustsOneSigner: z.boolean().optional(),
 })
 const place = z.strictObject({
   name: words,

@@ -49,9 +49,13 @@ export async function findPackSuspension(
 }
 
 /** The same for a cover, by its ID. */
-export async function readPackSuspension(network: Readable, coverId: Hex): Promise<PackSuspension | null> {
+export async function readPackSuspension(
+  network: Readable,
+  coverId: Hex,
+  readFeed?: (feedId: Hex) => Promise<FeedSpec | null>,
+): Promise<PackSuspension | null> {
   const { offer } = await coverAt(network, coverId)
-  const packs = await readCoverPacks(network, await readCoverParts(network, offer))
+  const packs = await readCoverPacks(network, await readCoverParts(network, offer), readFeed)
   if (packs.length === 0) return null
   return findPackSuspension(network, packs, (await readOpening(network, poolIdOf(coverId))).terms.shares)
 }

@@ -55,3 +55,16 @@ export function unlessUnreadable(error: unknown): null {
   if (error instanceof NexusError && error.code === 'bad-feed') return null
   throw error
 }
+
+/** Null for a feed that is not published, or unreadable. */
+export const readFeed = async (network: Readable, feedId: Hex): Promise<FeedSpec | null> =>
+  (await publishedFeed(network, feedId).catch(unlessUnreadable))?.spec ?? null
+
+export function cachedFeedReader(network: Readable): (feedId: Hex) => Promise<FeedSpec | null> {
+  const feeds = new Map<Hex, Promise<FeedSpec | null>>()
+  return feedId => {
+    const feed = feeds.get(feedId) ?? readFeed(network, feedId)
+    feeds.set(feedId, feed)
+    return feed
+  }
+}

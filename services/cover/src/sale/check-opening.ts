@@ -13,6 +13,7 @@ import { decodeDocument } from '../terms/offer-document.ts'
 import { checkOffer } from './check-offer.ts'
 import { checkPayoutRule } from './check-payout.ts'
 import { checkPrice, underpricingText } from './check-price.ts'
+import { checkSigners } from './check-signers.ts'
 import { createFinding, type Finding } from './findings.ts'
 import { checkFirstDay } from './first-day.ts'
 
@@ -54,6 +55,13 @@ export async function checkOpening(
       }),
     )
     if (!isOpen) checked.findings.push(...checkFirstDay(`offer ${index}`, offer.from - offer.waitingSeconds, feeds))
+    checked.findings.push(
+      ...(await checkSigners(
+        network,
+        `offer ${index}`,
+        feeds.map(({ feed }) => feed),
+      )),
+    )
     findings.push(...checked.findings.map(one => ({ ...one, details: { ...one.details, offer: index } })))
     offers.push({
       windowStartsAt: Math.min(...parts.map(({ from }) => from)),

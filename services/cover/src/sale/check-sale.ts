@@ -1,5 +1,7 @@
 import type { Hex } from 'viem'
 import { readPackSuspension } from '../marketplace/sale.ts'
+import { cachedFeedReader } from '../onchain/feed.ts'
+import type { FeedReader } from '../onchain/pools/describe-parts.ts'
 import { checkCoverMeasurement } from '../onchain/pools/measurement.ts'
 import { type PartProduct, readCoverParts } from '../onchain/pools/parts.ts'
 import { assetOfPool, coverAt, formulaOf, poolIdOf } from '../onchain/pools/read.ts'
@@ -7,6 +9,7 @@ import type { Readable } from '../onchain/reading.ts'
 import { checkBonds } from './check-bonds.ts'
 import { checkOffer, type OfferCheck } from './check-offer.ts'
 import { checkPayoutRule } from './check-payout.ts'
+import { checkSigners } from './check-signers.ts'
 import { createFinding, type Finding, RULES } from './findings.ts'
 
 export interface WantedSale {
@@ -27,10 +30,11 @@ export async function checkSale(
 ): Promise<OfferCheck> {
   const { offer } = await coverAt(network, coverId)
   const asset = await assetOfPool(network, poolIdOf(coverId))
+  const readFeed = cachedFeedReader(network)
   const [{ parts, combine }, stated, packFindings, bondFindings] = await Promise.all([
     readCoverParts(network, offer),
     readMeasurement(network, coverId, asset.address),
-    checkPacks(network, coverId),
+    checkPacks(network, coverId, readFeed),
     sumInsuredAssets === null ? [] : checkBonds(network, asset, BigInt(coverId), sumInsuredAssets),
   ])
   const subject = `cover ${coverId}`
@@ -38,11 +42,14 @@ export async function checkSale(
   const readCurve = async ({ product }: PartProduct) => ({ formula: await formulaOf(network, product) })
   const curves = await Promise.all(parts.map(part => Promise.all([part, ...part.fallbacks].map(readCurve))))
   findings.push(...checkPayoutRule(subject, combine, curves))
+  const products = parts.flatMap(part => [part, ...part.fallbacks])
+  const feeds = await Promise.all(products.map(({ product }) => readFeed(product.feedId)))
+  findings.push(...(await checkSigners(network, subject, feeds)))
   return { measurement, findings: [...packFindings, ...bondFindings, ...findings] }
 }
 
-export async function checkPacks(network: Readable, coverId: Hex): Promise<Finding[]> {
-  const code = await readPackSuspension(network, coverId)
+export async function checkPacks(network: Readable, coverId: Hex, readFeed?: FeedReader): Promise<Finding[]> {
+  const code = await readPackSuspension(network, coverId, readFeed)
   if (code === null) return []
   const message = `cover ${coverId} is not on sale: ${RULES[code].summary}. Choose another offer`
   return [createFinding(code, message, { coverId })]

@@ -19,6 +19,7 @@ export type FindingCode =
   | 'never-pays'
   | 'measurement-unknown'
   | 'no-waiting-period'
+  | 'one-signer'
   | 'underpriced'
 
 export interface Finding {
@@ -59,6 +60,7 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
   },
   'never-pays': { severity: 'error', override: 'allowUnmeasured', summary: 'it pays nothing at any possible index' },
   'measurement-unknown': { severity: 'warning', summary: 'too few operators have stated whether they measure it' },
+  'one-signer': { severity: 'warning', summary: 'one key signs for half or more of its gauges' },
   underpriced: { severity: 'warning', summary: 'it is priced below its expected loss' },
   'no-waiting-period': { severity: 'warning', summary: 'it has no waiting period' },
 }

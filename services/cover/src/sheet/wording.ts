@@ -54,6 +54,7 @@ export function sheetWording(
     }),
     ...(phases.length > 1 ? [sentence(language, design.combination, { limit })] : []),
     ...(gauges ? gaugeWords(gauges.sites.length, lastingMinutes(gauges), language) : []),
+    ...(gauges?.trustsOneSigner ? [sentence(language, 'oneSigner')] : []),
     ...[...gapRules].map(([text, numbers]) => label(numbers) + text),
     sentence(language, 'excluded'),
     ...(detail === 'example' ? exampleWords(report, language) : []),

@@ -1,18 +1,27 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
 import { readWarning, type WarningConfig } from './config.ts'
+import { checkSigners } from './gauges.ts'
 import { readPeople } from './people.ts'
 
 /** Another gateway's report about itself, or the reason why there is none. */
 type StateOf = (url: string) => Promise<{ key: Hex } | string>
 
 /** Looks for the usual mistakes in the settings of warnings. Nobody hears anything of it. */
-export async function checkWarnings(files: readonly string[], stateOf: StateOf): Promise<Finding[]> {
+export async function checkWarnings(
+  files: readonly string[],
+  stateOf: StateOf,
+  signers?: Parameters<typeof checkSigners>[0],
+): Promise<Finding[]> {
   const found = await Promise.all(
     files.map(async file => {
       try {
         const config = readWarning(file)
-        return [...checkPeople(config), ...(await Promise.all(config.sirens.map(siren => checkSiren(siren, stateOf))))]
+        return [
+          ...(signers ? checkSigners(signers, config) : []),
+          ...checkPeople(config),
+          ...(await Promise.all(config.sirens.map(siren => checkSiren(siren, stateOf)))),
+        ]
       } catch (error) {
         return [bad('warning', (error as Error).message, 'See docs/how-to/warnings.md.')]
       }

@@ -1,5 +1,7 @@
+import { findControl, ONE_SIGNER_REMEDY, oneSignerText } from '@nexus/evidence/stations/independence'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { type Finding, warning } from '@nexus/runtime/finding'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
 import type { DeviceConfig } from '../config.ts'
 import type { Receiver } from '../receive.ts'
@@ -60,6 +62,14 @@ export function requireGauges({ devices, ownKey }: Omit<Deps, 'spool'>, config: 
     throw refuse(
       `needs gauges of ${config.needed} signers, and ${signers} signs for all: whoever holds this key could start it alone. Let loggers sign, or set "trustsOneSigner"`,
     )
+}
+
+/** The rule of covers. It only warns: a stored warning must go on, and `isEnough` still counts each key once. */
+export function checkSigners({ devices, ownKey }: Omit<Deps, 'spool'>, config: WarningConfig): Finding[] {
+  const gauges = devices.filter(({ name }) => Object.hasOwn(config.gauges, name))
+  const control = findControl(gauges.map(({ key }) => key ?? ownKey))
+  if (!control || config.trustsOneSigner) return []
+  return [warning('warning', `"${config.name}": ${oneSignerText(control)}`, `${ONE_SIGNER_REMEDY}.`)]
 }
 
 const TIMEOUT_MS = 10_000

@@ -4,6 +4,7 @@ import { inputError, verificationError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Lifecycle } from '@nexus/runtime/lifecycle'
+import type { Log } from '@nexus/runtime/log'
 import type { Loop } from '@nexus/runtime/loop'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -15,7 +16,7 @@ import type { Receiver } from '../receive.ts'
 import type { Spool } from '../spool.ts'
 import { isOpen, lastWarning, reports, tidyUp, type Warning } from './book.ts'
 import { readWarning, type WarningConfig } from './config.ts'
-import { fetchReadings, highGauges, requireGauges } from './gauges.ts'
+import { checkSigners, fetchReadings, highGauges, requireGauges } from './gauges.ts'
 import { warningsHtml } from './page.ts'
 import { openPeople } from './people.ts'
 import { addWarningRoutes } from './routes.ts'
@@ -30,6 +31,7 @@ interface Deps {
   devices: readonly DeviceConfig[]
   key: KeyObject
   clock: Clock
+  log?: Log
   life: Lifecycle
   repeat: (name: string, idleMs: number, step: () => Promise<number | undefined>) => Loop
   take: Receiver
@@ -61,6 +63,7 @@ export function startWarnings(deps: Deps, files: readonly string[]): Warnings {
   const warners = files.map((file): Warner => {
     const config = readWarning(file)
     requireGauges({ devices, ownKey }, config)
+    for (const { found, remedy } of checkSigners({ devices, ownKey }, config)) deps.log?.warn({ remedy }, found)
     return createWarner({ store, now, key, people: openPeople(config) }, config)
   })
   const configs = warners.map(({ config }) => config)

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { schema } from '@nexus/edge-bridge/schema'
 import { type Answer, dueSendings, reports, type Warning } from '@nexus/edge-bridge/warnings/book'
 import { type WarningConfig, warningSchema } from '@nexus/edge-bridge/warnings/config'
-import { type GaugeLevel, highGauges, isEnough, requireGauges } from '@nexus/edge-bridge/warnings/gauges'
+import { checkSigners, type GaugeLevel, highGauges, isEnough, requireGauges } from '@nexus/edge-bridge/warnings/gauges'
 import { createSmsSender } from '@nexus/edge-bridge/warnings/send-sms'
 import { createWarner } from '@nexus/edge-bridge/warnings/warner'
 import type { Hex } from '@nexus/kit/canonical'
@@ -54,6 +54,26 @@ describe('Gauges that start a warning', () => {
       [{ ahero: ['3.0', 0], sondu: ['1.00', 0], kibos: ['3.51', 60] }, true],
     ]
     for (const [last, expected] of cases) expect(isEnough(high(last), config), JSON.stringify(last)).to.equal(expected)
+  })
+
+  it('go on, and are reported, if one key signs for several that make half', () => {
+    const reported = (keys: string, trustsOneSigner = false) => {
+      const signed = [...keys].map((key, n) => ({
+        name: `g${n}`,
+        id: keyOf('00'),
+        key: keyOf(`0${key}`),
+        signedBy: 'gateway' as const,
+      }))
+      const own = { ...config, gauges: Object.fromEntries(signed.map(({ name }) => [name, '3'])), trustsOneSigner }
+      requireGauges({ devices: signed, ownKey }, own)
+      return checkSigners({ devices: signed, ownKey }, own)
+        .map(({ found }) => found)
+        .join()
+    }
+    expect(reported('aab')).to.include('signs for 2 of 3 gauges')
+    expect(reported('baAc')).to.include('signs for 2 of 4 gauges')
+    for (const keys of ['ab', 'abc', 'aabcd']) expect(reported(keys), keys).to.equal('')
+    expect(reported('aab', true)).to.equal('')
   })
 
   it('have several signers, unless their owner trusts one', () => {

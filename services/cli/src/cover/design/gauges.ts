@@ -18,4 +18,5 @@ export const gaugesOf = (
   options: NetworkOptions,
   sites: readonly Hex[],
   metric: WrittenGauges['metric'],
-): Promise<WrittenGauges> => look(options, network => checkGauges(network, sites, metric))
+  warn?: (message: string) => void,
+): Promise<WrittenGauges> => look(options, network => checkGauges(network, sites, metric, warn))

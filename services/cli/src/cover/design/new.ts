@@ -228,7 +228,7 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
 const METRIC_OF: Readonly<Record<string, WrittenGauges['metric']>> = { mm: 'rain', m: 'level', hours: 'down' }
 
 /** The index decides which sensors are needed. */
-async function gaugesFor({ options, questions, catalogue }: Asked, template: Template | null) {
+async function gaugesFor({ options, questions, catalogue, notes }: Asked, template: Template | null) {
   const model = template === null || template.index === RAIN ? null : template.index
   const { unit } = describeIndex(catalogue)(model, template?.settings)
   const quantities = template?.design && Object.values(listSheetVariables(template.design)).map(one => one.quantity)
@@ -244,7 +244,7 @@ async function gaugesFor({ options, questions, catalogue }: Asked, template: Tem
     text: 'Which stations? Their IDs in the register, separated by commas:',
     read: parseSites,
   })
-  return gaugesOf(options, sites, metric)
+  return gaugesOf(options, sites, metric, message => notes.push(`Warning: ${message}`))
 }
 
 const choices = (known: Readonly<Record<string, Template>>): string =>

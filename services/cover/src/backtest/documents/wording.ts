@@ -8,7 +8,7 @@ import type { Design, DesignPhase } from '../../design/design.ts'
 import { describeGrid, gridOfReport } from '../../design/grid.ts'
 import { START_MODEL } from '../../design/starts.ts'
 import { capitalise } from '../../sheet/feed-words.ts'
-import { LANGUAGES, lookUp, WORDS } from '../../sheet/language.ts'
+import { LANGUAGES, lookUp, sentence, WORDS } from '../../sheet/language.ts'
 import { SAID_SETTINGS, seriesWords } from '../../sheet/series-words.ts'
 import { sheetWording } from '../../sheet/wording.ts'
 import { formulaId } from '../../terms/formula.ts'
@@ -138,6 +138,7 @@ export function offerWording(report: Report): string[] {
   return [
     `It pays when ${perilOf(design)}. You do not have to prove a loss.`,
     ...phases.map(phaseText),
+    ...(design.gauges?.trustsOneSigner ? [sentence('en', 'oneSigner')] : []),
     ...[...gridRows(report), ...startOf(design), ...settingsOf(report)].map(([name, text]) => `${name}: ${text}.`),
     ...(isOne ? [] : [`In all, it pays the ${combination} of the phases' payouts, and at most the sum insured.`]),
     `${missing} ${refundText(design)}`,

@@ -1,8 +1,7 @@
 /** The terms and amounts of a cover: enough for lists. `describeCover` adds its evidence. */
-import type { FeedSpec } from '@nexus/kit/feed'
 import type { Hex } from 'viem'
 import { mostPayoutWad } from '../../terms/most.ts'
-import { publishedFeed, unlessUnreadable } from '../feed.ts'
+import { cachedFeedReader, readFeed } from '../feed.ts'
 import type { Readable } from '../reading.ts'
 import { type Combine, combineBasket } from './basket.ts'
 import { describeParts, type FeedReader, type PartDescription, type ProductDescription } from './describe-parts.ts'
@@ -72,9 +71,7 @@ export interface KnownFacts {
   readFeed?: FeedReader
 }
 
-/** Null for a feed that is not published, or unreadable. */
-export const readFeed = async (network: Readable, feedId: Hex): Promise<FeedSpec | null> =>
-  (await publishedFeed(network, feedId).catch(unlessUnreadable))?.spec ?? null
+export { readFeed }
 
 /** @throws NexusError `no-such-pool`, `no-such-cover`, `no-cover-pools` */
 export async function describeOffer(
@@ -144,13 +141,4 @@ export function describeOffers(
 ): Promise<OfferDescription[]> {
   const known = { pool, readFeed: cachedFeedReader(network) }
   return Promise.all(coverIds.map(coverId => describeOffer(network, coverId, known)))
-}
-
-function cachedFeedReader(network: Readable): FeedReader {
-  const feeds = new Map<Hex, Promise<FeedSpec | null>>()
-  return feedId => {
-    const feed = feeds.get(feedId) ?? readFeed(network, feedId)
-    feeds.set(feedId, feed)
-    return feed
-  }
 }

@@ -147,6 +147,7 @@ export const en = {
     smallest:
       'Only the part that pays least counts, up to {limit}. If a part has no result, the whole premium returns.',
     gauges: 'Each of {n} gauges gives its own result, and the middle one counts.',
+    oneSigner: 'One key signs for half or more of the gauges. Its holder could decide the payout.',
     pair: 'Two gauges each give their own result. What only one of them shows is not certain.',
     lasts: 'A level counts only if it lasts {time}.',
     certain:

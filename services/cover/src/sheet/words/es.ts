@@ -147,6 +147,7 @@ export const es: SheetWords = {
     smallest:
       'Solo cuenta la parte que menos paga, hasta {limit}. Si una parte no tiene resultado, se devuelve toda la prima.',
     gauges: 'Cada uno de los {n} medidores da su resultado, y cuenta el del medio.',
+    oneSigner: 'Una sola clave firma por la mitad o más de los medidores. Quien la tenga podría decidir el pago.',
     pair: 'Dos medidores dan cada uno su resultado. Lo que muestra solo uno no es seguro.',
     lasts: 'Un nivel solo cuenta si dura {time}.',
     certain:

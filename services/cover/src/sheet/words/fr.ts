@@ -149,6 +149,7 @@ export const fr: SheetWords = {
     smallest:
       'Seule compte la partie qui paie le moins, jusqu’à {limit}. Si une partie n’a pas de résultat, toute la prime est rendue.',
     gauges: 'Chacune des {n} stations donne son résultat, et celui du milieu compte.',
+    oneSigner: 'Une seule clé signe pour au moins la moitié des stations. Son détenteur pourrait décider du versement.',
     pair: 'Deux stations donnent chacune leur résultat. Ce qu’une seule montre n’est pas certain.',
     lasts: 'Un niveau ne compte que s’il dure {time}.',
     certain:

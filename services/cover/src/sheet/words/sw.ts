@@ -147,6 +147,7 @@ export const sw: SheetWords = {
     smallest:
       'Sehemu inayolipa kidogo zaidi ndiyo pekee inayohesabiwa, hadi {limit}. Sehemu ikikosa matokeo, ada yote hurudishwa.',
     gauges: 'Kila kimoja kati ya vituo {n} hutoa matokeo yake, na ya katikati ndiyo huhesabiwa.',
+    oneSigner: 'Ufunguo mmoja husaini kwa nusu au zaidi ya vituo. Mwenye nao anaweza kuamua malipo.',
     pair: 'Vituo viwili hutoa matokeo kila kimoja. Kinachoonyeshwa na kimoja tu si cha uhakika.',
     lasts: 'Kina huhesabiwa tu kikidumu {time}.',
     certain:

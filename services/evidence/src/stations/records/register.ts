@@ -4,6 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type PublicClient, zeroAddress } from 'viem'
 import type { Station } from '../../../../../oracles/sources/stations/records.ts'
+import { Part } from '../register/parts.ts'
 import { SIGNERS } from '../signed/batch.ts'
 
 export interface Register {
@@ -15,8 +16,7 @@ export interface Register {
 
 export type RegisteredStation = Omit<Station, 'batches'>
 
-/** As in the contract. */
-export const Part = { logger: 0, sensor: 1, calibration: 2 } as const
+export { Part }
 
 const lower = (hex: Hex) => hex.toLowerCase() as Hex // still hex
 
