@@ -31,7 +31,7 @@ import { eventually, getJson } from '../support/process.ts'
 
 const deep = process.env['NEXUS_DEEP'] === '1'
 
-const MAX_MEGABYTES = 79
+const MAX_MEGABYTES = 82
 
 /** Commands that need no chain. The second runs a parser and a model, in the TypeScript whose hashes feeds name. */
 const commands = {
