@@ -1,5 +1,5 @@
 /**
- * `node scripts/bench-rest.ts [MINUTES] [BLOCK_SECONDS]` counts the RPC requests of one organisation's node at rest. The installed package
+ * `node scripts/bench-rest.ts [MINUTES] [BLOCK_SECONDS] [WARM_UP_MINUTES]` counts the RPC requests of one organisation's node at rest. The installed package
  * sells the reference programme's first season. Then the node runs with its default settings, in real time.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -10,9 +10,10 @@ import { steps } from '../test/reference/steps.ts'
 import { openWorld, type World } from '../test/reference/world.ts'
 import { FREE_PLANS, shareOfPlan } from '../test/support/free-plans.ts'
 
-const [minutes = 10, blockSeconds = 12] = process.argv.slice(2).map(Number)
-if (!(minutes > 0 && blockSeconds > 0)) throw new Error('expected minutes and the seconds of a block, such as: 10 12')
-const WARM_UP_MINUTES = 2
+// A bridge takes half an hour to slow down.
+const [minutes = 10, blockSeconds = 12, warmUpMinutes = 30] = process.argv.slice(2).map(Number)
+if (!(minutes > 0 && blockSeconds > 0 && warmUpMinutes >= 0))
+  throw new Error('expected minutes, the seconds of a block and minutes to warm up, such as: 10 12 30')
 const aDay = (count: number) => Math.round((count * 1_440) / minutes)
 
 async function mineFor({ network }: World, minutes: number): Promise<void> {
@@ -45,7 +46,7 @@ try {
   await applyNetwork(world)
   await startNode(world)
   await world.miner.stop()
-  await mineFor(world, WARM_UP_MINUTES)
+  await mineFor(world, warmUpMinutes)
 
   const before = await countByProcess(world)
   network.endpoint.asked.clear()
