@@ -63,6 +63,7 @@ const TIERS: [Tier, string][] = [
   ['deep', 'more/dapp/desk'], // more/guide, services/payments/desk-payments
   ['deep', 'more/dapp/{complaint,mine,staking}'], // more/dapp/dispute, services/cli/{grievance,operator-bonds}
   ['deep', 'more/tutorial-installed'], // package/sdk, services/lib/testing
+  ['deep', '{more/bank-payments,services/sending/sending}'], // e2e/main-job, services/sending/members
   ['deep', 'services/cli/{aep-send,backtest,feed,insurers-page,many-stations,mcp,named-sources,old-chain,plain-days}'],
   ['deep', 'services/{aep/cli,cli/{registry,seats,station-register},edge-bridge/year}'],
 ]
