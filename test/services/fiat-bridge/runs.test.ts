@@ -207,21 +207,23 @@ describe('a payout run, through a running bridge and committee', () => {
         const { file } = w.world
         const remove = (name: string) => rmSync(file(name), { recursive: true, force: true })
         const run = await w.draft(3)
-        const show = hidePayee(run.listed[2]?.payee)
         await w.whileClosed(() => {
           remove('backup')
           for (const name of restored) cpSync(file(name), file(`backup/${name}`), { recursive: true })
         })
-        await run.open()
         await w.startBridge()
+        // Only now: at its start, the bridge takes a missing payee back from the replica.
+        const show = hidePayee(run.listed[2]?.payee)
+        await run.open()
         await run.handed(0, 1)
+        expect(run.timesSent()).to.deep.equal([1, 1, 0])
         await w.whileClosed(() => {
           // The provider has taken its files, and only the journal knows of them.
           for (const name of [...restored, ...lost, 'files/in', 'files/.answers.db']) remove(name)
           for (const name of restored) cpSync(file(`backup/${name}`), file(name), { recursive: true })
         })
         hidePayee(run.listed[1]?.payee)
-        show()
+        if (restored.length === 0) show()
         await w.startBridge()
         await run.handed(0, 1, 2)
         const isJournalLost = lost.some(name => name.endsWith('journal'))

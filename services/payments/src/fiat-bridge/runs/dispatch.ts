@@ -139,6 +139,8 @@ export function createDispatch(deps: RunDeps, verify: (record: FollowedRun) => P
       if (fate === 'return') refused.add(line.number)
     }
     const [paid, held] = [having('pay'), having('hold')]
+    // Again: the book can have changed during the checks.
+    for (const known of [...paid, ...held]) repairLine(store, known)
     if (witness) pinPaymentIds(own, [...paid, ...held])
     await handOver(deps, [...held, ...paid], new Set(held))
     log.info(
