@@ -34,7 +34,12 @@ describe('a payout run, through a running bridge and committee', () => {
   function hidePayee(payee: Hex = '0x') {
     const rename = (from: string, to: string) => w.store().run('UPDATE payees SET payee = ? WHERE payee = ?', to, from)
     const hidden = `${payee.slice(0, -8)}00000000`
-    rename(payee, hidden)
+    w.store().atomically(() => {
+      rename(payee, hidden)
+      // Or the replica would repair her at its next check.
+      for (const table of ['replica_changes', 'replica_records'])
+        w.store().run(`DELETE FROM ${table} WHERE key IN (?, ?)`, payee, hidden)
+    })
     return () => rename(hidden, payee)
   }
 
@@ -212,7 +217,6 @@ describe('a payout run, through a running bridge and committee', () => {
           for (const name of restored) cpSync(file(name), file(`backup/${name}`), { recursive: true })
         })
         await w.startBridge()
-        // Only now: at its start, the bridge takes a missing payee back from the replica.
         const show = hidePayee(run.listed[2]?.payee)
         await run.open()
         await run.handed(0, 1)
