@@ -21,10 +21,19 @@ import { screeningsMigration } from './screen.ts'
 
 /** Of a bridge's own database. New ones go to `bookMigrations`. */
 export const bridgeMigrations = withBookTables([
-  ...[callsMigration, followMigration, registryMigration],
+  callsMigration,
+  followMigration,
+  registryMigration,
   ...ledgerMigrations,
-  ...[answerFilesMigration, bookMigration, packsMigration, batchesMigration, noticesMigration],
-  ...[heardMigration, answerVersionsMigration, heardDetailsMigration, answerFolderMigration],
+  answerFilesMigration,
+  bookMigration,
+  packsMigration,
+  batchesMigration,
+  noticesMigration,
+  heardMigration,
+  answerVersionsMigration,
+  heardDetailsMigration,
+  answerFolderMigration,
   screeningsMigration,
   wholeFileMigration,
   paymentFeesMigration,

@@ -79,7 +79,9 @@ async function propose({ store, registry, feedId, rail, clock = systemClock }: C
   store.atomically(() => {
     store.run(
       "INSERT INTO answer_packs (aep_id, sequence, answers, state) VALUES (?, ?, ?, 'asking')",
-      ...[aepId, answers.sequence, JSON.stringify(answers)],
+      aepId,
+      answers.sequence,
+      JSON.stringify(answers),
     )
     for (const { orderId } of paid) store.run('UPDATE fiat_orders SET aep_id = ? WHERE order_id = ?', aepId, orderId)
   })
