@@ -1,12 +1,13 @@
-/** Plan and apply. Each step reads what is missing from the chain and the folder, so a killed apply goes on where it stopped. */
+/** Plan and apply of a network file. */
 import path from 'node:path'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { systemClock } from '@nexus/runtime/clock'
-import { lockFolder } from '@nexus/runtime/lock'
 import type { Address, LocalAccount, PublicClient } from 'viem'
+import { listTexts } from '../engine/items.ts'
+import { applySteps, planSteps, withApplyLock } from '../engine/run.ts'
 import { TEST_TOKEN_SUPPLY } from '../modules/network.ts'
 import { awaitEarlier } from '../network/carry-out.ts'
 import { getDefaultMaxFee } from '../network/contracts.ts'
@@ -99,8 +100,7 @@ export async function applyNetwork(deps: ApplyDeps, { fileName, account, say, co
       'not-admin',
       `the key is that of ${account.address}, but the admin in ${fileName} is ${file.admin}`,
     )
-  const unlock = lockFolder(path.resolve(path.dirname(fileName), '.apply'))
-  return reading(async () => {
+  return withApplyLock(fileName, async () => {
     const client = deps.client as PublicClient // it only reads
     const isMined = await awaitEarlier({ client, account, clock: systemClock, pollMs: client.pollingInterval })
     // A deployment replaces its own stuck transactions. A transfer could be sent twice.
@@ -112,41 +112,35 @@ export async function applyNetwork(deps: ApplyDeps, { fileName, account, say, co
     const read = () => readWorld(deps, file, fileName, openBeside(fileName))
     let world = await read()
     const plan = await createPlan(world)
-    const done: string[] = []
     if (plan.shortfall) throw inputError('not-funded', `nothing was sent: ${plan.shortfall.text}`, plan.shortfall)
-    if (plan.changes.length === 0 || !(await confirm(plan))) return { done, left: plan }
+    if (plan.changes.length === 0 || !(await confirm(plan))) return { done: [], left: plan }
     // The question may have waited for hours.
     if (!world.contracts) world = await read()
     const { maxGweiPerGas } = plan.cost
     const limited = limitFees(deps, account, maxGweiPerGas)
-    for (const step of steps) {
-      const changes = (await step(world)).filter(item => item.kind === 'change')
-      const network = { client: world.client, manifest: world.manifest }
-      for (const change of changes) {
-        await change.run({ network, account: limited, maxGweiPerGas, abi: eventsAndErrorsAbi, say })
-        done.push(change.text)
-      }
-      if (changes.length > 0) world = await read()
-    }
-    const left = await createPlan(world)
+    const { done, world: after } = await applySteps(steps, world, {
+      read,
+      async carryOut(items, { client, manifest }) {
+        const changes = items.filter(item => item.kind === 'change')
+        const admin = { network: { client, manifest }, account: limited, maxGweiPerGas, abi: eventsAndErrorsAbi, say }
+        for (const change of changes) await change.run(admin)
+        return changes.map(({ text }) => text)
+      },
+    })
+    const left = await createPlan(after)
     if (plan.warnings.includes(RESTART)) left.warnings.push(RESTART)
     return { done, left }
-  }).finally(unlock)
+  })
 }
 
 async function createPlan(world: World): Promise<NetworkPlan> {
-  const items: Item[] = []
-  for (const step of new Set(steps)) items.push(...(await step(world)))
-  const texts = (kind: Item['kind']) => items.filter(item => item.kind === kind).map(({ text }) => text)
+  const items = await planSteps(steps, world)
   return {
     chainId: world.file.chain.id,
     admin: world.file.admin,
     provider: world.provider,
     deskUrl: findDeskUrl(world),
-    changes: texts('change'),
-    permanent: texts('permanent'),
-    waits: texts('wait'),
-    warnings: texts('warning'),
+    ...listTexts(items),
     ...(await readCost(world, items)),
   }
 }

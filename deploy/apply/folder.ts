@@ -1,9 +1,9 @@
 /** What apply keeps beside the network file. */
-import { existsSync, readFileSync } from 'node:fs'
-import path from 'node:path'
-import { writeFileDurably } from '@nexus/kit/durable'
-import { address, readConfig } from '@nexus/runtime/config'
+import { address } from '@nexus/runtime/config'
 import { z } from 'zod'
+import { type LockedFolder, openLockedFolder, ownedSchema } from '../engine/folder.ts'
+
+export { toJson } from '../engine/folder.ts'
 
 export const names = {
   lock: 'network.lock.json',
@@ -32,8 +32,7 @@ const lockSchema = z.strictObject({
   keys: z.record(z.string(), address).default({}),
   /** The partners that have got their first funds. */
   sponsored: z.array(address).default([]),
-  /** By file: the settings that apply wrote. */
-  owned: z.record(z.string(), z.array(z.array(z.string()))).default({}),
+  owned: ownedSchema,
   /** The version of the site's pages. */
   pages: z.string().optional(),
   /** By topic: what the written calls are for, and until when they can be executed. */
@@ -41,31 +40,6 @@ const lockSchema = z.strictObject({
 })
 export type Lock = z.infer<typeof lockSchema>
 
-export interface Folder {
-  /** The absolute path of a file. */
-  at(...parts: string[]): string
-  has(...parts: string[]): boolean
-  /** Undefined if the file is missing. */
-  read(name: string): string | undefined
-  write(name: string, text: string, mode?: number): Promise<void>
-  lock: Lock
-  saveLock(): Promise<void>
-}
+export type Folder = LockedFolder<Lock>
 
-export const toJson = (document: unknown): string =>
-  `${JSON.stringify(document, (_, value) => (typeof value === 'bigint' ? `${value}` : value), 2)}\n`
-
-export function openFolder(root: string): Folder {
-  const at = (...parts: string[]) => path.resolve(root, ...parts)
-  const has = (...parts: string[]) => existsSync(at(...parts))
-  const write: Folder['write'] = (name, text, mode) => writeFileDurably(at(name), [text], mode)
-  const lock = has(names.lock) ? readConfig(at(names.lock), lockSchema) : lockSchema.parse({ version: 1 })
-  return {
-    at,
-    has,
-    read: name => (has(name) ? readFileSync(at(name), 'utf8') : undefined),
-    write,
-    lock,
-    saveLock: () => write(names.lock, toJson(lock)),
-  }
-}
+export const openFolder = (root: string): Folder => openLockedFolder(root, names.lock, lockSchema)

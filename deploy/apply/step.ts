@@ -3,11 +3,13 @@ import { rm } from 'node:fs/promises'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Sender, sendCalls } from '@nexus/cover/onchain/send-calls'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { readSettings } from '@nexus/runtime/backup/named-files'
 import { encodeFunctionData, type LocalAccount } from 'viem'
-import { type Folder, toJson } from './folder.ts'
-import { applyOverlay, listDifferences, listLeaves, type Settings } from './overlay.ts'
+import { type ChangeBy, type Note, wait } from '../engine/items.ts'
+import { toJson } from './folder.ts'
 import type { World } from './world.ts'
+
+export { planFile, planSettings } from '../engine/files.ts'
+export { type Note, wait, warning } from '../engine/items.ts'
 
 export interface Admin extends Sender {
   account: LocalAccount
@@ -15,55 +17,19 @@ export interface Admin extends Sender {
   say(line: string): void
 }
 
-export interface Change {
-  kind: 'change'
-  text: string
+export interface Change extends ChangeBy<Admin> {
   /** An estimate. */
   gas?: bigint
   /** What leaves the admin's account: the currency for gas, and the token. */
   wei?: bigint
   assets?: bigint
-  run(admin: Admin): Promise<unknown>
-}
-
-export interface Note {
-  kind: 'permanent' | 'wait' | 'warning'
-  text: string
 }
 
 export type Item = Change | Note
 export type Step = (world: World) => Promise<Item[]>
 
-export const wait = (text: string): Note => ({ kind: 'wait', text })
-export const warning = (text: string): Note => ({ kind: 'warning', text })
-
 export async function send(admin: Admin, calls: readonly PlannedCall[]): Promise<void> {
   for (const { label, tx } of await sendCalls(admin, calls)) admin.say(`${label}: ${tx}`)
-}
-
-export function planFile(folder: Folder, name: string, text: string): Change[] {
-  if (folder.read(name) === text) return []
-  return [{ kind: 'change', text: `write ${name}`, run: () => folder.write(name, text) }]
-}
-
-/** The plan names the settings that change, and never their values. */
-export function planSettings(folder: Folder, name: string, overlay: Settings, mode?: number): Change[] {
-  const read = () => (folder.has(name) ? readSettings(folder.at(name)) : {})
-  const owned = folder.lock.owned[name] ?? []
-  const changed = listDifferences(read(), applyOverlay(read(), owned, overlay))
-  if (changed.length === 0) return []
-  const shown = new Set(changed.map(path => path.split('.', 2).join('.')))
-  async function run() {
-    // A kill between the writes must leave no setting without an owner.
-    folder.lock.owned[name] = [...owned, ...listLeaves(overlay)]
-    await folder.saveLock()
-    await folder.write(name, toJson(applyOverlay(read(), owned, overlay)), mode)
-    folder.lock.owned[name] = listLeaves(overlay)
-    await folder.saveLock()
-  }
-  return [
-    { kind: 'change', text: folder.has(name) ? `update ${name}: ${[...shown].join(', ')}` : `write ${name}`, run },
-  ]
 }
 
 interface Decision {
