@@ -1,6 +1,7 @@
 import { type FileRules, tlsFiles } from '@nexus/runtime/backup/named-files'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
+import type { Clock } from '@nexus/runtime/clock'
 import type { Role } from '@nexus/runtime/node/role'
 
 const files: FileRules = {
@@ -16,9 +17,9 @@ export const gateway = {
   file: 'bridge.json',
   isFolder: true,
   create: ['station', 'init'],
-  async run(file, onServing) {
+  async run(file, onServing, clock?: Clock) {
     await requireRestored({ files }, file)
-    return (await import('./main.ts')).runBridge(file, onServing)
+    return (await import('./main.ts')).runBridge(file, onServing, clock && { clock })
   },
   async doctor(file, shared?: SharedChecks) {
     const { readBridgeConfig } = await import('./config.ts')

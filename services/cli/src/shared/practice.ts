@@ -11,6 +11,13 @@ export async function readPracticeClock({ mirror }: { mirror?: string | undefine
   return { nowSeconds: () => Number(timestamp) }
 }
 
+/** The world's time for a gateway, which has no chain of its own. Undefined outside the world. */
+export async function followPracticeClock() {
+  const rpc = process.env['NEXUS_RPC']
+  if (!isPractice() || !rpc) return undefined
+  return (await import('@nexus/practice/world/clock')).followWorldClock(rpc)
+}
+
 const chain = { confirmations: 1, pollMs: 1_000, idleMs: 4_000 }
 const network = { checkMs: 10_000 }
 const SHORT_WAITS = {

@@ -11,6 +11,7 @@ import { addressOf } from '../shared/address.ts'
 import { action } from '../shared/define.ts'
 import { flag, type Input, optional, repeated, required, withDefault } from '../shared/fields.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
+import { followPracticeClock } from '../shared/practice.ts'
 import { deliver } from './deliver.ts'
 import { stationGroup } from './loggers.ts'
 import { gatewayOptions } from './options.ts'
@@ -87,9 +88,10 @@ export const run = action({
   description: 'Run a gateway or receiver until it is stopped',
   example: '--dir receiver',
   options: gatewayOptions,
-  run: ({ dir, json }) =>
+  run: async ({ dir, json }) =>
     gateway.run(path.join(dir, gateway.file), serving =>
       emit(json === true, serving, () => `listening at ${[serving.url, serving.mqttUrl ?? []].flat().join(' and ')}`),
+ await followPracticeClock(),
     ),
 })
 

@@ -16,6 +16,7 @@ export async function runWorld(dir: string, json: boolean): Promise<void> {
       rows(`The practice world is ready. It is ${time} there.`, [
         ['chain', urls.chain],
         ['weather', `${urls.weather}, a mirror of open-meteo with invented values`],
+        ['river', `${urls.weather}/river, a receiver with three gauges`],
         ['pawaPay', path.join(dir, 'pawapay.json')],
         ['SMS', `${path.join(dir, 'sms.json')}; messages arrive in ${path.join(dir, 'phones.jsonl')}`],
         ['guide', guidePath()],

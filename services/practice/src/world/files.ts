@@ -5,24 +5,26 @@ import { TOKEN, wallets } from './wallets.ts'
 
 export const PAWAPAY_TOKEN = 'practice'
 
-export type WorldUrls = Record<'chain' | 'weather' | 'pawapay' | 'sms', string>
+export type WorldUrls = Record<'chain' | 'weather' | 'pawapay' | 'sms', string> & { siren?: string }
 
 const quote = (text: string) => `'${text.replaceAll("'", "'\\''")}'`
 
-const formatScript = (folder: string, { chain, weather }: WorldUrls, examples: string): string =>
+const formatScript = (folder: string, { chain, weather, siren }: WorldUrls, examples: string): string =>
   [
     '# The practice world, for a shell. Everybody knows these keys: use them nowhere else.',
     `export NEXUS_RPC=${chain} NEXUS_MANIFEST=manifest.json`,
-    "# Commands take the chain's date for today, new networks poll often, and the weather has no rate limit or cache.",
+    "# Commands and gateways take the chain's date for today, new networks poll often, and the weather has no rate limit or cache.",
     'export NEXUS_PRACTICE=on NEXUS_LOCAL_RATE_LIMIT=off NEXUS_DOWNLOAD_CACHE=off',
     "# The desk of a new network has the officers' messages signed here.",
     `export NEXUS_PRACTICE_WALLET=${weather}/wallet`,
     '# Invented people stay out of your real vault and ledger.',
     `export NEXUS_HOME=${quote(path.join(folder, 'home'))}`,
     `export WEATHER=${weather} FORGED_WEATHER=${weather}/forged TOKEN=${TOKEN} EXAMPLES=${quote(examples)}`,
+    `export RIVER=${weather}/river SIREN_PORT=${siren ? new URL(siren).port : ''}`,
     ...wallets.map(({ name, address, privateKey }) => `export ${name}=${address} ${name}_KEY=${privateKey}`),
     'as() { export NEXUS_KEY_ENV="$1_KEY"; }',
     `weather() { curl -sS --noproxy '*' -X POST "$WEATHER/weather/$1"; }`,
+    `flood() { curl -sS --noproxy '*' -X POST "$WEATHER/flood/$1"; }`,
     `faucet() { curl -sS --noproxy '*' -X POST "$WEATHER/faucet/$1"; }`,
   ].join('\n')
 

@@ -1,4 +1,4 @@
-/** Serves the weather, a forgery of it, the choice of it, the faucet, wallets for a browser, and pawaPay's mistakes. */
+/** Serves the weather, a forgery of it, the choice of it, the river, the faucet, wallets for a browser, and pawaPay's mistakes. */
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { createServer, type IncomingMessage } from 'node:http'
@@ -10,11 +10,14 @@ import { z } from 'zod'
 import type { LocalRpc } from '../local/rpc.ts'
 import { signForBrowser } from './browser-wallet.ts'
 import { archiveQuery, type Choice, readArchive, readForgedArchive } from './open-meteo.ts'
+import type { Gauges } from './gauges.ts'
+import { FLOOD_METRES } from './river.ts'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Plant, renderTrouble } from './trouble.ts'
 import { GIFT, giveFunds } from './wallets.ts'
 import { isOutlook, OUTLOOKS } from './weather.ts'
 
-type Reply = [status: number, body: string | object, type?: 'text/html']
+type Reply = [status: number, body: string | object, type?: string | undefined]
 
 const ARCHIVES = new Map([
   ['/v1/archive', readArchive],
@@ -22,7 +25,7 @@ const ARCHIVES = new Map([
 ])
 
 /** @param file keeps the chosen weather */
-export async function serveWorld(rpc: LocalRpc, port: number, file: string, plant?: Plant) {
+export async function serveWorld(rpc: LocalRpc, port: number, file: string, plant?: Plant, gauges?: Gauges) {
   const choices: Choice[] = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : []
   const clock = chainClock(rpc.request)
   const url = `http://127.0.0.1:${port}`
@@ -42,15 +45,30 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string, plan
     return [200, `Sent ${GIFT} to ${address}.`]
   }
 
+  async function flood(river: Gauges, height: string): Promise<Reply> {
+    const { min, max } = FLOOD_METRES
+    if (!/^\d(\.\d\d?)?$/.test(height) || Number(height) < min || Number(height) > max)
+      return [400, `invalid level "${height}": expected metres from ${min} to ${max}, such as 4.8`]
+    const { peakAt } = await river.flood(await clock.nowSeconds(), Number(height))
+    return [200, `The river rises from tomorrow on, and peaks at ${height} m at ${formatUtcSeconds(peakAt)}.`]
+  }
+
+  async function askReceiver(river: Gauges, route: string): Promise<Reply> {
+    const reply = await river.ask(await clock.nowSeconds(), route)
+    return [reply.status, await reply.text(), reply.headers.get('content-type') ?? undefined]
+  }
+
   async function answer(request: IncomingMessage): Promise<Reply> {
     const { method, url: target = '/' } = request
-    const { pathname, searchParams } = new URL(target, url)
+    const { pathname, search, searchParams } = new URL(target, url)
     const [, route, argument = ''] = pathname.split('/')
     if (method === 'POST' && route === 'weather') return choose(argument)
     if (method === 'POST' && route === 'faucet') return give(argument)
     if (method === 'POST' && route === 'wallet')
       return signForBrowser(await text(request), await rpc.client.getChainId())
     if (plant && route === 'pawapay') return [200, await renderTrouble(plant, await text(request)), 'text/html']
+    if (gauges && method === 'POST' && route === 'flood') return flood(gauges, argument)
+    if (gauges && method === 'GET' && route === 'river') return askReceiver(gauges, pathname.slice('/river/'.length) + search)
     const read = ARCHIVES.get(pathname)
     if (!read) return [404, 'the practice world mirrors only the source open-meteo']
     const { data, error } = archiveQuery.safeParse(Object.fromEntries(searchParams))

@@ -10,6 +10,8 @@ const NAMES = [
   ...['ADMIN', 'DONOR', 'JUNIOR', 'SENIOR', 'OFFICER', 'MANAGER'],
   ...[0, 1, 2, 3, 4, 5].map(seat => `SEAT${seat}`),
   ...['WELLS', 'STORE', 'ANA', 'BEN', 'CEM'],
+  ...['CLERK', 'MAYOR', 'DEPUTY', 'ENGINEER', 'REGION', 'DYKE', 'PUMPS', 'HARBOUR', 'WEIR', 'OLDTOWN'],
+  ...[0, 1, 2, 3, 4, 5, 6, 7].map(arbiter => `ARBITER${arbiter}`),
 ]
 const GIFT_ASSETS = 10_000_000_000_000n
 const GIFT_WEI = parseEther('20')

@@ -1,4 +1,4 @@
-/** `nexus up --world`: all that is outside an insurer. It deploys no contract of Nexus, and runs none of its services. */
+/** `nexus up --world`: all that is outside an insurer or a city. It deploys no contract of Nexus, and runs no node. */
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -11,7 +11,9 @@ import { freePorts, isFree } from '@nexus/runtime/ports'
 import { localRpc } from '../local/rpc.ts'
 import { servePawaPay } from '../sandbox/pawapay.ts'
 import { serveSmsGateway } from '../sandbox/sms-gateway.ts'
-import { PAWAPAY_TOKEN, type WorldUrls, writeWorldFiles } from './files.ts'
+import { PAWAPAY_TOKEN, writeWorldFiles } from './files.ts'
+import { openGauges } from './gauges.ts'
+import { openRelayModule } from '../sandbox/station/relay-module.ts'
 import { serveWorld } from './server.ts'
 import { fillWallets } from './wallets.ts'
 
@@ -19,18 +21,23 @@ const STARTS_AT = '2027-01-10T00:00:00Z'
 const WALLET_KES = '2000000'
 const BLOCK_MS = 3_000
 
-type Ports = Record<keyof WorldUrls, number>
+const SERVERS = ['chain', 'weather', 'pawapay', 'sms', 'siren'] as const
+
+type Ports = Record<(typeof SERVERS)[number], number>
 
 /** A world keeps its ports, since the network's files name them. */
 async function claimPorts(folder: string): Promise<Ports> {
   const file = path.join(folder, 'world.json')
-  if (!existsSync(file)) {
-    if (readdirSync(folder).length > 0)
-      throw inputError('usage', `${folder} has other files: name a new folder with --dir`)
-    const [chain, weather, pawapay, sms] = await freePorts(4)
-    await writeFileDurably(file, Buffer.from(JSON.stringify({ chain, weather, pawapay, sms })))
+  if (!existsSync(file) && readdirSync(folder).length > 0)
+    throw inputError('usage', `${folder} has other files: name a new folder with --dir`)
+  const ports: Ports = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}
+  // The world of an earlier release has no siren.
+  const missing = SERVERS.filter(name => !(name in ports))
+  if (missing.length > 0) {
+    const free = (await freePorts(SERVERS.length)).filter(port => !Object.values(ports).includes(port))
+    Object.assign(ports, Object.fromEntries(missing.map((name, n) => [name, free[n]])))
+    await writeFileDurably(file, Buffer.from(JSON.stringify(ports)))
   }
-  const ports: Ports = JSON.parse(readFileSync(file, 'utf8'))
   for (const [name, port] of Object.entries(ports))
     if (!(await isFree(port)))
       throw tryAgainError('port-in-use', `another process listens on port ${port} (${name}): stop it and try again`)
@@ -68,11 +75,16 @@ export async function startWorld(folder: string, examples: string) {
       now: async () => 1000 * (await chainClock(rpc.request).nowSeconds()),
     })
     keep(pawapay)
+    const gauges = await openGauges(at('river'))
+    stops.push(gauges.stop)
+    const siren = await openRelayModule('127.0.0.1', ports.siren)
+    stops.push(siren.stop)
     const urls = {
       chain: chain.url,
-      weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'), pawapay.plant)),
+      weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'), pawapay.plant, gauges)),
       pawapay: pawapay.url,
       sms: keep(await serveSmsGateway(folder, ports.sms)),
+      siren: `tcp://127.0.0.1:${siren.port}`,
     }
     writeWorldFiles(folder, urls, examples)
     return { urls, now: await chainClock(rpc.request).nowSeconds(), chainEnded, stop }
