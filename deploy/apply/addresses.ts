@@ -12,6 +12,7 @@ export const portOffsets = {
   keeper: 11,
   payments: 12,
   desk: 13,
+  gasPayer: 14,
   observatories: 60,
   members: 80,
 } as const

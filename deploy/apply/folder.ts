@@ -16,6 +16,7 @@ export const names = {
   keeper: 'keeper',
   payments: 'payments',
   desk: 'desk',
+  gasPayer: 'gas-payer',
   watcher: 'watcher',
   /** In the watcher's folder: what apply read from the contacts file. */
   contacts: 'contacts.json',

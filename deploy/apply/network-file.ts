@@ -8,10 +8,12 @@ import { readJsonFile } from '@nexus/kit/read-file'
 import { DAY } from '@nexus/kit/time'
 import { deskSchema } from '@nexus/payments/desk/settings'
 import { bridgeSchema, memberSchema } from '@nexus/payments/fiat-bridge/config'
+import { settingsSchema as gasPayerSchema } from '@nexus/payments/passkeys/config'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { z } from 'zod'
 import { names } from './folder.ts'
 import { isObject, listLeaves, readPath } from './overlay.ts'
+import { withRails } from './rails.ts'
 import { listOwnOperators, type NetworkFile, networkSchema, ownOperatorSchema, partnerSchema } from './schema.ts'
 
 export const badNetwork = (fileName: string, ...problems: string[]) =>
@@ -29,7 +31,7 @@ export function readNetworkFile(fileName: string): NetworkFile {
       code === 'ENOENT' ? 'no such file: `nexus deploy init` writes one' : `not JSON: ${message}`,
     )
   }
-  return parseNetworkFile(json, fileName)
+  return withRails(parseNetworkFile(json, fileName), fileName)
 }
 
 /** @throws NexusError `bad-network` with the place of each problem */
@@ -51,6 +53,9 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
       .map(({ name }) => `an operator cannot be named ${name}: that name is for payments`),
     ...(file.contacts && own.some(({ name }) => name === names.watcher)
       ? [`an operator cannot be named ${names.watcher}: that service tells the contacts`]
+      : []),
+    ...(file.gasPayer && own.some(({ name }) => name === names.gasPayer)
+      ? [`an operator cannot be named ${names.gasPayer}: a service has that name`]
       : []),
     ...findRepeats(file.arbiters?.accounts ?? []).map(account => `arbiters.accounts has ${account} twice`),
     ...Object.entries(file.settings).flatMap(([name, settings]) => checkSettings(file, name, settings)),
@@ -112,6 +117,7 @@ function checkSettings(file: NetworkFile, name: string, settings: Record<string,
     ['observatory', observatorySchema],
     ['payments', bridgeSchema],
     ['desk', deskSchema],
+    ['gas-payer', gasPayerSchema],
     ['payment-member', memberSchema],
   ])
   for (const own of listOwnOperators(file))

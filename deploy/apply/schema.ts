@@ -96,6 +96,21 @@ export const networkSchema = z.strictObject({
     .default({})
     .describe('By address: how to tell an officer that payments wait'),
   payments: paymentsSchema.optional().describe('Makes you the provider that pays phones or bank accounts'),
+  gasPayer: z
+    .strictObject({
+      url: publicUrlSchema.describe('Where browsers reach it'),
+      gas: gasSchema.optional().describe('In place of funding.gas'),
+      registers: z.array(account).default([]).describe('Their residents have a budget apart from strangers'),
+      votersPerDay: z.int().min(1).max(100_000).default(100).describe('Sets that budget'),
+    })
+    .optional()
+    .describe('Pays the fees of people who sign with a passkey'),
+  rails: z
+    .array(fileName)
+    .optional()
+    .describe(
+      'Files from `nexus rail apply`: your services read their gauges, sell their covers and pay for their ballots',
+    ),
   alerts: channels.optional().describe('Who is told of alarms'),
   contacts: fileName
     .optional()

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { watcher } from '@nexus/governance/watch/role'
 import { desk } from '@nexus/payments/desk/role'
 import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
+import { gasPayer } from '@nexus/payments/passkeys/role'
 import { allNamedFiles, namedFiles, readSettings } from '@nexus/runtime/backup/named-files'
 import type { Role } from '@nexus/runtime/node/role'
 import { type Folder, names } from './folder.ts'
@@ -11,7 +12,7 @@ import type { NetworkFile } from './schema.ts'
 
 export interface Service {
   name: string
-  role: 'relayer' | 'observatory' | 'keeper' | 'payments' | 'payment-member' | 'desk' | 'watcher'
+  role: 'relayer' | 'observatory' | 'keeper' | 'payments' | 'payment-member' | 'desk' | 'watcher' | 'gas-payer'
   /** The relayer that an observatory belongs to. */
   operator?: string
   settings: Settings
@@ -25,6 +26,7 @@ const roles: Record<Service['role'], Pick<Role, 'command' | 'file' | 'files'>> =
   payments,
   'payment-member': paymentMember,
   desk,
+  'gas-payer': gasPayer,
   watcher: { command: watcher.command, file: watcher.file },
 }
 

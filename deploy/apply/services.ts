@@ -10,6 +10,7 @@ import { requirePrivate } from '@nexus/runtime/private-file'
 import { type Hex, zeroAddress } from 'viem'
 import { listConsent, listenFor, portOffsets, siteRole } from './addresses.ts'
 import { names } from './folder.ts'
+import { describeGasPayer } from './gas-payer.ts'
 import { badNetwork } from './network-file.ts'
 import { readPath, type Settings } from './overlay.ts'
 import { describeDesk } from './payments/desk.ts'
@@ -142,6 +143,7 @@ export function describeNode(world: World) {
     publish: settings['publish'],
   }))
   const payments = describePayments(world, operators, from('../..'))
+  payments.push(...describeGasPayer(world))
   payments.push(...describeDesk(world, [...relayers, ...observatories, keeper, ...payments]))
   for (const name of payments.flatMap(one => listStartFiles(folder, one)))
     if (!isInside(folder.at(names.node), name)) outside.add(name)

@@ -52,10 +52,10 @@ export const planFunds: Step = async world => {
   for (const { name, registration } of own) await fund(name, registration?.operator, disputeAssets)
   await fund(names.keeper, world.keeper, 0n)
   if (file.payments) await fund(names.payments, world.provider, 0n, file.payments.funding.gas)
-  if (hasDesk(world)) {
-    const desk = folder.has(names.node, names.desk) ? await addressIn(findKeystore(folder, names.desk)) : undefined
-    await fund(names.desk, desk, 0n)
-  }
+  const findAccount = (name: string) =>
+    folder.has(names.node, name) ? addressIn(findKeystore(folder, name)) : undefined
+  if (hasDesk(world)) await fund(names.desk, await findAccount(names.desk), 0n)
+  if (file.gasPayer) await fund(names.gasPayer, await findAccount(names.gasPayer), 0n, file.gasPayer.gas)
   for (const { card, sponsored } of partners) {
     const address = card.operator
     const name = `${address} ("${card.organisation}")`

@@ -55,10 +55,14 @@ export const planKeys: Step = async world => {
     createKeeper({ ...shared, folder: place, port: file.port + portOffsets.keeper, relayers: [] }),
   )
   if (file.payments) planKey(names.payments, place => newFolder(place, writeAccount))
-  // This key only pays gas. A lost one can be made again, so the lock file does not have it.
+  // These keys only pay gas. A lost one can be made again, so the lock file does not have them.
   if (hasDesk(world) && !folder.has(names.node, names.desk)) {
     const run = () => newFolder(folder.at(names.node, names.desk), writeAccount)
     changes.push({ kind: 'change', text: `make the key of ${names.desk}`, run })
+  }
+  if (file.gasPayer && !folder.has(names.node, names.gasPayer)) {
+    const run = () => newFolder(folder.at(names.node, names.gasPayer), writeAccount)
+    changes.push({ kind: 'change', text: `make the key of ${names.gasPayer}`, run })
   }
   return changes
 }

@@ -7,6 +7,7 @@ import { isLoopback } from '../addresses.ts'
 import { names } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { applyOverlay, listDifferences, readPath, type Settings } from '../overlay.ts'
+import { listUnserved } from '../rails.ts'
 import { configName, type Service } from '../service.ts'
 import { describeNode } from '../services.ts'
 import { type Change, type Item, planSettings, type Step, warning } from '../step.ts'
@@ -30,6 +31,7 @@ export const planNode: Step = async world => {
       ),
     )
   items.push(...listUnknownServers(file).map(warning))
+  items.push(...listUnserved(file, world.fileName).map(warning))
   if (!file.alerts) items.push(warning('nobody is told of alarms: add "alerts"'))
   if (partners.some(({ card }) => !isLoopback(card.url)))
     for (const { name, url } of own.filter(one => isLoopback(one.url)))

@@ -69,7 +69,7 @@ function planCompose(world: World): Change[] {
     ...listVaultFolders(world).map(name => mount(name, false)),
   ]
   const served = services
-    .filter(({ role, settings }) => role === 'relayer' || role === 'payments' || role === 'desk' || 'lists' in settings)
+    .filter(({ role, settings }) => ['relayer', 'payments', 'desk', 'gas-payer'].includes(role) || 'lists' in settings)
     .map(({ settings }) => settings['listen'])
   const listens = [{ port: file.port }, ...served, file.site.listen].filter(Boolean).map(one => listenSchema.parse(one))
   const probe = `fetch('http://127.0.0.1:${file.port}/ready').then(({ ok }) => process.exit(ok ? 0 : 1))`

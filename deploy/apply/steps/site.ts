@@ -6,6 +6,7 @@ import { getAddress } from 'viem'
 import { copyPages } from '../../site/pages.ts'
 import { listCards } from '../cards.ts'
 import { names, toJson } from '../folder.ts'
+import { describePasskeys } from '../gas-payer.ts'
 import { mergeSettings } from '../overlay.ts'
 import { findRuns, isTemplateFile } from '../payments/member.ts'
 import { findListKey } from '../payments/services.ts'
@@ -43,6 +44,7 @@ export const planSite: Step = async world => {
     rpcUrls: file.chain.publicRpc,
     manifest,
     names: Object.fromEntries([[file.admin, file.organisation], ...seats]),
+    passkeys: describePasskeys(world),
   }
   const published = `${names.site}/${names.published}`
   const changes: Item[] = [

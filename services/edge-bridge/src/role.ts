@@ -1,7 +1,7 @@
 import { type FileRules, tlsFiles } from '@nexus/runtime/backup/named-files'
 import { requireRestored } from '@nexus/runtime/backup/restored'
-import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Clock } from '@nexus/runtime/clock'
+import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
 
 const files: FileRules = {

@@ -19,7 +19,7 @@ import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 import { draftPracticeFields, draftPracticeRules } from '../shared/practice.ts'
 import { terminalQuestions } from '../shared/questions.ts'
-import { readSources, sourceOptions } from '../shared/source.ts'
+import { readReceivers, readSources, receiverField, sourceOptions } from '../shared/source.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { networkFileArgument } from './apply.ts'
 import { createKey } from './key.ts'
@@ -40,6 +40,7 @@ const options = {
   port: nodePortField,
   rpc: rpcField(),
   ...sourceOptions,
+  receiver: receiverField,
   ...jsonOption,
 }
 
@@ -55,7 +56,7 @@ export const init = action({
     await requireAbsent(file)
     const client = await openChain(input)
     const answers = await ask(input)
-    const sources = await readSources(input)
+    const sources = { ...(await readSources(input)), ...readReceivers(input) }
     const beside = (name: string) => path.join(path.dirname(file), name)
     ignoreKeys(beside('.gitignore'))
     const admin = input.admin ?? (await openAdmin(beside('admin')))

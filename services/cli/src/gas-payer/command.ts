@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { gasPayer } from '@nexus/payments/passkeys/role'
+import { DEFAULT_MAX_GWEI, DEFAULT_PORT, gasPayer } from '@nexus/payments/passkeys/role'
 import { chainProfile, currencyName } from '@nexus/runtime/chain-profiles'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
 import type { Command } from 'commander'
@@ -17,10 +17,10 @@ const init = action({
   example: '--rpc $RPC_URL --manifest manifest.json',
   options: {
     dir: withDefault(optional('folder', 'New folder for the key, the configuration and the data'), 'gas-payer'),
-    port: listenField('Where it takes orders on this machine', '7460'),
+    port: listenField('Where it takes orders on this machine', `${DEFAULT_PORT}`),
     maxGwei: withDefault(
       optional('number', 'Orders wait while gas costs more. Celo, Polygon and Gnosis have higher defaults'),
-      '2',
+      `${DEFAULT_MAX_GWEI}`,
     ),
     accounts: optional('address', 'The PasskeyAccounts contract that your pages name (default: that of this version)'),
     ...networkOptions,

@@ -1,13 +1,16 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import path from 'node:path'
+import { portOffsets } from '@nexus/deploy/apply/addresses'
+import { readPath } from '@nexus/deploy/apply/overlay'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
+import { DEFAULT_PORT } from '@nexus/payments/passkeys/role'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { NODE_FILE, parseConfig } from '@nexus/runtime/config'
 import { type NodeConfig, nodeSchema, readNodeConfig } from '@nexus/runtime/node/config'
 import type { Role } from '@nexus/runtime/node/role'
 import { run } from '../run.ts'
-import { roles, wordsFor } from './roles.ts'
+import { roles, servicesOf, wordsFor } from './roles.ts'
 
 interface Options {
   dir: string
@@ -26,11 +29,24 @@ export async function add(service: string, given: string[], { dir, name = servic
     await addNew(role, { dir, name }, async folder => {
       if (!role.create)
         throw inputError('usage', `"${name}" needs a configuration: write ${role.file} and add --config ${role.file}`)
-      await run([...role.create, '--dir', folder, ...given])
+      await run([...role.create, '--dir', folder, ...choosePort(role, dir), ...given])
       if (process.exitCode) throw inputError('not-added', `${name} could not be set up, for the reason above`)
     })
   if (existing !== undefined || !given.includes('--json'))
     process.stdout.write(`\n${name} belongs to the node now. Run all its services: nexus node run --dir ${dir}\n`)
+}
+
+/** A gas payer's default port is that of a network's first observatory. The user's own --port comes later, and wins. */
+function choosePort(role: Role, dir: string): string[] {
+  if (role !== roles['gas-payer'] || !existsSync(path.join(dir, NODE_FILE))) return []
+  const config = readNodeConfig(dir)
+  const taken = servicesOf(dir, config).map(({ configFile }) =>
+    configFile && existsSync(configFile) ? readPath(readSettings(configFile), ['listen', 'port']) : undefined,
+  )
+  if (!taken.includes(DEFAULT_PORT)) return []
+  let port = DEFAULT_PORT - portOffsets.observatories + portOffsets.gasPayer
+  while (taken.includes(port)) port++
+  return ['--port', `${port}`]
 }
 
 /** @param create makes the folder of the service. @returns its result */

@@ -8,14 +8,14 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { connectChain } from '@nexus/runtime/chain'
 import { poolContractsOf } from '@nexus/runtime/unpaid/config'
 import { action } from '../shared/define.ts'
-import { flag, type Input, optional, optionalList, repeated } from '../shared/fields.ts'
+import { flag, type Input, optional, optionalList } from '../shared/fields.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
-import { NO_LICENCE, readSources, sourceOptions } from '../shared/source.ts'
+import { readReceivers, readSources, receiverField, sourceOptions } from '../shared/source.ts'
 import { configOptions, parseWholeNumber } from './options.ts'
 
 const allowOptions = {
   ...sourceOptions,
-  receiver: repeated('name=url', 'A receiver with the signed readings of a dataset; can be repeated', parseReceiver),
+  receiver: receiverField,
   pool: optionalList('id', 'Measure the covers of this pool in any token, and outside the daily limit', parseId),
   feed: optional(
     'id',
@@ -53,23 +53,6 @@ export const allow = action({
 function parseId(text: string, name: string): Hex {
   if (/^0x[0-9a-f]{64}$/i.test(text)) return text.toLowerCase() as Hex // lower-casing keeps it hex
   throw inputError('usage', `invalid ${name} "${text}": expected 0x and 64 hex digits`)
-}
-
-function parseReceiver(text: string): { dataset: string; url: string } {
-  const [, dataset, url = ''] = /^([\w-]+)=(https?:\/\/.+)$/.exec(text) ?? []
-  if (dataset !== undefined && URL.canParse(url)) return { dataset, url }
-  throw inputError(
-    'usage',
-    `invalid --receiver "${text}": expected the name of a dataset and a URL, such as kitui-pumps=https://readings.example.org`,
-  )
-}
-
-/** The receivers that are given for a dataset replace those that it had. */
-function readReceivers({ receiver, licence = NO_LICENCE }: Options): Record<string, object> {
-  const datasets = [...Map.groupBy(receiver, ({ dataset }) => dataset)]
-  return Object.fromEntries(
-    datasets.map(([dataset, all]) => [dataset, { kind: 'stations', receivers: all.map(({ url }) => url), licence }]),
-  )
 }
 
 function parseSchedule({ feed, from, to, windowHours, stepHours }: Options) {

@@ -32,6 +32,7 @@ const SHORT_WAITS = {
   keeper: { chain, network, retryMs: 2_000, drandUrls: [] },
   payments: { chain, retryMs: 2_000, premiums: { confirmMs: 500 } },
   'payment-member': { chain },
+  'gas-payer': { chain },
 }
 
 /** Fields for a new network file. */

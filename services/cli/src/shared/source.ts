@@ -53,3 +53,29 @@ export async function readSources({
   })
   return Object.fromEntries(await Promise.all(sources))
 }
+
+export const receiverField = repeated(
+  'name=url',
+  'A receiver with the signed readings of a dataset; can be repeated',
+  parseReceiver,
+)
+
+function parseReceiver(text: string): { dataset: string; url: string } {
+  const [, dataset, url = ''] = /^([\w-]+)=(https?:\/\/.+)$/.exec(text) ?? []
+  if (dataset !== undefined && URL.canParse(url)) return { dataset, url }
+  throw inputError(
+    'usage',
+    `invalid --receiver "${text}": expected the name of a dataset and a URL, such as kitui-pumps=https://readings.example.org`,
+  )
+}
+
+/** The receivers that are given for a dataset replace those that it had. */
+export function readReceivers({
+  receiver,
+  licence = NO_LICENCE,
+}: Pick<SourceOptions, 'licence'> & Input<{ receiver: typeof receiverField }>): Record<string, object> {
+  const datasets = [...Map.groupBy(receiver, ({ dataset }) => dataset)]
+  return Object.fromEntries(
+    datasets.map(([dataset, all]) => [dataset, { kind: 'stations', receivers: all.map(({ url }) => url), licence }]),
+  )
+}

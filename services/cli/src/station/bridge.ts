@@ -89,9 +89,11 @@ export const run = action({
   example: '--dir receiver',
   options: gatewayOptions,
   run: async ({ dir, json }) =>
-    gateway.run(path.join(dir, gateway.file), serving =>
-      emit(json === true, serving, () => `listening at ${[serving.url, serving.mqttUrl ?? []].flat().join(' and ')}`),
- await followPracticeClock(),
+    gateway.run(
+      path.join(dir, gateway.file),
+      serving =>
+        emit(json === true, serving, () => `listening at ${[serving.url, serving.mqttUrl ?? []].flat().join(' and ')}`),
+      await followPracticeClock(),
     ),
 })
 

@@ -3,6 +3,10 @@ import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
 
+export const DEFAULT_PORT = 7_460
+/** Orders wait above this price, unless the chain's profile has its own. */
+export const DEFAULT_MAX_GWEI = 2
+
 const files: FileRules = { ...payingServiceFiles, membersFile: 'input' }
 
 export const gasPayer = {

@@ -4,15 +4,15 @@ import { existsSync, readFileSync } from 'node:fs'
 import { createServer, type IncomingMessage } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { writeFileDurably } from '@nexus/kit/durable'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { isAddress } from 'viem'
 import { z } from 'zod'
 import type { LocalRpc } from '../local/rpc.ts'
 import { signForBrowser } from './browser-wallet.ts'
-import { archiveQuery, type Choice, readArchive, readForgedArchive } from './open-meteo.ts'
 import type { Gauges } from './gauges.ts'
+import { archiveQuery, type Choice, readArchive, readForgedArchive } from './open-meteo.ts'
 import { FLOOD_METRES } from './river.ts'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Plant, renderTrouble } from './trouble.ts'
 import { GIFT, giveFunds } from './wallets.ts'
 import { isOutlook, OUTLOOKS } from './weather.ts'
@@ -68,7 +68,8 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string, plan
       return signForBrowser(await text(request), await rpc.client.getChainId())
     if (plant && route === 'pawapay') return [200, await renderTrouble(plant, await text(request)), 'text/html']
     if (gauges && method === 'POST' && route === 'flood') return flood(gauges, argument)
-    if (gauges && method === 'GET' && route === 'river') return askReceiver(gauges, pathname.slice('/river/'.length) + search)
+    if (gauges && method === 'GET' && route === 'river')
+      return askReceiver(gauges, pathname.slice('/river/'.length) + search)
     const read = ARCHIVES.get(pathname)
     if (!read) return [404, 'the practice world mirrors only the source open-meteo']
     const { data, error } = archiveQuery.safeParse(Object.fromEntries(searchParams))

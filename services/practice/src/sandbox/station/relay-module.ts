@@ -13,8 +13,8 @@ export async function openRelayModule(host: string, port = 0) {
     port: (server.address() as AddressInfo).port, // it listens at a port
     isOn: () => coils[0] === 1,
     stop() {
-server.close()
-for (const socket of sockets) socket.destroy()
-},
+      server.close()
+      for (const socket of sockets) socket.destroy()
+    },
   }
 }
