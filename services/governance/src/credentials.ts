@@ -11,6 +11,7 @@ import { deskTerms } from './grievance/terms.ts'
 /** The fields that contracts of a network ask for, and what a credential allows there. A rail can ask for others. */
 export const knownFields: ReadonlyMap<string, string> = new Map([
   ['arbitration', 'decide complaints as an arbiter'],
+  ['engineering', 'sign the height of a dyke for a rail'],
   ['equity', 'complain without a bond'],
   ['instruments', 'test field stations'],
 ])

@@ -288,6 +288,7 @@ export type NexusErrorCode =
   | 'no-input'
   | 'no-inputs'
   | 'no-key'
+  | 'no-layer'
   | 'no-loss'
   | 'no-node'
   | 'no-objection'

@@ -11,8 +11,8 @@ import { type Address, zeroAddress } from 'viem'
 import type { Suite } from '../../chain/open.ts'
 import type { WordedCall } from '../../wallet/worded-call.ts'
 
-/** A ready-made proposal, or any calls. */
-export type DraftAction = RailAction | { kind: 'calls'; calls: Call[] }
+/** A ready-made proposal, or any calls. A layer has no form: the rail's file sizes it. */
+export type DraftAction = Exclude<RailAction, { kind: 'cede' }> | { kind: 'calls'; calls: Call[] }
 
 /** A proposal before a wallet is asked. Its plan lacks only the proposer's address in the description. */
 export interface Draft {

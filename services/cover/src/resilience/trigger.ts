@@ -80,6 +80,7 @@ export function moveTrigger(design: Design, protections: readonly Protection[]):
   })
 }
 
+/** In units of the index's last decimal. */
 function readLevel(name: string, holds: string, { decimals, unit }: IndexUnit): bigint {
   const [number = '', stated = null] = holds.split(' ')
   try {

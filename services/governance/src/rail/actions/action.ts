@@ -14,7 +14,7 @@ export interface Budget {
   periodSeconds: number
 }
 
-/** The members decide each of these alone, except `setBudget`, `setGuardian` and their first action in another rail. */
+/** The members decide each of these alone, except `cede`, `setBudget`, `setGuardian` and their first action in another rail. */
 export type RailAction =
   | { kind: 'spend'; to: Address; assets: bigint }
   | { kind: 'setBudget'; budget: Budget }
@@ -32,6 +32,8 @@ export type RailAction =
   | { kind: 'endSubsidy'; coverId: Hex }
   /** Deposits junior capital. */
   | { kind: 'fundPlan'; poolId: Hex; assets: bigint }
+  /** Buys a reinsurance layer for the treasury. `assets` is its sum insured; the premium comes from the budget. */
+  | { kind: 'cede'; coverId: Hex; assets: bigint }
   /** What returns goes to the treasury, so each season needs its own vote. */
   | { kind: 'joinFacility'; facility: Address; layer: 'junior' | 'senior'; assets: bigint }
   /** For a facility whose curator is the rail's timelock. */

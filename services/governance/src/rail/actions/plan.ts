@@ -47,6 +47,7 @@ export type RailActionErrorCode =
   | 'no-seller'
   | 'bad-seller'
   | 'nothing-left'
+  | 'no-layer'
   | 'no-facilities'
   | 'no-such-facility'
   | 'facility-full'
@@ -134,6 +135,11 @@ export async function planAction(network: Network, rail: Rail, action: RailActio
       return planSubsidyEnd(network, rail, parseCoverId(action.coverId))
     case 'fundPlan':
       return planDeposit(network, rail, { ...action, poolId: parsePoolId(action.poolId) })
+    case 'cede': {
+      // Pages have no form for it, and need not load the checks of a sale.
+      const { planCeding } = await import('./cede.ts')
+      return planCeding(network, rail, { ...action, coverId: parseCoverId(action.coverId) }, reasonHash)
+    }
     case 'joinFacility':
       return planJoining(network, rail, action)
     case 'nameNextFacility':
