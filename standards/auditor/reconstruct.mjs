@@ -872,6 +872,13 @@ async function runAlone(folder) {
   return out
 }
 
+/** EIP-191, of an ASCII text. The signature is r and s, so both parities are tried. */
+function isPersonalSignature(text, signature, signer) {
+  const digest = keccak256(utf8(`\x19Ethereum Signed Message:\n${text.length}${text}`))
+  const odd = signature.with(32, signature[32] | 0x80)
+  return signature.length === 64 && [signature, odd].some(one => recover(digest, one) === signer)
+}
+
 /**
  * SHA-256 of the ML-DSA-65 key that signed a receipt (JWS General JSON, RFC 7515) together with the operator's own key; null if the
  * receipt is not of this report and operator, or either signature does not hold.
@@ -881,7 +888,8 @@ function receiptKeyHash(bytes, report, operator) {
   return attempt(() => {
     const { payload, signatures } = readJson('receipt', bytes)
     const [classical, postQuantum] = signatures.map(({ protected: header, signature }) => ({
-      jwk: JSON.parse(decode(header)).jwk,
+      ...JSON.parse(decode(header)),
+      isPersonal: () => isPersonalSignature(`${header}.${payload}`, decode(signature), operator),
       holds: options => verify(options.hash, utf8(`${header}.${payload}`), options, decode(signature)),
     }))
     const key = ({ kty, crv, x, y, alg, pub }) =>
@@ -896,7 +904,9 @@ function receiptKeyHash(bytes, report, operator) {
       ['sequence', 'eql', 'configVersion'].every(field => BigInt(receipt[field]) === report[field]) &&
       receipt.operator === operator &&
       addressOf(keccak256(concat(decode(x), decode(y)))) === operator &&
-      classical.holds({ hash: 'sha256', key: key(classical.jwk), dsaEncoding: 'ieee-p1363' }) &&
+      (classical.alg === 'EIP191'
+        ? classical.isPersonal()
+        : classical.holds({ hash: 'sha256', key: key(classical.jwk), dsaEncoding: 'ieee-p1363' })) &&
       postQuantum.jwk.alg === 'ML-DSA-65' &&
       postQuantum.holds({ hash: null, key: key(postQuantum.jwk), context: utf8('nexus-aep-v1') })
     return isRight ? hex(sha256(decode(postQuantum.jwk.pub))) : null

@@ -7,6 +7,7 @@ import { privateKeyToAccount } from 'viem/accounts'
 import { openDevice, type SignDigest } from './device-key.ts'
 import { requirePrivate } from './private-file.ts'
 import { decryptKey } from './secret-storage.ts'
+import { openRemote } from './signer/remote.ts'
 
 export { encryptKey } from './secret-storage.ts'
 
@@ -24,10 +25,15 @@ export interface UnlockedKey {
   privateKey: `0x${string}`
 }
 
+/** @throws NexusError `secret-readable` */
+export function readPassphrase(file: string): string {
+  requirePrivate(file)
+  return readLimited(file).toString().split(/\r?\n/)[0] ?? ''
+}
+
 /** @throws NexusError `bad-keystore` for a file that is none or another passphrase, `secret-readable` */
 export async function unlockKeystore({ keystoreFile, passphraseFile }: KeystoreFiles): Promise<UnlockedKey> {
-  requirePrivate(passphraseFile)
-  const [passphrase = ''] = readLimited(passphraseFile).toString().split(/\r?\n/)
+  const passphrase = readPassphrase(passphraseFile)
   try {
     const privateKey = await decryptKey(readLimited(keystoreFile).toString(), passphrase)
     return { account: privateKeyToAccount(privateKey), privateKey }
@@ -46,11 +52,12 @@ export interface OpenKey {
   account: Account
   /** Uncompressed, 65 bytes. */
   publicKey: Uint8Array
+  /** @deprecated It blocks the process, and no remote signer has it: use `account`. */
   signDigest: SignDigest
 }
 
 /**
- * Opens a keystore, or a file that names a device with the key; its PIN is then in the passphrase's place.
+ * Opens a keystore, or a file that names the device or remote signer with the key.
  * @throws NexusError as `unlockKeystore`, and `bad-config` for a device
  */
 export async function openKey(files: KeystoreFiles): Promise<OpenKey> {
@@ -67,16 +74,18 @@ export async function openKey(files: KeystoreFiles): Promise<OpenKey> {
       },
     }
   }
-  requirePrivate(files.passphraseFile)
-  const [pin = ''] = readLimited(files.passphraseFile).toString().split(/\r?\n/)
-  const { account, ...key } = openDevice(device, files.keystoreFile, pin)
+  return openExternal(device, files.keystoreFile, readPassphrase(files.passphraseFile))
+}
+
+export function openExternal(description: object, file: string, passphrase: string): OpenKey {
+  const { account, ...key } = ('command' in description ? openDevice : openRemote)(description, file, passphrase)
   return { ...key, account: account as unknown as Account } // all that services call of an account is there
 }
 
 function deviceIn(file: string): object | undefined {
   try {
     const found: unknown = readJsonFile(file)
-    return typeof found === 'object' && found !== null && 'command' in found ? found : undefined
+    return typeof found === 'object' && found !== null && ('command' in found || 'url' in found) ? found : undefined
   } catch {
     return undefined // unlockKeystore says what is wrong with it
   }

@@ -3,6 +3,7 @@ import { canonicalBytes, type Hex, sha256, sha256Hex, toHex } from '@nexus/kit/c
 import { verificationError } from '@nexus/kit/errors'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { publicKeyToAddress } from 'viem/accounts'
+import { hashMessage } from 'viem/utils'
 import { compareNames, concat, equalBytes, utf8 } from './bytes.ts'
 import { documentBytes, parseCanonical, parseDocument, type Receipt } from './documents.ts'
 import { leafHash, merkleRoot } from './merkle.ts'
@@ -40,6 +41,9 @@ export interface ReceiptSigner {
   signMlDsa(message: Uint8Array): Uint8Array
 }
 
+/** `EIP191` is for signers that hash only with Keccak-256. */
+export type EcAlgorithm = 'ES256K' | 'EIP191'
+
 export interface ReceiptKeys {
   /** secp256k1 scalar, 32 bytes: the operator's key. */
   ecPrivateKey: Uint8Array
@@ -72,8 +76,8 @@ export const pqKeyHashOf = (mlDsaPublicKey: Uint8Array): Hex => sha256Hex(mlDsaP
 
 export const operatorOf = (ecPublicKey: Uint8Array): Hex => publicKeyToAddress(toHex(ecPublicKey))
 
-const es256kHeader = (ecPublicKey: Uint8Array) => ({
-  alg: 'ES256K',
+const ecHeader = (ecPublicKey: Uint8Array, alg: EcAlgorithm = 'ES256K') => ({
+  alg,
   jwk: {
     crv: 'secp256k1',
     kty: 'EC',
@@ -96,17 +100,25 @@ const signingInput = (header: string, payload: string): Uint8Array => utf8(`${he
 
 /** Bytes of `signatures/<operator>.json`, RFC 8785. @throws NexusError `schema` for a receipt that is not one */
 export function signReceipt(receipt: Receipt, signer: ReceiptSigner): Uint8Array {
+  const { message, complete } = prepareReceipt(receipt, signer, 'ES256K')
+  return complete(signer.signEs256k(message))
+}
+
+/** What the operator's key must sign, and the receipt with that signature. */
+export function prepareReceipt(receipt: Receipt, signer: Omit<ReceiptSigner, 'signEs256k'>, algorithm: EcAlgorithm) {
   const operator = operatorOf(signer.ecPublicKey)
   if (receipt.operator !== operator) throw new Error(`a receipt of ${receipt.operator} cannot be signed by ${operator}`)
   const payload = base64url(documentBytes('receipt', receipt))
-  const signatures = [
-    { header: es256kHeader(signer.ecPublicKey), signWith: signer.signEs256k },
-    { header: mlDsaHeader(signer.mlDsaPublicKey), signWith: signer.signMlDsa },
-  ].map(({ header, signWith }) => {
-    const encoded = base64url(canonicalBytes(header))
-    return { protected: encoded, signature: base64url(signWith(signingInput(encoded, payload))) }
-  })
-  return canonicalBytes({ payload, signatures })
+  const classical = base64url(canonicalBytes(ecHeader(signer.ecPublicKey, algorithm)))
+  const postQuantum = base64url(canonicalBytes(mlDsaHeader(signer.mlDsaPublicKey)))
+  function complete(ecSignature: Uint8Array): Uint8Array {
+    const signatures = [
+      { protected: classical, signature: base64url(ecSignature) },
+      { protected: postQuantum, signature: base64url(signer.signMlDsa(signingInput(postQuantum, payload))) },
+    ]
+    return canonicalBytes({ payload, signatures })
+  }
+  return { message: signingInput(classical, payload), complete }
 }
 
 export interface VerifiedReceipt {
@@ -144,8 +156,8 @@ function partsOf(value: unknown): { payload: string; classical: SignedPart; post
 }
 
 /**
- * The public key of a header, which must be, byte for byte, the one header that key may have. So there is no algorithm to
- * choose, nothing critical to overlook and nothing unprotected to read.
+ * The public key of a header, which must be, byte for byte, the expected one. So there is
+ * nothing critical to overlook and nothing unprotected to read.
  */
 function keyOf(
   part: SignedPart,
@@ -187,10 +199,17 @@ function importKey(jwk: Record<string, string>) {
 const HALF_ORDER = secp256k1.Point.Fn.ORDER >> 1n
 const hasLowS = (signature: Uint8Array): boolean => BigInt(toHex(signature.subarray(32))) <= HALF_ORDER
 
-function verifyEs256k(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
+function readAlgorithm(part: SignedPart): EcAlgorithm {
+  const header = parseCanonical('a header', fromBase64url(part.protected))
+  return isRecord(header) && header['alg'] === 'EIP191' ? 'EIP191' : 'ES256K'
+}
+
+function verifyEc(algorithm: EcAlgorithm, message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
   // Low s only: else a stranger could write a second signature for the same receipt.
   if (signature.length !== 64 || !hasLowS(signature)) return false
-  const key = importKey(es256kHeader(publicKey).jwk)
+  if (algorithm === 'EIP191')
+    return secp256k1.verify(signature, hashMessage({ raw: message }, 'bytes'), publicKey, { prehash: false })
+  const key = importKey(ecHeader(publicKey).jwk)
   return verify('sha256', message, { key, dsaEncoding: 'ieee-p1363' }, signature)
 }
 
@@ -215,7 +234,8 @@ function verifyMlDsa(message: Uint8Array, signature: Uint8Array, publicKey: Uint
 export function verifyReceipt(bytes: Uint8Array): VerifiedReceipt {
   const { payload, classical, postQuantum } = partsOf(parseCanonical('a receipt', bytes))
   const receipt = parseDocument('receipt', 'the payload of a receipt', fromBase64url(payload))
-  const ecPublicKey = keyOf(classical, ecKey, es256kHeader)
+  const algorithm = readAlgorithm(classical)
+  const ecPublicKey = keyOf(classical, ecKey, key => ecHeader(key, algorithm))
   const mlDsaPublicKey = keyOf(postQuantum, mlDsaKey, mlDsaHeader)
   const operator = operatorOf(ecPublicKey)
   if (operator !== receipt.operator)
@@ -223,8 +243,8 @@ export function verifyReceipt(bytes: Uint8Array): VerifiedReceipt {
 
   const ecSignature = fromBase64url(classical.signature)
   const ecMessage = signingInput(classical.protected, payload)
-  if (!verifyEs256k(ecMessage, ecSignature, ecPublicKey))
-    throw refuse('receipt-signature', 'its ES256K signature is wrong', { algorithm: 'ES256K', operator })
+  if (!verifyEc(algorithm, ecMessage, ecSignature, ecPublicKey))
+    throw refuse('receipt-signature', `its ${algorithm} signature is wrong`, { algorithm, operator })
 
   const pqSignature = fromBase64url(postQuantum.signature)
   const pqMessage = signingInput(postQuantum.protected, payload)

@@ -2,7 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { NexusError, verificationError } from '@nexus/kit/errors'
 import type { Report } from '@nexus/kit/report'
 import type { Clock } from '@nexus/runtime/clock'
-import type { SignDigest } from '@nexus/runtime/device-key'
+import type { SigningKey } from '@nexus/runtime/device-key'
 import type { Configuration, Registry } from '@nexus/runtime/registry'
 import { receiptsRoot } from '../aep/receipt.ts'
 import { aboveCap } from './cap.ts'
@@ -18,7 +18,7 @@ export interface AttestDeps {
   /** Our address, lower case. */
   operator: Hex
   /** Or what signs with it. */
-  privateKey: Hex | SignDigest
+  privateKey: SigningKey
 }
 
 export interface AttestationRequest {

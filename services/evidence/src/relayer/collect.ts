@@ -75,6 +75,10 @@ export function createCollection(
 
   async function giveReceipt(operator: Hex): Promise<PeerRefusal | undefined> {
     if (state.receiptOf(aepId, version, operator)) return undefined
+    if (operator === own) {
+      await deps.ownReceipt(pack, configuration)
+      return undefined
+    }
     const peer = peerOf(operator)
     const answer = await peer.receipt(aepId)
     if (answer.kind === 'refused') return answer
@@ -142,7 +146,6 @@ export function createCollection(
     version,
     async attempt() {
       isSubmitted = false // the last transaction was dropped
-      deps.ownReceipt(pack, configuration)
       const ended = new Promise<void>(resolve => {
         end = resolve
       })

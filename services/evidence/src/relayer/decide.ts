@@ -5,10 +5,9 @@ import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Registry } from '@nexus/runtime/registry'
 import type { PackReport } from '../aep/build.ts'
 import { readDocument } from '../aep/pack.ts'
-import type { ReceiptSigner } from '../aep/receipt.ts'
 import { retryAfterMs } from '../packs/fetch.ts'
 import { type EvaluateDeps, evaluate } from './evaluate.ts'
-import { makeReceipt } from './receipts.ts'
+import { type OperatorKeys, requestReceipt } from './receipts.ts'
 import type { Recovery } from './recovery.ts'
 import { isStoreFailure } from './s3/client.ts'
 import type { Difference, OwnInput, PackRecord, State } from './state.ts'
@@ -23,7 +22,7 @@ export interface DecideDeps {
   state: State
   store: Omit<AnyPackStore, 'isWhole'>
   registry: Registry
-  signer: ReceiptSigner
+  signer: OperatorKeys
   operator: Hex
   evaluation: EvaluateDeps
   /** Left out: the database knows everything that this operator has signed. */
@@ -120,7 +119,7 @@ async function accept(deps: DecideDeps, pack: PackRecord, own: readonly OwnInput
     postpone(deps, pack, [{ check: 'committee', mine: error, theirs: '' }], { error })
     return
   }
-  const receipt = makeReceipt(signer, report, configuration.version, own)
+  const receipt = await requestReceipt(signer, report, configuration.version, own)
   await store.keep(aepId, [receipt])
   onStep('pack-kept', aepId)
   const bound = state.accept(aepId, own, { ...receipt, configVersion: configuration.version }, clock.nowMs())

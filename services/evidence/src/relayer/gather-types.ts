@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Clock } from '@nexus/runtime/clock'
-import type { SignDigest } from '@nexus/runtime/device-key'
+import type { SigningKey } from '@nexus/runtime/device-key'
 import type { Log } from '@nexus/runtime/log'
 import type { Configuration } from '@nexus/runtime/registry'
 import type { Sender } from '@nexus/runtime/sender'
@@ -16,7 +16,7 @@ export interface GatherDeps {
   domain: ReportDomain
   operator: Hex
   /** Or what signs with it. */
-  privateKey: Hex | SignDigest
+  privateKey: SigningKey
   peers: ReadonlyMap<Hex, Peer>
   /** How long those who are to sign a report may take before others are asked as well. */
   graceMs: number
@@ -25,7 +25,7 @@ export interface GatherDeps {
   /** By pack: the signatures of earlier attempts. Left out, each attempt begins anew. */
   collections?: Map<Hex, Collection>
   /** Our own receipt under a configuration. */
-  ownReceipt(pack: PackRecord, configuration: Configuration): StoredReceipt
+  ownReceipt(pack: PackRecord, configuration: Configuration): StoredReceipt | Promise<StoredReceipt>
   /** Told of a peer that does not know a pack. */
   onUnknown(peer: Peer, aepId: Hex): void
 }

@@ -6,7 +6,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { openCalls } from '@nexus/runtime/calls'
 import { type Chain, connectChain } from '@nexus/runtime/chain'
 import type { Clock, Random } from '@nexus/runtime/clock'
-import type { SignDigest } from '@nexus/runtime/device-key'
+import type { SigningKey } from '@nexus/runtime/device-key'
 import type { OpenKey } from '@nexus/runtime/keystore'
 import type { createLifecycle } from '@nexus/runtime/lifecycle'
 import { errorFields, type Log } from '@nexus/runtime/log'
@@ -17,7 +17,6 @@ import { createSender, type Sender, type SenderStep } from '@nexus/runtime/sende
 import { openStore } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
-import type { ReceiptSigner } from '../aep/receipt.ts'
 import { withPackSources } from '../marketplace/source.ts'
 import { createSuspensionCheck } from '../marketplace/suspension.ts'
 import { feedWaits } from '../observatory/feed-waits.ts'
@@ -38,7 +37,7 @@ import { type Compute, createOwnReadings, type Obtain, obtainFrom } from './own-
 import { ownReceipts } from './own-receipts.ts'
 import { createPeers } from './peers.ts'
 import { openProofSource } from './publish/proof-jobs.ts'
-import { makeReceipt } from './receipts.ts'
+import { type OperatorKeys, requestReceipt } from './receipts.ts'
 import { openRecovery, requireFirst } from './recovery.ts'
 import { openS3Store } from './s3/wiring.ts'
 import { openScope } from './scope.ts'
@@ -70,8 +69,8 @@ export interface Identity {
   life: ReturnType<typeof createLifecycle>
   account: OpenKey['account']
   /** Or what signs with it. */
-  privateKey: Hex | SignDigest
-  signer: ReceiptSigner
+  privateKey: SigningKey
+  signer: OperatorKeys
   operator: Hex
 }
 
@@ -233,12 +232,13 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     verdicts: createVerdicts(clock),
     looks,
     unpaid,
-    ownReceipt(pack: PackRecord, configuration: Configuration): StoredReceipt {
-      const known = state.receiptOf(pack.aepId, configuration.version, operator)
-      if (known) return known
-      const receipt = makeReceipt(signer, pack.report, configuration.version, pack.ownInputs)
-      state.addReceipts(pack.aepId, configuration.version, [receipt])
-      return receipt
+    async ownReceipt(pack: PackRecord, { version }: Configuration): Promise<StoredReceipt> {
+      const find = () => state.receiptOf(pack.aepId, version, operator)
+      const receipt = find() ?? (await requestReceipt(signer, pack.report, version, pack.ownInputs))
+      // Another request may have been signed meanwhile, and peers must all get the same bytes.
+      const known = find()
+      if (!known) state.addReceipts(pack.aepId, version, [receipt])
+      return known ?? receipt
     },
   }
 }

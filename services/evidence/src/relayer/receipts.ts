@@ -2,9 +2,11 @@ import type { Hex } from '@nexus/kit/canonical'
 import { verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Configuration } from '@nexus/runtime/registry'
+import { signBytes, signsDigests } from '@nexus/runtime/signer/account'
+import { hexToBytes, type LocalAccount } from 'viem'
 import type { PackReport } from '../aep/build.ts'
 import type { ReceiptSigner } from '../aep/receipt.ts'
-import { operatorOf, signReceipt, verifyReceipt } from '../aep/receipt.ts'
+import { operatorOf, prepareReceipt, signReceipt, verifyReceipt } from '../aep/receipt.ts'
 import type { OwnInput, StoredReceipt } from './state.ts'
 
 /** The statement of a receipt about its pack, whoever gave it. */
@@ -30,6 +32,23 @@ export function makeReceipt(
   const operator = operatorOf(signer.ecPublicKey)
   const bytes = signReceipt({ ...statement(report, configVersion), operator, inputs }, signer)
   return { operator: operator.toLowerCase() as Hex, bytes }
+}
+
+export type OperatorKeys = ReceiptSigner | (Omit<ReceiptSigner, 'signEs256k'> & { account: LocalAccount })
+
+/** As `makeReceipt`, also for a key that takes its time. */
+export async function requestReceipt(
+  keys: OperatorKeys,
+  report: PackReport,
+  configVersion: number,
+  inputs: readonly OwnInput[],
+): Promise<StoredReceipt> {
+  if ('signEs256k' in keys) return makeReceipt(keys, report, configVersion, inputs)
+  const { account } = keys
+  const receipt = { ...statement(report, configVersion), operator: account.address, inputs }
+  const { message, complete } = prepareReceipt(receipt, keys, signsDigests(account) ? 'ES256K' : 'EIP191')
+  const bytes = complete(hexToBytes(await signBytes(account, message)).subarray(0, 64)) // r and s
+  return { operator: account.address.toLowerCase() as Hex, bytes } // still hex
 }
 
 /**

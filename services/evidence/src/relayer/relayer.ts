@@ -1,9 +1,9 @@
-import { fromHex, type Hex, sha256Hex } from '@nexus/kit/canonical'
+import type { Hex } from '@nexus/kit/canonical'
 import { systemClock } from '@nexus/runtime/clock'
 import { startService } from '@nexus/runtime/frame'
 import { openKey, readPqSeed } from '@nexus/runtime/keystore'
 import { createLog } from '@nexus/runtime/log'
-import { mlDsaSigner, type ReceiptSigner } from '../aep/receipt.ts'
+import { mlDsaSigner } from '../aep/receipt.ts'
 import type { RelayerConfig } from './config.ts'
 import { startLoops } from './loops.ts'
 import { openParts, type RelayerDeps, type RelayerStep } from './parts.ts'
@@ -20,12 +20,8 @@ export interface RunningRelayer {
 /** Starts one operator's relayer. @throws NexusError for a configuration, key or store that cannot be used */
 export async function startRelayer(config: RelayerConfig, deps: RelayerDeps = {}): Promise<RunningRelayer> {
   const { clock = systemClock, random = Math.random } = deps
-  const { account, publicKey, signDigest } = await openKey(config.operator)
-  const signer: ReceiptSigner = {
-    ecPublicKey: publicKey,
-    signEs256k: message => fromHex(signDigest(sha256Hex(message))).subarray(0, 64), // r and s
-    ...mlDsaSigner(readPqSeed(config.operator.pqKeyFile)),
-  }
+  const { account, publicKey } = await openKey(config.operator)
+  const signer = { account, ecPublicKey: publicKey, ...mlDsaSigner(readPqSeed(config.operator.pqKeyFile)) }
   const operator = account.address.toLowerCase() as Hex // lower-casing keeps it hex
   const log = deps.log ?? createLog(`relayer ${operator.slice(0, 10)}`, config.logLevel)
   return startService({ log, clock, random }, async ({ life, tell }) => {
@@ -35,7 +31,7 @@ export async function startRelayer(config: RelayerConfig, deps: RelayerDeps = {}
       log,
       life,
       account,
-      privateKey: signDigest,
+      privateKey: account,
       signer,
       operator,
     })

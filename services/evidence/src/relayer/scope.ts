@@ -3,7 +3,7 @@ import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY_MS } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/clock'
-import type { SignDigest } from '@nexus/runtime/device-key'
+import type { SigningKey } from '@nexus/runtime/device-key'
 import type { Registry } from '@nexus/runtime/registry'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -39,7 +39,7 @@ export interface ScopeDeps {
   registry: Pick<Registry, 'head' | 'anchor'>
   unpaid: Pick<UnpaidWatch, 'sold'>
   checkSuspension?: SuspensionCheck
-  identity: { clock: Clock; operator: Hex; privateKey: Hex | SignDigest }
+  identity: { clock: Clock; operator: Hex; privateKey: SigningKey }
 }
 
 export interface RelayerScope {

@@ -28,7 +28,7 @@ export interface RelayerApi {
   anchor(aepId: Hex): AnchorRecord | undefined
   contradictions(): WireContradiction[]
   /** Under the configuration in force; undefined while we are in none. */
-  ownReceipt(pack: PackRecord): StoredReceipt | undefined
+  ownReceipt(pack: PackRecord): StoredReceipt | Promise<StoredReceipt> | undefined
   /** Whether this operator may have signed another pack for the sequence before its database was restored. */
   isInDoubt?(pack: PackRecord): boolean
   /** Resolves when a pack that is being checked has its verdict, or after a few seconds. */
@@ -150,7 +150,7 @@ export function addRoutes(server: FastifyInstance, api: RelayerApi): void {
     if (asked?.state === 'received') await api.awaitVerdict?.(asked)
     const pack = state.pack(aepId)
     if (!pack) return reply.code(404).send(unknownPack(aepId))
-    const receipt = pack.state === 'accepted' ? api.ownReceipt(pack) : undefined
+    const receipt = pack.state === 'accepted' ? await api.ownReceipt(pack) : undefined
     if (receipt) return reply.type('application/json').send(Buffer.from(receipt.bytes))
     const code = pack.state === 'received' ? 'not-checked-yet' : `${pack.state}-pack`
     return reply

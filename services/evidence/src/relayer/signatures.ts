@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { type Report, reportDigest } from '@nexus/kit/report'
-import type { SignDigest } from '@nexus/runtime/device-key'
+import { type Report, reportDigest, reportTypedData } from '@nexus/kit/report'
+import type { SigningKey } from '@nexus/runtime/device-key'
 import {
   compactSignatureToSignature,
   parseCompactSignature,
@@ -9,7 +9,7 @@ import {
   serializeCompactSignature,
   signatureToCompactSignature,
 } from 'viem'
-import { sign } from 'viem/accounts'
+import { privateKeyToAccount } from 'viem/accounts'
 
 /** Which registry on which chain a report is for. */
 export interface ReportDomain {
@@ -18,15 +18,13 @@ export interface ReportDomain {
 }
 
 /** An operator's signature of a report: 64 bytes, EIP-2098. @param key the private key, or what signs with it */
-export async function signReport(
-  { chainId, registry }: ReportDomain,
-  report: Report,
-  key: Hex | SignDigest,
-): Promise<Hex> {
-  const hash = reportDigest(chainId, registry, report)
+export async function signReport({ chainId, registry }: ReportDomain, report: Report, key: SigningKey): Promise<Hex> {
+  const signer = typeof key === 'string' ? privateKeyToAccount(key) : key
   const signature =
-    typeof key === 'string' ? await sign({ hash, privateKey: key, to: 'object' }) : parseSignature(key(hash))
-  return serializeCompactSignature(signatureToCompactSignature(signature))
+    typeof signer === 'function'
+      ? signer(reportDigest(chainId, registry, report))
+      : await signer.signTypedData(reportTypedData(chainId, registry, report))
+  return serializeCompactSignature(signatureToCompactSignature(parseSignature(signature)))
 }
 
 /** Whether `operator` (lower case) signed this report. Anything malformed is simply no. */

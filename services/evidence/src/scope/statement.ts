@@ -1,8 +1,9 @@
 import { canonicalBytes, type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { address } from '@nexus/runtime/config'
-import type { SignDigest } from '@nexus/runtime/device-key'
-import { recoverAddress } from 'viem'
-import { sign } from 'viem/accounts'
+import type { SigningKey } from '@nexus/runtime/device-key'
+import { signBytes } from '@nexus/runtime/signer/account'
+import { hashMessage, recoverAddress } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
 import { z } from 'zod'
 import { scopeSchema } from './scope.ts'
 
@@ -32,10 +33,11 @@ const signedSchema = z.object({
 /** Its path in a public store. */
 export const statementPath = (operator: Hex): string => `scopes/${operator}.json`
 
-export async function signStatement(fields: Omit<Statement, 'type'>, key: Hex | SignDigest): Promise<Uint8Array> {
+export async function signStatement(fields: Omit<Statement, 'type'>, key: SigningKey): Promise<Uint8Array> {
   const statement = { type: TYPE, ...fields }
-  const hash = sha256Hex(canonicalBytes(statement))
-  const signature = typeof key === 'string' ? await sign({ hash, privateKey: key, to: 'hex' }) : key(hash)
+  const bytes = canonicalBytes(statement)
+  const signer = typeof key === 'string' ? privateKeyToAccount(key) : key
+  const signature = typeof signer === 'function' ? signer(sha256Hex(bytes)) : await signBytes(signer, bytes)
   return canonicalBytes({ statement, signature })
 }
 
@@ -47,10 +49,13 @@ export async function readStatement(
   try {
     const signed = signedSchema.parse(JSON.parse(new TextDecoder().decode(bytes)))
     const statement = statementSchema.parse(signed.statement)
-    const hash = sha256Hex(canonicalBytes(signed.statement))
-    const signer = await recoverAddress({ hash, signature: signed.signature })
-    const isOurs = statement.chainId === expected.chainId && statement.registry === expected.registry.toLowerCase()
-    return isOurs && signer.toLowerCase() === statement.operator ? statement : undefined
+    if (statement.chainId !== expected.chainId || statement.registry !== expected.registry.toLowerCase())
+      return undefined
+    const raw = canonicalBytes(signed.statement)
+    for (const hash of [sha256Hex(raw), hashMessage({ raw })])
+      if ((await recoverAddress({ hash, signature: signed.signature })).toLowerCase() === statement.operator)
+        return statement
+    return undefined
   } catch {
     return undefined
   }

@@ -105,7 +105,7 @@ const unpaidIn = (file: string | undefined): Set<string> =>
 export async function startMember(config: MemberConfig, deps: { log?: Log } = {}): Promise<Running> {
   const { log = createLog('fiat-member', config.logLevel) } = deps
   const { chainId, fiatOrders, payoutRuns, registry: registryAddress, fromBlock } = config.chain
-  const { account, signDigest } = await openKey(config.account)
+  const { account } = await openKey(config.account)
   return startService({ log }, async ({ keep, repeat, serve }) => {
     const store = keep(
       'database',
@@ -141,7 +141,7 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       const report = toReport(version)
       if (!claimReport(store, report)) return undefined
       log.info({ aepId: report.aepRoot, answers: Number(report.value) }, 'answers confirmed')
-      return { signature: await signReport({ chainId, registry: registryAddress }, report, signDigest) }
+      return { signature: await signReport({ chainId, registry: registryAddress }, report, account) }
     }
     async function answer(answers: Answers): Promise<Reply> {
       const [, sight] = [...sights].find(([provider]) => feedOf(chainId, fiatOrders, provider) === answers.feedId) ?? []

@@ -62,8 +62,8 @@ export async function collude({ operators, observatory, by }: Collusion): Promis
   if (!carrier) throw inputError('nothing-to-forge', 'a collusion needs operators')
   const signed = await Promise.all(
     keys.map(
-      async ({ account, signDigest }) =>
-        [account.address, await signReport({ chainId, registry: registry.address }, report, signDigest)] as const,
+      async ({ account }) =>
+        [account.address, await signReport({ chainId, registry: registry.address }, report, account)] as const,
     ),
   )
   const { signers, signatures } = packAttestation(committee, new Map(signed))

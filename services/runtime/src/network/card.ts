@@ -62,8 +62,8 @@ const types = {
 } as const
 
 /** EIP-712, in a domain of its own, so that no card's signature can pass for a report's. */
-export const hashCard = (claims: z.infer<typeof claimsSchema>): Hex =>
-  hashTypedData({
+export const cardTypedData = (claims: z.infer<typeof claimsSchema>) =>
+  ({
     domain: { name: 'Nexus operator card', version: '1', chainId: claims.chainId, verifyingContract: claims.registry },
     types,
     primaryType: 'OperatorCard',
@@ -73,7 +73,9 @@ export const hashCard = (claims: z.infer<typeof claimsSchema>): Hex =>
       publicUrl: claims.publicUrl ?? '',
       issuedAt: BigInt(claims.issuedAt),
     },
-  })
+  }) as const
+
+export const hashCard = (claims: z.infer<typeof claimsSchema>): Hex => hashTypedData(cardTypedData(claims))
 
 /** @throws NexusError `bad-card` unless its operator has signed it for this network */
 export async function verifyCard(json: unknown, { chainId, registry }: CardDomain, where = 'the card'): Promise<Card> {

@@ -3,7 +3,14 @@ import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { parseConfig, readConfig } from '@nexus/runtime/config'
 import { openKey } from '@nexus/runtime/keystore'
-import { type Card, type CardDomain, claimsSchema, hashCard, verifyCard } from '@nexus/runtime/network/card'
+import {
+  type Card,
+  type CardDomain,
+  cardTypedData,
+  claimsSchema,
+  hashCard,
+  verifyCard,
+} from '@nexus/runtime/network/card'
 import { z } from 'zod'
 import { readRelayerConfig } from '../config.ts'
 import { operatorFiles } from './files.ts'
@@ -40,7 +47,7 @@ export async function issueCard(configFile: string, options: CardOptions): Promi
   const claims = parseConfig(wanted, claimsSchema, file)
   if (stored && hashCard(stored) === hashCard({ ...claims, issuedAt: stored.issuedAt })) return stored
   const { account } = await openKey(operator)
-  const text = JSON.stringify({ ...claims, signature: await account.sign({ hash: hashCard(claims) }) }, null, 2)
+  const text = JSON.stringify({ ...claims, signature: await account.signTypedData(cardTypedData(claims)) }, null, 2)
   const card = await verifyCard(JSON.parse(text), chain, file)
   await writeFileDurably(file, Buffer.from(`${text}\n`))
   return card

@@ -1,13 +1,15 @@
-import { createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes } from 'node:crypto'
+import { createPrivateKey, createPublicKey, generateKeyPairSync } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { readLimited } from '@nexus/kit/read-file'
-import { addressIn, encryptKey, type KeystoreFiles, openKey } from '@nexus/runtime/keystore'
+import { addressIn, type KeystoreFiles } from '@nexus/runtime/keystore'
+import { createAccountFiles } from '@nexus/runtime/new-account'
+import { toKeyTexts } from '@nexus/runtime/signer/open'
+import type { Signer } from '@nexus/runtime/signer/schema'
 import { openStore } from '@nexus/runtime/sqlite'
 import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
-import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
 import type { NewNetworkSettings } from '../../network/settings.ts'
 import { DEFAULT_MAX_PACKS_PER_DAY } from '../../scope/config.ts'
@@ -34,7 +36,9 @@ export interface NewOperator {
   feeds?: readonly Hex[] | undefined
   /** Own copies of datasets, by name, as the configuration has them; left out, data come from where the catalogue says. */
   sources?: Readonly<Record<string, object>> | undefined
-  /** Of a key in a device, in the place of a new one. */
+  /** Left out: a new key. */
+  signer?: Signer | undefined
+  /** The earlier name of `signer`. */
   device?: KeystoreFiles | undefined
   /** Folder of the same operator on another chain, whose keys it takes. */
   keysOf?: string | undefined
@@ -62,10 +66,10 @@ async function fill(folder: string, options: NewOperator): Promise<Registration>
 
   const elsewhere = options.keysOf ? knownOperator(options.keysOf) : undefined
   const known = elsewhere?.operator
-  const keystore = known ? await knownKeystore(known) : await keystoreOf(options.device)
-  write(operatorFiles.keystore, keystore.text)
-  write(operatorFiles.passphrase, `${keystore.passphrase}\n`)
-  const { operator } = keystore
+  const { address: operator, files } = await (known
+    ? copyKey(known)
+    : createAccountFiles(options.signer ?? options.device))
+  for (const [name, text] of Object.entries(files)) write(name, text)
 
   const pqKey = known
     ? createPrivateKey(readLimited(known.pqKeyFile).toString())
@@ -117,21 +121,10 @@ function knownOperator(folder: string) {
   }
 }
 
-async function knownKeystore(files: KeystoreFiles) {
-  const [passphrase = ''] = readLimited(files.passphraseFile).toString().split(/\r?\n/)
-  return { operator: await addressIn(files), text: readLimited(files.keystoreFile).toString(), passphrase }
-}
-
-async function keystoreOf(device: KeystoreFiles | undefined) {
-  if (device) {
-    const { account, signDigest } = await openKey(device)
-    signDigest(`0x${randomBytes(32).toString('hex')}`) // says what is wrong with the device now
-    const [passphrase = ''] = readLimited(device.passphraseFile).toString().split(/\r?\n/)
-    return { operator: account.address, text: readLimited(device.keystoreFile).toString(), passphrase }
-  }
-  const privateKey = generatePrivateKey()
-  const passphrase = randomBytes(32).toString('hex')
-  return { operator: privateKeyToAddress(privateKey), text: await encryptKey(privateKey, passphrase), passphrase }
+async function copyKey(known: KeystoreFiles) {
+  const { keystore, passphrase } = toKeyTexts(known)
+  const files = { [operatorFiles.keystore]: keystore, [operatorFiles.passphrase]: `${passphrase}\n` }
+  return { address: await addressIn(known), files }
 }
 
 const configurationOf = ({ listen, rpcUrls, manifest, feeds, sources }: NewOperator, isSecure: boolean) => ({

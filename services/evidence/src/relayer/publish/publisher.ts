@@ -1,4 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
+import { errorFields } from '@nexus/runtime/log'
 import type { State } from '../state.ts'
 import type { AnyPackStore } from '../store.ts'
 import type { PublishConfig } from './config.ts'
@@ -52,7 +53,10 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
     update: proofs && { name: 'the proof files of new payouts', run: signal => proofs.sync(signal) },
     async list(ledger) {
       const packs = ledger.duePacks(clock.nowMs() - RECHECK_MS).map(({ aepId, version }) => packJob(aepId, version))
-      const statement = await deps.statement?.()
+      const statement = await deps.statement?.().catch(error => {
+        deps.log.warn(errorFields(error), 'the statement is not signed: packs are published without it')
+        return undefined
+      })
       return {
         hourly: [refusalsJob(), ...(statement ? [jsonJob(statement.name, statement.bytes)] : [])],
         weekly: [...packs, ...(proofs?.jobs() ?? [])],
