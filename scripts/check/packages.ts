@@ -16,7 +16,7 @@ const service = (name: string, ...parts: string[]): Record<string, Package> => (
 export const PACKAGES: Record<string, Package> = {
   ...service('chain'),
   ...service('cli'),
-  ...service('cover', 'plan', 'runs', 'sale', 'sheet', 'studio', 'terms', 'workbook'),
+  ...service('cover', 'plan', 'playbooks', 'runs', 'sale', 'sheet', 'studio', 'terms', 'workbook'),
   ...service('edge-bridge'),
   ...service(
     'evidence',

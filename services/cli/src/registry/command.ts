@@ -21,7 +21,7 @@ const FEED = '0x3be07d5c914fa268e0c7b35d18f942a6cd03e7718b5f94a2d6c0e18f7a35b94d
 
 const propose = transaction({
   description: 'Propose a new version of a component. Anyone can do this; your account becomes its publisher.',
-  example: '--pack packs/seismic --sbom sbom.json --uri https://example.org/seismic-1.1.0.zip',
+  example: '--pack series --model expression',
   options: {
     pack: optional('folder', 'Folder of the sector pack to propose, or the name of an installed one'),
     model: optional('id', 'With --pack: propose this model of the pack instead of the pack'),
@@ -32,8 +32,11 @@ const propose = transaction({
     feed: optional('id', 'With --kind template: allow the template for this feed only'),
     name: optional('name', 'Name of the component (default: that of the pack or model)'),
     componentVersion: optional('version', 'Version, such as 1.1.0 (default: that of the pack or model)'),
-    sbom: required('file', 'Software bill of materials (SBOM); its SHA-256 hash goes on chain'),
-    uri: required('uri', 'Where the component can be downloaded'),
+    sbom: optional(
+      'file',
+      'Software bill of materials (SBOM), whose SHA-256 goes on chain. An installed pack needs none',
+    ),
+    uri: optional('uri', 'Where the component can be downloaded. An installed pack needs none'),
   },
   async plan(input, deps) {
     const { kind, release, source, template, versionText } = await prepareRelease(input)
@@ -51,7 +54,7 @@ const propose = transaction({
         ['id', componentId],
         ['publisher', publisher],
         ['content hash', `${release.contentHash} (${source})`],
-        ['SBOM hash', `${release.sbomHash} (SHA-256 of ${input.sbom})`],
+        ['SBOM hash', `${release.sbomHash} (SHA-256 of ${input.sbom ?? 'the list of its files'})`],
         ['download', release.uri],
       ],
     }

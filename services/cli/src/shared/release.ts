@@ -6,6 +6,7 @@ import { codeClosure, codeHashOf } from '@nexus/evidence/packs/closure'
 import { readManifest } from '@nexus/evidence/packs/manifest'
 import { type ComponentKind, parseKind, templateKey } from '@nexus/governance/registry/component'
 import { fileHash, folderHash } from '@nexus/governance/registry/content'
+import { installedPack, installedRelease } from '@nexus/governance/registry/installed'
 import { parseVersion } from '@nexus/governance/registry/version'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { type Hex, isHash } from 'viem'
@@ -20,8 +21,8 @@ export interface ReleaseOptions {
   feed?: string
   name?: string
   componentVersion?: string
-  sbom: string
-  uri: string
+  sbom?: string
+  uri?: string
 }
 
 /** A version of a component, as it is about to be proposed. */
@@ -52,11 +53,18 @@ export async function prepareRelease(options: ReleaseOptions): Promise<PreparedR
   if (name === undefined || versionText === undefined)
     throw inputError('usage', 'a name and a version are required: add --name and --component-version')
   const { contentHash, kind, source, template } = content
-  const sbomHash = await fileHash(options.sbom)
+  const model = loadCatalogue()
+    .models()
+    .find(({ codeHash }) => codeHash === contentHash)
+  const installed = model ? installedRelease(model) : content.installed
+  const sbomHash = options.sbom === undefined ? installed?.sbomHash : await fileHash(options.sbom)
+  const uri = options.uri ?? installed?.uri
+  if (sbomHash === undefined || uri === undefined)
+    throw inputError('usage', `${name} is not part of this installation: add --sbom and --uri`)
   return {
     ...{ kind, source, versionText },
     ...(template ? { template } : {}),
-    release: { name, version: parseVersion(versionText), contentHash, sbomHash, uri: options.uri },
+    release: { name, version: parseVersion(versionText), contentHash, sbomHash, uri },
   }
 }
 
@@ -64,6 +72,7 @@ type Content = Pick<PreparedRelease, 'kind' | 'source' | 'template'> & {
   contentHash: Hex
   name?: string
   version?: string
+  installed?: { sbomHash: Hex; uri: string }
 }
 
 async function contentOf(options: ReleaseOptions): Promise<Content> {
@@ -72,7 +81,9 @@ async function contentOf(options: ReleaseOptions): Promise<Content> {
     if (content !== undefined || kind !== undefined)
       throw inputError('usage', '--pack cannot be combined with --kind or --content: remove them')
     const folder = folderOf(pack)
-    return model === undefined ? packContent(folder) : modelContent(folder, model, options)
+    if (model !== undefined) return modelContent(folder, model, options)
+    const whole = await packContent(folder)
+    return folder === pack ? whole : { ...whole, installed: installedPack(loadCatalogue(), pack) }
   }
   if (kind === undefined) throw inputError('usage', 'nothing to propose: add --pack FOLDER, or --kind and --content')
   const parsed = parseKind(kind)

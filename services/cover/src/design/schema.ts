@@ -2,7 +2,7 @@ import { gridOriginSchema } from '@nexus/evidence/packs/grid-origin'
 import { versionsSchema } from '@nexus/evidence/packs/versions'
 import { explainIssues } from '@nexus/kit/issues'
 import { z } from 'zod'
-import { designPackSchema } from '../marketplace/design.ts'
+import { designPackSchema } from '../marketplace/design-schema.ts'
 import { pricingSchema } from '../pricing/settings.ts'
 import {
   gapsSchema,

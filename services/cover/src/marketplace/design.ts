@@ -1,27 +1,18 @@
 /** What a design keeps of its pack. It needs neither the chain nor the zip afterwards. */
-import { authorBps, hash, name, PACK_NAME, version } from '@nexus/evidence/marketplace/fields'
 import { editionWithPack, packDatasetName } from '@nexus/evidence/marketplace/reference'
-import { packSourceSchema, withPackSources } from '@nexus/evidence/marketplace/source'
-import { packClausesSchema } from '@nexus/evidence/packs/clauses'
+import { withPackSources } from '@nexus/evidence/marketplace/source'
 import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { z } from 'zod'
+import type { z } from 'zod'
+import { designPackSchema } from './design-schema.ts'
 import type { Pack, PackTemplate } from './manifest.ts'
+
+export { designPackSchema }
 
 /** The ID of a pack that its author tries from a folder. */
 export const UNPUBLISHED: Hex = `0x${'00'.repeat(32)}`
 
-export const designPackSchema = z.strictObject({
-  name,
-  version,
-  componentId: hash,
-  authorBps,
-  source: packSourceSchema.optional(),
-  /** The name under which operators read the template's `address`. */
-  dataset: z.string().regex(PACK_NAME, 'the name of a dataset').optional(),
-  clauses: packClausesSchema.optional(),
-})
 type WrittenPack = z.input<typeof designPackSchema>
 
 export interface OfferedTemplate {

@@ -5,6 +5,7 @@ import { type PackTable, packSourceSchema } from '@nexus/evidence/marketplace/so
 import { packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { z } from 'zod'
 import type { Template } from '../design/template.ts'
+import { fragmentSchema } from '../playbooks/fragment.ts'
 import { EXPRESSION, termSheetSchema } from '../sheet/schema.ts'
 
 const settingName = z.string().regex(/^[a-z][a-zA-Z0-9]{0,39}$/, 'the name of a parameter')
@@ -62,6 +63,7 @@ export const manifestSchema = z.strictObject({
     all => Object.keys(all).length > 0,
     'at least one template',
   ),
+  rail: fragmentSchema.exactOptional(),
   vocabulary: z.array(term).max(200).default([]),
   clauses: packClausesSchema.default([]),
   models: noCode,

@@ -23,6 +23,9 @@ const SIMPLE_MODELS: Readonly<Record<string, SimpleModel>> = {
 
 export const isSimpleModel = (model: string): boolean => Object.hasOwn(SIMPLE_MODELS, model)
 
+/** Its parameters stay in braces. Undefined for any other model. */
+export const expressionOfModel = (model: string): string | undefined => lookUp(SIMPLE_MODELS, model)?.expression
+
 /** @returns with the names of the settings that it has taken. @throws NexusError `bad-design` */
 export function expandModel(model: string, settings: Readonly<Record<string, unknown>>) {
   const simple = lookUp(SIMPLE_MODELS, model)

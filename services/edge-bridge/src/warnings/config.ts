@@ -1,37 +1,16 @@
 import { schema as planSchema } from '@nexus/cover/plan/schema'
+import { levelSchema, seconds, text, type WarningMessage, warningFields } from '@nexus/cover/playbooks/warning-fields'
 import { inputError } from '@nexus/kit/errors'
-import { smsLength } from '@nexus/payments/sms/length'
 import { parseConfig, readConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { z } from 'zod'
 
-const text = (max: number) => z.string().trim().min(1).max(max)
 const publicKey = z
   .string()
   .regex(/^0x[0-9a-fA-F]{128}$/, 'a P-256 public key: 0x and 128 hex digits')
   .transform(key => key.toLowerCase() as `0x${string}`)
 const point = z.tuple([z.number().min(-90).max(90), z.number().min(-180).max(180)])
-const seconds = (min: number, max: number) => z.int().min(min).max(max)
 
-/** Phones join a few messages into one; longer ones are dropped on the way. */
-const MAX_PARTS = 3
-const sms = text(500).refine(one => {
-  const { length, max } = smsLength(one)
-  return length <= max * MAX_PARTS
-}, `at most ${MAX_PARTS} SMS: 480 characters, or 210 if it has others than those of GSM`)
-
-/** As in a plan for early action. */
-const messageSchema = z.strictObject({
-  headline: text(160),
-  /** The whole message on phones. */
-  text: sms,
-  instruction: text(5_000).optional(),
-})
-export type Message = z.infer<typeof messageSchema>
-
-/** By language; the first one is for people without a language. */
-const languages = z
-  .record(z.string().regex(/^[a-z]{2,3}(-[A-Za-z0-9]{2,8})*$/, 'a language such as en'), messageSchema)
-  .refine(all => Object.keys(all).length > 0, 'give the text in at least one language')
+export type Message = WarningMessage
 
 const personSchema = z.strictObject({
   /** Shown on the page of the gauges: better an office than a person. */
@@ -57,21 +36,15 @@ export const warningSchema = z
   .strictObject({
     name: z.string().regex(/^[\w.-]{1,64}$/, 'letters, digits, dot, hyphen or underscore, at most 64'),
     /** The level of each gauge, in metres, from which on it counts. Without gauges, only orders start the warning. */
-    gauges: z.record(z.string(), z.string().regex(/^-?\d{1,6}(\.\d{1,9})?$/, 'a level such as "3.20"')).default({}),
-    /** So many gauges must say so. */
-    needed: z.int().min(2).max(100).default(2),
+    gauges: z.record(z.string(), levelSchema).default({}),
     /** Gauges for which one machine signs count as one, unless this is set. */
     trustsOneSigner: z.boolean().default(false),
-    /** Older readings say nothing. */
-    freshSeconds: seconds(60, 86_400).default(1_800),
     /** Receivers of other owners that have some of the gauges. */
     receivers: z.array(url).max(100).default([]),
     /** Whose orders start the warning, beside those of this machine. */
     keys: z.array(publicKey).max(16).default([]),
     /** AI agents whose drafts are shown to a person. Nothing else is taken from them. */
     agents: z.array(publicKey).max(16).default([]),
-    /** It ends so long after its reason. */
-    validSeconds: seconds(600, 7 * 86_400).default(43_200),
     /** Who is asked whether to warn, in this order. */
     ask: z.array(personSchema).min(1).max(20),
     /** Then the next one is asked. */
@@ -104,19 +77,7 @@ export const warningSchema = z
         geocode: z.record(text(60), text(60)).optional(),
       })
       .refine(({ polygon, circle, geocode }) => polygon ?? circle ?? geocode, 'give a polygon, circle or geocode'),
-    response: z.enum(['Evacuate', 'Shelter', 'Prepare', 'Execute', 'Avoid', 'Monitor']).default('Evacuate'),
-    severity: z.enum(['Extreme', 'Severe', 'Moderate', 'Minor']).default('Severe'),
-    event: text(60).default('Flood'),
-    messages: z.strictObject({
-      /** Sent at once, when the gauges say so. */
-      danger: languages.optional(),
-      /** Sent when a person has approved the warning. */
-      approved: languages,
-      /** Sent when a person has ended it. */
-      over: languages,
-    }),
-    /** Before each text of a drill. */
-    drill: text(40).default('DRILL'),
+    ...warningFields,
   })
   .superRefine(({ gauges, needed }, context) => {
     const count = Object.keys(gauges).length

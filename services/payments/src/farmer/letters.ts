@@ -1,4 +1,6 @@
 /** The words of each text to a farmer. Null stands for none. */
+
+import { preferGsm } from '@nexus/kit/sms-length'
 import type { Hex } from 'viem'
 import type { PinPrompt } from '../deposits.ts'
 import { orderOf } from '../fiat-bridge/book.ts'
@@ -12,7 +14,6 @@ import { policySales } from '../premiums/sales.ts'
 import { insuredName } from '../register/identity.ts'
 import { payoutAmount } from '../shillings/amounts.ts'
 import { policyMoney } from '../shillings/policy-money.ts'
-import { preferGsm } from '../sms/length.ts'
 import { createVoice, type Voice } from '../sms/phrases.ts'
 import { splitMessage } from '../sms/split.ts'
 import { languageOf } from '../sms/text.ts'

@@ -1,4 +1,6 @@
 /** Finds in the book what farmers have not been told, and queues it. The IDs are those of earlier releases, so an upgrade repeats nothing. */
+
+import { preferGsm } from '@nexus/kit/sms-length'
 import type { Hex } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
 import { moneyText } from '../currency.ts'
@@ -14,7 +16,6 @@ import type { Reason } from '../policies/reasons.ts'
 import { isBought } from '../policies/status.ts'
 import { AWAITS_BATCH, type Sale, UNTOLD_CANCELLATION } from '../premiums/sale-types.ts'
 import { findSales, policySales } from '../premiums/sales.ts'
-import { preferGsm } from '../sms/length.ts'
 import { orderTextId } from '../sms/order-outbox.ts'
 import { createVoice } from '../sms/phrases.ts'
 import { languageOf, messageText } from '../sms/text.ts'

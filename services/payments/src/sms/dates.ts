@@ -1,4 +1,4 @@
-import { preferGsm } from './length.ts'
+import { preferGsm } from '@nexus/kit/sms-length'
 import type { SmsLanguage } from './text.ts'
 
 /** Who reads Amharic keeps the Ethiopian calendar. */

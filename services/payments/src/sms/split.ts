@@ -1,4 +1,4 @@
-import { preferGsm, smsLength } from './length.ts'
+import { preferGsm, smsLength } from '@nexus/kit/sms-length'
 
 /** A basic phone may lose a longer message. Each joined SMS gives up seven characters of GSM, or three others. */
 const MAX_SEGMENTS = 4

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { smsLength } from './length.ts'
+import { smsLength } from '@nexus/kit/sms-length'
 
 /** Events that people get a message about. */
 export type SmsEvent = 'sent' | 'late' | 'paid' | 'returned'

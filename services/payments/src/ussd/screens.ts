@@ -1,4 +1,4 @@
-import { preferGsm, smsLength } from '../sms/length.ts'
+import { preferGsm, smsLength } from '@nexus/kit/sms-length'
 import type { Voice } from '../sms/phrases.ts'
 
 /** Yields screens, and gets what she types on each. */

@@ -1,0 +1,160 @@
+/** A playbook compiles to a design, a plan, a warning or a loan's agreement. All of them take their data from its signal. */
+import type { Versions } from '@nexus/evidence/packs/versions'
+import { inputError } from '@nexus/kit/errors'
+import type { Address, Hex } from 'viem'
+import { fileName } from '../backtest/history/file-name.ts'
+import { NEW_DESIGN } from '../design/defaults.ts'
+import type { WrittenDesign } from '../design/schema.ts'
+import { slug } from '../design/slug.ts'
+import type { WrittenPlan } from '../plan/schema.ts'
+import { lookUp } from '../sheet/language.ts'
+import { isSheet } from '../sheet/schema.ts'
+import { merge } from './merge.ts'
+import { listPlaybooks, type PlaybookKind, type PlaybookOf, type Playbooks, type Signal } from './schema.ts'
+
+/** The code of a playbook without `versions`. Never change them: an upgrade must not change what members voted on. */
+const SHEET_VERSIONS: Versions = { models: { expression: '2.0.0' }, sources: { variables: '2.0.0' } }
+export const PLAN_VERSIONS: Versions = { models: { plan: '3.0.0' }, sources: { plan: '3.0.0' } }
+const MODEL_VERSIONS: Versions = {
+  sources: {
+    csv: '6.0.0',
+    'river-csv': '4.0.0',
+    series: '3.0.0',
+    stations: '6.0.0',
+    'temperature-csv': '4.0.0',
+    'yield-csv': '4.0.0',
+  },
+}
+
+export const defaultVersions = (design: Parameters<typeof isSheet>[0]): Versions =>
+  isSheet(design) ? SHEET_VERSIONS : MODEL_VERSIONS
+
+const refuse = (problem: string) => inputError('bad-playbook', problem)
+
+/** @throws NexusError `bad-playbook` */
+export function findPlaybook<Kind extends PlaybookKind>(book: Playbooks, name: string, kind: Kind): PlaybookOf<Kind> {
+  const found = new Map(listPlaybooks(book, kind)).get(name)
+  if (found) return found
+  throw refuse(`the file has no ${kind} "${name}": add it to "playbooks"`)
+}
+
+/** @throws NexusError `bad-playbook` */
+export function findSignal(book: Playbooks, name: string): Signal {
+  const found = lookUp(book.signals, name)
+  if (found) return found
+  throw refuse(`the file has no signal "${name}": add it to "signals"`)
+}
+
+/** The name under which operators allow a signal's gauges or table. */
+export const datasetOf = ({ history }: Pick<Signal, 'history'>): string =>
+  slug(fileName(history).replace(/\.[^.]*$/, ''))
+
+export interface DesignContext {
+  railName: string
+  /** The network's register of stations. */
+  register: Address | null | undefined
+  /** The rail's share of each premium. */
+  feePercent: number
+}
+
+/** Its files are relative to the rail's file. @throws NexusError `bad-playbook`, `no-stations` */
+export function compileDesign(book: Playbooks, name: string, context: DesignContext): WrittenDesign {
+  const playbook = findPlaybook(book, name, 'cover')
+  const { kind: _, title: __, subsidyPercent: ___, signal: signalName, ...terms } = playbook
+  const signal = findSignal(book, signalName)
+  const variables = merge(terms.variables, signal.variables)
+  return {
+    ...terms,
+    name: `${context.railName} ${name}`,
+    place: signal.place ?? context.railName,
+    coordinates: signal.coordinates,
+    source: signal.source,
+    station: signal.history,
+    format: signal.format,
+    feed:
+      signal.feed && signal.variable && !isSheet(terms) ? { variable: signal.variable, ...signal.feed } : signal.feed,
+    fallback: signal.fallback,
+    gauges: compileGauges(signalName, signal, context),
+    uncertainty: signal.uncertainty,
+    variables,
+    settings: { ...terms.settings, ...signal.settings },
+    pricing: { ...NEW_DESIGN.pricing, ...terms.pricing },
+    operatorsPercent: terms.operatorsPercent ?? NEW_DESIGN.operatorsPercent,
+    loadings: sortByName({
+      ...terms.loadings,
+      ...(context.feePercent > 0 && { rail: `${context.feePercent} % of premium` }),
+    }),
+    versions: terms.versions ?? defaultVersions({ ...terms, variables }),
+  }
+}
+
+/** The published file is canonical JSON, so the order of names must not change a pool. */
+const sortByName = (all: Readonly<Record<string, string>>) =>
+  Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1)))
+
+function compileGauges(name: string, signal: Signal, { register }: DesignContext): WrittenDesign['gauges'] {
+  const { gauges, metric, lastsMinutes, trustsOneSigner } = signal
+  if (!gauges) return undefined
+  if (!metric) throw refuse(`the signal "${name}" has gauges: add "metric", one of rain, level, down`)
+  if (!register) throw inputError('no-stations', `the signal "${name}" has gauges, but this network has no register`)
+  const sites = Object.values(gauges).sort()
+  return { register: register.toLowerCase(), sites, metric, lastsMinutes, trustsOneSigner }
+}
+
+/** @throws NexusError `bad-playbook` */
+export function compilePlan(book: Playbooks, name: string, { railName }: Pick<DesignContext, 'railName'>): WrittenPlan {
+  const { signal: source, season, stages, payees, message, versions } = findPlaybook(book, name, 'plan')
+  const { forecast, place, coordinates } = findSignal(book, source)
+  if (!forecast) throw refuse(`a plan pays before "${source}" is final: add a "forecast" to that signal`)
+  return {
+    version: 1,
+    name: `${railName} ${name}`,
+    place: place ?? railName,
+    coordinates,
+    season,
+    sources: { [source]: forecast },
+    conditions: Object.fromEntries(
+      stages.map(({ name: stage, is, members, days }) => [
+        stage,
+        { source, ...(is && { is }), ...(members && { members }), ...(days && { days }) },
+      ]),
+    ),
+    phases: stages.map((stage, n) => ({
+      name: stage.name,
+      when: stage.name,
+      budget: stage.budget,
+      payees,
+      messages: message && n === stages.length - 1 ? ['paid'] : [],
+    })),
+    messages: message ? { paid: message } : {},
+    versions: versions ?? PLAN_VERSIONS,
+  }
+}
+
+/** The public half of a receiver's warning. Without levels, only an order starts it. @throws NexusError `bad-playbook` */
+export function compileWarning(book: Playbooks, name: string) {
+  const { kind: _, title: __, signal: signalName, levels, ...fields } = findPlaybook(book, name, 'warning')
+  const signal = findSignal(book, signalName)
+  const names = signal.metric === 'level' ? Object.keys(signal.gauges ?? {}) : []
+  if (levels !== undefined && names.length === 0)
+    throw refuse(`"levels" need gauges of a water level: add "gauges" to the signal "${signalName}"`)
+  const gauges = typeof levels === 'string' ? Object.fromEntries(names.map(gauge => [gauge, levels])) : (levels ?? {})
+  const unknown = Object.keys(gauges).find(gauge => !names.includes(gauge))
+  if (unknown) throw refuse(`the signal "${signalName}" has no gauge "${unknown}"; use: ${names.join(', ')}`)
+  const count = Object.keys(gauges).length
+  if (names.length > 0 && count < fields.needed)
+    throw refuse(`it needs ${fields.needed} gauges, and "levels" has ${count}, so it would never sound`)
+  return { name, gauges, trustsOneSigner: signal.trustsOneSigner ?? false, ...fields }
+}
+export type CompiledWarning = ReturnType<typeof compileWarning>
+
+/** The agreement for one season's cover. @throws NexusError `bad-playbook` */
+export function compileNotice(
+  book: Playbooks,
+  name: string,
+  { railName, chainId, coverId }: { railName: string; chainId: number; coverId: Hex },
+) {
+  const { kind: _, title: __, cover, borrower = railName, ...loan } = findPlaybook(book, name, 'notice')
+  findPlaybook(book, cover, 'cover')
+  return { ...loan, borrower, chainId, coverId }
+}

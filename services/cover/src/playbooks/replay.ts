@@ -1,0 +1,152 @@
+/** Replays each playbook on its signal's history: how often it would have sounded, paid, and cost what. Node only. */
+import { join } from 'node:path'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { doubtsText } from '../backtest/doubts.ts'
+import { implausibleText } from '../backtest/implausible.ts'
+import { moneyText } from '../backtest/money.ts'
+import { loadStudy } from '../backtest/node/load-study.ts'
+import { type Report, shareText, yearName } from '../backtest/report.ts'
+import { backtestSinglePlace } from '../backtest/run.ts'
+import { DEFAULT_WAITING_DAYS } from '../design/sale.ts'
+import { backtestPlan } from '../plan/backtest.ts'
+import { openPlanHistory } from '../plan/history-files.ts'
+import { readPlan } from '../plan/read.ts'
+import { withSalePrice } from '../pricing/price.ts'
+import { lookUp } from '../sheet/language.ts'
+import { WAD } from '../terms/formula.ts'
+import { compileDesign, compilePlan, compileWarning, type DesignContext } from './compile.ts'
+import { replayWarning } from './replay-warning.ts'
+import { type Playbook, type PlaybookOf, type Playbooks, playbookSchema } from './schema.ts'
+
+export interface ReplayContext extends DesignContext {
+  /** Of the rail's file. */
+  folder: string
+  /** Of the season that is sold. */
+  year: number
+  /** By playbook, if its sales end earlier than usual. */
+  waitingDays?: Readonly<Record<string, number>>
+}
+
+/** A longer list is cut to its end. */
+const MAX_LISTED = 10
+const PPM = 1_000_000n
+
+const toPpm = (percent: number): bigint => BigInt(Math.round(percent * 10_000))
+const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`
+const listed = (all: readonly string[]): string =>
+  all.length === 0 ? '' : `${all.length > MAX_LISTED ? ', most recently' : ''}: ${all.slice(-MAX_LISTED).join(', ')}`
+
+/** @throws NexusError what a history is refused for, with the playbook's name */
+export async function replayPlaybooks(
+  book: Playbooks,
+  context: ReplayContext,
+): Promise<{ name: string; text: string }[]> {
+  const reports = new Map<string, Report>()
+  async function reportOf(cover: string): Promise<Report> {
+    const report = reports.get(cover) ?? (await backtestCover(book, cover, context))
+    reports.set(cover, report)
+    return report
+  }
+  async function replay(name: string, playbook: Playbook): Promise<string[]> {
+    if (playbook.kind === 'cover') return coverText(playbook, await reportOf(name))
+    if (playbook.kind === 'notice') return noticeText(playbook, await reportOf(playbook.cover))
+    return playbook.kind === 'plan' ? planText(book, name, context) : warningText(book, name, playbook, context)
+  }
+  const replays = []
+  for (const [name, playbook] of Object.entries(book.playbooks))
+    try {
+      replays.push({ name, text: (await replay(name, playbook)).join('. ') })
+    } catch (error) {
+      if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
+      throw inputError(error.code, `playbooks.${name}: ${error.message}`, error.details, error)
+    }
+  return replays
+}
+
+const studyOf = (book: Playbooks, name: string, context: ReplayContext) =>
+  loadStudy(JSON.stringify(compileDesign(book, name, context)), join(context.folder, name))
+
+async function backtestCover(book: Playbooks, name: string, context: ReplayContext): Promise<Report> {
+  const study = withSalePrice(await studyOf(book, name, context), context.year)
+  const waitingDays = lookUp(context.waitingDays ?? {}, name) ?? DEFAULT_WAITING_DAYS
+  const report = await backtestSinglePlace({ ...study, waitingDays })
+  if (report) return report
+  throw inputError(
+    'several-places',
+    `${study.file} has several stations, and a signal is one place: give it "settings": { "station": "…" }`,
+  )
+}
+
+const seasonsOf = (report: Report) =>
+  report.years.flatMap(({ year, payout }) => (payout ? { name: yearName(report, year), ...payout } : []))
+
+function coverText({ subsidyPercent }: PlaybookOf<'cover'>, report: Report): string[] {
+  const { design, premium, years } = report
+  const money = (assets: bigint) => moneyText(assets, design.limit)
+  const seasons = seasonsOf(report)
+  const paid = seasons.filter(({ wad }) => wad > 0n)
+  const total = paid.reduce((sum, { assets }) => sum + assets, 0n)
+  const sentences = [
+    `It would have paid in ${paid.length} of ${count(seasons.length, 'season')}${listed(paid.map(({ name, wad }) => `${name} ${shareText(wad)}`))}`,
+    `A cover of ${money(design.limit.assets)} would have got ${money(total)} in all`,
+  ]
+  if (premium) {
+    const subsidy = (premium.assets * toPpm(subsidyPercent)) / PPM
+    sentences.push(
+      `It costs ${money(premium.assets)} a season${subsidy > 0n ? `, of which the rail pays ${money(subsidy)}` : ''}`,
+    )
+  }
+  if (years.length > seasons.length)
+    sentences.push(`Without a result: ${count(years.length - seasons.length, 'season')}`)
+  return [...sentences, ...implausibleText(report), ...doubtsText(report)]
+}
+
+function noticeText({ minPayoutPercent }: PlaybookOf<'notice'>, report: Report): string[] {
+  const seasons = seasonsOf(report)
+  const met = seasons.filter(({ wad }) => wad * PPM >= toPpm(minPayoutPercent) * WAD).map(({ name }) => name)
+  return [`The lender would have got notice in ${met.length} of ${count(seasons.length, 'season')}${listed(met)}`]
+}
+
+async function planText(book: Playbooks, name: string, context: ReplayContext): Promise<string[]> {
+  const plan = readPlan(JSON.stringify(compilePlan(book, name, context)), name)
+  if (Object.values(plan.sources).some(({ history }) => history === undefined))
+    return ['It was not replayed, so nobody knows how often it pays: give the signal\'s forecast a "history"']
+  const history = openPlanHistory(plan, context.folder)
+  const record = await backtestPlan(plan, loadCatalogue(), { history, floods: [], withinDays: 0 })
+  const all = record.seasons.length + (record.phases.at(-1)?.unknownSeasons.length ?? 0)
+  return record.phases.map(({ name: stage, payments, yearlyAssets, budget, unknownSeasons }) => {
+    const known = all - unknownSeasons.length
+    if (known === 0) return `The history has too few days of any season to say how often ${stage} pays`
+    const days = listed(payments.map(({ day }) => day))
+    return `The stage ${stage} would have cost ${moneyText(yearlyAssets, budget)} a year, and paid in ${payments.length} of ${count(known, 'season')}${days}`
+  })
+}
+
+/** Any cover on the level will do to read the history as operators do. */
+const ON_LEVEL = {
+  kind: 'cover',
+  index: 'max(level)',
+  season: '01-01..12-31',
+  pays: '0: 0 %, 1: 100 %',
+  limit: '1 USD',
+}
+
+async function warningText(
+  book: Playbooks,
+  name: string,
+  { signal, levels, messages }: PlaybookOf<'warning'>,
+  context: ReplayContext,
+): Promise<string[]> {
+  if (levels === undefined) return ['Only an order starts it, so it has no past']
+  const playbooks = { [name]: playbookSchema.parse({ ...ON_LEVEL, signal }) }
+  const record = await replayWarning(await studyOf({ ...book, playbooks }, name, context), compileWarning(book, name))
+  const { starts, firstDay, lastDay, unknownDays, isOneSeries } = record
+  const sentences = [
+    `From ${firstDay} to ${lastDay}, it would have sounded ${count(starts.length, 'time')}${listed(starts)}`,
+    `Each time costs up to ${count(Object.values(messages).length, 'text')} for each person`,
+  ]
+  if (unknownDays > 0) sentences.push(`Too few values to tell: ${count(unknownDays, 'day')}`)
+  if (isOneSeries) sentences.push('One series stood in for all gauges')
+  return sentences
+}

@@ -1,0 +1,98 @@
+/** Lays a file's signals and playbooks over those of its packs, and names all mistakes at once. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { canonicalJson } from '@nexus/kit/canonical'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { explainIssues } from '@nexus/kit/issues'
+import { zeroAddress, zeroHash } from 'viem'
+import { readPlan } from '../plan/read.ts'
+import { readWritten } from '../sheet/fit-history.ts'
+import { lookUp } from '../sheet/language.ts'
+import { compileDesign, compileNotice, compilePlan, compileWarning, datasetOf } from './compile.ts'
+import { merge, valueAt } from './merge.ts'
+import { type PackEntry, type PlaybookKind, type Playbooks, playbooksSchema, type WrittenPlaybooks } from './schema.ts'
+import type { Asking, SectorPack } from './sector-pack.ts'
+
+export const listPackEntries = ({ packs }: Pick<WrittenPlaybooks, 'packs'>): PackEntry[] =>
+  packs.map(entry => (typeof entry === 'string' ? { name: entry } : entry))
+
+const refuse = (problems: readonly string[]) => inputError('bad-playbook', problems.join('\n'), { problems })
+
+/** A pack's playbook runs only if the file names it. @throws NexusError `bad-playbook`, `pack-differs` */
+export function resolvePlaybooks(
+  catalogue: Catalogue,
+  written: WrittenPlaybooks,
+  packs: readonly SectorPack[],
+): Playbooks {
+  const pinned = listPackEntries(written).map(entry => pin(entry, packs))
+  const problems: string[] = []
+
+  function complete(part: 'signals' | 'playbooks', name: string): [string, object] {
+    const owners = packs.filter(pack => Object.hasOwn(pack[part], name))
+    const offered = owners.flatMap(pack => lookUp<Asking<object>>(pack[part], name) ?? [])
+    if (new Set(offered.map(canonicalJson)).size > 1)
+      problems.push(
+        `${part}.${name} differs in ${owners.map(pack => pack.name).join(' and ')}: remove one of the packs`,
+      )
+    const { asks = {}, ...defaults } = offered[0] ?? {}
+    const entry = merge<object>(defaults, lookUp<object>(written[part], name) ?? {})
+    const isInPhases = (path: string) => 'phases' in entry && ['season', 'pays'].includes(path)
+    for (const [path, question] of Object.entries(asks))
+      if (valueAt(entry, path) === undefined && !isInPhases(path))
+        problems.push(`${part}.${name}.${path} is missing. ${question}`)
+    if (part === 'playbooks' && !('kind' in entry)) {
+      const known = [...new Set(packs.flatMap(pack => Object.keys(pack.playbooks)))].join(', ') || 'none'
+      problems.push(`playbooks.${name} is in no pack of the file, which have: ${known}. Add its pack, or its "kind"`)
+    }
+    return [name, entry]
+  }
+
+  const playbooks = Object.keys(written.playbooks).map(name => complete('playbooks', name))
+  const used = playbooks.flatMap(([, playbook]) => ('signal' in playbook ? `${playbook.signal}` : []))
+  const signals = [...new Set([...Object.keys(written.signals), ...used])].map(name => complete('signals', name))
+  if (problems.length > 0) throw refuse(problems)
+
+  const json = { packs: pinned, signals: Object.fromEntries(signals), playbooks: Object.fromEntries(playbooks) }
+  const { data: book, error } = playbooksSchema.safeParse(json)
+  if (error) throw refuse(explainIssues(error, json))
+  problems.push(...findSharedDatasets(book))
+  for (const [name, { kind }] of Object.entries(book.playbooks))
+    try {
+      tryCompiling(catalogue, book, name, kind)
+    } catch (cause) {
+      if (!(cause instanceof NexusError)) throw cause
+      problems.push(`playbooks.${name}: ${cause.message.replace(/^plan:\s|line 1: /g, '')}`)
+    }
+  if (problems.length > 0) throw refuse(problems)
+  return book
+}
+
+function pin({ name, hash }: PackEntry, packs: readonly SectorPack[]): PackEntry {
+  const actual = packs.find(pack => pack.name === name)?.hash
+  if (hash === undefined || hash === actual) return actual ? { name, hash: actual } : { name }
+  throw inputError(
+    'pack-differs',
+    `packs: the file pins ${name} at ${hash}, but ${actual ? `it has the hash ${actual}` : 'no sector pack has that name'}. Correct the name, or review the pack and remove "hash"`,
+    { name },
+  )
+}
+
+/** Operators know a dataset either as gauges or as one table. */
+function findSharedDatasets({ signals }: Playbooks): string[] {
+  const own = Object.entries(signals).filter(([, { feed }]) => !feed)
+  return [...Map.groupBy(own, ([, signal]) => datasetOf(signal))]
+    .filter(([, all]) => new Set(all.map(([, { gauges, history }]) => (gauges ? null : history))).size > 1)
+    .map(
+      ([dataset, all]) =>
+        `signals: operators would read ${all.map(([name]) => name).join(' and ')} as one dataset "${dataset}": give their histories different names`,
+    )
+}
+
+const ANY_RAIL = { railName: 'rail', register: zeroAddress, feePercent: 0, chainId: 1, coverId: zeroHash }
+
+function tryCompiling(catalogue: Catalogue, book: Playbooks, name: string, kind: PlaybookKind): void {
+  // A table of years for the price is a file, which the replay reads.
+  if (kind === 'cover') readWritten(catalogue, { ...compileDesign(book, name, ANY_RAIL), pricing: {} })
+  else if (kind === 'plan') readPlan(JSON.stringify(compilePlan(book, name, ANY_RAIL)), 'plan')
+  else if (kind === 'warning') compileWarning(book, name)
+  else compileNotice(book, name, ANY_RAIL)
+}

@@ -1,0 +1,173 @@
+/** The packs, signals and playbooks of a rail's file. */
+import { boundedRecord, hash, isSecureUrl, line, name } from '@nexus/evidence/marketplace/fields'
+import { z } from 'zod'
+import { schema as design } from '../design/schema.ts'
+import { schema as plan } from '../plan/schema.ts'
+import { loanFields } from './loan-fields.ts'
+import { levelSchema, warningFields } from './warning-fields.ts'
+
+export const MAX_ENTRIES = 50
+/** As in a design. */
+const MAX_GAUGES = 31
+const MAX_STAGES = 8
+
+const gaugeName = z.string().regex(/^[\w.-]{1,64}$/, "the gauge's name at its receiver")
+const [forecast, publishedGauge, officialWarning] = plan.shape.sources.valueType.options
+const { lastsMinutes, trustsOneSigner } = design.shape.gauges.unwrap().shape
+const receiver = line(500).refine(
+  text => isSecureUrl(text.replace(/^http:/, 'https:')) && !text.includes('?'),
+  'an http or https URL without a login or query',
+)
+
+export const signalSchema = design
+  .pick({
+    place: true,
+    coordinates: true,
+    source: true,
+    feed: true,
+    fallback: true,
+    format: true,
+    settings: true,
+    variables: true,
+    uncertainty: true,
+  })
+  .extend({
+    history: line(500).describe("The table of its past, relative to the rail's file."),
+    variable: line(40).optional().describe('What it measures, as a named source calls it: level, tmax, rain.'),
+    gauges: boundedRecord(gaugeName, hash, MAX_GAUGES)
+      .refine(all => Object.keys(all).length > 0, 'at least one gauge')
+      .refine(all => new Set(Object.values(all)).size === Object.keys(all).length, 'a different site for each gauge')
+      .optional()
+      .describe('The site ID of each gauge, by its name at the receiver.'),
+    metric: design.shape.gauges.unwrap().shape.metric.optional().describe('What the gauges measure.'),
+    lastsMinutes,
+    trustsOneSigner: trustsOneSigner.describe('One key may sign for half of the gauges. Buyers are told.'),
+    receivers: z.array(receiver).max(MAX_GAUGES).optional().describe('Where operators get the signed readings.'),
+    licence: line(100).optional().describe('Of the readings, such as CC-BY-4.0.'),
+    forecast: z
+      .discriminatedUnion('kind', [forecast, publishedGauge, officialWarning])
+      .optional()
+      .describe('What is published ahead of it or at once, as a source of a plan.'),
+  })
+export type Signal = z.infer<typeof signalSchema>
+
+const title = line(200).optional()
+
+const coverSchema = design
+  .pick({
+    peril: true,
+    index: true,
+    settings: true,
+    variables: true,
+    utcOffset: true,
+    season: true,
+    starts: true,
+    pays: true,
+    phases: true,
+    combine: true,
+    limit: true,
+    gaps: true,
+    maxMissingDays: true,
+    early: true,
+    language: true,
+    detrend: true,
+    climateChange: true,
+    pricing: true,
+    loadings: true,
+    operatorsPercent: true,
+    versions: true,
+    pack: true,
+  })
+  .extend({
+    kind: z.literal('cover'),
+    title,
+    signal: name,
+    subsidyPercent: z.number().min(0).max(100).multipleOf(0.01).default(0),
+  })
+
+const warningSchema = z.strictObject({
+  kind: z.literal('warning'),
+  title,
+  signal: name,
+  levels: z
+    .union([levelSchema, z.record(gaugeName, levelSchema)])
+    .optional()
+    .describe('In metres: one for all gauges, or one for each.'),
+  ...warningFields,
+})
+
+const { is, members, days } = plan.shape.conditions.valueType.shape
+const { name: stageName, budget } = plan.shape.phases.element.shape
+
+const planSchema = z.strictObject({
+  kind: z.literal('plan'),
+  title,
+  signal: name,
+  season: plan.shape.season,
+  stages: z
+    .array(z.strictObject({ name: stageName, is, members, days, budget }))
+    .min(1)
+    .max(MAX_STAGES),
+  message: plan.shape.messages.unwrap().valueType.optional().describe('Sent when the last stage begins.'),
+  payees: line(500).describe('The table of those who are paid. It is not published.'),
+  versions: plan.shape.versions,
+})
+
+const noticeSchema = z.strictObject({
+  kind: z.literal('notice'),
+  title,
+  cover: name,
+  ...loanFields,
+  borrower: loanFields.borrower.optional(),
+})
+
+export const playbookSchema = z.discriminatedUnion('kind', [coverSchema, warningSchema, planSchema, noticeSchema])
+export type Playbook = z.infer<typeof playbookSchema>
+export type PlaybookKind = Playbook['kind']
+export type PlaybookOf<Kind extends PlaybookKind> = Extract<Playbook, { kind: Kind }>
+
+type Overlay<Shape extends Record<string, z.ZodType>> = {
+  [Key in keyof Shape]: z.ZodOptional<Shape[Key] extends z.ZodDefault<infer Inner> ? Inner : Shape[Key]>
+}
+
+/** Every field is optional, and has no default, which would hide the pack's value. */
+function overlay<Shape extends Record<string, z.ZodType>>(shape: Shape) {
+  const fields = Object.entries(shape).map(([key, field]) => [
+    key,
+    z.optional(field instanceof z.ZodDefault ? field.unwrap() : field),
+  ])
+  return z.strictObject(Object.fromEntries(fields) as Overlay<Shape>) // the same keys
+}
+
+export const writtenSignalSchema = overlay(signalSchema.shape)
+export const writtenPlaybookSchema = overlay({
+  ...planSchema.shape,
+  ...warningSchema.shape,
+  ...noticeSchema.shape,
+  ...coverSchema.shape,
+  kind: z.enum(['cover', 'warning', 'plan', 'notice']),
+  messages: warningFields.messages.partial(),
+})
+
+const packSchema = z.strictObject({ name: line(200), hash: hash.optional() })
+/** Only a sector pack has a hash. Any other name is that of a model, or of an installed pack of models. */
+export type PackEntry = z.infer<typeof packSchema>
+
+/** As a file has them. An entry needs only what its pack leaves open. */
+export const playbookFields = {
+  packs: z.array(z.union([line(200), packSchema])).default([]),
+  signals: boundedRecord(name, writtenSignalSchema, MAX_ENTRIES).default({}),
+  playbooks: boundedRecord(name, writtenPlaybookSchema, MAX_ENTRIES).default({}),
+}
+export type WrittenPlaybooks = z.infer<z.ZodObject<typeof playbookFields>>
+
+/** With all that their packs bring. */
+export const playbooksSchema = z.object({
+  packs: z.array(packSchema),
+  signals: boundedRecord(name, signalSchema, MAX_ENTRIES),
+  playbooks: boundedRecord(name, playbookSchema, MAX_ENTRIES),
+})
+export type Playbooks = z.infer<typeof playbooksSchema>
+
+export const listPlaybooks = <Kind extends PlaybookKind>(book: Playbooks, kind: Kind): [string, PlaybookOf<Kind>][] =>
+  Object.entries(book.playbooks).filter((entry): entry is [string, PlaybookOf<Kind>] => entry[1].kind === kind)

@@ -1,0 +1,78 @@
+/** Packs, signals and playbooks in words, for those who vote on them. */
+import { ruleText } from '../design/schema.ts'
+import { indexText } from '../sheet/schema.ts'
+import type { Playbook, PlaybookOf, Playbooks, Signal } from './schema.ts'
+
+const pairs = (all: object): string[] => Object.entries(all).map(([key, value]) => `${key} ${value}`)
+const inBrackets = (details: readonly string[]): string => (details.length > 0 ? ` (${details.join(', ')})` : '')
+const sorted = <T>(all: Readonly<Record<string, T>>) => Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1))
+
+export const describePlaybooks = ({ packs, signals, playbooks }: Playbooks): string[] => [
+  ...packs.map(({ name, hash }) => `Pack ${name}${hash ? `, pinned at ${hash.slice(0, 10)}…` : '.'}`),
+  ...sorted(signals).map(([name, signal]) => `Signal ${name}: ${signalText(signal)}.`),
+  ...sorted(playbooks).map(([name, playbook]) => `Playbook ${name}: ${playbookText(playbook)}`),
+]
+
+function signalText(signal: Signal): string {
+  const { gauges, trustsOneSigner, fallback, forecast } = signal
+  return [
+    measurementText(signal),
+    gauges &&
+      trustsOneSigner &&
+      'One key may sign for half of them or more, and could then decide warnings and payouts',
+    fallback && `Gaps are filled from ${fallback.source}`,
+    forecast && `Plans read ${forecast.title}`,
+  ]
+    .filter(Boolean)
+    .join('. ')
+}
+
+function measurementText({ gauges, feed, coordinates, history, settings }: Signal): string {
+  if (gauges) {
+    const names = sorted(gauges).map(([name, site]) => `${name} (site ${site.slice(0, 10)}…)`)
+    return `the ${names.length === 1 ? 'gauge' : 'gauges'} ${names.join(', ')}`
+  }
+  if (!feed) return `the table ${history}${inBrackets(pairs(settings).sort())}, as operators get it`
+  const { source, ...choices } = feed
+  return `${source}${inBrackets(pairs({ ...choices, ...coordinates }).sort())}`
+}
+
+function playbookText(playbook: Playbook): string {
+  switch (playbook.kind) {
+    case 'cover':
+      return coverText(playbook)
+    case 'warning':
+      return warningText(playbook)
+    case 'plan': {
+      const stages = playbook.stages.map(({ name, budget, is, members, days }) => {
+        const condition = members ? `${is} % of its members are ${members}` : is ? `it is ${is}` : 'it warns'
+        return `${name} pays ${budget} if ${condition}${days ? ` on the days ${days}` : ''}`
+      })
+      return `early action on the forecast of ${playbook.signal}, ${playbook.season}: ${stages.join('; ')}.`
+    }
+    case 'notice': {
+      const { cover, minPayoutPercent, signer, lender, reference, effect } = playbook
+      return `when ${cover} pays ${minPayoutPercent} % or more, ${signer} can give notice to ${lender} under ${reference}: ${effect}`
+    }
+  }
+}
+
+function coverText(cover: PlaybookOf<'cover'>): string {
+  const phases = (cover.phases ?? [cover]).map(
+    ({ season, index = cover.index, pays = cover.pays }) =>
+      `${season}, by ${indexText(index)}${pays ? `, it pays ${ruleText(pays)}` : ''}`,
+  )
+  const subsidy = cover.subsidyPercent > 0 ? ` The rail pays ${cover.subsidyPercent} % of each premium.` : ''
+  const settings = inBrackets(pairs(cover.settings).sort())
+  return `a cover on ${cover.signal}${settings}, priced for ${cover.limit}. In ${phases.join('; in ')}.${subsidy}`
+}
+
+function warningText({ signal, levels, needed, messages, response }: PlaybookOf<'warning'>): string {
+  const decision = `A person decides whether people are told to ${response.toLowerCase()}.`
+  if (levels === undefined) return `a warning of ${signal}, which an order starts. ${decision}`
+  const level =
+    typeof levels === 'string'
+      ? `${levels} m`
+      : `their levels${inBrackets(sorted(levels).map(([gauge, one]) => `${gauge} ${one} m`))}`
+  return `when ${needed} gauges of ${signal} reach ${level}, the siren sounds at once${messages.danger ? ', and people get a text' : ''}. ${decision}`
+}

@@ -1,0 +1,56 @@
+/** The chain knows which model a feed runs, but not which pack has that model. So a rail enables a pack by its certified models. */
+import { reading } from '@nexus/cover/onchain/reading'
+import { loadSectorPack } from '@nexus/cover/playbooks/load'
+import { listPackModels } from '@nexus/cover/playbooks/models'
+import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { inputError } from '@nexus/kit/errors'
+import type { Hex } from 'viem'
+import type { Network } from '../contracts.ts'
+import { findComponent, listComponents } from '../registry/component.ts'
+
+type Model = { id: string; codeHash: string }
+
+/**
+ * @param name of a sector pack or an installed pack; or of one model, as `nexus registry list` shows it
+ * @param warn is told of a sector pack's covers whose model is not certified
+ * @throws NexusError `no-certified-model`, `not-a-model`, and those of `findComponent`
+ */
+export async function findModels(network: Network, name: string, warn?: (message: string) => void): Promise<Hex[]> {
+  const catalogue = loadCatalogue()
+  const installed = catalogue.packs().find(({ id }) => id === name)
+  const components = (await reading(() => listComponents(network))).filter(
+    ({ kind, status }) => kind === 'model' && status === 'certified',
+  )
+  const isModel = !installed && components.some(component => component.name === name.split('@')[0])
+  const sector = isModel ? undefined : await loadSectorPack(network, catalogue, { name })
+  if (!installed && !sector) return [await findModel(network, name)]
+  const ofCovers = sector ? listPackModels(catalogue, sector) : []
+  const models = [...ofCovers, ...(installed?.models ?? [])]
+  const certified = components.filter(({ contentHash }) => models.some(({ codeHash }) => codeHash === contentHash))
+  if (certified.length === 0)
+    throw inputError(
+      'no-certified-model',
+      `no model of the pack ${name} is certified on this network. ${remedy(catalogue, sector ? ofCovers : models)}`,
+      { pack: name },
+    )
+  const lacking = ofCovers.filter(({ codeHash }) => !certified.some(({ contentHash }) => contentHash === codeHash))
+  if (lacking.length > 0)
+    warn?.(`covers of the pack ${name} run a model that is not certified. ${remedy(catalogue, lacking)}`)
+  return certified.map(({ componentId }) => componentId)
+}
+
+async function findModel(network: Network, name: string): Promise<Hex> {
+  const { kind, componentId } = await reading(() => findComponent(network, name))
+  if (kind === 'model') return componentId
+  throw inputError(
+    'not-a-model',
+    `${name} is a ${kind}, and enabling it has no effect: name a model, or an installed pack`,
+  )
+}
+
+function remedy(catalogue: Catalogue, models: readonly Model[]): string {
+  const [first, ...others] = new Set(models.map(({ id }) => id))
+  const pack = catalogue.packs().find(one => one.models.some(({ id }) => id === first))
+  const rest = others.length > 0 ? ` (likewise ${others.join(', ')})` : ''
+  return `Run \`nexus registry propose --pack ${pack?.id} --model ${first}\`${rest}, and ask the NVM to certify it: see docs/how-to/rails.md`
+}
