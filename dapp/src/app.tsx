@@ -1,5 +1,5 @@
-import { Suspense } from 'react'
-import { SuiteProvider } from './chain/suite.tsx'
+import { lazy, Suspense } from 'react'
+import { SuiteProvider, useSuite } from './chain/suite.tsx'
 import { pageOf } from './pages.ts'
 import { type Route, useRoute } from './route.ts'
 import { Boundary } from './ui/boundary.tsx'
@@ -10,6 +10,8 @@ import { Loading } from './ui/loading.tsx'
 import { SectionNavigation, SiteNavigation } from './ui/menu.tsx'
 import { AccountButton } from './wallet/account-button.tsx'
 import { type Language, languages, useWords } from './words/words.tsx'
+
+const GenerationSwitch = lazy(async () => ({ default: (await import('./generations/switch.tsx')).GenerationSwitch }))
 
 export function App() {
   const { say, language, choose } = useWords()
@@ -48,14 +50,17 @@ export function App() {
   )
 }
 
-function Screen({ screen, ...named }: Route) {
+function Screen(route: Route) {
+  const { screen, ...named } = route
+  const { newest } = useSuite().config
   const Page = pageOf(screen)
+  const page = <Page {...named} />
   // Another thing of the same kind is another page; a query only changes what is shown of it.
   const { query: _, ...identity } = { query: '', ...named }
   return (
     <Boundary key={`${screen}/${Object.values(identity).join('/')}`}>
       <Suspense fallback={<Loading />}>
-        <Page {...named} />
+        {newest ? <GenerationSwitch route={route}>{page}</GenerationSwitch> : page}
       </Suspense>
     </Boundary>
   )

@@ -1,3 +1,4 @@
+import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { chainProfile, nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
 
@@ -6,6 +7,8 @@ export interface Config {
   /** The first that answers is used. */
   rpcUrls: readonly string[]
   manifest: Manifest
+  /** Of an upgraded network. `manifest` is then the generation that the page's address selects. */
+  newest?: Manifest
   /** Where browsers read evidence packs: the manifest's public stores, and the file's own `relayers`. */
   relayers: readonly string[]
   /** Signed offers of covers that everybody may buy. */
@@ -104,8 +107,11 @@ export async function loadConfig(): Promise<Config> {
   if (!response.ok) throw new ConfigError(`the server has no nexus.json (HTTP ${response.status})`)
   const config = readConfig(await response.json().catch(() => null))
   // For hosts that cannot send `frame-ancestors`. Node reads this module too, and has no type for `location`.
-  const { location } = globalThis as { location?: { ancestorOrigins?: ArrayLike<string> } }
+  const { location } = globalThis as { location?: { ancestorOrigins?: ArrayLike<string>; search?: string } }
   if (Array.from(location?.ancestorOrigins ?? []).some(origin => origin !== config.safeOrigin))
     throw new ConfigError(`only ${config.safeOrigin} may show these pages in a frame: open them in a tab of their own`)
-  return config
+  const newest = config.manifest
+  if (!newest.earlier) return config
+  const generation = Number(new URLSearchParams(location?.search).get('generation'))
+  return { ...config, newest, manifest: listGenerations(newest)[generation - 1] ?? newest }
 }

@@ -44,12 +44,14 @@ function futuresOf(module: IgnitionModule, done = new Set<IgnitionModule>()): Fu
  * Reads an Ignition module as a list of contracts and calls whose every byte is known before anything is sent.
  * @param salt tells two deployments of the same code apart
  * @param without names of contracts that are left out, with all calls about them
+ * @param kept by name: contracts that are on chain already, and take the place of the module's
  */
 export function planOf(
   module: IgnitionModule,
   parameters: DeploymentParameters,
   salt: Hex,
   without: readonly string[] = [],
+  kept: ReadonlyMap<string, Address> = new Map(),
 ): Plan {
   const contracts = new Map<string, PlannedContract>()
   const calls: Hex[] = []
@@ -82,11 +84,12 @@ export function planOf(
       const { id, contractName, constructorArgs } = future
       const artifact = ownArtifact(contractName)
       const needs = constructorArgs.flatMap(function inside(argument): Address[] {
-        if (isFuture(argument)) return [contractOf(argument).address]
+        if (isFuture(argument)) return kept.has(contractOf(argument).name) ? [] : [contractOf(argument).address]
         return typeof argument === 'object' && argument !== null ? Object.values(argument).flatMap(inside) : []
       })
-      const { address, data } = placed(artifact, constructorArgs.map(resolved), salt)
+      const { address: fresh, data } = placed(artifact, constructorArgs.map(resolved), salt)
       const name = id.replace(/^.*#/, '')
+      const address = kept.get(name) ?? fresh
       contracts.set(id, { name, artifact: contractName, abi: artifact.abi, address, data, needs })
       if (contractName === 'AccessManager') accessManager = address
     } else if (future.type === FutureType.CONTRACT_CALL) {
@@ -100,7 +103,7 @@ export function planOf(
     } else throw new Error(`${future.id}: a deployment to a network has no ${future.type}`)
   }
   if (!accessManager) throw new Error('the module has no AccessManager')
-  return { contracts: [...contracts.values()], accessManager, calls }
+  return { contracts: [...contracts.values()].filter(({ name }) => !kept.has(name)), accessManager, calls }
 }
 
 /** The code that creates a contract, with its arguments. */

@@ -49,8 +49,8 @@ export interface Settings {
   pool: { name: string } | undefined
 }
 
-/** @param asset the token that the parameters name, as it describes itself; null for the test token */
-export function settingsOf(written: WrittenParameters, deployer: Address, asset: Asset | null): Settings {
+/** What the modules are given. */
+export function resolveParameters(written: WrittenParameters, deployer: Address, asset: Asset | null) {
   const preset = presets[written.preset]
   const token = asset ?? { ...testToken, address: undefined }
   /** Defaults are in units of a token of six decimals. */
@@ -122,6 +122,13 @@ export function settingsOf(written: WrittenParameters, deployer: Address, asset:
       },
     },
   }
+  return { parameters, options, token, challengeSeconds }
+}
+
+/** @param asset the token that the parameters name, as it describes itself; null for the test token */
+export function settingsOf(written: WrittenParameters, deployer: Address, asset: Asset | null): Settings {
+  const { parameters, options, token, challengeSeconds } = resolveParameters(written, deployer, asset)
+  const { pool, blockTime } = written
   return {
     plan: planOf(
       written.version === 1 ? networkModule(options) : networkSuiteModule(options),

@@ -33,7 +33,7 @@ interface Reach extends Record<'role' | 'to', string> {
 async function reachOf(suite: Suite, given: Power): Promise<Reach> {
   const { manifest, config } = suite
   const { to, kind } = given
-  const role = kind === 'role' ? roles.find(({ name }) => name === given.role) : undefined
+  const role = kind === 'role' ? roles.find(({ name }) => name === given.role?.split(':')[0]) : undefined
   const contract = contractsOf(manifest).find(({ address }) => isAddressEqual(address, to))?.name
   const contracts = kind === 'everyone' ? [contract ?? to] : Object.keys(role?.functions ?? {})
   const isAll = kind === 'everything' || (kind === 'role' && !role)

@@ -168,7 +168,7 @@ export function Duties({ account }: { account: Address }) {
               return (
                 <li key={duty.id}>
                   {isOpen && <DutyFacts duty={duty} now={data.now} account={account} />}
-                  {isOwn && !kind.hasOwnForm && (
+                  {isOwn && !kind.hasOwnForm && !duty.generation && (
                     <ActionButton
                       action={kind.action}
                       given={duty.action.input}

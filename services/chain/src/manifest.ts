@@ -52,7 +52,7 @@ const grievanceSchema = z.strictObject({
   orders: address,
 })
 
-export const manifestSchema = z.strictObject({
+const generationSchema = z.strictObject({
   chainId: z.int().positive(),
   /** Hash of block 0: a local chain that was started anew is another chain. If the deployer's node had no block 0, of a later block. */
   genesis: hash,
@@ -108,6 +108,11 @@ export const manifestSchema = z.strictObject({
   listStores: z.array(z.url({ protocol: /^https?$/ })).optional(),
   /** Absent where nobody has handed the powers over. */
   governance: governanceSchema.optional(),
+})
+
+export const manifestSchema = generationSchema.extend({
+  /** The contracts before each upgrade, oldest first. They go on paying what they sold. */
+  earlier: z.array(generationSchema).optional(),
 })
 
 export type Governance = z.infer<typeof governanceSchema>

@@ -2,6 +2,7 @@ import { abis } from '@nexus/chain/abis'
 import { addressAt, type ContractName, placed } from '@nexus/chain/contracts'
 import { eachOnce } from '@nexus/chain/each-once'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
+import { generationFolder } from '@nexus/chain/generations'
 import type { Governance, Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { type Abi, type Address, getAddress, type PublicClient } from 'viem'
@@ -76,8 +77,20 @@ const poolContracts = (name: string, pool: Address, parts: SeasonPoolParts | und
 const nameOfCode = (manifest: Manifest, name: ContractName): ContractName =>
   name === 'OperatorBonds' && hasEvidenceBonds(manifest) ? 'EvidenceBonds' : name
 
-/** Everything that the manifest names, and what a rail consists of. Pools and assets go by `RiskPool:NAME` or `SeasonPool:NAME`, and `Asset:SYMBOL`. */
+/**
+ * Everything that the manifest names, and what a rail consists of. Pools and assets go by `RiskPool:NAME` or `SeasonPool:NAME`, and
+ * `Asset:SYMBOL`. A contract that has a successor goes by `NAME:generation-N`.
+ */
 export function contractsOf(manifest: Manifest, rail?: RailAddresses): Named[] {
+  const all = contractsOfGeneration(manifest, rail)
+  for (const [n, earlier] of (manifest.earlier ?? []).entries())
+    for (const one of contractsOfGeneration(earlier))
+      if (!all.some(({ address }) => address === one.address))
+        all.push({ ...one, name: `${one.name}:${generationFolder(n + 1)}` })
+  return all
+}
+
+function contractsOfGeneration(manifest: Manifest, rail?: RailAddresses): Named[] {
   const { governance, pools, seasonPools = {}, assets } = manifest
   return [
     ...(rail ? railContracts(rail) : []),

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { parseGenerationFolder } from '@nexus/chain/generations'
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { z } from 'zod'
@@ -43,7 +44,8 @@ export const NODE_FILE = 'node.json'
 
 /** A service in the folder of a node uses the node's endpoints for its chain. */
 function withEndpoints(json: unknown, file: string): unknown {
-  const nodeFile = path.join(path.dirname(path.resolve(file)), '..', NODE_FILE)
+  const parent = path.resolve(file, '../..')
+  const nodeFile = path.join(parent, parseGenerationFolder(path.basename(parent)) ? '..' : '', NODE_FILE)
   const { chain } = (json ?? {}) as { chain?: { chainId?: number } } // the schema has not passed yet
   if (chain?.chainId === undefined || !existsSync(nodeFile)) return json
   const { endpoints } = readJson(nodeFile) as { endpoints?: Record<string, unknown> }

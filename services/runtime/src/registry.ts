@@ -85,6 +85,8 @@ export interface RegistryOptions {
   address: Hex
   /** Of components. */
   components?: Hex | undefined
+  /** Another registry whose caps count too. */
+  capsRegistry?: Hex | undefined
   fromBlock: number
   /** Told of events that an endpoint lost. */
   log?: ServiceLog | undefined
@@ -140,7 +142,7 @@ export async function readStates(chain: Chain, head: Head, address: Hex, aepIds:
 export function createRegistry(
   chain: Chain,
   store: Store,
-  { address, components, fromBlock, log }: RegistryOptions,
+  { address, components, capsRegistry = address, fromBlock, log }: RegistryOptions,
 ): Registry {
   const { client } = chain
   let head: Head | undefined
@@ -254,10 +256,13 @@ export function createRegistry(
         throw error
       }
     },
-    capOf: feedId =>
-      readChain(() =>
-        client.readContract({ address, abi: evidenceRegistryAbi, functionName: 'capOf', args: [feedId] }),
-      ),
+    async capOf(feedId) {
+      const call = { abi: evidenceRegistryAbi, functionName: 'capOf', args: [feedId] } as const
+      const caps = [...new Set([address, capsRegistry])].map(one =>
+        readChain(() => client.readContract({ ...call, address: one })),
+      )
+      return Math.min(...(await Promise.all(caps)))
+    },
     async modelOf(feedId) {
       if (components === undefined) return undefined
       const found = await readChain(() =>

@@ -1,6 +1,6 @@
 import { contractsOf } from '@nexus/governance/contracts'
 import { holdersOf } from '@nexus/governance/powers/powers'
-import { roleName, roles } from '@nexus/governance/powers/roles'
+import { findRole, roleName } from '@nexus/governance/powers/roles'
 import { connect } from '@nexus/lib/connect'
 import type { Address } from 'viem'
 import type { Suite } from '../../chain/open.ts'
@@ -14,7 +14,7 @@ import { useNvmWords } from './words.ts'
 async function readRoles({ base, manifest }: Suite) {
   const { client } = await connect(base, manifest)
   const holders = await holdersOf(client, manifest.accessManager, BigInt(manifest.deployedAtBlock))
-  return [...holders].map(([id, accounts]) => ({ id, accounts, role: roles.find(one => one.id === id) }))
+  return [...holders].map(([id, accounts]) => ({ id, accounts, role: findRole(id) }))
 }
 
 /** Who holds which power, as the chain has it now. */

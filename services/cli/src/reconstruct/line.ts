@@ -1,10 +1,12 @@
 /** `nexus reconstruct` for one line of a payout run. */
+
 import type { Manifest } from '@nexus/chain/manifest'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { requireRun } from '@nexus/cover/runs/history'
 import { readLine } from '@nexus/cover/runs/one-line'
 import { runsOf } from '@nexus/cover/runs/reader'
 import { inputError } from '@nexus/kit/errors'
+import { findGenerations } from '@nexus/lib/find-generations'
 import { moneyText } from '@nexus/payments/currency'
 import { findLine, lineCodeOf } from '@nexus/payments/fiat-bridge/line-receipt'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
@@ -25,7 +27,11 @@ export async function traceLine(
 ) {
   if (!manifest) throw inputError('usage', "a line needs the contracts' addresses: give --manifest")
   const chain = await openChain(rpcUrl, BigInt(manifest.deployedAtBlock), manifest)
-  const network = { chain, client: chain.client, manifest }
+  const { client } = chain
+  const [own = manifest] = manifest.earlier
+    ? await findGenerations({ client, manifest }, 'runId' in name ? name.runId : name.code)
+    : []
+  const network = { chain, client, manifest: own }
   const view = await runsOf(
     network,
     storedLists(async () => stores),

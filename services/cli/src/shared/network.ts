@@ -69,7 +69,9 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
   const [chainId, isSame] = await reading(() => Promise.all([client.getChainId(), isChainOf(client, manifest)]))
   if (chainId === manifest.chainId && isSame) {
     confirmChain(client, manifest)
-    return { manifest, client }
+    if (!manifest.earlier) return { manifest, client }
+    const { chooseGeneration } = await import('./generation.ts')
+    return { manifest: await chooseGeneration({ manifest, client }), client }
   }
   const genesis = await client.getBlock({ blockNumber: 0n }).catch(() => undefined)
   throw inputError(

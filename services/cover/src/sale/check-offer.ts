@@ -1,5 +1,7 @@
 /** The checks that an opening and a sale share. */
+
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { capsRegistryOf } from '@nexus/chain/generations'
 import type { Hex } from 'viem'
 import { checkStatements, type Measurement } from '../onchain/pools/measurement.ts'
 import type { Product } from '../onchain/pools/product.ts'
@@ -49,7 +51,7 @@ export async function checkOffer(network: Readable, offered: Offered): Promise<O
 
 /** The feeds of the parts that can get no evidence of their level, not even through a fallback. */
 async function findCappedFeeds({ client, manifest }: Readable, parts: readonly Part[]) {
-  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const registry = { address: capsRegistryOf(manifest), abi: evidenceRegistryAbi } as const
   async function readBlockingCap({ product: { feedId, minEql } }: Part) {
     if (minEql <= LOWEST_CAP) return null
     const maxEql = await reading(() => client.readContract({ ...registry, functionName: 'capOf', args: [feedId] }))

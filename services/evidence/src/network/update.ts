@@ -1,3 +1,4 @@
+import { listGenerations } from '@nexus/chain/generations'
 import { createBatchReader } from '@nexus/runtime/batch-reader'
 import { type Chain, headOf } from '@nexus/runtime/chain'
 import { type Adopted, withContracts } from './adopted.ts'
@@ -12,7 +13,7 @@ export async function planUpdate<Config extends ServiceConfig>(
   chain: Chain,
   follower: Follower<Config>,
   config: FollowingConfig<Config>,
-  { manifest, cards }: Published,
+  { manifest: newest, cards }: Published,
   before: Adopted,
 ): Promise<{ adopted: Adopted; obstacles: Obstacle[]; hasCommittee: boolean }> {
   const { chainId, registry } = config.chain
@@ -37,8 +38,12 @@ export async function planUpdate<Config extends ServiceConfig>(
       found: `the registry's access manager is ${manager}, not the pinned ${accessManager}`,
       remedy: 'If the network has decided that, change network.accessManager.',
     })
-  if (!manifest) return withoutContracts()
-  if (`${manifest.chainId} ${manifest.registry} ${manifest.accessManager}`.toLowerCase() !== before.pins)
+  if (!newest) return withoutContracts()
+  // A service stays with its generation.
+  const manifest = listGenerations(newest).find(
+    one => `${one.chainId} ${one.registry} ${one.accessManager}`.toLowerCase() === before.pins,
+  )
+  if (!manifest)
     return withoutContracts({
       subject: 'manifest',
       found: `the manifest at ${source} is not of the pinned network, with the registry ${registry} on chain ${chainId}`,

@@ -42,6 +42,8 @@ const jobSchema = z
 const registryChain = chainSchema.extend({
   ...coverContractsSchema.shape,
   registry: address,
+  /** As a relayer's. */
+  capsRegistry: address.optional(),
   fromBlock: z.int().min(0).default(0),
 })
 

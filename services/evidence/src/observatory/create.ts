@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { capsRegistryOf } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
@@ -14,7 +15,7 @@ export interface NewObservatory {
   rpcUrls: readonly string[]
   /** Where it learns of new contracts and operators. */
   network?: NewNetworkSettings | undefined
-  manifest: Pick<Manifest, 'chainId' | 'registry' | 'deployedAtBlock'> & CoversManifest
+  manifest: Pick<Manifest, 'chainId' | 'registry' | 'earlier' | 'deployedAtBlock'> & CoversManifest
   port: number
   /** Also serves the studio of the web app, on this port. */
   studioPort?: number | undefined
@@ -55,6 +56,7 @@ export async function createObservatory(options: NewObservatory): Promise<{ fold
       chainId: manifest.chainId,
       rpcUrls,
       registry: manifest.registry,
+      capsRegistry: manifest.earlier && capsRegistryOf(manifest),
       fromBlock: manifest.deployedAtBlock,
       ...contracts,
     },

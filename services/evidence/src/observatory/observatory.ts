@@ -164,7 +164,11 @@ function assemble(
     const file = isFirst ? config.databaseFile : `${config.databaseFile}.${chainId}`
     const database = keep('database', openStore(file, migrations))
     const chain = isFirst ? firstChain : connectChain(settings)
-    const registry = createRegistry(chain, database, { address: settings.registry, fromBlock: settings.fromBlock })
+    const registry = createRegistry(chain, database, {
+      address: settings.registry,
+      capsRegistry: settings.capsRegistry,
+      fromBlock: settings.fromBlock,
+    })
     correctJobTimes(database, clock.nowMs())
     const state = openState(database)
     const uptime = createUptime(() => clock.nowMs())

@@ -46,6 +46,8 @@ export const relayerSchema = z.strictObject({
   chain: chainSchema.extend({
     ...coverContractsSchema.shape,
     registry: address,
+    /** After an upgrade: the first generation's registry, which has the caps of feeds. */
+    capsRegistry: address.optional(),
     /** The registry of components: with it a refusal names the one whose standing caps a feed. */
     components: address.optional(),
     /** No registry event is older. */

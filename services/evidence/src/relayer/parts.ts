@@ -118,6 +118,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   const registry = createRegistry(chain, database, {
     address: config.chain.registry,
     components: config.chain.components,
+    capsRegistry: config.chain.capsRegistry,
     fromBlock: config.chain.fromBlock,
     log,
   })

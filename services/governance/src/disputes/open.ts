@@ -3,6 +3,7 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { generationOf } from '@nexus/chain/generations'
 import { approveCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
@@ -46,7 +47,7 @@ async function hasDisputerRole({ network: { client, manifest }, account }: Sende
       address: manifest.accessManager,
       abi: accessManagerAbi,
       functionName: 'hasRole',
-      args: [roleId('DISPUTER'), account.address],
+      args: [roleId('DISPUTER', generationOf(manifest)), account.address],
     }),
   )
   return hasRole

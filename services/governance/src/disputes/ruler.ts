@@ -1,6 +1,8 @@
 /** Who rules on evidence: the seats or, before the hand-over, whoever holds the role. */
+
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import { generationOf } from '@nexus/chain/generations'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, isAddressEqual } from 'viem'
 import { roleId } from '../powers/roles.ts'
@@ -10,7 +12,7 @@ import { MOST_SEATS } from '../seats.ts'
 export async function isRuler({ client, manifest }: SmallChainReader, account: Address, now: number): Promise<boolean> {
   const { accessManager, governance } = manifest
   const roles = (['RULING', 'ADJUDICATOR'] as const).map(async role => {
-    const args = [roleId(role), account] as const
+    const args = [roleId(role, generationOf(manifest)), account] as const
     const [hasRole] = await client.readContract({
       address: accessManager,
       abi: accessManagerAbi,

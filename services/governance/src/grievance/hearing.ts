@@ -1,6 +1,7 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { timedPanelsAbi } from '@nexus/chain/abi/TimedPanels'
+import { generationOf } from '@nexus/chain/generations'
 import { hearingStateOf, type hearingStates } from '@nexus/chain/states'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -74,7 +75,7 @@ export async function hearingsOf({ client, manifest }: FindingReader) {
     address: manifest.accessManager,
     abi: accessManagerAbi,
     functionName: 'hasRole',
-    args: [roleId('ADJUDICATOR'), address],
+    args: [roleId('ADJUDICATOR', generationOf(manifest)), address],
   })
   return canRule ? ({ address, abi: evidenceHearingsAbi } as const) : null
 }

@@ -385,12 +385,30 @@ export const roles = [
 
 export type RoleName = (typeof roles)[number]['name']
 
-export function roleId(name: RoleName): bigint {
+const IDS_PER_GENERATION = 1_000n
+/** Contracts hold these over other contracts of their generation, so each generation has its own IDs for them. */
+const PER_GENERATION: readonly RoleName[] = [
+  'COMMITTEE',
+  'DISPUTER',
+  'ADJUDICATOR',
+  'CAPPING',
+  'GRIEVANCE_CASES',
+  'GRIEVANCE_LEDGER',
+]
+
+export function roleId(name: RoleName, generation = 1): bigint {
   const role = roles.find(one => one.name === name)
   if (!role) throw new Error(`there is no role ${name}`)
-  return role.id
+  return PER_GENERATION.includes(name) ? role.id + IDS_PER_GENERATION * BigInt(generation - 1) : role.id
 }
 
+/** By its ID in any generation. */
+export const findRole = (role: bigint): Role | undefined =>
+  roles.find(({ id, name }) => id === (PER_GENERATION.includes(name) ? role % IDS_PER_GENERATION : role))
+
 /** Role 0 is the AccessManager's own. */
-export const roleName = (role: bigint): string =>
-  role === 0n ? 'ADMIN' : (roles.find(({ id }) => id === role)?.name ?? `role ${role}`)
+export function roleName(role: bigint): string {
+  const found = findRole(role)
+  if (!found) return role === 0n ? 'ADMIN' : `role ${role}`
+  return found.id === role ? found.name : `${found.name}:${role / IDS_PER_GENERATION + 1n}`
+}

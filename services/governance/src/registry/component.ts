@@ -1,5 +1,6 @@
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { capsRegistryOf } from '@nexus/chain/generations'
 import { componentStatuses } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
@@ -197,7 +198,7 @@ export async function viewComponent(chain: ChainReader, proposed: Proposed): Pro
   const feeds = await Promise.all(
     feedIds.map(async feedId => {
       const cap = await client.readContract({
-        ...{ address: manifest.registry, abi: evidenceRegistryAbi, functionName: 'capOf' },
+        ...{ address: capsRegistryOf(manifest), abi: evidenceRegistryAbi, functionName: 'capOf' },
         args: [feedId],
       } as const)
       return { feedId, cap, inLine: cap === mostEql }

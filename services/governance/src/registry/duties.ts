@@ -1,6 +1,8 @@
 /** The deadlines of components: for their authors, and for the seats. */
+
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { capsRegistryOf } from '@nexus/chain/generations'
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
 import { DAY } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
@@ -116,7 +118,7 @@ async function findFeedDuties({ chain }: DutyContext, known: Known): Promise<Dut
     client.readContract({ ...about, functionName: 'mostEqlOf' }),
     client.readContract({ ...about, functionName: 'feedsOf' }),
   ])
-  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const registry = { address: capsRegistryOf(manifest), abi: evidenceRegistryAbi } as const
   const caps = await Promise.all(
     feeds.map(id => client.readContract({ ...registry, functionName: 'capOf', args: [id] })),
   )

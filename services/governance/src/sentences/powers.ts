@@ -5,7 +5,7 @@ import { classNames, kindNames } from '../class-table.ts'
 import { governanceOf } from '../contracts.ts'
 import { ARBITRATION } from '../credentials.ts'
 import { PUBLIC_ROLE } from '../effects/names.ts'
-import { roles } from '../powers/roles.ts'
+import { findRole } from '../powers/roles.ts'
 import { findBudgetBypass } from '../rail/budget.ts'
 import type { CallContext, Draft } from './fill.ts'
 import type { SentenceKey } from './texts.ts'
@@ -52,7 +52,7 @@ export function grantRole({ arg, names }: CallContext): Draft {
   if (arg<number>('executionDelay') > 0) return { key: 'executionDelay' }
   if (roleId === 0n) return { key: 'grantAdmin' }
   const deployed = new Set([...names.byAddress.values()].map(({ name }) => name.split(':')[0]))
-  const functions = Object.entries<readonly string[]>(roles.find(({ id }) => id === roleId)?.functions ?? {})
+  const functions = Object.entries<readonly string[]>(findRole(roleId)?.functions ?? {})
     .filter(([contract]) => deployed.has(contract))
     .flatMap(([contract, signatures]) => signatures.map(one => `${contract}.${one.split('(')[0]}`))
   return functions.length > 0

@@ -10,7 +10,7 @@ import { connectSender, type WriteParameters } from '../write.ts'
 
 export interface PrepareDutyParameters extends WriteParameters {
   /** One of `getDuties`. */
-  duty: Pick<Duty, 'kind' | 'action'>
+  duty: Pick<Duty, 'kind' | 'action' | 'generation'>
   /** The duty's `action.fields` as text, by name. A field of the type `reason` becomes public for ever. */
   input?: Readonly<Record<string, string>> | undefined
 }

@@ -1,7 +1,9 @@
+import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { reading } from '@nexus/cover/onchain/reading'
 import type { Client } from 'viem'
 import { type Head, openChain } from './chain.ts'
+import { joinDirectories } from './generations.ts'
 import { createMemory, type ListContext } from './market.ts'
 import { listHoldings, listOffers, listPayouts, listPools } from './market-lists.ts'
 import { checkQuery, type Page } from './page.ts'
@@ -17,7 +19,15 @@ export interface DirectoryOptions {
 }
 
 /** For callers that have checked the client's chain. Others use `getDirectory`. */
-export function createDirectory(client: Client, { manifest, subgraph, splitsRanges }: DirectoryOptions): Directory {
+export function createDirectory(client: Client, options: DirectoryOptions): Directory {
+  const newest = openGeneration(client, options)
+  const manifest = listGenerations(options.manifest).at(-2)
+  if (!manifest) return newest
+  const hasOwnRounds = manifest.funding?.factory !== options.manifest.funding?.factory
+  return joinDirectories(newest, createDirectory(client, { ...options, manifest }), hasOwnRounds)
+}
+
+function openGeneration(client: Client, { manifest, subgraph, splitsRanges }: DirectoryOptions): Directory {
   const chain = openChain(client, manifest, splitsRanges)
   const memory = createMemory()
   const scan = createScan(chain)

@@ -3,7 +3,7 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import type { DirectoryPage, DirectoryQuery } from './types.ts'
 
-const DEFAULT_LIMIT = 12
+export const DEFAULT_LIMIT = 12
 const ASCENDING: readonly string[] = ['name', 'price', 'saleEndsAt']
 /** Rows that are read at the same time. */
 const ROWS_AT_ONCE = 100

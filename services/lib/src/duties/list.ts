@@ -5,6 +5,7 @@ import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { explainFailure } from '@nexus/runtime/failures'
 import { type Address, getAddress } from 'viem'
 import { areas } from './areas.ts'
+import { findInGenerations } from './generations.ts'
 import { type Snapshot, takeSnapshot } from './snapshot/snapshot.ts'
 
 /** Something that could not be read, and may hide a duty. */
@@ -34,7 +35,8 @@ export const listDuties = async (chain: ChainReader, account: Address): Promise<
 export async function listDutiesIn({ now, ...chain }: Snapshot, holder: Address): Promise<DutyList> {
   const account = getAddress(holder)
   const unread: UnreadItem[] = []
-  async function readArea({ title, findDuties }: DutyArea): Promise<Duty[]> {
+  async function readArea(area: DutyArea): Promise<Duty[]> {
+    const { title } = area
     async function readItem<T>(item: string, read: () => Promise<T>): Promise<T | undefined> {
       try {
         return await read()
@@ -44,7 +46,7 @@ export async function listDutiesIn({ now, ...chain }: Snapshot, holder: Address)
         return undefined
       }
     }
-    return (await readItem(messageText(title), () => findDuties({ chain, account, now, readItem }))) ?? []
+    return (await readItem(messageText(title), () => findInGenerations(area, { chain, account, now, readItem }))) ?? []
   }
   const found = await Promise.all(areas.map(readArea))
   return { duties: found.flat().sort(byDeadline), unread, now }

@@ -1,3 +1,4 @@
+import { listGenerations } from '@nexus/chain/generations'
 import { type ActionContext, type ActionPlan, planDeclared } from '@nexus/cover/onchain/actions/action'
 import type { Duty } from '@nexus/cover/onchain/actions/duty'
 import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
@@ -7,7 +8,7 @@ import { kindOf } from './kinds.ts'
 /** Plans a duty's action. @param texts the fields that the duty leaves open @throws Refusal, NexusError `usage` */
 export function planDuty(
   context: ActionContext,
-  duty: Pick<Duty, 'kind' | 'action'>,
+  duty: Pick<Duty, 'kind' | 'action' | 'generation'>,
   texts: FieldTexts,
 ): Promise<ActionPlan> {
   const { action } = kindOf(duty)
@@ -21,5 +22,9 @@ export function planDuty(
     if (text !== undefined && typeof text !== 'string')
       throw inputError('usage', `expected text in "${name}", but got a ${typeof text}`, { field: name })
   }
-  return planDeclared(context, action, { ...input, ...texts })
+  const manifest = duty.generation && listGenerations(context.chain.manifest)[duty.generation - 1]
+  return planDeclared(manifest ? { ...context, chain: { ...context.chain, manifest } } : context, action, {
+    ...input,
+    ...texts,
+  })
 }

@@ -1,4 +1,5 @@
 /** Who runs a network and who holds power in it, at one block. It needs no archive node. */
+import { listGenerations } from '@nexus/chain/generations'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import { type Card, selectCards } from '@nexus/runtime/network/card'
@@ -63,7 +64,7 @@ export async function readControl(
   published: unknown,
 ): Promise<Control> {
   const { client, manifest } = chain
-  const { governance, grievance, contracts, deployedAtBlock } = manifest
+  const { governance, grievance, deployedAtBlock } = manifest
   if (number < deployedAtBlock)
     return { committee: { size: 0, quorum: 0 }, cards: [], admins: [], seats: [], judges: [], arbiters: 0 }
   const range: Range = { fromBlock: BigInt(deployedAtBlock), toBlock: number, strict: true }
@@ -75,7 +76,8 @@ export async function readControl(
   ])
   const { operators = [], quorum = 0 } = committee ?? {}
   const isSafe = (account: Address) => account.toLowerCase() === governance?.safe.toLowerCase()
-  const named = [...holders(ADMIN), contracts?.['EvidenceHearings'], grievance?.orders].map(one => one?.toLowerCase())
+  const own = listGenerations(manifest).flatMap(one => [one.contracts?.['EvidenceHearings'], one.grievance?.orders])
+  const named = [...holders(ADMIN), ...own].map(one => one?.toLowerCase())
   const judges = new Set([...holders(ADJUDICATOR), ...holders(RULING)])
   return {
     committee: { size: operators.length, quorum },

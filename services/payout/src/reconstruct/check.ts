@@ -1,4 +1,5 @@
 /** Checks each step of a payout. It runs in Node and in browsers; only the `EvidenceChecker` differs. */
+import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import type { ProofFile } from '@nexus/kit/proof-file'
@@ -16,8 +17,10 @@ import { resultOf } from './result.ts'
 import type { CheckDeps, Reconstruction, StepResult } from './types.ts'
 
 /** All contracts of a deployment that pay on evidence. */
-export const trustedBooks = ({ policyBook, covers, contracts }: Manifest): Address[] =>
-  [policyBook, covers?.book, contracts?.['CoverPools']].filter(address => address !== undefined)
+export const trustedBooks = (manifest: Manifest): Address[] =>
+  listGenerations(manifest)
+    .flatMap(({ policyBook, covers, contracts }) => [policyBook, covers?.book, contracts?.['CoverPools']])
+    .filter(address => address !== undefined)
 
 export interface CheckedPayout {
   result: Reconstruction
@@ -57,6 +60,9 @@ export async function checkSettlements(deps: CheckDeps): Promise<CheckedPayout> 
   for (const cover of covers)
     for (const { compare, ...step } of await cover.steps())
       steps.push({ chainId, policyId: cover.coverId, ...step, ...(await resultOf(compare)) })
+  const hasSettled = ({ contracts }: Manifest) =>
+    transaction.ofPools.some(({ book }) => book.toLowerCase() === contracts?.['CoverPools']?.toLowerCase())
+  const generationIn = (manifest?: Manifest) => manifest && (listGenerations(manifest).find(hasSettled) ?? manifest)
   return {
     result: {
       payoutTx: transaction.hash,
@@ -66,7 +72,7 @@ export async function checkSettlements(deps: CheckDeps): Promise<CheckedPayout> 
       ...(chain.hinted ? { byProof: true } : {}),
     },
     describe: manifest => describePayout({ chain, manifest, transaction, covers, steps }),
-    workbook: async manifest => (await import('./workbook.ts')).writeWorkbook(deps, covers, manifest),
+    workbook: async manifest => (await import('./workbook.ts')).writeWorkbook(deps, covers, generationIn(manifest)),
   }
 }
 

@@ -1,5 +1,6 @@
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { listGenerations } from '@nexus/chain/generations'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { readPastAnchors } from './anchors.ts'
@@ -57,7 +58,13 @@ export async function complaintsIn(chain: Chain, blocks: Blocks): Promise<Compla
 /** Ends of the windows that evidence measured, in unix seconds. Registries without a history of windows do not say them. */
 export async function measuredUntil(chain: Chain, blocks: Blocks): Promise<ReadonlyMap<Hex, number>> {
   const listed = await readEvents(chain.client, {
-    ...{ address: chain.manifest.registry, abi: windowRegistryAbi, eventName: 'PackListed' },
+    ...{
+      address: chain.manifest.earlier
+        ? listGenerations(chain.manifest).map(one => one.registry)
+        : chain.manifest.registry,
+      abi: windowRegistryAbi,
+      eventName: 'PackListed',
+    },
     ...rangeOf(chain, blocks),
   } as const)
   return new Map(listed.map(({ args }) => [args.aepId, args.to]))

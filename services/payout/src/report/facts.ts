@@ -1,3 +1,4 @@
+import { listGenerations } from '@nexus/chain/generations'
 import type { Asset } from '@nexus/cover/onchain/asset'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import type { Subject } from '@nexus/cover/onchain/subjects'
@@ -117,3 +118,7 @@ export interface Blocks {
 export type ReportVersion = 1 | 2 | 3
 
 export type Chain = Readable
+
+/** Reads each generation of the network's contracts, oldest first. */
+export const readGenerations = <T>(chain: Chain, read: (generation: Chain) => Promise<T>): Promise<T[]> =>
+  Promise.all(listGenerations(chain.manifest).map(manifest => read({ ...chain, manifest })))

@@ -4,7 +4,7 @@ import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
-import type { Blocks, Chain, MoneyFact, Place } from './facts.ts'
+import { type Blocks, type Chain, type MoneyFact, type Place, readGenerations } from './facts.ts'
 
 /** Money that somebody received. */
 export interface Payment extends Place {
@@ -52,7 +52,13 @@ export interface List {
   asset: Address
 }
 
+/** Generations can share their factory. */
 export async function listsOf(chain: Chain, blocks: Blocks): Promise<List[]> {
+  const lists = await readGenerations(chain, one => listsOfFactory(one, blocks))
+  return [...new Map(lists.flat().map(list => [list.address, list])).values()]
+}
+
+async function listsOfFactory(chain: Chain, blocks: Blocks): Promise<List[]> {
   const { client, manifest } = chain
   if (!manifest.distributions) return []
   const factory = { address: manifest.distributions, abi: distributionFactoryAbi } as const

@@ -1,7 +1,9 @@
 /** Compares rails and adds them up, from events alone. docs/how-to/reports.md defines each column. */
+
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
+import { listGenerations } from '@nexus/chain/generations'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
@@ -123,7 +125,7 @@ async function readRails({ client, manifest }: Chain, { last }: Blocks): Promise
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number, strict: true } as const
   const opened = await readEvents(client, { address: factory, abi: railFactoryAbi, eventName: 'RailOpened', ...range })
   if (opened.length === 0) return []
-  const pools = manifest.contracts?.['CoverPools'] ?? zeroAddress
+  const pools = listGenerations(manifest).map(({ contracts }) => contracts?.['CoverPools'] ?? zeroAddress)
   const memberships = opened.map(({ args }) => args.membership)
   const [endorsements, transfers] = await Promise.all([
     readEvents(client, { address: book, abi: railBookAbi, eventName: 'PoolEndorsed', args: { pools }, ...range }),

@@ -6,8 +6,9 @@ import { type Control, describeControl, readControl } from '../control/read.ts'
 import { formatStatement } from '../control/sentences.ts'
 import { factsOfEarlier } from '../legacy/report.ts'
 import { blocksOf } from './blocks.ts'
-import { type Chain, type Facts, type ReportVersion, UNKNOWN } from './facts.ts'
+import { type Chain, type Facts, type ReportVersion, readGenerations, UNKNOWN } from './facts.ts'
 import { type Audience, audiences, type Figure, figuresOf } from './figures.ts'
+import { asOfBlock } from './generations.ts'
 import { factsOfOffers } from './offers.ts'
 import { readRailRows } from './rails.ts'
 import { withResults } from './results.ts'
@@ -71,16 +72,19 @@ export interface ReportRequest {
 
 /** Computes a report from the events of the chain: whoever repeats it gets the same. */
 export const makeReport = (
-  chain: Chain,
+  network: Chain,
   { audience, period, pools, pages, lastBlock, version: stated, cards, withRails }: ReportRequest,
 ): Promise<Report> =>
   reading(async () => {
     const [from, to] = [parseUtcSeconds(period.from), parseUtcSeconds(period.to)]
     if (from >= to) throw inputError('bad-period', `the period ends before it begins: ${period.from} to ${period.to}`)
-    const blocks = await blocksOf(chain, from, to, lastBlock)
+    const blocks = await blocksOf(network, from, to, lastBlock)
+    const chain = await asOfBlock(network, blocks)
     const { number, hash, timestamp } = blocks.last
-    const found = await Promise.all([factsOfOffers(chain, blocks), factsOfEarlier(chain, blocks)])
-    const facts = choose(found, pools)
+    const found = await readGenerations(chain, one =>
+      Promise.all([factsOfOffers(one, blocks), factsOfEarlier(one, blocks)]),
+    )
+    const facts = choose(found.flat(), pools)
     if (audience === 'donor' && (stated ?? 3) === 3) facts.covers = await withResults(chain, blocks, facts.covers)
     // Without results it stays a report that earlier releases can verify.
     const version = stated ?? (audience !== 'donor' ? 1 : facts.covers.some(({ results }) => results) ? 3 : 2)

@@ -2,12 +2,13 @@ import { unitOfFeed } from '@nexus/cover/plan/results/feed'
 import { RESULT_DECIMALS, type ResultUnit } from '@nexus/cover/plan/results/pays'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { listReadings } from '../exports/readings.ts'
-import type { Blocks, Chain, CoverFact, ResultsFact } from './facts.ts'
+import { type Blocks, type Chain, type CoverFact, type ResultsFact, readGenerations } from './facts.ts'
 
 /** Gives the covers whose counted readings are all results of sites their `results`. */
 export async function withResults(chain: Chain, blocks: Blocks, covers: readonly CoverFact[]): Promise<CoverFact[]> {
   if (!covers.some(({ counted }) => counted?.size)) return [...covers]
-  const readings = new Map((await listReadings(chain, blocks)).map(reading => [reading.aepId, reading]))
+  const listed = await readGenerations(chain, one => listReadings(one, blocks))
+  const readings = new Map(listed.flat().map(reading => [reading.aepId, reading]))
   return covers.map(cover => {
     const sites = new Map<string, ResultsFact[number]>()
     for (const [aepId, block] of cover.counted ?? []) {

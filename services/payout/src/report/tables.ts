@@ -11,6 +11,7 @@ import {
   type MoneyKind,
   type Place,
   type ReportVersion,
+  readGenerations,
   UNKNOWN,
 } from './facts.ts'
 import { readConfirmed } from './orders.ts'
@@ -78,7 +79,14 @@ export async function tablesOf(
       },
     )
   const payments = await paymentsIn(chain, blocks, money)
-  const { orders, runs } = await readConfirmed(chain, blocks, form.version, form.isOfAllPools ? null : facts.money)
+  const confirmed = await readGenerations(chain, one =>
+    readConfirmed(one, blocks, form.version, form.isOfAllPools ? null : facts.money),
+  )
+  const [orders, runs] = [confirmed.flatMap(one => one.orders), confirmed.flatMap(one => one.runs)]
+  const disputes = await readGenerations(chain, one => disputesIn(one, blocks))
+  const complaints = (await readGenerations(chain, one => complaintsIn(one, blocks))).flatMap((cases, n) =>
+    cases.map(one => ({ ...one, complaint: n === 0 ? `${one.caseId}` : `${one.caseId} of generation ${n + 1}` })),
+  )
   const tokens = new Map<Address, Asset>()
   if (form.version > 1)
     for (const { token } of [...orders, ...runs]) tokens.set(token, tokens.get(token) ?? (await assetAt(chain, token)))
@@ -133,10 +141,8 @@ export async function tablesOf(
     })),
     capital: await moneyRows('deposit', 'repayment', 'capital returned', 'subsidy budget', 'budget returned'),
     orders: [...orderRows, ...runRows],
-    disputes: await rowsOf(await disputesIn(chain, blocks), ({ aepId, outcome }) => ({ evidence: aepId, outcome })),
-    complaints: await rowsOf(await complaintsIn(chain, blocks), ({ caseId, outcome }) => ({
-      ...{ complaint: String(caseId), outcome },
-    })),
+    disputes: await rowsOf(disputes.flat(), ({ aepId, outcome }) => ({ evidence: aepId, outcome })),
+    complaints: await rowsOf(complaints, ({ complaint, outcome }) => ({ complaint, outcome })),
     wrong: await rowsOf(facts.wrongPayments, ({ pool, asset, statedAssets, computedAssets }) => ({
       ...{ pool, ...amount(statedAssets, asset), computed: decimalOf(computedAssets, asset) },
     })),

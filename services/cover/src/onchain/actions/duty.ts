@@ -43,6 +43,8 @@ export interface Duty {
   deadline: number | null
   /** Where the web app shows it, such as `#/decision/0x…`. */
   page: string
+  /** Set if its contract is of an earlier generation than the network's newest. */
+  generation?: number
   /** The declared action, and those of its fields that are known. */
   action: { name: string; input: Readonly<Record<string, string>> }
   /** The title or the objection of the other side. It is a stranger's text. */

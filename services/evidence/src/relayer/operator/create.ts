@@ -1,6 +1,7 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { capsRegistryOf } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { readLimited } from '@nexus/kit/read-file'
@@ -31,7 +32,8 @@ export interface NewOperator {
   rpcUrls: readonly string[]
   /** Where it learns of new contracts and operators. */
   network?: NewNetworkSettings | undefined
-  manifest: Pick<Manifest, 'chainId' | 'registry' | 'registries' | 'deployedAtBlock' | 'disputeBond'> & CoversManifest
+  manifest: Pick<Manifest, 'chainId' | 'registry' | 'earlier' | 'registries' | 'deployedAtBlock' | 'disputeBond'> &
+    CoversManifest
   /** To attest; left out, every feed that can be recomputed here. */
   feeds?: readonly Hex[] | undefined
   /** Own copies of datasets, by name, as the configuration has them; left out, data come from where the catalogue says. */
@@ -137,6 +139,7 @@ const configurationOf = ({ listen, rpcUrls, manifest, feeds, sources }: NewOpera
     chainId: manifest.chainId,
     rpcUrls,
     registry: manifest.registry,
+    capsRegistry: manifest.earlier && capsRegistryOf(manifest),
     components: manifest.registries?.component,
     fromBlock: manifest.deployedAtBlock,
     ...coverContractsOf(manifest),

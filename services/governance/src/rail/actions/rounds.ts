@@ -1,11 +1,14 @@
 /** The calls by which a rail opens, funds and reviews a round. */
+
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { inputError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
-import { type Address, encodeFunctionData, getAddress, type Hex, isAddressEqual, zeroHash } from 'viem'
+import { type Address, encodeFunctionData, getAddress, type Hex, isAddressEqual, parseAbi, zeroHash } from 'viem'
 import type { Call } from '../../call.ts'
 import type { Rail } from '../../contracts.ts'
 import { type Network, railsOf } from '../../contracts.ts'
@@ -18,14 +21,30 @@ function roundFactoryOf({ funding }: Manifest) {
   throw inputError('no-rounds', 'this chain has no funding rounds: the manifest does not list their factory')
 }
 
-export const isRound = async ({ client, manifest }: Network, address: Address): Promise<boolean> =>
-  manifest.funding !== undefined &&
-  client.readContract({ ...roundFactoryOf(manifest), functionName: 'isRound', args: [address] })
+/** The factory, of any generation, that opened a round. */
+async function findFactory({ client, manifest }: Network, round: Address) {
+  for (const factory of manifest.funding ? listGenerations(manifest).map(roundFactoryOf) : [])
+    if (await client.readContract({ ...factory, functionName: 'isRound', args: [round] })) return factory
+  return undefined
+}
+
+export const isRound = async (network: Network, address: Address): Promise<boolean> =>
+  (await findFactory(network, address)) !== undefined
+
+/** A register of residents gives credits in the rounds of the factory with which it was made. */
+async function chooseFactory({ client, manifest }: Network, gate: Address): Promise<Address> {
+  const newest = roundFactoryOf(manifest).address
+  if (!manifest.earlier) return newest
+  const abi = parseAbi(['function rounds() view returns (address)'])
+  const bound = await unlessRefused(() => client.readContract({ address: gate, abi, functionName: 'rounds' }))
+  return 'value' in bound && manifest.earlier.some(one => one.funding?.factory === bound.value) ? bound.value : newest
+}
 
 /** @throws NexusError `no-such-round` */
 export async function readRoundTerms(network: Network, round: Address) {
-  if (!(await isRound(network, round))) throw inputError('no-such-round', `there is no round at ${round}`, { round })
-  return network.client.readContract({ ...roundFactoryOf(network.manifest), functionName: 'termsOf', args: [round] })
+  const factory = await findFactory(network, round)
+  if (!factory) throw inputError('no-such-round', `there is no round at ${round}`, { round })
+  return network.client.readContract({ ...factory, functionName: 'termsOf', args: [round] })
 }
 
 /** @throws NexusError `bad-terms`, and those of `requireBudget` and `requireTime` */
@@ -45,7 +64,7 @@ export async function planRound(
       'bad-terms',
       `the members review the projects, and a vote takes ${durationText(usual)}: put contributeFrom more than that after applyUntil`,
     )
-  const args = [roundFactoryOf(manifest).address, railsOf(manifest).factory, rail.id, terms, assets] as const
+  const args = [await chooseFactory(network, terms.gate), railsOf(manifest).factory, rail.id, terms, assets] as const
   return [
     {
       to: rail.treasury,

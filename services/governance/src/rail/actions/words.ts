@@ -1,5 +1,6 @@
 /** Says in words what the calls of a rail do. The sentences hold no text of a proposer. */
 
+import { listGenerations } from '@nexus/chain/generations'
 import { amountText, type Unit } from '@nexus/cover/onchain/asset'
 import { decodeLayerId } from '@nexus/cover/onchain/facilities/layers'
 import { describeFacility, isFacility } from '@nexus/cover/onchain/facilities/read'
@@ -99,11 +100,11 @@ function findFacilityLayer({ manifest }: Network, call: DecodedCall) {
 async function strangerIn(network: Network, call: DecodedCall): Promise<Address | undefined> {
   if (findFacilityLayer(network, call)) return undefined
   if (call.contract !== 'RailTreasury' && call.contract !== 'RailBook') return undefined
-  const { contracts, funding } = network.manifest
-  const known = { pools: contracts?.['CoverPools'], rounds: funding?.factory }
-  for (const [name, address] of Object.entries(known)) {
+  const all = listGenerations(network.manifest)
+  const known = { pools: all.map(one => one.contracts?.['CoverPools']), rounds: all.map(one => one.funding?.factory) }
+  for (const [name, addresses] of Object.entries(known)) {
     const named = argumentOf<Address | undefined>(call, name)
-    if (named && !(address && isAddressEqual(named, address))) return named
+    if (named && !addresses.some(address => address && isAddressEqual(named, address))) return named
   }
   const round = argumentOf<Address | undefined>(call, 'round')
   return round && !(await isRound(network, round)) ? round : undefined
@@ -123,7 +124,8 @@ async function missingIn(network: Network, call: DecodedCall): Promise<string | 
   if (id === undefined || !argumentOf(call, 'pools')) return undefined
   const poolId = poolIdOf(tokenIdText(id))
   const args = [cover ?? BigInt(coverIdOf(poolId, 0))] as const
-  const { offer } = await client.readContract({ ...coverPoolsOf(manifest), functionName: 'coverOf', args })
+  const own = manifest.earlier?.find(one => one.contracts?.['CoverPools'] === argumentOf(call, 'pools')) ?? manifest
+  const { offer } = await client.readContract({ ...coverPoolsOf(own), functionName: 'coverOf', args })
   if (offer.to > 0) return undefined
   return cover === undefined ? `the pool ${poolId}` : `the cover ${tokenIdText(cover)}`
 }
