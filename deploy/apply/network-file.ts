@@ -11,6 +11,7 @@ import { bridgeSchema, memberSchema } from '@nexus/payments/fiat-bridge/config'
 import { settingsSchema as gasPayerSchema } from '@nexus/payments/passkeys/config'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { z } from 'zod'
+import { listSecretPlaces } from '../engine/secrets.ts'
 import { names } from './folder.ts'
 import { isObject, listLeaves, readPath } from './overlay.ts'
 import { withRails } from './rails.ts'
@@ -44,7 +45,7 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
   const file = parsed.data
   const own = listOwnOperators(file)
   const problems = [
-    ...findSecrets(json, []),
+    ...findSecrets(json),
     ...checkDay('arbiters.until', file.arbiters?.until),
     ...(file.seats ?? []).flatMap(({ until }, n) => checkDay(`seats.${n}.until`, until)),
     ...findRepeats(own.map(({ name }) => name)).map(name => `two operators are named ${name}`),
@@ -86,23 +87,14 @@ function narrowOperatorIssue(issue: z.core.$ZodIssue, json: unknown): z.core.$Zo
   return error?.issues.map(inner => ({ ...inner, path: [...issue.path, ...inner.path] })) ?? [issue]
 }
 
-/** Hosted endpoints and chat services put a key into the path: after a version, or as a long word with a digit. */
-const KEY_IN_PATH = /\/v\d\/[\w-]{20,}|(?=[a-z]{0,40}\d)[a-z\d]{20}/i
 /** The address of a dataset is part of the public evidence. */
 const DATASET_URL = /^sources\.[^.]+\.url$/
 
-function findSecrets(value: unknown, place: readonly string[]): string[] {
-  if (typeof value === 'object' && value !== null)
-    return Object.entries(value).flatMap(([key, inner]) => findSecrets(inner, [...place, key]))
-  if (typeof value !== 'string') return []
-  const name = place.join('.')
-  const url = URL.parse(value)
-  const hasKey = url?.host && !DATASET_URL.test(name) && (url.search || KEY_IN_PATH.test(url.pathname))
-  if (!(hasKey || url?.username || url?.password || value.startsWith('whsec_'))) return []
-  return [
-    `${name} seems to contain a key, and this file must have no secret: give your own endpoint with --rpc, and other keys in a "loginFile", "urlFile" or "secretFile"`,
-  ]
-}
+const findSecrets = (json: unknown): string[] =>
+  listSecretPlaces(json, DATASET_URL).map(
+    name =>
+      `${name} seems to contain a key, and this file must have no secret: give your own endpoint with --rpc, and other keys in a "loginFile", "urlFile" or "secretFile"`,
+  )
 
 const MANAGED =
   /^(operator|account|sources|publish|lists\.publish|tls|relayerConfig|providers|contactsFile|manifestFile|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|payoutRuns|rpcUrls))(\.|$)/

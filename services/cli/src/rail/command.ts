@@ -19,6 +19,7 @@ import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
 import { requireFrom, signatureOption } from '../shared/unsigned.ts'
 import { actions } from './actions.ts'
+import { apply, plan } from './apply.ts'
 import { charter } from './charter.ts'
 import { consent } from './consent.ts'
 import { memberCommands } from './members.ts'
@@ -155,6 +156,8 @@ export function command(): Command {
   return build(
     'rail',
     group('Govern a rail (a Nexus instance for one place or field, run by its members): propose, vote and execute', {
+      plan,
+      apply,
       show,
       propose,
       ...actions,

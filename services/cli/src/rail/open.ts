@@ -8,6 +8,8 @@ import { findModels } from '@nexus/governance/rail/models'
 import { isSecondVersion, planRailOpening } from '@nexus/governance/rail/rail-file'
 import { openRailCall } from '@nexus/governance/rail/terms'
 import { tryOpenRail } from '@nexus/governance/rail/try-open'
+import { inputError } from '@nexus/kit/errors'
+import { z } from 'zod'
 import { action } from '../shared/define.ts'
 import { flag, optional, required } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
@@ -19,7 +21,7 @@ import { charterDeps } from './charter.ts'
 import { rawCalls } from './text.ts'
 
 const NO_BUDGET =
-  'a file of version 1 gives the rail no budget, and of its fees only "premium" has an effect. See version 2 in docs/how-to/rails.md'
+  'a file of version 1 gives the rail no budget, and of its fees only "premium" has an effect. See version 2 in docs/reference/rail-file.md'
 
 export const open = action({
   description:
@@ -28,7 +30,7 @@ export const open = action({
   options: {
     terms: required(
       'file',
-      'Name, founders, voting rules, budget, fee and packs of the rail (JSON, described in docs/how-to/rails.md)',
+      'Name, founders, voting rules, budget, fee and packs of the rail (JSON, described in docs/reference/rail-file.md)',
     ),
     asCalls: flag('Print only the calls'),
     out: optional('file', 'Write the calls to this file'),
@@ -38,6 +40,8 @@ export const open = action({
   async run(input) {
     const { out, rpc } = input
     const terms = await readJson(input.terms)
+    if (z.object({ version: z.literal(3) }).safeParse(terms).success)
+      throw inputError('bad-terms', `${input.terms} is of version 3: use \`nexus rail apply ${input.terms}\``)
     const manifest = manifestOf(input)
     const network = rpc || isSecondVersion(terms) ? await openNetwork(input) : undefined
     const call =

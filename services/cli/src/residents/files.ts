@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { plainPerson } from '@nexus/funding/residents'
 import { type RegisterListOptions, readRegisterList } from '@nexus/funding/residents/list'
-import { writeFileDurably } from '@nexus/kit/durable'
+import { parseSecret, writePrivate } from '@nexus/funding/residents/open'
 import { inputError } from '@nexus/kit/errors'
-import { type Hex, isHash } from 'viem'
+import type { Hex } from 'viem'
 import { optional, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readText } from '../shared/files.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -51,19 +51,9 @@ export async function readList(input: RegisterListOptions & { list: string }) {
   }
 }
 
-export async function readSecret(file: string): Promise<Hex> {
-  const secret = (await readText(file)).trim()
-  if (isHash(secret)) return secret
-  throw inputError('wrong-secret', `${file} is not a secret: use the file that \`nexus residents open\` wrote`, {
-    file,
-  })
-}
+export const readSecret = async (file: string): Promise<Hex> => parseSecret(await readText(file), file)
 
-/** Only its owner can read it. */
-export const writePrivate = (file: string, parts: Iterable<string>): Promise<void> =>
-  writeFileDurably(file, parts, 0o600).catch((cause: Error) => {
-    throw inputError('not-written', `${file} cannot be written: ${cause.message}`, { file }, cause)
-  })
+export { writePrivate }
 
 /** The chain cannot say who a leaver was. Nothing else depends on this file. */
 const personsFile = (secretFile: string) => `${secretFile}.persons`

@@ -1,14 +1,14 @@
-import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { requireFunding } from '@nexus/funding/chain/network'
+import { openRegister, placeRegister } from '@nexus/funding/residents/open'
 import { readRegister, registerCall } from '@nexus/funding/residents/register'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { getResidentRegister } from '@nexus/lib/actions/get-resident-register'
 import { prepareLoadResidents } from '@nexus/lib/actions/load-residents'
-import { ensureDeployed, ensureSingletonFactory, isDeployed, ownArtifact, placed } from '@nexus/runtime/create2'
-import { bytesToHex, keccak256, zeroAddress } from 'viem'
+import { isDeployed } from '@nexus/runtime/create2'
+import { type Address, zeroAddress } from 'viem'
 import { EXAMPLE_ACCOUNT } from '../round/fields.ts'
 import { optional, required } from '../shared/fields.ts'
 import { reading } from '../shared/network.ts'
@@ -28,7 +28,6 @@ import {
   registerArgument,
   rememberPersons,
   secretOption,
-  writePrivate,
 } from './files.ts'
 
 const MAX_NAMED = 50
@@ -48,16 +47,13 @@ export const open = transaction({
   },
   async plan({ treasury, council, secret: file }, deps) {
     if (treasury === zeroAddress) throw inputError('usage', '--treasury must not be the zero address')
-    const isNew = !existsSync(file)
-    const secret = isNew ? bytesToHex(randomBytes(32)) : await readSecret(file)
+    requireFunding(deps.network.manifest)
     const clerk = deps.account.address
-    const artifact = ownArtifact('ResidentRegister')
-    const args = [requireFunding(deps.network.manifest).factory, clerk, council, treasury, keccak256(secret)]
-    const register = placed(artifact, args).address
-    const wiring = createWiring(deps)
     const effects = { clerk, council, treasury }
-    const done = { json: { register }, text: `register: ${register}` }
-    if (await reading(() => isDeployed(wiring, register))) return { calls: [], effects, ...done }
+    const done = (register: Address) => ({ json: { register }, text: `register: ${register}` })
+    const known = existsSync(file) && placeRegister(deps.network, effects, await readSecret(file)).address
+    if (known && (await reading(() => isDeployed(createWiring(deps), known))))
+      return { calls: [], effects, ...done(known) }
     return {
       calls: [],
       effects,
@@ -68,12 +64,7 @@ export const open = transaction({
         ['secret', `${file}. Back it up, and show it to nobody: it gives every code`],
       ]),
       json: { register: null },
-      async execute() {
-        if (isNew) await writePrivate(file, [`${secret}\n`])
-        await ensureSingletonFactory(wiring)
-        await ensureDeployed(wiring, 'ResidentRegister', artifact, args)
-        return done
-      },
+      execute: async () => done(await openRegister(deps, effects, file)),
     }
   },
 })

@@ -150,7 +150,7 @@ export function renderPhaseTerms(
 }
 
 /** The same amount in units of a token. */
-function inAsset({ assets, decimals }: Money, asset: Asset): bigint {
+export function inAsset({ assets, decimals }: Money, asset: Asset): bigint {
   if (asset.decimals >= decimals) return assets * 10n ** BigInt(asset.decimals - decimals)
   throw inputError(
     'asset-decimals',

@@ -17,7 +17,7 @@ import { findRecovery } from './recovery.ts'
 
 /** The call by which the NVM consents, or takes that back. @throws NexusError `no-consent-needed`, `not-queued`, `no-consent` */
 export function planConsent(
-  { manifest }: Network,
+  network: Network,
   { proposalId, rail, state, track, consented, operationId }: RailProposalDescription,
   { reasonHash, withdraw }: { reasonHash: Hex; withdraw: boolean },
 ): Call {
@@ -34,8 +34,15 @@ export function planConsent(
       withdraw ? 'no-consent' : 'no-consent-needed',
       `the NVM has ${withdraw ? 'not' : 'already'} consented to ${name}`,
     )
-  const functionName = withdraw ? 'withdrawConsent' : 'consent'
-  const data = encodeFunctionData({ abi: railBookAbi, functionName, args: [rail.timelock, operationId, reasonHash] })
+  return consentCall(network, withdraw ? 'withdrawConsent' : 'consent', [rail.timelock, operationId, reasonHash])
+}
+
+export function consentCall(
+  { manifest }: Network,
+  functionName: 'consent' | 'withdrawConsent',
+  args: readonly [timelock: Address, operationId: Hex, reasonHash: Hex],
+): Call {
+  const data = encodeFunctionData({ abi: railBookAbi, functionName, args })
   return { to: railsOf(manifest).book, value: 0n, data }
 }
 

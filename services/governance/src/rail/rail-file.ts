@@ -30,7 +30,7 @@ export const feeSchema = z
   .transform(percent => Math.round(percent * 100))
 
 const { leastLevel, voteUnit, weights } = firstVersionSchema.shape.page.shape
-const schema = firstVersionSchema.omit({ version: true, page: true }).extend({
+export const secondVersionSchema = firstVersionSchema.omit({ version: true, page: true }).extend({
   version: z.literal(2),
   founders: z.array(z.union([z.string(), z.int().positive()])).min(1),
   /** The name of a text file. */
@@ -82,7 +82,7 @@ export interface CharterDeps {
 
 /** The charter of a rail's file: its own text, the common clauses, those of its packs, and its own. @throws NexusError `bad-terms`, `bad-wording` */
 export async function assembleCharter(json: unknown, deps: CharterDeps): Promise<EncodedWording> {
-  const parsed = schema.pick({ charter: true, packs: true, clauses: true }).loose().safeParse(json)
+  const parsed = secondVersionSchema.pick({ charter: true, packs: true, clauses: true }).loose().safeParse(json)
   if (!parsed.success) throw inputError('bad-terms', `terms: ${explainIssues(parsed.error, json)[0]}`)
   const { charter, packs, clauses } = parsed.data
   // The hash must not depend on the editor that saved the file.
@@ -98,7 +98,22 @@ export interface RailFileDeps extends CharterDeps {
 
 /** The call by which the NVM opens a rail with a budget. @throws NexusError `bad-terms`, `earlier-rail`, and those of `parseBudget` */
 export async function planRailOpening(network: Network, json: unknown, deps: RailFileDeps): Promise<Call> {
-  const parsed = schema.safeParse(json)
+  const { terms, budget } = await readOpeningTerms(network, json, deps)
+  return openWithBudgetCall(network, terms, budget)
+}
+
+export function openWithBudgetCall(
+  { manifest }: Network,
+  terms: ReturnType<typeof parseRailTerms>,
+  budget: Budget,
+): Call {
+  const data = encodeFunctionData({ abi: railFactoryAbi, functionName: 'openRailWithBudget', args: [terms, budget] })
+  return { to: railsOf(manifest).factory, value: 0n, data }
+}
+
+/** A file of the second version, as the factory takes it. @throws NexusError as `planRailOpening` */
+export async function readOpeningTerms(network: Network, json: unknown, deps: RailFileDeps) {
+  const parsed = secondVersionSchema.safeParse(json)
   if (!parsed.success) throw inputError('bad-terms', `terms: ${explainIssues(parsed.error, json)[0]}`)
   if (!(await hasBudgets(network)))
     throw inputError(
@@ -130,7 +145,5 @@ export async function planRailOpening(network: Network, json: unknown, deps: Rai
   const terms = parseRailTerms({ ...common, founders, version: 1, page })
   if (budget.amount.includes(','))
     throw inputError('bad-amount', 'terms: budget.amount has a comma: write it without, such as "10000.50 nxUSD"')
-  const args = [terms, await parseBudget(network, budget.amount, budget.periodDays)] as const
-  const data = encodeFunctionData({ abi: railFactoryAbi, functionName: 'openRailWithBudget', args })
-  return { to: railsOf(network.manifest).factory, value: 0n, data }
+  return { terms, budget: await parseBudget(network, budget.amount, budget.periodDays) }
 }

@@ -4,9 +4,15 @@ import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Address, isAddressEqual } from 'viem'
+import { type Address, type Hex, isAddressEqual } from 'viem'
 import type { Network, Rail } from '../../contracts.ts'
 import { readBudget } from '../budget.ts'
+import type { Budget } from './action.ts'
+
+/** `planned` has the settings that earlier calls of the same proposal bring about. Its caller answers for the proposal's total spending. */
+export interface PlannedRail extends Rail {
+  planned?: { budget: Budget; feeBps?: number; models?: readonly Hex[] }
+}
 
 /** Seconds from a proposal to its execution: `least` with a super quorum, `usual` after the whole voting period. */
 export async function readDecisionSeconds({ client }: Network, rail: Rail): Promise<{ least: number; usual: number }> {
@@ -37,8 +43,14 @@ export async function requireTime(network: Network, rail: Rail, deadline: number
  * @param asset what the receiver takes; left out if it takes any
  * @throws NexusError `bad-amount`, `no-budget`, `other-asset`, `over-budget`
  */
-export async function requireBudget(network: Network, rail: Rail, assets: bigint, asset?: Address): Promise<void> {
+export async function requireBudget(
+  network: Network,
+  rail: PlannedRail,
+  assets: bigint,
+  asset?: Address,
+): Promise<void> {
   if (assets <= 0n) throw inputError('bad-amount', 'the amount must be more than 0')
+  if (rail.planned && (!asset || isAddressEqual(asset, rail.planned.budget.asset))) return
   const budget = await readBudget(network, rail)
   if (!budget || budget.assets === 0n)
     throw inputError('no-budget', `rail ${rail.id} has no budget: it can propose one, to which the NVM must consent`)

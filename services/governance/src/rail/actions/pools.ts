@@ -24,9 +24,13 @@ import { publishedFeed } from '../../registry/feed.ts'
 import { PREMIUM_FEE } from '../budget.ts'
 import { readEndorsements } from '../dealings.ts'
 import type { ActionOf } from './action.ts'
-import { requireBudget, requireTime } from './limits.ts'
+import { type PlannedRail, requireBudget, requireTime } from './limits.ts'
 
-const onBook = ({ manifest }: Network, functionName: 'endorse' | 'withdrawEndorsement', poolId: Hex): Call => ({
+export const endorsementCall = (
+  { manifest }: Network,
+  functionName: 'endorse' | 'withdrawEndorsement',
+  poolId: Hex,
+): Call => ({
   to: railsOf(manifest).book,
   value: 0n,
   data: encodeFunctionData({ abi: railBookAbi, functionName, args: [coverPoolsOf(manifest).address, BigInt(poolId)] }),
@@ -40,13 +44,13 @@ export async function planEndorsement(network: Network, rail: Rail, poolId: Hex)
   for (const [feedId, minEql] of await readFeeds(network, pool))
     links.push(...(await planLink(network, rail, feedId, minEql)))
   const accept = isAddressEqual(pool.manager, rail.timelock) ? [encodeCall(acceptCall(network.manifest, poolId))] : []
-  return [...links, onBook(network, 'endorse', poolId), ...accept]
+  return [...links, endorsementCall(network, 'endorse', poolId), ...accept]
 }
 
-async function requireFee({ client, manifest }: Network, rail: Rail, poolId: Hex): Promise<void> {
+async function requireFee({ client, manifest }: Network, rail: PlannedRail, poolId: Hex): Promise<void> {
   const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
   const [feeBps, shareBps] = await Promise.all([
-    client.readContract({ ...book, functionName: 'feeOf', args: [rail.timelock, PREMIUM_FEE] }),
+    rail.planned?.feeBps ?? client.readContract({ ...book, functionName: 'feeOf', args: [rail.timelock, PREMIUM_FEE] }),
     client.readContract({
       ...coverPoolsOf(manifest),
       functionName: 'balanceOf',
@@ -74,7 +78,7 @@ async function readFeeds(network: Network, { terms }: OfferPool): Promise<Map<He
 }
 
 /** The book finds a feed's model by its link in the registry. @returns the call that links it, unless it is linked */
-async function planLink(network: Network, rail: Rail, feedId: Hex, minEql: number): Promise<Call[]> {
+async function planLink(network: Network, rail: PlannedRail, feedId: Hex, minEql: number): Promise<Call[]> {
   const { client, manifest } = network
   const registry = { address: registryAt(manifest, 'component'), abi: componentRegistryAbi } as const
   const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
@@ -94,7 +98,7 @@ async function planLink(network: Network, rail: Rail, feedId: Hex, minEql: numbe
     client.readContract({ ...registry, functionName: 'mostEqlOf', args: [model] }),
     client.readContract({ ...registry, functionName: 'modelOf', args: [feedId] }),
   ])
-  if (!inForce)
+  if (!inForce && !rail.planned?.models?.includes(model))
     throw refuse(`whose model ${model} the rail has not enabled, or is no longer certified at the rail's level`)
   // The link limits the feed's reports to this level.
   if (mostEql < minEql)
@@ -109,7 +113,7 @@ async function planLink(network: Network, rail: Rail, feedId: Hex, minEql: numbe
 /** @throws NexusError `not-endorsed` */
 export async function planEndorsementWithdrawal(network: Network, rail: Rail, poolId: Hex): Promise<Call[]> {
   const endorsements = await readEndorsements(network, rail)
-  if (endorsements.some(one => one.poolId === poolId)) return [onBook(network, 'withdrawEndorsement', poolId)]
+  if (endorsements.some(one => one.poolId === poolId)) return [endorsementCall(network, 'withdrawEndorsement', poolId)]
   throw inputError('not-endorsed', `rail ${rail.id} does not endorse pool ${poolId}`, { poolId })
 }
 

@@ -1,0 +1,228 @@
+/** The pool of each cover and plan, in the file's year. */
+import { parseMoney } from '@nexus/cover/backtest/money'
+import { loadStudy } from '@nexus/cover/backtest/node/load-study'
+import { parseSeason, seasonDays, yearsAfter } from '@nexus/cover/backtest/season'
+import type { Study } from '@nexus/cover/backtest/study'
+import { inAsset } from '@nexus/cover/design/to-terms'
+import { readDocument } from '@nexus/cover/onchain/documents'
+import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import { coverPoolsOf, type OfferPool, viewOfferPool } from '@nexus/cover/onchain/pools/read'
+import { readPlan } from '@nexus/cover/plan/read'
+import type { Plan } from '@nexus/cover/plan/schema'
+import { compileDesign, compilePlan, type DesignContext } from '@nexus/cover/playbooks/compile'
+import { listModels } from '@nexus/cover/playbooks/models'
+import { requireOwnSignals } from '@nexus/cover/playbooks/pool-signals'
+import { listPlaybooks, type PlaybookOf } from '@nexus/cover/playbooks/schema'
+import { type MovedDesign, moveTrigger } from '@nexus/cover/resilience/trigger'
+import { decodeDocument } from '@nexus/cover/terms/offer-document'
+import { waitingDaysWith } from '@nexus/governance/rail/file/ceding'
+import { listProtections } from '@nexus/governance/rail/file/projects'
+import { findMotion, hasFailed, motionKey } from '@nexus/governance/rail/file/proposals'
+import type { PoolSettings } from '@nexus/governance/rail/file/schema'
+import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { type Address, type Hex, zeroAddress } from 'viem'
+import { lastDayBefore, yearOf } from './days.ts'
+import { badRail } from './input.ts'
+import { modelKey } from './models.ts'
+import { amountAt, type RailState, sum } from './state.ts'
+
+const DEFAULT_SALES_SECONDS = 30 * DAY
+/** A longer sale is a first day that lies after the last. */
+const MAX_SALES_SECONDS = 274 * DAY
+
+/** What a playbook sells. Times are unix seconds. */
+interface Product {
+  study: Study | undefined
+  /** Further offers, for the places that a project protects. */
+  moved: MovedDesign[]
+  plan: Plan | undefined
+  /** Of the first offers, which the seller sells. */
+  places: string[]
+  subsidyPercent: number
+  capitalAssets: bigint
+  startsAt: number
+  salesEndAt: number
+  seasonEndsAt: number
+}
+
+/** Once it is open, its places, manager and times are the chain's. */
+export interface RailPool extends Product {
+  name: string
+  kind: 'cover' | 'plan'
+  signal: string
+  /** Of the motion that endorses it. */
+  key: string
+  year: number
+  settings: PoolSettings
+  seller: Address
+  manager: Address
+  modelKeys: string[]
+  /** Of all in the file that makes the pool. A longer history does not change it. */
+  termsHash: string
+  /** Undefined until it is open. */
+  poolId: Hex | undefined
+  opened: OfferPool | undefined
+}
+
+export const designContext = ({ file, network }: RailState): DesignContext => ({
+  railName: file.name,
+  register: network.manifest.devices,
+  feePercent: file.premiumFeePercent / 100,
+})
+
+export const readPools = (state: RailState): Promise<RailPool[]> =>
+  Promise.all(
+    [...listPlaybooks(state.book, 'cover'), ...listPlaybooks(state.book, 'plan')].map(([name, playbook]) =>
+      readPool(state, name, playbook),
+    ),
+  )
+
+async function readPool(state: RailState, name: string, playbook: PlaybookOf<'cover' | 'plan'>): Promise<RailPool> {
+  const { file, book, catalogue, year, clerk, rail, asset } = state
+  const settings = new Map(Object.entries(file.pools)).get(name) ?? {}
+  const { seller = clerk, manager = clerk, fullPriceOffers = false, id } = settings
+  const product =
+    playbook.kind === 'cover' ? await readCover(state, name, playbook, settings) : toPlan(state, name, settings)
+  const { study, moved, plan, subsidyPercent, startsAt, salesEndAt } = product
+  const designs = [study?.design.written, plan, ...moved.map(({ written }) => written)]
+  const made = id ?? [
+    designs,
+    subsidyPercent,
+    startsAt,
+    salesEndAt,
+    manager,
+    fullPriceOffers,
+    file.premiumFeePercent,
+    rail?.treasury,
+    asset.address,
+  ]
+  const pool: RailPool = {
+    ...product,
+    name,
+    kind: playbook.kind,
+    signal: playbook.signal,
+    key: motionKey('pool', name, year),
+    year,
+    settings,
+    seller,
+    manager,
+    modelKeys: listModels(catalogue, { ...book, packs: [], playbooks: { [name]: playbook } }).map(one =>
+      modelKey(one.codeHash),
+    ),
+    termsHash: sha256Hex(canonicalBytes(JSON.parse(JSON.stringify(made)))).slice(2, 14),
+    poolId: undefined,
+    opened: undefined,
+  }
+  const poolId = await findPool(state, pool)
+  return poolId ? withChain(state, pool, poolId) : pool
+}
+
+async function readCover(
+  state: RailState,
+  name: string,
+  playbook: PlaybookOf<'cover'>,
+  settings: PoolSettings,
+): Promise<Product> {
+  const { book, file, fileName, year } = state
+  const written = compileDesign(book, name, designContext(state))
+  const study = await state.once(`study ${name}`, () => loadStudy(JSON.stringify(written), fileName))
+  const moved = moveTrigger(study.design, listProtections(file.projects, playbook.signal, year))
+  const seasons = study.design.phases.map(({ season }, _, [first]) =>
+    seasonDays(season, year + yearsAfter(first?.season ?? season, season)),
+  )
+  const salesEndAt = (Math.min(...seasons.map(({ first }) => first)) - waitingDaysWith(settings.cede)) * DAY
+  const startsAt = settings.salesFrom
+    ? lastDayBefore(salesEndAt, settings.salesFrom)
+    : salesEndAt - DEFAULT_SALES_SECONDS
+  const { subsidyPercent } = playbook
+  const refuse = (problem: string) => badRail(fileName, `pools.${name}.${problem}`)
+  if (salesEndAt - startsAt > MAX_SALES_SECONDS)
+    throw refuse(`salesFrom must be in the nine months before the sales end, on ${formatUtcSeconds(salesEndAt)}`)
+  if (subsidyPercent > 0 && settings.subsidy === undefined)
+    throw refuse(
+      `subsidy is missing: write the most that the treasury pays for its ${subsidyPercent} % of the premiums`,
+    )
+  if (subsidyPercent === 0 && settings.subsidy !== undefined)
+    throw refuse(`subsidy has no effect without playbooks.${name}.subsidyPercent`)
+  return {
+    study,
+    moved,
+    plan: undefined,
+    places: [study.design.place ?? study.design.name, ...moved.map(({ place }) => place)],
+    subsidyPercent,
+    capitalAssets: amountAt(state, `pools.${name}.capital`, settings.capital),
+    startsAt,
+    salesEndAt,
+    seasonEndsAt: Math.max(...seasons.map(({ end }) => end)) * DAY,
+  }
+}
+
+function toPlan(state: RailState, name: string, settings: PoolSettings): Product {
+  const unused = Object.keys(settings).find(field => !['capital', 'manager', 'id'].includes(field))
+  if (unused) throw badRail(state.fileName, `pools.${name}.${unused} has no effect on a plan: remove it`)
+  const plan = readPlan(JSON.stringify(compilePlan(state.book, name, designContext(state))), state.fileName)
+  const { first, end } = seasonDays(parseSeason(plan.season), state.year)
+  return {
+    study: undefined,
+    moved: [],
+    plan,
+    places: [],
+    subsidyPercent: 0,
+    capitalAssets: settings.capital
+      ? amountAt(state, `pools.${name}.capital`, settings.capital)
+      : sum(plan.phases.map(({ budget }) => inAsset(parseMoney(budget, 'budget'), state.asset))),
+    startsAt: (first - 1) * DAY,
+    salesEndAt: first * DAY,
+    seasonEndsAt: end * DAY,
+  }
+}
+
+/** The pool on which the members vote stays that of its year, whatever the file says later. */
+async function findPool(
+  { network, proposals, folder }: RailState,
+  { key, termsHash, settings }: RailPool,
+): Promise<Hex | undefined> {
+  const [stated] = [
+    ...proposals.filter(one => one.state === 'executed'),
+    ...proposals.filter(one => !hasFailed(one)),
+    ...proposals.filter(one => findMotion(one, key)?.text.includes(termsHash)),
+  ].flatMap(one => findMotion(one, key)?.poolId ?? [])
+  const named = stated ?? settings.id
+  if (named) return parsePoolId(named)
+  const locked = folder.lock.pools[termsHash]
+  if (!locked) return undefined
+  const poolId = parsePoolId(locked)
+  const { asset } = await network.client.readContract({
+    ...coverPoolsOf(network.manifest),
+    functionName: 'poolOf',
+    args: [BigInt(poolId)],
+  })
+  return asset === zeroAddress ? undefined : poolId
+}
+
+async function withChain(state: RailState, pool: RailPool, poolId: Hex): Promise<RailPool> {
+  const { network, catalogue, book, rail, year, fileName } = state
+  const opened = await viewOfferPool(network, poolId)
+  const { offers } = opened.terms
+  if (pool.settings.id?.toLowerCase() === poolId) {
+    await state.once(`signals ${poolId}`, () => requireOwnSignals(network, catalogue, book, poolId))
+    const from = Math.min(...offers.map(offer => offer.from))
+    if (yearOf(from) !== year)
+      throw badRail(fileName, `pools.${pool.name}.id is a pool of ${yearOf(from)}: name that of ${year}, or remove it`)
+  }
+  const soldCount = offers.findLastIndex(({ sponsor }) => sponsor === rail?.treasury) + 1 || offers.length
+  const places = offers.slice(0, pool.plan ? 0 : soldCount).map(async ({ documentHash }, n) => {
+    const bytes = documentHash && (await readDocument(network, documentHash))
+    return (bytes && decodeDocument(bytes)?.place.name) ?? `offer ${n}`
+  })
+  return {
+    ...pool,
+    poolId,
+    opened,
+    places: await Promise.all(places),
+    manager: opened.manager,
+    startsAt: opened.startsAt,
+    salesEndAt: Math.min(opened.endsAt, ...offers.map(({ from, waitingSeconds }) => from - waitingSeconds)),
+  }
+}

@@ -1,0 +1,23 @@
+import type { RailStep } from './step.ts'
+import { planAdoption, planDocuments } from './steps/file.ts'
+import { planMembers } from './steps/members.ts'
+import { planModels, planOpening } from './steps/opening.ts'
+import { planPools } from './steps/pools.ts'
+import { planProposals } from './steps/proposals.ts'
+import { planRound } from './steps/round.ts'
+import { planEnabling, planRules } from './steps/settings.ts'
+
+/** The calls of a proposal have this order too. Documents come twice, because the opening adds one. */
+export const railSteps: readonly RailStep[] = [
+  planProposals,
+  planDocuments,
+  planModels,
+  planOpening,
+  planDocuments,
+  planAdoption,
+  planRules,
+  planEnabling,
+  planMembers,
+  planPools,
+  planRound,
+]

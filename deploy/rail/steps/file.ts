@@ -1,0 +1,85 @@
+/** The file itself: its pins, its charter, and its adoption by the members. */
+import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { planDocument } from '@nexus/cover/onchain/documents'
+import { checkSignals } from '@nexus/cover/playbooks/check-signals'
+import { pinPacks } from '@nexus/cover/playbooks/pin'
+import { replayPlaybooks } from '@nexus/cover/playbooks/replay'
+import { ADOPTION } from '@nexus/governance/rail/file/proposals'
+import { programmeFields } from '@nexus/governance/rail/file/schema'
+import { describeRailFile } from '@nexus/governance/rail/file/words'
+import { readPath } from '../../apply/overlay.ts'
+import { warning } from '../../engine/items.ts'
+import { designContext } from '../pools.ts'
+import { fact, type RailItem, send } from '../step.ts'
+import type { RailWorld } from '../world.ts'
+
+/** A warning may name a hotline, so this refuses nothing. */
+const PHONE_OR_EMAIL = /\+\d[\d ]{8,18}|[\w.-]{1,64}@[a-z][\w-]{0,62}\.[a-z]{2,24}/gi
+
+export async function planDocuments({
+  deps,
+  network,
+  fileName,
+  book,
+  folder,
+  rail,
+  charter,
+}: RailWorld): Promise<RailItem[]> {
+  const items: RailItem[] = []
+  const name = path.basename(fileName)
+  const text = await deps.readText(name)
+  const pinned = pinPacks(text, book)
+  if (pinned !== text)
+    items.push({
+      kind: 'change',
+      text: `write the hashes of its packs into ${name}`,
+      run: () => folder.write(name, pinned),
+    })
+  const calls = await planDocument(network, 'the charter', charter.bytes)
+  if (calls.length > 0) items.push({ kind: 'change', text: 'publish the charter', run: clerk => send(clerk, calls) })
+  if (!rail || folder.lock.governor === rail.governor) return items
+  const run = () => {
+    folder.lock.governor = rail.governor
+    return folder.saveLock()
+  }
+  return [...items, { kind: 'change', text: `note rail ${rail.id} in the lock file`, run }]
+}
+
+export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
+  const { network, book, file, fileHash, published, adopted, folder, year, once } = world
+  const items: RailItem[] = [...world.packNotes, ...(await once('signals', () => checkSignals(network, book)))].map(
+    warning,
+  )
+  if (adopted?.hash === fileHash) return items
+
+  const replays = await once('replay', () =>
+    replayPlaybooks(book, { ...designContext(world), folder: folder.at(), year }),
+  )
+  const past = replays.map(({ name, text }) => `${name}: ${text}`)
+  const [before, after] = [describeRailFile(adopted?.json) ?? [], describeRailFile(published) ?? []]
+  const difference = [
+    ...before.filter(line => !after.includes(line)).map(line => `No longer: ${line}`),
+    ...after.filter(line => !before.includes(line)),
+  ]
+  const contacts = JSON.stringify(published).match(PHONE_OR_EMAIL) ?? []
+  const isSameProgramme = Object.keys(programmeFields).every(field =>
+    isDeepStrictEqual(readPath(adopted?.json, [field]), published[field]),
+  )
+  return [
+    ...items,
+    ...contacts.map(contact =>
+      warning(`the file is published for ever, and has ${contact}: remove it if it is a person's`),
+    ),
+    ...[...difference, ...past].map(fact),
+    {
+      kind: 'motion',
+      key: ADOPTION,
+      text: `adopt the file ${fileHash}`,
+      createCalls: async () => [],
+      readNotes: async () => [...difference, ...past],
+      isDifference: true,
+      isRider: file.version === 2 || isSameProgramme || before.length + after.length === 0,
+    },
+  ]
+}

@@ -1,0 +1,210 @@
+/** Each pool is opened, endorsed, funded and subsidised. */
+import { amountText } from '@nexus/cover/onchain/asset'
+import { listingAdvice, readIsListed } from '@nexus/cover/onchain/pools/listing'
+import { coverIdOf } from '@nexus/cover/onchain/pools/read'
+import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
+import { endorsementCall } from '@nexus/governance/rail/actions/pools'
+import { findMotion, hasFailed, isUnderWay, motionKey } from '@nexus/governance/rail/file/proposals'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Hex } from 'viem'
+import { wait, warning } from '../../engine/items.ts'
+import { badRail } from '../input.ts'
+import type { Motion } from '../motion.ts'
+import { openPool, poolFileName } from '../open-pool.ts'
+import type { RailPool } from '../pools.ts'
+import { listUnmetProjects } from '../projects.ts'
+import { amountAt, findExecuted, listTreasuryCalls, sum } from '../state.ts'
+import { callsOf, type RailItem } from '../step.ts'
+import type { RailWorld } from '../world.ts'
+import { FEE, findDisabling, plannedFeeBps } from './settings.ts'
+
+const PPM_PER_PERCENT = 10_000
+
+export async function planPools(world: RailWorld): Promise<RailItem[]> {
+  const { pools, proposals, year } = world
+  const dropped = proposals
+    .filter(one => !hasFailed(one))
+    .flatMap(({ motions }) => motions)
+    .filter(({ key }) => key.startsWith('pool:') && key.endsWith(`:${year}`) && !pools.some(pool => pool.key === key))
+  return [
+    ...dropped.map(({ key, poolId }) =>
+      warning(
+        `the file has no playbook ${key.split(':')[1]} any more, but its pool ${poolId} runs on. Under a new name, it would get a second pool and its money again`,
+      ),
+    ),
+    ...(await Promise.all(pools.map(pool => planPool(world, pool)))).flat(),
+  ]
+}
+
+async function planPool(world: RailWorld, pool: RailPool): Promise<RailItem[]> {
+  const { network, rail, proposals } = world
+  const { name, key, poolId } = pool
+  const isEndorsed = rail?.endorsements.some(one => one.poolId === poolId)
+  const withdrawal = poolId && !isEndorsed && endorsementCall(network, 'withdrawEndorsement', poolId)
+  const withdrawn = withdrawal && findExecuted(world, withdrawal.to, withdrawal.data)
+  if (withdrawn)
+    return [
+      warning(
+        `the members withdrew their endorsement of the pool ${name} by proposal ${withdrawn.number}, so apply proposes nothing for it`,
+      ),
+    ]
+  const isByHand = isEndorsed && !proposals.some(one => one.state === 'executed' && findMotion(one, key))
+  return [
+    ...(poolId ? await listWaits(world, pool, poolId) : await planOpening(world, pool)),
+    ...(isByHand ? [] : [endorsement(world, pool)]),
+    ...planCapital(world, pool),
+    ...planSubsidies(world, pool),
+  ]
+}
+
+async function planOpening(world: RailWorld, pool: RailPool): Promise<RailItem[]> {
+  const { rail, now, seconds } = world
+  const { name, year, signal, startsAt, salesEndAt, settings } = pool
+  if (now + seconds.min >= startsAt)
+    return [
+      warning(
+        `it is too late for the pool ${name} of ${year}: deposits end on ${formatUtcSeconds(startsAt)}. Raise "year"${pool.plan ? '' : `, or write a later pools.${name}.salesFrom`}`,
+      ),
+    ]
+  if (!rail) return []
+  const unmet = pool.moved.length > 0 ? await listUnmetProjects({ ...world, rail }, signal, year) : []
+  if (unmet.length > 0) return unmet.map(wait)
+  const bond =
+    settings.complaintBond && settings.complaintBond !== '0'
+      ? `; you pay what its manager's bond lacks of ${settings.complaintBond}`
+      : ''
+  const text = `open the pool ${poolFileName(pool)}, on sale from ${formatUtcSeconds(startsAt)} to ${formatUtcSeconds(salesEndAt)}${bond}`
+  return [{ kind: 'change', text, run: clerk => openPool(world, pool, rail.treasury, clerk) }]
+}
+
+async function listWaits(world: RailWorld, pool: RailPool, poolId: Hex): Promise<RailItem[]> {
+  const { network, rail, now, asset } = world
+  const { name, manager, seller, startsAt, salesEndAt, plan } = pool
+  if (now >= salesEndAt) return []
+  const waits: string[] = []
+  const during = `from ${formatUtcSeconds(startsAt)} to ${formatUtcSeconds(salesEndAt)}`
+  if (manager !== rail?.timelock && !(await readSeller(network, poolId)))
+    waits.push(`its manager ${manager} accepts the pool: nexus pool accept ${poolId}`)
+  if (pool.capitalAssets === 0n && pool.opened?.juniorAssets === 0n)
+    waits.push(
+      `investors deposit before ${formatUtcSeconds(startsAt)}, or nothing can be sold: nexus pool deposit ${poolId} --amount AMOUNT`,
+    )
+  if (pool.subsidyPercent > 0) waits.push(`${seller} sells the covers ${during}`)
+  for (const [n, { budget }] of plan?.phases.entries() ?? [])
+    waits.push(
+      `${during}, ${manager} names who is paid ${budget}: nexus pool buy ${poolId} --offer ${n} --amount "AMOUNT ${asset.symbol}" --list LIST`,
+    )
+  if ((await readIsListed(network, poolId)) === false) waits.push(listingAdvice({ poolId, startsAt }))
+  return waits.map(text => wait(`${name}: ${text}`))
+}
+
+function endorsement(world: RailWorld, pool: RailPool): Motion {
+  const { key, name, year, poolId, termsHash, moved, places, opened } = pool
+  const models = world.models
+    .filter(one => pool.modelKeys.includes(one.key) && !findDisabling(world, one))
+    .flatMap(one => one.certifiedId ?? [])
+  const settings = world.rail && { feeBps: plannedFeeBps(world, world.rail), models }
+  return {
+    kind: 'motion',
+    key,
+    poolId,
+    text: [`endorse the pool ${name} of ${year} (terms ${termsHash})`, ...moved.map(({ words }) => words)].join('; '),
+    createCalls: poolId && callsOf(world, { kind: 'endorse', poolId }, settings),
+    readNotes: async () =>
+      (opened?.terms.offers.slice(0, places.length) ?? []).map(
+        ({ premiumPpm }, n) =>
+          `The premium of ${name} in ${places[n]} is ${premiumPpm / PPM_PER_PERCENT} % of the sum insured`,
+      ),
+    requires: [FEE, ...pool.modelKeys],
+    deadline: poolId ? pool.salesEndAt : pool.startsAt,
+  }
+}
+
+/** Also what members have proposed without the file. */
+const listPromised = (world: RailWorld) =>
+  listTreasuryCalls(
+    world,
+    world.proposals.filter(one => !hasFailed(one)),
+  )
+
+function planCapital(world: RailWorld, { key, name, year, poolId, capitalAssets, startsAt }: RailPool): RailItem[] {
+  const promised = sum(
+    listPromised(world).map(call =>
+      call.functionName === 'deposit' && poolId && call.args[1] === BigInt(poolId) ? call.args[2] : 0n,
+    ),
+  )
+  const assets = capitalAssets - promised
+  if (assets < 0n)
+    return [
+      warning(
+        `the treasury gives the pool ${name} ${amountText(promised, world.asset)}, more than the file says: a deposit stays until the pool ends`,
+      ),
+    ]
+  if (assets === 0n) return []
+  return [
+    {
+      kind: 'motion',
+      key: motionKey('capital', name, year),
+      text: `put ${amountText(assets, world.asset)}${promised > 0n ? ' more' : ''} into the pool ${name} of ${year}, where payouts can take all of it`,
+      createCalls: poolId && callsOf(world, { kind: 'fundPlan', poolId, assets }),
+      assets,
+      requires: [key],
+      deadline: startsAt,
+      isDifference: true,
+    },
+  ]
+}
+
+function planSubsidies(world: RailWorld, pool: RailPool): RailItem[] {
+  const { name, places, opened, settings } = pool
+  const { subsidy } = settings
+  if (subsidy === undefined) return []
+  const sponsored = [...places.entries()].filter(
+    ([n]) => !opened || opened.terms.offers[n]?.sponsor === world.rail?.treasury,
+  )
+  if (sponsored.length === 0)
+    return [warning(`pools.${name}.subsidy has no effect: no offer of that pool has the treasury as its sponsor`)]
+  return sponsored.flatMap(([n, place]) => {
+    const amount = typeof subsidy === 'string' ? subsidy : new Map(Object.entries(subsidy)).get(place)
+    if (amount === undefined) throw badRail(world.fileName, `pools.${name}.subsidy lacks an amount for "${place}"`)
+    return planSubsidy(world, pool, n, amountAt(world, `pools.${name}.subsidy`, amount))
+  })
+}
+
+function planSubsidy(world: RailWorld, pool: RailPool, offer: number, wantedAssets: bigint): RailItem[] {
+  const { key, name, year, poolId, seller, places, salesEndAt } = pool
+  const coverId = poolId && coverIdOf(poolId, offer)
+  const fundings = world.proposals
+    .filter(one => !hasFailed(one))
+    .flatMap(proposal =>
+      listTreasuryCalls(world, [proposal]).flatMap(({ functionName, args }) =>
+        functionName === 'subsidise' && coverId && args[1] === BigInt(coverId)
+          ? { proposal, seller: args[2], assets: args[3] }
+          : [],
+      ),
+    )
+  const missing = wantedAssets - sum(fundings.map(one => one.assets))
+  const assets = missing > 0n ? missing : 0n
+  const last = fundings.at(-1)
+  const isOtherSeller = last !== undefined && last.seller !== seller
+  if (isOtherSeller && last.proposal.fileHash === null)
+    return [
+      warning(
+        `proposal ${last.proposal.number} ${isUnderWay(last.proposal) ? 'names' : 'named'} ${last.seller} as the seller, and apply does not undo that: correct pools.${name}.seller`,
+      ),
+    ]
+  if (assets === 0n && !isOtherSeller) return []
+  const percent = (pool.opened?.terms.offers[offer]?.subsidyBps ?? Math.round(pool.subsidyPercent * 100)) / 100
+  return [
+    {
+      kind: 'motion',
+      key: motionKey('subsidy', name, year, offer),
+      text: `set ${amountText(assets, world.asset)}${last ? ' more' : ''} aside for ${percent} % of the premiums of ${name} in ${places[offer]}, for covers that ${seller} sells`,
+      createCalls: coverId && callsOf(world, { kind: 'subsidise', coverId, assets, seller }),
+      assets,
+      requires: [key],
+      deadline: salesEndAt,
+      isDifference: true,
+    },
+  ]
+}

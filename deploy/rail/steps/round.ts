@@ -1,0 +1,151 @@
+/** The register, the round and the residents' credits. */
+import { amountText } from '@nexus/cover/onchain/asset'
+import { termsArgument } from '@nexus/funding/actions/powers'
+import { roundsOn } from '@nexus/funding/chain/network'
+import { canRefundFunders } from '@nexus/funding/chain/terms'
+import { parseRoundTerms } from '@nexus/funding/chain/terms-document'
+import { isVotingOver, planCredits, readRoundRegister } from '@nexus/funding/residents/credits'
+import { openRegister } from '@nexus/funding/residents/open'
+import { readRegister } from '@nexus/funding/residents/register'
+import { findMotion, hasFailed, isUnderWay, motionKey } from '@nexus/governance/rail/file/proposals'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Address } from 'viem'
+import { wait, warning } from '../../engine/items.ts'
+import { lastDayBefore } from '../days.ts'
+import type { Motion } from '../motion.ts'
+import { type RailRound, SECRET_FILE } from '../round.ts'
+import { amountAt, listTreasuryCalls } from '../state.ts'
+import { type Clerk, callsOf, type RailItem, refusalText, send, shownPath } from '../step.ts'
+import type { RailWorld } from '../world.ts'
+
+export async function planRound(world: RailWorld): Promise<RailItem[]> {
+  const { round, proposals } = world
+  if (!round) return []
+  const isAsked = listTreasuryCalls(world, proposals.filter(isUnderWay)).some(
+    call => call.functionName === 'openRound' && call.args[3].applyUntil === round.times.applyUntil,
+  )
+  const isOpenedByHand =
+    (round.address || isAsked) && !proposals.some(one => !hasFailed(one) && findMotion(one, round.key))
+  return [
+    ...(await planRegister(world, round)),
+    ...(isOpenedByHand ? [] : [await planOpening(world, round)]),
+    ...(round.address ? await planOpenRound(world, round, round.address) : [creditsMotion(world, round)]),
+  ]
+}
+
+async function planRegister(world: RailWorld, { register, settings }: RailRound): Promise<RailItem[]> {
+  const { network, rail, clerk, folder, sender = clerk } = world
+  const secret = shownPath(world, SECRET_FILE)
+  if (register) {
+    const { counts, treasury } = await readRegister(network, register)
+    return [
+      ...(counts.residents > 0
+        ? []
+        : [wait(`the clerk enrols the residents: nexus residents load ${register} LIST --secret ${secret}`)]),
+      ...(treasury === rail?.treasury
+        ? []
+        : [
+            warning(`the register ${register} returns unused credits to ${treasury}, which is not the rail's treasury`),
+          ]),
+    ]
+  }
+  if (!rail || typeof settings.register === 'string') return []
+  if (sender !== clerk)
+    return [wait(`the clerk ${clerk} applies, to open the register of residents: nobody else should have its secret`)]
+  const parties = { clerk, council: settings.register.council, treasury: rail.treasury }
+  async function run(by: Clerk) {
+    await openRegister(by, parties, folder.at(SECRET_FILE))
+    by.say(`Back up ${secret}, and show it to nobody: it gives every resident's code`)
+  }
+  return [{ kind: 'change', text: `open a register of residents, with its secret in ${SECRET_FILE}`, run }]
+}
+
+async function planOpening(world: RailWorld, { key, settings, times, register }: RailRound): Promise<Motion> {
+  const { network, rail, asset, file, year, clerk } = world
+  const { variant, capBps, milestoneBps, reviewer, proposeFrom } = settings
+  const written = {
+    version: 1,
+    asset: asset.address,
+    variant,
+    capBps,
+    milestoneBps,
+    ...Object.fromEntries(Object.entries(times).map(([field, at]) => [field, formatUtcSeconds(at)])),
+    // The clerk stands in for what is not open yet, so that the first plan checks the rest.
+    reviewer: reviewer ?? rail?.timelock ?? clerk,
+    gate: register ?? clerk,
+    forfeits: (await canRefundFunders(roundsOn(network))) ? 'funders' : 'commons',
+    metadataURI: `${file.metadataURI}#round-${year}`,
+  }
+  const terms = { ...parseRoundTerms(`${world.fileName}: round`, written, network.manifest), asset: asset.address }
+  const assets = amountAt(world, 'round.match', settings.match)
+  const dates = `applications until ${settings.applyUntil}, ballots from ${settings.contributeFrom} to ${settings.contributeUntil}, payments from ${settings.reviewUntil} to ${settings.payoutUntil}`
+  const rules = `${variant}, at most ${terms.capBps / 100} % for a project, in parts of ${terms.milestoneBps.map(bps => bps / 100).join(' and ')} %, reviewed by ${reviewer ?? 'the members'}`
+  return {
+    kind: 'motion',
+    key,
+    text: `open the round of ${year} with a match of ${amountText(assets, asset)} (${rules}): ${dates}`,
+    createCalls: register && callsOf(world, { kind: 'openRound', terms: termsArgument(terms), assets }),
+    assets,
+    notBefore: proposeFrom === undefined ? undefined : lastDayBefore(times.applyUntil, proposeFrom),
+    deadline: times.applyUntil,
+  }
+}
+
+/** Their address follows from the round's, which nobody knows before it is open. So they need a later vote. */
+const creditsMotion = ({ year }: RailWorld, { key, settings: { credits }, times }: RailRound): Motion => ({
+  kind: 'motion',
+  key: motionKey('credits', year),
+  text: `fund ${credits.each} credits of ${credits.worth} for each resident in the round of ${year}`,
+  after: [key],
+  deadline: times.contributeFrom,
+  canWait: true,
+  isDifference: true,
+})
+
+async function planOpenRound(world: RailWorld, round: RailRound, address: Address): Promise<RailItem[]> {
+  try {
+    return await planBallots(world, round, address)
+  } catch (error) {
+    return [warning(`round.credits: ${refusalText(error)}`)]
+  }
+}
+
+async function planBallots(world: RailWorld, round: RailRound, address: Address): Promise<RailItem[]> {
+  const { network, rail, proposals, now, seconds } = world
+  const { register, credits } = await readRoundRegister(network, address)
+  const { terms, phase } = credits
+  if (isVotingOver(phase)) return []
+  const items: RailItem[] = []
+  if (phase === 'application' && terms.reviewer === rail?.timelock)
+    items.push(
+      wait(
+        `projects apply until ${formatUtcSeconds(terms.applyUntil)}. By ${formatUtcSeconds(terms.contributeFrom - seconds.usual)}, a member proposes which to accept: nexus rail review ${address} --rail ${rail.id} --accept APPLICANT --description TEXT`,
+      ),
+    )
+  // Late credits shorten the voting, which is better than none.
+  const deadline = now + seconds.usual < terms.contributeFrom ? terms.contributeFrom : terms.contributeUntil
+  const motion = { ...creditsMotion(world, round), after: [], deadline, canWait: deadline === terms.contributeFrom }
+  if (register.counts.residents === 0) return [...items, motion]
+
+  const { each, worth } = round.settings.credits
+  const wish = { creditsEach: each, creditAssets: amountAt(world, 'round.credits.worth', worth) }
+  const { calls, missingAssets: assets } = await planCredits(network, register, credits, wish)
+  const text = `offer ${each} credits of ${worth} to each of ${register.counts.residents} residents`
+  if (calls.length > 0)
+    items.push(
+      (world.sender ?? world.clerk) === register.clerk
+        ? { kind: 'change', text, run: clerk => send(clerk, calls) }
+        : wait(`the register's clerk ${register.clerk} applies, to ${text}`),
+    )
+  const isProposed = listTreasuryCalls(world, proposals.filter(isUnderWay)).some(
+    call => call.functionName === 'spend' && call.args[0] === credits.address,
+  )
+  if (assets === 0n || isProposed) return items
+  const readNotes = async () => [
+    `The credits take ${amountText(assets, world.asset)}. What is not used goes to ${register.treasury}`,
+  ]
+  return [
+    ...items,
+    { ...motion, assets, readNotes, createCalls: callsOf(world, { kind: 'spend', to: credits.address, assets }) },
+  ]
+}

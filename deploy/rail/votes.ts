@@ -1,0 +1,165 @@
+/** Turns the motions that are due into proposals, and says why the others wait. */
+import { amountText } from '@nexus/cover/onchain/asset'
+import { planDocument } from '@nexus/cover/onchain/documents'
+import type { Call } from '@nexus/governance/call'
+import { encodeCalls } from '@nexus/governance/calls-file'
+import { contractsOf } from '@nexus/governance/contracts'
+import { planProposal } from '@nexus/governance/rail/calls'
+import { ADOPTION, formatProposal, hasFailed, isUnderWay } from '@nexus/governance/rail/file/proposals'
+import { createdProposals } from '@nexus/governance/rail/list'
+import { rationaleOf } from '@nexus/governance/rail/proposal'
+import type { RailView } from '@nexus/governance/rail/read'
+import { canonicalBytes } from '@nexus/kit/canonical'
+import { tryAgainError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { planFile } from '../engine/files.ts'
+import { type Note, wait, warning } from '../engine/items.ts'
+import type { Motion } from './motion.ts'
+import { type Held, schedule, type Vote } from './schedule.ts'
+import { type NumberedProposal, sum, sumSpending } from './state.ts'
+import { type Clerk, planCallsFile, type RailChange, type RailItem, refusalText, send, shownPath } from './step.ts'
+import type { RailWorld } from './world.ts'
+
+type Items = (RailChange | Note)[]
+
+export async function planVotes(
+  world: RailWorld,
+  found: readonly RailItem[],
+): Promise<{ votes: Vote[]; items: Items }> {
+  const { rail, proposals, now } = world
+  const reservedAssets = sumSpending(world, proposals.filter(isUnderWay))
+  const wantedAssets = world.budget.assets
+  const opening = rail ? 0n : wantedAssets
+  const { assets = opening, leftAssets = opening, renewsAt = null, heldAssets = 0n } = rail?.budget ?? {}
+  const { votes: all, held } = schedule({
+    ...world,
+    motions: found.filter(item => item.kind === 'motion'),
+    budget: { assets, leftAssets: leftAssets - reservedAssets, renewsAt, wantedAssets },
+  })
+  const votes = all.filter(({ motions }) => !motions.every(one => one.isRider))
+  const failed = proposals.filter(proposal =>
+    held.some(one => one.kind === 'failed' && one.proposal === proposal && !one.motion.isRider),
+  )
+  const items: Items = [
+    ...held.flatMap(one => explainHeld(world, one)),
+    ...failed.flatMap(one => explainFailure(world, one)),
+  ]
+  if (!rail) return { votes, items }
+
+  const due = votes.filter(({ proposeAt }) => proposeAt <= now)
+  const created = { count: world.proposalCount }
+  for (const vote of due) items.push(...(await planVote(world, rail, vote, created)))
+  const missing = reservedAssets + sum(due.flatMap(({ motions }) => motions.map(one => one.assets ?? 0n))) - heldAssets
+  if (missing > 0n)
+    items.push(
+      wait(
+        `the treasury ${rail.treasury} needs money before the execution: nexus rail fund --rail ${rail.id} --amount "${amountText(missing, world.asset)}"`,
+      ),
+    )
+  const next = votes.find(vote => !due.includes(vote))
+  if (next) items.push(wait(`the clerk applies again on ${formatUtcSeconds(next.proposeAt)}, for the next vote`))
+  return { votes, items }
+}
+
+function explainHeld({ asset }: RailWorld, held: Held): Note[] {
+  const refuse = (why: string) => [warning(`not proposed: ${held.motion.text}. ${why}`)]
+  switch (held.kind) {
+    case 'differs':
+      return refuse(`Proposal ${held.proposal.number} has other terms for it, and is ${held.proposal.state}`)
+    case 'too-late':
+      return refuse(`It must be executed before ${formatUtcSeconds(held.deadline)}, and no vote is that quick`)
+    case 'over-budget':
+      return refuse(
+        `The budget has ${amountText(held.leftAssets > 0n ? held.leftAssets : 0n, asset)} left for it: lower the amount, or raise budget.amount`,
+      )
+    default:
+      return [] // its cause is told
+  }
+}
+
+/** A vote can fail for want of a quorum. Only a person asks again. */
+function explainFailure(world: RailWorld, proposal: NumberedProposal): Items {
+  const { number, state, calls } = proposal
+  const [callsFile, textFile] = [`proposals/${number}-again.json`, `proposals/${number}-again.md`]
+  return [
+    ...planCallsFile(world, callsFile, calls),
+    ...planFile(world.folder, textFile, `Again: ${rationaleOf(proposal)}\n`),
+    warning(
+      `proposal ${number} is ${state}, and apply does not repeat it: change what it asks for. A member can ask again: nexus rail propose --rail ${world.rail?.id} --calls ${shownPath(world, callsFile)} --description ${shownPath(world, textFile)}`,
+    ),
+  ]
+}
+
+async function planVote(world: RailWorld, rail: RailView, vote: Vote, created: { count: number }): Promise<Items> {
+  const items: Items = []
+  const ready = new Map<Motion, Call[]>()
+  for (const motion of vote.motions) {
+    const isHeld = vote.motions.some(other => motion.requires?.includes(other.key) && !ready.has(other))
+    if (isHeld || !motion.createCalls) continue
+    try {
+      const calls = await motion.createCalls()
+      const same = findByHand(world, calls)
+      if (same)
+        items.push(
+          warning(`not proposed: ${motion.text}. Proposal ${same.number} has the same calls, and is ${same.state}`),
+        )
+      else ready.set(motion, calls)
+    } catch (error) {
+      items.push(warning(`not proposed: ${motion.text}. ${refusalText(error)}`))
+    }
+  }
+  const motions = [...ready.keys()]
+  const isMoreToCome = vote.motions.some(one => !ready.has(one) && !one.canWait)
+  if (motions.every(({ key, isRider }) => isRider || (key === ADOPTION && isMoreToCome))) return items
+  if (vote.executeAt >= vote.deadline)
+    items.push(
+      warning(
+        `only a vote that passes early can be executed before ${formatUtcSeconds(vote.deadline)}: tell the members`,
+      ),
+    )
+  const text = `propose to ${motions[0]?.text}${motions.length > 1 ? `, and ${motions.length - 1} more` : ''}`
+  return [...items, { kind: 'change', text, run: clerk => propose(world, rail, clerk, ready, created) }]
+}
+
+/** A proposal without the file that is under way with these calls, or has failed with no others. */
+function findByHand({ proposals }: RailWorld, calls: readonly Call[]): NumberedProposal | undefined {
+  if (calls.length === 0) return undefined
+  return proposals.findLast(
+    one =>
+      one.fileHash === null &&
+      (isUnderWay(one) || (hasFailed(one) && one.state !== 'canceled' && one.calls.length === calls.length)) &&
+      calls.every(call => one.calls.some(other => callId(other) === callId(call))),
+  )
+}
+
+const callId = ({ to, data }: Call): string => `${to}${data}`.toLowerCase()
+
+async function propose(
+  world: RailWorld,
+  rail: RailView,
+  clerk: Clerk,
+  ready: ReadonlyMap<Motion, Call[]>,
+  created: { count: number },
+) {
+  const { network, fileHash } = world
+  const motions = [...ready.keys()]
+  const notes = (await Promise.all(motions.map(one => one.readNotes?.() ?? []))).flat()
+  const title = `${rail.name}: proposal ${created.count + 1}, from the rail's file`
+  const description = formatProposal({ title, motions, notes, fileHash })
+  const draft = { calls: orIdleCall(world, rail, [...ready.values()].flat()), description, aepIds: [], effects: null }
+  const { calls } = await planProposal(network, rail, clerk.account.address, draft)
+  await send(clerk, await planDocument(network, "the rail's file", canonicalBytes(world.published)))
+  if ((await createdProposals(network, rail)).length > created.count)
+    throw tryAgainError('run-in-progress', 'somebody has just made a proposal, which may be the same: apply again')
+  await send(clerk, calls)
+  created.count++
+}
+
+function orIdleCall({ network: { manifest } }: RailWorld, rail: RailView, calls: Call[]): Call[] {
+  if (calls.length > 0) return calls
+  // A governor takes no proposal without a call. This one changes nothing.
+  return encodeCalls(
+    [{ contract: 'RailTimelock', function: 'setDaoURI', args: [rail.settings.metadataURI] }],
+    contractsOf(manifest, rail),
+  )
+}

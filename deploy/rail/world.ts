@@ -1,0 +1,18 @@
+/** A rail's file, with what the folder and the chain have of it. */
+import { type RailModel, readModels } from './models.ts'
+import { type RailPool, readPools } from './pools.ts'
+import { type RailRound, readRound } from './round.ts'
+import { type RailInput, type RailState, readState } from './state.ts'
+
+export interface RailWorld extends RailState {
+  models: RailModel[]
+  /** One for each cover and plan, in the file's year. */
+  pools: RailPool[]
+  round: RailRound | undefined
+}
+
+export async function readRailWorld(input: RailInput): Promise<RailWorld> {
+  const state = await readState(input)
+  const [models, pools, round] = await Promise.all([readModels(state), readPools(state), readRound(state)])
+  return { ...state, models, pools, round }
+}

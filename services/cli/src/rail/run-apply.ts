@@ -1,0 +1,92 @@
+/** Plan and apply need the pricing code, which the other commands of a rail do not load. */
+import { stoppedLines, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
+import { applyRail, type PlannedVote, planRail, type RailDeps, type RailPlan } from '@nexus/deploy/rail/apply'
+import { inputError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
+import { prepareRehearsedOpening } from '@nexus/lib/opening'
+import { readPoolFile, readPoolHistories, readPoolSources } from '../pool/pool-file.ts'
+import type { Input } from '../shared/fields.ts'
+import { readJson } from '../shared/files.ts'
+import type { lookOptions } from '../shared/look.ts'
+import { type Network, openNetwork } from '../shared/network.ts'
+import { emit } from '../shared/output.ts'
+import { signerOf } from '../shared/signer.ts'
+import { confirmAndExecute, type writeOptions } from '../shared/transact.ts'
+import { charterDeps } from './charter.ts'
+
+export const createRailDeps = (network: Network, railFile: string): RailDeps => ({
+  ...charterDeps(railFile),
+  network,
+  readJson,
+  async preparePool({ account }, file) {
+    const written = await readPoolFile(file)
+    const pool = {
+      ...written,
+      sources: await readPoolSources(file, written, []),
+      histories: await readPoolHistories(file, written),
+    }
+    // Operators may learn of the sources from this apply. Each sale checks them again.
+    const parameters = { manifest: network.manifest, account, pool, allowUnmeasured: true }
+    const { poolId, calls, findings, offers } = await prepareRehearsedOpening(network.client, parameters)
+    const rehearsals = offers.flatMap(({ rehearsal }) => rehearsal ?? [])
+    return {
+      poolId,
+      calls,
+      warnings: [
+        ...findings.map(({ message }) => message),
+        ...wouldHavePaidLines(rehearsals),
+        ...stoppedLines(rehearsals),
+      ],
+    }
+  },
+})
+
+const section = (title: string, lines: readonly string[]) =>
+  lines.length > 0 ? [title, ...lines.map(line => `  ${line}`)] : []
+
+function voteLines({ motions, proposeFrom, executedAt, deadline, needsConsent }: PlannedVote): string[] {
+  const who = needsConsent ? "A vote and the NVM's consent" : 'A vote'
+  return section(
+    `${who}, from ${proposeFrom} to ${executedAt}${deadline ? `; it must be executed before ${deadline}` : ''}`,
+    motions,
+  )
+}
+
+function planText(plan: RailPlan, done: readonly string[] = []): string {
+  const { name, rail, treasury, register, round, pools, changes } = plan
+  const addresses = [
+    ...Object.entries({ treasury, register, round }),
+    ...Object.entries(pools).map(([playbook, id]) => [`pool ${playbook}`, id]),
+  ]
+  return [
+    `${name}: ${rail === null ? 'not open yet' : `rail ${rail}`}`,
+    ...addresses.flatMap(([label, value]) => (value ? `  ${label}: ${value}` : [])),
+    ...(done.length > 0 ? section('Done', done) : section('To know', plan.facts)),
+    ...(changes.length + done.length > 0 ? section('The next apply will', changes) : ['Nothing to do now.']),
+    ...plan.votes.flatMap(voteLines),
+    ...section('Can never be changed', plan.permanent),
+    ...section('Who acts next', plan.waits),
+    ...section('Warnings', plan.warnings),
+  ]
+    .map(printable)
+    .join('\n')
+}
+
+export async function showPlan(input: Input<typeof lookOptions> & { file: string }): Promise<void> {
+  const plan = await planRail(createRailDeps(await openNetwork(input), input.file), input.file)
+  emit(input.json === true, plan, () => planText(plan))
+}
+
+export async function runApply(input: Input<typeof writeOptions> & { file: string }): Promise<void> {
+  if (input.dryRun) return showPlan(input)
+  const deps = createRailDeps(await openNetwork(input), input.file)
+  const account = await signerOf(input)
+  async function confirm(plan: RailPlan): Promise<boolean> {
+    const execute = async () => ({ json: {}, text: '' })
+    return (await confirmAndExecute(input, { effects: {}, text: planText(plan), execute })).document.sent
+  }
+  const say = (line: string) => process.stderr.write(`${printable(line)}\n`)
+  const { done, refused, left } = await applyRail(deps, { fileName: input.file, account, say, confirm })
+  emit(input.json === true, { done, refused, left }, () => planText(left, done))
+  if (refused.length > 0) throw inputError('bad-terms', refused.join('; '), { refused })
+}

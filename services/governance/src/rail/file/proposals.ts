@@ -1,0 +1,103 @@
+/** The proposals that come from a rail's file. Their texts name the file and each motion, so the chain is the only record. */
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { readDocument } from '@nexus/cover/onchain/documents'
+import { type Hex, isHash } from 'viem'
+import type { Network, Rail } from '../../contracts.ts'
+import { type Created, createdProposals } from '../list.ts'
+import { type ProposalState, proposalStates } from '../proposal.ts'
+
+/** The key of the motion that adopts the file. */
+export const ADOPTION = 'file'
+
+export interface StatedMotion {
+  /** Its subject, such as `capital:flood:2027`. */
+  key: string
+  text: string
+  poolId?: Hex | undefined
+}
+
+export interface FileProposal extends Created {
+  state: ProposalState
+  /** Null if it was made without a file. */
+  fileHash: Hex | null
+  motions: StatedMotion[]
+}
+
+export const isUnderWay = ({ state }: Pick<FileProposal, 'state'>): boolean =>
+  state === 'pending' || state === 'active' || state === 'succeeded' || state === 'queued'
+export const hasFailed = (proposal: Pick<FileProposal, 'state'>): boolean =>
+  proposal.state !== 'executed' && !isUnderWay(proposal)
+
+/** A name in the file must not begin a line of its own. */
+export const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()
+export const motionKey = (...parts: readonly (string | number | bigint)[]): string =>
+  parts.map(part => encodeURIComponent(`${part}`)).join(':')
+
+export function formatProposal(proposal: {
+  title: string
+  motions: readonly StatedMotion[]
+  notes: readonly string[]
+  fileHash: Hex
+}): string {
+  const lines = proposal.motions.map(
+    ({ key, text, poolId }) => `- ${oneLine(text)} [${key}${poolId ? ` ${poolId}` : ''}]`,
+  )
+  const notes = proposal.notes.map(note => `Note: ${oneLine(note)}`)
+  return [oneLine(proposal.title), lines.join('\n'), ...notes, `Rail file: ${proposal.fileHash}`].join('\n\n')
+}
+
+export function parseProposalText(description: string): Pick<FileProposal, 'fileHash' | 'motions'> {
+  const fileHash = /^Rail file: (0x[\da-f]{64})$/m.exec(description)?.[1] ?? ''
+  if (!isHash(fileHash)) return { fileHash: null, motions: [] }
+  const lines = [...description.matchAll(/^- (.+) \[([^\s\]]+)(?: (0x[\da-f]{64}))?\]$/gm)]
+  return {
+    fileHash,
+    motions: lines.map(([, text = '', key = '', id = '']) => ({ key, text, poolId: isHash(id) ? id : undefined })),
+  }
+}
+
+async function withState({ client }: Network, { governor }: Rail, created: Created): Promise<FileProposal> {
+  const { proposalId, description } = created
+  const index = await client.readContract({
+    address: governor,
+    abi: railGovernorAbi,
+    functionName: 'state',
+    args: [proposalId],
+  })
+  const state = proposalStates[index]
+  if (!state) throw new Error(`proposal ${proposalId} has state ${index}`)
+  return { ...created, state, ...parseProposalText(description) }
+}
+
+/** All proposals of a rail, oldest first. */
+export const readFileProposals = async (network: Network, rail: Rail): Promise<FileProposal[]> =>
+  Promise.all((await createdProposals(network, rail)).map(created => withState(network, rail, created)))
+
+export const findMotion = ({ motions }: Pick<FileProposal, 'motions'>, key: string) =>
+  motions.find(one => one.key === key)
+
+export interface AdoptedFile {
+  hash: Hex
+  proposalId: bigint
+  /** Unchecked. Null if it is not published, or no JSON. */
+  json: unknown
+}
+
+/** The newest file that the members have adopted, or null. */
+export async function readRailFile(network: Network, rail: Rail): Promise<AdoptedFile | null> {
+  for (const created of (await createdProposals(network, rail)).toReversed()) {
+    if (!findMotion(parseProposalText(created.description), ADOPTION)) continue
+    const { state, fileHash: hash, proposalId } = await withState(network, rail, created)
+    if (state === 'executed' && hash) return { hash, proposalId, json: await readPublishedFile(network, hash) }
+  }
+  return null
+}
+
+export async function readPublishedFile(network: Network, hash: Hex): Promise<unknown> {
+  const bytes = await readDocument(network, hash)
+  try {
+    return bytes && JSON.parse(new TextDecoder().decode(bytes))
+  } catch {
+    return null
+  }
+}
