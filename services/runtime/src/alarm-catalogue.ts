@@ -14,6 +14,19 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       when: 'The account cannot pay for its next transaction.',
       remedy: "Send the chain's currency to the account. `nexus deploy apply` refills the services of a network file.",
     },
+    'gas-low': {
+      when: 'The account can pay for fewer than ten typical transactions.',
+      remedy: "Send the chain's currency to the account, or run `nexus deploy apply`.",
+    },
+    'signer-failing': {
+      when: 'Three test signatures in a row have failed.',
+      remedy:
+        'Start or reconnect the device or remote signer, and check its PIN or login, and that it holds this key. The service goes on by itself.',
+    },
+    'check-failing': {
+      when: 'A check has had no result for an hour.',
+      remedy: 'Run `nexus node doctor`, and mend what it names.',
+    },
     'transaction-stuck': {
       when: 'Blocks have left a transaction out for five minutes, despite higher fees.',
       remedy:
@@ -64,6 +77,23 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     },
   },
   Node: {
+    'endpoint-failing': {
+      when: 'For two minutes, an endpoint has been down, out of quota, on another chain, or five minutes behind. Services use another.',
+      remedy: 'Raise the plan at its provider, wait until it has caught up, or replace it.',
+    },
+    'chain-unreachable': {
+      when: 'The same holds for every endpoint of a chain. Nothing is paid.',
+      remedy: "Check this machine's connection, and add an endpoint that works.",
+    },
+    'disk-low': {
+      when: 'A disk of the node has less than 1 GiB free.',
+      remedy:
+        'Free some space or move the folder to a larger disk: with less than 64 MiB, the service accepts nothing.',
+    },
+    'heartbeat-failing': {
+      when: 'The outside monitor has not taken ten heartbeats in a row.',
+      remedy: 'Check the monitor, and `heartbeat.url`. Until then, nobody would notice a dead node.',
+    },
     'bad-config': {
       when: '`node.json` has become invalid. Its services keep running.',
       remedy: 'Correct `node.json`. The node reads it again by itself.',

@@ -23,8 +23,16 @@ export interface Endpoint {
 const STILL_MS = 15_000
 /** Then it is said, and again each time that this has doubled. */
 const FIRST_TOLD_STILL_MS = 60_000
+/** Where the chain's date is not ours, comparisons find nothing. They become rarer, down to one in this time. */
+const MAX_COMPARE_MS = 1_800_000
 const FIRST_REST_MS = 5_000
 const LONGEST_REST_MS = 600_000
+
+export const MAX_LAG_SECONDS = 300
+
+/** Whether a head of this time can be the chain's newest. Then no other endpoint has to be asked, and none can displace it. */
+export const isRecent = (timestamp: number, nowMs: number): boolean =>
+  Math.abs(nowMs / 1_000 - timestamp) <= MAX_LAG_SECONDS
 
 const nexusOf = (error: unknown) => causeOf(error, (at): at is Error & { code: string } => at.name === 'NexusError')
 export const codeOf = (error: unknown): string | undefined => nexusOf(error)?.code
@@ -35,11 +43,14 @@ export interface HealthOptions {
   log: Log
 }
 
-/** Notices which endpoints fail, hang, serve another chain or stand still. Those rest for a while, longer each time. */
+/** Notices which endpoints fail, hang, serve another chain, stand still or lag. Those rest for a while, longer each time. */
 export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, log }: HealthOptions) {
   let inUse: Endpoint | undefined
   let comparedAtMs = clock.nowMs()
   let toldStillMs = FIRST_TOLD_STILL_MS / 2
+  let lagCheck = { atMs: Number.NEGATIVE_INFINITY, pauseMs: STILL_MS }
+  /** These answer well, with old facts. Only catching up brings one back. */
+  const lagging = new Set<Endpoint>()
 
   const isResting = ({ restsUntilMs }: Endpoint) => restsUntilMs > clock.nowMs()
   /** The resting ones are still better than none. */
@@ -58,6 +69,7 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
   }
 
   function use(endpoint: Endpoint): void {
+    if (lagging.has(endpoint)) return
     if (endpoint.problem !== null) log.info({ endpoint: endpoint.host }, 'endpoint works again')
     inUse = endpoint
     endpoint.problem = null
@@ -68,7 +80,7 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
     if (block === endpoint.block) return
     endpoint.block = block
     endpoint.movedAtMs = clock.nowMs()
-    endpoint.failures = 0
+    if (!lagging.has(endpoint)) endpoint.failures = 0
     toldStillMs = FIRST_TOLD_STILL_MS / 2
   }
 
@@ -86,8 +98,8 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
     }))
 
   async function look(endpoint: Endpoint): Promise<void> {
-    if (chainId === undefined) return
-    const served = Number(await endpoint.send('eth_chainId', []))
+    if (chainId === undefined && !lagging.has(endpoint)) return
+    const served = chainId && Number(await endpoint.send('eth_chainId', []))
     if (served !== chainId)
       throw inputError('wrong-chain', `${endpoint.host} serves chain ${served}, not ${chainId}: check its URL`, {
         ...{ endpoint: endpoint.host, expected: chainId, actual: served },
@@ -97,11 +109,17 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
       const [block, best] = [await askHead(endpoint), highest()]
       if (block + 1n < best) throw behind(endpoint, best)
     }
+    lagging.delete(endpoint)
   }
 
   const highest = () => endpoints.reduce((most, { block }) => (block !== null && block > most ? block : most), 0n)
-  const behind = ({ host, block }: Endpoint, best: bigint) =>
-    tryAgainError('endpoint-behind', `${host} stands still at block ${block} while the chain is at ${best}`, { host })
+  function behind(endpoint: Endpoint, best: bigint) {
+    const { host, block } = endpoint
+    const state = lagging.has(endpoint) ? 'lags' : 'stands still'
+    return tryAgainError('endpoint-behind', `${host} ${state} at block ${block} while the chain is at ${best}`, {
+      host,
+    })
+  }
 
   /** Asks the others when a head has not moved for a while. @throws NexusError `endpoint-behind` */
   async function compare(endpoint: Endpoint): Promise<void> {
@@ -116,20 +134,38 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
         'the head of the chain stands still',
       )
     }
-    if (endpoints.length < 2) return
+    const best = await askOthers(endpoint)
+    if (endpoint.block !== null && best > endpoint.block + 1n) throw behind(endpoint, best)
+  }
+
+  /** Asks the others when a head moves, but is not recent. @throws NexusError `endpoint-behind` */
+  async function compareAge(endpoint: Endpoint, block: bigint, timestamp: number): Promise<void> {
+    const now = clock.nowMs()
+    if (isRecent(timestamp, now)) lagCheck.pauseMs = STILL_MS
+    if (isRecent(timestamp, now) || now - lagCheck.atMs < lagCheck.pauseMs) return
+    lagCheck = { atMs: now, pauseMs: Math.min(MAX_COMPARE_MS, 2 * lagCheck.pauseMs) }
+    const best = await askOthers(endpoint)
+    // The chain may have moved on while the others were asked.
+    if (best <= block + 1n || best <= (await askHead(endpoint)) + 1n) return
+    lagging.add(endpoint)
+    lagCheck = { atMs: Number.NEGATIVE_INFINITY, pauseMs: STILL_MS } // the next one may lag too
+    throw behind(endpoint, best)
+  }
+
+  /** @returns the highest head of the others that work */
+  async function askOthers(endpoint: Endpoint): Promise<bigint> {
     const others = endpoints.filter(other => other !== endpoint && !isResting(other))
-    await Promise.all(
+    const heads = await Promise.all(
       others.map(other =>
         check(other)
           .then(() => askHead(other))
-          .catch(error => failed(other, error)),
+          .catch(error => {
+            failed(other, error)
+            return 0n
+          }),
       ),
     )
-    const best = others.reduce(
-      (most, { block, problem }) => (problem === null && block && block > most ? block : most),
-      0n,
-    )
-    if (endpoint.block !== null && best > endpoint.block + 1n) throw behind(endpoint, best)
+    return BigInt(Math.max(0, ...heads.map(Number)))
   }
 
   function failed(endpoint: Endpoint, error: unknown): void {
@@ -143,5 +179,5 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
     return true
   }
 
-  return { isResting, inOrder, use, learnHead, askHead, check, compare, failed, distrust }
+  return { isResting, inOrder, use, learnHead, askHead, check, compare, compareAge, failed, distrust }
 }

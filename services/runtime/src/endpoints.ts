@@ -90,7 +90,7 @@ const INDEXING_PAUSES_MS = [250, 500, 1_000, 2_000]
 
 /**
  * Failover between the RPC endpoints of one chain, as one transport. Each is asked for its chain before it is used, and again after a failure. One that fails,
- * hangs, serves another chain or stands still while another moves on rests for a while, longer each time. Requests for logs are cut
+ * hangs, serves another chain or is behind another rests for a while, longer each time. Requests for logs are cut
  * into what an endpoint accepts.
  */
 export function createEndpoints(options: EndpointsOptions): Endpoints {
@@ -179,15 +179,17 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
         if (head !== undefined) {
           health.learnHead(endpoint, head)
           await health.compare(endpoint)
+          const { timestamp } = result as { timestamp?: string } // of a block; a bare number has none
+          if (timestamp) await health.compareAge(endpoint, head, Number(timestamp))
         }
         health.use(endpoint)
         return result
       } catch (error) {
         if (revertDataOf(error) !== undefined) throw error
         errors.push(error)
-        // An endpoint that answers, be it with a refusal, works: another one may know more.
+        // An endpoint that answers, be it with a refusal, works: another one may know more. But each must know its head.
         const isRefusal = isAnswer(error) || codeOf(error) === 'logs-refused'
-        if (!isRefusal || isTooFast(error)) health.failed(endpoint, error)
+        if (!isRefusal || asksForHead({ method, params }) || isTooFast(error)) health.failed(endpoint, error)
       }
     }
     throw mostTelling(errors)
@@ -268,10 +270,13 @@ async function blocksOf(filter: LogFilter, head: () => Promise<bigint>): Promise
   return blocks.from <= blocks.to ? blocks : undefined
 }
 
+const asksForHead = ({ method, params }: RpcCall): boolean =>
+  method === 'eth_blockNumber' || (method === 'eth_getBlockByNumber' && (params as unknown[])[0] === 'latest')
+
 /** The number of the latest block, where that is what was asked for. */
 function headIn(host: string, { method, params }: RpcCall, result: unknown): bigint | undefined {
   if (method === 'eth_blockNumber') return BigInt(result as string)
-  if (method !== 'eth_getBlockByNumber' || (params as unknown[])[0] !== 'latest') return undefined
+  if (!asksForHead({ method, params })) return undefined
   const { number } = (result ?? {}) as { number?: unknown }
   if (typeof number === 'string') return BigInt(number)
   throw tryAgainError('no-head', `${host} has no latest block`, { host })

@@ -11,6 +11,8 @@ import {
 } from 'viem'
 import { withoutSecrets } from './secrets.ts'
 
+const VM_ERROR = -32_015
+
 const isData = (value: unknown): value is Hex => typeof value === 'string' && /^0x([0-9a-f]{2})*$/i.test(value)
 
 /**
@@ -25,6 +27,11 @@ export function revertDataOf(error: unknown): Hex | undefined {
     if (isData(data)) return data
     const inner = (data as { data?: unknown } | undefined)?.data
     if (isData(inner)) return inner
+    // Older versions of Nethermind answer "VM execution error", with "Reverted 0x…" or "revert" as data.
+    if (code === VM_ERROR && typeof data === 'string' && /^revert/i.test(data)) {
+      const last = data.split(' ').at(-1)
+      return isData(last) ? last : '0x'
+    }
     // viem says "reverted" of every internal error of an endpoint: only what the endpoint itself said counts.
     const isSaid = !(at instanceof ContractFunctionRevertedError || at instanceof ContractFunctionExecutionError)
     if (code === 3 || (isSaid && /execution reverted|reverted with/i.test(at.message))) found = '0x'
@@ -51,11 +58,18 @@ export const isTimeOut = (error: unknown): boolean => timeOutOf(error) !== undef
 /** Whether the endpoint answered the request, with an error of its own. */
 export const isAnswer = (error: unknown): boolean => answerOf(error) !== undefined || revertDataOf(error) !== undefined
 
-const TOO_FAST = /too many requests|rate.?limit|per second|request limit|throttl|compute units/i
+const TOO_FAST = /too many requests|rate.?limit|per second|request limit|throttl|compute units|credits limited/i
+const OVER_QUOTA =
+  /payment required|\b(daily|monthly) (request|capacity|credit|quota|limit)|quota (is |has been )?(exceeded|reached|exhausted)|(exceeded|reached|over) (\w+ ){0,3}quota|out of credits/i
+
+/** Whether the plan at the provider is used up. A slower pace does not help, and neither does another request. */
+export const isOverQuota = (error: unknown): boolean =>
+  revertDataOf(error) === undefined &&
+  (statusOf(error) === 402 || answerOf(error)?.code === 402 || OVER_QUOTA.test(wordsOf(error)))
 
 /** Whether the endpoint wants fewer requests, not other ones. */
 export const isTooFast = (error: unknown): boolean =>
-  statusOf(error) === 429 || answerOf(error)?.code === 429 || TOO_FAST.test(wordsOf(error))
+  statusOf(error) === 429 || answerOf(error)?.code === 429 || TOO_FAST.test(wordsOf(error)) || isOverQuota(error)
 
 /** Whether the node cannot tell yet if it has a transaction. Geth says so while it builds its index, also after each start. */
 export const isIndexing = (error: unknown): boolean => /indexing (is )?(still )?in progress/i.test(wordsOf(error))

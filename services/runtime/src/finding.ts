@@ -1,3 +1,9 @@
+/** The key of a fault: the code of its alarm, and what it is about. */
+export interface Cause {
+  code: string
+  subject: string
+}
+
 /** The result of one check of the doctor. */
 export interface Finding {
   check: string
@@ -6,6 +12,8 @@ export interface Finding {
   found: string
   /** The remedy, in a sentence; with `bad` and `warning` only. */
   remedy?: string
+  /** Of a fault that a running node raises as an alarm. */
+  cause?: Cause
 }
 
 export const good = (check: string, found: string): Finding => ({ check, state: 'good', found })

@@ -1,13 +1,13 @@
 import { logAlarms } from './alarms.ts'
-import { startAlarmTeller } from './alerts/alarms.ts'
+import { type AlarmTellerOptions, startAlarmTeller } from './alerts/alarms.ts'
 import type { ChannelsConfig } from './alerts/config.ts'
 import { type Clock, type Random, systemClock } from './clock.ts'
+import { type Check, startChecks } from './doctor/check.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
 import type { Log } from './log.ts'
 import { type Loop, type LoopOptions, startLoop } from './loop.ts'
 import type { Counter } from './metrics.ts'
 import { type FastifyInstance, listen } from './server.ts'
-import type { Store } from './sqlite.ts'
 
 /** The parts that every service is made of. Each is stopped with the service, the last one first. */
 export interface Frame {
@@ -17,8 +17,13 @@ export interface Frame {
   /** @returns the URL. @throws NexusError `cannot-listen` */
   serve(server: FastifyInstance, at: { host: string; port: number }): Promise<string>
   repeat(name: string, idleMs: number, step: LoopOptions['step']): Loop
+  /** Repeats checks of the doctor in real time, and raises their alarms. */
+  check(...checks: Check[]): void
   /** Tells people of the alarms of this process, if the configuration names somebody. */
-  tell(config: ChannelsConfig | undefined, from: { store: Store; about: string; sender: string }): Promise<void>
+  tell(
+    config: ChannelsConfig | undefined,
+    from: Pick<AlarmTellerOptions, 'store' | 'about' | 'sender' | 'findCauses'>,
+  ): Promise<void>
 }
 
 export interface FrameDeps {
@@ -51,6 +56,7 @@ export async function startService<T extends object>(
         life.add(`${name} loop`, loop.stop)
         return loop
       },
+      check: (...checks) => void keep('checks', startChecks(checks)),
       async tell(config, from) {
         if (config) life.add('alerts', await startAlarmTeller({ clock, random, log, config, ...from }))
       },

@@ -1,5 +1,5 @@
 import type { Clock } from './clock.ts'
-import { isTooFast, revertDataOf } from './failures.ts'
+import { isOverQuota, isTooFast, revertDataOf } from './failures.ts'
 
 export interface Pacing {
   /** The time between requests after the first refusal. */
@@ -36,7 +36,7 @@ export function paced<Request extends unknown[], Answer>(
         return result
       } catch (error) {
         // A stranger's contract can revert with any words.
-        if (!isTooFast(error) || revertDataOf(error) !== undefined) throw error
+        if (!isTooFast(error) || isOverQuota(error) || revertDataOf(error) !== undefined) throw error
         const refusedAtMs = clock.nowMs()
         // Requests that were under way together are refused together: that is one reason to slow down, not many.
         if (refusedAtMs >= slowedAtMs + 1_000) {

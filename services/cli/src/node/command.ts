@@ -20,7 +20,6 @@ import { emit } from '../shared/output.ts'
 import { add, addNew } from './add.ts'
 import { parseListen, relayerOptions, setUpRelayer } from './add-relayer.ts'
 import { backUpNode, restoreNode } from './backup.ts'
-import { examineNode } from './doctor.ts'
 import { join } from './join.ts'
 import { relayer } from './measuring.ts'
 import { prepare } from './prepare.ts'
@@ -99,10 +98,10 @@ const node = group('Run any services of Nexus as one program, with one configura
   }),
   doctor: action({
     description:
-      'Find the usual mistakes of a node or of one service, with their remedies: keys, files, disk, clock, endpoints, finality, contracts, balance, peers, sources, buckets and alarms. It changes nothing; exit status 3 if something is wrong.',
+      'Find the usual mistakes of a node or of one service, with their remedies: keys, files, disk, clock, endpoints, finality, contracts, balance, peers, sources, buckets and alarms. It sends a test alert by the channels of a node, and changes nothing; exit status 3 if something is wrong.',
     example: '--dir node',
-    options: { ...nodeOptions, ...configOption },
-    run: examineNode,
+    options: { ...nodeOptions, ...configOption, testAlert: negated('Send no test alert') },
+    run: async input => (await import('./doctor.ts')).examineNode(input),
   }),
   backup: action({
     description:

@@ -1,16 +1,24 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { NODE_FILE } from '@nexus/runtime/config'
+import { sendTestAlert } from '@nexus/runtime/doctor/alerts'
+import { runOnce } from '@nexus/runtime/doctor/check'
 import { createSharedChecks } from '@nexus/runtime/doctor/shared'
 import { bad, type Finding, unknown } from '@nexus/runtime/finding'
 import { errorFields } from '@nexus/runtime/log'
+import { listOwnChecks } from '@nexus/runtime/node/checks'
 import { checkAlerts, readNodeConfig } from '@nexus/runtime/node/config'
 import { emitFindings } from '../shared/findings.ts'
 import { checkFilesOf, examineService, findingsOf } from './examine.ts'
 import { roleOf, roles, servicesOf } from './roles.ts'
 
 /** Examines a node, or one service by its configuration or its folder. */
-export async function examineNode(options: { dir: string; config?: string | undefined; json?: true }): Promise<void> {
+export async function examineNode(options: {
+  dir: string
+  config?: string | undefined
+  testAlert?: boolean | undefined
+  json?: true
+}): Promise<void> {
   const { dir, config = onlyServiceIn(dir), json } = options
   if (config !== undefined) return examineService(roleOf(config), config, json)
   const shared = createSharedChecks()
@@ -24,9 +32,15 @@ export async function examineNode(options: { dir: string; config?: string | unde
         : [unknown('doctor', 'its command is not one of a service: look at the page of the node')],
     })),
   )
+  const settings = readNodeConfig(dir)
   const node = {
     name: 'node',
-    findings: [...checkFilesOf({}, path.resolve(dir, NODE_FILE), []), ...checkAlerts(readNodeConfig(dir))],
+    findings: [
+      ...checkFilesOf({}, path.resolve(dir, NODE_FILE), []),
+      ...checkAlerts(settings),
+      ...(await Promise.all(listOwnChecks(dir, settings).map(runOnce))).flat(),
+      ...(options.testAlert && settings.alerts ? await sendTestAlert(settings.alerts, 'Nexus node') : []),
+    ],
   }
   emitFindings(json === true, withNames([node, ...services]))
 }

@@ -1,5 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { readChain, requireChainId } from '@nexus/runtime/chain'
+import { startChecks } from '@nexus/runtime/doctor/check'
+import { balanceEveryMs, gasCheck } from '@nexus/runtime/doctor/gas'
+import { signerCheck } from '@nexus/runtime/doctor/signer'
 import { permanentBlock } from '@nexus/runtime/finality'
 import { type LoopOptions, startLoop } from '@nexus/runtime/loop'
 import { formatEther } from 'viem'
@@ -18,6 +21,7 @@ import { type GatherDeps, gather } from './gather.ts'
 import { tryReceivePack } from './intake.ts'
 import { createLeader } from './lead.ts'
 import { tellMembership } from './membership.ts'
+import { ANCHOR } from './operator/doctor/committee.ts'
 import type { LoopName, Parts } from './parts.ts'
 import { createPublisher } from './publish/publisher.ts'
 import { readPublishedPack } from './publish/site.ts'
@@ -27,8 +31,6 @@ import { repairPacks } from './repair.ts'
 import type { PackRecord } from './state.ts'
 import { incomingBytes } from './store.ts'
 
-/** It changes when the relayer pays, and is read then too. */
-const BALANCE_EVERY_MS = 600_000
 const REPAIR_EVERY_MS = 3_600_000
 /** A repair reads every stored pack. After a start, the packs that wait for a signature come first. */
 const FIRST_REPAIR_MS = 10_000
@@ -55,11 +57,16 @@ export function startLoops(parts: Parts): void {
   add('decide', 5_000, () => decideNext(parts))
   const leader = leaderOf(parts)
   add('anchor', config.attestation.roundMs, () => leader.step())
-  add('balance', BALANCE_EVERY_MS, async () => {
-    const wei = await readChain(() => parts.chain.client.getBalance({ address: identity.account.address }))
-    instruments.balance.set(Number(formatEther(wei)))
+  const { account } = identity
+  const askBalance = () => readChain(() => parts.chain.client.getBalance({ address: account.address }))
+  let balance: Promise<bigint> | undefined
+  add('balance', balanceEveryMs(config.chain), async () => {
+    balance = askBalance()
+    instruments.balance.set(Number(formatEther(await balance)))
     return undefined
   })
+  const gas = gasCheck(parts.chain, account.address, { cost: ANCHOR, readBalance: () => balance ?? askBalance() })
+  life.add('checks', startChecks([signerCheck(account), gas]).close)
   add('send', config.chain.pollMs, async () => {
     const pauseMs = await sender.step()
     if (pauseMs !== undefined) loops.chain?.wake()

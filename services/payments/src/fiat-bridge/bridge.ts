@@ -1,5 +1,7 @@
 import { headOf, isDevelopmentChain, requireChainId, standsStill } from '@nexus/runtime/chain'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
+import { gasCheck } from '@nexus/runtime/doctor/gas'
+import { signerCheck } from '@nexus/runtime/doctor/signer'
 import { startService } from '@nexus/runtime/frame'
 import { openKey } from '@nexus/runtime/keystore'
 import { createLog, type Log } from '@nexus/runtime/log'
@@ -89,6 +91,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     const pace = createPace(store, clock, config.chain)
     const runs = payoutRuns && serveRuns(frame, parts, { payoutRuns, admission, metrics, stir: pace.stir })
     const url = await serve(server, config.listen)
+    frame.check(signerCheck(account), gasCheck(chain, account.address))
 
     const contracts = [fiatOrders, config.chain.registry, payoutRuns ?? []].flat()
     const watched = { store, account: account.address, isCash: paysVouchers(parts.template) }

@@ -8,6 +8,8 @@ import { currencyName } from '@nexus/runtime/chain-profiles'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { runService } from '@nexus/runtime/clock-reset'
 import { isDeployed } from '@nexus/runtime/create2'
+import { gasCheck } from '@nexus/runtime/doctor/gas'
+import { signerCheck } from '@nexus/runtime/doctor/signer'
 import { startService } from '@nexus/runtime/frame'
 import type { Account } from '@nexus/runtime/keystore'
 import { openKey } from '@nexus/runtime/keystore'
@@ -48,7 +50,7 @@ const IDLE_MS = 60_000
 export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Promise<RunningGasPayer> {
   const { account, clock = systemClock } = deps
   const log = createLog('gas payer', settings.logLevel)
-  return startService({ log, clock }, async ({ keep, serve, repeat, tell }) => {
+  return startService({ log, clock }, async ({ keep, serve, repeat, check, tell }) => {
     const store = keep('database', openStore(settings.databaseFile, migrations))
     const chain = deps.chain ?? connectChain(settings.chain, undefined, { log })
     await requireChainId(chain)
@@ -95,6 +97,7 @@ export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Pro
       return reply.code(202).send({ taken: true })
     })
     const url = await serve(server, settings.listen)
+    check(signerCheck(account), gasCheck(chain, account.address))
     await tell(settings.alerts, { store, about: 'Gas payer', sender: `gas-payer-${account.address}` })
     log.info({ url, account: account.address }, 'gas payer serves')
     return { url, address: account.address }

@@ -12,6 +12,9 @@ import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { type Chain, connectChain, readChain, requireChainId, standsStill } from '@nexus/runtime/chain'
 import { type Clock, type Random, systemClock } from '@nexus/runtime/clock'
+import { gasCheck } from '@nexus/runtime/doctor/gas'
+import { endpointsCheck } from '@nexus/runtime/doctor/heads'
+import { signerCheck } from '@nexus/runtime/doctor/signer'
 import { followMigration } from '@nexus/runtime/follow'
 import { startService } from '@nexus/runtime/frame'
 import { openKey } from '@nexus/runtime/keystore'
@@ -53,6 +56,8 @@ export interface KeeperDeps {
   random?: Random
   log?: Log
   chain?: Chain
+  /** Where no node checks them, as in Kubernetes. */
+  checksEndpoints?: boolean
   /** For funding rounds whose match is posted. Left out, the keeper shows their payouts as skipped. */
   postedResultOf?: PostedResultOf
   /** For subscriptions by SMS, in place of the gateway that their file describes. */
@@ -99,15 +104,14 @@ const errors = [
   ...jobErrors,
 ]
 
-const BALANCE_EVERY_MS = 600_000
-
 /** Starts a keeper. @throws NexusError for a configuration, key or store that cannot be used */
 export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): Promise<RunningKeeper> {
   const { clock = systemClock } = deps
   const log = deps.log ?? createLog('keeper', config.logLevel)
   const { account } = await openKey(config.account)
   const { metrics, steps, failures, policies, covers, headAt, balance } = createInstruments()
-  return startService({ log, clock, random: deps.random, failures }, async ({ life, keep, serve, repeat, tell }) => {
+  return startService({ log, clock, random: deps.random, failures }, async frame => {
+    const { life, keep, serve, repeat, check, tell } = frame
     const database = keep('database', openStore(config.databaseFile, migrations))
     const chain = deps.chain ?? connectChain(config.chain, undefined, { log })
     const { registry: registryAddress, policyBook, termsStore, fromBlock } = config.chain
@@ -267,15 +271,14 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       covers.set(chores.activeCovers())
       if (head) void unpaid.look(head)
       headAt.set(registry.head()?.timestamp ?? 0)
-      await lookAtBalance()
     }
-    let balanceAtMs = Number.NEGATIVE_INFINITY
-    async function lookAtBalance(): Promise<void> {
-      if (clock.nowMs() - balanceAtMs < BALANCE_EVERY_MS) return
+    async function readBalance(): Promise<bigint> {
       const wei = await readChain(() => chain.client.getBalance({ address: account.address }))
       balance.set(Number(formatEther(wei)))
-      balanceAtMs = clock.nowMs()
+      return wei
     }
+    check(signerCheck(account), gasCheck(chain, account.address, { readBalance }))
+    if (deps.checksEndpoints) check(endpointsCheck(config.chain))
     const watch = repeat('watch', config.chain.pollMs, () => {
       if (jobs.hasNewFiles()) passes.tellNews()
       return passes.look()

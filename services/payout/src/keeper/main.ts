@@ -1,5 +1,6 @@
 import { startFollowing } from '@nexus/evidence/network/run'
 import { runService } from '@nexus/runtime/clock-reset'
+import { nodeFolder } from '@nexus/runtime/node/environment'
 import { withReplica } from '@nexus/runtime/replica'
 import { readKeeperConfig } from './config.ts'
 import { keeperFollower } from './follower.ts'
@@ -17,7 +18,7 @@ export const runKeeper = (
       startFollowing(
         keeperFollower,
         () => withReplica(readKeeperConfig(configFile), replica),
-        config => startKeeper(config, deps),
+        config => startKeeper(config, { checksEndpoints: nodeFolder() === undefined, ...deps }),
         deps,
       ),
     onServing,

@@ -1,8 +1,10 @@
 import { listAlarms, remedyOf } from '../alarms.ts'
+import type { Cause } from '../finding.ts'
 import { type LoopDeps, startLoop } from '../loop.ts'
 import { openStore, type Store } from '../sqlite.ts'
+import { withoutEffects } from './causes.ts'
 import type { ChannelsConfig } from './config.ts'
-import { alertsMigration, type Finding, type Journal, openJournal } from './journal.ts'
+import { alertsMigration, type Finding, type Journal, listOpenAlerts, openJournal, resumeAlerts } from './journal.ts'
 import { createTeller } from './teller.ts'
 
 export interface AlarmTellerOptions extends LoopDeps {
@@ -12,9 +14,13 @@ export interface AlarmTellerOptions extends LoopDeps {
   about: string
   /** Begins the ids of messages. */
   sender: string
+  /** Asked before a new alarm is told, since an effect can show before its cause is an alarm. */
+  findCauses?(): Promise<Cause[]>
 }
 
 const LOOK_MS = 60_000
+
+const isSame = (a: Finding, b: Finding) => a.kind === b.kind && a.subject === b.subject
 
 /** For a journal of alarms. Remedies are not stored, so a notice that waited through an upgrade gets today's. */
 export const withRemedies = (journal: Journal): Journal => ({
@@ -35,29 +41,56 @@ export async function startAlarmTeller(options: AlarmTellerOptions): Promise<() 
   const { channelsOf } = await import('./channels.ts') // few services send e-mails
   const channels = channelsOf(config, about)
   const names = channels.map(({ name }) => name)
+  /** What people were told, whichever journal has it. */
+  let open: Finding[] = listOpenAlerts(store)
+
+  async function selectCauses(findings: readonly Finding[]): Promise<Finding[]> {
+    const isOpen = (one: Finding) => open.some(other => isSame(one, other))
+    const fresh = withoutEffects(
+      findings.filter(one => !isOpen(one)),
+      open,
+    )
+    const causes = (fresh.length > 0 && (await options.findCauses?.())) || []
+    const suspected = causes.map(({ code, subject }) => ({ kind: code, subject, message: '' }))
+    return [...findings.filter(isOpen), ...withoutEffects(fresh, suspected)]
+  }
+
   function tellFrom(from: Store, sender: string) {
     const journal = openJournal(from, names)
-    const tell = createTeller(withRemedies(journal), channels, { sender, pauseSeconds: config.pauseSeconds })
-    return async (findings: readonly Finding[]) => {
-      const now = Math.floor(clock.nowMs() / 1_000)
-      journal.update(findings, now)
-      await tell(now)
+    return {
+      journal,
+      tell: createTeller(withRemedies(journal), channels, { sender, pauseSeconds: config.pauseSeconds }),
     }
   }
-  const tell = tellFrom(store, sender)
+  const saved = tellFrom(store, sender)
   // People must hear of a full disk, which the journal on that disk cannot record.
   const memory = openStore(':memory:', [alertsMigration])
-  const tellUnsaved = tellFrom(memory, `${sender}-unsaved-${clock.nowMs()}`)
+  const unsaved = tellFrom(memory, `${sender}-unsaved-${clock.nowMs()}`)
+  /** The journal that was written last. The other one takes over its open alerts, so none is told twice. */
+  let last: Store | undefined
+
+  function record(to: Store, journal: Journal, findings: readonly Finding[], now: number): void {
+    if (last !== to) resumeAlerts(to, open, now)
+    journal.update(findings, now)
+    last = to
+    open = listOpenAlerts(to)
+  }
+
   const step = async () => {
     const findings = listAlarms()
       .filter(({ code }) => code !== 'not-told')
       .map(({ code, subject, message }) => ({ kind: code, subject, message }))
+    const causes = await selectCauses(findings)
+    const now = Math.floor(clock.nowMs() / 1_000)
     try {
-      await tell(findings)
+      record(store, saved.journal, causes, now)
     } catch (error) {
-      await tellUnsaved(findings)
+      record(memory, unsaved.journal, causes, now)
       throw error
+    } finally {
+      await unsaved.tell(now)
     }
+    await saved.tell(now)
     return undefined
   }
   const loop = startLoop(options, { name: 'alerts', idleMs: LOOK_MS, step })

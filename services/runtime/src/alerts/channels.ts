@@ -15,11 +15,11 @@ export interface Channel {
   send(notices: readonly Notice[], id: string): Promise<void>
 }
 
-/** @param about begins the subject of e-mails */
+/** @param about begins the subject of e-mails, and the text of posts */
 export const channelsOf = (
   { mail, webhook }: Pick<AlertsConfig, 'mail' | 'webhook'>,
   about = 'Field stations',
-): Channel[] => [...(mail ? [mailChannel(mail, about)] : []), ...(webhook ? [webhookChannel(webhook)] : [])]
+): Channel[] => [...(mail ? [mailChannel(mail, about)] : []), ...(webhook ? [webhookChannel(webhook, about)] : [])]
 
 const reasonOf = ({ delivery, problem = '' }: Reply) => (delivery === 'sent' ? undefined : problem)
 
@@ -46,14 +46,29 @@ function mailChannel(config: MailConfig, about: string): Channel {
   }
 }
 
-function webhookChannel(config: WebhookConfig): Channel {
+/** Chat rooms refuse or cut longer messages. */
+const MAX_TEXT_LENGTH = 3_900
+/** It refuses a body with a field that it does not know. */
+const GOOGLE_CHAT = 'chat.googleapis.com'
+
+/** `text` is for a chat room, and `alerts` for a program. */
+export function webhookBody({ url }: WebhookConfig, words: string, notices: readonly Notice[]): string {
+  // In Slack, these three make links and mentions.
+  const whole = words.trim().replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+  const text = whole.length > MAX_TEXT_LENGTH ? `${whole.slice(0, MAX_TEXT_LENGTH).toWellFormed()}… (cut short)` : whole
+  if (new URL(url).host === GOOGLE_CHAT) return JSON.stringify({ text })
+  return JSON.stringify({
+    text,
+    alerts: notices.map(({ id: _, ...one }) => ({ ...one, at: formatUtcSeconds(one.at) })),
+  })
+}
+
+function webhookChannel(config: WebhookConfig, about: string): Channel {
   const { host } = new URL(config.url)
   return {
     name: 'webhook',
     async send(notices, id) {
-      const body = JSON.stringify({
-        alerts: notices.map(({ id: _, ...one }) => ({ ...one, at: formatUtcSeconds(one.at) })),
-      })
+      const body = webhookBody(config, `${about}: ${subjectOf(notices)}\n${textOf(notices)}`, notices)
       const problem = await postWebhook(config, id, body)
       if (problem !== undefined) throw tryAgainError('not-told', `${host} did not take an alert: ${problem}`, { host })
     },

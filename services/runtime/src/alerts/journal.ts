@@ -79,3 +79,16 @@ export function openJournal(store: Store, channels: readonly string[]): Journal 
     markTold: (channel, lastId) => void store.run('DELETE FROM notices WHERE channel = ? AND id <= ?', channel, lastId),
   }
 }
+
+/** The alerts that have begun and not ended. */
+export const listOpenAlerts = (store: Store): Finding[] =>
+  store.all<Finding>('SELECT kind, subject, message FROM alerts')
+
+/** Makes these the open alerts, as seen just now: a time in which nobody looked ends none of them. */
+export function resumeAlerts(store: Store, open: readonly Finding[], now: number): void {
+  store.atomically(() => {
+    store.run('DELETE FROM alerts')
+    for (const { kind, subject, message } of open)
+      store.run('INSERT INTO alerts VALUES (?, ?, ?, ?)', kind, subject, message, now)
+  })
+}

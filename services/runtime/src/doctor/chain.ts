@@ -1,13 +1,29 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
-import { decodeFunctionResult, encodeFunctionData, parseGwei, toHex } from 'viem'
-import { chainProfile, currencyName, formatNative } from '../chain-profiles.ts'
+import { decodeFunctionResult, encodeFunctionData, toHex } from 'viem'
+import { chainProfile } from '../chain-profiles.ts'
 import type { ChainConfig } from '../config.ts'
+import { isOverQuota } from '../failures.ts'
 import { bad, type Finding, good, warning } from '../finding.ts'
-import { readL1Fee } from '../l1-fee.ts'
 import type { Probe } from './endpoint.ts'
+import { fault } from './fault.ts'
+import { type Cost, judgeBalance, priceTransaction } from './gas.ts'
+
+export type { Cost }
 
 const wordsOf = (error: unknown) => (error as Error).message
+
+export const endpointFault = ({ host }: Probe, words: string, remedy: string): Finding =>
+  fault('chain', { code: 'endpoint-failing', subject: host }, `${host} ${words}`, remedy)
+
+export const describeFailure = (endpoint: Probe, error: unknown): Finding =>
+  isOverQuota(error) || /^status 4(02|29)/.test(wordsOf(error))
+    ? endpointFault(
+        endpoint,
+        `has no quota left: ${wordsOf(error)}`,
+        'Raise the plan at its provider, or use another endpoint.',
+      )
+    : endpointFault(endpoint, `does not answer: ${wordsOf(error)}`, 'Correct chain.rpcUrls, or use another endpoint.')
 
 /** Endpoints that answer and serve the right chain; the other checks use the first of them. */
 export async function checkChain(
@@ -20,20 +36,16 @@ export async function checkChain(
       try {
         const actual = Number(await one.ask('eth_chainId'))
         if (actual !== chainId)
-          return bad(
-            'chain',
-            `${one.host} serves chain ${actual}, the configuration names ${chainId}`,
+          return endpointFault(
+            one,
+            `serves chain ${actual}, the configuration names ${chainId}`,
             'Correct chain.rpcUrls or chain.chainId.',
           )
         working.push(one)
         const name = chainProfile(actual)?.name
         return good('chain', `${one.host} serves chain ${actual}${name ? `, ${name}` : ''}`)
       } catch (error) {
-        return bad(
-          'chain',
-          `${one.host} does not answer: ${wordsOf(error)}`,
-          'Correct chain.rpcUrls, or use another endpoint.',
-        )
+        return describeFailure(one, error)
       }
     }),
   )
@@ -72,39 +84,20 @@ export async function checkContracts(endpoint: Probe, contracts: Record<string, 
   return good('contracts', `all ${named.length} are there`)
 }
 
-/** A typical transaction of a service. */
-export interface Cost {
-  gas: bigint
-  dataBytes: number
-  /** Its name, in the plural. */
-  what: string
-}
-
-const MIN_TRANSACTIONS = 10n
-
 /** Whether an account can pay for some transactions, with their L1 fee. */
 export async function checkFunds(
   endpoint: Probe,
   account: Hex,
-  { gas, dataBytes, what }: Cost,
+  cost: Cost,
   chainId: number | undefined,
 ): Promise<Finding> {
   const client = {
     request: ({ method, params }: { method: string; params: unknown[] }) => endpoint.ask(method, params),
   }
   const askWei = async (method: string, params?: unknown[]) => BigInt((await endpoint.ask(method, params)) as string)
-  const [balance, price, l1Fee] = await Promise.all([
-    askWei('eth_getBalance', [account, 'latest']),
-    askWei('eth_gasPrice'),
-    chainId === undefined ? 0n : readL1Fee(client, chainId, { data: dataBytes, gas }),
-  ])
-  // An endpoint may suggest less than the chain's nodes accept.
-  const minTip = parseGwei(`${(chainId === undefined ? undefined : chainProfile(chainId))?.minTipGwei ?? 0}`)
-  const cost = price < minTip ? minTip * gas + l1Fee : price * gas + l1Fee
-  const count = cost === 0n ? MIN_TRANSACTIONS : balance / cost
-  const found = `${account} has ${formatNative(balance, chainId)}, enough for about ${count} ${what}`
-  if (balance > 0n && count >= MIN_TRANSACTIONS) return good('balance', found)
-  return bad('balance', found, `Send some ${currencyName(chainId)} to ${account}.`)
+  const [balance, gasPrice] = await Promise.all([askWei('eth_getBalance', [account, 'latest']), askWei('eth_gasPrice')])
+  const price = await priceTransaction(client, chainId, cost, gasPrice)
+  return judgeBalance(account, chainId, { balance, price, what: cost.what })
 }
 
 /** Chains with a profile finalize several times an hour. */

@@ -10,6 +10,9 @@ export interface Probe {
   aheadMs(): number | undefined
 }
 
+export const isOnThisMachine = (url: string): boolean =>
+  /^(localhost|127(\.\d+){3}|\[::1\])$/.test(URL.parse(url)?.hostname ?? '')
+
 export function probe(url: string, timeoutMs: number, headersFile?: string): Probe {
   keepSecret(url)
   const target = new URL(url)
@@ -41,6 +44,8 @@ export function probe(url: string, timeoutMs: number, headersFile?: string): Pro
           result?: unknown
           error?: { message?: string; code?: unknown; data?: unknown }
         }
+        if (response.status === 402 || response.status === 429)
+          throw new Error(`status ${response.status}: ${answer.error?.message ?? response.statusText}`)
         if (response.status === 401 || response.status === 403)
           throw new Error(`status ${response.status}: it refuses the API key, in its URL or in chain.rpcHeadersFile`)
         if (typeof answer.error === 'string') throw new Error(`status ${response.status}`)

@@ -1,25 +1,21 @@
 /** The checks that all services have in common. A role says what its service needs, and adds its own checks to the result. */
+
 import { existsSync, statSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import type { ChainConfig } from '../config.ts'
 import { isFinalAtOnce } from '../finalized.ts'
-import { bad, type Finding, good } from '../finding.ts'
+import { bad, type Finding } from '../finding.ts'
 import { type KeystoreFiles, openKey } from '../keystore.ts'
 import type { Listens } from '../listen-address.ts'
-import {
-  type Cost,
-  checkChain,
-  checkContracts,
-  checkFinality,
-  checkFunds,
-  checkLogRange,
-  checkRegistry,
-} from './chain.ts'
+import { checkChain, checkContracts, checkFinality, checkFunds, checkLogRange, checkRegistry } from './chain.ts'
 import { type Probe, probe } from './endpoint.ts'
+import { TRANSACTION } from './gas.ts'
+import { checkHeads } from './heads.ts'
 import { checkClock, checkFreeSpace } from './machine.ts'
 import { checkService, type Report, type ServiceCheck } from './service.ts'
 import { createSharedChecks, type SharedChecks } from './shared.ts'
+import { checkSignature } from './signer.ts'
 
 export interface ChainNeeds {
   chain: ChainConfig & { registry?: Hex }
@@ -49,9 +45,6 @@ interface OnChain {
 export interface Examined extends OnChain {
   report?: Report | undefined
 }
-
-/** Only a yardstick: transactions differ in size. */
-const TRANSACTION: Cost = { gas: 200_000n, dataBytes: 300, what: 'transactions of 200000 gas' }
 
 /** A check whose request fails has not passed, and hides no other. */
 export const attempt = (check: string, work: () => Promise<Finding>): Promise<Finding> =>
@@ -91,8 +84,8 @@ export const payingNeeds = (config: PayingConfig, contracts: Record<string, Hex 
 
 async function checkKey(files: KeystoreFiles): Promise<{ finding: Finding; address?: Hex }> {
   try {
-    const { address } = (await openKey(files)).account
-    return { finding: good('key', `it opens: ${address}`), address }
+    const { account } = await openKey(files)
+    return { finding: await checkSignature(account), address: account.address }
   } catch (error) {
     const remedy = 'Put the key and its passphrase in place; only its owner and group may read the passphrase.'
     return { finding: bad('key', (error as Error).message, remedy) }
@@ -111,13 +104,19 @@ async function examineChain({ chain, contracts }: ChainNeeds, { once }: SharedCh
     ),
   )
   const working = endpoints.filter(({ isWorking }) => isWorking)
+  const heads = await once(['heads', chainId, rpcUrls, rpcHeadersFile], () =>
+    checkHeads(
+      working.map(one => one.probe),
+      chainId,
+    ),
+  )
   const ofEach = (check: string, settings: unknown[], work: (endpoint: Probe) => Promise<Finding>) =>
     Promise.all(working.map(one => once([check, one.url, ...settings], () => attempt(check, () => work(one.probe)))))
   const findings = [
     once(['clock', rpcUrls], () => checkClock(endpoints.map(one => one.probe))),
-    ...endpoints.flatMap(one => one.findings),
+    ...endpoints.flatMap(one => heads.find(({ endpoint }) => endpoint === one.probe)?.fault ?? one.findings),
   ]
-  const endpoint = working[0]?.probe
+  const endpoint = (heads.find(({ head }) => head) ?? heads[0])?.endpoint
   if (!endpoint) return { findings }
   if (!isFinalAtOnce(chainId))
     findings.push(...(await ofEach('finality', [finalityDepth], one => checkFinality(one, chain))))

@@ -1,6 +1,7 @@
 import { existsSync, statfsSync } from 'node:fs'
 import { bad, type Finding, good, unknown } from '../finding.ts'
 import type { Probe } from './endpoint.ts'
+import { fault } from './fault.ts'
 
 /** Some months of packs, and room for a copy of the database. */
 const MIN_FREE_BYTES = 1024 ** 3
@@ -15,11 +16,7 @@ export function checkFreeSpace(folders: readonly string[], minFreeBytes = MIN_FR
   const found = `${(fullest.bytes / 1024 ** 3).toFixed(1)} GiB are free at ${fullest.folder}`
   return fullest.bytes >= minFreeBytes
     ? good('disk', found)
-    : bad(
-        'disk',
-        found,
-        'Free some space or move the folder to a larger disk: with less than 64 MiB, the service accepts nothing.',
-      )
+    : fault('disk', { code: 'disk-low', subject: 'disk' }, found)
 }
 
 const MAX_CLOCK_DIFFERENCE_MS = 30_000

@@ -4,6 +4,8 @@ import { channelsSchema, resolveAlerts } from '../alerts/config.ts'
 import { listenSchema, logLevelSchema, milliseconds, NODE_FILE, readConfig, url } from '../config.ts'
 import { type Finding, warning } from '../finding.ts'
 
+export const heartbeatSchema = z.strictObject({ url, everySeconds: z.int().min(1).max(86_400).default(60) })
+
 export const nodeSchema = z.strictObject({
   /** Its page, `/ready` and `/metrics`. */
   listen: listenSchema.prefault({ port: 7400 }),
@@ -18,6 +20,8 @@ export const nodeSchema = z.strictObject({
   revisions: z.record(z.string(), z.string()).optional(),
   /** Who is told of alarms of the node and its services, and how. */
   alerts: channelsSchema.optional(),
+  /** An outside monitor, which the node calls for as long as it can tell people of alarms. */
+  heartbeat: heartbeatSchema.optional(),
   /** A service that gives no sign of life for this long is killed and started again. Left out, two minutes. */
   hungMs: milliseconds.min(1_000).optional(),
   logLevel: logLevelSchema,

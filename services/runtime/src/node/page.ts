@@ -1,6 +1,6 @@
 import { escapeHtml, Markup } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
-import { remedyOf } from '../alarms.ts'
+import { type Alarm, remedyOf } from '../alarms.ts'
 import type { ServiceState } from './service.ts'
 
 const STYLE = `
@@ -15,8 +15,8 @@ function stateOf({ isReady, alarms, problems, restarts }: ServiceState): { word:
   return { word: problems.length > 0 ? 'works, with faults' : 'good', isIll: false }
 }
 
-/** All services of a node at a glance: those that need somebody come first. */
-export function pageOf(states: readonly ServiceState[]): string {
+/** All services of a node at a glance: those that need somebody come first. @param own the alarms of the node itself */
+export function pageOf(states: readonly ServiceState[], own: readonly Alarm[] = []): string {
   const known = states.map(state => ({ ...state, ...stateOf(state) }))
   const ill = known.filter(({ isIll }) => isIll)
   const rows = [...ill, ...known.filter(({ isIll }) => !isIll)].map(
@@ -32,9 +32,12 @@ export function pageOf(states: readonly ServiceState[]): string {
       return `<tr><th scope="row">${title}</th><td>${state}${note}${items && `<ul>${items}</ul>`}</td></tr>`
     },
   )
+  const notices = own.map(
+    alarm => `<p><strong>${escapeHtml(alarm.message)}</strong> → ${escapeHtml(remedyOf(alarm))}</p>`,
+  )
   return htmlPage(
     { title: 'Nexus node', style: STYLE, refreshSeconds: 10 },
     new Markup(`<h1>${known.length === 1 ? '1 service' : `${known.length} services`}, ${ill.length === 0 ? 'all at work' : `${ill.length} to look after`}</h1>
-<table><tbody>${rows.join('\n')}</tbody></table>`),
+${notices.join('')}<table><tbody>${rows.join('\n')}</tbody></table>`),
   )
 }

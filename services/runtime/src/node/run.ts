@@ -1,15 +1,20 @@
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { clearAlarm, listAlarms, raiseAlarm, recordAlarm } from '../alarms.ts'
+import { type Alarm, clearAlarm, listAlarms, raiseAlarm, recordAlarm } from '../alarms.ts'
 import { alertsMigration } from '../alerts/journal.ts'
+import { type Clock, systemClock } from '../clock.ts'
 import { NODE_FILE } from '../config.ts'
+import { startChecks } from '../doctor/check.ts'
 import { startService } from '../frame.ts'
 import { createLog, errorFields } from '../log.ts'
 import { createMetrics } from '../metrics.ts'
 import { createServer } from '../server.ts'
 import { openStore } from '../sqlite.ts'
 import { httpTransport } from '../transport.ts'
+import { listOwnChecks, listSharedChecks, readShared } from './checks.ts'
 import { checkAlerts, type NodeConfig } from './config.ts'
+import { heartbeatCheck } from './heartbeat.ts'
+import { mergeAlarms } from './merge-alarms.ts'
 import { mergeMetrics } from './merge-metrics.ts'
 import { pageOf } from './page.ts'
 import { keepService, PINGS_PER_LIMIT, type ServiceSpec, type ServiceState } from './service.ts'
@@ -28,6 +33,7 @@ export async function startNode(
   config: NodeConfig,
   specs: readonly ServiceSpec[],
   readSpecs: () => readonly ServiceSpec[] = () => specs,
+  clock: Clock = systemClock,
 ): Promise<{ url: string; stop(): Promise<void> }> {
   const log = createLog('node', config.logLevel)
   const metrics = createMetrics('nexus_node')
@@ -38,7 +44,7 @@ export async function startNode(
   ])
   const names = specs.map(({ name }) => name)
   const hangs = metrics.counter('service_hangs_total', 'How often a service hung and was killed.', ['service'], names)
-  return startService({ log }, async ({ life, keep, serve, repeat, tell }) => {
+  return startService({ log, clock }, async ({ life, keep, serve, repeat, tell }) => {
     const store = keep('database', openStore(path.join(folder, 'node.db'), [alertsMigration])) // also keeps out a second node
     const transport = keep('transport', httpTransport())
     let states: ServiceState[] = specs.map(({ name }) => ({
@@ -50,16 +56,32 @@ export async function startNode(
       return { ...keepService(spec, transport, undefined, onEnd), name, spec }
     }
     let services = specs.map(createService)
+    /** The alarms of the services, which are the node's too. */
+    let passed: Alarm[] = []
+    const startShared = () =>
+      startChecks(
+        listSharedChecks(
+          readShared(
+            folder,
+            services.map(({ spec }) => spec),
+          ),
+          clock,
+        ),
+        clock,
+      )
+    let shared = startShared()
+    keep('shared checks', { close: () => shared.close() })
     async function followRoles(wanted: readonly ServiceSpec[]): Promise<void> {
       const gone = services.filter(({ spec }) => !wanted.some(one => isSameService(one, spec)))
       await Promise.all(gone.map(({ process }) => process.stop()))
-      for (const { name } of gone) {
+      for (const { name } of gone)
         for (const gauge of [readyGauge, restartsGauge, scrapedGauge]) gauge.remove({ service: name })
-        for (const { code, subject } of listAlarms()) if (subject.split(' ')[0] === name) clearAlarm(code, subject)
-      }
       const added = wanted.filter(one => !services.some(({ spec }) => isSameService(one, spec))).map(createService)
       services = [...services.filter(one => !gone.includes(one)), ...added]
       for (const { process } of added) process.start()
+      if (gone.length + added.length === 0) return
+      shared.close()
+      shared = startShared()
     }
     /** A mistake in the file stops no service. */
     function readWanted(): readonly ServiceSpec[] {
@@ -95,7 +117,12 @@ export async function startNode(
       reply
         .type('text/html; charset=utf-8')
         .header('content-security-policy', "default-src 'none'; style-src 'unsafe-inline'")
-        .send(pageOf(states)),
+        .send(
+          pageOf(
+            states,
+            listAlarms().filter(alarm => !isAmong(passed, alarm)),
+          ),
+        ),
     )
     const url = await serve(server, config.listen)
 
@@ -118,11 +145,18 @@ export async function startNode(
         readyGauge.set({ service: name }, Number(isReady ?? restarts === 0))
         restartsGauge.set({ service: name }, restarts)
       }
-      passOn(states)
+      passed = passOn(passed, mergeAlarms(states))
       return states.some(({ isReady, url }) => url && isReady !== true) ? STARTING_MS : undefined
     })
     for (const { found, remedy } of checkAlerts(config)) log.warn({}, `${found}. ${remedy}`)
-    await tell(config.alerts, { store, about: 'Nexus node', sender: `node-${path.basename(path.resolve(folder))}` })
+    const heartbeat = config.heartbeat ? [heartbeatCheck(config.heartbeat)] : []
+    keep('own checks', startChecks([...listOwnChecks(folder, config), ...heartbeat], clock))
+    await tell(config.alerts, {
+      store,
+      about: 'Nexus node',
+      sender: `node-${path.basename(path.resolve(folder))}`,
+      findCauses: () => shared.refresh(),
+    })
     return { url }
   })
 }
@@ -130,32 +164,14 @@ export async function startNode(
 const isSameService = (a: ServiceSpec, b: ServiceSpec) =>
   a.name === b.name && a.revision === b.revision && isDeepStrictEqual(a.args, b.args)
 
-const DOWN = 'service-down'
+const isAmong = (alarms: readonly Alarm[], { code, subject }: Alarm) =>
+  alarms.some(one => one.code === code && one.subject === subject)
 
-/** The alarms of the services are the node's, each with the service's name. */
-function passOn(states: readonly ServiceState[]): void {
-  const now = states.flatMap(({ name, alarms, isReady, restarts }) => [
-    ...alarms.map(alarm => ({
-      ...alarm,
-      subject: `${name} ${alarm.subject}`,
-      message: `${name}: ${alarm.message}`,
-      isBlocking: false,
-    })),
-    ...(restarts > 0 && isReady !== true
-      ? [
-          {
-            code: DOWN,
-            subject: name,
-            message: `${name} has ended ${restarts === 1 ? 'once' : `${restarts} times in a row`} by itself`,
-          },
-        ]
-      : []),
-  ])
-  for (const { code, subject } of listAlarms())
-    if (states.some(({ name }) => subject === name || subject.startsWith(`${name} `)))
-      if (!now.some(one => one.code === code && one.subject === subject)) clearAlarm(code, subject)
+function passOn(before: readonly Alarm[], now: Alarm[]): Alarm[] {
+  for (const alarm of before) if (!isAmong(now, alarm)) clearAlarm(alarm.code, alarm.subject)
   for (const alarm of now) {
-    if (alarm.code === DOWN || alarm.code === 'service-silent') raiseAlarm(alarm)
+    if (alarm.code === 'service-down' || alarm.code === 'service-silent') raiseAlarm(alarm)
     else recordAlarm(alarm)
   }
+  return now
 }

@@ -5,6 +5,7 @@ import { resolveFrom, resolveTls, type TlsFiles } from '../config.ts'
 import { type Kept, keepRunning } from '../keep-running.ts'
 import { type Listens, localUrl, PROBES_PORT } from '../listen-address.ts'
 import { httpTransport, type Transport } from '../transport.ts'
+import { NODE_FOLDER } from './environment.ts'
 import { isMetricsText } from './merge-metrics.ts'
 
 export interface ServiceSpec {
@@ -67,10 +68,12 @@ export function keepService(
 ): Service {
   let answeredMs = nowMs()
   let hangs = 0
+  /** Of its last answer. Silence ends none of them. */
+  let lastAlarms: Alarm[] = []
   const process = keepRunning({
     args,
     cwd,
-    env: { ...env, [PROBES_PORT]: undefined }, // that port is the node's
+    env: { ...env, [NODE_FOLDER]: cwd, [PROBES_PORT]: undefined }, // that port is the node's
     pauseMs: n => Math.min(MAX_PAUSE_MS, 1_000 * 2 ** (n - 1)),
     onEnd,
   })
@@ -97,7 +100,7 @@ export function keepService(
       const isDown = pid === undefined
       if (isDown) answeredMs = nowMs() // it gets the same time for its next start
       const { url, tls } = addressOf(configFile)
-      const state = { name, pid, restarts, url, alarms: [], problems: [] }
+      const state = { name, pid, restarts, url, alarms: lastAlarms, problems: [] }
       if (isDown || !url) return { ...state, isReady: isDown ? false : undefined }
       try {
         const {
@@ -107,11 +110,12 @@ export function keepService(
           unpaid,
         } = JSON.parse(await ask(transport, `${url}/ready`, tls)) as Ready
         answeredMs = nowMs()
+        lastAlarms = alarms
         return { ...state, isReady: ready, alarms, problems, unpaid }
       } catch {
         if (nowMs() - answeredMs < MAX_SILENT_MS) return { ...state, isReady: false, problems: ['it does not answer'] }
         const message = 'it runs, and has not answered for five minutes'
-        return { ...state, isReady: false, alarms: [{ code: 'service-silent', subject: name, message }] }
+        return { ...state, isReady: false, alarms: [...lastAlarms, { code: 'service-silent', subject: name, message }] }
       }
     },
   }

@@ -39,7 +39,7 @@ export async function checkMembership(
 }
 
 /** The first anchor of a window by seven operators, as docs/reference/gas.md has it: a report and five signatures. */
-const ANCHOR: Cost = { gas: 110_000n, dataBytes: 700, what: 'anchors' }
+export const ANCHOR: Cost = { gas: 110_000n, dataBytes: 700, what: 'anchors' }
 
 export const checkBalance = (endpoint: Probe, operator: Hex, chainId?: number): Promise<Finding> =>
   checkFunds(endpoint, operator, ANCHOR, chainId)

@@ -1,6 +1,7 @@
 import { accessSync, constants, existsSync } from 'node:fs'
 import path from 'node:path'
 import { NexusError } from '@nexus/kit/errors'
+import { checkSignature } from '@nexus/runtime/doctor/signer'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
 import { openKey, readPqSeed } from '@nexus/runtime/keystore'
 import { requirePrivate } from '@nexus/runtime/private-file'
@@ -18,9 +19,10 @@ export async function checkFiles({ operator, tls, databaseFile, storeDir }: Rela
     }
   }
   const restrict = 'Let only the user of the relayer read the file: chmod 600 FILE.'
-  await attempt('Put the key and its passphrase in place; nobody else may read the passphrase.', () =>
-    openKey(operator),
-  )
+  await attempt('Put the key and its passphrase in place; nobody else may read the passphrase.', async () => {
+    const signed = await checkSignature((await openKey(operator)).account)
+    if (signed.cause) findings.push(signed)
+  })
   await attempt('Put the key in place; nobody else may read it.', () => readPqSeed(operator.pqKeyFile))
   if (tls) await attempt(restrict, () => requirePrivate(tls.keyFile))
   for (const file of [databaseFile, storeDir])

@@ -1,0 +1,102 @@
+/** One cause is one message: which alarms have the same cause, and which only follow from another. */
+import type { Cause } from '../finding.ts'
+import { hostOf } from '../secrets.ts'
+import type { Finding } from './journal.ts'
+
+/** Their subjects mean the same in every service. Two gateways can each have a device of one name, so theirs are not here. */
+const SHARED = new Set([
+  'certificate-expires',
+  'cover-not-measured',
+  'covers-not-checked',
+  'covers-not-paid',
+  'events-not-checked',
+  'evidence-late',
+  'evidence-not-checked',
+  'false-evidence',
+  'finality-disputed',
+  'finality-stalled',
+  'finality-unknown',
+  'gas-low',
+  'network-not-followed',
+  'signer-failing',
+  'source-corrected',
+  'source-failing',
+  'source-not-collected',
+  'window-late',
+])
+/** Each operator has a folder on the same server. */
+const SHARED_BY_HOST = new Set(['pack-store-unavailable', 'publishing-late'])
+
+/** The subject under which a node merges an alarm. Undefined if it concerns only its own service. */
+export function sharedSubjectOf({ code, subject }: Cause): string | undefined {
+  if (SHARED_BY_HOST.has(code)) return hostOf(subject)
+  return SHARED.has(code) ? subject : undefined
+}
+
+interface Rule {
+  causes: readonly string[]
+  effects: readonly string[]
+  when?(cause: Finding, effect: Finding): boolean
+}
+
+const accountIn = ({ subject }: Finding) => /0x[0-9a-f]{40}/.exec(subject.toLowerCase())?.[0] ?? subject
+const isSameAccount = (cause: Finding, effect: Finding) => accountIn(cause) === accountIn(effect)
+const says = (words: RegExp) => (_: Finding, effect: Finding) => words.test(effect.message)
+
+/** Deepest causes first. Money that is late is never listed as an effect: people hear of that in any case. */
+const RULES: readonly Rule[] = [
+  {
+    causes: ['chain-unreachable'],
+    effects: [
+      'calls-not-sent',
+      'check-failing',
+      'covers-not-checked',
+      'endpoint-failing',
+      'event-unreadable',
+      'events-not-checked',
+      'finality-unknown',
+      'network-not-followed',
+      'not-ready',
+      'service-down',
+      'terms-not-read',
+      'work-not-checked',
+    ],
+  },
+  { causes: ['disk-low'], effects: ['not-ready', 'publishing-late'], when: says(/the disk|ENOSPC/) },
+  { causes: ['signer-failing'], effects: ['calls-not-sent', 'transaction-stuck'], when: isSameAccount },
+  {
+    causes: ['no-ether', 'gas-low'],
+    effects: ['no-ether', 'gas-low', 'calls-not-sent', 'transaction-stuck'],
+    when: isSameAccount,
+  },
+  { causes: ['pack-store-unavailable'], effects: ['not-ready'], when: says(/the bucket/) },
+  { causes: ['not-in-committee'], effects: ['not-ready'], when: says(/the committee does not name/) },
+  {
+    causes: ['source-failing'],
+    effects: ['source-not-collected', 'window-late'],
+    when: (cause, effect) => effect.message.includes(cause.subject),
+  },
+  {
+    causes: ['source-not-collected'],
+    effects: ['source-failing'],
+    when: (cause, effect) => cause.message.includes(effect.subject),
+  },
+]
+
+const DEEPEST_FIRST = RULES.flatMap(({ causes }) => causes)
+const depthOf = ({ kind }: Finding) =>
+  DEEPEST_FIRST.includes(kind) ? DEEPEST_FIRST.indexOf(kind) : DEEPEST_FIRST.length
+
+const explains = (cause: Finding, effect: Finding): boolean =>
+  RULES.some(
+    ({ causes, effects, when }) =>
+      causes.includes(cause.kind) && effects.includes(effect.kind) && (when?.(cause, effect) ?? true),
+  )
+
+/** The new alarms that are worth a message. An effect that outlasts its cause gets one then. */
+export function withoutEffects(fresh: readonly Finding[], known: readonly Finding[]): Finding[] {
+  const kept: Finding[] = []
+  for (const finding of fresh.toSorted((a, b) => depthOf(a) - depthOf(b)))
+    if (![...known, ...kept].some(cause => explains(cause, finding))) kept.push(finding)
+  return kept
+}

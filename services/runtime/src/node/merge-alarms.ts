@@ -1,0 +1,27 @@
+import type { Alarm } from '../alarms.ts'
+import { sharedSubjectOf } from '../alerts/causes.ts'
+import type { ServiceState } from './service.ts'
+
+/** The alarms of a node's services, with their names. What several of them see of one cause is one alarm. */
+export function mergeAlarms(
+  states: readonly Pick<ServiceState, 'name' | 'alarms' | 'isReady' | 'restarts'>[],
+): Alarm[] {
+  const merged = new Map<string, { alarm: Alarm; names: Set<string> }>()
+  for (const { name, alarms } of states)
+    for (const alarm of alarms) {
+      const subject = sharedSubjectOf(alarm) ?? `${name} ${alarm.subject}`
+      const key = `${alarm.code} ${subject}`
+      const entry = merged.get(key) ?? { alarm: { ...alarm, subject, isBlocking: false }, names: new Set<string>() }
+      entry.names.add(name)
+      merged.set(key, entry)
+    }
+  const down = states.filter(({ restarts, isReady }) => restarts > 0 && isReady !== true)
+  return [
+    ...merged.values().map(({ alarm, names }) => ({ ...alarm, message: `${[...names].join(', ')}: ${alarm.message}` })),
+    ...down.map(({ name, restarts }) => ({
+      code: 'service-down',
+      subject: name,
+      message: `${name} has ended ${restarts === 1 ? 'once' : `${restarts} times in a row`} by itself`,
+    })),
+  ]
+}
