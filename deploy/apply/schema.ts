@@ -1,9 +1,11 @@
 /** The network file. `standards/network.schema.json` is made from this schema. */
+
 import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
 import { bucketSchema, publicUrlSchema } from '@nexus/evidence/relayer/publish/config'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
 import { listenSchema, url } from '@nexus/runtime/config'
 import { claimsSchema } from '@nexus/runtime/network/card'
+import { heartbeatSchema } from '@nexus/runtime/node/config'
 import { zeroAddress } from 'viem'
 import { z } from 'zod'
 import { address, parametersSchema } from '../network/parameters.ts'
@@ -112,6 +114,15 @@ export const networkSchema = z.strictObject({
       'Files from `nexus rail apply`: your services read their gauges, sell their covers and pay for their ballots',
     ),
   alerts: channels.optional().describe('Who is told of alarms'),
+  heartbeat: z
+    .strictObject({
+      url: url.optional(),
+      urlFile: fileName.optional(),
+      everySeconds: heartbeatSchema.shape.everySeconds,
+    })
+    .refine(one => (one.url === undefined) !== (one.urlFile === undefined), 'a heartbeat with "url" or "urlFile"')
+    .optional()
+    .describe('An outside monitor, which notices when the node stops calling it'),
   contacts: fileName
     .optional()
     .describe(

@@ -1,4 +1,5 @@
 /** The services of your node, and the settings that the network file gives each. */
+
 import path from 'node:path'
 import { resolveSources } from '@nexus/evidence/packs/sources-config'
 import { resolveBucket } from '@nexus/evidence/relayer/publish/config'
@@ -6,6 +7,7 @@ import { readLimited } from '@nexus/kit/read-file'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import { isInside } from '@nexus/runtime/backup/named-files'
 import { parseConfig } from '@nexus/runtime/config'
+import { heartbeatSchema } from '@nexus/runtime/node/config'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import { type Hex, zeroAddress } from 'viem'
 import { listConsent, listenFor, portOffsets, siteRole } from './addresses.ts'
@@ -81,6 +83,8 @@ export function describeNode(world: World) {
     return resolveAlerts({ alerts: parseConfig({ ...others, webhook: hook }, channelsSchema, fileName) }, from(up))
       .alerts
   }
+  const toHeartbeat = ({ url, urlFile, everySeconds }: NonNullable<NetworkFile['heartbeat']>) =>
+    parseConfig({ url: url ?? readSecret(urlFile), everySeconds }, heartbeatSchema, fileName)
   const network = describeFollowing(world)
   const sources = resolveSources(file.sources, from('../..'))
   function service(name: string, role: Service['role'], settings: Settings): Service {
@@ -166,6 +170,7 @@ export function describeNode(world: World) {
     roles: { site: file.site.listen && siteRole(`../${names.site}`, file.site.listen), ...roles },
     revisions: Object.fromEntries(services.map(one => [one.name, computeRevision(folder, one, services)])),
     alerts: file.alerts && toChannels(file.alerts, '..'),
+    heartbeat: file.heartbeat && toHeartbeat(file.heartbeat),
   }
   return { services, node, outside: [...outside] }
 }

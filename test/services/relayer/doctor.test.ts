@@ -70,7 +70,7 @@ describe('nexus operator doctor', () => {
         return '0x9999'
       case 'eth_getBlockByNumber': {
         const lag = String(call) === 'finalized' ? node.finalLagSeconds : 0
-        return lag === undefined ? null : { timestamp: `0x${(1_800_000_000 - lag).toString(16)}` }
+        return lag === undefined ? null : { number: '0x9999', timestamp: `0x${(1_800_000_000 - lag).toString(16)}` }
       }
       case 'eth_getCode':
         return node.code
