@@ -3,6 +3,7 @@ import { type ListOptions, openList } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'
 import type { Address } from 'viem'
+import { createDuplicateCheck } from './residents/duplicates.ts'
 
 export const MAX_RESIDENTS = 100_000
 
@@ -70,6 +71,7 @@ export function readResidents(bytes: Uint8Array, options: ColumnNames = {}): Res
   const columns = { account: column('account', options.accountColumn), person: column('person', options.personColumn) }
   const residents: Resident[] = []
   const lines = { account: new Map<string, number>(), person: new Map<string, number>() }
+  const checkDuplicate = createDuplicateCheck(options)
   openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns }, options).readRows(({ cell, line }) => {
     const account = accountOf(cell('account'), line)
     const person = plainPerson(cell('person'), line)
@@ -86,6 +88,7 @@ export function readResidents(bytes: Uint8Array, options: ColumnNames = {}): Res
         )
       lines[what].set(value, line)
     }
+    checkDuplicate({ person, line })
     residents.push({ account, person })
   })
   return residents

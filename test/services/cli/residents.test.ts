@@ -44,6 +44,18 @@ describe("a city's list", () => {
     expect(() => read('person\n13\n00 00 13\n')).to.throw('line 3: the person is also on line 2')
     expect(() => read('person,name\n7,Ana\nTotal,1\n')).to.throw('line 3: a total')
   })
+
+  it('is refused with one number in two spellings, and warns if they may be two people', () => {
+    for (const rows of ['B-77,Mia Roy\nb77,mia roy', 'B/77,\nB.77,', '850101-12,Mia\n85010112,Mia'])
+      expect(() => read(`person,name\n${rows}\n`), rows).to.throw('is likely the person on line 2')
+    for (const rows of ['12-3,\n1-23,', 'B-77,Mia\nB77,Tom']) {
+      const warnings: string[] = []
+      const list = Buffer.from(`person,name\n${rows}\n`)
+      const { residents } = readRegisterList(list, { onWarning: ({ message }) => warnings.push(message) })
+      expect(residents).to.have.length(2)
+      expect(warnings.join()).to.include('may be the person on line 2')
+    }
+  })
 })
 
 describe("a clerk's ordinary mistakes", () => {

@@ -1,6 +1,7 @@
 import { type ListOptions, openList } from '@nexus/kit/tables/list'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { COLUMNS, MAX_RESIDENTS, plainPerson } from '../residents.ts'
+import { createDuplicateCheck } from './duplicates.ts'
 
 /** A row of the city's register. None of it goes on chain. */
 export interface ListedResident {
@@ -35,6 +36,7 @@ export function readRegisterList(bytes: Uint8Array, options: RegisterListOptions
   }
   const residents: ListedResident[] = []
   const lines = new Map<string, number>()
+  const checkDuplicate = createDuplicateCheck(options)
   const { header, readRows } = openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns }, options)
   readRows(({ cell, line }) => {
     const person = plainPerson(cell('person'), line)
@@ -53,6 +55,7 @@ export function readRegisterList(bytes: Uint8Array, options: RegisterListOptions
     const address = [...words('address', 'house').split(/\r?\n/), words('postcode', 'town')].filter(Boolean)
     const name =
       cell('firstName') && cell('lastName') ? words('firstName', 'lastName') : words('firstName', 'name', 'lastName')
+    checkDuplicate({ person, name, line })
     residents.push({ person, name, address })
   })
   return { residents, personColumn: header.names[header.places.get('person') ?? -1] ?? '' }

@@ -9,7 +9,14 @@ import { type Sheet, workbookSheets } from './workbook.ts'
 /** A part of a file that its user may have overlooked. It quotes no cell. */
 export interface ListWarning {
   /** `other-list`: people may be left out. `other-sheet`: a sheet has something else, such as notes. */
-  code: 'other-list' | 'other-sheet' | 'hidden-sheet' | 'hidden-rows' | 'unread-column' | 'unknown-status'
+  code:
+    | 'other-list'
+    | 'other-sheet'
+    | 'hidden-sheet'
+    | 'hidden-rows'
+    | 'unread-column'
+    | 'unknown-status'
+    | 'similar-rows'
   message: string
 }
 
