@@ -1,7 +1,17 @@
+import { openPack } from '@nexus/evidence/aep/open-pack'
+import { zipPack } from '@nexus/evidence/aep/zip'
+import { produceAep } from '@nexus/evidence/observatory/produce'
+import { variablesSource } from '@nexus/evidence/packs/feed-sources'
+import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
+import type { FeedSpec } from '@nexus/kit/feed'
 import { expect } from 'chai'
 import { toHex } from 'viem'
+import { findEventTime, matchReceipts } from '../../../services/payout/src/report/events.ts'
 import type { CoverFact, MoneyFact, MoneyKind } from '../../../services/payout/src/report/facts.ts'
 import { compareRails, type RailFact } from '../../../services/payout/src/report/rails.ts'
+import { rainTable } from '../relayer/support/sheet-feed.ts'
+import { catalogue, DAY, MARCH, rain } from '../scope/fixture.ts'
+import { bytesOf, FIRST, gauge, levels, optionsFor, recordsOf, signedBy, station } from '../stations/records/river.ts'
 
 const at = (n: number) => toHex(n, { size: 20 })
 const usd = { address: at(90), symbol: 'USD', decimals: 0 }
@@ -76,5 +86,60 @@ describe('the comparison of rails', () => {
       ['all', 4, 1, '700', '27', '40', 'USD'],
       ['all', 1, 0, '7', '0', '0', 'EUR'],
     ])
+  })
+})
+
+describe('the days from an event to its money', () => {
+  const now = MARCH + 20 * DAY
+  /** The day of March on which the evidence for its first days has its event. */
+  async function eventDay(feed: FeedSpec, days: number, inputs: ReturnType<typeof rainTable>): Promise<number> {
+    const window = { from: MARCH, to: MARCH + days * DAY }
+    const clock = { nowSeconds: () => now }
+    const produced = await produceAep({
+      catalogue,
+      feed,
+      window,
+      sequence: 1,
+      revises: null,
+      obtain: async () => inputs,
+      clock,
+    })
+    if (produced.kind !== 'aep') throw new Error(produced.kind)
+    const time = await findEventTime(openPack('test', zipPack(produced.pack.files), produced.pack.report.aepRoot))
+    return 1 + Math.floor((Number(time) - MARCH) / DAY)
+  }
+
+  it("count from a river's peak, however late it was measured", async () => {
+    const river = levels(['2', '6', '2', '2', '2', '2', '2', '2']).map(one => ({ ...one, at: one.at - FIRST + MARCH }))
+    const records = recordsOf(
+      ['harbour', 'weir', 'town'].map(gauge).map(one => station(one, signedBy(one, river))),
+      8,
+    )
+    const feed = feedSpecFor({
+      catalogue,
+      model: 'expression',
+      params: { expression: 'max(level)', 'level.unit': 'm', payout: '4:0/0/0 5:1/1/1', lastDay: '03-08' },
+      ...variablesSource({ level: { adapter: 'stations', dataset: 'river', options: optionsFor(records) } }),
+      datasetVersion: 'one',
+      decimals: 0,
+      uncertainty: null,
+    })
+    for (const days of [5, 8]) {
+      const bytes = bytesOf({ ...records, from: MARCH, to: MARCH + days * DAY, asOf: now })
+      const inputs = rainTable(MARCH, '', now).map(input => ({ ...input, name: 'level.json', bytes }))
+      expect(await eventDay(feed, days, inputs), `${days} days`).to.equal(2)
+    }
+  })
+
+  it("count from the last day of a season's sum", async () => {
+    expect(await eventDay(rain, 4, rainTable(MARCH, '9 0 1 0', now))).to.equal(4)
+  })
+
+  it('end with the last receipt of each payout, whatever rounding has left behind', () => {
+    const inBlock = (block: bigint, assets: bigint) => ({ block, assets })
+    const payouts = [inBlock(10n, 8_000_000n), inBlock(20n, 2_000_000n), inBlock(30n, 5n)]
+    expect(
+      matchReceipts(payouts, [inBlock(11n, 5_000_000n), inBlock(14n, 2_999_998n), inBlock(22n, 900n)]),
+    ).to.deep.equal([inBlock(14n, 7_999_998n), inBlock(22n, 900n), { block: null, assets: 0n }])
   })
 })

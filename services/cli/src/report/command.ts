@@ -7,10 +7,12 @@ import { printable } from '@nexus/kit/printable'
 import { sentences } from '@nexus/payout/control/sentences'
 import { toIati } from '@nexus/payout/exports/iati'
 import { parseIatiActivity } from '@nexus/payout/exports/iati-activity'
+import { readRailAccounts } from '@nexus/payout/report/accounts'
 import type { Audience } from '@nexus/payout/report/figures'
 import { reportFiles } from '@nexus/payout/report/page'
 import { reasonLines } from '@nexus/payout/report/reasons'
 import { countUnknown, differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
+import type { Row } from '@nexus/payout/report/tables'
 import type { Command } from 'commander'
 import { table } from '../fund/text.ts'
 import { readCardsBeside } from '../shared/cards.ts'
@@ -65,7 +67,7 @@ export function command(): Command {
       ),
       rails: action({
         description:
-          'Compare the rails and add them up: people and sums insured, subsidy, payouts, and days from event to money',
+          "Report each rail's treasury, gross, ceded and net loss, dividend, and days from event to money; and compare the rails",
         example: '--from 2026-01-01 --to 2027-01-01 --out report',
         options: makeOptions,
         run: input => make('supervisor', input, true),
@@ -92,10 +94,26 @@ function railLines(rails: NonNullable<Report['rails']>): string[] {
   return table([Object.keys(first), ...rails.map(row => Object.values(row).map(cell => printable(`${cell ?? ''}`)))])
 }
 
-function textOf({ figures, tables, period, lastBlock, control, rails }: Report): string {
+function rowText(title: string, row: Row): string {
+  const lines = Object.entries(row).map(([name, value]) => [name, `${value ?? 'none'}`] as const)
+  return `${rows(printable(title), lines)}\n`
+}
+
+function textOf({ figures, tables, period, lastBlock, control, rails, accounts = [], dividends = [] }: Report): string {
   const reasons = reasonLines(tables).map(line => `  ${printable(line)}`)
   return [
-    ...(rails ? [...railLines(rails), '', 'The whole network'] : []),
+    ...accounts.map(({ rail, name, unit, ...row }) => rowText(`Rail ${rail}, ${name}, in ${unit}`, row)),
+    ...dividends.map(({ rail, place, unit, ...row }) =>
+      rowText(`Dividend of rail ${rail} for ${place}, in ${unit}`, row),
+    ),
+    ...(rails
+      ? [
+          'The rails compared. These days count from the end of the measurement',
+          ...railLines(rails),
+          '',
+          'The whole network',
+        ]
+      : []),
     rows(
       `From ${period.from} until before ${period.to}, as of ${lastBlock.time}`,
       figures.map(({ title, value, unit }) => [title, `${value} ${unit}`.trim()]),
@@ -115,11 +133,12 @@ async function make(audience: Audience, options: Input<typeof donorOptions>, wit
       pages,
     })
   const cards = await readCardsBeside(options.manifest)
+  const readAccounts = withRails ? readRailAccounts : undefined
   const request = { audience, cards, withRails, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
-  const report = await look(options, network => makeReport(network, request))
+  const report = await look(options, network => makeReport(network, { ...request, readAccounts }))
   if (countUnknown(report) > 0)
     process.stderr.write(
-      "Some numbers are unknown, because no store gives their lists: check the manifest's publicStores.\n",
+      "Some numbers are unknown, because no store gives their lists or evidence: check the manifest's publicStores.\n",
     )
   if (out) {
     const files = reportFiles(report)
@@ -151,6 +170,7 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
         pages,
         version,
         withRails: stated.rails !== undefined,
+        readAccounts: stated.accounts && readRailAccounts,
         cards: stated.control?.cards,
         lastBlock: BigInt(lastBlock.number),
       })
@@ -162,7 +182,7 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
   if (countUnknown(computed) > countUnknown(stated))
     throw tryAgainError(
       'list-unread',
-      "the report counts people by lists that no store gives now: check the manifest's publicStores, and try again",
+      "the report rests on lists or evidence that no store gives now: check the manifest's publicStores, and try again",
     )
   const wrong = [...differences(stated, computed), ...(await changedFiles(folder, computed))]
   if (wrong.length > 0)

@@ -15,6 +15,9 @@ const titles: Record<Audience, string> = {
 }
 
 const tableTitles: Record<SheetName, string> = {
+  accounts: 'Accounts of each rail',
+  events: 'From the event to the money',
+  dividends: 'Resilience dividends: the subsidy saved, less the fee lost',
   rails: 'Rails. A cover or person that rails share counts once in "all"',
   pools: 'Pools, with what was in them',
   covers: 'Covers, with the most that they can still pay',

@@ -49,23 +49,29 @@ export async function readRailRows(chain: Chain, blocks: Blocks, facts: Facts, p
   return compareRails({ ...facts, rails, lists: holders, waits }, { ...period, first: blocks.first })
 }
 
-/** One row for each rail and token, then the totals. A cover or person that rails share counts once there. */
-export function compareRails(facts: RailFacts, period: Period): Row[] {
-  const { rails, covers, money, lists, waits } = facts
+/** A cover is its sponsor's; otherwise that of each rail that endorsed or funded its pool. */
+export function attributeCovers(rails: readonly RailFact[], money: readonly MoneyFact[]) {
   const subsidised = new Set(money.flatMap(({ kind, cover }) => (kind === 'subsidy budget' ? [cover] : [])))
   const funded = new Set(money.flatMap(({ pool, depositor }) => (depositor ? [`${pool} ${depositor}`] : [])))
   const sponsorOf = ({ id, sponsor }: CoverFact) =>
     subsidised.has(id) ? rails.find(({ treasury }) => treasury === sponsor) : undefined
-  const moneyOf = Map.groupBy(
-    money.filter(({ block }) => block >= period.first),
-    ({ cover }) => cover,
-  )
-
   function belongsTo(group: readonly RailFact[], cover: CoverFact): boolean {
     const sponsor = sponsorOf(cover)
     if (sponsor) return group.includes(sponsor)
     return group.some(({ endorsed, treasury }) => endorsed.has(cover.pool) || funded.has(`${cover.pool} ${treasury}`))
   }
+
+  return { sponsorOf, belongsTo }
+}
+
+/** One row for each rail and token, then the totals. A cover or person that rails share counts once there. */
+export function compareRails(facts: RailFacts, period: Period): Row[] {
+  const { rails, covers, money, lists, waits } = facts
+  const { sponsorOf, belongsTo } = attributeCovers(rails, money)
+  const moneyOf = Map.groupBy(
+    money.filter(({ block }) => block >= period.first),
+    ({ cover }) => cover,
+  )
 
   function figuresOf(own: readonly CoverFact[]): Row {
     const asset = own[0]?.asset
@@ -119,7 +125,7 @@ function withMembers(rail: RailFact, rails: readonly RailFact[]): RailFact[] {
 }
 
 /** Anybody can write into the book, so only rails of the factory count. */
-async function readRails({ client, manifest }: Chain, { last }: Blocks): Promise<RailFact[]> {
+export async function readRails({ client, manifest }: Chain, { last }: Blocks): Promise<RailFact[]> {
   if (!manifest.rails) return []
   const { factory, book } = manifest.rails
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number, strict: true } as const

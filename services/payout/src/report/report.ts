@@ -5,6 +5,7 @@ import { z } from 'zod'
 import { type Control, describeControl, readControl } from '../control/read.ts'
 import { formatStatement } from '../control/sentences.ts'
 import { factsOfEarlier } from '../legacy/report.ts'
+import type { readRailAccounts } from './accounts.ts'
 import { blocksOf } from './blocks.ts'
 import { type Chain, type Facts, type ReportVersion, readGenerations, UNKNOWN } from './facts.ts'
 import { type Audience, audiences, type Figure, figuresOf } from './figures.ts'
@@ -45,14 +46,19 @@ export const reportSchema = z.strictObject({
   tables: z.record(z.enum(tableNames), z.array(row)),
   /** The comparison of rails, if it was asked for. */
   rails: z.array(row).optional(),
+  /** Each rail's own accounts, with the payouts and dividends behind them. Earlier reports lack all three. */
+  accounts: z.array(row).optional(),
+  events: z.array(row).optional(),
+  dividends: z.array(row).optional(),
   /** Who ran the network at the last block, with the signed cards that give the names. Earlier reports lack it. */
   control: z.strictObject({ statements: z.array(z.string()), cards: z.array(z.unknown()) }).optional(),
 })
 export type Report = z.infer<typeof reportSchema>
 
-export const sheetNames = ['rails', ...tableNames] as const
+export const sheetNames = ['accounts', 'events', 'dividends', 'rails', ...tableNames] as const
 export type SheetName = (typeof sheetNames)[number]
-export const sheetOf = ({ rails, tables }: Report, name: SheetName) => (name === 'rails' ? rails : tables[name]) ?? []
+export const sheetOf = ({ accounts, events, dividends, rails, tables }: Report, name: SheetName) =>
+  ({ accounts, events, dividends, rails, ...tables })[name] ?? []
 
 export interface ReportRequest {
   audience: Audience
@@ -66,6 +72,8 @@ export interface ReportRequest {
   version?: ReportVersion
   /** Also compares the rails. */
   withRails?: boolean
+  /** Adds each rail's own accounts: `readRailAccounts`. It reads evidence packs, whose code the pages must not load. */
+  readAccounts?: typeof readRailAccounts | undefined
   /** The operators' published cards, which may be none. With them, the report says who runs the network. */
   cards?: readonly unknown[] | undefined
 }
@@ -73,7 +81,7 @@ export interface ReportRequest {
 /** Computes a report from the events of the chain: whoever repeats it gets the same. */
 export const makeReport = (
   network: Chain,
-  { audience, period, pools, pages, lastBlock, version: stated, cards, withRails }: ReportRequest,
+  { audience, period, pools, pages, lastBlock, version: stated, cards, withRails, readAccounts }: ReportRequest,
 ): Promise<Report> =>
   reading(async () => {
     const [from, to] = [parseUtcSeconds(period.from), parseUtcSeconds(period.to)]
@@ -101,6 +109,7 @@ export const makeReport = (
       figures: figuresOf(audience, tables, version),
       tables,
       ...(withRails && { rails: await readRailRows(chain, blocks, facts, { from, to }) }),
+      ...(await readAccounts?.(chain, blocks, facts, from)),
       ...(cards && { control: reportControl(await readControl(chain, blocks.last, cards)) }),
     }
   })
@@ -130,8 +139,9 @@ function choose(found: readonly Facts[], pools: readonly string[] | null): Facts
 
 const keyOf = ({ id, token }: Pick<Figure, 'id' | 'token'>) => `${id} ${token}`
 
-/** The numbers for which no store gave a list. */
-export const countUnknown = ({ tables }: Report): number =>
+/** The numbers for which no store gave a list or a pack. */
+export const countUnknown = ({ tables, events = [] }: Report): number =>
+  events.filter(row => Object.values(row).includes(UNKNOWN)).length +
   [...tables.covers, ...tables.orders].filter(({ holders, payments }) => (holders ?? payments) === UNKNOWN).length
 
 /** Differences between a report and the chain. Empty if all is right. */

@@ -1,0 +1,112 @@
+/** The days from an event to its money. The chain knows only the measured window, so the event's day comes from the evidence pack. */
+import { minOf } from '@nexus/cover/onchain/pools/shares'
+import { loadMethod } from '@nexus/evidence/aep/bundled-method'
+import { fetchPack, type Pack } from '@nexus/evidence/aep/open-pack'
+import { tracePack } from '@nexus/evidence/aep/trace'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { blockTimes } from '@nexus/runtime/chain-reader'
+import type { Hex } from 'viem'
+import { type Blocks, type Chain, type CoverFact, type MoneyFact, UNKNOWN } from './facts.ts'
+import { householdsOf, listsOf } from './people.ts'
+import { readPaidLines, readRuns } from './runs.ts'
+import { daysOf, decimalOf, type Row } from './tables.ts'
+
+const TIMEOUT_MS = 20_000
+
+/**
+ * The start of the last day that made the index, such as a river's peak or the end of a dry spell; or the instant, if the data have one.
+ * Unix seconds. Null if this version lacks the pack's code.
+ */
+export async function findEventTime(pack: Pack): Promise<number | null> {
+  const { feed } = pack.claims
+  const counted = (await tracePack(pack, feed))?.main.counted.at(-1)
+  if (counted) return Math.max(counted.from, counted.to - DAY)
+  const method = await loadMethod(pack, feed)
+  if (!method) return null
+  const { dataset, model, window } = method
+  const { index, series } = model.run(dataset, feed.params, window)
+  // This model's own time is the start of the season.
+  const time = model.id === 'rain-after-start' ? series.at(-1)?.time : index.time
+  return time && /^\d{4}-\d\d-\d\d/.test(time) ? Math.floor(Date.parse(time) / 1000) : window.to
+}
+
+async function readEventTime({ manifest }: Chain, aepId: Hex | undefined): Promise<number | null> {
+  // A store that is down makes the figure unknown, as one that lacks the pack does.
+  const pack = aepId && (await fetchPack(manifest.publicStores ?? [], aepId, TIMEOUT_MS).catch(() => null))
+  return pack ? findEventTime(pack) : null
+}
+
+/** Money that has reached people. Its amount is null if no store gives its list. */
+export interface Receipt {
+  block: bigint
+  assets: bigint | null
+}
+
+/** A group's or a list's account is nobody's money yet: what counts is the payment onwards. */
+async function readReceipts(chain: Chain, blocks: Blocks, payments: readonly MoneyFact[]): Promise<Receipt[]> {
+  const ever = { ...blocks, first: payments[0]?.block ?? blocks.last.number }
+  const lists = (await listsOf(chain, ever)).filter(({ holder }) => payments.some(({ paidTo }) => paidTo === holder))
+  const groups = new Set(payments.flatMap(({ isToGroup, paidTo }) => (isToGroup && paidTo ? [paidTo] : [])))
+  const view = groups.size > 0 && (await readRuns(chain, blocks.last.number))
+  const runs = view ? await readPaidLines(view, ever.first, ({ account }) => groups.has(account), new Set()) : []
+  return [
+    ...payments.filter(({ isToGroup, paidTo }) => !isToGroup && !lists.some(({ holder }) => holder === paidTo)),
+    ...(lists.length > 0 ? await householdsOf(chain, ever, lists) : []),
+    ...runs.map(({ block, lines }) => ({ block, assets: lines?.assets ?? null })),
+  ].sort((a, b) => Number(a.block - b.block))
+}
+
+/** Shares of a payout are rounded down, so less than a millionth of it can stay behind. */
+const DUST_DIVISOR = 1_000_000n
+
+/** Receipts settle a cover's payouts in their order. @returns for each payout: what has arrived, and the block of its last part */
+export function matchReceipts(payouts: readonly { block: bigint; assets: bigint }[], receipts: readonly Receipt[]) {
+  const left = receipts.map(({ block, assets }) => ({ block, assets: assets ?? 0n }))
+  return payouts.map(payout => {
+    let open = payout.assets
+    let block: bigint | null = null
+    for (const receipt of left) {
+      if (receipt.assets === 0n || receipt.block < payout.block || open <= payout.assets / DUST_DIVISOR) continue
+      const taken = minOf(receipt.assets, open)
+      receipt.assets -= taken
+      open -= taken
+      block = receipt.block
+    }
+    return { assets: payout.assets - open, block }
+  })
+}
+
+/** One row for each payout of a cover that became due in the period. */
+export async function readEventRows(
+  chain: Chain,
+  blocks: Blocks,
+  cover: CoverFact,
+  money: readonly MoneyFact[],
+): Promise<Row[]> {
+  const own = money.filter(one => one.cover === cover.id)
+  const payouts = own.filter(({ kind }) => kind === 'payout due')
+  if (payouts.every(({ block }) => block < blocks.first)) return []
+  const payments = own.filter(({ kind }) => kind === 'payment')
+  const receipts = await readReceipts(chain, blocks, payments)
+  const isKnown = receipts.every(({ assets }) => assets !== null)
+  const received = matchReceipts(payouts, receipts)
+  const timeOf = blockTimes(chain)
+  const rows: Row[] = []
+  for (const [n, { block, aepId, assets, asset }] of payouts.entries()) {
+    if (block < blocks.first) continue
+    const eventAt = await readEventTime(chain, aepId)
+    const daysTo = async (to: bigint) => (eventAt === null ? UNKNOWN : daysOf((await timeOf(to)) - eventAt))
+    const last = received[n]?.block
+    const daysToMoney = last ? await daysTo(last) : null
+    rows.push({
+      cover: cover.id,
+      event: eventAt === null ? UNKNOWN : formatUtcSeconds(eventAt),
+      payout: decimalOf(assets, asset),
+      'days to payout': await daysTo(block),
+      received: isKnown ? decimalOf(received[n]?.assets ?? 0n, asset) : UNKNOWN,
+      'days to money': isKnown ? daysToMoney : UNKNOWN,
+      unit: asset.symbol,
+    })
+  }
+  return rows
+}
