@@ -113,7 +113,7 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
   }
 }
 
-function parseRailFile(json: unknown, fileName: string): RailFile {
+export function parseRailFile(json: unknown, fileName: string): RailFile {
   if (z.object({ version: z.literal(1) }).safeParse(json).success)
     throw badRail(fileName, 'version 1 has no budget or charter: open it with `nexus rail open`, or write version 3')
   const parsed = railSchema.safeParse(json)

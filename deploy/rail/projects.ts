@@ -15,14 +15,27 @@ import type { Network } from '@nexus/governance/contracts'
 import { fieldId, listCredentials } from '@nexus/governance/credentials'
 import { listProtections, type Project } from '@nexus/governance/rail/file/projects'
 import type { RailFile } from '@nexus/governance/rail/file/schema'
-import type { RailView } from '@nexus/governance/rail/read'
+import { listRails } from '@nexus/governance/rail/list'
+import { findRail, type RailView, readRail } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
+import { parseRailFile } from './input.ts'
 
 interface Scene {
   network: Network
   rail: RailView
   file: RailFile
+}
+
+/** An engineer has only the file, and not the clerk's folder. @throws NexusError `bad-terms`, `no-rail`, and those of `findRail` */
+export async function readScene(network: Network, json: unknown, fileName: string, number?: string): Promise<Scene> {
+  const file = parseRailFile(json, fileName)
+  const chosen = number ?? file.rail
+  const rails = chosen ? [await findRail(network, `${chosen}`)] : await listRails(network)
+  const [rail, second] = rails.filter(({ name }) => chosen || name === file.name)
+  if (rail && !second) return { network, file, rail: await readRail(network, rail) }
+  const message = `${rail ? 'several rails have' : 'no rail has'} the name "${file.name}"`
+  throw inputError('no-rail', message, { count: BigInt(rails.length) })
 }
 
 function toStatement({ signals }: RailFile, { applicant, signal, holds, protects }: Project): Statement {
@@ -96,7 +109,7 @@ export async function listUnmetProjects(
   year: number,
 ): Promise<string[]> {
   const unmet: string[] = []
-  for (const project of listProtections(file.projects ?? {}, signal, year)) {
+  for (const project of listProtections(file.projects, signal, year)) {
     const lack = rail ? await checkProject({ network, rail, file }, project.name, project) : 'no round has funded it'
     if (lack) unmet.push(`projects.${project.name}: ${lack}. To sell ${year} without it, raise its "from"`)
   }
@@ -116,7 +129,7 @@ export async function planSignature(
 ): Promise<{ statement: Statement; calls: PlannedCall[] }> {
   const { network, rail, file } = scene
   const refuse = (problem: string) => inputError('bad-project', `projects.${name}: ${problem}`)
-  const projects = new Map(Object.entries(file.projects ?? {}))
+  const projects = new Map(Object.entries(file.projects))
   const project = projects.get(name)
   if (!project) throw refuse(`the file has no such project; it has: ${[...projects.keys()].join(', ') || 'none'}`)
   if (signer !== project.engineer) throw refuse(`its engineer is ${project.engineer}, and you sign as ${signer}`)

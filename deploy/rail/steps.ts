@@ -1,4 +1,6 @@
 import type { RailStep } from './step.ts'
+import { planCeding } from './steps/ceding.ts'
+import { planDividends, planProjects } from './steps/dividend.ts'
 import { planAdoption, planDocuments } from './steps/file.ts'
 import { planMembers } from './steps/members.ts'
 import { planModels, planOpening } from './steps/opening.ts'
@@ -20,4 +22,7 @@ export const railSteps: readonly RailStep[] = [
   planMembers,
   planPools,
   planRound,
+  planProjects,
+  planCeding,
+  planDividends,
 ]

@@ -29,3 +29,11 @@ export const withEarlier = (newest: Manifest, before: readonly Manifest[]): Mani
 /** The registry of components stays, and writes the caps of feeds only to the first generation's registry. */
 export const capsRegistryOf = (manifest: Pick<Manifest, 'registry' | 'earlier'>): Manifest['registry'] =>
   (manifest.earlier?.[0] ?? manifest).registry
+
+/** One manifest for each address that a contract has had, oldest first. Generations can share a contract. */
+export const listGenerationsOf = (
+  manifest: Manifest,
+  pick: (one: Manifest) => string | null | undefined,
+): Manifest[] => [
+  ...new Map(listGenerations(manifest).flatMap(one => (pick(one) ? [[pick(one), one] as const] : []))).values(),
+]

@@ -20,6 +20,7 @@ import { transaction } from '../shared/transaction.ts'
 import { requireFrom, signatureOption } from '../shared/unsigned.ts'
 import { actions } from './actions.ts'
 import { apply, plan } from './apply.ts'
+import { attest } from './attest.ts'
 import { charter } from './charter.ts'
 import { consent } from './consent.ts'
 import { memberCommands } from './members.ts'
@@ -180,6 +181,7 @@ export function command(): Command {
       charter,
       consent,
       recover,
+      attest,
     }),
   )
 }

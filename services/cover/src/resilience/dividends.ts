@@ -2,6 +2,7 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { listGenerationsOf } from '@nexus/chain/generations'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'
@@ -36,25 +37,15 @@ export async function readDividends(
   { timelock, treasury }: { timelock: Address; treasury: Address },
   toBlock: bigint,
 ): Promise<Dividend[]> {
-  const { client, manifest } = network
   const inspections = await readInspections(network, timelock, toBlock)
-  if (inspections.length === 0 || !manifest.rails) return []
-  const endorsed = await readEvents(client, {
-    address: manifest.rails.book,
-    abi: railBookAbi,
-    eventName: 'PoolEndorsed',
-    args: { timelock, pools: coverPoolsOf(manifest).address },
-    fromBlock: BigInt(manifest.deployedAtBlock),
-    toBlock,
-    strict: true,
-  })
+  if (inspections.length === 0) return []
   const unmatched = new Set(await readRoundMoney(network, treasury, toBlock))
   const dividends: Dividend[] = []
-  for (const poolId of new Set(endorsed.map(({ args }) => tokenIdText(args.poolId)))) {
-    const { terms } = await readOpening(network, poolId)
-    if (terms.offers.length < 2 || !isListedAsset(manifest, terms.asset)) continue
+  for (const { poolId, generation } of await listEndorsed(network, timelock, toBlock)) {
+    const { terms } = await readOpening(generation, poolId)
+    if (terms.offers.length < 2 || !isListedAsset(network.manifest, terms.asset)) continue
     const feeBps = terms.shares.reduce((sum, one) => sum + (isAddressEqual(one.account, treasury) ? one.bps : 0), 0)
-    const savings = listSavings(await readOffers(network, treasury, { poolId, terms }, toBlock), inspections, feeBps)
+    const savings = listSavings(await readOffers(generation, treasury, { poolId, terms }, toBlock), inspections, feeBps)
     if (savings.length === 0) continue
     const moved = terms.offers.filter((_, n) => savings.some(one => one.moved.coverId === coverIdOf(poolId, n)))
     const finalAt = Math.max(...moved.map(({ from, waitingSeconds }) => from - waitingSeconds))
@@ -67,6 +58,27 @@ export async function readDividends(
     dividends.push({ poolId, asset, finalAt, feeBps, savings, assets, round: paid?.round ?? null })
   }
   return dividends
+}
+
+/** Each with the network as it was then: an upgrade must not lose a dividend. */
+async function listEndorsed(network: Readable, timelock: Address, toBlock: bigint) {
+  const { client } = network
+  const pools: { poolId: Hex; generation: Readable }[] = []
+  for (const manifest of listGenerationsOf(network.manifest, one => one.contracts?.['CoverPools'])) {
+    if (!manifest.rails) continue
+    const endorsed = await readEvents(client, {
+      address: manifest.rails.book,
+      abi: railBookAbi,
+      eventName: 'PoolEndorsed',
+      args: { timelock, pools: coverPoolsOf(manifest).address },
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      toBlock,
+      strict: true,
+    })
+    for (const id of new Set(endorsed.map(({ args }) => args.poolId)))
+      pools.push({ poolId: tokenIdText(id), generation: { ...network, manifest } })
+  }
+  return pools
 }
 
 /** As they were offered, whatever fallback has taken over. Those without a checked back-test cannot be compared. */
@@ -115,7 +127,8 @@ export async function readRoundMoney(network: Readable, treasury: Address, toBlo
   const { client, manifest } = network
   if (!manifest.funding) return []
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock, strict: true } as const
-  const factory = { address: manifest.funding.factory, abi: roundFactoryAbi } as const
+  const address = listGenerationsOf(manifest, one => one.funding?.factory).flatMap(one => one.funding?.factory ?? [])
+  const factory = { address, abi: roundFactoryAbi } as const
   const opened = await readEvents(client, { ...factory, ...range, eventName: 'RailRoundOpened', args: { treasury } })
   const timeOf = blockTimes(network)
   const money: RoundMoney[] = []

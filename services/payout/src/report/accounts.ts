@@ -1,4 +1,5 @@
 /** Each rail's own accounts. docs/how-to/reports.md defines each column. */
+import { listGenerationsOf } from '@nexus/chain/generations'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { capitalIdsOf, coverPoolsOf, poolIdOf, premiumSharesId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
@@ -87,15 +88,20 @@ async function readCoverAccounts(
 ) {
   const accounts = { capital: 0n, subsidy: 0n, fees: 0n, 'ceded premium': 0n, gross: 0n, ceded: 0n, net: 0n }
   const { client, manifest } = chain
-  if (!manifest.contracts?.['CoverPools'] || money.length === 0) return accounts
+  const generations = listGenerationsOf(manifest, one => one.contracts?.['CoverPools'])
+  if (generations.length === 0 || money.length === 0) return accounts
   const { treasury } = rail
-  const pools = { ...coverPoolsOf(manifest), ...ever(chain, blocks) }
+  const pools = {
+    ...coverPoolsOf(manifest),
+    address: generations.map(one => coverPoolsOf(one).address),
+    ...ever(chain, blocks),
+  }
   const moneyOf = Map.groupBy(money, ({ pool }) => pool)
   const isInPeriod = ({ block }: { block: bigint }) => block >= blocks.first
   const [minted, collected, layers] = await Promise.all([
     readEvents(client, { ...pools, eventName: 'TransferSingle', args: { from: zeroAddress } }),
     readEvents(client, { ...pools, eventName: 'Collected', args: { account: treasury } }),
-    readBoughtLayers(chain, rail, blocks.last.number),
+    Promise.all(generations.map(one => readBoughtLayers({ ...chain, manifest: one }, rail, blocks.last.number))),
   ])
 
   const sponsored = new Set(covers.flatMap(({ id, sponsor }) => (sponsor === treasury ? [id] : [])))
@@ -131,7 +137,7 @@ async function readCoverAccounts(
     accounts.gross += shareOfLoss(stake, sum(due)) - shareOfLoss(stake, sum(due.filter(one => !isInPeriod(one))))
   }
 
-  for (const layer of layers.filter(({ coverId }) => moneyOf.has(poolIdOf(coverId)))) {
+  for (const layer of layers.flat().filter(({ coverId }) => moneyOf.has(poolIdOf(coverId)))) {
     const args = { coverId: BigInt(layer.coverId) }
     const readings = await readEvents(client, { ...pools, eventName: 'ReadingCounted', args })
     const dueBy = (some: typeof readings) => (layer.sumInsuredAssets * (some.at(-1)?.args.payoutWad ?? 0n)) / WAD

@@ -1,4 +1,5 @@
 /** The days from an event to its money. The chain knows only the measured window, so the event's day comes from the evidence pack. */
+import { listGenerationsOf } from '@nexus/chain/generations'
 import { minOf } from '@nexus/cover/onchain/pools/shares'
 import { loadMethod } from '@nexus/evidence/aep/bundled-method'
 import { fetchPack, type Pack } from '@nexus/evidence/aep/open-pack'
@@ -8,7 +9,7 @@ import { blockTimes } from '@nexus/runtime/chain-reader'
 import type { Hex } from 'viem'
 import { type Blocks, type Chain, type CoverFact, type MoneyFact, UNKNOWN } from './facts.ts'
 import { householdsOf, listsOf } from './people.ts'
-import { readPaidLines, readRuns } from './runs.ts'
+import { type PaidLines, readPaidLines, readRuns } from './runs.ts'
 import { daysOf, decimalOf, type Row } from './tables.ts'
 
 const TIMEOUT_MS = 20_000
@@ -47,8 +48,11 @@ async function readReceipts(chain: Chain, blocks: Blocks, payments: readonly Mon
   const ever = { ...blocks, first: payments[0]?.block ?? blocks.last.number }
   const lists = (await listsOf(chain, ever)).filter(({ holder }) => payments.some(({ paidTo }) => paidTo === holder))
   const groups = new Set(payments.flatMap(({ isToGroup, paidTo }) => (isToGroup && paidTo ? [paidTo] : [])))
-  const view = groups.size > 0 && (await readRuns(chain, blocks.last.number))
-  const runs = view ? await readPaidLines(view, ever.first, ({ account }) => groups.has(account), new Set()) : []
+  const runs: PaidLines[] = []
+  for (const manifest of groups.size > 0 ? listGenerationsOf(chain.manifest, one => one.payoutRuns) : []) {
+    const view = await readRuns({ ...chain, manifest }, blocks.last.number)
+    runs.push(...(await readPaidLines(view, ever.first, ({ account }) => groups.has(account), new Set())))
+  }
   return [
     ...payments.filter(({ isToGroup, paidTo }) => !isToGroup && !lists.some(({ holder }) => holder === paidTo)),
     ...(lists.length > 0 ? await householdsOf(chain, ever, lists) : []),
