@@ -4,9 +4,9 @@ import { applyOverlay, listDifferences, listLeaves, type Settings } from '../app
 import { type LockedFolder, toJson } from './folder.ts'
 import type { ChangeBy } from './items.ts'
 
-export function planFile(folder: LockedFolder, name: string, text: string): ChangeBy<unknown>[] {
+export function planFile(folder: LockedFolder, name: string, text: string, mode?: number): ChangeBy<unknown>[] {
   if (folder.read(name) === text) return []
-  return [{ kind: 'change', text: `write ${name}`, run: () => folder.write(name, text) }]
+  return [{ kind: 'change', text: `write ${name}`, run: () => folder.write(name, text, mode) }]
 }
 
 /** The plan names the settings that change, and never their values. */

@@ -7,6 +7,7 @@ import { planModels, planOpening } from './steps/opening.ts'
 import { planPools } from './steps/pools.ts'
 import { planProposals } from './steps/proposals.ts'
 import { planRound } from './steps/round.ts'
+import { planServices } from './steps/services.ts'
 import { planEnabling, planRules } from './steps/settings.ts'
 
 /** The calls of a proposal have this order too. Documents come twice, because the opening adds one. */
@@ -25,4 +26,5 @@ export const railSteps: readonly RailStep[] = [
   planProjects,
   planCeding,
   planDividends,
+  planServices,
 ]

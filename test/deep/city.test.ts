@@ -11,27 +11,6 @@ import { silentProgress } from '@nexus/practice/local/progress'
 import { expect } from 'chai'
 import { type Address, createPublicClient, erc20Abi, getAddress, http } from 'viem'
 
-const page = readFileSync('docs/how-to/city.md', 'utf8')
-const blocks = [...page.matchAll(/(.*)\n\n```(\w*)\n([\s\S]*?)^```$/gm)].map(
-  ([, before = '', language, text = '']) => ({
-    file: [...before.matchAll(/`([\w-]+\.(?:csv|json))`/g)].at(-1)?.[1] ?? '',
-    language,
-    text,
-  }),
-)
-
-/** A command line as words, without what only a program adds. Without a comment, the signer is the clerk, or nobody. */
-function parseLine(line: string): { words: string[]; signer: string } {
-  const [command = '', signer = 'CLERK'] = line.split(/ +# as /)
-  const words = [...command.matchAll(/"([^"]*)"|'([^']*)'|\S+/g)].map(
-    ([word, double, single]) => double ?? single ?? word,
-  )
-  return {
-    words: words.filter(word => !['--yes', '--json'].includes(word)).map(word => word.replace(/^files\//, '')),
-    signer,
-  }
-}
-
 const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0)
 const baseUnits = (dollars: number) => BigInt(Math.round(dollars * 1e6))
 
@@ -136,74 +115,9 @@ describe('nexus up --story city', () => {
     )
   })
 
-  describe('docs/how-to/city.md', () => {
-    const shown = blocks.flatMap(({ language, text }) => (language === 'sh' ? text.trim().split('\n') : []))
-    /** What was typed once the network was ready. */
-    function readTyped() {
-      const lines = read('logs', 'commands.log').trim().split('\n')
-      return lines.slice(lines.findIndex(line => line.startsWith('nexus deploy hand-over')) + 1).map(parseLine)
-    }
-
-    /** Finds each command of the page in the log, in order. @returns what its variables stand for */
-    function follow(): Map<string, string> {
-      let values = new Map(Object.entries(cast).map(([name, { address }]) => [`$${name}`, `${address}`]))
-      const typed = readTyped()
-      for (const line of shown) {
-        const { words, signer } = parseLine(line)
-        const index = typed.findIndex(
-          one =>
-            one.signer === signer &&
-            one.words.length === words.length &&
-            words.every(
-              (word, n) => (word.startsWith('$') && !values.has(word)) || (values.get(word) ?? word) === one.words[n],
-            ),
-        )
-        const found = typed[index] ?? expect.fail(`the story does not type this, or not at this point: ${line}`)
-        values = new Map([...values, ...words.map((word, n) => [word, found.words[n] ?? ''] as const)])
-        typed.splice(0, index + 1)
-      }
-      return values
-    }
-
-    it('shows commands that the story types, in its order and by the same people', () => {
-      const values = follow()
-      expect(values.get('$POOL_2028')).to.match(/^0x/).and.not.equal(values.get('$POOL'))
-    })
-
-    it('leaves out no kind of command that the story needs', () => {
-      const kindsOf = (lines: readonly { words: string[] }[]) => [
-        ...new Set(
-          lines.map(({ words }) =>
-            words
-              .slice(1, 3)
-              .filter(word => /^[a-z-]+$/.test(word))
-              .join(' '),
-          ),
-        ),
-      ]
-      expect(kindsOf(shown.map(parseLine))).to.have.members(kindsOf(readTyped()))
-    })
-
-    it('shows the files that the story writes', () => {
-      const values = follow()
-      const files = blocks.filter(({ language }) => language === 'json' || language === 'csv')
-      expect(files).to.have.length(6)
-      for (const { file, language, text } of files) {
-        const filled = text.replace(/\$\w+/g, name => values.get(name) ?? expect.fail(`${name} has no value`))
-        const written = read('files', file)
-        if (language === 'csv')
-          expect(written.replace(/[\r\ufeff]/g, '').slice(0, filled.length), file).to.equal(filled)
-        else if (file.startsWith('pool-')) {
-          const { shares, offers }: { shares: unknown; offers: { sponsor?: unknown }[] } = JSON.parse(written)
-          const added = { shares, offers: offers.map(({ sponsor }) => (sponsor ? { sponsor } : {})) }
-          expect(added).to.deep.equal(JSON.parse(filled))
-        } else expect(JSON.parse(written), file).to.deep.equal(JSON.parse(filled))
-      }
-    })
-
-    it('shows the report', () => {
-      const report = blocks.find(({ language }) => language === '')?.text
-      expect(cityText(outcome).replace(/.*nexus reconstruct 0x\w{64}$/, '')).to.equal(report)
-    })
+  it('tells the flood in its report', () => {
+    expect(cityText(outcome)).to.include(
+      '2028: the river reached 4.80 m: 40 households got 32000 nxUSD, and the port 320000 nxUSD',
+    )
   })
 })

@@ -3,7 +3,7 @@
  * `$TOKEN` is replaced by one that behaves as USDT on Ethereum; other tests keep the ordinary token.
  * The CI sells 30 of the 200 rows, and stops after page 6, when the books are closed. The deep tests sell all and go on, in the same run.
  * `NEXUS_GUIDE_DIR=FOLDER` keeps the run with its transcript, and goes on from the step that failed.
- * deep/play.test.ts plays the demo of page 1, and tutorial-installed.test.ts runs page 12.
+ * deep/play.test.ts plays the demo of page 1, tutorial-installed.test.ts runs page 12, and delta.test.ts page 15.
  */
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -20,7 +20,7 @@ import { openReader, type Reader } from './guide/reader.ts'
 
 const { NEXUS_GUIDE_DIR: kept, NEXUS_SCREENSHOTS: pictures } = process.env
 const isWhole = Boolean(process.env['NEXUS_DEEP'] || pictures)
-const PAGES = globSync('docs/guide/[0-9]*.md', { exclude: ['**/{01,12}-*'] }).sort()
+const PAGES = globSync('docs/guide/[0-9]*.md', { exclude: ['**/{01,12,15}-*'] }).sort()
 const SEASON = PAGES.filter(page => /0[56]-/.test(page))
 /** For a sum insured of 10,000. */
 const PREMIUMS: Record<string, number> = { 'District 01': 1_652.44, 'District 02': 1_311.16, 'District 03': 1_742.49 }

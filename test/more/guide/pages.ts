@@ -51,7 +51,8 @@ export function readSteps(page: string, rewrite = (text: string) => text): Step[
     const last = steps.at(-1)
     if (browsing) steps.push(parseBrowsing(browsing))
     if (picture && last?.kind === 'browse') last.picture = picture
-    if (language === 'sh') steps.push(...(text.match(/.*<<END\n[\s\S]*?\nEND|.+/g) ?? []).map(parseCommand))
+    if (language === 'sh')
+      steps.push(...(text.match(/.*<<END\n[\s\S]*?\nEND|\w+\(\) [{(]\n[\s\S]*?\n[)}]|.+/g) ?? []).map(parseCommand))
     if (language === 'text' && last && 'expected' in last) last.expected.push(...text.split('\n'))
     if (language === 'json' && file) steps.push({ kind: 'edit', text, file, place: place?.split('.') ?? [] })
   }

@@ -13,6 +13,9 @@ import { readSteps, type Step, shows } from './pages.ts'
 
 const POOL = /^pool: (0x\w+)/gm
 const FACILITY = /^Open facility (0x\w+)/gm
+const SITE = /^ *site:? +(0x\w{64})/gm
+const RAIL_ROUND = /^ +round: (0x\w+)/gm
+const RAIL_POOL = /^ +pool flood: (0x\w+)/gm
 const HASH = /^0x\w{40},(0x\w{64})/gm
 /** Where she finds each value in the last output, and which match it is. */
 const PRINTED: Record<string, [RegExp, number?]> = {
@@ -27,9 +30,17 @@ const PRINTED: Record<string, [RegExp, number?]> = {
   ATTESTED_BEN: [HASH, 1],
   ATTESTED_CEM: [HASH, 2],
   ROUND: [/(0x\w{40})/g],
+  CITY_ROUND: [RAIL_ROUND],
+  NEXT_ROUND: [RAIL_ROUND],
+  CITY_POOL: [RAIL_POOL],
+  LAYER_POOL: [RAIL_POOL],
   PAYOUT: [/paid in (0x\w+)/g],
   TREASURY: [/^ +treasury +(0x\w+)/gm],
   DROUGHT: [/"aepId":"(0x\w+)/g],
+  HARBOUR_SITE: [SITE],
+  WEIR_SITE: [SITE],
+  OLDTOWN_SITE: [SITE],
+  REGISTER: [/register:? +(0x\w{40})/g],
   LIE: [/evidence (0x\w+) looks false/g],
 }
 const POLL_MS = 5_000
@@ -68,7 +79,7 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
     const script = `. ./.shell; exec 2>&1; set -e\n${withPorts(text)}`
     const { status, stdout } = spawnSync('bash', ['-c', script], options)
     appendFileSync(at('transcript.txt'), `$ ${text}\n${stdout}\n`)
-    if (/^(\. |\w+=|as \w+$)/.test(text)) appendFileSync(at('.shell'), `${withPorts(text)}\n`)
+    if (/^(\. |\w+=|\w+\(\) |as \w+$)/.test(text)) appendFileSync(at('.shell'), `${withPorts(text)}\n`)
     return { status, stdout }
   }
 
@@ -88,7 +99,7 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
   async function start(step: Typed): Promise<void> {
     const log = `.server-${stops.length}.log`
     writeFileSync(at(log), '')
-    const script = `. ./.shell; exec >${log} 2>&1; exec ${step.text.replace(/&$/, '')}`
+    const script = `. ./.shell; exec >${log} 2>&1; ${step.text.replace(/&$/, '').replace('nexus ', 'exec nexus ')}`
     const child = spawn('bash', ['-c', script], { ...options, stdio: 'ignore' })
     const exited = once(child, 'exit')
     stops.push(() => {

@@ -12,7 +12,7 @@ async function help(command: string): Promise<string> {
 }
 
 describe('the help', () => {
-  const blocks = globSync('docs/guide/[0-9]*.md')
+  const blocks = globSync('docs/guide/[0-9]*.md', { exclude: ['**/15-*'] })
     .sort()
     .flatMap(page => readFileSync(page, 'utf8').split('```'))
     .filter(part => part.startsWith('sh\n'))

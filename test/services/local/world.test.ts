@@ -1,8 +1,14 @@
-import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { execFile, execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { promisify } from 'node:util'
+import { readDevices } from '@nexus/edge-bridge/setup'
+import { START, verifyBatch } from '@nexus/evidence/stations/signed/batch'
+import type { Reading } from '@nexus/evidence/stations/signed/reading'
+import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { followWorldClock } from '@nexus/practice/world/clock'
 import { startWorld } from '@nexus/practice/world/world'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { expect } from 'chai'
@@ -15,6 +21,7 @@ import {
   inventMembers,
 } from '../../../examples/maize/invent.ts'
 import { nexus } from '../../support/nexus.ts'
+import { WITHIN_MS } from '../../support/process.ts'
 
 describe('the practice world (long)', () => {
   let root: string
@@ -53,6 +60,50 @@ describe('the practice world (long)', () => {
     expect(rain.filter(Boolean)).to.have.length.above(5)
     expect(rain).to.include(null)
     expect(await readRain('2026-11-01', '2027-01-10', forged)).to.deep.equal(rain.map(mm => (mm === null ? null : 0)))
+  })
+
+  const shell = (script: string) => promisify(execFile)('bash', ['-c', `. world/env.sh; ${script}`], { cwd: root })
+
+  it('has gauges that sign a flood, and go on after a restart', async () => {
+    expect([await post('flood/48'), await post('flood/4,8')]).to.deep.equal([400, 400])
+    expect((await shell('flood 4.8')).stdout).to.include('2027-01-13T12:00:00Z')
+    expect((await fetch(`${world.urls.weather}/river/devices`)).status).to.equal(200)
+    await world.stop()
+    await start()
+    await moveTo('2027-01-15')
+    const peaks: Record<string, string> = {}
+    for (const { name, id, key = '0x' } of readDevices(path.join(root, 'world/river/devices.json'))) {
+      const readings: Reading[] = []
+      for (let head = START; ; ) {
+        const reply = await fetch(`${world.urls.weather}/river/batches/${id}?after=${head.sequence}`)
+        if (reply.status === 204) break
+        const batch = JSON.parse(await reply.text())
+        head = verifyBatch(batch, { key, head, now: Date.parse('2027-01-15') / 1_000 }).at(-1) ?? expect.fail()
+        readings.push(...batch.readings)
+      }
+      expect(readings).to.have.length(14 * 48 + 1)
+      const { at, value } = readings.reduce((max, one) => (Number(one.value) > Number(max.value) ? one : max))
+      expect(at * 1_000).to.equal(Date.parse('2027-01-13T12:00Z'))
+      peaks[name] = Number(value).toFixed(2)
+    }
+    expect(peaks).to.deep.equal({ harbour: '4.77', weir: '4.80', oldtown: '4.82' })
+  })
+
+  it('gives gateways a clock that jumps with the chain', async () => {
+    const clock = await followWorldClock(world.urls.chain)
+    const today = () => new Date(clock.nowMs()).toISOString().slice(0, 10)
+    expect(today()).to.equal('2027-01-15')
+    await moveTo('2027-01-17')
+    await until(async () => today() === '2027-01-17' || undefined, { what: 'the new date', withinMs: WITHIN_MS })
+  })
+
+  it("fills an example's file from the shell, and names what is not set", async () => {
+    const file = path.join(root, 'example.json')
+    writeFileSync(file, JSON.stringify({ $schema: 'x', all: ['$RIVER', '$RIVER_SITE', '$ODD', '$ODD'] }))
+    const { stderr } = await shell("ODD='a&b|c'; fill example.json")
+    expect(stderr).to.equal('example.json: RIVER_SITE is not set\n')
+    const all = [`${world.urls.weather}/river`, '$RIVER_SITE', 'a&b|c', 'a&b|c']
+    expect(JSON.parse(readFileSync(file, 'utf8'))).to.deep.equal({ $schema: 'x', all })
   })
 
   it('changes only the weather to come, and keeps it through a restart', async () => {

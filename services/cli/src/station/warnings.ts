@@ -10,9 +10,11 @@ import { signAnswer } from '@nexus/edge-bridge/warnings/warner'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { systemClock } from '@nexus/runtime/clock'
 import { action } from '../shared/define.ts'
 import { jsonOption, oneOf, required } from '../shared/fields.ts'
 import { emit, rows } from '../shared/output.ts'
+import { followPracticeClock } from '../shared/practice.ts'
 import { ask } from './ask.ts'
 import { gatewayOptions } from './options.ts'
 
@@ -31,7 +33,8 @@ export const warnings = action({
       public: `${first.url}/alerts/feed.xml`,
       partners: `${first.url}/alerts/${partnerToken(readKey(keyFile))}/feed.xml`,
     }
-    emit(json === true, { warnings: all, feeds }, () => warningsText(all, feeds))
+    const now = ((await followPracticeClock()) ?? systemClock).nowMs() / 1_000
+    emit(json === true, { warnings: all, feeds }, () => warningsText(all, feeds, now))
   },
 })
 
@@ -56,8 +59,7 @@ export const answer = action({
   },
 })
 
-function warningsText(all: readonly WarningReport[], feeds: { public: string; partners: string }): string {
-  const now = Date.now() / 1_000
+function warningsText(all: readonly WarningReport[], feeds: { public: string; partners: string }, now: number): string {
   const parts = all.map(report => {
     const history = historyOf(report).map(({ at, text }) => [formatUtcSeconds(at), text] as const)
     const title = `${report.isDrill ? 'Drill' : 'Warning'} ${report.name}: ${stateText(report, now)}`

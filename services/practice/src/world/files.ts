@@ -9,7 +9,16 @@ export type WorldUrls = Record<'chain' | 'weather' | 'pawapay' | 'sms', string> 
 
 const quote = (text: string) => `'${text.replaceAll("'", "'\\''")}'`
 
-const formatScript = (folder: string, { chain, weather, siren }: WorldUrls, examples: string): string =>
+/** Replaces each "$NAME" in the files by that variable, if it is set. */
+const FILL = String.raw`fill() (
+  for file; do for name in $(grep -o '"[$][A-Z][A-Z0-9_]*"' "$file" | tr -d '"$' | sort -u); do
+    value=$(eval "printf %s \"\$$name\"" | sed 's/[&|\\]/\\&/g')
+    if [ -z "$value" ]; then echo "$file: $name is not set" >&2
+    else text=$(sed "s|\"[$]$name\"|\"$value\"|g" "$file") && printf '%s\n' "$text" > "$file"; fi
+  done; done
+)`
+
+const formatScript = (folder: string, { chain, weather, siren = '' }: WorldUrls, examples: string): string =>
   [
     '# The practice world, for a shell. Everybody knows these keys: use them nowhere else.',
     `export NEXUS_RPC=${chain} NEXUS_MANIFEST=manifest.json`,
@@ -20,12 +29,13 @@ const formatScript = (folder: string, { chain, weather, siren }: WorldUrls, exam
     '# Invented people stay out of your real vault and ledger.',
     `export NEXUS_HOME=${quote(path.join(folder, 'home'))}`,
     `export WEATHER=${weather} FORGED_WEATHER=${weather}/forged TOKEN=${TOKEN} EXAMPLES=${quote(examples)}`,
-    `export RIVER=${weather}/river SIREN_PORT=${siren ? new URL(siren).port : ''}`,
+    `export RIVER=${weather}/river SIREN=${siren}`,
     ...wallets.map(({ name, address, privateKey }) => `export ${name}=${address} ${name}_KEY=${privateKey}`),
     'as() { export NEXUS_KEY_ENV="$1_KEY"; }',
     `weather() { curl -sS --noproxy '*' -X POST "$WEATHER/weather/$1"; }`,
     `flood() { curl -sS --noproxy '*' -X POST "$WEATHER/flood/$1"; }`,
     `faucet() { curl -sS --noproxy '*' -X POST "$WEATHER/faucet/$1"; }`,
+    FILL,
   ].join('\n')
 
 export function writeWorldFiles(folder: string, urls: WorldUrls, examples: string): void {

@@ -84,7 +84,7 @@ export async function startWorld(folder: string, examples: string) {
       weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'), pawapay.plant, gauges)),
       pawapay: pawapay.url,
       sms: keep(await serveSmsGateway(folder, ports.sms)),
-      siren: `tcp://127.0.0.1:${siren.port}`,
+      siren: `127.0.0.1:${siren.port}`,
     }
     writeWorldFiles(folder, urls, examples)
     return { urls, now: await chainClock(rpc.request).nowSeconds(), chainEnded, stop }

@@ -1,4 +1,4 @@
-/** The people, files and weather of `--story city`. All are invented. docs/how-to/city.md shows the same files. */
+/** The people, files and weather of `--story city`. All are invented. */
 import { csvText } from '@nexus/kit/csv'
 import { type Address, formatUnits, keccak256, stringToHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
@@ -13,7 +13,7 @@ function nth(all: readonly Account[], index: number): Account {
   return account
 }
 
-/** By their names in docs/how-to/city.md. */
+/** By their names in the log of commands. */
 export const cast = {
   CLERK: accounts.holders[0],
   MAYOR: accounts.holders[1],

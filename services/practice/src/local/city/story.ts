@@ -10,7 +10,7 @@ import { donate, openRound, payProjects, reviewProjects, type ShownRound } from 
 import { GRANT_ASSETS, money, YEARS } from './scenario.ts'
 import { buyCovers, endorseAndSubsidise, endSeason, offerSeason, type Season } from './season.ts'
 
-/** A delta city runs its rail for two years, on a fresh local chain. docs/how-to/city.md follows the same steps. */
+/** A delta city runs its rail for two years, on a fresh local chain. It uses the single commands. */
 export async function runCity({ folder, progress }: { folder: string; progress: Progress }): Promise<CityOutcome> {
   const stops: (() => Promise<void> | void)[] = [lockFolder(folder)]
   try {

@@ -1,0 +1,140 @@
+/** The rail's receiver, which warns from its gauges. */
+import path from 'node:path'
+import { compileWarning, findSignal } from '@nexus/cover/playbooks/compile'
+import { listPlaybooks, type Playbooks } from '@nexus/cover/playbooks/schema'
+import { readKey } from '@nexus/edge-bridge/bridge'
+import { bridgeSchema, type DeviceConfig } from '@nexus/edge-bridge/config'
+import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
+import { warningSchema } from '@nexus/edge-bridge/warnings/config'
+import { requireGauges } from '@nexus/edge-bridge/warnings/gauges'
+import { readPeople } from '@nexus/edge-bridge/warnings/people'
+import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
+import type { Hex } from '@nexus/kit/canonical'
+import { inputError } from '@nexus/kit/errors'
+import { readSettings } from '@nexus/runtime/backup/named-files'
+import { parseConfig, readConfig } from '@nexus/runtime/config'
+import { localUrl } from '@nexus/runtime/listen-address'
+import { newFolder } from '@nexus/runtime/new-folder'
+import { z } from 'zod'
+import { listenForSite } from '../../apply/addresses.ts'
+import { planFile, planSettings } from '../../engine/files.ts'
+import { type LockedFolder, toJson } from '../../engine/folder.ts'
+import { type ChangeBy, type Note, wait, warning } from '../../engine/items.ts'
+import { type LocalFile, localSchema } from './local-file.ts'
+
+export const LOCAL_FILE = 'rail.local.json'
+const STATION = 'station'
+const CONFIG = `${STATION}/${bridgeFiles.config}`
+/** Of the warnings and outputs that apply owns. */
+const PREFIX = 'rail-'
+const DEFAULT_PORT = 7_431
+/** Stands for the receiver's key until apply has made it. */
+const NO_KEY: Hex = `0x${'00'.repeat(64)}`
+
+const named = z.array(z.looseObject({ name: z.string() })).default([])
+const listsSchema = z.object({ devices: named, outputs: named, warnings: z.array(z.string()).default([]) })
+
+export interface Station {
+  folder: LockedFolder
+  book: Playbooks
+  /** The loggers of the warnings' gauges, as the register has them. */
+  devices: readonly DeviceConfig[]
+}
+
+const findListen = ({ url, listen }: LocalFile) => listen ?? listenForSite(url, DEFAULT_PORT, 0)
+
+/** @throws NexusError `bad-config` for whatever would keep the receiver from starting */
+function describeWarnings({ folder, book, devices }: Station, local: LocalFile, ownKey: Hex) {
+  function locate(name: string): string {
+    if (!folder.has(name)) throw inputError('bad-config', `${LOCAL_FILE} names the file ${name}, which does not exist`)
+    return path.isAbsolute(name) ? name : path.posix.join('..', name)
+  }
+  const gateway = localUrl({ listen: findListen(local) })
+  return listPlaybooks(book, 'warning').flatMap(([name, { signal }]) => {
+    const audience = local.warnings[name]
+    if (!audience) return []
+    const { relays, sirens, people, ...others } = audience
+    const ownSirens = relays.map(({ name: output, danger, approved }) => ({
+      gateway,
+      key: ownKey,
+      output: `${PREFIX}${output}`,
+      danger,
+      approved,
+    }))
+    const written = {
+      ...compileWarning(book, name),
+      ...others,
+      receivers: findSignal(book, signal).receivers?.filter(url => url !== local.url),
+      url: local.url,
+      sender: local.sender,
+      smsGateway: locate(local.smsGateway),
+      people: people && { ...people, file: locate(people.file) },
+      sirens: [...sirens, ...ownSirens],
+    }
+    const config = parseConfig(written, warningSchema, `${LOCAL_FILE}: warnings.${name}`)
+    requireGauges({ devices, ownKey }, config)
+    return { file: `${PREFIX}${name}.json`, config, relays }
+  })
+}
+
+function planFiles(station: Station, local: LocalFile): ChangeBy<unknown>[] {
+  const { folder, devices } = station
+  const present = folder.has(CONFIG) ? readSettings(folder.at(CONFIG)) : undefined
+  const ownKey = present ? publicKeyOf(readKey(folder.at(STATION, `${present['keyFile']}`))) : NO_KEY
+  const warnings = describeWarnings(station, local, ownKey)
+  const outputs = warnings
+    .flatMap(({ relays }) => relays)
+    .map(({ name, relay, danger: _, approved: __, ...limits }) => ({
+      name: `${PREFIX}${name}`,
+      modbus: relay,
+      keys: [ownKey],
+      ...limits,
+    }))
+  const distinct = [...new Map(outputs.map(one => [toJson(one), one])).values()]
+  if (new Set(distinct.map(({ name }) => name)).size < distinct.length)
+    throw inputError('bad-config', `${LOCAL_FILE} has different relays of one name: rename one`)
+  const kept = parseConfig(present ?? {}, listsSchema, CONFIG)
+  const settings = {
+    listen: findListen(local),
+    devices: [...kept.devices.filter(({ name }) => !devices.some(one => one.name === name)), ...devices],
+    outputs: [...kept.outputs.filter(({ name }) => !name.startsWith(PREFIX)), ...distinct],
+    warnings: [...kept.warnings.filter(file => !file.startsWith(PREFIX)), ...warnings.map(({ file }) => file)],
+  }
+  parseConfig({ ...settings, databaseFile: bridgeFiles.database, keyFile: bridgeFiles.key }, bridgeSchema, LOCAL_FILE)
+  return [
+    ...warnings.flatMap(({ file, config }) => planFile(folder, `${STATION}/${file}`, toJson(config), 0o600)),
+    ...planSettings(folder, CONFIG, settings, 0o600),
+  ]
+}
+
+function checkPeople(folder: LockedFolder, { people }: LocalFile['warnings'][string]): string[] {
+  if (!people) return []
+  try {
+    return readPeople({ ...people, file: folder.at(people.file) }).problems.map(text => `${people.file}: ${text}`)
+  } catch (error) {
+    if (!(error instanceof Error)) throw error
+    return [`nobody in ${people.file} is warned: ${error.message}`]
+  }
+}
+
+/** @throws NexusError `bad-config`, `bad-key` */
+export function planStation(station: Station): (ChangeBy<unknown> | Note)[] {
+  const { folder, book } = station
+  const names = listPlaybooks(book, 'warning').map(([name]) => name)
+  const local = folder.has(LOCAL_FILE) ? readConfig(folder.at(LOCAL_FILE), localSchema) : undefined
+  const notes = names.flatMap(name => {
+    const audience = local?.warnings[name]
+    if (audience) return checkPeople(folder, audience).map(warning)
+    return [
+      wait(`"${name}" warns nobody from this folder: add it to "warnings" in ${LOCAL_FILE} (docs/how-to/warnings.md)`),
+    ]
+  })
+  const isNew = !folder.has(CONFIG)
+  if (!local || (isNew && names.length === 0) || planFiles(station, local).length === 0) return notes
+  const run = async () => {
+    if (isNew) await newFolder(folder.at(STATION), to => writeBridge(to, { devices: [], listen: findListen(local) }))
+    for (const change of planFiles(station, local)) await change.run(undefined)
+  }
+  const text = `${isNew ? 'set up' : 'update'} the receiver that warns; then ${isNew ? 'start' : 'restart'} it: nexus station run --dir ${STATION}`
+  return [{ kind: 'change', text, run }, ...notes]
+}

@@ -1,0 +1,122 @@
+/** Writes what services need. They follow the file that the members have adopted, never one that is only proposed. */
+import { coverIdOf } from '@nexus/cover/onchain/pools/read'
+import { compileNotice, compileWarning, datasetOf, findSignal } from '@nexus/cover/playbooks/compile'
+import { listPlaybooks, type Playbooks, playbooksSchema } from '@nexus/cover/playbooks/schema'
+import { type DeviceConfig, deviceSchema } from '@nexus/edge-bridge/config'
+import { readSite } from '@nexus/evidence/stations/register/site'
+import { METRICS } from '@nexus/evidence/stations/signed/reading'
+import { motionKey } from '@nexus/governance/rail/file/proposals'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { isObject } from '../../apply/overlay.ts'
+import type { RailRequest } from '../../apply/rails.ts'
+import { planFile } from '../../engine/files.ts'
+import { toJson } from '../../engine/folder.ts'
+import { wait, warning } from '../../engine/items.ts'
+import { planStation } from '../services/station.ts'
+import { fact, type RailItem, type RailStep } from '../step.ts'
+import type { RailWorld } from '../world.ts'
+
+const REQUEST_FILE = 'rail.services.json'
+
+export const planServices: RailStep = async world => {
+  const { adopted } = world
+  if (!adopted)
+    return listPlaybooks(world.book, 'warning').length > 0
+      ? [fact('warnings are set up once the members have adopted the file')]
+      : []
+  const book = playbooksSchema.safeParse(inOrderOf(world.book, adopted.json)).data
+  if (!book) return [warning(`the services stay as they are: the adopted file ${adopted.hash} cannot be read`)]
+  return [...planRequest(world, book), ...planNotices(world, book), ...(await planWarnings(world, book))]
+}
+
+/** The published file has its keys sorted, but a message's first language is its default. */
+function inOrderOf(local: unknown, published: unknown): unknown {
+  if (!isObject(local) || !isObject(published)) return published
+  const keys = Object.keys({ ...local, ...published }).filter(key => Object.hasOwn(published, key))
+  return Object.fromEntries(keys.map(key => [key, inOrderOf(local[key], published[key])]))
+}
+
+/** The pools of a cover that the members have agreed to, in all years. */
+function listSeasons({ proposals }: RailWorld, name: string) {
+  const prefix = `${motionKey('pool', name)}:`
+  return proposals
+    .filter(({ state }) => state === 'executed')
+    .flatMap(({ motions }) => motions)
+    .flatMap(({ key, poolId }) =>
+      poolId && key.startsWith(prefix) ? { year: Number.parseInt(key.slice(prefix.length), 10), poolId } : [],
+    )
+}
+
+function planRequest(world: RailWorld, book: Playbooks): RailItem[] {
+  const { folder, network, pools, round } = world
+  const signals = [...new Set(listPlaybooks(book, 'cover').map(([, { signal }]) => signal))].map(name => ({
+    name,
+    ...findSignal(book, name),
+  }))
+  const sold = pools
+    .filter(({ kind, settings }) => kind === 'cover' && settings.seller)
+    .flatMap(({ name }) => listSeasons(world, name))
+  const request: RailRequest = {
+    version: 1,
+    chainId: network.manifest.chainId,
+    gauges: Object.fromEntries(
+      signals.flatMap(({ gauges, receivers, licence = 'none', history }) =>
+        gauges && receivers?.length ? [[datasetOf({ history }), { receivers, licence }]] : [],
+      ),
+    ),
+    offers: [...new Set(sold.map(({ poolId }) => poolId))].map(pool => ({ pool })),
+    registers: round?.register ? [round.register] : [],
+  }
+  if (signals.length === 0 && !round && !folder.has(REQUEST_FILE)) return []
+  const text = `write ${REQUEST_FILE}; send it to the network's admin, who lists it under "rails" in the network file and applies that`
+  return [
+    ...planFile(folder, REQUEST_FILE, toJson(request)).map(change => ({ ...change, text })),
+    ...signals
+      .filter(signal => !signal.feed && !(datasetOf(signal) in request.gauges))
+      .map(signal =>
+        warning(
+          `covers on "${signal.name}" pay only if the operators have "${datasetOf(signal)}" among their "sources": ask the network's admin`,
+        ),
+      ),
+  ]
+}
+
+/** The first offer has the trigger that no project moves. */
+function planNotices(world: RailWorld, book: Playbooks): RailItem[] {
+  const { folder, file, network } = world
+  return listPlaybooks(book, 'notice').flatMap(([name, { cover }]) =>
+    listSeasons(world, cover)
+      .slice(-1)
+      .flatMap(({ year, poolId }) => {
+        const context = { railName: file.name, chainId: network.manifest.chainId, coverId: coverIdOf(poolId, 0) }
+        return planFile(folder, `notices/${name}-${year}.json`, toJson(compileNotice(book, name, context)))
+      }),
+  )
+}
+
+/** A mistake in the local file holds up no vote, and leaves the receiver as it is. */
+async function planWarnings(world: RailWorld, book: Playbooks): Promise<RailItem[]> {
+  try {
+    return planStation({ folder: world.folder, book, devices: await readLoggers(world, book) })
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.exitCode === ExitCode.tryAgain) throw error
+    return [wait(`the warnings are not set up as the file says: ${error.message}`)]
+  }
+}
+
+async function readLoggers({ network, once }: RailWorld, book: Playbooks): Promise<DeviceConfig[]> {
+  const devices = new Map<string, DeviceConfig>()
+  for (const [playbook, { signal }] of listPlaybooks(book, 'warning'))
+    for (const [name, site] of Object.entries(findSignal(book, signal).gauges ?? {})) {
+      if (!Object.hasOwn(compileWarning(book, playbook).gauges, name)) continue
+      const { logger, latitude, longitude } = await once(`logger ${site}`, () =>
+        readSite(network, site, METRICS.level.code),
+      )
+      if (!logger) throw inputError('bad-config', `the gauge "${name}" has no logger in service: ask its owner`)
+      const { device: id, key, signedBy } = logger
+      if ((devices.get(name)?.id ?? id) !== id)
+        throw inputError('bad-config', `two gauges are named "${name}": rename one`)
+      devices.set(name, deviceSchema.parse({ name, id, key, signedBy, place: [latitude, longitude] }))
+    }
+  return [...devices.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
+}
