@@ -39,7 +39,10 @@ function findMismatch(
   layer: OfferDescription,
   { maxPremiumPercent = 100 }: Ceding,
 ): string | null {
-  if (indexKey(layer) !== indexKey(own)) return 'it measures another signal, index or season'
+  if (layer.windowStartsAt !== own.windowStartsAt || layer.windowEndsAt !== own.windowEndsAt)
+    return 'it has another season'
+  if (indexKey(layer) !== indexKey(own))
+    return "it measures another signal or index. Only the payout may differ: even the history's file needs the same name"
   if (layer.pool.asset.address !== own.pool.asset.address) return 'it pays in another token'
   if (layer.minEql > own.minEql)
     return `it needs evidence of level ${layer.minEql}, and the cover pays at ${own.minEql}`

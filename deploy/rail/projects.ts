@@ -11,7 +11,6 @@ import {
 } from '@nexus/cover/resilience/inspections'
 import { plainLevel } from '@nexus/cover/resilience/savings'
 import { listApplicants, readRoundSteps } from '@nexus/funding/chain/applicants'
-import type { Network } from '@nexus/governance/contracts'
 import { fieldId, listCredentials } from '@nexus/governance/credentials'
 import { listProtections, type Project } from '@nexus/governance/rail/file/projects'
 import type { RailFile } from '@nexus/governance/rail/file/schema'
@@ -19,7 +18,9 @@ import { listRails } from '@nexus/governance/rail/list'
 import { findRail, type RailView, readRail } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
-import { parseRailFile } from './input.ts'
+import { parseRailFile, type RailDeps } from './input.ts'
+
+type Network = RailDeps['network']
 
 interface Scene {
   network: Network

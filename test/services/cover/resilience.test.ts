@@ -125,6 +125,11 @@ describe('the resilience dividend', () => {
     expect(dividend({ ...old, premiumPpm: 900_000 }, old, moved)).to.equal(2_800n)
   })
 
+  it('stays when somebody signs the old height too', () => {
+    const other = { ...signed, holds: '4 m', protects: ['Port'] }
+    expect(dividendOf(listSavings([old, moved], [other, signed], 500))).to.equal(2_800n)
+  })
+
   it('counts no offer that is cheaper for another reason', () => {
     const others = [
       { place: 'Mill' },

@@ -61,7 +61,9 @@ function isMovedFrom(moved: SoldOffer, old: SoldOffer): boolean {
 export function listSavings(offers: readonly SoldOffer[], signed: readonly Signed[], feeBps: number): Saving[] {
   const signatureOf = (offer: SoldOffer) =>
     signed.find(({ protects, holds }) => protects.includes(offer.place) && startsAt(offer, holds))
-  const unmoved = offers.filter(offer => !signatureOf(offer)).sort((a, b) => a.premiumPpm - b.premiumPpm)
+  // A signature alone does not make an offer a moved one, or any engineer could sign the old trigger away.
+  const isMoved = (offer: SoldOffer) => signatureOf(offer) && offers.some(other => isMovedFrom(offer, other))
+  const unmoved = offers.filter(offer => !isMoved(offer)).sort((a, b) => a.premiumPpm - b.premiumPpm)
   return offers.flatMap(moved => {
     const uid = signatureOf(moved)?.uid
     const old = uid && unmoved.find(one => isMovedFrom(moved, one))
