@@ -1,10 +1,12 @@
 /** The contracts of a network file: those on chain, or the plan for them. */
+
 import { type Asset, amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { zeroAddress } from 'viem'
+import { type Address, zeroAddress } from 'viem'
 import { type ContractsPlan, planContracts, unfinished } from '../network/contracts.ts'
 import type { Network } from '../network/network.ts'
 import { testToken } from '../network/test-token.ts'
+import { listEverAdmins, listRecordedAdmins } from './admins.ts'
 import { type Folder, names } from './folder.ts'
 import { badNetwork } from './network-file.ts'
 import { listDifferences } from './overlay.ts'
@@ -20,6 +22,8 @@ export interface Given {
 export interface Deployment extends Network {
   /** Undefined once the deployment is complete. */
   contracts: ContractsPlan | undefined
+  /** The first admin. The contracts' addresses follow from it. */
+  deployer: Address
   asset: Asset
   /** What the trial of the token has left open. */
   tokenWarning?: string | undefined
@@ -44,6 +48,8 @@ export async function readToken(client: Network['client'], token: NetworkFile['t
 export async function readDeployment(
   deps: { client: Network['client']; maxFee?: number | undefined; openNetwork(manifestFile: string): Promise<Network> },
   given: Given,
+  /** Deploys a new network. */
+  payer = given.file.admin,
 ): Promise<Deployment> {
   const { file, fileName, folder } = given
   const { id } = deps.client.chain
@@ -54,20 +60,22 @@ export async function readDeployment(
     )
   const deployed = folder.has(names.manifest) ? await deps.openNetwork(folder.at(names.manifest)) : undefined
   const isBegun = deployed !== undefined || folder.has(unfinished(names.manifest))
-  if (isBegun) requireFixed(given, deployed?.manifest.governance !== undefined)
+  if (isBegun) requireFixed(given)
   else if (Object.keys(folder.lock.keys).length > 0) throw missingManifest()
+  const [recorded] = isBegun ? listRecordedAdmins(folder) : []
+  const deployer = recorded ?? (deployed && (await listEverAdmins(deployed))[0]) ?? payer
   const token = await readToken(deps.client, file.token)
   const isTried = !deployed && file.token !== 'test token'
   const tokenWarning = isTried ? await tryToken(deps.client, token, file.admin) : undefined
   const amounts = parseBonds(given, token)
   const complete = ({ client, manifest }: Network, contracts?: ContractsPlan): Deployment => {
     const asset = { ...token, address: manifest.assets[token.symbol] ?? token.address }
-    return { ...amounts, client, manifest, contracts, asset, tokenWarning }
+    return { ...amounts, client, manifest, contracts, deployer, asset, tokenWarning }
   }
   // A later package has other bytecode, and so other addresses: a recorded deployment is never planned again.
   if (deployed && folder.lock.fixed) return complete(deployed)
   const contracts = await planContracts(deps.client, {
-    deployer: file.admin,
+    deployer,
     parameters: { ...file.rules, version: 2, preset: 'public', asset: file.token, postedResults: {} },
     manifestFile: folder.at(names.manifest),
     maxFee: deps.maxFee,
@@ -89,12 +97,9 @@ const missingManifest = () =>
     `this network was deployed before, but ${names.manifest} is missing: use the folder of the first apply, or copy the file from the site's ${names.published}/. A second network needs a new folder and another rules.name`,
   )
 
-/** After the hand-over the admin only pays, so another account can take its place. */
-function requireFixed({ file, fileName, folder }: Given, isHandedOver: boolean): void {
+function requireFixed({ file, fileName, folder }: Given): void {
   const { fixed } = folder.lock
-  const changed = fixed
-    ? listDifferences(fixed, listFixed(file)).filter(name => !(isHandedOver && name === 'admin'))
-    : []
+  const changed = fixed ? listDifferences(fixed, listFixed(file)).filter(name => name !== 'admin') : []
   if (changed.length === 0) return
   throw inputError(
     'cannot-change',

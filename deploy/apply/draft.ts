@@ -6,6 +6,7 @@ import type { Network } from '../network/network.ts'
 import { listenForSite, portOffsets } from './addresses.ts'
 import { readToken } from './deployment.ts'
 import { names } from './folder.ts'
+import { type Owners, predictSafe } from './safes/safe.ts'
 import type { NetworkFile } from './schema.ts'
 
 export interface Answers {
@@ -60,4 +61,18 @@ export async function draftNetworkFile(chain: Network['client'], answers: Answer
     run,
     port,
   }
+}
+
+/**
+ * Any two owners act for the admin. An officer signs with all of its own keys, and the admin can stand in for one of them.
+ * @param officers the keys of each
+ */
+export function draftSafes(owners: readonly Address[], officers: readonly (readonly Address[])[]) {
+  const draft = (name: string, first: Owners) => ({ address: predictSafe(name, first), ...first })
+  const admin = draft('admin', { owners, threshold: 2 })
+  const others = officers.map((keys, n) => {
+    const name = `officer-${n + 1}`
+    return [name, draft(name, { owners: [...keys, admin.address], threshold: keys.length })] as const
+  })
+  return { admin, ...Object.fromEntries(others) }
 }

@@ -31,6 +31,10 @@ const lockSchema = z.strictObject({
   fixed: z.record(z.string(), z.unknown()).optional(),
   /** Every key that apply has made, by the name of its service, oldest first. */
   keys: z.record(z.string(), address).default({}),
+  /** The same for keys that only pay gas. A lost one is made again. */
+  gasKeys: z.record(z.string(), address).optional(),
+  /** The admins after the deployer, which `fixed` has. */
+  admins: z.array(address).optional(),
   /** The partners that have got their first funds. */
   sponsored: z.array(address).default([]),
   owned: ownedSchema,

@@ -1,4 +1,5 @@
 /** A partner's node: its own keys, a card for the network file, and services that follow the network's site. */
+
 import { mkdirSync } from 'node:fs'
 import { type Manifest, manifestSchema, readManifest } from '@nexus/chain/manifest'
 import { createObservatory } from '@nexus/evidence/observatory/create'
@@ -15,13 +16,16 @@ import { httpTransport, jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
 import type { Network } from '../network/network.ts'
 import { listConsent, listenFor, listenForSite, portOffsets, siteRole } from './addresses.ts'
+import { findEndpointCopies, removeEndpoints } from './endpoints.ts'
 import { names, openFolder, toJson } from './folder.ts'
 import { applyOverlay, mergeSettings, readPath, type Settings } from './overlay.ts'
 import { describeChain, describeMember, listSignedElsewhere, type Provider, providerSchema } from './payments/member.ts'
 import { networkSchema, operatorUrl } from './schema.ts'
 import { configName, getCommand } from './service.ts'
+import { planSignerUpdate } from './signers.ts'
 
-export interface JoinOptions extends Pick<NewOperator, 'url' | 'rpcUrls' | 'sources' | 'publish' | 'packsS3'> {
+export interface JoinOptions
+  extends Pick<NewOperator, 'url' | 'rpcUrls' | 'sources' | 'publish' | 'packsS3' | 'signer'> {
   siteUrl: string
   organisation: string
   publicUrl: string
@@ -43,7 +47,7 @@ const claimSchema = z.object({ organisation: networkSchema.shape.organisation, u
 
 /** Repeating it keeps the keys, and signs a new card if the name or a URL has changed. */
 export async function joinNetwork(client: Network['client'], options: JoinOptions) {
-  const { siteUrl, publicUrl, rpcUrls, sources, packsS3, port } = options
+  const { siteUrl, publicUrl, rpcUrls, sources, packsS3, port, signer } = options
   const { organisation, url } = parseConfig(options, claimSchema, 'the options')
   const source = `${siteUrl}/${names.published}`
   const manifest = await fetchManifest(`${source}/${names.manifest}`)
@@ -71,6 +75,11 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
       'key-missing',
       `the keys in ${folder.at('relayer')} are missing: restore them from your backup, or join anew with another --dir`,
     )
+
+  if (signer && folder.has(RELAYER)) {
+    const update = await planSignerUpdate(folder.at('relayer'), signer, 'a new key joins with another --dir')
+    await update?.()
+  }
 
   const allowed = z
     .array(z.string())
@@ -103,6 +112,7 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
       publicUrl,
       publish,
       packsS3,
+      signer,
       network,
     })
   const signedElsewhere = provider && listSignedElsewhere(manifest, provider.address, read(RELAYER))
@@ -141,6 +151,7 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
     revisions,
   })
   await folder.write(NODE_FILE, toJson(node), 0o600)
+  await removeEndpoints(findEndpointCopies(folder.at(), manifest.chainId))
   return {
     operator: card.operator,
     chainId: manifest.chainId,

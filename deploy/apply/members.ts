@@ -1,13 +1,15 @@
 /** The accounts of a network's services: your own keys, and the cards of partners. */
+
 import { readCard } from '@nexus/evidence/relayer/operator/card'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { type Registration, readRegistrations } from '@nexus/evidence/relayer/operator/registration'
 import { inputError } from '@nexus/kit/errors'
 import { readSettings } from '@nexus/runtime/backup/named-files'
-import { NODE_FILE } from '@nexus/runtime/config'
+import { NODE_FILE, readConfig } from '@nexus/runtime/config'
 import { addressIn } from '@nexus/runtime/keystore'
-import type { Card } from '@nexus/runtime/network/card'
+import { CARDS_FILE, type Card, selectCards } from '@nexus/runtime/network/card'
 import type { Hex } from 'viem'
+import { z } from 'zod'
 import type { Deployment, Given } from './deployment.ts'
 import { type Folder, names } from './folder.ts'
 import { badNetwork, findRepeats } from './network-file.ts'
@@ -20,6 +22,8 @@ export interface Own extends OwnOperator {
 }
 
 export interface Members {
+  /** False on a machine that has only the files in version control. Addresses and cards then stand for the keys. */
+  hasNode: boolean
   own: Own[]
   partners: { card: Card; sponsored: boolean; member?: string | undefined }[]
   /** Your operators that the file no longer lists, and whose keys are still here. */
@@ -51,8 +55,12 @@ export async function readMembers(
   const { keys, fixed } = folder.lock
   // Without the lock file of a deployed network, nothing tells a new key from a lost one.
   const isLockLost = !contracts && !fixed
+  const hasNode = folder.has(names.node) || Object.keys(keys).length === 0
+  const published = hasNode || !folder.has(CARDS_FILE) ? [] : readConfig(folder.at(CARDS_FILE), z.unknown())
+  const ownCards = await selectCards(published, manifest, Object.values(keys))
   async function readKey(name: string, files: readonly string[], otherwise: string): Promise<Hex | undefined> {
     const recorded = Object.hasOwn(keys, name) ? keys[name] : undefined
+    if (!hasNode) return recorded
     if (!recorded && !isLockLost && !folder.has(names.node, name)) return undefined
     const missing = files.find(one => !folder.has(names.node, name, one))
     const address = missing ? undefined : await addressIn(findKeystore(folder, name))
@@ -70,7 +78,14 @@ export async function readMembers(
   const own: Own[] = []
   for (const one of listOwnOperators(file)) {
     const address = await readKey(one.name, OPERATOR_FILES, 'replace the operator by one with a new name')
-    own.push({ ...one, registration: address && readOwn(one.name)[0] })
+    const registration = address && (hasNode ? readOwn(one.name)[0] : ownCards.get(address))
+    if (address && !registration)
+      throw inputError(
+        'key-missing',
+        `${names.node}/ is not here, and ${CARDS_FILE} has no card of ${one.name}: copy that file from the node's machine or the site. Apply never makes a key again`,
+        { name: one.name },
+      )
+    own.push({ ...one, registration })
   }
   const partners: Members['partners'] = []
   for (const one of file.operators.filter(entry => 'card' in entry)) {
@@ -102,6 +117,7 @@ export async function readMembers(
   const operators = [...own.flatMap(one => one.registration ?? []), ...cards].map(({ operator }) => operator)
   const people = [
     file.admin,
+    ...Object.values(file.safes ?? {}).flatMap(({ owners }) => owners),
     ...(file.seats ?? []).flatMap(({ owner }) => owner ?? []),
     ...(file.arbiters?.accounts ?? []),
     ...Object.keys(file.officers),
@@ -115,5 +131,5 @@ export async function readMembers(
       .map(one => `${one} is a key on a node: give the admin, seats, arbiters and officers keys of their own`),
   ]
   if (problems.length > 0) throw badNetwork(fileName, ...problems)
-  return { own, partners, former, keeper, provider }
+  return { hasNode, own, partners, former, keeper, provider }
 }

@@ -1,4 +1,5 @@
 /** Reads the network file, and refuses what is wrong in it on any chain. */
+
 import { observatorySchema } from '@nexus/evidence/observatory/config'
 import { relayerSchema } from '@nexus/evidence/relayer/config'
 import { watchSchema } from '@nexus/governance/watch/config'
@@ -10,6 +11,7 @@ import { deskSchema } from '@nexus/payments/desk/settings'
 import { bridgeSchema, memberSchema } from '@nexus/payments/fiat-bridge/config'
 import { settingsSchema as gasPayerSchema } from '@nexus/payments/passkeys/config'
 import { keeperSchema } from '@nexus/payout/keeper/config'
+import { chooseSignerForm } from '@nexus/runtime/signer/schema'
 import { z } from 'zod'
 import { listSecretPlaces } from '../engine/secrets.ts'
 import { names } from './folder.ts'
@@ -39,7 +41,7 @@ export function readNetworkFile(fileName: string): NetworkFile {
 export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
   const parsed = networkSchema.safeParse(json)
   if (!parsed.success) {
-    const issues = parsed.error.issues.flatMap(issue => narrowOperatorIssue(issue, json))
+    const issues = parsed.error.issues.flatMap(issue => narrowIssue(issue, json))
     throw badNetwork(fileName, ...explainIssues(new z.ZodError(issues), json))
   }
   const file = parsed.data
@@ -58,6 +60,9 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
     ...(file.gasPayer && own.some(({ name }) => name === names.gasPayer)
       ? [`an operator cannot be named ${names.gasPayer}: a service has that name`]
       : []),
+    ...findRepeats(Object.values(file.safes ?? {}).flatMap(one => one.address ?? [])).map(
+      one => `safes has ${one} twice`,
+    ),
     ...findRepeats(file.arbiters?.accounts ?? []).map(account => `arbiters.accounts has ${account} twice`),
     ...Object.entries(file.settings).flatMap(([name, settings]) => checkSettings(file, name, settings)),
     ...['manifest', 'rpcUrls']
@@ -79,12 +84,17 @@ export const findRepeats = <T>(items: readonly T[]): T[] => [
   ...new Set(items.filter((one, n) => items.indexOf(one) < n)),
 ]
 
-/** An operator has two forms. The field "card" says which one the author meant. */
-function narrowOperatorIssue(issue: z.core.$ZodIssue, json: unknown): z.core.$ZodIssue[] {
+/** Operators and signers have several forms. Their fields say which one the author meant. */
+function narrowIssue(issue: z.core.$ZodIssue, json: unknown): z.core.$ZodIssue[] {
   const entry = readPath(json, issue.path)
-  if (issue.code !== 'invalid_union' || issue.path[0] !== 'operators' || !isObject(entry)) return [issue]
-  const { error } = ('card' in entry ? partnerSchema : ownOperatorSchema).safeParse(entry)
-  return error?.issues.map(inner => ({ ...inner, path: [...issue.path, ...inner.path] })) ?? [issue]
+  const isSigner = issue.path.at(-1) === 'signer'
+  const isOperator = issue.path.length === 2 && issue.path[0] === 'operators'
+  if (issue.code !== 'invalid_union' || !(isSigner || isOperator) || !isObject(entry)) return [issue]
+  const operatorForm = 'card' in entry ? partnerSchema : ownOperatorSchema
+  const { error } = (isSigner ? chooseSignerForm(entry) : operatorForm).safeParse(entry)
+  return (
+    error?.issues.flatMap(inner => narrowIssue({ ...inner, path: [...issue.path, ...inner.path] }, json)) ?? [issue]
+  )
 }
 
 /** The address of a dataset is part of the public evidence. */

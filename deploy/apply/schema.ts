@@ -6,6 +6,7 @@ import { channelsSchema } from '@nexus/runtime/alerts/config'
 import { listenSchema, url } from '@nexus/runtime/config'
 import { claimsSchema } from '@nexus/runtime/network/card'
 import { heartbeatSchema } from '@nexus/runtime/node/config'
+import { signerSchema } from '@nexus/runtime/signer/schema'
 import { zeroAddress } from 'viem'
 import { z } from 'zod'
 import { address, parametersSchema } from '../network/parameters.ts'
@@ -15,6 +16,20 @@ import { gasSchema, paymentsSchema } from './payments/schema.ts'
 const account = address.refine(text => text !== zeroAddress, 'an address other than zero')
 const fileName = z.string().min(1)
 const settings = z.record(z.string(), z.unknown())
+
+const signer = signerSchema.optional()
+
+const safeSchema = z
+  .strictObject({
+    address: account.optional().describe('The plan names that of a new Safe'),
+    owners: z.array(account).min(1).max(20),
+    threshold: z.int().min(1).describe('How many owners must sign'),
+  })
+  .refine(({ owners, threshold }) => threshold <= owners.length, 'a threshold of at most the number of owners')
+  .refine(
+    ({ owners, address }) => new Set([...owners, address]).size > owners.length,
+    'different owners, without the Safe itself',
+  )
 
 export const operatorUrl = publicUrlSchema.refine(
   text => /^https:\/\/[^/]+$/.test(text),
@@ -28,6 +43,7 @@ export const ownOperatorSchema = z.strictObject({
     .refine(name => !/^(node|site|keeper|relayer)$|observatory$/.test(name), 'another name: a service has this one')
     .describe('Its folder below node/. A new name makes a new key'),
   url: operatorUrl.describe('Where the other operators reach it. It listens on this port'),
+  signer,
   store: z
     .strictObject({ publicUrl: publicUrlSchema, s3: bucketSchema })
     .optional()
@@ -71,7 +87,12 @@ export const networkSchema = z.strictObject({
     publicRpc: z.array(url).min(1).max(8).describe("Endpoints for visitors' browsers, without a key"),
   }),
   token: z.union([account, z.literal('test token')]).describe('The address of the stablecoin'),
-  admin: account.describe('Pays for everything, and holds every power until there are seats'),
+  admin: account.describe('A Safe or a key. It pays bonds and funds, and holds every power until there are seats'),
+  signer: signer.describe('The key that applies, unless the command names one'),
+  safes: z
+    .record(z.string().min(1), safeSchema)
+    .optional()
+    .describe('By name: Safes that apply creates, and whose owners it changes'),
   rules: parametersSchema
     .omit({ version: true, preset: true, asset: true, pool: true, postedResults: true })
     .required({ challengeWindow: true, operatorBond: true, accuserReward: true, disputeBond: true })
@@ -80,6 +101,8 @@ export const networkSchema = z.strictObject({
     .array(z.union([ownOperatorSchema, partnerSchema]))
     .min(4)
     .max(31),
+  keeper: z.strictObject({ signer }).optional(),
+  desk: z.strictObject({ signer }).optional(),
   funding: z.strictObject({
     gas: gasSchema.describe('For each service. Apply refills an account that has less than half'),
     disputes: z.int().min(0).max(100).default(1).describe('How many dispute bonds each operator holds'),
@@ -101,6 +124,7 @@ export const networkSchema = z.strictObject({
   gasPayer: z
     .strictObject({
       url: publicUrlSchema.describe('Where browsers reach it'),
+      signer,
       gas: gasSchema.optional().describe('In place of funding.gas'),
       registers: z.array(account).default([]).describe('Their residents have a budget apart from strangers'),
       votersPerDay: z.int().min(1).max(100_000).default(100).describe('Sets that budget'),

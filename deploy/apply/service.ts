@@ -30,6 +30,8 @@ const roles: Record<Service['role'], Pick<Role, 'command' | 'file' | 'files'>> =
   watcher: { command: watcher.command, file: watcher.file },
 }
 
+export const configFiles = Object.values(roles).map(({ file }) => file)
+
 export const configName = ({ name, role }: Named): string => `${name}/${roles[role].file}`
 
 export const getCommand = (service: Named): string[] => [

@@ -1,16 +1,21 @@
 /** The network file, with what the folder and the chain have of it. */
+
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Manifest } from '@nexus/chain/manifest'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { tryAgainError } from '@nexus/kit/errors'
 import { readClosedVersions } from '@nexus/payout/reconstruct/committees'
 import { readEvents } from '@nexus/runtime/events'
-import type { Hex } from 'viem'
+import { readSignerAddress } from '@nexus/runtime/signer/open'
+import { resolveSigner } from '@nexus/runtime/signer/schema'
+import { type Address, getAddress, type Hex } from 'viem'
 import type { Network } from '../network/network.ts'
+import { type Admins, findSafe, readAdmins } from './admins.ts'
 import { type Deployment, readDeployment } from './deployment.ts'
 import type { Folder } from './folder.ts'
 import { type Members, readMembers } from './members.ts'
 import type { NetworkFile } from './schema.ts'
+import { hasFiles } from './signers.ts'
 
 export interface ApplyDeps {
   client: Network['client']
@@ -38,7 +43,11 @@ export interface Committee {
   isClosed: boolean
 }
 
-export interface World extends Deployment, Members {
+export interface World extends Deployment, Members, Admins {
+  /** Of the key at hand. Undefined in a plan. */
+  sender: Address | undefined
+  /** Who pays the fees: the sender, or in a plan the likely one. */
+  payer: Address
   deps: ApplyDeps
   file: NetworkFile
   fileName: string
@@ -54,15 +63,45 @@ export interface World extends Deployment, Members {
   slashed: ReadonlySet<string>
 }
 
-export async function readWorld(deps: ApplyDeps, file: NetworkFile, fileName: string, folder: Folder): Promise<World> {
-  const deployment = await readDeployment(deps, { file, fileName, folder })
+export async function readWorld(
+  deps: ApplyDeps,
+  file: NetworkFile,
+  fileName: string,
+  folder: Folder,
+  sender?: Address,
+): Promise<World> {
+  const payer = sender ?? (await guessPayer(deps, file, folder))
+  const deployment = await readDeployment(deps, { file, fileName, folder }, payer)
+  // A Safe's nonce is read before all that its calls rest on.
+  const admins = await readAdmins({ file, folder }, deployment)
   const { client, manifest, contracts } = deployment
   const [inForce, latest] = contracts ? [] : await readCommittees(client, manifest)
   const serving = new Set([inForce, latest].flatMap(one => one?.operators ?? []))
   const slashed = new Set(contracts ? [] : await listSlashed(deployment))
   const members = await readMembers({ file, fileName, folder }, deployment)
   const now = Number((await client.getBlock()).timestamp)
-  return { ...deployment, ...members, deps, file, fileName, folder, now, inForce, latest, serving, slashed }
+  return {
+    ...deployment,
+    ...members,
+    ...admins,
+    sender,
+    payer,
+    deps,
+    file,
+    fileName,
+    folder,
+    now,
+    inForce,
+    latest,
+    serving,
+    slashed,
+  }
+}
+
+async function guessPayer({ client }: ApplyDeps, file: NetworkFile, folder: Folder): Promise<Address> {
+  const safe = await findSafe(client, file, file.admin)
+  const signer = safe && file.signer && resolveSigner(file.signer, folder.at)
+  return signer && hasFiles(signer) ? getAddress(await readSignerAddress(signer)) : (safe?.owners[0] ?? file.admin)
 }
 
 async function listSlashed(network: Network): Promise<string[]> {

@@ -2,7 +2,7 @@ import { writeManifest } from '@nexus/chain/manifest'
 import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { reading } from '@nexus/cover/onchain/reading'
 import { createWallet } from '@nexus/cover/onchain/send-calls'
-import { foundedSafe, foundNvm } from '@nexus/governance/found'
+import { type FoundOptions, foundedSafe, foundNvm } from '@nexus/governance/found'
 import { handOverTo, readPresentDisputeBond } from '@nexus/governance/hand-over'
 import { holdersOf } from '@nexus/governance/powers/powers'
 import { inputError } from '@nexus/kit/errors'
@@ -17,7 +17,17 @@ import { readSuccession } from './succession.ts'
 export const ADMIN = 0n
 
 /** Reads who has which power, and what the admin would keep. Only `execute` sends or writes. @throws NexusError `bad-seats`, `not-admin` */
-export async function planHandOver(network: Network, account: LocalAccount, seats: SeatsFile) {
+export async function planHandOver(
+  network: Network,
+  account: LocalAccount,
+  seats: SeatsFile,
+  /** For an admin other than the account, which then only deploys. */
+  founding: Pick<FoundOptions, 'founder' | 'saltNonce' | 'sendAsAdmin'> = {
+    founder: { address: account.address },
+    saltNonce: BigInt(network.manifest.accessManager),
+  },
+) {
+  const admin = founding.founder.address
   const { manifest } = network
   const client = network.client as PublicClient
   requireDistinctHolders(seats)
@@ -28,24 +38,21 @@ export async function planHandOver(network: Network, account: LocalAccount, seat
   await awaitEarlier({ client, account, clock: systemClock, pollMs: network.client.pollingInterval })
   const holders = await reading(() => holdersOf(client, manifest.accessManager, BigInt(manifest.deployedAtBlock)))
   const admins = holders.get(ADMIN) ?? []
-  const founding = { founder: account, saltNonce: BigInt(manifest.accessManager) }
   const safe = foundedSafe(founding)
   // with the Safe, an earlier run was cut off before it had checked everything
-  if (!admins.includes(account.address) && !admins.includes(safe))
-    throw inputError(
-      'not-admin',
-      `${account.address} cannot hand over the powers: ${admins.join(', ') || 'nobody'} can`,
-      { admins },
-    )
+  if (!admins.includes(admin) && !admins.includes(safe))
+    throw inputError('not-admin', `${admin} cannot hand over the powers: ${admins.join(', ') || 'nobody'} can`, {
+      admins,
+    })
   const { issuers, arbiters, left } = await reading(() =>
     readSuccession(network, {
-      admin: account.address,
+      admin,
       safe,
       seats,
       isDone: admins.includes(safe),
     }),
   )
-  const missing = admins.includes(account.address) ? await examineBeforeHandOver(network, account.address) : []
+  const missing = admins.includes(admin) ? await examineBeforeHandOver(network, admin) : []
   const { timestamp } = await reading(() => client.getBlock())
   if (!admins.includes(safe))
     for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, Number(timestamp))
@@ -56,9 +63,10 @@ export async function planHandOver(network: Network, account: LocalAccount, seat
     const wiring = { client, wallet: createWallet(network.client, account), say }
     const handed = await handOverTo({
       wiring,
+      admin: founding.sendAsAdmin && { address: admin, send: founding.sendAsAdmin },
       manifest,
       bond,
-      formerHolders: [{ name: 'whoever deployed it', address: account.address, abi: [] }],
+      formerHolders: [{ name: 'whoever deployed it', address: admin, abi: [] }],
       arbiterIssuers: seats.arbiterIssuers,
       establish: calls => foundNvm({ ...wiring, ...founding, seats: seats.seats, termEndsAt: seats.termEndsAt, calls }),
     })

@@ -13,7 +13,7 @@ interface Succession {
   admin: Address
   /** Left out where its address does not matter. */
   safe?: Address
-  seats: SeatsFile
+  seats: Pick<SeatsFile, 'seats' | 'arbiterIssuers'>
   /** The powers have moved, so no issuer changes any more. */
   isDone?: boolean
   /** What the admin gets before the hand-over, and the chain does not show yet. */
@@ -57,7 +57,7 @@ async function readRevocable(network: Network, { ending }: IssuerChanges): Promi
 /** One line for each kind of key that the admin has after the hand-over: over what, why, and the worst that it can do. */
 export function describeKept(
   admin: Address,
-  { seats, arbiterIssuers = [] }: SeatsFile,
+  { seats, arbiterIssuers = [] }: Succession['seats'],
   holdings: readonly Holding[],
 ): string[] {
   const given = [

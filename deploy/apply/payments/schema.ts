@@ -1,6 +1,8 @@
 /** The section `payments` of the network file. Its fields keep the names and rules that they have in the bridge. */
+
 import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
 import { premiumsSchema } from '@nexus/payments/premiums/config'
+import { signerSchema } from '@nexus/runtime/signer/schema'
 import { z } from 'zod'
 
 const { offers, initiator, approver, sms, ussd, shop, maxSubsidised } = premiumsSchema.shape
@@ -13,6 +15,7 @@ export const gasSchema = z
 export const paymentsSchema = z.strictObject({
   template: z.string().min(1).default('pawapay').describe("A provider's name, or a template of your own (.json)"),
   connection: z.string().min(1).describe('The file that says how to reach the provider'),
+  signer: signerSchema.optional(),
   purpose: bridgeSchema.shape.purpose.describe('What people read on their statements'),
   rate: rate.describe('Units of the currency for one token'),
   funding: z

@@ -12,7 +12,7 @@ import { grievanceTerms } from '../../modules/grievance.ts'
 import { canRemovedIssuerRevoke } from '../../network/weaknesses.ts'
 import { toJson } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
-import { planDecision, type Step, wait, warning } from '../step.ts'
+import { type Drafter, planDecision, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
 const FIELD = 'arbitration'
@@ -28,7 +28,7 @@ export async function compareArbiters(world: World) {
   const valid = contracts ? [] : await listAccredited(world)
   const accounts = file.arbiters?.accounts ?? []
   const expiresAt = file.arbiters ? parseUtcSeconds(file.arbiters.until) : 0
-  const isOurs = ({ issuer }: Accredited) => [file.admin, world.folder.lock.fixed?.['admin'], safe].includes(issuer)
+  const isOurs = ({ issuer }: Accredited) => [file.admin, ...world.otherAdmins, safe].includes(issuer)
   const revoked = file.arbiters
     ? valid.filter(one => isOurs(one) && (!accounts.includes(one.holder) || one.expiresAt !== expiresAt))
     : []
@@ -87,14 +87,19 @@ export const planArbiters: Step = async world => {
     subject: [text, ...confirmed.map(({ id }) => id)].join(' '),
     gas: GAS * BigInt(missing.length + revoked.length),
     // A decision is one transaction, so an arbiter whose credential it replaces is never without one.
-    createCalls: async () => [
+    createCalls: async (drafter: Drafter) => [
       ...[...revoked, ...confirmed].map(({ id }) => ({
         ...competenceAt(manifest),
         label: `revoke credential ${id}`,
         functionName: 'revokeFor',
         args: [id, reasonHash],
       })),
-      ...(await issueCredentials(world, [...missing.map(holder => ({ holder, level: 0 })), ...confirmed], expiresAt)),
+      ...(await issueCredentials(
+        world,
+        drafter,
+        [...missing.map(holder => ({ holder, level: 0 })), ...confirmed],
+        expiresAt,
+      )),
     ],
   }
   const items = [...planDecision(world, 'arbiters', parts.length > 0 ? decision : undefined), ...warnings]
@@ -114,6 +119,7 @@ export const planArbiters: Step = async world => {
 /** Writes each holder's file first: the chain gets only its hash. */
 async function issueCredentials(
   world: World,
+  { choose }: Drafter,
   holders: readonly { holder: Address; level: number }[],
   validUntil: number,
 ): Promise<PlannedCall[]> {
@@ -140,12 +146,15 @@ async function issueCredentials(
       holderDid: toDidPkh(chainId, holder),
     }
     const credential = createCredential(claims, key)
-    await folder.write(`credentials/${holder}-${credential.hash.slice(2, 10)}.json`, toJson(credential.document))
+    const hash = await choose(`credential of ${holder}`, async () => {
+      await folder.write(`credentials/${holder}-${credential.hash.slice(2, 10)}.json`, toJson(credential.document))
+      return credential.hash
+    })
     calls.push({
       ...competence,
       label: `accredit ${holder}`,
       functionName: 'issue',
-      args: toIssueArguments(credential),
+      args: toIssueArguments({ ...credential, hash }),
     })
   }
   return calls

@@ -3,17 +3,14 @@ import { amountText } from '@nexus/cover/onchain/asset'
 import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { committeeOf, type Registration } from '@nexus/evidence/relayer/operator/registration'
 import { leastQuorum } from '@nexus/kit/report'
-import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { bondStates } from '@nexus/payout/reconstruct/committees'
-import { getEarliestCommitteeStart } from '../../network/rules.ts'
 import { toJson } from '../folder.ts'
-import { type Item, planDecision, planFile, type Step, send, wait, warning } from '../step.ts'
+import { type Item, planFile, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
+import { planAnnouncementCalls, planNoAnnouncement } from './announcement.ts'
 
-/** For the votes of the seats, and the delay after them. */
-const DECISION_SECONDS = 14 * DAY
 const BOND_GAS = 200_000n
-const ANNOUNCE_GAS = 1_500_000n
 const COMMITTEE_FILE = 'committee.json'
 
 /**
@@ -86,13 +83,15 @@ async function planSuccessor(world: World): Promise<Item[]> {
             ),
           ]
         : []
-    return [...planDecision(world, 'committee'), ...waits]
+    return [...planNoAnnouncement(world), ...waits]
   }
+  if (!wanted && !world.hasNode) return [wait("the new committee needs keys: apply on the node's machine first")]
+  if (world.awaitsPowers) return [wait(`the new committee waits until ${world.file.admin} has the powers`)]
   const unbonded = await listUnbonded(world, wanted)
   const barred = unbonded.filter(({ isOurs, isSlashed }) => isOurs && isSlashed)
   if (barred.length > 0)
     return [
-      ...planDecision(world, 'committee'),
+      ...planNoAnnouncement(world),
       ...barred.map(({ name }) =>
         wait(`the new committee waits until you replace ${name}: apply posts no bond for a key that has lost one`),
       ),
@@ -103,7 +102,7 @@ async function planSuccessor(world: World): Promise<Item[]> {
   // A posted bond is locked for a month. So ours come last.
   if (theirs.length > 0)
     return [
-      ...planDecision(world, 'committee'),
+      ...planNoAnnouncement(world),
       ...planFile(folder, COMMITTEE_FILE, toJson(wanted?.members ?? [])),
       ...theirs.map(({ name, operator }) =>
         wait(
@@ -121,28 +120,22 @@ async function planSuccessor(world: World): Promise<Item[]> {
       text: `post ${operator && world.serving.has(operator) ? 'a second' : 'a'} bond of ${bond} for ${name}`,
       gas: BOND_GAS,
       assets: bondAssets,
-      run: admin =>
-        send(admin, [
-          {
-            label: 'approve the bond',
-            ...approveCall(asset.address, bonds.address, bondAssets),
-          },
-          { ...bonds, label: `post the bond of ${name}`, functionName: 'post', args: [wanted?.id, operator] },
-        ]),
+      from: world.file.admin,
+      calls: async () => [
+        {
+          label: 'approve the bond',
+          ...approveCall(asset.address, bonds.address, bondAssets),
+        },
+        { ...bonds, label: `post the bond of ${name}`, functionName: 'post', args: [wanted?.id, operator] },
+      ],
     }),
   )
   return [...posts, ...(await planAnnouncement(world, wanted))]
 }
 
 async function planAnnouncement(world: World, wanted: Wanted): Promise<Item[]> {
-  const { file, folder, manifest, now, inForce, latest, own, partners } = world
+  const { file, folder, inForce, latest, own, partners } = world
   const size = file.operators.length
-  const subject = wanted?.id ?? ''
-  const written = folder.lock.decisions['committee']
-  const until =
-    written?.subject === subject && written.until && now < written.until ? written.until : now + DECISION_SECONDS
-  const readStart = async () =>
-    manifest.governance ? until + file.rules.challengeWindow : getEarliestCommitteeStart(world)
   const staying = [...own.map(one => one.registration?.operator), ...partners.map(({ card }) => card.operator)]
   const leavers = (inForce?.operators ?? []).filter(one => !staying.includes(one))
   const joiners = partners.filter(({ card }) => !inForce?.operators.includes(card.operator))
@@ -151,22 +144,13 @@ async function planAnnouncement(world: World, wanted: Wanted): Promise<Item[]> {
     ...joiners.map(({ card }) => `with ${card.operator} at ${card.url}, which calls itself "${card.organisation}"`),
     ...leavers.map(one => `without ${Object.entries(folder.lock.keys).find(([, key]) => key === one)?.[0] ?? one}`),
   ]
-  const items = planDecision(world, 'committee', {
+  const { items, startsAt } = await planAnnouncementCalls(world, {
     text: parts.join(', '),
-    subject,
-    until,
-    gas: ANNOUNCE_GAS,
-    createCalls: async () => [
-      {
-        ...requireBonds(world),
-        label: 'announce the committee',
-        functionName: 'announce',
-        args: [...(wanted?.args ?? []), await readStart()],
-      },
-    ],
+    subject: wanted?.id ?? '',
+    args: wanted?.args ?? [],
+    isUrgent: leavers.length > 0,
   })
   if (!inForce) return items
-  const startsAt = await readStart()
   const { liabilitySeconds } = await readBondTerms(world)
   const meanwhile = inForce.isClosed ? '' : '. The present one signs until then'
   items.push(wait(`the new committee takes over at about ${formatUtcSeconds(startsAt)}${meanwhile}`))

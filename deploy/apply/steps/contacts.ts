@@ -56,6 +56,7 @@ function planIgnoring({ folder }: World, name: string): Change[] {
 }
 
 export const planContacts: Step = async world => {
+  if (!world.hasNode) return []
   const { file, folder, manifest } = world
   if (!file.contacts) {
     const remove: Change = { kind: 'change', text: `remove ${COPY}`, run: () => rm(folder.at(COPY)) }

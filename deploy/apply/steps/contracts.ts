@@ -15,7 +15,7 @@ export const planWeaknesses: Step = async world => {
 export const planDeployment: Step = async world => {
   const { file, folder, contracts, asset, tokenWarning, bondAssets, own, keeper } = world
   async function record() {
-    folder.lock.fixed = listFixed(file)
+    folder.lock.fixed = { ...listFixed(file), admin: world.deployer }
     // A lost lock file is written again from the keys that are here.
     for (const { name, registration } of own) if (registration) folder.lock.keys[name] = registration.operator
     if (keeper) folder.lock.keys[names.keeper] = keeper

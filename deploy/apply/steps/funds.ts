@@ -1,14 +1,12 @@
 import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
-import { mined } from '@nexus/runtime/create2'
 import { addressIn } from '@nexus/runtime/keystore'
 import { type Hex, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { names } from '../folder.ts'
 import { findKeystore } from '../members.ts'
 import { hasDesk } from '../payments/desk.ts'
-import { type Item, type Step, send, warning } from '../step.ts'
+import { type AnyCall, type Item, type Step, warning } from '../step.ts'
 
 const GAS = 100_000n
 
@@ -17,12 +15,15 @@ export const planFunds: Step = async world => {
   const disputeAssets = world.disputeAssets * BigInt(file.funding.disputes)
   const items: Item[] = []
   async function fund(name: string, to: Hex | undefined, wantedAssets: bigint, gas = file.funding.gas): Promise<void> {
+    if (!to && !world.hasNode) return
     const gasWei = parseEther(gas)
     // The key may be stolen, and has no work left.
     if (to && slashed.has(to) && inForce?.isClosed) return
     const heldWei = to ? await client.getBalance({ address: to }) : 0n
     const heldAssets = to && !world.contracts ? await readBalance(world, asset.address, to) : 0n
-    const wei = heldWei * 2n < gasWei ? gasWei - heldWei : 0n
+    // The service spends while the owners of a Safe sign, and they must all find the same amount.
+    const refill = world.safes.has(file.admin) ? gasWei : gasWei - heldWei
+    const wei = heldWei * 2n < gasWei ? refill : 0n
     const assets = heldAssets < wantedAssets ? wantedAssets - heldAssets : 0n
     const amounts = [
       wei > 0n && `${etherText(wei, file.chain.id)} for gas`,
@@ -35,15 +36,15 @@ export const planFunds: Step = async world => {
       gas: GAS,
       wei,
       assets,
-      async run(admin) {
+      from: file.admin,
+      async calls() {
         if (!to) throw new Error(`${name} has no key yet`)
         const label = `fund ${name}`
-        if (wei > 0n)
-          admin.say(
-            `${label}: ${(await mined(createWiring(admin), label, { to, data: '0x', value: wei })).transactionHash}`,
-          )
-        if (assets > 0n) await send(admin, [{ label, ...transferCall(asset.address, to, assets) }])
-        if (!partners.some(({ card }) => card.operator === to)) return
+        const calls: AnyCall[] = wei > 0n ? [{ label, to, data: '0x', value: wei }] : []
+        return assets > 0n ? [...calls, { label, ...transferCall(asset.address, to, assets) }] : calls
+      },
+      async after() {
+        if (!to || !partners.some(({ card }) => card.operator === to)) return
         folder.lock.sponsored.push(to)
         await folder.saveLock()
       },
@@ -52,8 +53,10 @@ export const planFunds: Step = async world => {
   for (const { name, registration } of own) await fund(name, registration?.operator, disputeAssets)
   await fund(names.keeper, world.keeper, 0n)
   if (file.payments) await fund(names.payments, world.provider, 0n, file.payments.funding.gas)
-  const findAccount = (name: string) =>
-    folder.has(names.node, name) ? addressIn(findKeystore(folder, name)) : undefined
+  function findAccount(name: string) {
+    if (!world.hasNode) return folder.lock.gasKeys?.[name]
+    return folder.has(names.node, name) ? addressIn(findKeystore(folder, name)) : undefined
+  }
   if (hasDesk(world)) await fund(names.desk, await findAccount(names.desk), 0n)
   if (file.gasPayer) await fund(names.gasPayer, await findAccount(names.gasPayer), 0n, file.gasPayer.gas)
   for (const { card, sponsored } of partners) {

@@ -6,20 +6,35 @@ import { createKeeper } from '@nexus/payout/keeper/create'
 import { addressIn } from '@nexus/runtime/keystore'
 import { createAccountFiles } from '@nexus/runtime/new-account'
 import { newFolder } from '@nexus/runtime/new-folder'
+import { readSignerAddress } from '@nexus/runtime/signer/open'
+import { resolveSigner, type Signer } from '@nexus/runtime/signer/schema'
 import { listenFor, portOffsets } from '../addresses.ts'
 import { readOwnCard } from '../cards.ts'
 import { names } from '../folder.ts'
 import { findKeystore } from '../members.ts'
+import { badNetwork, findRepeats } from '../network-file.ts'
 import { hasDesk } from '../payments/desk.ts'
 import { configName } from '../service.ts'
 import { describeFollowing, storeUrl } from '../services.ts'
+import { hasFiles, planSignerUpdate } from '../signers.ts'
 import { type Item, type Step, warning } from '../step.ts'
+import type { World } from '../world.ts'
+import { RESTART } from './node.ts'
 
 /** A folder appears whole, and is recorded before its account gets money. */
 export const planKeys: Step = async world => {
   const { file, folder, manifest, deps } = world
+  if (!world.hasNode)
+    return [
+      warning(
+        `${names.node}/ is not here, so keys, services and site stay as they are: apply on the node's machine too, which needs no key. If that is lost, restore its backup: apply never makes a key again`,
+      ),
+    ]
+  const signers = listSigners(world)
   const shared = { rpcUrls: deps.rpcUrls, manifest, network: describeFollowing(world) }
-  const changes: Item[] = []
+  const changes = await planSigners(world, signers)
+  const createAccount = (name: string) =>
+    newFolder(folder.at(names.node, name), place => writeAccount(place, signers.get(name)))
   function planKey(name: string, create: (place: string) => Promise<unknown>): void {
     if (Object.hasOwn(folder.lock.keys, name)) return
     const isMade = folder.has(names.node, name)
@@ -35,7 +50,9 @@ export const planKeys: Step = async world => {
     const { name, url } = one
     const { organisation } = file
     const publicUrl = storeUrl(file, one)
-    planKey(name, place => createOperator({ ...shared, folder: place, url, publicUrl, listen: listenFor(url) }))
+    planKey(name, place =>
+      createOperator({ ...shared, folder: place, url, publicUrl, listen: listenFor(url), signer: signers.get(name) }),
+    )
     const card = await readOwnCard(world, name)
     if (card?.organisation === organisation && card.url === url && card.publicUrl === publicUrl) continue
     if (card?.publicUrl && card.publicUrl !== publicUrl)
@@ -52,22 +69,64 @@ export const planKeys: Step = async world => {
     })
   }
   planKey(names.keeper, place =>
-    createKeeper({ ...shared, folder: place, port: file.port + portOffsets.keeper, relayers: [] }),
+    createKeeper({
+      ...shared,
+      folder: place,
+      port: file.port + portOffsets.keeper,
+      relayers: [],
+      signer: signers.get(names.keeper),
+    }),
   )
-  if (file.payments) planKey(names.payments, place => newFolder(place, writeAccount))
-  // These keys only pay gas. A lost one can be made again, so the lock file does not have them.
-  if (hasDesk(world) && !folder.has(names.node, names.desk)) {
-    const run = () => newFolder(folder.at(names.node, names.desk), writeAccount)
-    changes.push({ kind: 'change', text: `make the key of ${names.desk}`, run })
-  }
-  if (file.gasPayer && !folder.has(names.node, names.gasPayer)) {
-    const run = () => newFolder(folder.at(names.node, names.gasPayer), writeAccount)
-    changes.push({ kind: 'change', text: `make the key of ${names.gasPayer}`, run })
+  if (file.payments) planKey(names.payments, () => createAccount(names.payments))
+  for (const name of [...(hasDesk(world) ? [names.desk] : []), ...(file.gasPayer ? [names.gasPayer] : [])]) {
+    const isMade = folder.has(names.node, name)
+    const readAddress = () => addressIn(findKeystore(folder, name))
+    if (isMade && folder.lock.gasKeys?.[name] === (await readAddress())) continue
+    async function run() {
+      if (!isMade) await createAccount(name)
+      folder.lock.gasKeys = { ...folder.lock.gasKeys, [name]: await readAddress() }
+      await folder.saveLock()
+    }
+    changes.push({ kind: 'change', text: `${isMade ? 'record' : 'make'} the key of ${name}`, run })
   }
   return changes
 }
 
-async function writeAccount(folder: string): Promise<void> {
-  for (const [name, text] of Object.entries((await createAccountFiles()).files))
+function listSigners({ file, folder, own }: World): Map<string, Signer> {
+  const services = (['keeper', 'payments', 'desk', 'gasPayer'] as const).map(field => ({
+    name: names[field],
+    signer: file[field]?.signer,
+  }))
+  return new Map(
+    [...own, ...services].flatMap(({ name, signer }) => (signer ? [[name, resolveSigner(signer, folder.at)]] : [])),
+  )
+}
+
+async function planSigners(world: World, signers: ReadonlyMap<string, Signer>): Promise<Item[]> {
+  const { file, fileName, folder, own, partners } = world
+  const items: Item[] = []
+  const accounts = new Map(Object.entries({ ...folder.lock.keys, ...folder.lock.gasKeys }))
+  for (const [name, signer] of signers) {
+    const isOperator = own.some(one => one.name === name)
+    if (folder.has(names.node, name)) {
+      const remedy = isOperator ? 'a new key needs a new "name" and port' : 'see docs/how-to/keys.md'
+      const run = await planSignerUpdate(folder.at(names.node, name), signer, remedy)
+      if (run) items.push({ kind: 'change', text: `update the signer of ${name}`, run }, warning(RESTART))
+      continue
+    }
+    if (!hasFiles(signer)) throw badNetwork(fileName, `the signer of ${name} names a file that does not exist`)
+    accounts.set(name, await readSignerAddress(signer))
+    if (isOperator && 'url' in signer && partners.length > 0)
+      items.push(warning(`${name} has a remote signer: partners need this release or a later one to read its receipts`))
+  }
+  const people = new Set([file.admin, ...Object.values(file.safes ?? {}).flatMap(({ owners }) => owners)])
+  const [shared] = findRepeats([...accounts.values(), ...people].map(one => one.toLowerCase()))
+  if (shared && signers.size > 0)
+    throw badNetwork(fileName, `the key of ${shared} is used twice: give each signer its own`)
+  return items
+}
+
+async function writeAccount(folder: string, signer: Signer | undefined): Promise<void> {
+  for (const [name, text] of Object.entries((await createAccountFiles(signer)).files))
     writeFileSync(path.join(folder, name), text, { mode: 0o600 })
 }

@@ -4,6 +4,7 @@ import { namedSources } from '@nexus/evidence/packs/named-sources'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { NODE_FILE } from '@nexus/runtime/config'
 import { isLoopback } from '../addresses.ts'
+import { findEndpointCopies, removeEndpoints, withoutEndpoints } from '../endpoints.ts'
 import { names } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { applyOverlay, listDifferences, readPath, type Settings } from '../overlay.ts'
@@ -16,6 +17,7 @@ import type { World } from '../world.ts'
 export const RESTART = 'restart the node after this apply, so that it reads its new settings'
 
 export const planNode: Step = async world => {
+  if (!world.hasNode) return []
   const { file, folder, own, partners } = world
   const { services, node } = describeNode(world)
   if (file.run !== 'helm') requireFreePorts(world, services)
@@ -39,6 +41,12 @@ export const planNode: Step = async world => {
   return items
 }
 
+export const planEndpoints: Step = async ({ folder, file }) => {
+  const copies = folder.has(names.node, NODE_FILE) ? findEndpointCopies(folder.at(names.node), file.chain.id) : []
+  const text = `remove the endpoints from ${copies.length} services' files: ${NODE_FILE} has them`
+  return copies.length > 0 ? [{ kind: 'change', text, run: () => removeEndpoints(copies) }] : []
+}
+
 /** A running node follows its roles, and restarts the services whose revisions change. It reads the rest of its file once. */
 function needsRestart({ folder, file }: World, overlay: Settings): boolean {
   const name = `${names.node}/${NODE_FILE}`
@@ -51,7 +59,7 @@ function needsRestart({ folder, file }: World, overlay: Settings): boolean {
 
 function planService({ folder, manifest, deps }: World, service: Service): Change[] {
   const { name, operator, settings } = service
-  const changes = planSettings(folder, `${names.node}/${configName(service)}`, settings, 0o640)
+  const changes = planSettings(folder, `${names.node}/${configName(service)}`, withoutEndpoints(settings), 0o640)
   if (!operator || folder.has(names.node, name)) return changes
   const create = () =>
     createObservatory({

@@ -25,7 +25,7 @@ import { findRuns, isTemplateFile } from '../payments/member.ts'
 import type { Payments } from '../payments/schema.ts'
 import { BRIDGE, findVault, getMaxRate, secretFiles } from '../payments/services.ts'
 import { readPresent } from '../service.ts'
-import { type Change, type Item, type Step, send, warning } from '../step.ts'
+import { type Change, type Item, type Step, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
 const FUNDING_GAS = 200_000n
@@ -34,6 +34,7 @@ export const planPayments: Step = async world => {
   const { payments } = world.file
   if (!payments)
     return world.provider ? [warning('without "payments" no bridge runs, so its open sales and orders wait')] : []
+  if (!world.hasNode) return world.provider ? planTokens(world, payments) : []
   await requireUsable(world, payments)
   return [
     ...planSecrets(world, payments),
@@ -99,9 +100,9 @@ function planBook(world: World, { premiums }: Payments): Change[] {
 }
 
 /** The bridge spends its tokens. So the file states totals, and neither a repeated apply nor a stolen key gets more. */
-async function planTokens(world: World, { funding }: Payments): Promise<Change[]> {
+async function planTokens(world: World, { funding }: Payments): Promise<Item[]> {
   const { fileName, manifest, asset, provider } = world
-  const changes: Change[] = []
+  const changes: Item[] = []
   const runs = findRuns(manifest)
   if (!runs && funding.orderBonds !== undefined)
     throw badNetwork(fileName, 'this network has only single orders: add payments.funding.orderBonds to "bonds"')
@@ -119,10 +120,11 @@ async function planTokens(world: World, { funding }: Payments): Promise<Change[]
       text: label,
       gas: FUNDING_GAS,
       assets,
-      run(admin) {
+      from: world.file.admin,
+      async calls() {
         if (!provider) throw new Error(`${BRIDGE.name} has no key yet`)
         const transfer = { label, ...transferCall(asset.address, provider, assets) }
-        return send(admin, escrow ? depositCalls(manifest, provider, asset.address, assets, escrow) : [transfer])
+        return escrow ? depositCalls(manifest, provider, asset.address, assets, escrow) : [transfer]
       },
     })
   }
@@ -139,7 +141,7 @@ async function planTokens(world: World, { funding }: Payments): Promise<Change[]
 
 /** @param escrow the contract with the deposit; undefined for the bridge's own tokens */
 async function readGiven(world: World, escrow: Address | undefined): Promise<bigint> {
-  const { client, manifest, asset, provider, file, folder } = world
+  const { client, manifest, asset, provider, file } = world
   if (!provider) return 0n
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   if (escrow) {
@@ -154,7 +156,7 @@ async function readGiven(world: World, escrow: Address | undefined): Promise<big
   }
   const token = { address: asset.address, abi: erc20Abi } as const
   const transfers = await readEvents(client, { ...token, ...range, eventName: 'Transfer', args: { to: provider } })
-  const admins = [file.admin, folder.lock.fixed?.['admin']]
+  const admins = [file.admin, ...world.otherAdmins]
   return transfers.filter(({ args }) => admins.includes(args.from)).reduce((sum, { args }) => sum + args.value, 0n)
 }
 

@@ -4,11 +4,9 @@ import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { readBondsFree } from '@nexus/cover/onchain/operator-bonds/free-at'
 import { listHeldBonds } from '@nexus/cover/onchain/operator-bonds/held'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { mined } from '@nexus/runtime/create2'
 import { openKey } from '@nexus/runtime/keystore'
-import { parseEther } from 'viem'
+import { type Address, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { limitFees, readGasPrice } from '../fee-limit.ts'
 import { findKeystore } from '../members.ts'
@@ -20,16 +18,29 @@ const WITHDRAW_GAS = 120_000n
 /** A leaver keeps enough to send on a dispute bond that returns later. */
 const KEPT_GAS = 300_000n
 
-export const planReturns: Step = async world =>
-  world.contracts ? [] : [...(await planBonds(world)), ...(await planLeavers(world)), ...(await planGas(world))]
+export const planReturns: Step = async world => {
+  if (world.contracts) return []
+  const bonds = await Promise.all([world.file.admin, ...world.otherAdmins].map(payer => planBonds(world, payer)))
+  // A leaver's money could go to a mistyped address, before that has applied once.
+  const isProven =
+    world.safes.has(world.file.admin) ||
+    [undefined, world.file.admin].includes(world.sender) ||
+    (await world.client.getTransactionCount({ address: world.file.admin })) > 0
+  return [...bonds.flat(), ...(isProven ? [...(await planLeavers(world)), ...(await planGas(world))] : [])]
+}
 
-async function planBonds(world: World): Promise<Item[]> {
+/** A bond returns only to its payer. Apply leaves those of an earlier admin to that admin, because its key may have leaked. */
+async function planBonds(world: World, payer: Address): Promise<Item[]> {
   const { file, now, latest, asset, bondAssets } = world
   const bonds = requireBonds(world)
-  const [ours, wanted] = await Promise.all([listHeldBonds(world, 'payer', file.admin), readWantedCommittee(world)])
+  const [ours, wanted] = await Promise.all([listHeldBonds(world, 'payer', payer), readWantedCommittee(world)])
   const items: Item[] = []
   for (const [id, held] of Map.groupBy(ours, ({ committeeId }) => committeeId)) {
     const version = held[0]?.version
+    const committee = version === undefined ? 'a committee that was never announced' : `committee ${version}`
+    const what = `${amountText(bondAssets * BigInt(held.length), asset)} of bonds for ${committee}`
+    if (payer !== file.admin)
+      items.push(warning(`${what} can return only to ${payer}, the earlier admin that posted them: keep its key`))
     if (
       version === undefined ? id === wanted?.id && !wanted.isAnnounced : version === latest?.version && !latest.isClosed
     )
@@ -39,8 +50,6 @@ async function planBonds(world: World): Promise<Item[]> {
         ? { freeAt: Math.max(...held.map(bond => bond.freeAt)), keptBecause: null }
         : await readBondsFree(world, bonds.address, version)
     const why = keptBecause ? `, because ${keptBecause}` : ''
-    const committee = version === undefined ? 'a committee that was never announced' : `committee ${version}`
-    const what = `${amountText(bondAssets * BigInt(held.length), asset)} of bonds for ${committee}`
     const calls = held.map(({ operator }) => ({
       ...bonds,
       label: 'take a bond back',
@@ -53,7 +62,8 @@ async function planBonds(world: World): Promise<Item[]> {
         kind: 'change',
         text: `take back ${what}`,
         gas: WITHDRAW_GAS * BigInt(held.length),
-        run: admin => send(admin, calls),
+        from: payer,
+        calls: async () => calls,
       })
   }
   return items
@@ -92,9 +102,8 @@ async function planGas(world: World): Promise<Item[]> {
     if (spareWei < 2n * keptWei) continue
     const text = `take back about ${etherText(spareWei, file.chain.id)} from ${name}, which keeps ${etherText(keptWei, file.chain.id)} for fees`
     async function run(admin: Admin) {
-      const wiring = createWiring(await openLeaver(world, admin, name))
-      const { transactionHash } = await mined(wiring, text, { to: file.admin, data: '0x', value: await readSpare() })
-      admin.say(`${text}: ${transactionHash}`)
+      const call = { label: text, to: file.admin, data: '0x', value: await readSpare() } as const
+      await send(await openLeaver(world, admin, name), [call])
     }
     items.push({ kind: 'change', text, run })
   }

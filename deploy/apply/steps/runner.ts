@@ -15,6 +15,7 @@ const OPERATE = path.join(import.meta.dirname, '../../operate')
 const VALUES = 'values.json'
 
 export const planRunner: Step = async world => {
+  if (!world.hasNode) return []
   const { file, folder } = world
   if (file.run === 'node') return []
   // Its owner writes into alertmanager.yaml who is told.

@@ -2,21 +2,17 @@ import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule
 import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { governanceOf } from '@nexus/governance/contracts'
 import { type FirstSeat, layGround, termOf } from '@nexus/governance/establish'
-import { accreditedText, HOW_TO_REVOKE } from '@nexus/governance/grievance/accredited'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
-import { planHandOver } from '../../network/hand-over.ts'
 import { parseSeatsFile, requireDistinctHolders, requireTerm, type SeatsFile } from '../../network/seats.ts'
-import { names } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { type Item, planDecision, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 import { listUnbonded, readWantedCommittee } from './committee.ts'
-import { describeSuccession, listNodePowers } from './succession.ts'
-
-const HAND_OVER_GAS = 45_000_000n
+import { planHandOverCalls } from './hand-over.ts'
+import { describeSuccession } from './succession.ts'
 
 export const planSeats: Step = async world => {
-  const { file, fileName, folder, manifest, now } = world
+  const { file, fileName, manifest, now } = world
   if (!file.seats && manifest.governance)
     throw badNetwork(fileName, 'the powers were handed over, which cannot be undone: list the "seats"')
   if (!file.seats)
@@ -33,24 +29,15 @@ export const planSeats: Step = async world => {
   requireDistinctHolders(seats)
   if (manifest.governance) return planSuccessors(world, seats)
   for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, now)
+  const wanted = await readWantedCommittee(world)
   if (
-    (await listUnbonded(world, await readWantedCommittee(world))).some(({ isOurs, isSlashed }) => !isOurs || isSlashed)
+    (!wanted && !world.hasNode) ||
+    (await listUnbonded(world, wanted)).some(({ isOurs, isSlashed }) => !isOurs || isSlashed)
   )
     return [wait('the hand-over to the seats follows the announcement of the committee')]
   const holders = file.seats.map(({ name, owner, p256, slhDsa }) => `${name} (${owner ?? p256 ?? slhDsa})`)
   return [
-    {
-      kind: 'change',
-      text: `hand every power to ${holders.join(', ')}`,
-      gas: HAND_OVER_GAS,
-      async run({ account, say }) {
-        const handOver = await planHandOver(world, account, seats)
-        await handOver.execute(folder.at(names.manifest), say)
-        for (const one of handOver.arbiters) say(`for the seats to confirm: ${accreditedText(one)}`)
-        if (handOver.arbiters.length > 0) say(HOW_TO_REVOKE)
-        for (const power of [...handOver.left, ...listNodePowers(world)]) say(`the admin keeps: ${power}`)
-      },
-    },
+    planHandOverCalls(world, seats, `hand every power to ${holders.join(', ')}`),
     { kind: 'permanent', text: 'the hand-over: afterwards, the seats decide on every change' },
     ...(await describeSuccession(world, seats)),
   ]

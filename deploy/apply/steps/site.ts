@@ -28,6 +28,7 @@ function nameListStores(world: World): Pick<Manifest, 'listStores'> {
 }
 
 export const planSite: Step = async world => {
+  if (!world.hasNode) return []
   const { file, folder, own, partners, deps } = world
   const stores = [...own.map(one => storeUrl(file, one)), ...partners.flatMap(({ card }) => card.publicUrl ?? [])]
   // Earlier stores stay, because they hold the packs of earlier payouts.

@@ -70,7 +70,15 @@ export type BreakGlass = Omit<z.infer<typeof schema>, 'version' | 'safeTxHash'>
 export type OwnerSignature = BreakGlass['signatures'][number]
 
 /** Safe's own EIP-712 of a transaction without refund. */
-export const safeTxTypedData = ({ chainId, safe, to, value, data, operation, nonce }: BreakGlass): TypedData => ({
+export const safeTxTypedData = ({
+  chainId,
+  safe,
+  to,
+  value,
+  data,
+  operation,
+  nonce,
+}: Pick<BreakGlass, 'chainId' | 'safe' | 'to' | 'value' | 'data' | 'operation' | 'nonce'>): TypedData => ({
   domain: { chainId, verifyingContract: safe },
   types: {
     SafeTx: [

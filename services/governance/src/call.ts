@@ -9,3 +9,6 @@ export interface Call {
 }
 
 export const encodeCall = (call: PlannedCall): Call => ({ to: call.address, value: 0n, data: encodeFunctionData(call) })
+
+/** Has the admin send a call, and ends when it is mined. */
+export type SendAsAdmin = (call: Call & { label: string }) => Promise<unknown>

@@ -14,7 +14,7 @@ import {
 } from 'viem'
 import { safeAbi } from './safe.ts'
 
-const SENTINEL: Address = '0x0000000000000000000000000000000000000001'
+export const SENTINEL: Address = '0x0000000000000000000000000000000000000001'
 
 const proxyFactoryAbi = parseAbi([
   'event ProxyCreation(address indexed proxy, address singleton)',

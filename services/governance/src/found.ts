@@ -1,5 +1,6 @@
 import {
   ensureDeployed,
+  mined,
   ownArtifact,
   placed,
   SINGLETON_FACTORY,
@@ -7,6 +8,7 @@ import {
   type Wiring,
 } from '@nexus/runtime/create2'
 import { type Address, encodeFunctionData, type LocalAccount } from 'viem'
+import type { SendAsAdmin } from './call.ts'
 import { type Call, targetCall } from './class-table.ts'
 import { addressOfSafe, createSafe, type SafeOptions } from './create-safe.ts'
 import {
@@ -18,11 +20,13 @@ import {
   safeContracts,
   termOf,
 } from './establish.ts'
-import { executeSigned, safeAbi } from './safe.ts'
+import { approvalOf, encodeExecution, executeSigned, safeAbi } from './safe.ts'
 
 export interface FoundOptions extends EstablishOptions {
   /** Signs the installation, and has no right afterwards. It must hold the powers that the Safe will get: it could abuse them before too. */
-  founder: LocalAccount
+  founder: LocalAccount | { address: Address }
+  /** For a founder that is only an address. Left out: the wallet is the founder. */
+  sendAsAdmin?: SendAsAdmin | undefined
   /** Tells several Safes of one founder apart. */
   saltNonce: bigint
 }
@@ -61,8 +65,13 @@ export async function foundNvm(options: FoundOptions): Promise<Established> {
     ...{ ...shared, safe, actionClasses, constitution, nvm: module.address, nvmGuard: guard.address },
   }
   const nonceOf = () => client.readContract({ address: safe, abi: safeAbi, functionName: 'nonce' })
-  const execute = (batch: readonly Call[]) =>
-    executeSigned(wiring, { safe, multiSend: shared.multiSend, owners: [founder], calls: batch })
+  function execute(batch: readonly Call[]) {
+    const { multiSend } = shared
+    if ('source' in founder) return executeSigned(wiring, { safe, multiSend, owners: [founder], calls: batch })
+    const label = 'install module and guards'
+    const call = { to: safe, value: 0n, data: encodeExecution(multiSend, batch, approvalOf(founder.address)) }
+    return options.sendAsAdmin?.({ ...call, label }) ?? mined(wiring, label, call)
+  }
   const create = ({ data }: { data: Call['data'] }): Call => ({ to: SINGLETON_FACTORY, value: 0n, data })
   if ((await nonceOf()) === 0n)
     await execute([targetCall(actionClasses, shared.multiSend, 'multiSend'), ...(await calls(established))])

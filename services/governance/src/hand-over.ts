@@ -5,6 +5,7 @@ import { inputError, verificationError } from '@nexus/kit/errors'
 import { ensureDeployed, mined, ownArtifact, type Wiring } from '@nexus/runtime/create2'
 import { type Address, encodeFunctionData, isAddressEqual, type PublicClient } from 'viem'
 import { brakeContracts, findBrake } from './brake.ts'
+import type { SendAsAdmin } from './call.ts'
 import { classTableCalls } from './class-table.ts'
 import type { Condition } from './condition-text.ts'
 import { addConditions, type ConditionView, conditionsOf, readConditions } from './conditions.ts'
@@ -17,8 +18,9 @@ import { type Powers, readPowers } from './powers/powers.ts'
 import { contractsWithPowers, heirsIn } from './suite.ts'
 
 export interface HandOverOptions {
-  /** Its wallet is the AccessManager's admin. */
   wiring: Wiring
+  /** The AccessManager's admin. Left out: the wallet. */
+  admin?: { address: Address; send: SendAsAdmin } | undefined
   manifest: Manifest
   /** The price of a dispute, in base units. */
   bond: { asset: Address; assets: bigint }
@@ -59,6 +61,8 @@ export async function readPresentDisputeBond(client: PublicClient, manifest: Man
 export async function handOverTo(options: HandOverOptions): Promise<HandedOver> {
   const { wiring, manifest, bond, formerHolders, arbiterIssuers = [], establish } = options
   const { client } = wiring
+  const sendOwn: SendAsAdmin = ({ label, ...call }) => mined(wiring, label, call)
+  const admin = options.admin ?? { address: wiring.wallet.account.address, send: sendOwn }
   const { accessManager, commons, registry } = manifest
   if (!commons) throw inputError('incomplete-suite', 'the manifest lists no commons: powers cannot be handed over')
   const present = await readPresentDisputeBond(client, manifest, bond)
@@ -94,9 +98,9 @@ export async function handOverTo(options: HandOverOptions): Promise<HandedOver> 
       { ofArbiters: [established.safe, ...arbiterIssuers], formerHolders: formerHolders.map(({ address }) => address) },
     )
     // in one transaction with the roles, so that the admin can appoint nobody in between
-    const all = [...(await issuerCalls({ client, manifest }, wiring.wallet.account.address, issuers)), ...calls]
+    const all = [...(await issuerCalls({ client, manifest }, admin.address, issuers)), ...calls]
     const data = encodeFunctionData({ abi: accessManagerAbi, functionName: 'multicall', args: [all] })
-    await mined(wiring, 'hand the powers over', { to: accessManager, data })
+    await admin.send({ label: 'hand the powers over', to: accessManager, value: 0n, data })
   }
   const { safe, nvm, nvmGuard, actionClasses, constitution, multiSend } = established
   const governance = { safe, nvm, nvmGuard, actionClasses, constitution, multiSend }

@@ -1,14 +1,6 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import {
-  type AbiFunction,
-  type Address,
-  encodeFunctionData,
-  getAbiItem,
-  getAddress,
-  type Hex,
-  keccak256,
-  stringToHex,
-} from 'viem'
+import { type AbiFunction, type Address, getAbiItem, getAddress, type Hex, keccak256, stringToHex } from 'viem'
+import { type Call, encodeCall } from './call.ts'
 
 type Json = string | number | boolean | null | readonly Json[] | JsonObject
 interface JsonObject {
@@ -31,19 +23,14 @@ interface About {
  */
 export function safeBatch(
   { chainId, safe, name, description, createdAtMs }: About,
-  calls: readonly PlannedCall[],
+  calls: readonly (PlannedCall | Call)[],
   more: JsonObject = {},
 ) {
-  const transactions = calls.map(({ address, abi, functionName, args }) => {
+  const transactions = calls.map(call => {
+    if (!('abi' in call)) return asBytes(call)
+    const { address, abi, functionName, args } = call
     const { inputs, stateMutability } = getAbiItem({ abi, name: functionName, args }) as AbiFunction
-    if (inputs.some(({ type }) => /^tuple|\]$/.test(type)))
-      return {
-        to: getAddress(address),
-        value: '0',
-        data: encodeFunctionData({ abi, functionName, args }),
-        contractMethod: null,
-        contractInputsValues: null,
-      }
+    if (inputs.some(({ type }) => /^tuple|\]$/.test(type))) return asBytes(encodeCall(call))
     return {
       ...{ to: getAddress(address), value: '0', data: null },
       contractMethod: {
@@ -57,6 +44,14 @@ export function safeBatch(
   const batch = { version: '1.0', chainId: `${chainId}`, createdAt: createdAtMs, meta, transactions, ...more }
   return { ...batch, meta: { ...meta, checksum: batchChecksum(batch) } }
 }
+
+const asBytes = ({ to, value, data }: Call) => ({
+  to: getAddress(to),
+  value: `${value}`,
+  data,
+  contractMethod: null,
+  contractInputsValues: null,
+})
 
 /** The app warns of a file without the right one. It does not depend on the name. @param batch without its checksum */
 export const batchChecksum = (batch: JsonObject & { meta: JsonObject }): Hex =>

@@ -6,8 +6,10 @@ import {
   type Hex,
   type LocalAccount,
   numberToHex,
+  pad,
   size,
   zeroAddress,
+  zeroHash,
 } from 'viem'
 import type { Call } from './call.ts'
 import { guardSlots, multiSendAbi, safeAbi } from './safe-abi.ts'
@@ -32,6 +34,20 @@ export const batchOf = (calls: readonly Call[]): Hex =>
     ],
   })
 
+/** A batch as a transaction of a Safe, without refund. */
+const toTransaction = (multiSend: Address, calls: readonly Call[]) =>
+  [multiSend, 0n, batchOf(calls), 1, 0n, 0n, 0n, zeroAddress, zeroAddress] as const
+
+export const encodeExecution = (multiSend: Address, calls: readonly Call[], signatures: Hex): Hex =>
+  encodeFunctionData({
+    abi: safeAbi,
+    functionName: 'execTransaction',
+    args: [...toTransaction(multiSend, calls), signatures],
+  })
+
+/** Stands for the signature of an owner that sends the transaction, or has approved its hash. */
+export const approvalOf = (owner: Address): Hex => concat([pad(owner), zeroHash, '0x01'])
+
 const byAddress = (a: LocalAccount, b: LocalAccount) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1)
 
 /** Executes a batch that owners sign here, as one transaction of the Safe. */
@@ -45,12 +61,11 @@ export async function executeSigned(
   }: { safe: Address; multiSend: Address; owners: readonly LocalAccount[]; calls: readonly Call[] },
 ): Promise<void> {
   const read = { address: safe, abi: safeAbi } as const
-  const batch = [multiSend, 0n, batchOf(calls), 1, 0n, 0n, 0n, zeroAddress, zeroAddress] as const
   const nonce = await wiring.client.readContract({ ...read, functionName: 'nonce' })
   const hash = await wiring.client.readContract({
     ...read,
     functionName: 'getTransactionHash',
-    args: [...batch, nonce],
+    args: [...toTransaction(multiSend, calls), nonce],
   })
   // a Safe takes signatures in the order of their signers' addresses
   const signatures = await Promise.all(
@@ -59,10 +74,6 @@ export async function executeSigned(
       return owner.sign({ hash })
     }),
   )
-  const data = encodeFunctionData({
-    abi: safeAbi,
-    functionName: 'execTransaction',
-    args: [...batch, concat(signatures)],
-  })
+  const data = encodeExecution(multiSend, calls, concat(signatures))
   await mined(wiring, 'install module and guards', { to: safe, data })
 }

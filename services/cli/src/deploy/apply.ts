@@ -1,9 +1,14 @@
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { type ApplyDeps, applyNetwork, type NetworkPlan, planNetwork } from '@nexus/deploy/apply/apply'
 import { readNetworkFile } from '@nexus/deploy/apply/network-file'
+import { hasFiles } from '@nexus/deploy/apply/signers'
 import { printable } from '@nexus/kit/printable'
 import { buildWebApplication } from '@nexus/practice/local/web-application'
+import { resolveFrom } from '@nexus/runtime/config'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
+import { openSigner } from '@nexus/runtime/signer/open'
+import { resolveSigner } from '@nexus/runtime/signer/schema'
 import { vaultFiles } from '../fiat/shared.ts'
 import { createValues } from '../node/values/values.ts'
 import { action } from '../shared/define.ts'
@@ -12,7 +17,7 @@ import { openChain, openNetwork, requireRpc } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
-import { signerOf, signerOptions } from '../shared/signer.ts'
+import { namesKey, type SignerOptions, signerOf, signerOptions } from '../shared/signer.ts'
 import { confirmAndExecute } from '../shared/transact.ts'
 import { consentOptions } from '../shared/write.ts'
 import { parseMaxFee } from './max-fee.ts'
@@ -61,8 +66,14 @@ function planText(planned: NetworkPlan): string {
   ].join('\n')
 }
 
-async function showPlan(input: { file: string; rpc?: string; maxFee?: number; json?: true }): Promise<void> {
-  const planned = await planNetwork(await openDeps(input), input.file)
+async function showPlan(input: {
+  file: string
+  calls?: string
+  rpc?: string
+  maxFee?: number
+  json?: true
+}): Promise<void> {
+  const planned = await planNetwork(await openDeps(input), input.file, input.calls)
   emit(input.json === true, planned, () => planText(planned))
 }
 
@@ -75,8 +86,16 @@ export const plan = action({
   run: showPlan,
 })
 
+async function openAccount(input: SignerOptions & { file: string }) {
+  if (namesKey(input)) return signerOf(input)
+  const written = readNetworkFile(input.file).signer
+  const signer = written && resolveSigner(written, resolveFrom(input.file))
+  return signer && hasFiles(signer) ? (await openSigner(signer, input.file)).account : undefined
+}
+
 function startText(file: string): string {
   const node = path.join(path.dirname(file), 'node')
+  if (!existsSync(node)) return 'Commit the files that have changed.'
   const start = {
     node: `nexus node run --dir ${node}`,
     compose: 'docker compose up --detach',
@@ -87,22 +106,33 @@ function startText(file: string): string {
 
 export const apply = action({
   description:
-    "Make the network as its file says: contracts, the services' keys and funds, bonds, committee, node and site. After the hand-over, it writes decisions for the seats. If it is interrupted, run it again.",
+    "Make the network as its file says: contracts, the services' keys and funds, bonds, committee, node and site. If the admin is a Safe, its owners apply in turn. After the hand-over, it writes decisions for the seats. Without a key, it only writes files. If it is interrupted, run it again.",
   example: 'network.json --rpc $RPC_URL --keystore admin/keystore.json --passphrase admin/passphrase',
   args: networkFileArgument,
-  options: { rpc, maxFee, ...signerOptions, ...consentOptions },
+  options: {
+    rpc,
+    maxFee,
+    calls: optional('file', 'Only have the admin send these calls, as `--as-calls` prints them'),
+    ...signerOptions,
+    ...consentOptions,
+  },
   async run(input) {
     if (input.dryRun) return showPlan(input)
     const deps = await openDeps(input)
-    const account = await signerOf(input)
+    const account = await openAccount(input)
     async function confirm(planned: NetworkPlan): Promise<boolean> {
       const execute = async () => ({ json: {}, text: '' })
       return (await confirmAndExecute(input, { effects: {}, text: planText(planned), execute })).document.sent
     }
     const say = (line: string) => process.stderr.write(`${printable(line)}\n`)
-    const { done, left } = await asVerdict(() => applyNetwork(deps, { fileName: input.file, account, say, confirm }))
+    const { done, left } = await asVerdict(() =>
+      applyNetwork(deps, { fileName: input.file, callsFile: input.calls, account, say, confirm }),
+    )
     emit(input.json === true, { done, left }, () => {
-      if (done.length === 0) return left.changes.length > 0 ? 'nothing was sent' : planText(left)
+      if (done.length === 0)
+        return left.changes.length > 0
+          ? ['nothing was sent', ...section('Waits', left.waits)].join('\n')
+          : planText(left)
       return [
         `Applied ${input.file}.`,
         ...section('Left for the next apply', left.changes),

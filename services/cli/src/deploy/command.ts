@@ -4,6 +4,7 @@ import { sending } from '../shared/example.ts'
 import { jsonOption, oneOf, optional, required, requiredList, withDefault } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
 import { roleOptions } from '../shared/named-calls.ts'
+import { parseServiceSigner, serviceSignerOptions } from '../shared/service-signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { writeOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -79,8 +80,8 @@ const key = action({
   description: 'Make a new account for a deployment: an encrypted key and its passphrase, in a folder',
   example: 'deployer',
   args: { folder: required('folder', 'folder for both files') },
-  options: jsonOption,
-  run: ({ folder, ...options }) => makeKey(folder, options),
+  options: { signer: serviceSignerOptions.signer, ...jsonOption },
+  run: ({ folder, ...options }) => makeKey(folder, options, parseServiceSigner(options)),
 })
 
 const operators = action({

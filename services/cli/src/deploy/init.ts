@@ -1,10 +1,11 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { isLoopback } from '@nexus/deploy/apply/addresses'
-import { draftNetworkFile } from '@nexus/deploy/apply/draft'
+import { draftNetworkFile, draftSafes } from '@nexus/deploy/apply/draft'
 import { names } from '@nexus/deploy/apply/folder'
 import { parseNetworkFile } from '@nexus/deploy/apply/network-file'
 import { createJsonSchema, runners } from '@nexus/deploy/apply/schema'
+import { inputError } from '@nexus/kit/errors'
 import { isDevelopmentChain } from '@nexus/runtime/chain'
 import { addressIn } from '@nexus/runtime/keystore'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
@@ -12,17 +13,19 @@ import { getAddress } from 'viem'
 import { nodePortField } from '../node/join.ts'
 import { parsePublicUrl } from '../operator/publish-options.ts'
 import { action } from '../shared/define.ts'
-import { type Input, jsonOption, oneOf, optional, withDefault } from '../shared/fields.ts'
+import { type Input, jsonOption, oneOf, optional, repeated, withDefault } from '../shared/fields.ts'
 import { requireAbsent, writeJson } from '../shared/files.ts'
 import { openChain, reading, requireRpc } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 import { draftPracticeFields, draftPracticeRules } from '../shared/practice.ts'
-import { terminalQuestions } from '../shared/questions.ts'
+import { type Questions, terminalQuestions } from '../shared/questions.ts'
 import { readReceivers, readSources, receiverField, sourceOptions } from '../shared/source.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { networkFileArgument } from './apply.ts'
 import { createKey } from './key.ts'
+
+const SAFE_OWNERS = 3
 
 const options = {
   organisation: optional('name', 'Name of your organisation'),
@@ -35,6 +38,14 @@ const options = {
   admin: optional('address', 'Account that pays and holds the powers (default: a new key in the folder admin)', text =>
     parseAddress(text),
   ),
+  owners: optional(
+    'addresses',
+    'Make the admin a Safe for which any two owners act. Give three, or two beside the new key, with commas',
+  ),
+  officer: repeated(
+    'addresses',
+    "With --owners: an officer's key, or two with a comma. It gets a Safe whose keys can be replaced; can be repeated",
+  ),
   bond: withDefault(optional('tokens', 'Bond of each operator. It can never be changed'), '10000'),
   run: withDefault(optional('name', 'What runs the node', oneOf(runners)), 'node'),
   port: nodePortField,
@@ -46,7 +57,7 @@ const options = {
 
 export const init = action({
   description:
-    'Write the network file for one organisation, and make the key of its admin. On a terminal, it asks for what is missing. It sends nothing.',
+    'Write the network file for one organisation, and make the key that applies it. On a terminal, it asks for what is missing. It sends nothing.',
   example:
     '--organisation "Kitui Mutual" --token $USDC --site https://cover.example.org --public-rpc https://rpc.example.org --rpc $RPC_URL',
   args: networkFileArgument,
@@ -55,22 +66,38 @@ export const init = action({
     const { file, bond, run, port } = input
     await requireAbsent(file)
     const client = await openChain(input)
-    const answers = await ask(input)
+    const isReal = !isDevelopmentChain(client.chain.id)
+    const { owners, officers, ...answers } = await ask(input, isReal)
     const sources = { ...(await readSources(input)), ...readReceivers(input) }
     const beside = (name: string) => path.join(path.dirname(file), name)
     ignoreKeys(beside('.gitignore'))
-    const admin = input.admin ?? (await openAdmin(beside('admin')))
-    const draft = await reading(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))
+    const own = input.admin ?? (await openAdmin(beside('admin')))
+    const safes =
+      owners.length > 0 ? draftSafes(owners.length < SAFE_OWNERS ? [own, ...owners] : owners, officers) : undefined
+    const admin = safes?.admin.address ?? own
+    const draft = {
+      ...(await reading(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))),
+      signer: safes && { keystoreFile: 'admin/keystore.json', passphraseFile: 'admin/passphrase' },
+      safes,
+    }
     parseNetworkFile(draft, file)
     await writeJson(beside(names.schema), createJsonSchema())
     const rules = { ...draft.rules, ...(isDevelopmentChain(client.chain.id) && draftPracticeRules()) }
     await writeJson(file, { ...draft, rules, ...draftPracticeFields() })
-    const key = input.admin ? '' : ` Its key is in ${beside('admin')}: back it up, and keep it away from the node.`
-    emit(
-      input.json === true,
-      { file, admin },
-      () => `Wrote ${file}. The admin is ${admin}.${key}\nRead the file. Next: nexus deploy plan ${file}`,
-    )
+    const whose = safes ? `Your key, ${own},` : 'Its key'
+    const key = input.admin ? '' : ` ${whose} is in ${beside('admin')}: back it up, and keep it away from the node.`
+    const lines = [
+      `Wrote ${file}. The admin is ${admin}.${key}`,
+      ...Object.entries(safes ?? {}).map(
+        ([name, { address, threshold, owners }]) =>
+          `Safe "${name}": ${address}, for ${threshold} of ${owners.join(', ')}`,
+      ),
+      ...(isReal && !safes && !input.admin
+        ? ['This one key will hold every power and bond. For real money, start again with --owners.']
+        : []),
+      `Read the file. Next: nexus deploy plan ${file}`,
+    ]
+    emit(input.json === true, { file, admin, safes }, () => lines.join('\n'))
   },
 })
 
@@ -88,7 +115,39 @@ async function openAdmin(folder: string) {
   return existsSync(files.keystoreFile) ? getAddress(await addressIn(files)) : createKey(folder)
 }
 
-async function ask(input: Input<typeof options>) {
+const parseAddresses = (text: string) =>
+  text
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .map(one => parseAddress(one))
+
+function parseOwners(text: string) {
+  if (text === 'none') return []
+  const owners = parseAddresses(text)
+  if (owners.length >= SAFE_OWNERS - 1) return owners
+  throw inputError('usage', '--owners needs at least two addresses. `nexus deploy key FOLDER` makes a key')
+}
+
+/** Scripts and local chains get a single key, unless they name owners. */
+async function askForSafes(questions: Questions, input: Input<typeof options>, isReal: boolean) {
+  if (input.admin && input.owners) throw inputError('usage', '--owners makes a new admin: leave out --admin')
+  const isAsked = isReal && process.stdin.isTTY && !input.admin && input.owners === undefined
+  const owners = await questions.ask(isAsked ? undefined : (input.owners ?? 'none'), {
+    flag: '--owners',
+    text: 'Two of three people will act as the admin. What are the addresses of the other two ("none": your key alone)?',
+    read: parseOwners,
+  })
+  const officers = input.officer.map(parseAddresses)
+  if (owners.length === 0 && officers.length > 0) throw inputError('usage', '--officer needs --owners')
+  if (isAsked && owners.length > 0 && officers.length === 0)
+    for (const job of ['signs', 'approves']) {
+      const text = `Which one or two keys has the officer who ${job} payouts to phones or banks (empty: later)?`
+      officers.push(await questions.ask(undefined, { flag: '--officer', text, read: parseAddresses }))
+    }
+  return { owners, officers: officers.filter(keys => keys.length > 0) }
+}
+
+async function ask(input: Input<typeof options>, isReal: boolean) {
   const rpc = requireRpc(input)
   const questions = terminalQuestions(process.stdin, process.stderr)
   try {
@@ -113,6 +172,7 @@ async function ask(input: Input<typeof options>) {
         text: "Which endpoint may visitors' browsers use? It becomes public.",
         read: splitRpcUrls,
       }),
+      ...(await askForSafes(questions, input, isReal)),
     }
   } finally {
     questions.close()

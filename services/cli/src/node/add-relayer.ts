@@ -12,17 +12,14 @@ import { type Input, jsonOption, optional, optionalList } from '../shared/fields
 import { manifestOf } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { type Row, rows } from '../shared/output.ts'
+import { parseServiceSigner, serviceSignerOptions } from '../shared/service-signer.ts'
 import { readSources, sourceOptions } from '../shared/source.ts'
 
 export const relayerOptions = {
   url: optional('url', 'Where other operators reach your relayer, such as https://relayer.example.org:7420'),
   listen: optional('host:port', 'Where the relayer listens, if that is not the port of --url on all addresses'),
   feeds: optionalList('id', 'Feeds to sign (default: all on your datasets, up to 100 packs a day)', parseFeed),
-  device: optional(
-    'file',
-    'Use a key that is in a device, such as an HSM, instead of a new one: docs/how-to/operate.md describes the file. Needs --pin',
-  ),
-  pin: optional('file', 'File with the PIN of the device; only you may have read access'),
+  ...serviceSignerOptions,
   keysOf: optional('folder', 'Be the same operator as in this folder, on another chain: use its keys'),
   ...networkOptions,
   ...sourceOptions,
@@ -50,7 +47,7 @@ export async function setUpRelayer(options: Options, dir: string) {
     manifest,
     feeds: options.feeds,
     sources: await readSources(options),
-    device: parseDevice(options),
+    signer: parseServiceSigner(options),
     keysOf: options.keysOf,
     ...parsePublishing(options, folder),
   })
@@ -102,12 +99,6 @@ async function ask(questions: readonly (readonly [string, string | undefined, st
 function parseUrl(option: string, text = ''): URL {
   if (/^https?:\/\//.test(text) && URL.canParse(text)) return new URL(text)
   throw inputError('bad-url', `invalid ${option}: expected an http:// or https:// URL`)
-}
-
-function parseDevice({ device, pin }: Options) {
-  if (device === undefined && pin === undefined) return undefined
-  if (device && pin) return { keystoreFile: device, passphraseFile: pin }
-  throw inputError('usage', '--device and --pin belong together: give both or neither')
 }
 
 function parseFeed(text: string): `0x${string}` {

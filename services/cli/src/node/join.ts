@@ -8,6 +8,7 @@ import { jsonOption, optional, repeated, required, withDefault } from '../shared
 import { openChain, reading, requireRpc } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit, rows } from '../shared/output.ts'
+import { parseServiceSigner, serviceSignerOptions } from '../shared/service-signer.ts'
 import { readSources, sourceOptions } from '../shared/source.ts'
 
 export const nodePortField = withDefault(
@@ -39,6 +40,7 @@ export const join = action({
       parsePublicUrl('--member-url', text),
     ),
     paymentsTemplate: optional('file', "With --payments: the provider's template, if the network has its own"),
+    ...serviceSignerOptions,
     dir: withDefault(optional('folder', 'Folder of the node'), 'node'),
     port: nodePortField,
     rpc: rpcField(),
@@ -71,6 +73,7 @@ export const join = action({
         sources,
         rpcUrls,
         member,
+        signer: parseServiceSigner(input),
       }),
     )
     const { operator, storeListen, memberListen } = joined

@@ -49,7 +49,7 @@ export async function addPack(configFile: string, pack: AddedPack, { network, al
     }
   })
   config.scope = { ...config.scope, packs: isAdded ? before : [...before, pack] }
-  parseConfig(config, relayerSchema, configFile)
+  parseConfig({ ...config, chain }, relayerSchema, configFile)
   await writeFileDurably(configFile, new TextEncoder().encode(`${JSON.stringify(config, null, 2)}\n`))
   return datasets
 }

@@ -1,13 +1,12 @@
-import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { NewNetworkSettings } from '@nexus/evidence/network/settings'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
-import { encryptKey } from '@nexus/runtime/keystore'
+import { createAccountFiles } from '@nexus/runtime/new-account'
+import type { Signer } from '@nexus/runtime/signer/schema'
 import { coverContractsOf } from '@nexus/runtime/unpaid/config'
-import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 
 /** Public servers of drand's quicknet, the network that `nexus deploy` gives to draws by time. */
 const QUICKNET = '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971'
@@ -21,6 +20,8 @@ export interface NewKeeper {
   network?: NewNetworkSettings | undefined
   manifest: Manifest
   port: number
+  /** Left out: a new key. */
+  signer?: Signer | undefined
   /** Relayers that give evidence packs. With them, the keeper also accuses operators whose report contradicts its pack. */
   relayers: readonly string[]
 }
@@ -30,18 +31,15 @@ export interface NewKeeper {
  * @throws NexusError `folder-not-empty`
  */
 export async function createKeeper(options: NewKeeper): Promise<{ folder: string; address: string; config: string }> {
-  const privateKey = generatePrivateKey()
-  const passphrase = randomBytes(32).toString('hex')
-  const keystore = await encryptKey(privateKey, passphrase)
+  const { address, files } = await createAccountFiles(options.signer)
   const [folder] = await newFolder(options.folder, temporary => {
     const write = (name: string, text: string, mode: number) =>
       writeFileSync(path.join(temporary, name), text, { mode, flag: 'wx' })
-    write('keystore.json', keystore, 0o600)
-    write('passphrase', `${passphrase}\n`, 0o600)
+    for (const [name, text] of Object.entries(files)) write(name, text, 0o600)
     write('keeper.json', `${JSON.stringify(configurationOf(options), null, 2)}\n`, 0o640)
     mkdirSync(path.join(temporary, 'lists'), { mode: 0o700 })
   })
-  return { folder, address: privateKeyToAddress(privateKey), config: path.join(folder, 'keeper.json') }
+  return { folder, address, config: path.join(folder, 'keeper.json') }
 }
 
 /** The content of keeper.json. */

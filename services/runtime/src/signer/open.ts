@@ -6,7 +6,7 @@ import type { Hex, LocalAccount } from 'viem'
 import { publicKeyToAddress } from 'viem/accounts'
 import { z } from 'zod'
 import { parseConfig, readConfig, resolveFrom } from '../config.ts'
-import { addressIn, type OpenKey, openExternal, openKey, readPassphrase } from '../keystore.ts'
+import { addressIn, type KeystoreFiles, type OpenKey, openExternal, openKey, readPassphrase } from '../keystore.ts'
 import { requirePrivate } from '../private-file.ts'
 import { chooseSignerForm, resolveSigner, type Signer } from './schema.ts'
 
@@ -50,6 +50,16 @@ export function toKeyTexts(signer: Signer): { keystore: string; passphrase: stri
     key: keyFile && encryptTlsKey(keyFile, passphrase),
   }
   return { keystore: toText({ ...signer, tls }), passphrase }
+}
+
+/** Whether a service's files are those of this signer. */
+export function holdsSigner(files: KeystoreFiles, signer: Signer): boolean {
+  const [present, wanted] = [toKeyTexts(files), toKeyTexts(signer)]
+  if (!('url' in signer && signer.tls?.keyFile))
+    return present.keystore === wanted.keystore && present.passphrase === wanted.passphrase
+  // The TLS key is encrypted anew each time. Its certificate tells whether it has changed.
+  const withoutKey = (text: string) => text.replace(/"key": "[^"]*"/, '')
+  return withoutKey(present.keystore) === withoutKey(wanted.keystore)
 }
 
 function encryptTlsKey(file: string, passphrase: string): string {

@@ -1,0 +1,59 @@
+/** What a plan costs, and who lacks money for it. */
+import { amountText, readBalance } from '@nexus/cover/onchain/asset'
+import type { Address } from 'viem'
+import { TEST_TOKEN_SUPPLY } from '../modules/network.ts'
+import { getDefaultMaxFee } from '../network/contracts.ts'
+import { etherText, FEE_MARGIN } from '../network/requirements.ts'
+import { readGasPrice } from './fee-limit.ts'
+import type { Calls, Change, Item } from './step.ts'
+import type { World } from './world.ts'
+
+export interface Funding {
+  /** Fees at the present price, and what goes to services and bonds. */
+  cost: { feesWei: bigint; servicesWei: bigint; assets: bigint; maxGweiPerGas: number; text: string }
+  /** What the admin and the key that applies should be sent, with a margin for fees. Null if they have enough. */
+  shortfall: { wei: bigint; assets: bigint; text: string } | null
+}
+
+const sum = (changes: readonly (Change | Calls)[], field: 'gas' | 'wei' | 'assets') =>
+  changes.reduce((total, change) => total + (change[field] ?? 0n), 0n)
+const lack = (needed: bigint, held: bigint) => (needed > held ? needed - held : 0n)
+
+export async function readCost(world: World, items: readonly Item[]): Promise<Funding> {
+  const { client, file, asset, contracts, safes, sender, payer } = world
+  const changes = items.filter(item => item.kind === 'change')
+  const price = await readGasPrice(world)
+  const maxGweiPerGas = contracts?.maxGweiPerGas ?? world.deps.maxFee ?? getDefaultMaxFee(file.chain.id, price)
+  const feesOf = (some: typeof changes) => (contracts?.cost.wei ?? 0n) + sum(some, 'gas') * price
+  const [feesWei, servicesWei, assets] = [feesOf(changes), sum(changes, 'wei'), sum(changes, 'assets')]
+  const native = (wei: bigint) => etherText(wei, file.chain.id)
+  const text = `about ${native(feesWei)} in fees, ${native(servicesWei)} for the services' gas, and ${amountText(assets, asset)} in bonds. Apply stops if gas costs more than ${maxGweiPerGas} gwei`
+
+  // An owner without gas can still sign.
+  const ownFees = feesOf(changes.filter(change => !(sender && 'from' in change && safes.has(change.from))))
+  const getsMinted = file.token === 'test token' && (contracts || (world.awaitsPowers && !world.latest))
+  async function readLack(address: Address) {
+    const fees = address === payer ? ownFees : 0n
+    const isAdmin = address === file.admin
+    const missingWei = lack(fees * FEE_MARGIN + (isAdmin ? servicesWei : 0n), await client.getBalance({ address }))
+    // It asks for more than it needs, so that a higher fee until the apply takes no second funding.
+    const wei = missingWei > 0n ? missingWei + fees : 0n
+    const tokens = isAdmin
+      ? lack(assets, getsMinted ? TEST_TOKEN_SUPPLY : await readBalance(world, asset.address, address))
+      : 0n
+    const amounts = [wei > 0n && native(wei), tokens > 0n && amountText(tokens, asset)].filter(Boolean)
+    return amounts.length > 0
+      ? [{ wei, tokens, text: `${amounts.join(' and ')} to ${address}${isAdmin ? '' : ', which applies'}` }]
+      : []
+  }
+  const lacking = (await Promise.all([...new Set([file.admin, payer])].map(readLack))).flat()
+  const shortfall = {
+    wei: lacking.reduce((total, { wei }) => total + wei, 0n),
+    assets: lacking.reduce((total, { tokens }) => total + tokens, 0n),
+    text: `send at least ${lacking.map(one => one.text).join(', and ')}`,
+  }
+  return {
+    cost: { feesWei, servicesWei, assets, maxGweiPerGas, text },
+    shortfall: lacking.length > 0 ? shortfall : null,
+  }
+}

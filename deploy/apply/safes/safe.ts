@@ -1,0 +1,85 @@
+/** Plain Safes, as the admin and officers have them. */
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import type { Call } from '@nexus/governance/call'
+import { addressOfSafe, createSafe, type SafeOptions, SENTINEL } from '@nexus/governance/create-safe'
+import { safeContracts } from '@nexus/governance/establish'
+import { safeAbi } from '@nexus/governance/safe'
+import { ensureDeployed, ensureSingletonFactory, placed, safeArtifact, type Wiring } from '@nexus/runtime/create2'
+import { type Address, encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
+import type { Network } from '../../network/network.ts'
+
+export interface Owners {
+  owners: readonly Address[]
+  threshold: number
+}
+
+export interface Safe extends Owners {
+  address: Address
+  nonce: number
+}
+
+/** Unlike the seats' Safe, these sign messages (ERC-1271). */
+const parts = {
+  ...safeContracts,
+  fallbackHandler: 'handler/CompatibilityFallbackHandler.sol/CompatibilityFallbackHandler',
+}
+/** EIP-7702: a key still controls such an account. */
+const DELEGATION = '0xef0100'
+
+export const locatePart = (name: keyof typeof parts): Address => placed(safeArtifact(parts[name])).address
+
+export const ensurePart = (wiring: Wiring, name: keyof typeof parts): Promise<Address> =>
+  ensureDeployed(wiring, name, safeArtifact(parts[name]))
+
+const toOptions = (name: string, { owners, threshold }: Owners): SafeOptions => ({
+  owners: owners.toSorted(),
+  threshold,
+  saltNonce: BigInt(keccak256(stringToHex(name))),
+  safeSingleton: locatePart('safeSingleton'),
+  safeProxyFactory: locatePart('safeProxyFactory'),
+  fallbackHandler: locatePart('fallbackHandler'),
+})
+
+/** The address follows from the name and the first owners, so it can get money before the Safe exists. */
+export const predictSafe = (name: string, first: Owners): Address => addressOfSafe(toOptions(name, first))
+
+export async function deploySafe(wiring: Wiring, name: string, first: Owners): Promise<Address> {
+  await ensureSingletonFactory(wiring)
+  for (const part of ['safeSingleton', 'safeProxyFactory', 'fallbackHandler', 'multiSend'] as const)
+    await ensurePart(wiring, part)
+  return createSafe(wiring, toOptions(name, first))
+}
+
+/** Undefined for a key, and for any other contract. */
+export async function readSafe(client: Network['client'], address: Address): Promise<Safe | undefined> {
+  const code = await client.getCode({ address })
+  if (!code || code.startsWith(DELEGATION)) return undefined
+  const safe = { address, abi: safeAbi } as const
+  const answer = await unlessRefused(() =>
+    Promise.all([
+      client.readContract({ ...safe, functionName: 'getOwners' }),
+      client.readContract({ ...safe, functionName: 'getThreshold' }),
+      client.readContract({ ...safe, functionName: 'nonce' }),
+    ]),
+  )
+  if (!('value' in answer)) return undefined
+  const [owners, threshold, nonce] = answer.value
+  return { address, owners, threshold: Number(threshold), nonce: Number(nonce) }
+}
+
+/** They must be one transaction, because the threshold is 1 in between. */
+export function createOwnerCalls(safe: Safe, wanted: Owners): Call[] {
+  const abi = safeAbi
+  const added = wanted.owners.filter(owner => !safe.owners.includes(owner))
+  const calls: Hex[] = added.map(owner =>
+    encodeFunctionData({ abi, functionName: 'addOwnerWithThreshold', args: [owner, 1n] }),
+  )
+  // The owners are a linked list, with the newest first.
+  let previous = added[0] ?? SENTINEL
+  for (const owner of safe.owners)
+    if (wanted.owners.includes(owner)) previous = owner
+    else calls.push(encodeFunctionData({ abi, functionName: 'removeOwner', args: [previous, owner, 1n] }))
+  if (calls.length > 0 || wanted.threshold !== safe.threshold)
+    calls.push(encodeFunctionData({ abi, functionName: 'changeThreshold', args: [BigInt(wanted.threshold)] }))
+  return calls.map(data => ({ to: safe.address, value: 0n, data }))
+}
