@@ -69,8 +69,8 @@ export function computeRevision(folder: Folder, service: Service, all: readonly 
   // A restart signs the team out. The desk reads offers and rates anew for each page.
   const bridge = service.role === 'desk' ? all.find(({ role }) => role === 'payments')?.settings : undefined
   const inputs = [
-    { ...service.settings, network: null },
-    { ...relayer?.settings, network: null, publish: null, signedElsewhere: null },
+    { ...service.settings, network: null, joinsAfter: undefined },
+    { ...relayer?.settings, network: null, publish: null, signedElsewhere: null, joinsAfter: undefined },
     listStartFiles(folder, service).map(file => folder.read(file)),
     ...(bridge
       ? [mergeSettings({ ...bridge, listStores: undefined }, { accepts: [], members: [], premiums: { offers: [] } })]

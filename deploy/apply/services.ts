@@ -107,7 +107,16 @@ export function describeNode(world: World) {
         ? { s3: resolveBucket(one.store.s3, from('../..')) }
         : { folder: `../../${names.site}/stores/${one.name}` }
       const publish = { publicUrl: storeUrl(file, one), ...place }
-      return service(one.name, 'relayer', { chain: RARE_PROBES, listen: listenFor(one.url), publish, sources, network })
+      const isMember = one.registration && inForce?.operators.includes(one.registration.operator)
+      const joinsAfter = isMember ? undefined : inForce?.version
+      return service(one.name, 'relayer', {
+        joinsAfter,
+        chain: RARE_PROBES,
+        listen: listenFor(one.url),
+        publish,
+        sources,
+        network,
+      })
     }),
     ...leavers.map(({ name }) => {
       const { listen, publish } = readPresent(folder, { name, role: 'relayer' })

@@ -9,7 +9,13 @@ import './control.css'
 
 async function readStatements(suite: Suite) {
   const [block, published] = await Promise.all([suite.client.getBlock(), keepOnce('cards', fetchCards)])
-  return describeControl(await readControl(suite, block, published), suite.config.names)
+  const control = await readControl(suite, block, published)
+  const statements = describeControl(control, suite.config.names)
+  if (control.admins.length === 0) return statements
+  const { describeAdminKeys } = await import('@nexus/payout/control/admin-keys')
+  const keys = await Promise.all(control.admins.map(admin => describeAdminKeys(suite.client, admin)))
+  statements.splice(statements.map(({ key }) => key).lastIndexOf('control.admin') + 1, 0, ...keys.flat())
+  return statements
 }
 
 /** Who runs the operators, and who holds power. */

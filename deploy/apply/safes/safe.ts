@@ -1,9 +1,10 @@
 /** Plain Safes, as the admin and officers have them. */
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+
 import type { Call } from '@nexus/governance/call'
 import { addressOfSafe, createSafe, type SafeOptions, SENTINEL } from '@nexus/governance/create-safe'
 import { safeContracts } from '@nexus/governance/establish'
 import { safeAbi } from '@nexus/governance/safe'
+import { readOwners } from '@nexus/payout/control/admin-keys'
 import { ensureDeployed, ensureSingletonFactory, placed, safeArtifact, type Wiring } from '@nexus/runtime/create2'
 import { type Address, encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
 import type { Network } from '../../network/network.ts'
@@ -23,8 +24,6 @@ const parts = {
   ...safeContracts,
   fallbackHandler: 'handler/CompatibilityFallbackHandler.sol/CompatibilityFallbackHandler',
 }
-/** EIP-7702: a key still controls such an account. */
-const DELEGATION = '0xef0100'
 
 export const locatePart = (name: keyof typeof parts): Address => placed(safeArtifact(parts[name])).address
 
@@ -52,19 +51,10 @@ export async function deploySafe(wiring: Wiring, name: string, first: Owners): P
 
 /** Undefined for a key, and for any other contract. */
 export async function readSafe(client: Network['client'], address: Address): Promise<Safe | undefined> {
-  const code = await client.getCode({ address })
-  if (!code || code.startsWith(DELEGATION)) return undefined
-  const safe = { address, abi: safeAbi } as const
-  const answer = await unlessRefused(() =>
-    Promise.all([
-      client.readContract({ ...safe, functionName: 'getOwners' }),
-      client.readContract({ ...safe, functionName: 'getThreshold' }),
-      client.readContract({ ...safe, functionName: 'nonce' }),
-    ]),
-  )
-  if (!('value' in answer)) return undefined
-  const [owners, threshold, nonce] = answer.value
-  return { address, owners, threshold: Number(threshold), nonce: Number(nonce) }
+  const found = await readOwners(client, address)
+  if (typeof found === 'string') return undefined
+  const nonce = await client.readContract({ address, abi: safeAbi, functionName: 'nonce' })
+  return { ...found, address, nonce: Number(nonce) }
 }
 
 /** They must be one transaction, because the threshold is 1 in between. */

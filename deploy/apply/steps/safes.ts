@@ -1,13 +1,12 @@
 /** The Safes of the file exist, and have the owners that it lists. */
 import { rm } from 'node:fs/promises'
 import { createWiring } from '@nexus/cover/onchain/send-calls'
-import { safeAbi } from '@nexus/governance/safe'
 import { isDevelopmentChain } from '@nexus/runtime/chain'
 import { type Address, getAddress, hashTypedData } from 'viem'
 import { badNetwork } from '../network-file.ts'
 import { draftName, isSpent } from '../safes/draft-file.ts'
 import { createOwnerCalls, deploySafe, type Owners, predictSafe, readSafe, type Safe } from '../safes/safe.ts'
-import { hasApproved, toTypedData } from '../safes/transaction.ts'
+import { approvalsAbi, hasApproved, toTypedData } from '../safes/transaction.ts'
 import { type Item, type Step, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
@@ -57,7 +56,7 @@ async function planOwners(world: World, name: string, safe: Safe, wanted: Owners
   ]
   // A Safe that owns another has no key to sign with. It approves on chain.
   const hash = hashTypedData(toTypedData(world, safe, calls))
-  const approval = { label, address: safe.address, abi: safeAbi, functionName: 'approveHash', args: [hash] }
+  const approval = { label, address: safe.address, abi: approvalsAbi, functionName: 'approveHash', args: [hash] }
   for (const from of safe.owners.filter(owner => world.safes.has(owner)))
     if (!(await hasApproved(world, safe, from, hash)))
       items.push({ ...change, text: `approve as its owner ${from}: ${label}`, from, calls: async () => [approval] })

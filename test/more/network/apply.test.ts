@@ -268,7 +268,7 @@ describe('plan and apply', () => {
     for (const lost of [
       ['node/operator-2/passphrase'],
       ['node/keeper'],
-      ['node'],
+      ['node', 'operators.json'],
       ['node/operator-3', 'network.lock.json'],
     ]) {
       for (const name of lost) renameSync(at(name), at(`${name}.away`))
@@ -461,6 +461,7 @@ describe('plan and apply', () => {
     })
     await apply()
     await passDays(1)
+    expect((await apply()).done).to.deep.equal(['write decisions/committee-urgent.json'])
     await expectNothingToDo()
     const decisions: Hex[] = []
     for (const [n, topic] of ['committee', 'arbiters', 'issuers', 'seats'].entries()) {

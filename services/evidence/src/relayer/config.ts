@@ -68,6 +68,8 @@ export const relayerSchema = z.strictObject({
   scope: scopeConfigSchema.optional(),
   /** Feeds that another service signs with this operator's key, such as those of a payment committee. This relayer never does. */
   signedElsewhere: z.array(hash).default([]),
+  /** The version of a committee that this operator is to follow. While that is in force, it is ready without being a member. */
+  joinsAfter: z.int().min(0).optional(),
   /** Packs of models; without it those of this checkout. */
   packsDir: z.string().optional(),
   storeDir: z.string(),

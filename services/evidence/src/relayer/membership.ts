@@ -5,9 +5,18 @@ import type { Configuration } from '@nexus/runtime/registry'
 
 const CODE = 'not-in-committee'
 
+/** A member, or a successor whose turn has not come. */
+export const hasPlace = (operator: Hex, configuration: Configuration | undefined, joinsAfter?: number): boolean =>
+  configuration?.operators.includes(operator) || (configuration?.version ?? 0) === joinsAfter
+
 /** Tells an operator that the committee on chain does not name it: it signs nothing until then. */
-export function tellMembership(log: Log, operator: Hex, configuration: Configuration | undefined): void {
-  if (configuration?.operators.includes(operator)) {
+export function tellMembership(
+  log: Log,
+  operator: Hex,
+  configuration: Configuration | undefined,
+  joinsAfter?: number,
+): void {
+  if (hasPlace(operator, configuration, joinsAfter)) {
     if (clearAlarm(CODE, operator)) log.info({ operator }, 'the committee names this operator now')
     return
   }

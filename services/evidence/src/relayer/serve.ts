@@ -5,6 +5,7 @@ import { watchChain } from '@nexus/runtime/problems'
 import { createProbes, createServer, listen } from '@nexus/runtime/server'
 import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
+import { hasPlace } from './membership.ts'
 import type { Parts } from './parts.ts'
 import { addListRoute } from './publish/list-route.ts'
 import { addProofRoute } from './publish/proof-route.ts'
@@ -13,11 +14,15 @@ import { addScopeRoutes } from './scope.ts'
 import { addRoutes } from './server.ts'
 
 /** The answer at `/ready`. */
-function readiness({ identity, chain, registry, state, looks, unpaid, s3 }: Parts) {
+function readiness({ config, identity, chain, registry, state, looks, unpaid, s3 }: Parts) {
   const inCommittee = registry.configuration()?.operators.includes(identity.operator) ?? false
   const isSynced = looks.isCurrent()
   return {
-    ready: isSynced && inCommittee && !standsStill(chain) && (s3?.isUp() ?? true),
+    ready:
+      isSynced &&
+      hasPlace(identity.operator, registry.configuration(), config.joinsAfter) &&
+      !standsStill(chain) &&
+      (s3?.isUp() ?? true),
     operator: identity.operator,
     inCommittee,
     chain: {
@@ -32,9 +37,9 @@ function readiness({ identity, chain, registry, state, looks, unpaid, s3 }: Part
   }
 }
 
-function watchProblems({ identity, chain, registry, looks, peers, unpaid, s3 }: Parts): () => string[] {
+function watchProblems({ config, identity, chain, registry, looks, peers, unpaid, s3 }: Parts): () => string[] {
   const ofChain = watchChain(chain, looks, identity.clock)
-  const isOutside = () => looks.isCurrent() && !registry.configuration()?.operators.includes(identity.operator)
+  const isOutside = () => looks.isCurrent() && !hasPlace(identity.operator, registry.configuration(), config.joinsAfter)
   return () => [
     ...ofChain(registry.missing()),
     ...unpaid.problems(),

@@ -8,6 +8,9 @@ export const sentences = {
   'control.unchecked': 'Nobody has checked who runs the operators. It could be one organisation.',
   'control.admin':
     'The account {account} holds every power. It chooses the operators, and can rule on disputes against itself.',
+  'control.one-key': 'One key is enough to act as {account}. Whoever steals it takes over this network.',
+  'control.safe':
+    'It takes {count} of its {size} owners to act as {account}. Nobody has checked that they are different people.',
   'control.seats':
     'These seats hold power together, and rule on disputes: {accounts}. Nobody has checked that they are separate from each other or from the operators.',
   'control.judge': 'The account {account} can rule on disputes.',

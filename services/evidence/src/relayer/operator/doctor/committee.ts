@@ -14,6 +14,7 @@ export async function checkMembership(
   registry: Hex,
   version: number,
   operator: Hex,
+  joinsAfter?: number,
 ): Promise<{ finding: Finding; members: Hex[] }> {
   const committeeOf = async (number: number) => {
     const functionName = 'configuration'
@@ -33,6 +34,8 @@ export async function checkMembership(
       ),
       members: next.operators,
     }
+  if (version === joinsAfter)
+    return { finding: good('committee', `${operator} waits for the announcement of its committee`), members }
   const found = version === 0 ? 'the registry has no committee yet' : `committee ${version} does not name ${operator}`
   const remedy = 'Send operator.json to the committee, or check that this is the key it registered.'
   return { finding: bad('committee', found, remedy), members }

@@ -34,7 +34,7 @@ async function checkOperator(config: RelayerConfig, own: Hex, { endpoint, commit
   if (endpoint && committee !== undefined)
     findings.push(
       await attempt('committee', async () => {
-        const found = await checkMembership(endpoint, config.chain.registry, committee, own)
+        const found = await checkMembership(endpoint, config.chain.registry, committee, own, config.joinsAfter)
         members = found.members
         return found.finding
       }),

@@ -1,0 +1,287 @@
+import { cpSync, existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { openChain, openNetwork } from '@nexus/cli/shared/network'
+import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
+import { readRelayerConfig } from '@nexus/evidence/relayer/config'
+import { startRelayer } from '@nexus/evidence/relayer/relayer'
+import { listIssuers } from '@nexus/governance/credentials'
+import { safeAbi } from '@nexus/governance/safe'
+import { DAY } from '@nexus/kit/time'
+import { checkSignature } from '@nexus/payments/payouts/signature'
+import { silentLog } from '@nexus/runtime/log'
+import { expect } from 'chai'
+import { type Address, erc20Abi, getAddress, parseEther, toHex } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
+import { nexus } from '../../support/nexus.ts'
+import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
+import { eventually } from '../../support/process.ts'
+import { startWeb3Signer } from '../../support/web3signer.ts'
+
+const USD = 1_000_000n
+const keyAt = (n: number) => toHex(n + 2_000, { size: 32 })
+const accountAt = (n: number) => privateKeyToAccount(keyAt(n))
+const person = (n: number) => accountAt(n).address
+const [ANA, BEN, CY, DI, DEPLOYER, OFFICER, SUCCESSOR, OPERATOR, KEEPER] = [10, 11, 12, 13, 14, 15, 16, 20, 21]
+const COMMITTED = ['network.json', 'network.lock.json', 'manifest.json', 'operators.json', 'decisions']
+type Machine = 'server' | 'laptop'
+
+describe('a network whose admin is a Safe', () => {
+  let chain: PlainNode
+  let root: string
+  let deps: ApplyDeps
+  let remote: Awaited<ReturnType<typeof startWeb3Signer>>
+  let safe: Address
+
+  const at = (name: string, machine: Machine = 'server') => path.join(root, machine, name)
+  const read = (name: string) => JSON.parse(readFileSync(at(name), 'utf8'))
+  const edit = (changes: object, name = 'network.json') =>
+    writeFileSync(at(name), JSON.stringify({ ...read(name), ...changes }))
+  const draftName = () => `decisions/safe-${safe.slice(0, 10)}.json`
+  function push(from: Machine, to: Machine): void {
+    for (const name of COMMITTED) {
+      rmSync(at(name, to), { recursive: true, force: true })
+      if (existsSync(at(name, from))) cpSync(at(name, from), at(name, to), { recursive: true })
+    }
+  }
+  const applyOn = (machine: Machine, who?: number, callsFile?: string) =>
+    applyNetwork(deps, {
+      fileName: at('network.json', machine),
+      account: who === undefined ? undefined : accountAt(who),
+      callsFile,
+      say() {},
+      confirm: async () => true,
+    })
+  /** With only the files in version control. */
+  async function apply(who: number, callsFile?: string) {
+    push('server', 'laptop')
+    const result = await applyOn('laptop', who, callsFile)
+    push('laptop', 'server')
+    return result
+  }
+  async function run(line: string, who = DEPLOYER): Promise<string> {
+    const env = {
+      HOME: root,
+      NEXUS_EVENT_CACHE: 'off',
+      NEXUS_RPC: chain.url,
+      NEXUS_MANIFEST: 'manifest.json',
+      NEXUS_KEY_ENV: 'KEY',
+      KEY: keyAt(who),
+    }
+    const { status, stdout, stderr } = await nexus(line.split(' '), { cwd: at(''), env })
+    expect(status, `${line}: ${stderr}`).to.equal(0)
+    return stdout
+  }
+  const now = async () => Number((await chain.client.getBlock()).timestamp)
+  const tokens = (account: Address) =>
+    chain.client.readContract({
+      address: read('manifest.json').assets.nxUSD,
+      abi: erc20Abi,
+      functionName: 'balanceOf',
+      args: [account],
+    })
+  const ownersOf = (address: Address) => chain.client.readContract({ address, abi: safeAbi, functionName: 'getOwners' })
+  const readIssuers = async () =>
+    (await listIssuers(await deps.openNetwork(at('manifest.json')))).map(one => one.issuer)
+  async function rolesOf(account: Address): Promise<bigint[]> {
+    const roles = new Set<bigint>()
+    for (const { eventName, args } of await chain.client.getContractEvents({
+      address: read('manifest.json').accessManager,
+      abi: accessManagerAbi,
+      fromBlock: 0n,
+      strict: true,
+    }))
+      if (eventName === 'RoleGranted' && args.account === account) roles.add(args.roleId)
+      else if (eventName === 'RoleRevoked' && args.account === account) roles.delete(args.roleId)
+    return [...roles]
+  }
+  async function readCommittee() {
+    const registry = { address: read('manifest.json').registry, abi: evidenceRegistryAbi } as const
+    const version = await chain.client.readContract({ ...registry, functionName: 'currentConfigVersion' })
+    return (await chain.client.readContract({ ...registry, functionName: 'configuration', args: [version] }))[0]
+  }
+
+  before(async () => {
+    root = mkdtempSync(path.join(tmpdir(), 'nexus-keys-'))
+    mkdirSync(at(''))
+    const rich = [0, 1, 2, 3, BEN, CY, DI, DEPLOYER].map(person)
+    chain = await startPlainNode({ rich, blockTime: 3_600, startsAt: Date.parse('2027-02-01') / 1_000 })
+    await chain.request('evm_setAutomine', true)
+    remote = await startWeb3Signer([OPERATOR, KEEPER].map(keyAt))
+    deps = {
+      client: await openChain({ rpc: chain.url }),
+      rpcUrls: [`${chain.url}/?key=firstEndpointKey`],
+      vault: { folder: at('payees'), keyFile: at('payees.key') },
+      openNetwork: manifest => openNetwork({ rpc: chain.url, manifest }),
+      async buildPages(scratch) {
+        mkdirSync(scratch)
+        writeFileSync(path.join(scratch, 'index.html'), '<!doctype html>')
+        return scratch
+      },
+      createHelmValues: () => ({}),
+    }
+    await run(
+      `deploy init --organisation Mutual --token test --site http://127.0.0.1:7410 --owners ${[ANA, BEN, CY].map(person)} --officer ${person(OFFICER)}`,
+    )
+    const { admin, operators } = read('network.json')
+    safe = admin
+    const [first, second] = remote.publicKeys.map(publicKey => ({ url: remote.url, publicKey }))
+    edit({
+      operators: operators.with(0, { ...operators[0], signer: first }),
+      keeper: { signer: second },
+      arbiters: { accounts: [person(30)], until: '2030-01-01' },
+    })
+    await chain.request('anvil_setBalance', safe, toHex(parseEther('10')))
+    await applyOn('server', DEPLOYER)
+  })
+  after(async () => {
+    remote?.stop()
+    await chain?.stop()
+    rmSync(root, { recursive: true, force: true })
+  })
+
+  it('leaves the key that deployed without power', async () => {
+    expect(await rolesOf(person(DEPLOYER))).to.deep.equal([])
+    expect(await rolesOf(safe)).to.include(0n)
+    expect(await ownersOf(safe)).to.have.members([ANA, BEN, CY].map(person))
+  })
+
+  it('posts the bonds once, when two owners have worked out the same calls', async () => {
+    expect((await apply(ANA)).left.waits[0], 'she has no gas').to.include('1 of 2 signatures')
+    expect((await apply(ANA)).done).to.deep.equal([])
+    expect(await tokens(safe)).to.equal(1_000_000n * USD)
+    const signed = readFileSync(at(draftName()))
+    edit({ transactions: [{ to: person(ANA), value: '1', data: '0x' }] }, draftName())
+    expect((await apply(BEN)).left.changes).to.deep.equal([])
+    expect(await chain.client.getBalance({ address: person(ANA) })).to.equal(0n)
+    expect(await readCommittee())
+      .to.have.length(4)
+      .and.include(person(OPERATOR))
+    expect(await readIssuers()).to.deep.equal([safe])
+
+    writeFileSync(at(draftName()), signed)
+    await apply(CY)
+    expect(await tokens(safe)).to.equal((1_000_000n - 4n * 10_500n) * USD)
+    expect(await chain.client.getBalance({ address: person(KEEPER) })).to.equal(
+      parseEther(read('network.json').funding.gas),
+    )
+    expect(existsSync(at('node', 'laptop'))).to.equal(false)
+  })
+
+  it('takes a new endpoint without a key, and keeps it in one file', async () => {
+    deps.rpcUrls = [`${chain.url}/?key=secondEndpointKey`]
+    expect((await applyOn('server')).left.changes).to.deep.equal([])
+    const holders = globSync('node/**/*.json', { cwd: at('') }).filter(name =>
+      readFileSync(at(name)).includes('EndpointKey'),
+    )
+    expect(holders).to.deep.equal(['node/node.json'])
+    expect(readRelayerConfig(at('node/operator-2/relayer.json')).chain.rpcUrls).to.deep.equal(deps.rpcUrls)
+  })
+
+  it("replaces an owner's and an officer's lost key", async () => {
+    const { safes } = read('network.json')
+    const officer = safes['officer-1'].address
+    safes.admin.owners = [BEN, CY, DI].map(person)
+    safes['officer-1'].owners = [person(SUCCESSOR), safe]
+    edit({ safes })
+    await apply(BEN)
+    expect((await apply(CY)).left.changes).to.deep.equal([])
+    expect(await ownersOf(safe)).to.have.members(safes.admin.owners)
+    expect(await chain.client.readContract({ address: safe, abi: safeAbi, functionName: 'getThreshold' })).to.equal(2n)
+    async function signsForOfficer(who: number) {
+      const signature = await accountAt(who).signTypedData({
+        domain: { chainId: 31_337, verifyingContract: officer },
+        types: { SafeMessage: [{ name: 'message', type: 'bytes' }] },
+        primaryType: 'SafeMessage',
+        message: { message: keyAt(0) },
+      })
+      return (await checkSignature(deps, officer, keyAt(0), signature)) !== null
+    }
+    expect([await signsForOfficer(OFFICER), await signsForOfficer(SUCCESSOR)]).to.deep.equal([false, true])
+  })
+
+  it('sends the calls of another command, and counts no signature of other calls', async () => {
+    const pay = (value: string) =>
+      writeFileSync(at('calls.json'), JSON.stringify([{ to: person(31), value, data: '0x' }]))
+    pay('5')
+    await apply(BEN, at('calls.json'))
+    const { signatures } = read(draftName()).draft
+    pay('7')
+    await apply(DEPLOYER, at('calls.json'))
+    edit({ draft: { ...read(draftName()).draft, signatures } }, draftName())
+    expect((await apply(CY, at('calls.json'))).left.waits[0]).to.include('1 of 2')
+    await apply(DI, at('calls.json'))
+    expect(await chain.client.getBalance({ address: person(31) })).to.equal(7n)
+  })
+
+  it('moves every role to another admin, which must act before the old one loses any', async () => {
+    const roles = await rolesOf(safe)
+    edit({ admin: person(DI) })
+    expect((await apply(BEN)).left.warnings.join())
+      .to.include(`stays with ${safe}: payer of an operator's bond`)
+      .and.include(`40000 nxUSD of bonds for committee 1 can return only to ${safe}`)
+    await apply(CY)
+    expect(await rolesOf(safe)).to.have.members(roles)
+    await apply(DI)
+    expect(await rolesOf(person(DI))).to.have.members(roles)
+    expect([await rolesOf(safe), await readIssuers()]).to.deep.equal([[], []])
+  })
+
+  describe('later (deep)', () => {
+    function replaceOperator(n: number) {
+      edit({
+        operators: read('network.json').operators.with(n, { name: `new-${n}`, url: `https://127.0.0.1:743${n}` }),
+      })
+      return getAddress(read('network.lock.json').keys[`operator-${n + 1}`])
+    }
+
+    it('goes from a key to a Safe, survives a mistyped admin, and replaces an operator', async () => {
+      edit({ admin: person(99) })
+      await apply(DI)
+      edit({ admin: safe })
+      const leaver = replaceOperator(1)
+      await applyOn('server')
+      await apply(DI)
+      await chain.moveTo((await now()) + DAY / 2)
+      await apply(BEN)
+      expect([await rolesOf(person(DI)), await rolesOf(person(99))]).to.deep.equal([[], []])
+      await chain.moveTo((await now()) + 3 * DAY)
+      expect(await readCommittee()).not.to.include(leaver)
+    })
+
+    it('hands over to the seats', async () => {
+      edit({ seats: [0, 1, 2, 3, 4, 5].map(n => ({ name: `Seat ${n}`, owner: person(n), until: '2029-01-01' })) })
+      for (const who of [BEN, CY, DI, BEN]) await apply(who)
+      const seats = read('manifest.json').governance.safe
+      expect(await rolesOf(safe)).to.deep.equal([])
+      expect(await rolesOf(seats)).to.include(0n)
+      expect(await ownersOf(seats)).to.have.members([0, 1, 2, 3, 4, 5].map(person))
+    })
+
+    it('has a leaked key out in four days and six hours, with a successor that is ready meanwhile', async () => {
+      const leaver = replaceOperator(2)
+      await applyOn('server')
+      const noticedAt = await now()
+      for (const who of [BEN, CY]) await apply(who)
+      const config = readRelayerConfig(at('node/new-2/relayer.json'))
+      const alone = { ...config, tls: undefined, network: undefined, listen: { host: '127.0.0.1', port: 0 } }
+      const relayer = await startRelayer(alone, { log: silentLog })
+      await eventually(
+        'the successor to be ready',
+        async () => (await fetch(`${relayer.url}/ready`)).ok || undefined,
+      ).finally(relayer.stop)
+
+      const opened = await run('nvm open --seat 0 --calls decisions/committee-urgent.json --reason leaked --yes', 0)
+      const id = /decision: (\w+)/.exec(opened)?.[1]
+      for (const seat of [0, 1, 2, 3])
+        await run(`nvm vote --decision ${id} --seat ${seat} --choice yes --reason agreed --yes`, seat)
+      await chain.moveTo((await now()) + 2 * DAY)
+      expect((await planNetwork(deps, at('network.json'))).changes).to.deep.equal([])
+      await run(`nvm execute --decision ${id} --yes`)
+      await chain.moveTo(noticedAt + 4.25 * DAY)
+      expect(await readCommittee()).not.to.include(leaver)
+    })
+  })
+})
