@@ -1,4 +1,5 @@
 /** Changes of the files beside an applied file. */
+import { rm } from 'node:fs/promises'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { applyOverlay, listDifferences, listLeaves, type Settings } from '../apply/overlay.ts'
 import { type LockedFolder, toJson } from './folder.ts'
@@ -7,6 +8,11 @@ import type { ChangeBy } from './items.ts'
 export function planFile(folder: LockedFolder, name: string, text: string, mode?: number): ChangeBy<unknown>[] {
   if (folder.read(name) === text) return []
   return [{ kind: 'change', text: `write ${name}`, run: () => folder.write(name, text, mode) }]
+}
+
+export function planRemoval(folder: LockedFolder, name: string): ChangeBy<unknown>[] {
+  if (!folder.has(name)) return []
+  return [{ kind: 'change', text: `remove ${name}, which is no longer needed`, run: () => rm(folder.at(name)) }]
 }
 
 /** The plan names the settings that change, and never their values. */

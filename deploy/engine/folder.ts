@@ -22,11 +22,11 @@ export interface LockedFolder<Lock = { owned: z.infer<typeof ownedSchema> }> {
 export const toJson = (document: unknown): string =>
   `${JSON.stringify(document, (_, value) => (typeof value === 'bigint' ? `${value}` : value), 2)}\n`
 
-export function openLockedFolder<Schema extends z.ZodType>(
+export function openLockedFolder<Lock>(
   root: string,
   lockName: string,
-  lockSchema: Schema,
-): LockedFolder<z.output<Schema>> {
+  lockSchema: z.ZodType<Lock>,
+): LockedFolder<Lock> {
   const at = (...parts: string[]) => path.resolve(root, ...parts)
   const has = (...parts: string[]) => existsSync(at(...parts))
   const write: LockedFolder['write'] = (name, text, mode) => writeFileDurably(at(name), [text], mode)

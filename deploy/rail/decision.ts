@@ -1,11 +1,12 @@
 /** What a rail asks of the NVM. */
-import { rm } from 'node:fs/promises'
+
 import type { Call } from '@nexus/governance/call'
 import { contractsOf } from '@nexus/governance/contracts'
 import { readDecision, readOpened, remainsOf } from '@nexus/governance/decisions'
 import { isOpenDecision } from '@nexus/governance/nvm/effects'
 import { tryCalls } from '@nexus/governance/try-calls'
 import { decodeFunctionData, isAddressEqual } from 'viem'
+import { planRemoval } from '../engine/files.ts'
 import { wait, warning } from '../engine/items.ts'
 import { planCallsFile, type RailItem, send, shownPath } from './step.ts'
 import type { RailWorld } from './world.ts'
@@ -23,10 +24,7 @@ interface Request {
 export async function planRequest(world: RailWorld, topic: string, request?: Request): Promise<RailItem[]> {
   const { network, folder } = world
   const name = `decisions/${topic}.json`
-  if (!request)
-    return folder.has(name)
-      ? [{ kind: 'change', text: `remove ${name}, which is no longer needed`, run: () => rm(folder.at(name)) }]
-      : []
+  if (!request) return planRemoval(folder, name)
   const { text, calls, isSubject, once } = request
   const when = once ? `once ${once}, ` : ''
   if (!network.manifest.governance)

@@ -4,6 +4,7 @@ import { createPlanPool } from '@nexus/cover/plan/pool'
 import type { Plan } from '@nexus/cover/plan/schema'
 import { datasetOf, findSignal } from '@nexus/cover/playbooks/compile'
 import { createProgramme } from '@nexus/cover/programme/programme'
+import { defaultAccess, listDatasets } from '@nexus/cover/rehearsal/access'
 import { waitingDaysWith } from '@nexus/governance/rail/file/ceding'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
@@ -31,7 +32,10 @@ export async function openPool(world: RailWorld, pool: RailPool, treasury: Addre
 
 function writePlanPool({ catalogue, asset }: RailWorld, { year, manager }: RailPool, plan: Plan) {
   const { pool, terms } = createPlanPool(plan, catalogue, { year, asset: asset.address, manager })
-  return { ...pool, offers: pool.offers.map((offer, n) => ({ ...offer, terms: terms[n]?.json })) }
+  const offers = pool.offers.map((offer, n) => ({ ...offer, terms: terms[n]?.json }))
+  // Only operators know where they read a source without an address, so it is not rehearsed.
+  const unknown = terms.flatMap(({ json }) => listDatasets(json.feed)).filter(one => !defaultAccess(catalogue, one))
+  return { ...pool, offers, sources: Object.fromEntries(unknown.map(({ dataset }) => [dataset, null])) }
 }
 
 async function writeCoverPool(world: RailWorld, pool: RailPool, treasury: Address, { say }: Clerk) {

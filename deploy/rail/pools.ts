@@ -63,6 +63,8 @@ export interface RailPool extends Product {
   /** Undefined until it is open. */
   poolId: Hex | undefined
   opened: OfferPool | undefined
+  /** The members' pool of this year is in contracts that the network has replaced since. */
+  isReplaced?: true
 }
 
 export const designContext = ({ file, network }: RailState): DesignContext => ({
@@ -114,8 +116,15 @@ async function readPool(state: RailState, name: string, playbook: PlaybookOf<'co
     poolId: undefined,
     opened: undefined,
   }
-  const poolId = await findPool(state, pool)
-  return poolId ? withChain(state, pool, poolId) : pool
+  const stated = findStated(state, pool)
+  const known = stated ?? id ?? state.folder.lock.pools[pool.termsHash]
+  if (!known) return pool
+  const poolId = parsePoolId(known)
+  if (await isOpen(state, poolId)) return withChain(state, pool, poolId)
+  if (!stated && id) throw badRail(state.fileName, `pools.${name}.id: this network has no such pool`)
+  return state.proposals.some(one => !hasFailed(one) && findMotion(one, pool.key))
+    ? { ...pool, isReplaced: true }
+    : pool
 }
 
 async function readCover(
@@ -179,26 +188,22 @@ function toPlan(state: RailState, name: string, settings: PoolSettings): Product
 }
 
 /** The pool on which the members vote stays that of its year, whatever the file says later. */
-async function findPool(
-  { network, proposals, folder }: RailState,
-  { key, termsHash, settings }: RailPool,
-): Promise<Hex | undefined> {
+function findStated({ proposals }: RailState, { key, termsHash }: RailPool): Hex | undefined {
   const [stated] = [
     ...proposals.filter(one => one.state === 'executed'),
     ...proposals.filter(one => !hasFailed(one)),
     ...proposals.filter(one => findMotion(one, key)?.text.includes(termsHash)),
   ].flatMap(one => findMotion(one, key)?.poolId ?? [])
-  const named = stated ?? settings.id
-  if (named) return parsePoolId(named)
-  const locked = folder.lock.pools[termsHash]
-  if (!locked) return undefined
-  const poolId = parsePoolId(locked)
+  return stated
+}
+
+async function isOpen({ network }: RailState, poolId: Hex): Promise<boolean> {
   const { asset } = await network.client.readContract({
     ...coverPoolsOf(network.manifest),
     functionName: 'poolOf',
     args: [BigInt(poolId)],
   })
-  return asset === zeroAddress ? undefined : poolId
+  return asset !== zeroAddress
 }
 
 async function withChain(state: RailState, pool: RailPool, poolId: Hex): Promise<RailPool> {

@@ -1,6 +1,9 @@
 /** The rail of a file, as the chain has it. */
+
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { parseAmount } from '@nexus/cover/onchain/asset'
+import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import type { Rail } from '@nexus/governance/contracts'
 import { ruleOf } from '@nexus/governance/decisions'
 import { readDecisionSeconds } from '@nexus/governance/rail/actions/limits'
@@ -13,6 +16,7 @@ import {
 } from '@nexus/governance/rail/file/proposals'
 import { listRails } from '@nexus/governance/rail/list'
 import { findRail, type RailView, readRail } from '@nexus/governance/rail/read'
+import { readVotes } from '@nexus/governance/rail/roster'
 import { NexusError } from '@nexus/kit/errors'
 import { type Address, decodeFunctionData, isAddressEqual } from 'viem'
 import { yearOf } from './days.ts'
@@ -34,6 +38,8 @@ export interface RailState extends RailInput {
   /** Oldest first. Where anybody can propose, a stranger's count only once they have passed. */
   proposals: NumberedProposal[]
   proposalCount: number
+  /** Whether the sender has the votes for it. */
+  canPropose: boolean
   adopted: AdoptedFile | null
   seconds: VoteSeconds
 }
@@ -58,7 +64,24 @@ export async function readState(input: RailInput): Promise<RailState> {
   const proposals = all.map((proposal, n) => ({ ...proposal, number: n + 1 })).filter(counts)
   const now = Number(timestamp)
   const year = file.year ?? yearOf(now)
-  return { ...input, now, year, rail, everMembers, proposals, proposalCount: all.length, adopted, seconds }
+  const { sender } = input
+  const canPropose =
+    !rail || !sender || (await readProposerVotes(input, rail, sender, timestamp)) >= rail.settings.proposalThreshold
+  return { ...input, canPropose, now, year, rail, everMembers, proposals, proposalCount: all.length, adopted, seconds }
+}
+
+/** The governor counts credentials too, but tells only the past, in which a new rail had no members. */
+async function readProposerVotes({ network }: RailInput, rail: Rail, account: Address, now: bigint): Promise<bigint> {
+  const [held, past] = await Promise.all([
+    readVotes(network, rail, account),
+    network.client.readContract({
+      address: rail.governor,
+      abi: railGovernorAbi,
+      functionName: 'getVotes',
+      args: [account, now - 1n],
+    }),
+  ])
+  return maxOf(held, past)
 }
 
 async function findOwnRail({ network, file, fileName, folder, terms }: RailInput): Promise<Rail | undefined> {

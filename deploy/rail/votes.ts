@@ -12,7 +12,7 @@ import type { RailView } from '@nexus/governance/rail/read'
 import { canonicalBytes } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { planFile } from '../engine/files.ts'
+import { planFile, planRemoval } from '../engine/files.ts'
 import { type Note, wait, warning } from '../engine/items.ts'
 import type { Motion } from './motion.ts'
 import { type Held, schedule, type Vote } from './schedule.ts'
@@ -21,6 +21,14 @@ import { type Clerk, planCallsFile, type RailChange, type RailItem, refusalText,
 import type { RailWorld } from './world.ts'
 
 type Items = (RailChange | Note)[]
+
+/** What the proposals of one apply share. */
+interface Batch {
+  /** Of the rail's proposals so far. */
+  count: number
+  /** What the file says, and its adoption will not bring about. */
+  notes: readonly string[]
+}
 
 export async function planVotes(
   world: RailWorld,
@@ -40,15 +48,13 @@ export async function planVotes(
   const failed = proposals.filter(proposal =>
     held.some(one => one.kind === 'failed' && one.proposal === proposal && !one.motion.isRider),
   )
-  const items: Items = [
-    ...held.flatMap(one => explainHeld(world, one)),
-    ...failed.flatMap(one => explainFailure(world, one)),
-  ]
+  const left = held.flatMap(one => explainHeld(world, one))
+  const items: Items = [...left, ...proposals.flatMap(one => planFailure(world, one, failed.includes(one)))]
   if (!rail) return { votes, items }
 
   const due = votes.filter(({ proposeAt }) => proposeAt <= now)
-  const created = { count: world.proposalCount }
-  for (const vote of due) items.push(...(await planVote(world, rail, vote, created)))
+  const batch = { count: world.proposalCount, notes: left.map(({ text }) => text) }
+  for (const vote of due) items.push(...(await planVote(world, rail, vote, batch)))
   const missing = reservedAssets + sum(due.flatMap(({ motions }) => motions.map(one => one.assets ?? 0n))) - heldAssets
   if (missing > 0n)
     items.push(
@@ -78,9 +84,11 @@ function explainHeld({ asset }: RailWorld, held: Held): Note[] {
 }
 
 /** A vote can fail for want of a quorum. Only a person asks again. */
-function explainFailure(world: RailWorld, proposal: NumberedProposal): Items {
+function planFailure(world: RailWorld, proposal: NumberedProposal, isWanted: boolean): Items {
   const { number, state, calls } = proposal
   const [callsFile, textFile] = [`proposals/${number}-again.json`, `proposals/${number}-again.md`]
+  // Once another proposal has taken its place, these would pay twice.
+  if (!isWanted) return [callsFile, textFile].flatMap(name => planRemoval(world.folder, name))
   return [
     ...planCallsFile(world, callsFile, calls),
     ...planFile(world.folder, textFile, `Again: ${rationaleOf(proposal)}\n`),
@@ -90,7 +98,7 @@ function explainFailure(world: RailWorld, proposal: NumberedProposal): Items {
   ]
 }
 
-async function planVote(world: RailWorld, rail: RailView, vote: Vote, created: { count: number }): Promise<Items> {
+async function planVote(world: RailWorld, rail: RailView, vote: Vote, batch: Batch): Promise<Items> {
   const items: Items = []
   const ready = new Map<Motion, Call[]>()
   for (const motion of vote.motions) {
@@ -118,7 +126,8 @@ async function planVote(world: RailWorld, rail: RailView, vote: Vote, created: {
       ),
     )
   const text = `propose to ${motions[0]?.text}${motions.length > 1 ? `, and ${motions.length - 1} more` : ''}`
-  return [...items, { kind: 'change', text, run: clerk => propose(world, rail, clerk, ready, created) }]
+  if (!world.canPropose) return [...items, wait(`${world.sender} lacks the votes, so a member applies, to ${text}`)]
+  return [...items, { kind: 'change', text, run: clerk => propose(world, rail, clerk, ready, batch) }]
 }
 
 /** A proposal without the file that is under way with these calls, or has failed with no others. */
@@ -139,20 +148,21 @@ async function propose(
   rail: RailView,
   clerk: Clerk,
   ready: ReadonlyMap<Motion, Call[]>,
-  created: { count: number },
+  batch: Batch,
 ) {
   const { network, fileHash } = world
   const motions = [...ready.keys()]
   const notes = (await Promise.all(motions.map(one => one.readNotes?.() ?? []))).flat()
-  const title = `${rail.name}: proposal ${created.count + 1}, from the rail's file`
+  if (motions.some(({ key }) => key === ADOPTION)) notes.push(...batch.notes)
+  const title = `${rail.name}: proposal ${batch.count + 1}, from the rail's file`
   const description = formatProposal({ title, motions, notes, fileHash })
   const draft = { calls: orIdleCall(world, rail, [...ready.values()].flat()), description, aepIds: [], effects: null }
   const { calls } = await planProposal(network, rail, clerk.account.address, draft)
   await send(clerk, await planDocument(network, "the rail's file", canonicalBytes(world.published)))
-  if ((await createdProposals(network, rail)).length > created.count)
+  if ((await createdProposals(network, rail)).length > batch.count)
     throw tryAgainError('run-in-progress', 'somebody has just made a proposal, which may be the same: apply again')
   await send(clerk, calls)
-  created.count++
+  batch.count++
 }
 
 function orIdleCall({ network: { manifest } }: RailWorld, rail: RailView, calls: Call[]): Call[] {

@@ -1,8 +1,10 @@
 /** A rail's file, with what the folder and the chain have of it. */
+
+import type { RailInput } from './input.ts'
 import { type RailModel, readModels } from './models.ts'
 import { type RailPool, readPools } from './pools.ts'
 import { type RailRound, readRound } from './round.ts'
-import { type RailInput, type RailState, readState } from './state.ts'
+import { type RailState, readState } from './state.ts'
 
 export interface RailWorld extends RailState {
   models: RailModel[]

@@ -39,6 +39,12 @@ export async function planPools(world: RailWorld): Promise<RailItem[]> {
 async function planPool(world: RailWorld, pool: RailPool): Promise<RailItem[]> {
   const { network, rail, proposals } = world
   const { name, key, poolId } = pool
+  if (pool.isReplaced)
+    return [
+      warning(
+        `the pool ${name} of ${pool.year} is not in the network's newest contracts, so apply leaves it as it is. Until you raise "year", give --manifest that of its generation`,
+      ),
+    ]
   const isEndorsed = rail?.endorsements.some(one => one.poolId === poolId)
   const withdrawal = poolId && !isEndorsed && endorsementCall(network, 'withdrawEndorsement', poolId)
   const withdrawn = withdrawal && findExecuted(world, withdrawal.to, withdrawal.data)
@@ -67,6 +73,8 @@ async function planOpening(world: RailWorld, pool: RailPool): Promise<RailItem[]
       ),
     ]
   if (!rail) return []
+  // Whoever opens a pool pays its manager's bond.
+  if (!world.canPropose && world.sender !== pool.manager) return [wait(`the clerk applies, to open the pool ${name}`)]
   const unmet = pool.moved.length > 0 ? await listUnmetProjects({ ...world, rail }, signal, year) : []
   if (unmet.length > 0) return unmet.map(wait)
   const bond =

@@ -88,5 +88,5 @@ export async function runApply(input: Input<typeof writeOptions> & { file: strin
   const say = (line: string) => process.stderr.write(`${printable(line)}\n`)
   const { done, refused, left } = await applyRail(deps, { fileName: input.file, account, say, confirm })
   emit(input.json === true, { done, refused, left }, () => planText(left, done))
-  if (refused.length > 0) throw inputError('bad-terms', refused.join('; '), { refused })
+  if (refused.length > 0) throw inputError('partly-applied', refused.join('; '), { refused })
 }

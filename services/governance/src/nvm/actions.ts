@@ -40,7 +40,7 @@ export type DecisionAction =
   | ({ kind: 'committee' } & NextCommittee)
   | { kind: 'renewSeat'; seatId: number; termEndsAt: number }
   | { kind: 'replaceSeat'; seatId: number; owner: Address; termEndsAt: number }
-  /** `terms` has the fields of a rail file (docs/how-to/rails.md), with the charter's text in place of its file name, and no packs. */
+  /** `terms` has the fields of a rail file (docs/reference/rail-file.md), with the charter's text in place of its file name, and no packs. */
   | { kind: 'openRail'; terms: object }
   /** The content of a calls file. */
   | { kind: 'calls'; json: unknown }

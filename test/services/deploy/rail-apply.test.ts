@@ -1,0 +1,243 @@
+import { existsSync } from 'node:fs'
+import { readFile, rm, writeFile } from 'node:fs/promises'
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { accounts } from '@nexus/practice/local/accounts'
+import { expect } from 'chai'
+import { type Address, getAddress } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
+import { DAY, UNIT } from '../cli/rail-world.ts'
+import { type RecordsWorld, startRecords } from '../cli/records.ts'
+import { ana, ben, cleo, createClerk, history, townFile } from './rail-clerk.ts'
+
+const { governor: admin } = accounts
+const flood = { season: '07-01..07-31', pays: '4 m: 0 %, 5 m: 100 %', limit: '1000 USD', subsidyPercent: 40 }
+const money = { capital: '6000 nxUSD', subsidy: '700 nxUSD', seller: cleo.address, complaintBond: '0' }
+const town = {
+  ...townFile,
+  version: 3,
+  year: 2018,
+  packs: ['flood'],
+  signals: { river: { history: 'river.csv' } },
+  playbooks: { flood },
+  pools: { flood: money },
+  round: {
+    register: { council: ben.address },
+    match: '300 nxUSD',
+    credits: { each: 5, worth: '2 nxUSD' },
+    applyUntil: '11-20',
+    contributeFrom: '12-20',
+    contributeUntil: '01-10',
+    reviewUntil: '01-20',
+    payoutUntil: '06-30',
+  },
+}
+
+describe("a rail's file, applied (long)", () => {
+  let world: RecordsWorld
+  let clerk: ReturnType<typeof createClerk>
+  let treasury: Address
+  let register: string
+  let poolId: string
+  const save = (name: string, text: string) => writeFile(world.file(name), text)
+  const write = (changes: object = {}) => save('rail.json', JSON.stringify({ ...town, ...changes }))
+  const token = () => ({ address: getAddress(`${world.manifest.assets['nxUSD']}`), abi: testStablecoinAbi }) as const
+  const pools = () =>
+    ({ address: getAddress(`${world.manifest.contracts?.['CoverPools']}`), abi: coverPoolsAbi }) as const
+  const balance = (account: string) =>
+    world.rpc.client.readContract({ ...token(), functionName: 'balanceOf', args: [getAddress(account)] })
+  const held = (id: bigint) =>
+    world.rpc.client.readContract({ ...pools(), functionName: 'balanceOf', args: [treasury, id] })
+  const lose = (...names: string[]) => Promise.all(names.map(name => rm(world.file(name), { recursive: true })))
+
+  before(async () => {
+    world = await startRecords({ start: '2018-01-01T00:00:00Z' })
+    clerk = createClerk(world)
+    await save('charter.md', 'Each ward has one vote.')
+    await save('river.csv', history('level (m)', 2, [3, 4.5, 3.2, 3.1, 3.6, 2.9, 4.2, 3.3, 3, 3.8, 3.4, 3.1, 3.5]))
+  })
+  after(() => world?.stop())
+
+  it('names what is wrong in the file, and sends nothing', async () => {
+    const before = await clerk.sent(ana)
+    const mistakes: [object, string][] = [
+      [{ year: undefined }, 'year is missing'],
+      [{ version: 2 }, 'write "version": 3'],
+      [{ pools: { flod: money } }, 'pools.flod names no cover'],
+      [{ pools: {} }, 'pools.flood.subsidy is missing'],
+      [{ pools: { flood: { ...money, capital: '6,000 nxUSD' } } }, 'pools.flood.capital'],
+      [{ pools: { flood: { ...money, capital: '6000 EUR' } } }, 'pools.flood.capital'],
+      [{ pools: { flood: { ...money, salesFrom: '06-20' } } }, 'pools.flood.salesFrom'],
+      [{ round: { ...town.round, contributeFrom: '11-19' } }, 'round.contributeFrom'],
+      [{ metadataURI: 'https://clerk:word@river.example/' }, 'seems to contain a key'],
+    ]
+    for (const [changes, message] of mistakes) {
+      await write(changes)
+      expect((await clerk.tryApply()).error().message).to.include(message)
+    }
+    expect(await clerk.sent(ana)).to.equal(before)
+  })
+
+  it('dates its votes before the rail is open, and leaves the opening to who has the power', async () => {
+    await write()
+    const { left } = await clerk.apply()
+    expect(left.rail).to.equal(null)
+    // Sales end 14 days before July, and begin 30 days before that.
+    expect(left.votes.map(({ motions, deadline }) => [motions.length, deadline])).to.deep.equal([
+      [5, '2018-05-18T00:00:00Z'],
+      [1, '2018-12-20T00:00:00Z'],
+    ])
+    expect(JSON.parse(await readFile(world.file('rail.json'), 'utf8')).packs[0].hash).to.match(/^0x\w{64}$/)
+    const opened = await clerk.apply(admin)
+    expect(opened.left.rail).to.equal(1)
+    expect(existsSync(world.file('residents.secret'))).to.equal(false)
+    treasury = getAddress(`${opened.left.treasury}`)
+  })
+
+  it('asks for pool, capital, subsidy and round in one vote, which a second clerk without the folder does not repeat', async () => {
+    const { left } = await clerk.apply()
+    ;[poolId, register] = [`${left.pools['flood']}`, `${left.register}`]
+    expect(left.waits.join('\n')).to.include('--amount "7000 nxUSD"')
+    const { description } = JSON.parse(await readFile(world.file('proposals/1.json'), 'utf8'))
+    expect(description).to.include(left.fileHash)
+    await lose('rail.lock.json', 'pools', 'proposals')
+    const before = await clerk.sent(ben)
+    expect((await clerk.apply(ben)).left.pools).to.deep.equal({ flood: poolId })
+    expect(await clerk.sent(ben)).to.equal(before)
+  })
+
+  it('finishes after the vote, and pays each amount once', async () => {
+    await world.rpc.send(ana, { ...token(), functionName: 'mint', args: [treasury, 30_000n * UNIT] })
+    await clerk.vote(1, 'for')
+    expect((await clerk.apply()).done).to.deep.equal(['queue proposal 1'])
+    await world.clock.moveBy(DAY + 1)
+    await save('residents.csv', 'person,name,address\n1001,A,x\n1007,B,y\n1013,C,z\n')
+    await world.act(
+      ana,
+      'residents',
+      'load',
+      register,
+      world.file('residents.csv'),
+      '--secret',
+      world.file('residents.secret'),
+    )
+    const { left } = await clerk.apply()
+    await clerk.pass(2)
+    expect((await clerk.apply()).done).to.deep.equal([])
+
+    const id = BigInt(poolId)
+    const { subsidy } = await world.rpc.client.readContract({
+      ...pools(),
+      functionName: 'coverLedgerOf',
+      args: [id + 2n],
+    })
+    expect(subsidy).to.include({ sponsor: treasury, bps: 4_000, seller: cleo.address, budgetAssets: 700n * UNIT })
+    expect([await held(id), await held(id + 0xffffn)]).to.deep.equal([6_000n * UNIT, 500n])
+    const [credits] = (await world.look('residents', 'show', register)).json().credits
+    expect([await balance(`${left.round}`), await balance(credits.address)]).to.deep.equal([300n * UNIT, 30n * UNIT])
+    expect(await balance(treasury)).to.equal(22_970n * UNIT)
+  })
+
+  describe('later (deep)', () => {
+    /** Ends an apply between a transaction and whatever would record it. */
+    async function interruptAfter(label: string): Promise<void> {
+      const { applyRail } = await import('../../../deploy/rail/apply.ts')
+      const { createRailDeps } = await import('../../../services/cli/src/rail/run-apply.ts')
+      const { openNetwork } = await import('../../../services/cli/src/shared/network.ts')
+      const fileName = world.file('rail.json')
+      const deps = createRailDeps(await openNetwork({ rpc: world.chain.url, manifest: world.manifestFile }), fileName)
+      function say(line: string) {
+        if (line.startsWith(label)) throw new Error('interrupted')
+      }
+      const options = { fileName, account: privateKeyToAccount(ana.privateKey), say, confirm: async () => true }
+      expect(await applyRail(deps, options).then(JSON.stringify, String)).to.include('interrupted')
+    }
+
+    it('does not repeat a defeated proposal, also after another edit, and then adds only the difference', async () => {
+      const more = (capital: string) => ({ pools: { flood: { ...money, capital } } })
+      await write(more('8000 nxUSD'))
+      await clerk.apply()
+      await clerk.vote(3, 'against')
+      const before = await clerk.sent(ana)
+      await write({ ...more('8000 nxUSD'), reason: 'Another wording' })
+      expect((await clerk.apply()).left.warnings.join()).to.include('proposal 3 is defeated')
+      expect(await clerk.sent(ana)).to.equal(before)
+      await write(more('6500 nxUSD'))
+      await clerk.apply()
+      await clerk.pass(4)
+      expect(await held(BigInt(poolId))).to.equal(6_500n * UNIT)
+    })
+
+    it("keeps the year's pool and round when their terms are edited", async () => {
+      await write({
+        playbooks: { flood: { ...flood, pays: '4 m: 0 %, 6 m: 100 %' } },
+        round: { ...town.round, applyUntil: '11-21' },
+      })
+      const plan = await clerk.plan()
+      expect(plan.pools).to.deep.equal({ flood: poolId })
+      expect(plan.warnings.filter(text => text.includes('Proposal 1 has other terms'))).to.have.length(2)
+      expect(plan.votes.flatMap(({ motions }) => motions)).to.deep.equal([`adopt the file ${plan.fileHash}`])
+    })
+
+    it("refuses an insurer's pool of another year, or on another signal", async () => {
+      const next = { year: 2019, pools: { flood: { ...money, id: poolId } } }
+      await write(next)
+      expect((await clerk.tryApply()).error().message).to.include('is a pool of 2018')
+      await save('lake.csv', await readFile(world.file('river.csv'), 'utf8'))
+      await write({ ...next, signals: { river: { history: 'lake.csv' } } })
+      expect((await clerk.tryApply()).error().code).to.equal('other-signal')
+    })
+
+    it('renews with a second pack in one vote, although it is interrupted and the secret is lost', async () => {
+      await world.clock.moveBy(365 * DAY)
+      await lose('residents.secret')
+      await save('heat.csv', history('tmax (°C)', 30, [35, 39, 34, 36, 35, 40, 33, 36, 35, 34, 36, 35, 37]))
+      await write({
+        year: 2019,
+        packs: ['flood', 'heat'],
+        signals: { ...town.signals, temperature: { history: 'heat.csv' } },
+        playbooks: {
+          flood,
+          heat: {
+            settings: { atLeast: 38 },
+            season: flood.season,
+            pays: '0 days: 0 %, 5 days: 100 %',
+            limit: '200 USD',
+          },
+        },
+        pools: { flood: { ...money, fullPriceOffers: true }, heat: { capital: '900 nxUSD', complaintBond: '0' } },
+      })
+      await interruptAfter('open the pool')
+      await interruptAfter('propose:')
+      const { left } = await clerk.apply()
+      await clerk.pass(5)
+      expect(
+        await world.rpc.client.getContractEvents({ ...pools(), eventName: 'PoolOpened', fromBlock: 0n }),
+      ).to.have.length(3)
+      expect(left.register).to.equal(register)
+      const deposits = await Promise.all(Object.values(left.pools).map(id => held(BigInt(`${id}`))))
+      expect(deposits).to.deep.equal([6_000n * UNIT, 900n * UNIT])
+      const { endorsements, rounds, proposals } = await clerk.show()
+      expect([endorsements.length, rounds.length, proposals.length]).to.deep.equal([3, 2, 5])
+    })
+
+    it("waits for a plan's model, and then enables it and funds the plan in one vote", async () => {
+      const forecast = { kind: 'gauge', title: 'Bridge', options: { value: 'level', unit: 'm', max: '30' } }
+      const stages = [{ name: 'act', is: '>= 6', budget: '250 USD' }]
+      await write({
+        year: 2019,
+        signals: { river: { history: 'river.csv', forecast } },
+        playbooks: { early: { kind: 'plan', signal: 'river', season: flood.season, stages, payees: 'people.csv' } },
+        pools: {},
+        round: undefined,
+      })
+      await clerk.apply()
+      expect((await clerk.show()).proposals).to.have.length(5)
+      await clerk.apply(admin)
+      const { left } = await clerk.apply()
+      await clerk.pass(6)
+      expect(await held(BigInt(`${left.pools['early']}`))).to.equal(250n * UNIT)
+      expect(left.warnings.join()).to.include('no playbook flood any more')
+    })
+  })
+})

@@ -1,0 +1,123 @@
+import { existsSync } from 'node:fs'
+import { accounts } from '@nexus/practice/local/accounts'
+import { expect } from 'chai'
+import { keccak256 } from 'viem'
+import { DAY, HOUR, type RailsWorld, startRails, UNIT } from '../cli/rail-world.ts'
+import { ana, ben, cleo, createClerk, townFile } from './rail-clerk.ts'
+
+const { seats, sponsor: guardian } = accounts
+
+describe("a rail's settings, from a file of version 2 (deep)", () => {
+  let world: RailsWorld
+  let clerk: ReturnType<typeof createClerk>
+  let file: object = townFile
+  function edit(changes: object) {
+    file = { ...file, ...changes }
+    return world.save('rail.json', file)
+  }
+  async function decide(name: string): Promise<void> {
+    const calls = world.file(`decisions/${name}.json`)
+    const opened = await world.act(seats[0] ?? ana, 'nvm', 'open', '--seat', '0', '--calls', calls, '--reason', name)
+    const decision = ['--decision', opened.json().effects.decisionId]
+    expect((await clerk.plan()).waits.join())
+      .to.include(decision.join(' '))
+      .and.not.include('nvm open')
+    for (const [n, seat] of seats.slice(0, 4).entries())
+      await world.act(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--reason', 'Agreed')
+    await world.clock.moveBy(3 * DAY)
+    await world.act(ana, 'nvm', 'execute', ...decision)
+    await world.clock.moveBy(60)
+  }
+
+  before(async () => {
+    world = await startRails('2018-01-01T00:00:00Z')
+    clerk = createClerk(world)
+    await world.save('charter.md', 'Each ward has one vote.')
+    await edit({})
+  })
+  after(() => world?.stop())
+
+  it('opens by one decision of the seats, and then needs no vote', async () => {
+    await clerk.apply()
+    await decide('opening')
+    const { left } = await clerk.apply()
+    expect(left).to.deep.include({ rail: 1, changes: [], votes: [], waits: [], warnings: [] })
+    expect(existsSync(world.file('decisions/opening.json'))).to.equal(false)
+  })
+
+  it("changes every setting in one vote, with the NVM's consent", async () => {
+    await world.save('charter.md', 'Each ward has one voice.')
+    const voting = {
+      delaySeconds: HOUR,
+      periodSeconds: 3 * DAY,
+      lateQuorumSeconds: 2 * DAY,
+      quorumPercent: 90,
+      superQuorumPercent: 100,
+      proposalThreshold: '2',
+    }
+    await edit({
+      voting,
+      budget: { amount: '20000 nxUSD' },
+      premiumFeePercent: 2.5,
+      leastLevel: 2,
+      weights: { hydrology: [0, 1, 2, 3, 4] },
+      metadataURI: 'https://river.example/new.json',
+    })
+    await clerk.apply()
+    await clerk.vote(1, 'for')
+    await clerk.apply()
+    await decide('consent-1')
+    expect((await clerk.apply()).left).to.deep.include({ changes: [], votes: [], waits: [], warnings: [] })
+    const { settings, page, budget, proposals } = await clerk.show()
+    expect(settings).to.include({ quorumPercent: 90, lateQuorumSeconds: 2 * DAY, votingPeriodSeconds: 3 * DAY })
+    expect(page).to.deep.include({ leastLevel: 2, fees: [{ kind: 'premium', bps: 250 }], alone: [] })
+    expect([BigInt(budget.assets), proposals.length]).to.deep.equal([20_000n * UNIT, 1])
+
+    await edit({
+      voting: { ...voting, guardian: guardian.address },
+      founders: [ana.address, cleo.address],
+      premiumFeePercent: 3,
+    })
+    const { votes, fileHash } = await clerk.plan()
+    expect(
+      votes.map(({ motions }) => motions),
+      'members and guardian go alone, and nobody is removed',
+    ).to.deep.equal([
+      [`adopt the file ${fileHash}`, 'change the fee on premiums from 2.5 % to 3 %'],
+      [`change the guardian from nobody to ${guardian.address}`],
+      [`admit ${cleo.address}`],
+    ])
+    await edit({ voting, founders: townFile.founders, premiumFeePercent: 2.5 })
+  })
+
+  it('leaves it to a member to ask again after a vote without a quorum', async () => {
+    await edit({ premiumFeePercent: 4 })
+    await clerk.apply()
+    await world.clock.moveBy(4 * DAY)
+    const [warning = ''] = (await clerk.apply()).left.warnings
+    await world.act(ana, ...`${warning.split('nexus ')[1]}`.split(' '), '--out', world.file('proposals/3.json'))
+    await clerk.pass(3)
+    expect((await clerk.apply()).left).to.deep.include({ votes: [], warnings: [] })
+    expect(existsSync(world.file('proposals/2-again.json'))).to.equal(false)
+  })
+
+  it('undoes nothing that the members decided without it', async () => {
+    const rail = world.railNumber(1)
+    await rail.pass('fee', '1')
+    await rail.pass(
+      'propose',
+      '--calls',
+      await world.save('removal.json', [
+        { contract: 'RailMembership', function: 'remove', args: [ben.address, keccak256('0x')] },
+      ]),
+    )
+    const { done, left } = await clerk.apply()
+    expect([done, left.votes]).to.deep.equal([[], []])
+    expect(left.warnings.join()).to.include('to 1 % by proposal 4').and.include('is no longer a member')
+  })
+
+  it('takes a new name for a mistake, and not for a second rail', async () => {
+    await edit({ name: 'River City' })
+    expect((await clerk.tryApply()).error().message).to.include('"River Town" cannot change')
+  })
+})
