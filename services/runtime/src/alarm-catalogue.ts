@@ -176,6 +176,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     },
   },
   Observatory: {
+    'source-failing': {
+      when: 'The source of a sold cover has failed three test requests, ten minutes apart; or a file under `sources` is unreadable.',
+      remedy:
+        "Check its address, login and quota under `sources`, and the publisher's status. If it has moved, name a mirror.",
+    },
     'cover-not-measured': {
       when: 'A cover in a token of `chain.assets` is skipped. For the daily limit, it is raised when the window ends.',
       remedy:

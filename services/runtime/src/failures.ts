@@ -99,7 +99,8 @@ export function wordsOf(error: unknown): string {
 /** Whatever a transport throws that is no error of viem. */
 const isUnknown = (at: Error): at is UnknownRpcError => at instanceof UnknownRpcError
 
-const NO_ETHER = /insufficient funds|enough funds|exceeds transaction sender account balance/i
+const NO_ETHER =
+  /insufficient ?funds|insufficient (MaxFeePerGas for )?sender balance|enough funds|exceeds transaction sender account balance/i
 const NO_DATA = /returned no data \("0x"\)/
 
 /**

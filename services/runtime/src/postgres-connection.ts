@@ -15,6 +15,8 @@ export interface Question {
 interface Answer {
   rows: Row[]
   changes: number
+  /** The process ID that the other side named at the login. A pooler makes one up. */
+  announcedPid?: unknown
 }
 export type Answered = Answer | { error: string; code: string }
 
@@ -57,8 +59,8 @@ export function connect(url: string, options: { maxWaitMs?: number }): Connectio
         if (Atomics.wait(turn, 0, 0, maxWaitMs) === 'timed-out') throw lose(`no answer within ${maxWaitMs / 1_000} s`)
       const answer = receiveMessageOnPort(port)?.message as Answered // sent by postgres-worker.ts
       if (!('error' in answer)) return answer
-      // Codes of two letters and digits are PostgreSQL's own; class 08 is a broken connection, 57 a server that stops.
-      if (!/^[0-9A-Z]{5}$/.test(answer.code) || /^(08|57|53|28|3D)/.test(answer.code)) throw lose(answer.error)
+      // Codes of two letters and digits are PostgreSQL's own; class 08 is a broken connection, 57 a server that stops, 25P03 and 25P04 a time-out that ends the session.
+      if (!/^[0-9A-Z]{5}$/.test(answer.code) || /^(08|57|53|28|3D|25P0[34])/.test(answer.code)) throw lose(answer.error)
       throw new Error(`${answer.error} (${answer.code}): ${sql}`)
     },
     isLost: () => lost !== undefined,

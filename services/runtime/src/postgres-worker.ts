@@ -25,7 +25,7 @@ async function answer({ sql, values }: Question): Promise<Answered> {
   await connected
   if (problem) throw problem
   const found = values ? await client.query(sql, [...values]) : await client.query(sql)
-  return { rows: found.rows ?? [], changes: found.rowCount ?? 0 }
+  return { rows: found.rows ?? [], changes: found.rowCount ?? 0, announcedPid: Reflect.get(client, 'processID') }
 }
 
 port.on('message', async (question: Question | null) => {

@@ -1,5 +1,6 @@
 import { tryAgainError } from '@nexus/kit/errors'
-import { connect, placeText } from './postgres-connection.ts'
+import { placeText } from './postgres-connection.ts'
+import { openSession, type Session } from './postgres-session.ts'
 import { toPostgres } from './postgres-sql.ts'
 import { fenceIn, type Row, type Store, type Value } from './sqlite.ts'
 
@@ -16,8 +17,6 @@ export interface PostgresOptions {
 
 /** The thread stands still while it connects, so it does not try again at each question. */
 const RECONNECT_MS = 1_000
-/** PostgreSQL drops a client that vanished within a minute, so that another one can take its place. */
-const KEEPALIVE = 'SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10; SET tcp_keepalives_count = 3'
 
 /**
  * The same store as `openStore` gives, in a schema of a PostgreSQL database. Statements and migrations are those for SQLite.
@@ -31,21 +30,40 @@ export function openPostgres(
   migrations: readonly string[],
   options: PostgresOptions = {},
 ): Store {
-  let connection = connect(url, options)
+  let connection = openSession(url, schema, options)
   let depth = 0
   let hasClaims = false
   let connectAtMs = 0
   let opening: unknown
 
-  const ask = (sql: string, values?: readonly Value[]) => {
+  const ask: Session['ask'] = (sql, values) => {
     if (connection.isLost() && depth === 0) reconnect()
-    return connection.ask(sql, values)
+    if (depth > 0 || !connection.isPooled) return connection.ask(sql, values)
+    // A successor starts with that lock, so no statement of this process can follow its start.
+    return transact(() => connection.ask(sql, values), options.isAlone ? lockOf('transaction') : undefined)
   }
+
+  function transact<T>(work: () => T, lock: string | undefined): T {
+    if (connection.isLost() && depth === 0) reconnect()
+    const [end, undo] = depth === 0 ? ['COMMIT', 'ROLLBACK'] : ['RELEASE nested', 'ROLLBACK TO nested; RELEASE nested']
+    if (depth === 0) connection.begin(lock)
+    else ask('SAVEPOINT nested')
+    depth++
+    try {
+      const result = work()
+      ask(end)
+      return result
+    } catch (error) {
+      if (!connection.isLost()) ask(undo)
+      throw error
+    } finally {
+      depth--
+    }
+  }
+
   const lockOf = (name: string) => `hashtextextended('${`${schema} ${name}`.replaceAll("'", "''")}', 0)`
-  const isLocked = (name: string) =>
-    Boolean(connection.ask(`SELECT pg_try_advisory_lock(${lockOf(name)}) AS got`).rows[0]?.['got'])
+  const isLocked = (name: string) => connection.tryLock(lockOf(name))
   const start = () => {
-    connection.ask(`SET client_min_messages = warning; SET search_path = "${schema}"; ${KEEPALIVE}`)
     if (options.isAlone && !isLocked('alone'))
       throw tryAgainError('store-in-use', `another process uses ${schema} in ${placeText(url)}: stop it first`, {
         schema,
@@ -56,8 +74,8 @@ export function openPostgres(
     // A piece of work that was claimed may have another owner by now.
     if (hasClaims || Date.now() < connectAtMs) return
     const before = connection
-    connection = connect(url, options)
     try {
+      connection = openSession(url, schema, options)
       start()
       if (options.isAlone && lastOpening() !== opening) {
         const message = `another process has used ${schema} in ${placeText(url)} in the meantime: start this one again`
@@ -72,7 +90,7 @@ export function openPostgres(
     }
   }
 
-  const lastOpening = () => connection.ask('SELECT max(opening) AS last FROM nexus_openings').rows[0]?.['last']
+  const lastOpening = () => ask('SELECT max(opening) AS last FROM nexus_openings').rows[0]?.['last']
 
   let total = 0
   const query = (sql: string, values: readonly Value[]) =>
@@ -89,24 +107,7 @@ export function openPostgres(
       return rows as T[] // rows have the shape of the query
     },
     get: <T = Row>(sql: string, ...values: Value[]) => store.all<T>(sql, ...values)[0],
-    atomically(work) {
-      const [begin, end, undo] =
-        depth === 0
-          ? [`BEGIN; SELECT pg_advisory_xact_lock(${lockOf('transaction')})`, 'COMMIT', 'ROLLBACK']
-          : ['SAVEPOINT nested', 'RELEASE nested', 'ROLLBACK TO nested; RELEASE nested']
-      ask(begin)
-      depth++
-      try {
-        const result = work()
-        ask(end)
-        return result
-      } catch (error) {
-        if (!connection.isLost()) ask(undo)
-        throw error
-      } finally {
-        depth--
-      }
-    },
+    atomically: work => transact(work, lockOf('transaction')),
     claim(work) {
       hasClaims = true
       return isLocked(`work ${work}`)

@@ -1,9 +1,9 @@
 import { chainProfile } from './chain-profiles.ts'
 import { isAnswer, isIndexing, isTooFast, wordsOf } from './failures.ts'
 
-/** A call that no price and no waiting makes possible: as geth, Erigon, Nethermind, Besu, Reth and Hardhat say it. */
+/** A call that no price and no waiting makes possible: as geth, Erigon, Nethermind, Besu, Reth, Base and Hardhat say it. */
 const NEVER =
-  /intrinsic ?gas|requires at least \d+ gas|(exceeds?|above|over) (the )?(block|transaction|tx|maximum|max) ?gas ?(limit|cap)|gas ?limit ?(is )?too (high|low|big)|gas required exceeds|out of ?gas|invalid (opcode|jump|chain ?id|sender|signature)|stack (under|over)flow|oversized data|transaction (too large|type not supported)|initcode size/i
+  /intrinsic ?gas|requires at least \d+ gas|(exceeds?|above|over) (the )?(block|transaction|tx|maximum|max) ?(per-transaction )?gas ?(limit|cap)|GasLimitExceeded|MaxTxSizeExceeded|NotSupportedTxType|unsupported transaction type|gas ?limit ?(is )?too (high|low|big)|gas required exceeds|out of ?gas|invalid (opcode|jump|chain ?id|sender|signature)|stack (under|over)flow|oversized data|transaction (too large|type not supported)|initcode size/i
 
 /** The node wants a higher price than the transaction offers. */
 const TOO_CHEAP =
@@ -30,7 +30,9 @@ export const mayPass = (error: unknown): boolean =>
 
 /** Geth lets an account with delegated code (EIP-7702) have one pending transaction. */
 export const isOverInFlightLimit = (error: unknown): boolean =>
-  /in-?flight transaction limit|delegated account/i.test(wordsOf(error))
+  /in-?flight transaction limit|delegated account|NotCurrentNonceForDelegation|DelegatorHasPendingTx/i.test(
+    wordsOf(error),
+  )
 
 export const isTooCheap = (error: unknown): boolean => TOO_CHEAP.test(wordsOf(error))
 

@@ -86,7 +86,9 @@ describe('Alerts of a bridge', () => {
     await send('kibos', 'battery', 12.6, 'V')
     now += 3 * HOUR
     const silent = await told(posts, 1)
-    expect(JSON.parse(silent?.text ?? '')).to.deep.equal({
+    const { text: words, ...forPrograms } = JSON.parse(silent?.text ?? '')
+    expect(words).to.include('ahero: no readings for 3 h')
+    expect(forPrograms).to.deep.equal({
       alerts: ['ahero', 'kibos'].map(subject => ({
         ...{ kind: 'silent', subject, message: `${subject}: no readings for 3 h` },
         ...{ state: 'began', at: '2025-12-20T13:00:00Z' },

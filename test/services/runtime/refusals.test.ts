@@ -1,6 +1,8 @@
+import { explainFailure, isOverQuota, isRefusal, isTooFast, revertDataOf } from '@nexus/runtime/failures'
 import { finalRefusal, isTooCheap, mayPass } from '@nexus/runtime/refusals'
 import { expect } from 'chai'
-import { RpcRequestError } from 'viem'
+import { createPublicClient, custom, RpcRequestError, zeroHash } from 'viem'
+import { readReceipt } from '../../../services/runtime/src/transactions/outcome.ts'
 
 /** As an endpoint's answer comes to a service. */
 const answer = (message: string) =>
@@ -13,6 +15,8 @@ describe('what nodes say of transactions that they do not take', () => {
     'transaction gas limit too high (cap: 16777216, tx: 17000000)',
     'Transaction gas limit is 17000000 and exceeds transaction gas cap of 16777216',
     'gas required exceeds allowance (30000000)',
+    'exceeds maximum per-transaction gas limit',
+    'GasLimitExceeded, Gas limit: 17000000, gas limit of rejected tx: 18000000',
     'invalid sender',
     'invalid opcode: INVALID',
     'oversized data: transaction size 200000, limit 131072',
@@ -48,5 +52,45 @@ describe('what nodes say of transactions that they do not take', () => {
     expect(isTooCheap(answer('FeeTooLow, EffectivePriorityFeePerGas too low 5 < 1000000000'))).to.equal(true)
     expect(isTooCheap(answer('max fee per gas less than block base fee'))).to.equal(true)
     expect(isTooCheap(answer('replacement transaction underpriced'))).to.equal(false)
+  })
+})
+
+describe('the dialects of clients and providers', () => {
+  it('tell a limit a second from a spent quota, and neither is a refusal', () => {
+    const kinds = [
+      'credits limited to 6000/sec',
+      'daily request count exceeded, request rate limited',
+      'Payment Required',
+    ]
+      .map(answer)
+      .map(error => [isTooFast(error), isOverQuota(error), isRefusal(error)])
+    expect(kinds).to.deep.equal([
+      [true, false, false],
+      [true, true, false],
+      [true, true, false],
+    ])
+    expect(isOverQuota(answer('execution reverted: payment required'))).to.equal(false)
+  })
+
+  it("have Nethermind's reverts and empty accounts", () => {
+    const failed = (data: string) =>
+      new RpcRequestError({ body: {}, error: { code: -32_015, message: 'VM execution error.', data }, url: '' })
+    expect(['Reverted 0x7a933234', 'revert', 'OutOfGas'].map(failed).map(revertDataOf)).to.deep.equal([
+      '0x7a933234',
+      '0x',
+      undefined,
+    ])
+    for (const words of ['InsufficientFunds, Balance is zero', 'insufficient sender balance for transfer'])
+      expect(explainFailure(answer(words))).to.include({ code: 'no-ether' })
+  })
+
+  it('have receipts of blocks that are not sealed yet', async () => {
+    const read = (blockHash: string) =>
+      readReceipt(
+        createPublicClient({ transport: custom({ request: async () => ({ blockHash, status: '0x1' }) }) }),
+        zeroHash,
+      )
+    expect(await read(zeroHash)).to.equal(null)
+    expect(await read(`0x${'01'.repeat(32)}`)).to.include({ status: 'success' })
   })
 })

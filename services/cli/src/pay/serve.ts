@@ -89,6 +89,12 @@ export async function servePage(options: ServeOptions): Promise<void> {
   const url = await server.listen({ host, port }).catch(cause => {
     throw inputError('not-started', `the page cannot start at ${host}:${port}: ${cause.message}`, { host, port }, cause)
   })
+  const { startDeskChecks } = await import('@nexus/payments/desk/doctor')
+  // A key that does not open closes no page.
+  const checks =
+    options.config === undefined
+      ? undefined
+      : startDeskChecks(options.config).catch(error => void log.error(errorFields(error), 'the key cannot be checked'))
   try {
     const secret = withLedger(store => store.atomically(() => inviteFirstAdministrator(store, now())))
     const administratorLink = secret === null ? null : joinLink(options.url ?? settings?.url ?? url, secret)
@@ -101,6 +107,7 @@ export async function servePage(options: ServeOptions): Promise<void> {
     )
     await stopped
   } finally {
+    await checks?.then(running => running?.close())
     await server.close()
   }
 }

@@ -44,6 +44,9 @@ async function staysTrue(
   )
 }
 
+/** A daily publisher is asked once an hour by default, which leaves time for a dispute. */
+const DAILY_PAUSES = 6
+
 /** Compares anchored evidence with its source until it is final, once every `sourceRetryMs`. A wrong value would be paid, so people must know. */
 export function watchCorrections(deps: WorkDeps): (jobs: readonly Job[]) => Promise<Correction[]> {
   const { state, registry, clock, config, produce } = deps
@@ -63,7 +66,7 @@ export function watchCorrections(deps: WorkDeps): (jobs: readonly Job[]) => Prom
     due.sort((a, b) => a.check.nextAtMs - b.check.nextAtMs)
     for (const { job, anchor, check } of due.slice(0, MAX_CHECKS_A_PASS)) {
       const { aepId, sequence, value } = anchor
-      check.nextAtMs = clock.nowMs() + pauseMs
+      check.nextAtMs = clock.nowMs() + pauseMs * (deps.isDaily?.(job) ? DAILY_PAUSES : 1)
       const produced = await produce(job, sequence, null).catch((error: unknown) => {
         if (error instanceof NexusError) return undefined // a source that fails says nothing about the value
         throw error

@@ -1,10 +1,10 @@
-import { accessSync, constants } from 'node:fs'
 import path from 'node:path'
 import { examineCommon } from '@nexus/runtime/doctor/examine'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import type { ObservatoryConfig } from './config.ts'
+import { checkSourceFiles } from './source-check.ts'
 
 const TIMEOUT_MS = 5_000
 
@@ -18,7 +18,7 @@ export async function examineObservatory(config: ObservatoryConfig, shared?: Sha
     return [
       ...findings,
       checkCovers(config),
-      ...checkFiles(config),
+      ...checkSourceFiles(config.sources),
       ...(await Promise.all(chains.flatMap(({ relayers }) => relayers.map(url => checkRelayer(transport, url))))),
     ]
   } finally {
@@ -34,17 +34,6 @@ const checkCovers = ({ chain, jobs }: ObservatoryConfig): Finding =>
         `it measures only its ${jobs.length} hand-written jobs, and no cover that is sold`,
         'Add chain.coverPools and chain.assets from the manifest.',
       )
-
-const checkFiles = ({ sources }: ObservatoryConfig): Finding[] =>
-  Object.entries(sources).flatMap(([name, access]) => {
-    if (access.kind !== 'pinned') return []
-    try {
-      accessSync(access.path, constants.R_OK)
-      return good('source', `${name}: ${access.path} can be read`)
-    } catch (error) {
-      return bad('source', `${name}: ${(error as Error).message}`, 'Put the file in place, or correct its path.')
-    }
-  })
 
 async function checkRelayer(transport: Transport, relayer: string): Promise<Finding> {
   try {

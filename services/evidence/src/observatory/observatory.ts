@@ -30,6 +30,7 @@ import { createAnchorStates } from './anchor-states.ts'
 import { type ChainWork, createUptime, oneAtATime, otherChains } from './chains.ts'
 import type { Job, ObservatoryConfig } from './config.ts'
 import { watchCorrections } from './corrections.ts'
+import { readsDailyPublishers } from './daily-publisher.ts'
 import { jobKey, type Skipped } from './derive.ts'
 import { feedWaits } from './feed-waits.ts'
 import { followCovers } from './follow-covers.ts'
@@ -41,6 +42,7 @@ import { createPause } from './pause.ts'
 import { type Compute, type Obtain, produceAep } from './produce.ts'
 import { publishedFeeds } from './published-feeds.ts'
 import { zipFile } from './seal.ts'
+import { sourcesCheck } from './source-check.ts'
 import { correctJobTimes, migrations, openState } from './state.ts'
 import { createTurns } from './turns.ts'
 import { type JobOutcome, type ObservatoryStep, type WorkDeps, work } from './work.ts'
@@ -155,7 +157,8 @@ function assemble(
     })
   const alone = oneAtATime()
   const openShard = createShards(metrics, config.replica)
-  const shared = { clock, transport, produce, onStep }
+  const isDaily = ({ feed }: Job) => readsDailyPublishers(catalogue, config.sources, feed)
+  const shared = { clock, transport, produce, isDaily, onStep }
 
   const open = ({ chain: settings, relayers }: ChainConfig, place: number): ChainParts => {
     const isFirst = place === 0
@@ -314,10 +317,8 @@ function collectFor(
     'collector',
     createCollector({ catalogue, sources, collection, clock, log, retryMs: sourceRetryMs }),
   )
-  const written = jobs.map(({ feedId, window, feed }): Wanted => ({ feedId, ...window, feed: async () => feed }))
   return async signal => {
-    const sold = await Promise.all(chains.map(async ({ covers }) => (await covers?.wanted()) ?? []))
-    await collector.collect([...written, ...sold.flat()], signal)
+    await collector.collect(await listWanted(chains, jobs), signal)
     return undefined
   }
 }
@@ -367,7 +368,8 @@ export async function startObservatory(
     steps.inc({ step })
     deps.onStep?.(step, subject)
   }
-  return startService({ log, clock, random: deps.random, failures }, async ({ life, keep, serve, repeat, tell }) => {
+  return startService({ log, clock, random: deps.random, failures }, async frame => {
+    const { life, keep, serve, repeat, check, tell } = frame
     const catalogue = withPackSources(loadCatalogue(config.packsDir), config.addedPacks)
     const chains = assemble(config, { ...deps, onStep }, { log, keep, catalogue, metrics })
     const passes = new Map<ChainParts, PassState>()
@@ -433,6 +435,14 @@ export async function startObservatory(
     }
     const collectMs = Math.max(config.chain.pollMs, Math.min(COLLECT_EVERY_MS, config.sourceRetryMs))
     repeat('collect', collectMs, collectFor(chains, config, { catalogue, clock, log, keep }))
+    check(
+      sourcesCheck({
+        catalogue,
+        sources: config.sources,
+        chain: config.chain,
+        listWanted: () => listWanted(chains, config.jobs),
+      }),
+    )
     const [first] = chains
     if (first)
       await tell(config.alerts, {
@@ -448,4 +458,10 @@ export async function startObservatory(
     log.info({ url, jobs: config.jobs.length, relayers: config.relayers.length }, 'observatory serves')
     return { url }
   })
+}
+
+async function listWanted(chains: readonly ChainParts[], jobs: readonly Job[]): Promise<Wanted[]> {
+  const written = jobs.map(({ feedId, window, feed }): Wanted => ({ feedId, ...window, feed: async () => feed }))
+  const sold = await Promise.all(chains.map(async ({ covers }) => (await covers?.wanted()) ?? []))
+  return [...written, ...sold.flat()]
 }

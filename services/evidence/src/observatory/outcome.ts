@@ -26,6 +26,8 @@ export interface WorkDeps {
   config: Pick<ObservatoryConfig, 'relayers' | 'delivery' | 'sourceRetryMs' | 'storeDir'>
   /** @param revises the anchored pack of the same window that this one corrects */
   produce(job: Job, sequence: number, revises: Hex | null): Promise<Produced>
+  /** Whether its sources have news at most once a day. Left out, any may have some at any time. */
+  isDaily?(job: Job): boolean
   /** Left out where there is one chain. */
   others?: OtherChains | undefined
   /** Left out, it seals every pack. */

@@ -8,15 +8,13 @@ import type { Claims } from '../aep/documents.ts'
 import { writeFileDurably } from '../aep/durable.ts'
 import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
-
 import { EXPRESSION } from '../packs/expression.ts'
-
 import { listSignedDatasets, PLAN } from '../packs/feed-sources.ts'
-
 import { retryAfterMs } from '../packs/fetch.ts'
 import { isInReach, latestAmong, slotOf } from '../relayer/sequences.ts'
 import { commonSequence, type SealedPack } from './chains.ts'
 import type { Job } from './config.ts'
+import { DAILY_RETRIES } from './daily-publisher.ts'
 import { isWorthAnchoring } from './interim.ts'
 import type { JobOutcome, WorkDeps } from './outcome.ts'
 import type { Produced } from './produce.ts'
@@ -168,16 +166,17 @@ async function sealUnder(
     log.warn({ job: job.name, retryMs: waitMs, ...errorFields(error) }, 'no reading yet')
     return { kind: 'source-failed', error }
   }
+  const newsMs = Math.max(retryMs, deps.isDaily?.(job) ? DAILY_RETRIES * config.sourceRetryMs : 0)
   if (produced.kind === 'no-index') {
     const { waitingFor = [], result } = produced
     const reasons = waitingFor.length > 0 ? waitingFor : [`the data give no index: ${result.quality.flags.join(', ')}`]
-    state.postpone(job, 'no-index', nowMs + retryMs, reasons)
+    state.postpone(job, 'no-index', nowMs + newsMs, reasons)
     log.warn({ job: job.name, flags: result.quality.flags, waitingFor: reasons }, 'nothing is sealed or sent')
     return { kind: 'no-index' }
   }
   const { aepId, claims } = produced.pack
   if (corrected?.stands && isSaidAlready(corrected.anchor, claims)) {
-    state.postpone(job, 'waiting', nowMs + retryMs, ['the source may still replace early readings'])
+    state.postpone(job, 'waiting', nowMs + newsMs, ['the source may still replace early readings'])
     return { kind: 'postponed' }
   }
   if (!(await isWorthAnchoring(deps, job, claims))) {

@@ -1,6 +1,9 @@
-/** The rate limit of each host, and the pauses that it has asked for. All downloads of a process share them. */
+/** The rate limit of each host, and the pauses that it has asked for. All downloads of a process, or of a node, share them. */
+
 import { tryAgainError } from '@nexus/kit/errors'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
+import { nodeFolder } from '@nexus/runtime/node/environment'
+import { sharedLimit } from '@nexus/runtime/node/rate-limits'
 import { isLoopback } from './redirects.ts'
 
 const DEFAULT_INTERVAL_MS = 1_000
@@ -49,18 +52,26 @@ export function limitFor(
   known.set(url.host, host)
   if (requestsPerSecond !== undefined) host.statedMs = Math.max(host.statedMs ?? 0, 1_000 / requestsPerSecond)
   const intervalMs = host.statedMs ?? DEFAULT_INTERVAL_MS
+  const folder = nodeFolder()
+  const ofNode = folder === undefined ? undefined : sharedLimit(folder, url.host)
 
-  function requireShort(waitMs: number, maxMs: number, why: string): void {
+  function requireShort(waitMs: number, maxMs: number, why: string, details = {}): void {
     if (waitMs <= maxMs) return
     const retryAfterSeconds = Math.ceil(waitMs / 1_000)
     const message = `${url.host} ${why}: try again in ${retryAfterSeconds} s`
-    throw tryAgainError('source-unavailable', message, { host: url.host, retryAfterSeconds })
+    throw tryAgainError('source-unavailable', message, { host: url.host, retryAfterSeconds, ...details })
   }
-  const requireShortPause = (maxMs: number) =>
+  function requireShortPause(maxMs: number): void {
+    const sharedMs = ofNode?.pause(0) ?? 0
+    if (sharedMs > 0) host.pausedUntilMs = Math.max(host.pausedUntilMs, timer.nowMs() + sharedMs)
     requireShort(host.pausedUntilMs - timer.nowMs(), maxMs, 'has asked for a pause')
+  }
 
   // Each request counts from the start of the one before, so a process that stood still sends no burst afterwards.
   async function wait(maxPauseMs: number): Promise<void> {
+    requireShortPause(maxPauseMs)
+    // A process books one turn at a time, so a long queue in one starves no other.
+    if (ofNode) await timer.sleep(Math.ceil(ofNode.reserve(intervalMs)))
     for (;;) {
       requireShortPause(maxPauseMs)
       const waitMs = Math.max(host.startedAtMs + intervalMs, host.pausedUntilMs) - timer.nowMs()
@@ -73,7 +84,9 @@ export function limitFor(
   return {
     async takeTurn({ maxQueueMs, maxPauseMs }) {
       requireShortPause(maxPauseMs)
-      requireShort(host.waiting * intervalMs, maxQueueMs, `has ${host.waiting} requests waiting for its rate limit`)
+      requireShort(host.waiting * intervalMs, maxQueueMs, `has ${host.waiting} requests waiting for its rate limit`, {
+        isQueued: true,
+      })
       host.waiting++
       const turn = host.queue.then(() => wait(maxPauseMs)).finally(() => host.waiting--)
       host.queue = turn.catch(() => {}) // its own caller gets the error
@@ -84,6 +97,7 @@ export function limitFor(
       host.hasAnswered = true
     },
     pause(ms) {
+      ofNode?.pause(ms)
       host.pausedUntilMs = Math.max(host.pausedUntilMs, timer.nowMs() + ms)
     },
   }

@@ -58,6 +58,17 @@ export function wantedBy(
   }))
 }
 
+/** Null for a dataset that the operator has from files, stations or a grid. */
+export function httpAccessOf(
+  catalogue: CollectorDeps['catalogue'],
+  sources: Sources,
+  dataset: string,
+): HttpAccess | null {
+  const known = catalogue.datasets().find(({ id }) => id === dataset)
+  const access = sources[dataset] ?? (known && { ...known.access, licence: known.licence })
+  return access?.kind !== 'http' || (known?.service?.isGrid && !sources[known.id]) ? null : access
+}
+
 interface Forgetting {
   feed: FeedSpec
   access: HttpAccess
@@ -80,9 +91,8 @@ export function createCollector(deps: CollectorDeps): Collector {
   let sweptAt = 0
 
   async function toCollect(feed: FeedSpec, periods: readonly Wanted[]): Promise<Forgetting | Revising | null> {
-    const known = catalogue.datasets().find(({ id }) => id === feed.source.dataset)
-    const access = sources[feed.source.dataset] ?? (known && { ...known.access, licence: known.licence })
-    if (access?.kind !== 'http' || (known?.service?.isGrid && !sources[known.id])) return null
+    const access = httpAccessOf(catalogue, sources, feed.source.dataset)
+    if (!access) return null
     const retention = await retentionOf(catalogue, feed, access)
     if (retention === null) {
       const service = await revisingService(catalogue, feed)

@@ -7,6 +7,7 @@ import { readLimited } from '@nexus/kit/read-file'
 import type { Report } from '@nexus/kit/report'
 import { connectChain, headOf, requireChainId } from '@nexus/runtime/chain'
 import { parseConfig } from '@nexus/runtime/config'
+import { signerCheck } from '@nexus/runtime/doctor/signer'
 import { followMigration } from '@nexus/runtime/follow'
 import { startService } from '@nexus/runtime/frame'
 import { openKey } from '@nexus/runtime/keystore'
@@ -106,7 +107,8 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
   const { log = createLog('fiat-member', config.logLevel) } = deps
   const { chainId, fiatOrders, payoutRuns, registry: registryAddress, fromBlock } = config.chain
   const { account } = await openKey(config.account)
-  return startService({ log }, async ({ keep, repeat, serve }) => {
+  return startService({ log }, async ({ keep, repeat, serve, check }) => {
+    check(signerCheck(account))
     const store = keep(
       'database',
       openDatabase(config, `member_${account.address.toLowerCase()}`, memberMigrations, log),

@@ -16,6 +16,8 @@ export interface AlarmTellerOptions extends LoopDeps {
   sender: string
   /** Asked before a new alarm is told, since an effect can show before its cause is an alarm. */
   findCauses?(): Promise<Cause[]>
+  /** Chooses among the alarms at each look. */
+  filter?(findings: readonly Finding[]): Finding[]
 }
 
 const LOOK_MS = 60_000
@@ -80,7 +82,7 @@ export async function startAlarmTeller(options: AlarmTellerOptions): Promise<() 
     const findings = listAlarms()
       .filter(({ code }) => code !== 'not-told')
       .map(({ code, subject, message }) => ({ kind: code, subject, message }))
-    const causes = await selectCauses(findings)
+    const causes = await selectCauses(options.filter?.(findings) ?? findings)
     const now = Math.floor(clock.nowMs() / 1_000)
     try {
       record(store, saved.journal, causes, now)

@@ -69,6 +69,11 @@ const RULES: readonly Rule[] = [
     effects: ['no-ether', 'gas-low', 'calls-not-sent', 'transaction-stuck'],
     when: isSameAccount,
   },
+  {
+    causes: ['no-ether', 'gas-low'],
+    effects: ['premiums-unfunded'],
+    when: (cause, effect) => isSameAccount(cause, effect) && effect.message.includes(' gas: '),
+  },
   { causes: ['pack-store-unavailable'], effects: ['not-ready'], when: says(/the bucket/) },
   { causes: ['not-in-committee'], effects: ['not-ready'], when: says(/the committee does not name/) },
   {
@@ -99,4 +104,29 @@ export function withoutEffects(fresh: readonly Finding[], known: readonly Findin
   for (const finding of fresh.toSorted((a, b) => depthOf(a) - depthOf(b)))
     if (![...known, ...kept].some(cause => explains(cause, finding))) kept.push(finding)
   return kept
+}
+
+/** After a long stop, or a skip of a practice calendar, work looks late until the services have caught up. */
+const OVERDUE = new Set([
+  'complaint-late',
+  'covers-not-checked',
+  'covers-not-paid',
+  'delivery-late',
+  'draw-late',
+  'evidence-late',
+  'execution-late',
+  'finality-stalled',
+  'payout-late',
+  'window-late',
+])
+const CATCH_UP_LOOKS = 10
+
+/** @returns a filter for each look at the alarms, which holds back those of overdue work at first */
+export function allowCatchingUp(): (findings: readonly Finding[]) => Finding[] {
+  const keyOf = ({ kind, subject }: Finding) => `${kind} ${subject}`
+  let looks = new Map<string, number>()
+  return findings => {
+    looks = new Map(findings.map(keyOf).map(key => [key, (looks.get(key) ?? 0) + 1]))
+    return findings.filter(one => !OVERDUE.has(one.kind) || (looks.get(keyOf(one)) ?? 0) > CATCH_UP_LOOKS)
+  }
 }

@@ -46,7 +46,8 @@ function startCheck(check: Check, clock: Clock): RunningChecks {
   const stopping = new AbortController()
   const { signal } = stopping
   let faults = new Map<string, { cause: Cause; count: number }>()
-  let failsSinceMs: number | undefined
+  /** Runs are counted, not time: a clock that jumps raises nothing. */
+  let failures = 0
   let ranAtMs = Number.NEGATIVE_INFINITY
   let current: Promise<void> | undefined
 
@@ -61,7 +62,7 @@ function startCheck(check: Check, clock: Clock): RunningChecks {
       if (count >= confirmations) raiseAlarm({ ...cause, message: found, ...(remedy && { remedy }) })
     }
     for (const [key, { cause }] of before) if (!faults.has(key)) clearAlarm(cause.code, cause.subject)
-    failsSinceMs = undefined
+    failures = 0
     clearAlarm(FAILING, name)
   }
 
@@ -70,8 +71,7 @@ function startCheck(check: Check, clock: Clock): RunningChecks {
       const findings = await check.run(signal)
       if (!signal.aborted) record(findings)
     } catch (error) {
-      failsSinceMs ??= clock.nowMs()
-      if (signal.aborted || clock.nowMs() - failsSinceMs < MAX_UNCHECKED_MS) return
+      if (signal.aborted || failures++ * check.everyMs < MAX_UNCHECKED_MS) return
       raiseAlarm({ code: FAILING, subject: name, message: `${name} cannot be checked: ${errorFields(error).error}` })
     }
   }

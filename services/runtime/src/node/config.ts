@@ -1,8 +1,10 @@
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
-import { channelsSchema, resolveAlerts } from '../alerts/config.ts'
+import { type ChannelsConfig, channelsSchema, resolveAlerts } from '../alerts/config.ts'
 import { listenSchema, logLevelSchema, milliseconds, NODE_FILE, readConfig, url } from '../config.ts'
 import { type Finding, warning } from '../finding.ts'
+import { nodeFolder } from './environment.ts'
 
 export const heartbeatSchema = z.strictObject({ url, everySeconds: z.int().min(1).max(86_400).default(60) })
 
@@ -43,4 +45,15 @@ export const checkAlerts = ({ alerts }: NodeConfig): Finding[] =>
 export function readNodeConfig(folder: string): NodeConfig {
   const config = readConfig(path.join(folder, NODE_FILE), nodeSchema)
   return { ...config, ...resolveAlerts(config, file => path.resolve(folder, file)) }
+}
+
+/** Whether a node runs this process, and sends its alarms to the same people. */
+export function isToldByNode({ mail, webhook }: Partial<ChannelsConfig>): boolean {
+  const folder = nodeFolder()
+  try {
+    const alerts = folder === undefined ? undefined : readNodeConfig(folder).alerts
+    return alerts !== undefined && isDeepStrictEqual([alerts.mail?.to, alerts.webhook?.url], [mail?.to, webhook?.url])
+  } catch {
+    return false // two messages are better than none
+  }
 }

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { type Alarm, clearAlarm, listAlarms, raiseAlarm, recordAlarm } from '../alarms.ts'
+import { allowCatchingUp } from '../alerts/causes.ts'
 import { alertsMigration } from '../alerts/journal.ts'
 import { type Clock, systemClock } from '../clock.ts'
 import { NODE_FILE } from '../config.ts'
@@ -17,6 +18,7 @@ import { heartbeatCheck } from './heartbeat.ts'
 import { mergeAlarms } from './merge-alarms.ts'
 import { mergeMetrics } from './merge-metrics.ts'
 import { pageOf } from './page.ts'
+import { resetRateLimits } from './rate-limits.ts'
 import { keepService, PINGS_PER_LIMIT, type ServiceSpec, type ServiceState } from './service.ts'
 
 const LOOK_MS = 5_000
@@ -46,6 +48,7 @@ export async function startNode(
   const hangs = metrics.counter('service_hangs_total', 'How often a service hung and was killed.', ['service'], names)
   return startService({ log, clock }, async ({ life, keep, serve, repeat, tell }) => {
     const store = keep('database', openStore(path.join(folder, 'node.db'), [alertsMigration])) // also keeps out a second node
+    resetRateLimits(folder)
     const transport = keep('transport', httpTransport())
     let states: ServiceState[] = specs.map(({ name }) => ({
       ...{ name, pid: undefined, isReady: false, alarms: [], problems: [], restarts: 0, url: undefined },
@@ -156,6 +159,7 @@ export async function startNode(
       about: 'Nexus node',
       sender: `node-${path.basename(path.resolve(folder))}`,
       findCauses: () => shared.refresh(),
+      filter: allowCatchingUp(),
     })
     return { url }
   })

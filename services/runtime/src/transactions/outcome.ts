@@ -31,15 +31,21 @@ export type Outcome =
 /** So many transactions of an account are read at one look. */
 const MAX_READ = 20
 
+/** A rollup can give a receipt before it has sealed the block, with a hash of zero. That is only a promise. */
+const isSealed = ({ blockHash }: TransactionReceipt) => blockHash !== null && !/^0x0{64}$/.test(blockHash)
+
 /** @returns null if the node has none. @throws if it does not answer */
 export const readReceipt = (
   client: Pick<OutcomeReader, 'getTransactionReceipt'>,
   hash: Hex,
 ): Promise<TransactionReceipt | null> =>
-  client.getTransactionReceipt({ hash }).catch((error: Error) => {
-    if (error.name === 'TransactionReceiptNotFoundError') return null
-    throw error
-  })
+  client.getTransactionReceipt({ hash }).then(
+    receipt => (receipt && isSealed(receipt) ? receipt : null),
+    (error: Error) => {
+      if (error.name === 'TransactionReceiptNotFoundError') return null
+      throw error
+    },
+  )
 
 const readCount = (client: OutcomeReader, address: Address, block: number) =>
   client.getTransactionCount({ address, blockNumber: BigInt(block) })

@@ -44,7 +44,7 @@ function toRecipient(contact: Contact, { alerts }: WatchConfig): Recipient {
   const { email, webhook: url, secret } = contact
   const target = targetOf(contact)
   const key = keccak256(toBytes(`${target} ${email ?? url}`)).slice(2, 18)
-  const [hook] = url ? channelsOf({ webhook: { url, secret } }) : []
+  const [hook] = url ? channelsOf({ webhook: { url, secret } }, 'Nexus') : []
   const send = hook?.send ?? mailTo(`${email}`, alerts.mail, target)
   const label = `${target} by ${hook ? 'webhook' : 'mail'}`
   return { key, label, contact, channels: [{ name: `${label} ${key}`, send }] }

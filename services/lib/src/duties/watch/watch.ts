@@ -1,4 +1,5 @@
 /** Tells people of their duties by e-mail and webhook. */
+
 import { senderOf } from '@nexus/governance/legacy/watch/watch'
 import type { WatchConfig } from '@nexus/governance/watch/config'
 import { badContacts, type Contact, tryReadContacts } from '@nexus/governance/watch/contacts'
@@ -8,6 +9,8 @@ import type { Finding } from '@nexus/runtime/alerts/journal'
 import { createTeller } from '@nexus/runtime/alerts/teller'
 import { failureCodeOf, heartbeatNotice, unreadableNotice } from '@nexus/runtime/alerts/watcher'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
+import { isOverQuota } from '@nexus/runtime/failures'
+import { isToldByNode } from '@nexus/runtime/node/config'
 import { memoized } from '../../directory/chain.ts'
 import { type Snapshot, takeSnapshot } from '../snapshot/snapshot.ts'
 import { compose } from './compose.ts'
@@ -39,7 +42,10 @@ export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = as
   function ownNews({ contact }: Recipient, unread: readonly Unread[]): Finding[] {
     const hours = config.heartbeatHours ?? HEARTBEAT_HOURS[contact ? 'contacts' : 'alerts']
     const items = new Map(unread.map(({ item, code }) => [item, unreadableNotice(item, code)]))
-    return [...items.values(), ...(hours > 0 ? [heartbeatNotice(hours, items.size)] : [])]
+    const notices = [...items].flatMap(([item, notice]) =>
+      !contact && item === 'the chain' && isOutage(unread) && isToldByNode(config.alerts) ? [] : notice,
+    )
+    return [...notices, ...(hours > 0 ? [heartbeatNotice(hours, items.size)] : [])]
   }
 
   /** @returns whether all has left */
@@ -121,3 +127,7 @@ export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = as
     close: journal.close,
   }
 }
+
+/** A node finds these failures by its own check of the endpoints. */
+const isOutage = (unread: readonly Unread[]): boolean =>
+  unread.every(({ code, error }) => code === 'chain-unavailable' || (error instanceof Error && isOverQuota(error)))
