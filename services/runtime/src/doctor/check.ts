@@ -85,7 +85,7 @@ function startCheck(check: Check, clock: Clock): RunningChecks {
   async function repeat(): Promise<void> {
     while (!signal.aborted) {
       await run()
-      const isInDoubt = [...faults.values()].some(({ count }) => count < confirmations)
+      const isInDoubt = failures === 1 || [...faults.values()].some(({ count }) => count < confirmations)
       await clock.sleep(isInDoubt ? Math.min(RETRY_MS, check.everyMs) : check.everyMs, signal)
     }
   }

@@ -38,7 +38,10 @@ export async function checkService(
     return { findings: [bad(name, `another program answers at ${url}`, 'Stop that one, or change listen.port.')] }
   const { ready, alarms = [], problems = [] } = answer
   const isFatal = isStrict || !ready
-  const findings = alarms.map(alarm => bad(name, alarm.message, remedyOf(alarm)))
+  // The doctor reads the balance itself, and the service may not have seen a refill yet.
+  const findings = alarms
+    .filter(({ code }) => code !== 'gas-low')
+    .map(alarm => bad(name, alarm.message, remedyOf(alarm)))
   if (isFatal) findings.push(...problems.map((found): Finding => ({ check: name, state: 'bad', found })))
   if (findings.length === 0)
     findings.push(ready ? good(name, 'it runs') : bad(name, `it runs and is not ready: see ${url}`, 'Look at its log.'))

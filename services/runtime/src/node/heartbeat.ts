@@ -14,7 +14,7 @@ export const heartbeatCheck = ({ url, everySeconds }: NonNullable<NodeConfig['he
   confirmations: 10,
   async run() {
     if (watchdog.hung().length > 0 || listAlarms().some(({ code }) => code === 'not-told')) return []
-    const answer = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS), redirect: 'manual' }).catch(() => null)
+    const answer = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => null)
     await answer?.body?.cancel()
     if (answer?.ok) return []
     const cause = { code: 'heartbeat-failing', subject: hostOf(url) }
