@@ -8,10 +8,19 @@ import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
 import { START, signBatch } from '@nexus/evidence/stations/signed/batch'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { accounts } from '@nexus/practice/local/accounts'
+import { connectChain } from '@nexus/runtime/chain'
+import { systemClock } from '@nexus/runtime/clock'
+import { chainSchema } from '@nexus/runtime/config'
 import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
 import { type Hex, keccak256, stringToBytes, zeroAddress, zeroHash } from 'viem'
 import { parse } from '../../../oracles/sources/csv/v2/parse.ts'
+import { checkSignals } from '../../../services/cover/src/playbooks/check-signals.ts'
+import { createOfferFollower } from '../../../services/payments/src/offers/follow.ts'
+import { findOffer } from '../../../services/payments/src/offers/records.ts'
+import { createOffers } from '../../../services/payments/src/premiums/offer.ts'
+import { resolve } from '../playbooks/city.ts'
+import { openFarmers } from '../premiums/farmer-world.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const DAY = 86_400
@@ -204,6 +213,24 @@ describe('stations in the register on chain, by command', () => {
     const [coverId] = (await w.look('pool', 'show')).json().pools[0].coverIds
     expect(await w.read('pool', 'show', coverId)).to.match(/Warning: .*signs for 3 of 3 gauges/)
 
+    const network = { client: w.rpc.client, manifest: w.manifest }
+    const { sites } = JSON.parse(await readFile(w.file('rain.json'), 'utf8')).gauges
+    const rain = { history: 'rain.csv', metric: 'rain', gauges: { ...sites } }
+    const checkRail = (more = {}) => checkSignals(network, resolve({ signals: { rain: { ...rain, ...more } } }))
+    expect(await checkRail().catch(error => error.message)).to.match(/^signals.rain: .*3 of 3 gauges.*trustsOneSigner/)
+    expect(`${await checkRail({ trustsOneSigner: true })}`).to.include('buyers are told')
+    /** By the menu, and by the confirmation. */
+    async function arePhonesTold() {
+      const { store, close } = openFarmers()
+      const chain = connectChain(chainSchema.parse({ chainId: w.manifest.chainId, rpcUrls: [w.chain.url] }))
+      const deps = { store, chain, network, clock: systemClock, log: silentLog, config: { confirmMs: 0, lateMs: 0 } }
+      await createOfferFollower(deps, async () => [{ cover: coverId }])()
+      const offers = [await createOffers(network, systemClock).recent(coverId), findOffer(store, coverId)]
+      await close()
+      return offers.map(offer => offer?.hasOneSigner === true)
+    }
+    expect(await arePhonesTold()).to.deep.equal([true, true])
+
     const found = []
     for (const [who, place] of [
       [checker, '-0.19,34.92'],
@@ -224,6 +251,7 @@ describe('stations in the register on chain, by command', () => {
       )
     }
     expect(found).to.deep.equal([[['warning', 2]], []])
+    expect([await checkRail(), await arePhonesTold()]).to.deep.equal([[], [false, false]])
   })
 
   it('are refused with what to do', async () => {

@@ -63,6 +63,12 @@ describe('what a farmer is told', () => {
       expect(await world.texts()).to.deep.equal([])
     })
 
+    it('warns her if one party could decide the payout', async () => {
+      world.moveTo('2027-02-01', { hasOneSigner: true })
+      world.enrol(1, 'Akinyi').buy(500)
+      expect((await world.texts()).join(' ')).to.include('half or more of the gauges, and could decide the payout.')
+    })
+
     it('says that she is not insured, why, and what she can still do', async () => {
       world.outside.prompt = { isManual: true, shortCode: '*115#', steps: {} }
       const farmer = world.enrol(2, 'Baraka').ask(5_000)

@@ -2,6 +2,7 @@ import { listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
 import { findControl, oneSignerText } from '@nexus/evidence/stations/independence'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { isAddress, isHash } from 'viem'
+import type { PartDescription } from '../onchain/pools/describe-parts.ts'
 import type { Readable } from '../onchain/reading.ts'
 import { unlessRefused } from '../onchain/unless-refused.ts'
 import { createFinding, type Finding } from './findings.ts'
@@ -29,4 +30,10 @@ export async function checkSigners(
     return [createFinding('one-signer', message, { ...control })]
   }
   return []
+}
+
+/** The same for a described cover, where one sentence must do. It asks nothing if the cover has no gauges. */
+export async function hasOneSigner(network: Readable, parts: readonly PartDescription[]): Promise<boolean> {
+  const feeds = parts.flatMap(part => [part, ...part.fallbacks]).map(({ untrusted }) => untrusted?.feed)
+  return (await checkSigners(network, 'the cover', feeds)).length > 0
 }

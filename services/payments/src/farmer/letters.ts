@@ -79,6 +79,7 @@ export function confirmationLetter(writer: Writer, policy: Policy, sale: Sale, o
     (totalAmount ?? 0n) > sumAmount ? voice.say('toppedUp', { money: voice.money(sumAmount, currency) }) : '',
     ...standingSentences(voice, { ...policy, facts: [insured] }, ask),
     voice.say('decides'),
+    offer.hasOneSigner ? voice.say('oneSigner') : '',
     isBelowSum ? voice.say('percentOf', { sum: voice.money(policy.sumAmount, currency) }) : '',
     ...phaseSentences(voice, offer),
     `${voice.say('questions', { ask })}${pages ? `. ${pages}/#/cover/${offer.cover}` : ''}`,

@@ -5,6 +5,7 @@ import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses, type PoolCover } from '@nexus/cover/onchain/pools/settle'
+import { hasOneSigner } from '@nexus/cover/sale/check-signers'
 import { type Head, headOf, readChain } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'
 import { permanentBlock } from '@nexus/runtime/finality'
@@ -106,8 +107,10 @@ export function createOfferFollower(
       log.warn({ cover: id, ...errorFields(error) }, 'evidence cannot be read, so texts do not say which days counted'),
     )
     workings.set(id, new Map([...known, ...fresh]))
+    const record = toOfferRecord(cover, workings.get(id))
+    if (await hasOneSigner(network, cover.parts)) record.hasOneSigner = true
     const { number } = await headOf(chain)
-    saveOffer(store, toOfferRecord(cover, workings.get(id)), bookNowMs(store, clock.nowMs()), Number(number))
+    saveOffer(store, record, bookNowMs(store, clock.nowMs()), Number(number))
     feedIds.set(id, [...new Set(cover.parts.flatMap(part => [part, ...part.fallbacks]).map(({ feedId }) => feedId))])
     doneAtMs.set(id, clock.nowMs())
   }

@@ -49,6 +49,8 @@ export interface OfferRecord extends OfferResult {
   /** Exclusive. */
   endsAt: number
   phases: OfferPhase[]
+  /** One key signs for half of its gauges or more. */
+  hasOneSigner?: true
   outcome: CoverOutcome
   readAt: number
   /** Its result is in a final block. Only compensation can still be added. */

@@ -7,6 +7,7 @@ import { coverAt, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { describeSale, type Sale } from '@nexus/cover/onchain/pools/sale'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { checkSale } from '@nexus/cover/sale/check-sale'
+import { hasOneSigner } from '@nexus/cover/sale/check-signers'
 import { type Finding, findingSummary, findRefusal } from '@nexus/cover/sale/findings'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -33,7 +34,7 @@ export interface Offers {
   /** @throws NexusError `no-such-cover`, `not-supported`, and retryable ones of the chain */
   read(cover: Hex): Promise<Offer>
   /** The same, up to `maxAgeMs` old: a menu must answer within seconds. */
-  recent(cover: Hex): Promise<Offer>
+  recent(cover: Hex): Promise<Offer & { hasOneSigner?: boolean }>
   /** The fixed terms of a pool's offers. Their sales can be a day old. */
   listPool(pool: Hex): Promise<Offer[]>
   /** The findings of `checkSale`, by what operators have stated within the last hour. */
@@ -86,7 +87,10 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
   }
 
   const offers: Offers = {
-    recent: remember(cover => offers.read(cover)),
+    recent: remember(async cover => {
+      const offer = await offers.read(cover)
+      return { ...offer, hasOneSigner: await hasOneSigner(network, offer.parts) }
+    }),
     listPool: remember(
       async pool => describeOffers(network, await describePool(network, pool)),
       all => {

@@ -126,7 +126,8 @@ export async function* buy(deps: BuyDeps, voice: Voice, phone: string): Dialogue
     policySales(deps.store, number).some(sale => isPending(sale) || isDoubtful(sale)),
   )
   if (unsettled) return showStanding(deps, voice, unsettled)
-  if (whyNotAsk(await deps.offers.recent(cover), deps.account)) return say('noOffers')
+  const recent = await deps.offers.recent(cover)
+  if (whyNotAsk(recent, deps.account)) return say('noOffers')
   const insured = own.find(({ status }) => status === 'insured')
   const person = insured?.person ?? caller
   const reason = await whyNotAdmit(deps, { person, phone }, cover)
@@ -134,6 +135,7 @@ export async function* buy(deps: BuyDeps, voice: Voice, phone: string): Dialogue
 
   const notBought = say('notBought', { ask: deps.config.sms.ask })
   if (insured && !(yield* confirm(voice, showStanding(deps, voice, insured), say('topUp')))) return notBought
-  if (!(yield* confirm(voice, `${describeTriggers(voice, offer)} ${say('notLoss')}`, say('next')))) return notBought
+  const risks = recent.hasOneSigner ? `${say('notLoss')} ${say('oneSigner')}` : say('notLoss')
+  if (!(yield* confirm(voice, `${describeTriggers(voice, offer)} ${risks}`, say('next')))) return notBought
   return (yield* order(deps, voice, { person, phone, cover, offer, left, insured })) ?? notBought
 }
