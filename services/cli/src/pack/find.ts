@@ -65,13 +65,15 @@ function packText(pack: PackDescription, isDetailed: boolean): string {
 export const firstPublisherRows = (publisher: string, first = publisher): Row[] =>
   first === publisher ? [] : [['warning', `another account had this name first, and gets no share: ${first}`]]
 
-const contentRows = ({ description, authorPercent, templates, datasets, tables }: Pack): Row[] => [
+const contentRows = ({ description, authorPercent, templates, datasets, tables, rail }: Pack): Row[] => [
   ['about', description],
   ['author', `gets ${authorPercent} % of each premium`],
   ...listed(
     'templates',
     Object.entries(templates).map(([name, { title }]) => `${name}: ${title}`),
   ),
+  ...listed('playbooks', Object.keys(rail?.playbooks ?? {})),
+  ...listed('tried on', rail ? [rail.triedOn] : []),
   ...listed('hosts', listHosts({ datasets, tables })),
 ]
 

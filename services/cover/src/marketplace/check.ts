@@ -18,6 +18,7 @@ import { readCoefficients } from '../../../../oracles/models/learned/coefficient
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { readVariables } from '../../../../oracles/sources/series/v4/variables.ts'
 import { bindFeed } from '../design/named-feed.ts'
+import { checkFragment } from '../playbooks/check-fragment.ts'
 import { readWritten } from '../sheet/fit-history.ts'
 import type { TermSheet } from '../sheet/schema.ts'
 import type { Pack, PackTemplate } from './manifest.ts'
@@ -29,6 +30,7 @@ export function findProblems(pack: Pack, catalogue: Catalogue | null): string[] 
   return [
     ...ofStandards.flatMap(({ state, found }) => (state === 'bad' ? found : [])),
     ...ofTables,
+    ...checkFragment(pack),
     ...pack.datasets.flatMap(source => attempt(`source ${source.id}`, () => checkSource(source, pack, catalogue))),
     ...Object.entries(pack.templates).flatMap(([name, template]) =>
       attempt(`template ${name}`, () => {

@@ -4,6 +4,9 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { zeroAddress, zeroHash } from 'viem'
+import { feedOfDesign } from '../design/named-feed.ts'
+import type { WrittenDesign } from '../design/schema.ts'
+import { withDesignPack } from '../marketplace/design.ts'
 import { readPlan } from '../plan/read.ts'
 import { readWritten } from '../sheet/fit-history.ts'
 import { lookUp } from '../sheet/language.ts'
@@ -89,9 +92,17 @@ function findSharedDatasets({ signals }: Playbooks): string[] {
 
 const ANY_RAIL = { railName: 'rail', register: zeroAddress, feePercent: 0, chainId: 1, coverId: zeroHash }
 
+function tryDesign(catalogue: Catalogue, written: WrittenDesign): void {
+  // The replay reads a table of years for the price, and binds the variables of a term sheet.
+  const design = readWritten(catalogue, { ...written, pricing: {} })
+  const { gauges, sheet } = design
+  if (gauges && sheet && !Object.values(sheet.variables).some(({ quantity }) => quantity === gauges.metric))
+    throw refuse([`its index does not read the gauges, which measure ${gauges.metric}: correct "signal" or "metric"`])
+  if (!sheet) feedOfDesign(withDesignPack(catalogue, written.pack), design)
+}
+
 function tryCompiling(catalogue: Catalogue, book: Playbooks, name: string, kind: PlaybookKind): void {
-  // A table of years for the price is a file, which the replay reads.
-  if (kind === 'cover') readWritten(catalogue, { ...compileDesign(book, name, ANY_RAIL), pricing: {} })
+  if (kind === 'cover') tryDesign(catalogue, compileDesign(book, name, ANY_RAIL))
   else if (kind === 'plan') readPlan(JSON.stringify(compilePlan(book, name, ANY_RAIL)), 'plan')
   else if (kind === 'warning') compileWarning(book, name)
   else compileNotice(book, name, ANY_RAIL)

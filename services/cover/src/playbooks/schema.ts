@@ -3,6 +3,7 @@ import { boundedRecord, hash, isSecureUrl, line, name } from '@nexus/evidence/ma
 import { z } from 'zod'
 import { schema as design } from '../design/schema.ts'
 import { schema as plan } from '../plan/schema.ts'
+import { words } from '../sheet/schema.ts'
 import { loanFields } from './loan-fields.ts'
 import { levelSchema, warningFields } from './warning-fields.ts'
 
@@ -139,7 +140,7 @@ function overlay<Shape extends Record<string, z.ZodType>>(shape: Shape) {
   return z.strictObject(Object.fromEntries(fields) as Overlay<Shape>) // the same keys
 }
 
-export const writtenSignalSchema = overlay(signalSchema.shape)
+export const writtenSignalSchema = overlay({ ...signalSchema.shape, feed: z.record(z.string(), words) })
 export const writtenPlaybookSchema = overlay({
   ...planSchema.shape,
   ...warningSchema.shape,

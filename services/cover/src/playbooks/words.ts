@@ -67,12 +67,18 @@ function coverText(cover: PlaybookOf<'cover'>): string {
   return `a cover on ${cover.signal}${settings}, priced for ${cover.limit}. In ${phases.join('; in ')}.${subsidy}`
 }
 
+/** A pack's author may have written it, so members read every language. */
+const quote = (message: Readonly<Record<string, { text: string }>>): string =>
+  sorted(message)
+    .map(([, { text }]) => `“${text}”`)
+    .join(' ')
+
 function warningText({ signal, levels, needed, messages, response }: PlaybookOf<'warning'>): string {
-  const decision = `A person decides whether people are told to ${response.toLowerCase()}.`
+  const decision = `A person decides whether to ${response.toLowerCase()}: ${quote(messages.approved)}`
   if (levels === undefined) return `a warning of ${signal}, which an order starts. ${decision}`
   const level =
     typeof levels === 'string'
       ? `${levels} m`
       : `their levels${inBrackets(sorted(levels).map(([gauge, one]) => `${gauge} ${one} m`))}`
-  return `when ${needed} gauges of ${signal} reach ${level}, the siren sounds at once${messages.danger ? ', and people get a text' : ''}. ${decision}`
+  return `when ${needed} gauges of ${signal} reach ${level}, the siren sounds at once${messages.danger ? `, and people read ${quote(messages.danger)}` : '.'} ${decision}`
 }
