@@ -4,6 +4,7 @@ import { isOpenState } from '@nexus/governance/rail/describe'
 import { printable } from '@nexus/kit/printable'
 import { History } from '../actions/history.tsx'
 import { Consent } from '../rail/consent.tsx'
+import { ProposedFile } from '../rail/file/lazy.tsx'
 import { useMemberWords } from '../rail/members/words.ts'
 import { titleOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
@@ -107,6 +108,7 @@ function ProposalView({ proposal, again }: { proposal: Proposal; again(): void }
       >
         <Card title={say('decision.effects')}>
           <Changes calls={calls} money={money} effects={effects} />
+          <ProposedFile railId={rail.id} description={untrusted.description} calls={calls} />
           <h2>{say('decision.why')}</h2>
           <RationaleText text={untrusted.rationale} />
           <p className="source said">

@@ -1,6 +1,7 @@
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { printable } from '@nexus/kit/printable'
 import { useSuite } from '../chain/suite.tsx'
+import { SignalNote } from '../rail/file/lazy.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Seller } from './seller.tsx'
 import { sellerName } from './seller-text.ts'
@@ -24,6 +25,9 @@ export function Standing({ pool }: { pool: PoolDescription }) {
       ))}
       {rails?.length === 0 && <span>{say('standing.no-rail')}</span>}{' '}
       {!isKnown && <span>{say('standing.own-words')}</span>}
+      {rails?.map(({ id }) => (
+        <SignalNote key={id} railId={id} poolId={pool.poolId} />
+      ))}
     </div>
   )
 }

@@ -13,6 +13,7 @@ import { Share } from '../ui/share.tsx'
 import { exactDuration } from '../words/exact-duration.ts'
 import * as formats from '../words/formats.ts'
 import { Figures, Packs } from './figures.tsx'
+import { AdoptedFile } from './file/lazy.tsx'
 import { Members } from './members/card.tsx'
 import { JoinButton, Standing } from './members/standing.tsx'
 import { useMemberWords } from './members/words.ts'
@@ -92,6 +93,7 @@ export function RailPage({ id }: { id: string }) {
             </button>
           )}
         </Card>
+        <AdoptedFile rail={rail} />
         <Members rail={rail} requests={standing.requests} pending={asking.pending} />
         <Treasury rail={rail} changed={changed} />
         {!rail.isEarlierRelease && <Rounds rail={rail} changed={changed} />}

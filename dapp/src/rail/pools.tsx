@@ -11,6 +11,7 @@ import { Card } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { FetchDue } from './fetch-due.tsx'
+import { SignalNote } from './file/lazy.tsx'
 import { AccountName, CoverName, PoolName } from './names.tsx'
 import { Row } from './row.tsx'
 import { useRailWords } from './words.ts'
@@ -64,6 +65,7 @@ function Pool({ rail, id, changed }: { rail: RailView; id: Hex; changed: () => v
             {juniorAssets + seniorAssets > 0n &&
               say('rail.deposited', { amount: formats.amount(locale, juniorAssets + seniorAssets, pool.asset) })}
           </p>
+          <SignalNote railId={rail.id} poolId={id} />
           {pool.seller && !isAddressEqual(pool.seller, rail.timelock) && (
             <p className="source">
               {say('rail.seller')} <AccountName address={pool.seller} />

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { openPack } from '@nexus/cover/marketplace/archive'
-import { findModels } from '@nexus/governance/rail/models'
+import { findModels, findModelsToDisable } from '@nexus/governance/rail/models'
 import { feedSpecSchema } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
@@ -109,5 +109,24 @@ describe('sector packs and the registry (long)', () => {
     const warnings: string[] = []
     expect(await findModels(network(), 'climate', text => warnings.push(text))).to.have.length(2)
     expect(`${warnings}`).to.include('storm-pressure')
+  })
+
+  it('disabling a pack takes its own model before one that other packs share', async () => {
+    const shared = await findModels(network(), 'flood')
+    const proposed = await world.act(author, 'registry', 'propose', '--pack', 'flood', '--model', 'river-level')
+    const own = proposed.json().effects.componentId
+    await certify('river-level', '2028-12-31')
+    const warnings: string[] = []
+    const warn = (text: string) => warnings.push(text)
+    expect(await findModelsToDisable(network(), 'flood', [...shared, own], warn)).to.deep.equal([own])
+    expect(await findModelsToDisable(network(), 'flood', shared, warn)).to.deep.equal(shared)
+    expect(`${warnings}`).to.match(/expression stays enabled.*also lose the endorsement/)
+  })
+
+  it('only what is not installed needs a bill of materials', async () => {
+    await world.act(author, 'registry', 'propose', '--pack', 'heat')
+    const own = ['--kind', 'model', '--content', site(1), '--name', 'mine', '--component-version', '1.0.0']
+    const run = await world.nexus(author, 'registry', 'propose', ...own, ...world.on, '--key-env', 'THE_KEY', '--yes')
+    expect(run.stderr).to.include('add --sbom and --uri')
   })
 })

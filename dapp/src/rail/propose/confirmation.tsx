@@ -9,6 +9,7 @@ import { Changes, Exact } from '../../decision/changes.tsx'
 import { RationaleText } from '../../decision/rationale.tsx'
 import { discardDraft } from '../../ui/draft.ts'
 import { Impossible, Sending } from '../../wallet/sending.tsx'
+import { ProposedFile } from '../file/lazy.tsx'
 import { titleOf } from '../titles.ts'
 import { useRailWords } from '../words.ts'
 import { type Draft, planDraft } from './draft.ts'
@@ -39,6 +40,7 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
     <div className={needsCaution({ calls: content.calls, effects }) ? 'cautious' : ''}>
       <h1>{titleOf(railWords, content.calls)}</h1>
       <Changes calls={content.calls} money={money} effects={effects} />
+      <ProposedFile railId={rail.id} description={proposal.description} calls={content.calls} />
       {content.track === 'rail alone' ? (
         <p>{say('confirm.alone')}</p>
       ) : (

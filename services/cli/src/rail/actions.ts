@@ -3,7 +3,7 @@ import { parseAmount } from '@nexus/cover/onchain/asset'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { readBudget } from '@nexus/governance/rail/budget'
-import { findModels } from '@nexus/governance/rail/models'
+import { findModels, findModelsToDisable } from '@nexus/governance/rail/models'
 import { feeSchema, MAX_PERIOD_DAYS, parseBudget } from '@nexus/governance/rail/rail-file'
 import { type Rail, readRail } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
@@ -26,16 +26,19 @@ import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { byAnyone, railIn, railOptions, readProposalReference, textOf } from './options.ts'
 import { draftOptions, planAndSave } from './propose.ts'
+import { readSignalWarning } from './signals.ts'
 
 const POOL = '0x5d1e8c07b94a2f63e0d7c5b81a3f96e24c0b7d58f1a9e3c62b04d7f85a1c0000'
 const COVER = `${POOL.slice(0, -1)}2`
+
+type Warn = (message: string) => void
 
 interface Spec<A extends Fields, O extends Fields> {
   description: string
   example: string
   args: A
   options: O
-  toAction(input: Input<A> & Input<O>, network: Network, rail: Rail): Promise<RailAction>
+  toAction(input: Input<A> & Input<O>, network: Network, rail: Rail, warn: Warn): Promise<RailAction>
 }
 
 const common = { ...railOptions, ...draftOptions }
@@ -50,9 +53,13 @@ const proposal = <A extends Fields, O extends Fields>(spec: Spec<A, O>) =>
     async plan(parsed, deps) {
       const input = parsed as Input<A> & Input<O> & Input<typeof common> // the fields given above
       const rail = await railIn(deps.network, input.rail)
-      const action = await spec.toAction(input, deps.network, rail)
+      const warnings: string[] = []
+      const action = await spec.toAction(input, deps.network, rail, message => warnings.push(message))
       const draft = { rail: rail.id, action, description: await textOf(input.description), citedAeps: input.cite }
-      return planAndSave(deps, draft, input.out)
+      const plan = await planAndSave(deps, draft, input.out)
+      if (warnings.length === 0) return plan
+      const text = [plan.text, ...warnings.map(message => `Warning: ${message}`)].join('\n')
+      return { ...plan, text, effects: { ...plan.effects, warnings } }
     },
   })
 
@@ -133,18 +140,22 @@ const fee = proposal({
 const packsOption = {
   packs: requiredList(
     'name',
-    'Installed packs, which stand for their certified models; or single models, by name or ID',
+    'Sector packs such as flood or energy, which stand for their certified models; or single models, by name or ID',
   ),
 }
-const modelsOf = async (network: Network, names: readonly string[]): Promise<Hex[]> =>
-  (await Promise.all(names.map(name => findModels(network, name)))).flat()
+const modelsOf = async (network: Network, names: readonly string[], warn: Warn): Promise<Hex[]> => [
+  ...new Set((await Promise.all(names.map(name => findModels(network, name, warn)))).flat()),
+]
 
 const enable = proposal({
   description: 'Propose to enable packs, so that a rail can endorse pools that sell from them',
   example: '--packs flood --description "Members asked for flood covers"',
   args: {},
   options: packsOption,
-  toAction: async ({ packs }, network) => ({ kind: 'enable', componentIds: await modelsOf(network, packs) }),
+  toAction: async ({ packs }, network, _, warn) => ({
+    kind: 'enable',
+    componentIds: await modelsOf(network, packs, warn),
+  }),
 })
 
 const disable = proposal({
@@ -152,9 +163,10 @@ const disable = proposal({
   example: '--packs flood --description "The gauge was moved"',
   args: {},
   options: packsOption,
-  async toAction({ packs }, network, rail) {
-    const [models, { page }] = await Promise.all([modelsOf(network, packs), reading(() => readRail(network, rail))])
-    const componentIds = models.filter(id => page.packs.some(({ componentId }) => componentId === id))
+  async toAction({ packs }, network, rail, warn) {
+    const enabled = (await reading(() => readRail(network, rail))).page.packs.map(({ componentId }) => componentId)
+    const found = await Promise.all(packs.map(name => findModelsToDisable(network, name, enabled, warn)))
+    const componentIds = [...new Set(found.flat())]
     if (componentIds.length > 0) return { kind: 'disable', componentIds }
     throw inputError('not-enabled', `rail ${rail.id} has not enabled ${packs.join(', ')}`)
   },
@@ -167,7 +179,12 @@ const endorse = proposal({
   example: `${POOL} --description "The cheapest of three flood covers"`,
   args: { pool: poolArgument },
   options: { withdraw: flag('Propose to withdraw the endorsement') },
-  toAction: async ({ pool: poolId, withdraw }) => ({ kind: withdraw ? 'withdrawEndorsement' : 'endorse', poolId }),
+  async toAction({ pool: poolId, withdraw }, network, rail, warn) {
+    if (withdraw) return { kind: 'withdrawEndorsement', poolId }
+    const warning = await reading(() => readSignalWarning(network, rail, poolId))
+    if (warning) warn(warning)
+    return { kind: 'endorse', poolId }
+  },
 })
 
 const subsidise = proposal({

@@ -2,8 +2,10 @@
 import { reading } from '@nexus/cover/onchain/reading'
 import { loadSectorPack } from '@nexus/cover/playbooks/load'
 import { listPackModels } from '@nexus/cover/playbooks/models'
+import { SECTOR_NAMES } from '@nexus/cover/playbooks/sectors'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
 import type { Network } from '../contracts.ts'
 import { findComponent, listComponents } from '../registry/component.ts'
@@ -37,6 +39,32 @@ export async function findModels(network: Network, name: string, warn?: (message
   if (lacking.length > 0)
     warn?.(`covers of the pack ${name} run a model that is not certified. ${remedy(catalogue, lacking)}`)
   return certified.map(({ componentId }) => componentId)
+}
+
+/** A pack's own models go first, because sector packs share those of their term sheets. */
+export async function findModelsToDisable(
+  network: Network,
+  name: string,
+  enabled: readonly Hex[],
+  warn: (message: string) => void,
+): Promise<Hex[]> {
+  const found = (await findModels(network, name)).filter(id => enabled.includes(id))
+  if (!SECTOR_NAMES.includes(name)) return found
+  const installed = loadCatalogue()
+    .packs()
+    .find(({ id }) => id === name)
+  const components = (await reading(() => listComponents(network))).filter(one => found.includes(one.componentId))
+  const { own = [], shared = [] } = Object.groupBy(components, ({ contentHash }) =>
+    installed?.models.some(({ codeHash }) => codeHash === contentHash) ? 'own' : 'shared',
+  )
+  const names = printable(shared.map(one => one.name).join(', '))
+  if (shared.length > 0)
+    warn(
+      own.length > 0
+        ? `${names} stays enabled, since other packs run it too. To disable it, name it`
+        : `other packs run ${names} too, so their pools also lose the endorsement`,
+    )
+  return (own.length > 0 ? own : shared).map(({ componentId }) => componentId)
 }
 
 async function findModel(network: Network, name: string): Promise<Hex> {

@@ -1,0 +1,29 @@
+/** Compares a pool with the signals of a rail's published file. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import type { Hex } from 'viem'
+import type { Network } from '../../contracts.ts'
+import type { AdoptedFile } from './proposals.ts'
+
+export type SignalCheck = { kind: 'own' | 'unstated' | 'unreadable' } | { kind: 'other'; names: string[] }
+
+/** Pages load the schema and the catalogue only for a rail that has signals. */
+export async function checkPoolSignals(
+  network: Network,
+  file: Pick<AdoptedFile, 'json'> | null,
+  poolId: Hex,
+  loadCatalogue: () => Promise<Catalogue> | Catalogue,
+): Promise<SignalCheck> {
+  if (!file) return { kind: 'unstated' }
+  const { json } = file
+  if (typeof json !== 'object' || json === null) return { kind: 'unreadable' }
+  if (!('signals' in json) || Object.keys(json.signals ?? {}).length === 0) return { kind: 'unstated' }
+  const [{ playbooksSchema }, { listOtherSignals }, catalogue] = await Promise.all([
+    import('@nexus/cover/playbooks/schema'),
+    import('@nexus/cover/playbooks/pool-signals'),
+    loadCatalogue(),
+  ])
+  const { data: book } = playbooksSchema.safeParse(json)
+  if (!book) return { kind: 'unreadable' }
+  const names = await listOtherSignals(network, catalogue, book, poolId)
+  return names.length > 0 ? { kind: 'other', names } : { kind: 'own' }
+}
