@@ -48,9 +48,10 @@ export async function planDocuments({
 
 export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
   const { network, book, file, fileHash, published, adopted, folder, year, once } = world
-  const items: RailItem[] = [...world.packNotes, ...(await once('signals', () => checkSignals(network, book)))].map(
-    warning,
-  )
+  const items: RailItem[] = [
+    ...world.packNotes,
+    ...(await once('signals', () => checkSignals(network, book, { isAdopted: adopted?.hash === fileHash }))),
+  ].map(warning)
   if (adopted?.hash === fileHash) return items
 
   const replays = await once('replay', () =>

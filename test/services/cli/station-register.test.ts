@@ -219,6 +219,7 @@ describe('stations in the register on chain, by command', () => {
     const checkRail = (more = {}) => checkSignals(network, resolve({ signals: { rain: { ...rain, ...more } } }))
     expect(await checkRail().catch(error => error.message)).to.match(/^signals.rain: .*3 of 3 gauges.*trustsOneSigner/)
     expect(`${await checkRail({ trustsOneSigner: true })}`).to.include('buyers are told')
+    expect(`${await checkSignals(network, resolve({ signals: { rain } }), { isAdopted: true })}`).to.include('3 of 3')
     /** By the menu, and by the confirmation. */
     async function arePhonesTold() {
       const { store, close } = openFarmers()

@@ -98,7 +98,7 @@ describe("the playbooks of a rail's file", () => {
       [withPlaybooks({ 'flood-warning': { levels: { wier: '3', harbour: '3' } } }), 'has no gauge "wier"'],
       [withPlaybooks({ 'flood-warning': { levels: { weir: '3' } } }), 'it would never sound'],
       [withRiver({ gauges: undefined }), '"levels" need gauges'],
-      [withRiver({ metric: 'rain' }), 'playbooks.flood: its index does not read the gauges'],
+      [withRiver({ metric: 'rain' }), 'playbooks.flood: gauges: they give rain'],
       [withRiver({ gauges: { a: site(1), b: site(1) } }), 'a different site for each gauge'],
       [withRiver({ receivers: ['https://clerk:secret@gauges.example.org'] }), 'without a login'],
       [{ ...city, signals: { river, other: { history: 'old/river.xlsx' } } }, 'as one dataset "river"'],
@@ -116,7 +116,16 @@ describe("the playbooks of a rail's file", () => {
   })
 
   it('keep the hash of each built-in pack, since stored files pin it', () => {
-    expect(SECTOR_NAMES.map(name => `${name} ${findSectorPack(name)?.hash.slice(0, 18)}`)).to.deep.equal([''])
+    expect(SECTOR_NAMES.map(name => `${name} ${findSectorPack(name)?.hash.slice(0, 18)}`)).to.deep.equal([
+      'flood 0xb68c4f2e95d03e0c',
+      'heat 0x8fb8c28304b6d5f4',
+      'climate 0x3945f9f36a983d18',
+      'energy 0x9775d0d09d2685c6',
+      'cyber 0x204eec1e0ceac7d1',
+      'supply-chain 0x0d9076ff39614157',
+      'health 0x381e68653b8cabb1',
+      'finance 0x07fdf2e342f79573',
+    ])
   })
 
   it('enable the model that a cover runs, and each sector by its name', () => {
@@ -125,6 +134,28 @@ describe("the playbooks of a rail's file", () => {
     expect(models({ packs: ['climate'] })).to.include.members(['expression 2.0.0', 'storm-pressure 1.1.0'])
     for (const sector of ['energy', 'cyber', 'supply-chain', 'health', 'finance'])
       expect(models({ packs: [sector] })).to.deep.equal(['series 2.0.0'])
+  })
+
+  it('need no more than they ask for, also where no real data tried them', () => {
+    const given = {
+      storm: { south: 10, north: 20, west: -80, east: -70 },
+      earthquake: { lat: 1, lon: 2, radiusKm: 50 },
+      yield: {},
+      'little-green': {},
+      'dry-soil': {},
+      'little-sun': {},
+    }
+    const offered = { ...findSectorPack('climate')?.playbooks, ...findSectorPack('energy')?.playbooks }
+    for (const [name, settings] of Object.entries(given)) {
+      const signal = { history: 'past.csv', settings: offered[name]?.index === 'series' ? { value: 'x' } : {} }
+      const playbooks = { [name]: { ...flood, pays: '5: 0 %, 1: 100 %', settings } }
+      const book = resolve({
+        packs: ['climate', 'energy'],
+        signals: { [`${offered[name]?.signal}`]: signal },
+        playbooks,
+      })
+      expect(compileDesign(book, name, context).settings).to.include(settings)
+    }
   })
 
   it('admit covers on their own signal, and on no other', async () => {

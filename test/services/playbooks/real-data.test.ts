@@ -107,6 +107,22 @@ describe('sector packs on real data (deep)', () => {
       expect(listOtherDatasets({ ...context, catalogue }, book, feed)).to.deep.equal([])
     })
 
+  it('heat replays its plan and its notice', async () => {
+    const { history } = power('')
+    const forecast = { kind: 'gauge', title: 'NASA POWER', history, options: { value: 'T2M_MAX', unit: '°C' } }
+    const stages = [{ name: 'activation', is: '>= 37', days: '-2..0', budget: '1200 USD' }]
+    const playbooks = {
+      heat: cover('03-01..06-30', 'from 10 days: 100 %', { atLeast: 36 }),
+      'heat-notice': loan,
+      'heat-plan': { season: '05-01..05-31', stages, payees: 'people.csv' },
+      'heat-warning': {},
+    }
+    const book = resolve({ packs: ['heat'], signals: { temperature: { history, forecast } }, playbooks })
+    const [, notice, plan] = await replayPlaybooks(book, { ...context, folder })
+    expect(notice?.text).to.include('2 of 12 seasons: 2023, 2024')
+    expect(plan?.text).to.include('100 USD a year, and paid in 1 of 12 seasons: 2024-05')
+  })
+
   it('flood replays all four playbooks', async () => {
     const logged = gunzipSync(readFileSync(join(realData, 'rivers/greim-2000-2004.zrx.gz'))).toString('latin1')
     const rows = [...logged.matchAll(/^(\d{4})(\d\d)(\d\d)\d{6} (\d\S*)/gm)]

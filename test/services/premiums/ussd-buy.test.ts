@@ -51,10 +51,12 @@ describe('buying by USSD', () => {
   })
 
   it('says before the price that one party could decide the payout', async () => {
-    expect(await (await dial())('1')).to.match(/not your loss\.\n1 Continue/)
+    await office.sell([akinyi(500)], { payer: 'Hill' })
+    await office.settle()
+    expect(await (await dial())('1', '1')).to.match(/not your loss\.\n1 Continue/)
     const { recent } = office.deps.offers
     office.deps.offers.recent = async cover => ({ ...(await recent(cover)), hasOneSigner: true })
-    expect(await (await dial())('1')).to.match(/could decide the payout\.\n1 Continue/)
+    expect(await (await dial())('1', '1')).to.match(/could decide the payout\.\n1 Continue/)
   })
 
   it('adds nothing to a sum that rose while she read the price', async () => {

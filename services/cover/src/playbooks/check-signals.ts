@@ -10,10 +10,11 @@ type Network = Parameters<typeof checkGauges>[0]
 
 /**
  * INV-DEV-14: checks each signal's gauges in the register, for its covers and its warnings alike.
+ * A file that `isAdopted` only gets warnings: a gauge that a flood has washed away must not stop the rail's other business.
  * @returns what members should know of a key that the file trusts
  * @throws NexusError `one-signer`, `same-owner`, `unknown-site`, `no-sensor`, `no-stations`
  */
-export async function checkSignals(network: Network, book: Playbooks): Promise<string[]> {
+export async function checkSignals(network: Network, book: Playbooks, { isAdopted = false } = {}): Promise<string[]> {
   const warnings: string[] = []
   for (const [name, signal] of Object.entries(book.signals))
     try {
@@ -27,7 +28,9 @@ export async function checkSignals(network: Network, book: Playbooks): Promise<s
       warnings.push(`The signal ${name}: ${problem}. The file accepts that, and buyers are told`)
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
-      throw inputError(error.code, `signals.${name}: ${error.message}`, error.details, error)
+      const message = `signals.${name}: ${error.message}`
+      if (!isAdopted) throw inputError(error.code, message, error.details, error)
+      warnings.push(message)
     }
   return warnings
 }

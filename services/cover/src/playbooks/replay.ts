@@ -8,12 +8,10 @@ import { moneyText } from '../backtest/money.ts'
 import { loadStudy } from '../backtest/node/load-study.ts'
 import { type Report, shareText, yearName } from '../backtest/report.ts'
 import { backtestSinglePlace } from '../backtest/run.ts'
-import { DEFAULT_WAITING_DAYS } from '../design/sale.ts'
 import { backtestPlan } from '../plan/backtest.ts'
 import { openPlanHistory } from '../plan/history-files.ts'
 import { readPlan } from '../plan/read.ts'
 import { withSalePrice } from '../pricing/price.ts'
-import { lookUp } from '../sheet/language.ts'
 import { WAD } from '../terms/formula.ts'
 import { compileDesign, compilePlan, compileWarning, type DesignContext } from './compile.ts'
 import { replayWarning } from './replay-warning.ts'
@@ -24,8 +22,6 @@ export interface ReplayContext extends DesignContext {
   folder: string
   /** Of the season that is sold. */
   year: number
-  /** By playbook, if its sales end earlier than usual. */
-  waitingDays?: Readonly<Record<string, number>>
 }
 
 /** A longer list is cut to its end. */
@@ -69,8 +65,7 @@ const studyOf = (book: Playbooks, name: string, context: ReplayContext) =>
 
 async function backtestCover(book: Playbooks, name: string, context: ReplayContext): Promise<Report> {
   const study = withSalePrice(await studyOf(book, name, context), context.year)
-  const waitingDays = lookUp(context.waitingDays ?? {}, name) ?? DEFAULT_WAITING_DAYS
-  const report = await backtestSinglePlace({ ...study, waitingDays })
+  const report = await backtestSinglePlace(study)
   if (report) return report
   throw inputError(
     'several-places',

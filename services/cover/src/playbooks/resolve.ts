@@ -95,10 +95,7 @@ const ANY_RAIL = { railName: 'rail', register: zeroAddress, feePercent: 0, chain
 function tryDesign(catalogue: Catalogue, written: WrittenDesign): void {
   // The replay reads a table of years for the price, and binds the variables of a term sheet.
   const design = readWritten(catalogue, { ...written, pricing: {} })
-  const { gauges, sheet } = design
-  if (gauges && sheet && !Object.values(sheet.variables).some(({ quantity }) => quantity === gauges.metric))
-    throw refuse([`its index does not read the gauges, which measure ${gauges.metric}: correct "signal" or "metric"`])
-  if (!sheet) feedOfDesign(withDesignPack(catalogue, written.pack), design)
+  if (!design.sheet) feedOfDesign(withDesignPack(catalogue, written.pack), design)
 }
 
 function tryCompiling(catalogue: Catalogue, book: Playbooks, name: string, kind: PlaybookKind): void {

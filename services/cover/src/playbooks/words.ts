@@ -1,9 +1,11 @@
 /** Packs, signals and playbooks in words, for those who vote on them. */
-import { ruleText } from '../design/schema.ts'
+import { ruleText, type WrittenPhase } from '../design/schema.ts'
 import { indexText } from '../sheet/schema.ts'
 import type { Playbook, PlaybookOf, Playbooks, Signal } from './schema.ts'
 
-const pairs = (all: object): string[] => Object.entries(all).map(([key, value]) => `${key} ${value}`)
+/** A setting can hold a model's coefficients. */
+const MAX_TERM_LENGTH = 200
+
 const inBrackets = (details: readonly string[]): string => (details.length > 0 ? ` (${details.join(', ')})` : '')
 const sorted = <T>(all: Readonly<Record<string, T>>) => Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1))
 
@@ -32,9 +34,9 @@ function measurementText({ gauges, feed, coordinates, history, settings }: Signa
     const names = sorted(gauges).map(([name, site]) => `${name} (site ${site.slice(0, 10)}…)`)
     return `the ${names.length === 1 ? 'gauge' : 'gauges'} ${names.join(', ')}`
   }
-  if (!feed) return `the table ${history}${inBrackets(pairs(settings).sort())}, as operators get it`
+  if (!feed) return `the table ${history}${inBrackets(listTerms(settings))}, as operators get it`
   const { source, ...choices } = feed
-  return `${source}${inBrackets(pairs({ ...choices, ...coordinates }).sort())}`
+  return `${source}${inBrackets(listTerms({ ...choices, ...coordinates }))}`
 }
 
 function playbookText(playbook: Playbook): string {
@@ -57,14 +59,35 @@ function playbookText(playbook: Playbook): string {
   }
 }
 
+/** The terms that have no sentence. They change price or payout too, so members must see them change. */
+function listTerms(terms: object, prefix = ''): string[] {
+  return Object.entries(terms)
+    .flatMap(([key, value]) => {
+      if (value === undefined) return []
+      return typeof value === 'object'
+        ? listTerms(value, `${prefix}${key} `)
+        : `${prefix}${key} ${value}`.slice(0, MAX_TERM_LENGTH)
+    })
+    .sort()
+}
+
 function coverText(cover: PlaybookOf<'cover'>): string {
-  const phases = (cover.phases ?? [cover]).map(
-    ({ season, index = cover.index, pays = cover.pays }) =>
-      `${season}, by ${indexText(index)}${pays ? `, it pays ${ruleText(pays)}` : ''}`,
+  const { kind: _, title, signal, subsidyPercent, limit, season, index, pays, phases, combine, ...rest } = cover
+  const { settings, pack, peril, ...terms } = rest
+  const all: readonly WrittenPhase[] = phases ?? [{ season: `${season}` }]
+  const rules = all.map(
+    ({ season: days, index: own = index, pays: rule = pays, ...more }) =>
+      `In ${days}, by ${indexText(own)}, it pays ${ruleText(rule ?? '')}${inBrackets(listTerms(more))}.`,
   )
-  const subsidy = cover.subsidyPercent > 0 ? ` The rail pays ${cover.subsidyPercent} % of each premium.` : ''
-  const settings = inBrackets(pairs(cover.settings).sort())
-  return `a cover on ${cover.signal}${settings}, priced for ${cover.limit}. In ${phases.join('; in ')}.${subsidy}`
+  return [
+    `a cover against ${peril ?? title ?? 'its index'}, on ${signal}, priced for ${limit}${inBrackets(listTerms({ ...settings, ...terms }))}.`,
+    ...rules,
+    rules.length > 1 && `The ${combine} of the phases counts.`,
+    subsidyPercent > 0 && `The rail pays ${subsidyPercent} % of each premium.`,
+    pack && `The author of ${pack.name} gets ${pack.authorBps / 100} % of each premium.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }
 
 /** A pack's author may have written it, so members read every language. */

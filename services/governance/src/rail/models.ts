@@ -6,8 +6,8 @@ import { SECTOR_NAMES } from '@nexus/cover/playbooks/sectors'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Hex } from 'viem'
-import type { Network } from '../contracts.ts'
 import { findComponent, listComponents } from '../registry/component.ts'
 
 type Model = { id: string; codeHash: string }
@@ -17,7 +17,7 @@ type Model = { id: string; codeHash: string }
  * @param warn is told of a sector pack's covers whose model is not certified
  * @throws NexusError `no-certified-model`, `not-a-model`, and those of `findComponent`
  */
-export async function findModels(network: Network, name: string, warn?: (message: string) => void): Promise<Hex[]> {
+export async function findModels(network: ChainReader, name: string, warn?: (message: string) => void): Promise<Hex[]> {
   const catalogue = loadCatalogue()
   const installed = catalogue.packs().find(({ id }) => id === name)
   const components = (await reading(() => listComponents(network))).filter(
@@ -43,7 +43,7 @@ export async function findModels(network: Network, name: string, warn?: (message
 
 /** A pack's own models go first, because sector packs share those of their term sheets. */
 export async function findModelsToDisable(
-  network: Network,
+  network: ChainReader,
   name: string,
   enabled: readonly Hex[],
   warn: (message: string) => void,
@@ -67,7 +67,7 @@ export async function findModelsToDisable(
   return (own.length > 0 ? own : shared).map(({ componentId }) => componentId)
 }
 
-async function findModel(network: Network, name: string): Promise<Hex> {
+async function findModel(network: ChainReader, name: string): Promise<Hex> {
   const { kind, componentId } = await reading(() => findComponent(network, name))
   if (kind === 'model') return componentId
   throw inputError(

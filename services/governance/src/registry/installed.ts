@@ -1,23 +1,18 @@
-/** Sealed code imports no package, so its bill of materials is the list of its files and their hashes. */
+/** Sealed code imports no package, so its bill of materials is the list of its files and their hashes, as in its code hash. */
 import type { Catalogue, CatalogueModel } from '@nexus/evidence/packs/catalogue'
-import type { CodeFile } from '@nexus/evidence/packs/closure'
-import { canonicalBytes, type Hex, sha256Hex } from '@nexus/kit/canonical'
+import { codeHashOf } from '@nexus/evidence/packs/closure'
+import type { Hex } from '@nexus/kit/canonical'
 import { parseVersion } from './version.ts'
-
-function hashFileList(files: readonly CodeFile[]): Hex {
-  const hashes = new Map(files.map(({ path, bytes }) => [path, sha256Hex(bytes)]))
-  return sha256Hex(canonicalBytes([...hashes].sort(([a], [b]) => (a < b ? -1 : 1))))
-}
 
 /** A package URL. Every release has all sealed code, so it needs no version. */
 const inNexus = (path: string): string => `pkg:generic/nexus#${path}`
 
 /** An installed model, as `ComponentRegistry.propose` takes it. */
-export const installedRelease = ({ id, version, codeHash, codeFiles, entry }: CatalogueModel) => ({
+export const installedRelease = ({ id, version, codeHash, entry }: CatalogueModel) => ({
   name: id,
   version: parseVersion(version),
   contentHash: codeHash,
-  sbomHash: hashFileList(codeFiles),
+  sbomHash: codeHash,
   uri: inNexus(`oracles/${entry}`),
 })
 
@@ -29,5 +24,9 @@ export function installedPack(catalogue: Catalogue, id: string): { sbomHash: Hex
       ...models.map(model => catalogue.model(model.id, model.version)),
       ...sources.map(source => catalogue.source(source.adapter, source.codeHash)),
     ])
-  return { sbomHash: hashFileList(code.flatMap(({ codeFiles }) => codeFiles)), uri: inNexus(`packs/${id}`) }
+  const files = new Map(code.flatMap(({ codeFiles }) => codeFiles).map(file => [file.path, file]))
+  return {
+    sbomHash: codeHashOf([...files.values()].sort((a, b) => (a.path < b.path ? -1 : 1))),
+    uri: inNexus(`packs/${id}`),
+  }
 }
