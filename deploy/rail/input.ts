@@ -49,6 +49,7 @@ export interface RailInput {
   file: RailFile
   book: Playbooks
   packNotes: readonly string[]
+  packWarnings: readonly string[]
   /** The file as it is published: with its packs written out. */
   published: Record<string, unknown>
   fileHash: Hex
@@ -78,7 +79,11 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
   const { $schema: _, ...written } = z.record(z.string(), z.unknown()).parse(json)
   const catalogue = loadCatalogue()
   // In version 2, a pack's name stands only for its certified models.
-  const { book, notes } = await loadPlaybooks(network, catalogue, file.version === 2 ? { ...file, packs: [] } : file)
+  const { book, notes, warnings } = await loadPlaybooks(
+    network,
+    catalogue,
+    file.version === 2 ? { ...file, packs: [] } : file,
+  )
   const problems = checkProgramme(file, book)
   if (problems.length > 0) throw badRail(fileName, ...problems)
   const opening = {
@@ -97,6 +102,7 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
     file,
     book,
     packNotes: notes,
+    packWarnings: warnings,
     published,
     fileHash: keccak256(canonicalBytes(published)),
     charter: await assembleCharter(opening, deps),

@@ -49,7 +49,7 @@ export async function planDocuments({
 export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
   const { network, book, file, fileHash, published, adopted, folder, year, once } = world
   const items: RailItem[] = [
-    ...world.packNotes,
+    ...world.packWarnings,
     ...(await once('signals', () => checkSignals(network, book, { isAdopted: adopted?.hash === fileHash }))),
   ].map(warning)
   if (adopted?.hash === fileHash) return items
@@ -72,7 +72,7 @@ export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
     ...contacts.map(contact =>
       warning(`the file is published for ever, and has ${contact}: remove it if it is a person's`),
     ),
-    ...[...difference, ...past].map(fact),
+    ...[...difference, ...world.packNotes, ...past].map(fact),
     {
       kind: 'motion',
       key: ADOPTION,

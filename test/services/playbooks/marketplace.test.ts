@@ -93,7 +93,7 @@ describe('sector packs and the registry (long)', () => {
     expect(feed.datasetVersion).to.match(/author=200$/)
     await world.clock.moveBy(400 * 86_400)
     const later = await load('south', hash)
-    expect(later.notes[0], 'the rest of the file still works').to.include('its covers cannot be sold')
+    expect(later.warnings[0], 'the rest of the file still works').to.include('its covers cannot be sold')
     const others = [book, later.book].map(one => listOtherDatasets({ ...context, catalogue }, one, feed).length)
     expect(others).to.deep.equal([0, 1])
   })

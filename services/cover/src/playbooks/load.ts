@@ -15,18 +15,19 @@ export async function loadPlaybooks(
   network: Readable,
   catalogue: Catalogue,
   written: WrittenPlaybooks,
-): Promise<{ book: Playbooks; notes: string[] }> {
+): Promise<{ book: Playbooks; notes: string[]; warnings: string[] }> {
   const notes: string[] = []
+  const warnings: string[] = []
   const packs: SectorPack[] = []
   for (const entry of listPackEntries(written)) {
-    const pack = await loadSectorPack(network, catalogue, entry, note => notes.push(note))
+    const pack = await loadSectorPack(network, catalogue, entry, warning => warnings.push(warning))
     if (!pack) continue
     packs.push(pack)
     const unused = Object.keys(pack.playbooks).filter(name => !Object.hasOwn(written.playbooks, name))
     const rest = unused.length > 0 ? `. These run only once "playbooks" names them: ${unused.join(', ')}` : ''
     notes.push(`The pack ${pack.name} was tried on ${pack.triedOn}${rest}`)
   }
-  return { book: resolvePlaybooks(catalogue, written, packs), notes }
+  return { book: resolvePlaybooks(catalogue, written, packs), notes, warnings }
 }
 
 /** Undefined for the name of a model, which can have a version too. */
@@ -34,7 +35,7 @@ export async function loadSectorPack(
   network: Readable,
   catalogue: Catalogue,
   { name, hash }: PackEntry,
-  warn?: (note: string) => void,
+  warn?: (message: string) => void,
 ): Promise<SectorPack | undefined> {
   if (!namesVersion(name)) return findSectorPack(name)
   const named = (await readReleases(network)).filter(one =>
