@@ -14,6 +14,8 @@ import { type Funding, readCost } from './cost.ts'
 import { deferOthers, deliverOwn, deliverToSafes, describeBatches, NOBODY } from './deliver.ts'
 import { limitFees } from './fee-limit.ts'
 import { type Folder, names, openFolder } from './folder.ts'
+import { inEachGeneration } from './generations/each.ts'
+import { planRetirement } from './generations/retirement.ts'
 import { readNetworkFile } from './network-file.ts'
 import { findDeskUrl } from './payments/desk.ts'
 import type { Admin, Step } from './step.ts'
@@ -21,18 +23,19 @@ import { planAdmin } from './steps/admin.ts'
 import { planArbiters } from './steps/arbiters.ts'
 import { planCommittee } from './steps/committee.ts'
 import { planContacts } from './steps/contacts.ts'
-import { planDeployment, planWeaknesses } from './steps/contracts.ts'
+import { planDeployment } from './steps/contracts.ts'
 import { planFunds } from './steps/funds.ts'
 import { planGivenCalls } from './steps/given-calls.ts'
 import { planArbiterIssuers } from './steps/issuers.ts'
 import { planKeys } from './steps/keys.ts'
-import { planEndpoints, planNode, RESTART } from './steps/node.ts'
+import { planEndpoints, planNode, planServices, RESTART } from './steps/node.ts'
 import { planPayments } from './steps/payments.ts'
 import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
 import { planSafes } from './steps/safes.ts'
 import { planSeats } from './steps/seats.ts'
 import { planSite } from './steps/site.ts'
+import { planActivation, planSuccessorContracts, planWeaknesses } from './steps/upgrade.ts'
 import { type ApplyDeps, readWorld, type World } from './world.ts'
 
 export type { ApplyDeps }
@@ -42,12 +45,17 @@ const networkSteps: readonly Step[] = [
   planDeployment,
   planSafes,
   planAdmin,
-  planKeys,
-  planFunds,
-  planPayments,
+  planSuccessorContracts,
+  planSuccessorContracts, // records what it has deployed
+  planActivation,
+  inEachGeneration(planRetirement),
+  inEachGeneration(planKeys),
+  inEachGeneration(planFunds),
+  inEachGeneration(planPayments, one => !one.hasEnded),
   planSite,
-  planCommittee,
+  inEachGeneration(planCommittee, one => !one.hasEnded && !one.awaitedCards?.length),
   planContacts,
+  inEachGeneration(planServices),
   planNode,
   planEndpoints,
   planRunner,
@@ -57,7 +65,7 @@ const networkSteps: readonly Step[] = [
   planContacts,
   planArbiters,
   planSite,
-  planReturns,
+  inEachGeneration(planReturns),
   planWeaknesses,
 ]
 
@@ -180,7 +188,7 @@ async function createPlan(steps: readonly Step[], world: World): Promise<Network
     chainId: world.file.chain.id,
     admin: world.file.admin,
     provider: world.provider,
-    deskUrl: findDeskUrl(world),
+    deskUrl: findDeskUrl(world.generations?.at(-1) ?? world),
     ...listTexts([...describeBatches(world, items), ...items]),
     ...(await readCost(world, items)),
   }

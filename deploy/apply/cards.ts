@@ -1,3 +1,4 @@
+import { listGenerations } from '@nexus/chain/generations'
 import { readCard } from '@nexus/evidence/relayer/operator/card'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { readConfig } from '@nexus/runtime/config'
@@ -18,8 +19,11 @@ export async function listCards(world: World): Promise<Card[]> {
     folder.has(one),
   )
   const earlier = published ? readConfig(published, z.array(z.looseObject({}))) : []
+  const others = listGenerations(world.newest ?? manifest)
+    .filter(one => one.registry !== manifest.registry)
+    .map(one => one.registry.toLowerCase())
   const cards = await Promise.all([
-    ...earlier.map(json => readCard(json, manifest)),
+    ...earlier.filter(json => !others.includes(`${json['registry']}`)).map(json => readCard(json, manifest)),
     ...[...own, ...former].map(({ name }) => readOwnCard(world, name)),
     ...partners.map(({ card }) => card),
   ])

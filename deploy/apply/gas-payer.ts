@@ -37,7 +37,7 @@ export function describeGasPayer(world: World): Service[] {
   const { url, registers, votersPerDay } = file.gasPayer
   const settings = {
     account: { keystoreFile: operatorFiles.keystore, passphraseFile: operatorFiles.passphrase },
-    chain: { ...chainOf(manifest, deps.rpcUrls, findAccounts(world)), registers },
+    chain: { ...chainOf(world.newest ?? manifest, deps.rpcUrls, findAccounts(world)), registers },
     listen: listenForSite(url, file.port, portOffsets.gasPayer),
     limits: { membersPerDay: votersPerDay * GAS_PER_VOTER },
     transactions: { mostGweiPerGas: chainProfile(manifest.chainId)?.gasPayerMaxFeeGwei ?? DEFAULT_MAX_GWEI },

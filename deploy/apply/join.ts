@@ -18,6 +18,7 @@ import type { Network } from '../network/network.ts'
 import { listConsent, listenFor, listenForSite, portOffsets, siteRole } from './addresses.ts'
 import { findEndpointCopies, removeEndpoints } from './endpoints.ts'
 import { names, openFolder, toJson } from './folder.ts'
+import { placeGeneration } from './generations/partner.ts'
 import { applyOverlay, mergeSettings, readPath, type Settings } from './overlay.ts'
 import { describeChain, describeMember, listSignedElsewhere, type Provider, providerSchema } from './payments/member.ts'
 import { networkSchema, operatorUrl } from './schema.ts'
@@ -47,7 +48,7 @@ const claimSchema = z.object({ organisation: networkSchema.shape.organisation, u
 
 /** Repeating it keeps the keys, and signs a new card if the name or a URL has changed. */
 export async function joinNetwork(client: Network['client'], options: JoinOptions) {
-  const { siteUrl, publicUrl, rpcUrls, sources, packsS3, port, signer } = options
+  const { siteUrl, publicUrl, rpcUrls, sources, packsS3, signer } = options
   const { organisation, url } = parseConfig(options, claimSchema, 'the options')
   const source = `${siteUrl}/${names.published}`
   const manifest = await fetchManifest(`${source}/${names.manifest}`)
@@ -62,9 +63,12 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
     )
 
   const provider = await fetchProvider(`${source}/${names.provider}`)
-  const member = planMember(options, manifest, provider)
+  const root = openFolder(options.dir)
+  const { place, suffix, portOffset } = await placeGeneration(root, manifest, options)
+  const port = options.port + portOffset
+  const member = planMember({ ...options, port }, manifest, provider)
 
-  const folder = openFolder(options.dir)
+  const folder = openFolder(root.at(place))
   const read = (name: string): Settings => (folder.has(name) ? readSettings(folder.at(name)) : {})
   const joined = folder.has(names.manifest) ? readManifest(folder.at(names.manifest)) : undefined
   const pins = (one: Manifest) => `${one.chainId} ${one.registry} ${one.accessManager}`
@@ -136,21 +140,22 @@ export async function joinNetwork(client: Network['client'], options: JoinOption
     })
   const storeListen = options.publish ? undefined : listenForSite(publicUrl, port)
   const roles = {
-    site: storeListen && siteRole(PUBLIC_FOLDER, storeListen),
-    relayer: ['relayer', '--config', RELAYER],
-    observatory: ['observatory', '--config', 'observatory/observatory.json'],
-    member: member && getCommand(MEMBER),
+    site: storeListen && siteRole(`${place}${PUBLIC_FOLDER}`, storeListen),
+    relayer: ['relayer', '--config', `${place}${RELAYER}`],
+    observatory: ['observatory', '--config', `${place}observatory/observatory.json`],
+    member: member && getCommand(MEMBER).with(-1, `${place}${configName(MEMBER)}`),
   }
   // A running relayer must know the feed before its member signs.
   const revision = `${Date.now()}`
   const revisions = { relayer: revision, observatory: revision, member: member && revision }
-  const node = mergeSettings(read(NODE_FILE), {
-    listen: { port },
+  const rename = (named: object) => Object.fromEntries(Object.entries(named).map(([name, one]) => [name + suffix, one]))
+  const node = mergeSettings(read(root.at(NODE_FILE)), {
+    listen: { port: options.port },
     endpoints: { [manifest.chainId]: rpcUrls },
-    roles,
-    revisions,
+    roles: rename(roles),
+    revisions: rename(revisions),
   })
-  await folder.write(NODE_FILE, toJson(node), 0o600)
+  await root.write(NODE_FILE, toJson(node), 0o600)
   await removeEndpoints(findEndpointCopies(folder.at(), manifest.chainId))
   return {
     operator: card.operator,

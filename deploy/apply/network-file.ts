@@ -44,7 +44,12 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
     const issues = parsed.error.issues.flatMap(issue => narrowIssue(issue, json))
     throw badNetwork(fileName, ...explainIssues(new z.ZodError(issues), json))
   }
-  const file = parsed.data
+  checkNetworkFile(parsed.data, fileName, json)
+  return parsed.data
+}
+
+/** The rules that the schema cannot state. @param json as it was written @throws NexusError `bad-network` */
+export function checkNetworkFile(file: NetworkFile, fileName: string, json?: unknown): void {
   const own = listOwnOperators(file)
   const problems = [
     ...findSecrets(json),
@@ -74,7 +79,6 @@ export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
   if (file.run === 'helm' && file.site.listen)
     problems.push('the chart does not serve the site: remove site.listen, and publish the folder yourself')
   if (problems.length > 0) throw badNetwork(fileName, ...problems)
-  return file
 }
 
 const checkDay = (field: string, day: string | undefined): string[] =>

@@ -73,7 +73,7 @@ export type Channels = z.infer<typeof channels>
 
 export const runners = ['node', 'compose', 'helm'] as const
 
-export const networkSchema = z.strictObject({
+const firstGenerationSchema = z.strictObject({
   $schema: z.string().optional(),
   version: z.literal(1),
   organisation: z
@@ -163,6 +163,23 @@ export const networkSchema = z.strictObject({
     .record(z.string(), settings)
     .default({})
     .describe('More settings for each "relayer", "observatory" or "payment-member", or for one service by its name'),
+})
+
+const generationSchema = z
+  .strictObject({
+    ...firstGenerationSchema.pick({ operators: true, keeper: true, desk: true }).shape,
+    port: firstGenerationSchema.shape.port.unwrap().describe('Its local ports follow from it. Default: 100 more'),
+    settings: firstGenerationSchema.shape.settings.unwrap(),
+    payments: z.strictObject({ signer, funding: paymentsSchema.shape.funding.unwrap().optional() }),
+    retired: z.boolean().describe('Apply ends its committee, once that has no work left'),
+  })
+  .partial()
+
+export const networkSchema = firstGenerationSchema.extend({
+  generations: z
+    .record(z.string().regex(/^[1-9]\d?$/, 'a number from 1'), generationSchema)
+    .optional()
+    .describe('By number. Adding the next one upgrades the contracts; its fields replace those above'),
 })
 
 export type NetworkFile = z.infer<typeof networkSchema>

@@ -13,6 +13,7 @@ import { type Hex, zeroAddress } from 'viem'
 import { listConsent, listenFor, portOffsets, siteRole } from './addresses.ts'
 import { names } from './folder.ts'
 import { describeGasPayer } from './gas-payer.ts'
+import { rootFrom } from './generations/folder.ts'
 import { badNetwork } from './network-file.ts'
 import { readPath, type Settings } from './overlay.ts'
 import { describeDesk } from './payments/desk.ts'
@@ -39,7 +40,7 @@ export function describeFollowing({ file, manifest, own, former, partners }: Wor
   const theirs = listConsent(partners.flatMap(({ card }) => [card.url, card.publicUrl ?? card.url]))
   const hosts = ownUrls.map(url => new URL(url).hostname)
   return {
-    source: `${file.run === 'helm' ? file.site.url : `../../${names.site}`}/${names.published}`,
+    source: `${file.run === 'helm' ? file.site.url : `${rootFrom(manifest)}/${names.site}`}/${names.published}`,
     accessManager: manifest.accessManager,
     consent: [
       ...new Set([...hosts, ...theirs.filter(url => !hosts.includes(url.hostname)).map(url => url.host)]),
@@ -63,6 +64,7 @@ function describeBudgets({ payments }: NetworkFile, present: Settings): Settings
 /** @returns also the files outside the node's folder that its services read */
 export function describeNode(world: World) {
   const { file, fileName, folder, own, former, serving, inForce, deps, manifest, provider } = world
+  const root = rootFrom(manifest)
   const outside = new Set<string>()
   function requireFile(name: string): string {
     if (!folder.has(name)) throw badNetwork(fileName, `it names the file ${name}, which does not exist`)
@@ -86,7 +88,7 @@ export function describeNode(world: World) {
   const toHeartbeat = ({ url, urlFile, everySeconds }: NonNullable<NetworkFile['heartbeat']>) =>
     parseConfig({ url: url ?? readSecret(urlFile), everySeconds }, heartbeatSchema, fileName)
   const network = describeFollowing(world)
-  const sources = resolveSources(file.sources, from('../..'))
+  const sources = resolveSources(file.sources, from(root))
   function service(name: string, role: Service['role'], settings: Settings): Service {
     const created = createService(file, { name, role }, settings)
     if (role !== 'relayer' || !(provider ?? file.payments)) return created
@@ -104,11 +106,11 @@ export function describeNode(world: World) {
   const relayers = [
     ...own.map(one => {
       const place = one.store
-        ? { s3: resolveBucket(one.store.s3, from('../..')) }
-        : { folder: `../../${names.site}/stores/${one.name}` }
+        ? { s3: resolveBucket(one.store.s3, from(root)) }
+        : { folder: `${root}/${names.site}/stores/${one.name}` }
       const publish = { publicUrl: storeUrl(file, one), ...place }
       const isMember = one.registration && inForce?.operators.includes(one.registration.operator)
-      const joinsAfter = isMember ? undefined : inForce?.version
+      const joinsAfter = isMember ? undefined : (inForce?.version ?? (manifest.earlier && 0))
       return service(one.name, 'relayer', {
         joinsAfter,
         chain: RARE_PROBES,
@@ -142,7 +144,7 @@ export function describeNode(world: World) {
     }
   })
 
-  const officers = Object.entries(file.officers).map(([account, channels]) => [account, toChannels(channels, '../..')])
+  const officers = Object.entries(file.officers).map(([account, channels]) => [account, toChannels(channels, root)])
   const keeper = service(names.keeper, 'keeper', {
     listen: { port: file.port + portOffsets.keeper },
     gas: describeBudgets(file, readPresent(folder, { name: names.keeper, role: 'keeper' })),
@@ -155,7 +157,7 @@ export function describeNode(world: World) {
     number: byAge.indexOf(name),
     publish: settings['publish'],
   }))
-  const payments = describePayments(world, operators, from('../..'))
+  const payments = describePayments(world, operators, from(root))
   payments.push(...describeGasPayer(world))
   payments.push(...describeDesk(world, [...relayers, ...observatories, keeper, ...payments]))
   for (const name of payments.flatMap(one => listStartFiles(folder, one)))
@@ -167,7 +169,7 @@ export function describeNode(world: World) {
       manifestFile: names.manifest,
       chain: { chainId: file.chain.id },
       page: file.site.url,
-      alerts: file.alerts && toChannels(file.alerts, '../..'),
+      alerts: file.alerts && toChannels(file.alerts, root),
     }),
   )
 

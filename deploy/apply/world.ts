@@ -1,6 +1,7 @@
 /** The network file, with what the folder and the chain have of it. */
 
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { generationOf, listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { tryAgainError } from '@nexus/kit/errors'
@@ -10,9 +11,13 @@ import { readSignerAddress } from '@nexus/runtime/signer/open'
 import { resolveSigner } from '@nexus/runtime/signer/schema'
 import { type Address, getAddress, type Hex } from 'viem'
 import type { Network } from '../network/network.ts'
+import type { Successor } from '../upgrade/successor.ts'
+import { listWork, type Work } from '../upgrade/work.ts'
 import { type Admins, findSafe, readAdmins } from './admins.ts'
 import { type Deployment, readDeployment } from './deployment.ts'
 import type { Folder } from './folder.ts'
+import { withSuccessor } from './generations/successor.ts'
+import { placeVault, viewGeneration } from './generations/view.ts'
 import { type Members, readMembers } from './members.ts'
 import type { NetworkFile } from './schema.ts'
 import { hasFiles } from './signers.ts'
@@ -61,6 +66,16 @@ export interface World extends Deployment, Members, Admins {
   serving: ReadonlySet<Hex>
   /** The operators that have lost a bond, in any committee. */
   slashed: ReadonlySet<string>
+  /** The next generation, until it has its roles. */
+  successor?: Successor
+  /** Of an upgraded network. Each of these worlds has the fields below. */
+  generations?: readonly World[]
+  newest?: Manifest
+  awaitedCards?: readonly string[]
+  /** Undefined for the newest. */
+  work?: readonly Work[] | undefined
+  /** It is retired and closed. Only its keeper goes on, for rounds, cases and compensation. */
+  hasEnded?: boolean
 }
 
 export async function readWorld(
@@ -71,31 +86,67 @@ export async function readWorld(
   sender?: Address,
 ): Promise<World> {
   const payer = sender ?? (await guessPayer(deps, file, folder))
-  const deployment = await readDeployment(deps, { file, fileName, folder }, payer)
+  const given = { file, fileName, folder }
+  const deployment = await withSuccessor(await readDeployment(deps, given, payer), given)
   // A Safe's nonce is read before all that its calls rest on.
   const admins = await readAdmins({ file, folder }, deployment)
+  const now = Number((await deployment.client.getBlock()).timestamp)
+  const shared = { ...deployment, ...admins, sender, payer, deps, file, fileName, folder, now }
+  if (deployment.manifest.earlier) return readUpgraded(shared)
+  return { ...shared, ...(await readStanding(deployment)), ...(await readMembers(shared, deployment)) }
+}
+
+/** The world of each generation, oldest first. */
+export const listWorlds = (world: World): readonly World[] => world.generations ?? [world]
+
+type Shared = Omit<World, keyof Members | 'inForce' | 'latest' | 'serving' | 'slashed'>
+
+/** The whole network has the newest generation's contracts and members, and the file and folder as they are. */
+async function readUpgraded(shared: Shared): Promise<World> {
+  const all = listGenerations(shared.manifest).map(manifest => ({ ...shared, manifest, newest: shared.manifest }))
+  const read = await Promise.all(all.map(one => readGeneration(one, all)))
+  // A machine without the first generation's keys must not make those of the next.
+  const hasNode = read.every(one => one.hasNode)
+  const generations = read.map(one => ({ ...one, hasNode }))
+  const newest = generations.reduce((_, later) => later)
+  const former = generations
+    .flatMap(one => [...one.former, ...(one === newest ? [] : one.own)])
+    .flatMap(({ name, registration }) => (registration ? { name, registration } : []))
+  return { ...newest, ...shared, former, generations }
+}
+
+async function readGeneration(shared: Shared, all: readonly Shared[]): Promise<World> {
+  const generation = generationOf(shared.manifest)
+  const standing = await readStanding(shared)
+  const given = await viewGeneration(shared, shared, all, standing.latest !== undefined)
+  const { file, folder } = given
+  // A partner can make its card only once the site has published the generation.
+  const awaitedCards = file.operators.flatMap(one =>
+    !standing.latest && 'card' in one && !folder.has(one.card) ? one.card : [],
+  )
+  const operators = file.operators.filter(one => !('card' in one && awaitedCards.includes(one.card)))
+  const members = await readMembers({ ...given, file: { ...file, operators } }, shared)
+  const work = generation < all.length ? await listWork(shared, shared.now) : undefined
+  const deps = { ...shared.deps, vault: placeVault(shared.deps.vault, generation) }
+  const world = { ...shared, ...standing, ...given, ...members, deps, awaitedCards, work }
+  if (!file.generations?.[generation]?.retired || !standing.inForce?.isClosed || work?.length !== 0) return world
+  const left = members.own.flatMap(({ name, registration }) => (registration ? { name, registration } : []))
+  return {
+    ...world,
+    hasEnded: true,
+    file: { ...file, payments: undefined },
+    own: [],
+    partners: [],
+    former: [...members.former, ...left],
+    serving: new Set(),
+  }
+}
+
+async function readStanding(deployment: Deployment) {
   const { client, manifest, contracts } = deployment
   const [inForce, latest] = contracts ? [] : await readCommittees(client, manifest)
   const serving = new Set([inForce, latest].flatMap(one => one?.operators ?? []))
-  const slashed = new Set(contracts ? [] : await listSlashed(deployment))
-  const members = await readMembers({ file, fileName, folder }, deployment)
-  const now = Number((await client.getBlock()).timestamp)
-  return {
-    ...deployment,
-    ...members,
-    ...admins,
-    sender,
-    payer,
-    deps,
-    file,
-    fileName,
-    folder,
-    now,
-    inForce,
-    latest,
-    serving,
-    slashed,
-  }
+  return { inForce, latest, serving, slashed: new Set(contracts ? [] : await listSlashed(deployment)) }
 }
 
 async function guessPayer({ client }: ApplyDeps, file: NetworkFile, folder: Folder): Promise<Address> {

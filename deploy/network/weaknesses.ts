@@ -71,7 +71,7 @@ async function readPoolsAge(network: Readable): Promise<'none' | 'first version'
 }
 
 const NEW_NETWORK =
-  'make a new network with `nexus deploy` in another folder, sell new covers there, and run this one until its covers have ended'
+  'upgrade it with its network file (docs/how-to/brake.md), or make a new network with `nexus deploy` in another folder, sell new covers there, and run this one until its covers have ended'
 
 const EARLIER_POOLS = `they are of an earlier release: ${[
   'an any-reading cover pays on a reading that was corrected, and keeps the premium of unmeasured windows',

@@ -1,4 +1,5 @@
 /** The next generation of a network's contracts. Everyone with the same software and rules gets the same addresses. */
+
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
 import { grievanceDeskAbi } from '@nexus/chain/abi/GrievanceDesk'
@@ -51,6 +52,7 @@ export async function planSuccessor(network: Readable, written: WrittenParameter
 
   const suite = suiteAddresses(name => kept.get(name) ?? planned.get(name))
   const { chainId, genesis, checkpoint, deployedAtBlock, assets, publicStores, governance } = manifest
+  const { EarlierCoverPools: _, ...saved } = manifest.contracts ?? {}
   const next = manifestSchema.parse({
     ...suite,
     chainId,
@@ -61,6 +63,7 @@ export async function planSuccessor(network: Readable, written: WrittenParameter
     publicStores,
     governance,
     pools: {},
+    contracts: { ...saved, ...suite.contracts },
     funding: { ...suite.funding, attestations: manifest.funding?.attestations },
   })
   return {

@@ -1,3 +1,4 @@
+import { listRoundFactories } from '@nexus/chain/generations'
 import type { Asset } from '@nexus/cover/onchain/asset'
 import type { RoundDescription } from '@nexus/funding/chain/describe'
 import type { Difference, Forecast } from '@nexus/funding/chain/forecast'
@@ -26,6 +27,7 @@ export interface RoundState {
 export const roundsOn = ({ client, chain, manifest }: Suite): RoundsOnChain => ({
   client,
   factory: manifest.funding?.factory ?? zeroAddress,
+  factories: manifest.earlier && listRoundFactories(manifest),
   fromBlock: chain.firstBlock,
 })
 

@@ -1,4 +1,5 @@
 /** The bridge and the members that the section `payments` adds to your node. */
+import { generationOf } from '@nexus/chain/generations'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
 import { recipientKeys } from '@nexus/payments/fiat-bridge/vault-entry'
@@ -7,6 +8,7 @@ import { listenSchema, parseConfig } from '@nexus/runtime/config'
 import { type Hex, zeroAddress } from 'viem'
 import { portOffsets } from '../addresses.ts'
 import { names } from '../folder.ts'
+import { manifestNameOf, rootFrom } from '../generations/folder.ts'
 import { mergeSettings } from '../overlay.ts'
 import { createService, readPresent, type Service } from '../service.ts'
 import type { World } from '../world.ts'
@@ -81,7 +83,7 @@ export function describePayments(
     listStores: chain.payoutRuns && publicStores,
     premiums: premiums && {
       ...premiums,
-      manifest: `../../${names.site}/${names.published}/${names.manifest}`,
+      manifest: `${rootFrom(manifest)}/${names.site}/${names.published}/${world.newest ? manifestNameOf(generationOf(manifest)) : names.manifest}`,
       tokenFile: secretFiles.sales,
       offers: premiums.offers.map(offer => ({ rate, ...offer })),
       sms: { seller: file.organisation, ...premiums.sms, gateway: locate(premiums.sms.gateway) },

@@ -1,19 +1,11 @@
 import { durationText } from '@nexus/kit/time'
-import { examineWeaknesses } from '../../network/weaknesses.ts'
 import { listFixed } from '../deployment.ts'
 import { names } from '../folder.ts'
 import { type Item, type Step, warning } from '../step.ts'
 
-export const planWeaknesses: Step = async world => {
-  const found = world.contracts ? [] : (await examineWeaknesses(world)).filter(({ verdict }) => verdict !== 'absent')
-  for (const one of found) if (one.verdict === 'unread') throw one.error
-  if (found.length === 0) return []
-  const outdated = [...new Set(found.map(({ contract }) => contract))].join(', ')
-  return [warning(`these contracts are not today's, and \`nexus doctor\` says what that risks: ${outdated}`)]
-}
-
 export const planDeployment: Step = async world => {
-  const { file, folder, contracts, asset, tokenWarning, bondAssets, own, keeper } = world
+  const { file, folder, contracts, asset, tokenWarning, bondAssets } = world
+  const { own, keeper } = world.generations?.[0] ?? world
   async function record() {
     folder.lock.fixed = { ...listFixed(file), admin: world.deployer }
     // A lost lock file is written again from the keys that are here.

@@ -6,6 +6,7 @@ import { NODE_FILE } from '@nexus/runtime/config'
 import { isLoopback } from '../addresses.ts'
 import { findEndpointCopies, removeEndpoints, withoutEndpoints } from '../endpoints.ts'
 import { names } from '../folder.ts'
+import { describeWholeNode } from '../generations/node.ts'
 import { badNetwork } from '../network-file.ts'
 import { applyOverlay, listDifferences, readPath, type Settings } from '../overlay.ts'
 import { listUnserved } from '../rails.ts'
@@ -16,15 +17,15 @@ import type { World } from '../world.ts'
 
 export const RESTART = 'restart the node after this apply, so that it reads its new settings'
 
+export const planServices: Step = async world =>
+  world.hasNode ? describeNode(world).services.flatMap(service => planService(world, service)) : []
+
 export const planNode: Step = async world => {
   if (!world.hasNode) return []
   const { file, folder, own, partners } = world
-  const { services, node } = describeNode(world)
+  const { services, node } = describeWholeNode(world)
   if (file.run !== 'helm') requireFreePorts(world, services)
-  const items: Item[] = [
-    ...services.flatMap(service => planService(world, service)),
-    ...planSettings(folder, `${names.node}/${NODE_FILE}`, node, 0o600),
-  ]
+  const items: Item[] = planSettings(folder, `${names.node}/${NODE_FILE}`, node, 0o600)
   if (needsRestart(world, node)) items.push(warning(RESTART))
   if (file.run === 'helm' && own.some(({ store }) => !store))
     items.push(

@@ -4,12 +4,12 @@ import path from 'node:path'
 import { isInside } from '@nexus/runtime/backup/named-files'
 import { listenSchema, NODE_FILE } from '@nexus/runtime/config'
 import { names, toJson } from '../folder.ts'
+import { describeWholeNode } from '../generations/node.ts'
 import { badNetwork } from '../network-file.ts'
 import { findVault } from '../payments/services.ts'
-import { describeNode } from '../services.ts'
 import { type Change, planFile, type Step } from '../step.ts'
-import type { World } from '../world.ts'
-import { planNode } from './node.ts'
+import { listWorlds, type World } from '../world.ts'
+import { planNode, planServices } from './node.ts'
 
 const OPERATE = path.join(import.meta.dirname, '../../operate')
 const VALUES = 'values.json'
@@ -35,7 +35,10 @@ async function planValues(world: World): Promise<Change[]> {
   const { folder, deps } = world
   const create = () => toJson(deps.createHelmValues(folder.at(names.node)))
   const isNodeReady =
-    folder.has(names.node, NODE_FILE) && (await planNode(world)).every(({ kind }) => kind !== 'change')
+    folder.has(names.node, NODE_FILE) &&
+    (await Promise.all([planNode(world), ...listWorlds(world).map(planServices)]))
+      .flat()
+      .every(({ kind }) => kind !== 'change')
   if (isNodeReady) return planFile(folder, VALUES, create())
   return [{ kind: 'change', text: `write ${VALUES}`, run: () => folder.write(VALUES, create()) }]
 }
@@ -57,7 +60,7 @@ function listVaultFolders(world: World): string[] {
 /** The container gets the node, the site and the files that they name, and never the whole folder with the admin's key. */
 function planCompose(world: World): Change[] {
   const { file, folder } = world
-  const { services, outside } = describeNode(world)
+  const { services, outside } = describeWholeNode(world)
   const mount = (source: string, isReadOnly: boolean) => ({
     type: 'bind',
     source,
@@ -67,7 +70,7 @@ function planCompose(world: World): Change[] {
   const volumes = [
     ...[names.node, names.site].map(name => mount(folder.at(name), false)),
     ...outside.map(name => mount(name, true)),
-    ...listVaultFolders(world).map(name => mount(name, false)),
+    ...[...new Set(listWorlds(world).flatMap(listVaultFolders))].map(name => mount(name, false)),
   ]
   const served = services
     .filter(({ role, settings }) => ['relayer', 'payments', 'desk', 'gas-payer'].includes(role) || 'lists' in settings)

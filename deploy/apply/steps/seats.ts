@@ -29,10 +29,13 @@ export const planSeats: Step = async world => {
   requireDistinctHolders(seats)
   if (manifest.governance) return planSuccessors(world, seats)
   for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, now)
-  const wanted = await readWantedCommittee(world)
+  const newest = world.generations?.at(-1) ?? world
+  const wanted = await readWantedCommittee(newest)
   if (
+    world.successor ||
+    newest.awaitedCards?.length ||
     (!wanted && !world.hasNode) ||
-    (await listUnbonded(world, wanted)).some(({ isOurs, isSlashed }) => !isOurs || isSlashed)
+    (await listUnbonded(newest, wanted)).some(({ isOurs, isSlashed }) => !isOurs || isSlashed)
   )
     return [wait('the hand-over to the seats follows the announcement of the committee')]
   const holders = file.seats.map(({ name, owner, p256, slhDsa }) => `${name} (${owner ?? p256 ?? slhDsa})`)

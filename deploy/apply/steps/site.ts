@@ -1,3 +1,4 @@
+import { listGenerations, withEarlier } from '@nexus/chain/generations'
 import { type Manifest, manifestSchema } from '@nexus/chain/manifest'
 import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
 import { CARDS_FILE } from '@nexus/runtime/network/card'
@@ -7,12 +8,13 @@ import { copyPages } from '../../site/pages.ts'
 import { listCards } from '../cards.ts'
 import { names, toJson } from '../folder.ts'
 import { describePasskeys } from '../gas-payer.ts'
+import { manifestNameOf } from '../generations/folder.ts'
 import { mergeSettings } from '../overlay.ts'
 import { findRuns, isTemplateFile } from '../payments/member.ts'
 import { findListKey } from '../payments/services.ts'
 import { describeNode, storeUrl } from '../services.ts'
 import { type Item, planFile, planSettings, type Step, warning } from '../step.ts'
-import type { World } from '../world.ts'
+import { listWorlds, type World } from '../world.ts'
 
 function nameOfficers({ file, provider }: World): Pick<Manifest, 'officers'> {
   const premiums = file.payments?.premiums
@@ -29,17 +31,20 @@ function nameListStores(world: World): Pick<Manifest, 'listStores'> {
 
 export const planSite: Step = async world => {
   if (!world.hasNode) return []
-  const { file, folder, own, partners, deps } = world
-  const stores = [...own.map(one => storeUrl(file, one)), ...partners.flatMap(({ card }) => card.publicUrl ?? [])]
+  const { file, folder, own, deps } = world
+  const worlds = listWorlds(world)
+  const newest = worlds.at(-1) ?? world
+  const stores = worlds
+    .toReversed()
+    .flatMap(one => [
+      ...one.own.map(operator => storeUrl(file, operator)),
+      ...one.partners.flatMap(({ card }) => card.publicUrl ?? []),
+    ])
   // Earlier stores stay, because they hold the packs of earlier payouts.
   const publicStores = [...new Set([...stores, ...(world.manifest.publicStores ?? [])])]
-  const manifest = manifestSchema.parse({
-    ...world.manifest,
-    publicStores,
-    ...nameOfficers(world),
-    ...nameListStores(world),
-  })
-  const cards = toJson(await listCards(world))
+  const describe = (one: World) => ({ ...one.manifest, publicStores, ...nameOfficers(one), ...nameListStores(one) })
+  const manifest = manifestSchema.parse(withEarlier(describe(newest), worlds.slice(0, -1).map(describe)))
+  const cards = toJson((await Promise.all(worlds.map(listCards))).flat())
   const seats = (file.seats ?? []).flatMap(({ owner, name }) => (owner ? [[owner, name]] : []))
   const config = {
     rpcUrls: file.chain.publicRpc,
@@ -49,6 +54,11 @@ export const planSite: Step = async world => {
   }
   const published = `${names.site}/${names.published}`
   const changes: Item[] = [
+    ...(manifest.earlier ? listGenerations(manifest) : []).flatMap((one, n) =>
+      ['', `${published}/`].flatMap(place =>
+        planFile(folder, `${place}${manifestNameOf(n + 1)}`, toJson(manifestSchema.parse(one))),
+      ),
+    ),
     ...[names.manifest, `${published}/${names.manifest}`].flatMap(name => planFile(folder, name, toJson(manifest))),
     ...['', `${names.site}/`, `${published}/`].flatMap(place => planFile(folder, `${place}${CARDS_FILE}`, cards)),
     ...planSettings(folder, `${names.site}/nexus.json`, mergeSettings(config, file.site.settings)),
@@ -58,7 +68,7 @@ export const planSite: Step = async world => {
     const provider = {
       address: world.provider,
       template: isTemplateFile(template) ? undefined : template,
-      listKey: findRuns(manifest) && findListKey(world),
+      listKey: findRuns(manifest) && findListKey(newest),
     }
     changes.push(...planFile(folder, `${published}/${names.provider}`, toJson(provider)))
   }

@@ -39,7 +39,8 @@ export async function describeSuccession(world: World, seats: SeatsFile): Promis
 /** What the earlier steps of this apply give the admin. */
 async function listPlanned(world: World, accredited: readonly string[]): Promise<Holding[]> {
   const account = world.file.admin
-  const bonds = (await listUnbonded(world, await readWantedCommittee(world))).filter(({ isOurs }) => isOurs)
+  const newest = world.generations?.at(-1) ?? world
+  const bonds = (await listUnbonded(newest, await readWantedCommittee(newest))).filter(({ isOurs }) => isOurs)
   const isRevocable = accredited.length > 0 && !world.contracts && (await canRemovedIssuerRevoke(world))
   return [
     ...bonds.map(({ name }): Holding => ({ key: 'bondPayer', account, over: `the bond of ${name}` })),

@@ -37,3 +37,8 @@ export const listGenerationsOf = (
 ): Manifest[] => [
   ...new Map(listGenerations(manifest).flatMap(one => (pick(one) ? [[pick(one), one] as const] : []))).values(),
 ]
+
+/** Of all generations, each once, oldest first. */
+export const listRoundFactories = (manifest: Manifest): Manifest['registry'][] => [
+  ...new Set(listGenerations(manifest).flatMap(({ funding }) => funding?.factory ?? [])),
+]

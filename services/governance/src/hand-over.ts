@@ -66,6 +66,8 @@ export async function handOverTo(options: HandOverOptions): Promise<HandedOver> 
   const { accessManager, commons, registry } = manifest
   if (!commons) throw inputError('incomplete-suite', 'the manifest lists no commons: powers cannot be handed over')
   const present = await readPresentDisputeBond(client, manifest, bond)
+  if (manifest.earlier && !present?.isKept)
+    throw inputError('bad-seats', 'an upgraded network keeps the price of a dispute: use its present "disputeBond"')
   const heirsUnder = async (safe: Address): Promise<Heirs> => {
     if (present?.isKept) return heirsIn(manifest, safe, present.address)
     const args = [registry, bond.asset, bond.assets, present?.beneficiary ?? safe]
@@ -88,7 +90,8 @@ export async function handOverTo(options: HandOverOptions): Promise<HandedOver> 
     addConditions(made.constitution, await constitutionOf(made)),
   ])
   const heirs = await heirsUnder(established.safe)
-  const add = await prepareAddOperatorBonds({ client, manifest }, heirs.DisputeBond)
+  const disputeBond = present?.isKept ? present.address : heirs.DisputeBond
+  const add = await prepareAddOperatorBonds({ client, manifest }, disputeBond)
   if (add) await mined(wiring, 'name the operators’ bonds', { to: add.address, data: encodeFunctionData(add) })
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const calls = await handoverCalls(client, accessManager, heirs, fromBlock)
@@ -104,7 +107,6 @@ export async function handOverTo(options: HandOverOptions): Promise<HandedOver> 
   }
   const { safe, nvm, nvmGuard, actionClasses, constitution, multiSend } = established
   const governance = { safe, nvm, nvmGuard, actionClasses, constitution, multiSend }
-  const disputeBond = heirs.DisputeBond
   const handed = { ...manifest, disputeBond, governance }
   const powers = await readPowers(client, accessManager, contractsWithPowers(handed), fromBlock)
   requireHandedOver(powers, heirs)

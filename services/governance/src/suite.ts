@@ -1,9 +1,11 @@
+import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { contractsOf, type RailAddresses } from './contracts.ts'
 import type { Heirs } from './powers/handover.ts'
 import type { Contract } from './powers/powers.ts'
+import { listGrants } from './powers/successors.ts'
 
 /** Not of the suite: nobody in it has a power over them by a role. */
 const foreign = new Set(['Asset', 'Safe', 'MultiSendCallOnly'])
@@ -17,6 +19,9 @@ export const contractsWithPowers = (manifest: Manifest, rail?: RailAddresses): C
 
 /** Who holds the powers of a suite once they are handed over. @throws NexusError `incomplete-suite` */
 export function heirsIn(manifest: Manifest, nvm: Address, disputeBond: Address): Heirs {
+  const [first, ...later] = listGenerations(manifest)
+  if (first && later.length > 0)
+    return { ...heirsIn(first, nvm, first.disputeBond ?? nvm), successors: later.flatMap(listGrants) }
   const { registries, grievance, operatorBonds } = manifest
   const hearings = manifest.contracts?.['EvidenceHearings']
   if (!registries || !grievance)

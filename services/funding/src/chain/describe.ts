@@ -116,7 +116,7 @@ export const listRounds = (network: Readable): Promise<RoundSummary[]> =>
   reading(async () => {
     const chain = roundsOn(network)
     const opened = await readEvents(network.client, {
-      address: chain.factory,
+      address: chain.factories ? [...chain.factories] : chain.factory,
       abi: roundFactoryAbi,
       eventName: 'RoundOpened',
       fromBlock: chain.fromBlock,

@@ -1,3 +1,4 @@
+import { listRoundFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
@@ -17,5 +18,6 @@ export const defaultGate = ({ contracts }: Manifest): Address | undefined => con
 export const roundsOn = ({ client, manifest }: Readable): RoundsOnChain => ({
   client,
   factory: requireFunding(manifest).factory,
+  factories: manifest.earlier && listRoundFactories(manifest),
   fromBlock: BigInt(manifest.deployedAtBlock),
 })

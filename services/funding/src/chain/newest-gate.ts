@@ -1,4 +1,5 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { listRoundFactories } from '@nexus/chain/generations'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
@@ -7,7 +8,7 @@ import type { Address } from 'viem'
 export async function getNewestGate({ client, manifest }: SmallChainReader): Promise<Address | undefined> {
   if (!manifest.funding) return undefined
   const opened = await readEvents(client, {
-    address: manifest.funding.factory,
+    address: manifest.earlier ? listRoundFactories(manifest) : manifest.funding.factory,
     abi: roundFactoryAbi,
     eventName: 'RoundOpened',
     fromBlock: BigInt(manifest.deployedAtBlock),

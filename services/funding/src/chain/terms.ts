@@ -54,14 +54,24 @@ export { FORFEITS_TO_FUNDERS }
 export interface RoundsOnChain {
   client: Pick<PublicClient, 'getBlock' | 'getContractEvents' | 'readContract'>
   factory: Address
+  /** After an upgrade: all whose rounds can be read. */
+  factories?: readonly Address[] | undefined
   fromBlock: bigint
   /** Most blocks in one request for logs; all at once where nothing is said. */
   logBlocks?: bigint
 }
 
+async function findFactory({ client, factory, factories = [] }: RoundsOnChain, round: Address): Promise<Address> {
+  for (const address of factories)
+    if (await client.readContract({ address, abi: roundFactoryAbi, functionName: 'isRound', args: [round] }))
+      return address
+  return factory
+}
+
 /** The terms with which a round was opened; it never changes. */
-export async function readTerms({ client, factory }: RoundsOnChain, round: Address): Promise<RoundTerms> {
-  const about = { address: factory, abi: roundFactoryAbi, args: [round] } as const
+export async function readTerms(chain: RoundsOnChain, round: Address): Promise<RoundTerms> {
+  const { client } = chain
+  const about = { address: await findFactory(chain, round), abi: roundFactoryAbi, args: [round] } as const
   const [terms, toFunders] = await Promise.all([
     client.readContract({ ...about, functionName: 'termsOf' }),
     client.readContract({ ...about, functionName: 'forfeitsGoToFunders' }).catch(error => {

@@ -1,6 +1,8 @@
 /** Reads what a register of residents shows to everybody. */
+
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { listRoundFactories } from '@nexus/chain/generations'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
@@ -86,7 +88,7 @@ export const listClerks = (network: Readable, account: Address, known: readonly 
 async function listGates({ client, manifest }: Readable): Promise<Address[]> {
   if (!manifest.funding) return []
   const opened = await readEvents(client, {
-    address: manifest.funding.factory,
+    address: manifest.earlier ? listRoundFactories(manifest) : manifest.funding.factory,
     abi: roundFactoryAbi,
     eventName: 'RoundOpened',
     fromBlock: BigInt(manifest.deployedAtBlock),

@@ -3,7 +3,7 @@ import { verificationError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, type Hex, isAddressEqual, type PublicClient } from 'viem'
 import type { Powers } from './powers.ts'
 import { holdersOf } from './powers.ts'
-import { type Role, roles } from './roles.ts'
+import { findRole, type Role, roleName, roles } from './roles.ts'
 
 const ADMIN = 0n
 
@@ -21,6 +21,8 @@ export interface Heirs {
   RespondentBonds: Address
   /** Left out on networks of earlier versions: the NVM rules on all evidence itself there. */
   EvidenceHearings?: Address
+  /** The contracts above are the first generation's. Those of later ones keep their roles too. */
+  successors?: readonly { role: bigint; holder: Address }[]
 }
 
 /** A role whose holder a condition of the constitution watches. */
@@ -52,6 +54,13 @@ const heirsOf = ({ heldBy, handedTo, alsoHeldBy = [] }: Role, heirs: Heirs): Add
   ...new Set([heirs[heldBy ?? handedTo ?? 'nvm'] ?? heirs.nvm, ...alsoHeldBy.flatMap(name => heirs[name] ?? [])]),
 ]
 
+/** Who shall hold each role. ADMIN comes last: whoever hands over needs it for the rest. */
+function listDue(heirs: Heirs): Map<bigint, Address[]> {
+  const due = new Map((roles as readonly Role[]).map(role => [role.id, heirsOf(role, heirs)]))
+  for (const { role, holder } of heirs.successors ?? []) due.set(role, [...(due.get(role) ?? []), holder])
+  return due.set(ADMIN, [heirs.nvm])
+}
+
 const isAmong = (accounts: readonly Address[], account: Address) => accounts.some(one => isAddressEqual(one, account))
 
 /**
@@ -69,13 +78,9 @@ export async function handoverCalls(
     functionName === 'grantRole'
       ? encodeFunctionData({ abi: accessManagerAbi, functionName, args: [role, account, 0] })
       : encodeFunctionData({ abi: accessManagerAbi, functionName, args: [role, account] })
-  const wanted = new Map<bigint, Address[]>([
-    ...(roles as readonly Role[]).map((role): [bigint, Address[]] => [role.id, heirsOf(role, heirs)]),
-    [ADMIN, [heirs.nvm]], // last: whoever sends this needs it for the rest
-  ])
   const grants: Hex[] = []
   const revocations: Hex[] = []
-  for (const [role, due] of wanted) {
+  for (const [role, due] of listDue(heirs)) {
     const holders = present.get(role) ?? []
     for (const heir of due) if (!isAmong(holders, heir)) grants.push(call('grantRole', role, heir))
     for (const holder of holders) if (!isAmong(due, holder)) revocations.push(call('revokeRole', role, holder))
@@ -86,13 +91,7 @@ export async function handoverCalls(
 /** Whatever of the powers is with somebody else than it should be, in words; empty when nothing is. */
 export function strayPowers({ functions, holders }: Powers, heirs: Heirs): string[] {
   const found: string[] = []
-  const expected = new Map<bigint, { name: string; due: Address[] }>([
-    [ADMIN, { name: 'ADMIN', due: [heirs.nvm] }],
-    ...(roles as readonly Role[]).map((role): [bigint, { name: string; due: Address[] }] => [
-      role.id,
-      { name: role.name, due: heirsOf(role, heirs) },
-    ]),
-  ])
+  const expected = new Map([...listDue(heirs)].map(([role, due]) => [role, { name: roleName(role), due }]))
   for (const [role, accounts] of holders) {
     const known = expected.get(role)
     if (!known) {
@@ -103,7 +102,7 @@ export function strayPowers({ functions, holders }: Powers, heirs: Heirs): strin
     for (const account of accounts) if (!isAmong(known.due, account)) found.push(`${known.name} is held by ${account}`)
   }
   for (const { contract, function: title, gate } of functions)
-    if ('role' in gate && !expected.has(gate.role))
+    if ('role' in gate && !expected.has(gate.role) && !findRole(gate.role))
       found.push(`${contract}.${title} asks for role ${gate.role}, which nobody knows`)
   return found
 }

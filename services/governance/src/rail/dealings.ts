@@ -1,7 +1,9 @@
 /** The pools that a rail endorses, and the rounds that it opened. */
+
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { listRoundFactories } from '@nexus/chain/generations'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
@@ -88,7 +90,7 @@ export async function readRailRounds(
 ): Promise<Address[]> {
   if (!manifest.funding) return []
   const opened = await readEvents(client, {
-    address: manifest.funding.factory,
+    address: manifest.earlier ? listRoundFactories(manifest) : manifest.funding.factory,
     abi: roundFactoryAbi,
     eventName: 'RailRoundOpened',
     args: { treasury },

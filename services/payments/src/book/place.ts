@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { parseGenerationFolder } from '@nexus/chain/generations'
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { nexusHome } from '@nexus/runtime/home'
@@ -84,7 +85,7 @@ export function findBook({ vault, book, databaseUrl = process.env['DATABASE_URL'
   const { dir, base } = path.parse(path.resolve(vault.folder))
   const usual = path.join(dir, 'payments')
   const isHome = dir === path.resolve(nexusHome()) || path.basename(dir) === '.nexus' || existsSync(ledgerFile(usual))
-  if (base === 'payees' && isHome) return usual
+  if (base === 'payees' && (isHome || parseGenerationFolder(path.basename(dir)))) return usual
   const own = path.resolve(nexusHome(), 'payments')
   return registersOnly(own, vault) ? own : path.resolve(vault.folder, 'book')
 }

@@ -1,3 +1,4 @@
+import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom } from '@nexus/runtime/config'
@@ -29,6 +30,10 @@ export const settingsSchema = payingServiceSchema.omit({ account: true, tls: tru
     /** It also pays for calls of the rounds and the distributions that these factories open. */
     roundFactory: address.optional(),
     distributionFactory: address.optional(),
+    /** Their predecessors, after an upgrade. */
+    earlierFactories: z
+      .array(z.strictObject({ rounds: address.optional(), distributions: address.optional() }))
+      .optional(),
     /** The residents of these registers count as members. */
     registers: z.array(address).optional(),
   }),
@@ -50,19 +55,24 @@ export function readGasPayerConfig(file: string): z.infer<typeof configSchema> {
 
 /** The setting `chain` for a deployment: its tokens, and what households do with them. */
 export function chainOf(manifest: Manifest, rpcUrls: readonly string[], accounts: Address) {
-  const { chainId, assets, contracts, policyBook, covers, pools, grievance, funding, distributions } = manifest
-  const paid = [
-    ...Object.values(assets),
-    ...[contracts?.['CoverPools'], policyBook, covers?.book],
-    ...Object.values(pools),
-    ...[grievance?.rail, grievance?.ledger, grievance?.orders, manifest.commons, distributions],
-  ]
+  const { chainId, assets, funding, distributions, earlier } = manifest
+  const paid = listGenerations(manifest).flatMap(
+    ({ contracts, policyBook, covers, pools, grievance, distributions }) => [
+      ...Object.values(assets),
+      ...[contracts?.['CoverPools'], policyBook, covers?.book],
+      ...Object.values(pools),
+      ...[grievance?.rail, grievance?.ledger, grievance?.orders, manifest.commons, distributions],
+    ],
+  )
   return {
     chainId,
     rpcUrls,
     accounts,
-    contracts: paid.filter(one => one !== undefined),
+    contracts: [...new Set(paid)].filter(one => one !== undefined),
     roundFactory: funding?.factory,
     distributionFactory: distributions,
+    ...(earlier && {
+      earlierFactories: earlier.map(one => ({ rounds: one.funding?.factory, distributions: one.distributions })),
+    }),
   }
 }

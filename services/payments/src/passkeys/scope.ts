@@ -16,17 +16,17 @@ const accountFunctions: readonly unknown[] = ['trust', 'support', 'stopRecovery'
 /** A gas payer pays only for calls of Nexus. @throws NexusError `not-paid-for` */
 export async function requireInScope(client: PublicClient, chain: Settings['chain'], { calls }: Order): Promise<void> {
   if (calls.length > MAX_CALLS) throw inputError('not-paid-for', `an order may have ${MAX_CALLS} calls at most`)
-  const { accounts, contracts, roundFactory, distributionFactory, registers = [] } = chain
+  const { accounts, contracts, registers = [], earlierFactories = [] } = chain
 
   const isRegister = async (to: Address) =>
     registers.some(one => isAddressEqual(one, to)) || hasRegisterCode(client, to)
 
-  const isRound = async (to: Address) =>
+  const isRound = async (to: Address, roundFactory: Address | undefined) =>
     roundFactory !== undefined &&
     client.readContract({ address: roundFactory, abi: roundFactoryAbi, functionName: 'isRound', args: [to] })
 
   /** A distribution is a clone (EIP-1167) of the first contract that its factory created. The same order may open it. */
-  async function isDistribution(to: Address): Promise<boolean> {
+  async function isDistribution(to: Address, distributionFactory: Address | undefined): Promise<boolean> {
     if (!distributionFactory) return false
     const original = getContractAddress({ from: distributionFactory, nonce: 1n }).slice(2).toLowerCase()
     const code = await client.getCode({ address: to })
@@ -37,13 +37,18 @@ export async function requireInScope(client: PublicClient, chain: Settings['chai
     return isAddressEqual(to, await client.readContract({ ...factory, functionName: 'addressOf', args: [terms] }))
   }
 
+  async function isOfFactory(to: Address): Promise<boolean> {
+    const newest = { rounds: chain.roundFactory, distributions: chain.distributionFactory }
+    for (const { rounds, distributions } of [newest, ...earlierFactories])
+      if ((await isRound(to, rounds)) || (await isDistribution(to, distributions))) return true
+    return false
+  }
+
   for (const { to, data } of calls) {
     const isPaid = isAddressEqual(to, accounts)
       ? accountFunctions.includes(accountsCallOf(data)?.functionName)
       : contracts.some(one => isAddressEqual(one, to)) ||
-        (await readChain(async () =>
-          isResidentsCall(data) ? isRegister(to) : (await isRound(to)) || isDistribution(to),
-        ))
+        (await readChain(async () => (isResidentsCall(data) ? isRegister(to) : isOfFactory(to))))
     if (!isPaid) throw inputError('not-paid-for', `this gas payer does not pay for this call of ${to}`, { to })
   }
 }

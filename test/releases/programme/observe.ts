@@ -1,0 +1,127 @@
+/** Waits for a kept programme's services, and compares their payments with the term sheet. */
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { listGenerations } from '@nexus/chain/generations'
+import { readManifest } from '@nexus/chain/manifest'
+import { chainEvents } from '@nexus/practice/local/events'
+import { localRpc } from '@nexus/practice/local/rpc'
+import { chainClock } from '@nexus/runtime/localchain/clock'
+import { expect } from 'chai'
+import { erc20Abi, getAddress } from 'viem'
+import { computePayout } from '../../support/maize.ts'
+import { WITHIN_MS } from '../../support/process.ts'
+import { missing } from '../kept/results.ts'
+import type { Programme } from './open.ts'
+
+const ORDER = 'fiat order --approver $MANAGER --provider $SELLER --template pawapay --rate 129'
+const POLL_MS = 2_500
+
+export function observe(programme: Programme) {
+  const rpc = localRpc(programme.expand('$NEXUS_RPC'))
+  const readLines = (name: string) => programme.read(name).trim().split(/\r?\n/)
+  const readRows = (name: string) =>
+    readLines(name)
+      .slice(1)
+      .map(line => line.split(','))
+
+  const addressOf = (name: string) => getAddress(programme.expand(name))
+  const readBalance = (account: string) =>
+    rpc.client.readContract({
+      address: addressOf('$TOKEN'),
+      abi: erc20Abi,
+      functionName: 'balanceOf',
+      args: [addressOf(account)],
+    })
+
+  /** Waits for the services, until the result has these fields. */
+  async function waitFor(read: () => Promise<unknown>, expected: unknown): Promise<void> {
+    for (const deadline = Date.now() + WITHIN_MS; ; await sleep(POLL_MS)) {
+      const changes = missing(expected, await read())
+      if (changes.length === 0) return
+      if (Date.now() > deadline) expect.fail(`${changes}\n${programme.read('node.log').slice(-4_000)}`)
+    }
+  }
+  const waitForBalance = (account: string, assets: bigint) =>
+    waitFor(() => readBalance(account).then(String), `${assets}`)
+  const waitForSeason = (pool: string, counts: object) =>
+    waitFor(() => programme.run(`pool show ${pool} --season`), counts)
+
+  /** The officers order and approve all that is owed. @returns the number of orders */
+  async function releasePayments(file: string): Promise<number> {
+    const { orders } = await programme.run<{ orders: number }>(`${ORDER} --out ${file}`, 'OFFICER')
+    if (orders > 0) await programme.run(`fiat approve ${file} --yes`, 'MANAGER')
+    return orders
+  }
+
+  /** The clock moves only to the end of a confirmation's challenge window, so that a slow machine misses no deadline. */
+  async function waitUntilPaid(count: number): Promise<void> {
+    await waitFor(async () => readPayouts().length >= count, true)
+    const [first = expect.fail()] = listGenerations(readManifest(path.join(programme.folder, 'manifest.json')))
+    const events = chainEvents(rpc, first)
+    async function show() {
+      const finalAt = Math.max(...(await events.anchors()).map(anchor => anchor.finalAt))
+      await chainClock(rpc.request).moveTo(finalAt + 1)
+      return programme.run('fiat show')
+    }
+    await waitFor(show, { states: { paid: count } })
+  }
+
+  /** What the phone company has paid, by its own record. */
+  function readPayouts() {
+    const records: { payoutId: string; phone: string; amount: string }[] = readLines('world/payouts.jsonl').map(line =>
+      JSON.parse(line),
+    )
+    return [...new Map(records.map(one => [one.payoutId, one])).values()]
+  }
+
+  /** @returns for each district, its rain from one day of 2027 to another. After `end` it is 5 mm a day, which pays nothing */
+  async function readRain(end: string) {
+    const districts = new Map<string, (first: string, last: string) => number[]>()
+    for (const [name = '', latitude, longitude] of readRows('districts.csv')) {
+      const query = `latitude=${latitude}&longitude=${longitude}&start_date=2027-03-15&end_date=2027-${end}`
+      const response = await fetch(programme.expand(`$WEATHER/v1/archive?${query}&daily=precipitation_sum`))
+      const { daily } = (await response.json()) as { daily: { time: string[]; precipitation_sum: number[] } }
+      const isWithin = (day = '', first: string, last: string) => day >= `2027-${first}` && day <= `2027-${last}`
+      districts.set(name, (first, last) =>
+        last > end ? Array(41).fill(5) : daily.precipitation_sum.filter((_, n) => isWithin(daily.time[n], first, last)),
+      )
+    }
+    return districts
+  }
+
+  /** Each farmer has one payment for each phase that paid, and each is what the term sheet adds in that phase. */
+  async function expectPayments(phaseEnds: readonly string[]): Promise<void> {
+    const phases = await Promise.all(phaseEnds.map(readRain))
+    const payouts = readPayouts()
+    const newNumbers = readRows('north.csv')
+    const farmers = ['north.csv.old', 'south.csv'].flatMap(readRows)
+    let count = 0
+    for (const [, name, phone, district = '', insured] of farmers) {
+      const phones = [phone, newNumbers.find(row => row[1] === name)?.[2]]
+      const paid = payouts.filter(one => phones.includes(`+${one.phone}`))
+      const totals = phases.map(rain => computePayout(rain.get(district) ?? expect.fail(district)))
+      const due = totals.map((total, n) => ((total - (totals[n - 1] ?? 0)) * Number(insured)) / 10_000).filter(Boolean)
+      expect(paid, name).to.have.length(due.length)
+      // An order rounds down to the cent.
+      for (const [n, { amount }] of paid.entries()) expect(Number(amount), name).to.be.closeTo(due[n] ?? 0, 0.011)
+      expect(`+${paid.at(-1)?.phone}`, name).to.equal(phones[1] ?? phone)
+      count += paid.length
+    }
+    expect([farmers.length, count]).to.deep.equal([50, payouts.length])
+  }
+
+  return {
+    rpc,
+    addressOf,
+    readRows,
+    readBalance,
+    waitFor,
+    waitForBalance,
+    waitForSeason,
+    releasePayments,
+    waitUntilPaid,
+    readPayouts,
+    expectPayments,
+  }
+}
+export type Observer = ReturnType<typeof observe>
