@@ -63,8 +63,8 @@ export interface RailPool extends Product {
   /** Undefined until it is open. */
   poolId: Hex | undefined
   opened: OfferPool | undefined
-  /** The members' pool of this year is in contracts that the network has replaced since. */
-  isReplaced?: true
+  /** A proposal names a pool for this year that the season's contracts lack. */
+  isUnknown?: true
 }
 
 export const designContext = ({ file, network }: RailState): DesignContext => ({
@@ -122,9 +122,7 @@ async function readPool(state: RailState, name: string, playbook: PlaybookOf<'co
   const poolId = parsePoolId(known)
   if (await isOpen(state, poolId)) return withChain(state, pool, poolId)
   if (!stated && id) throw badRail(state.fileName, `pools.${name}.id: this network has no such pool`)
-  return state.proposals.some(one => !hasFailed(one) && findMotion(one, pool.key))
-    ? { ...pool, isReplaced: true }
-    : pool
+  return state.proposals.some(one => !hasFailed(one) && findMotion(one, pool.key)) ? { ...pool, isUnknown: true } : pool
 }
 
 async function readCover(

@@ -39,10 +39,10 @@ export async function planPools(world: RailWorld): Promise<RailItem[]> {
 async function planPool(world: RailWorld, pool: RailPool): Promise<RailItem[]> {
   const { network, rail, proposals } = world
   const { name, key, poolId } = pool
-  if (pool.isReplaced)
+  if (pool.isUnknown)
     return [
       warning(
-        `the pool ${name} of ${pool.year} is not in the network's newest contracts, so apply leaves it as it is. Until you raise "year", give --manifest that of its generation`,
+        `a proposal names a pool ${name} of ${pool.year} that these contracts lack, so apply opens no other: check the manifest and that proposal`,
       ),
     ]
   const isEndorsed = rail?.endorsements.some(one => one.poolId === poolId)

@@ -7,7 +7,7 @@ import { readSite } from '@nexus/evidence/stations/register/site'
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
 import { motionKey } from '@nexus/governance/rail/file/proposals'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
-import { isObject } from '../../apply/overlay.ts'
+import { isObject, readPath } from '../../apply/overlay.ts'
 import type { RailRequest } from '../../apply/rails.ts'
 import { planFile } from '../../engine/files.ts'
 import { toJson } from '../../engine/folder.ts'
@@ -20,7 +20,8 @@ const REQUEST_FILE = 'rail.services.json'
 
 export const planServices: RailStep = async world => {
   const { adopted } = world
-  if (!adopted)
+  // A file of version 2 has no playbooks.
+  if (!adopted || readPath(adopted.json, ['version']) === 2)
     return listPlaybooks(world.book, 'warning').length > 0
       ? [fact('warnings are set up once the members have adopted the file')]
       : []
