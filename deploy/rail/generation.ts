@@ -1,6 +1,7 @@
 import { listGenerations } from '@nexus/chain/generations'
 import { findOpening } from '@nexus/cover/onchain/pools/read'
 import { hasFailed } from '@nexus/governance/rail/file/proposals'
+import { isHex } from 'viem'
 import type { RailInput } from './input.ts'
 import { type RailState, readState } from './state.ts'
 
@@ -16,7 +17,7 @@ export async function readSeasonState(input: RailInput): Promise<RailState> {
   ]
   for (const manifest of listGenerations(input.network.manifest).slice(0, -1)) {
     const network = { ...input.network, manifest }
-    if (poolId && (await findOpening(network, poolId))) return readState({ ...input, network })
+    if (isHex(poolId) && (await findOpening(network, poolId))) return readState({ ...input, network })
   }
   return state
 }

@@ -1,4 +1,4 @@
-import { listGenerations, withEarlier } from '@nexus/chain/generations'
+import { generationFolder, listGenerations, withEarlier } from '@nexus/chain/generations'
 import { type Manifest, manifestSchema } from '@nexus/chain/manifest'
 import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
 import { CARDS_FILE } from '@nexus/runtime/network/card'
@@ -78,10 +78,12 @@ export const planSite: Step = async world => {
         `${names.site}/ is missing. Apply does not write the published evidence again: restore ${names.site}/stores/ from your backup`,
       ),
     )
-  if (folder.lock.pages === version && folder.has(names.site, 'index.html')) return changes
+  // The software of an upgrade can have the version of the pages that know nothing of it.
+  const pages = manifest.earlier ? `${version} ${generationFolder(worlds.length)}` : version
+  if (folder.lock.pages === pages && folder.has(names.site, 'index.html')) return changes
   async function run() {
     await copyPages(deps.buildPages, folder.at(names.site))
-    folder.lock.pages = version
+    folder.lock.pages = pages
     await folder.saveLock()
   }
   return [...changes, { kind: 'change', text: `write the pages of ${file.site.url} into ${names.site}/`, run }]

@@ -1,4 +1,5 @@
 /** The drill: the fifth release's programme is upgraded in mid-season, by the manual. The tests continue each other; the deep ones run its node. */
+
 import { appendFileSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
@@ -6,6 +7,7 @@ import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { mergeSettings, type Settings } from '@nexus/deploy/apply/overlay'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { expect } from 'chai'
+import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type Observer, observe } from '../../releases/programme/observe.ts'
 import { openProgramme, type Programme } from '../../releases/programme/open.ts'
 import { NODE_PORT } from '../../releases/programme/ports.ts'
@@ -223,5 +225,27 @@ describe('an upgrade of the fifth release’s programme', function () {
       async () => Number(observer.readPayouts().find(one => one.phone === '254710009950')?.amount),
       0.8 * 12_900,
     )
+  })
+
+  it('leads earlier links to their generation on one site (deep)', async () => {
+    const browser = (await launchChromium()) ?? expect.fail('Chromium is missing: run scripts/install-tools.sh')
+    try {
+      const tab = await (await browser.newContext()).newPage()
+      const open = (place: string) => tab.goto(programme.expand(`http://127.0.0.1:${NODE_PORT + 10}/#/${place}`))
+      await open('payout/$PAYOUT')
+      await tab.getByText('This page shows earlier contracts').waitFor()
+      await tab.getByText('District 0').first().waitFor()
+      await open('pools')
+      for (const id of ['$NEW', '$POOL'])
+        await tab
+          .locator(programme.expand(`a[href*="${id}"]`))
+          .first()
+          .waitFor()
+      await open('operators')
+      await tab.getByRole('link', { name: 'generation 1' }).click()
+      await tab.getByRole('link', { name: 'Show the newest contracts' }).waitFor()
+    } finally {
+      await browser.close()
+    }
   })
 })
