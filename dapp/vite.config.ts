@@ -114,26 +114,34 @@ const namesOfPacks = {
   },
 }
 
-/** The titles and code hashes of the packs' models. They are apart from `namesOfPacks`, which the first page loads. */
-const modelsOfPacks = {
-  name: 'models-of-packs',
-  resolveId: { filter: { id: /^virtual:models$/ }, handler: (id: string) => id },
-  load: {
-    filter: { id: /^virtual:models$/ },
-    handler() {
-      const models = globSync('*/pack.json', { cwd: here('../packs') })
-        .sort()
-        .flatMap(file => {
-          const pack = JSON.parse(readFileSync(here(`../packs/${file}`), 'utf8')) as {
-            id: string
-            models?: Record<string, string>[]
-          }
-          return (pack.models ?? []).map(({ title, codeHash }) => ({ pack: pack.id, title, codeHash }))
-        })
-      return `export const packed = ${JSON.stringify(models)}`
-    },
-  },
+interface WrittenPack {
+  id: string
+  models?: Record<string, string>[]
+  datasets?: { service?: object }[]
 }
+
+/** A module with a list from all packs. It is apart from `namesOfPacks`, which the first page loads. */
+function listOfPacks(name: string, list: (pack: WrittenPack) => object[]) {
+  const filter = { id: new RegExp(`^virtual:${name}$`) }
+  return {
+    name: `${name}-of-packs`,
+    resolveId: { filter, handler: (id: string) => id },
+    load: {
+      filter,
+      handler() {
+        const entries = globSync('*/pack.json', { cwd: here('../packs') })
+          .sort()
+          .flatMap(file => list(JSON.parse(readFileSync(here(`../packs/${file}`), 'utf8'))))
+        return `export const packed = ${JSON.stringify(entries)}`
+      },
+    },
+  }
+}
+
+const modelsOfPacks = listOfPacks('models', ({ id, models = [] }) =>
+  models.map(({ title, codeHash }) => ({ pack: id, title, codeHash })),
+)
+const sourcesOfPacks = listOfPacks('sources', ({ datasets = [] }) => datasets.filter(({ service }) => service))
 
 /** While the pages are changed, Vite puts styles into the page, which the content policy forbids, and adds no `Buffer` to modules. */
 const whileChanging = {
@@ -210,6 +218,7 @@ export default defineConfig({
     oneCopyOfHashes,
     namesOfPacks,
     modelsOfPacks,
+    sourcesOfPacks,
     maps,
     compiledMessages,
     safeApp,

@@ -2,3 +2,8 @@
 declare module 'virtual:models' {
   export const packed: readonly { pack: string; title: string; codeHash: string }[]
 }
+
+/** Their named sources. */
+declare module 'virtual:sources' {
+  export const packed: ReturnType<import('@nexus/evidence/packs/named-sources').Datasets['datasets']>
+}

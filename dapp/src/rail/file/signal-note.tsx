@@ -15,7 +15,10 @@ interface SignalNoteProps {
   isVote?: true
 }
 
-const loadCatalogue = async () => (await import('@nexus/lib/catalogue')).getCatalogue()
+async function loadCatalogue() {
+  const { packed } = await import('virtual:sources')
+  return { datasets: () => packed }
+}
 
 /** Warns of a pool that pays on other signals than those of a rail's file. */
 export function SignalNote({ railId, poolId, fileHash, isVote }: SignalNoteProps) {

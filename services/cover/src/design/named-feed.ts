@@ -1,7 +1,13 @@
 /** The feed of a design whose values operators get from a named source. */
 
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
-import { type BoundSource, bindSource, type NamedSource, namedSource } from '@nexus/evidence/packs/named-sources'
+import {
+  type BoundSource,
+  bindSource,
+  type Datasets,
+  type NamedSource,
+  namedSource,
+} from '@nexus/evidence/packs/named-sources'
 import { MAX_WAIT_DAYS } from '@nexus/evidence/packs/revisions'
 import { inputError } from '@nexus/kit/errors'
 import { EXPRESSION } from '../sheet/schema.ts'
@@ -32,7 +38,7 @@ interface Reading {
 
 /** Binds a source to a place, and checks that the index can be computed from it. @throws NexusError `bad-param`, `unknown-source`, `wrong-source` */
 export function bindFeed(
-  catalogue: Catalogue,
+  catalogue: Datasets,
   { source: name, ...choices }: WrittenFeed,
   point: Point | undefined,
   reading: Reading,
@@ -76,7 +82,7 @@ export function describeFeed({ title }: NamedSource, { variable, choices }: Boun
 }
 
 /** Whether a source has values for any latitude and longitude. */
-export const takesPoint = (catalogue: Catalogue, name: string): boolean =>
+export const takesPoint = (catalogue: Datasets, name: string): boolean =>
   Object.hasOwn(namedSource(catalogue, name).service.choices, 'latitude')
 
 /** Null for a design without `feed`. @param design of one place, as its back-test has it */

@@ -1,12 +1,13 @@
 /** Decides whether a feed reads only the signals of a rail's file. The chain compares models, and one model runs every term sheet. */
-import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+
+import { toNamedSource } from '@nexus/evidence/marketplace/source'
 import { type FeedDataset, fallbackOf, listDatasets, PLAN } from '@nexus/evidence/packs/feed-sources'
+import type { Datasets } from '@nexus/evidence/packs/named-sources'
 import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { FALLBACK } from '../../../../oracles/sources/variables/names.ts'
 import { bindFeed } from '../design/named-feed.ts'
 import { slug } from '../design/slug.ts'
-import { withDesignPack } from '../marketplace/design.ts'
 import { EXPRESSION, indexText } from '../sheet/schema.ts'
 import { expressionOfModel } from '../sheet/simple-models.ts'
 import { USUAL_VARIABLES } from '../sheet/variables.ts'
@@ -14,7 +15,7 @@ import { type DesignContext, datasetOf } from './compile.ts'
 import { listPlaybooks, type PlaybookOf, type Playbooks, type Signal } from './schema.ts'
 
 export interface SignalDeps extends Pick<DesignContext, 'register'> {
-  catalogue: Catalogue
+  catalogue: Datasets
 }
 
 interface UsedSignal extends Signal {
@@ -70,7 +71,10 @@ function isOfSource(
   feed: NonNullable<Signal['feed']>,
   read: FeedDataset,
 ) {
-  const known = withDesignPack(catalogue, signal.covers.find(({ pack }) => pack)?.pack)
+  const ofPacks = signal.covers.flatMap(({ pack }) =>
+    pack?.source ? toNamedSource(pack.source, pack.componentId) : [],
+  )
+  const known = { datasets: () => [...catalogue.datasets(), ...ofPacks] }
   const binds = (choices: typeof feed) => {
     try {
       return [bindFeed(known, choices, signal.coordinates, { model: EXPRESSION, unit: null })]

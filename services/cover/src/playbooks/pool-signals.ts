@@ -1,4 +1,4 @@
-import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import type { Datasets } from '@nexus/evidence/packs/named-sources'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
@@ -18,7 +18,7 @@ const MAX_NAMES = 5
 /** What a pool pays on, other than the file's signals: names of datasets, and IDs of feeds that nobody can read. */
 export async function listOtherSignals(
   network: Readable,
-  catalogue: Catalogue,
+  catalogue: Datasets,
   book: Playbooks,
   poolId: Hex,
 ): Promise<string[]> {
@@ -43,7 +43,7 @@ export const otherSignalsText = (poolId: Hex, others: readonly string[]): string
 /** @throws NexusError `other-signal` */
 export async function requireOwnSignals(
   network: Readable,
-  catalogue: Catalogue,
+  catalogue: Datasets,
   book: Playbooks,
   poolId: Hex,
 ): Promise<void> {

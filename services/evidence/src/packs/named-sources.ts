@@ -10,7 +10,7 @@ export type NamedSource = DatasetEntry & { service: Service }
 /** By name; `variable` names one of the service's variables. */
 export type Choices = Readonly<Record<string, string>>
 
-interface Datasets {
+export interface Datasets {
   datasets(): readonly DatasetEntry[]
 }
 type Described = Pick<NamedSource, 'id' | 'options' | 'service'>

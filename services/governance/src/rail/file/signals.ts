@@ -1,5 +1,5 @@
 /** Compares a pool with the signals of a rail's published file. */
-import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import type { Datasets } from '@nexus/evidence/packs/named-sources'
 import type { Hex } from 'viem'
 import type { Network } from '../../contracts.ts'
 import type { AdoptedFile } from './proposals.ts'
@@ -11,7 +11,7 @@ export async function checkPoolSignals(
   network: Network,
   file: Pick<AdoptedFile, 'json'> | null,
   poolId: Hex,
-  loadCatalogue: () => Promise<Catalogue> | Catalogue,
+  loadCatalogue: () => Promise<Datasets> | Datasets,
 ): Promise<SignalCheck> {
   if (!file) return { kind: 'unstated' }
   const { json } = file
