@@ -352,8 +352,20 @@ function chainAt(url, firstBlock) {
     logs,
     shape,
     chainId: async () => BigInt(await rpc('eth_chainId', [])),
-    receipt: tx => rpc('eth_getTransactionReceipt', [tx]),
-    transaction: tx => rpc('eth_getTransactionByHash', [tx]),
+    // A node drops old transactions from its index, and keeps their blocks and events.
+    async receipt(tx, blocks = []) {
+      const indexed = await rpc('eth_getTransactionReceipt', [tx])
+      if (indexed) return indexed
+      for (const blockNumber of ascending(blocks).reverse().map(quantity)) {
+        if (!(await rpc('eth_getBlockByNumber', [blockNumber, false]))?.transactions.includes(tx)) continue
+        const all = await rpc('eth_getLogs', [{ fromBlock: blockNumber, toBlock: blockNumber }])
+        return { blockNumber, logs: all.filter(log => log.transactionHash === tx) }
+      }
+      return null
+    },
+    transaction: async ({ tx, block }) =>
+      (await rpc('eth_getTransactionByHash', [tx])) ??
+      (await rpc('eth_getBlockByNumber', [quantity(block), true])).transactions.find(({ hash }) => hash === tx),
     timeOf: onceEach(async block => BigInt((await rpc('eth_getBlockByNumber', [quantity(block), false])).timestamp)),
     newestBlock: async () => BigInt(await rpc('eth_blockNumber', [])),
     call: async (to, data, block) =>
@@ -1258,7 +1270,7 @@ const STEPS = {
     const [report, signers, registry] = [await f.anchor(), await f.signers(), await f.registry()]
     const { operators: all, quorum } = await f.configuration()
     const named = signers.map(({ operator }) => operator)
-    const input = bytesOf((await f.chain.transaction(report.log.tx)).input)
+    const input = bytesOf((await f.chain.transaction(report.log)).input)
     const recovered = recoverCarried(input, report, reportDigest(f.chainId, registry, report), named)
     const isSigned = named.length > 0 && canonical(recovered) === canonical(named)
 
@@ -2562,7 +2574,7 @@ async function audit(tx, { rpc, store: place, proof: proofAt, book, fromBlock })
   const chainId = await chain.chainId()
   if (proof && (proof.payoutTx !== tx || proof.chainId !== Number(chainId)))
     throw wrong('wrong-proof', `${proofAt} is for another transaction or chain`)
-  const receipt = await chain.receipt(tx)
+  const receipt = await chain.receipt(tx, proof?.blocks)
   if (!receipt) throw wrong('no-such-transaction', `${tx} is not on chain ${chainId}`)
   const logs = receipt.logs.map(chain.shape)
   const isSettlement = ({ topics }) =>

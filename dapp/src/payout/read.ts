@@ -8,11 +8,12 @@ import { type CoverChainFacts, coverChainFactsOf } from '@nexus/payout/legacy/re
 import type { AnchorFact } from '@nexus/payout/reconstruct/book'
 import { type ChainFacts, type PolicyChainFacts, policyChainFactsOf } from '@nexus/payout/reconstruct/chain-facts'
 import { signersOf } from '@nexus/payout/reconstruct/committee'
-import { isOfCover, type SettlementTransaction, settlementsOf } from '@nexus/payout/reconstruct/settlement'
+import { isOfCover, type SettlementTransaction } from '@nexus/payout/reconstruct/settlement'
 import { type Hex, isHash, parseEventLogs } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { isList } from '../cover/is-list.ts'
 import { loadPlaces } from '../index/places.ts'
+import { findSettlements } from './settlements.ts'
 
 /** A reading that a payout rests on. */
 export interface Measured {
@@ -48,7 +49,7 @@ export interface Payout {
 export async function readPayouts(suite: Suite, tx: string): Promise<Payout[]> {
   const { manifest, chain, client } = suite
   if (!isHash(tx)) throw inputError('not-a-payout-id', `${tx} is no transaction hash`)
-  const transaction = await settlementsOf(chain, tx.toLowerCase() as Hex)
+  const transaction = await findSettlements(suite, tx.toLowerCase() as Hex)
   const trusted = [manifest.policyBook, manifest.covers?.book].filter(book => book !== undefined)
   const paid = parseEventLogs({ abi: riskPoolAbi, eventName: 'PayoutSettled', logs: [...transaction.logs] })
 

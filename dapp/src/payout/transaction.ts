@@ -2,7 +2,6 @@ import { unlessUnreadable } from '@nexus/cover/onchain/feed'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { PoolSettlement } from '@nexus/payout/reconstruct/pool-settlement'
-import { settlementsOf } from '@nexus/payout/reconstruct/settlement'
 import { readStatedPayout, type StatedPayout, type StatedReading } from '@nexus/payout/reconstruct/stated-payout'
 import { type Address, type Hex, isAddressEqual, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -10,6 +9,7 @@ import { isList } from '../cover/is-list.ts'
 import { feedOf } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
 import type { Payout } from './read.ts'
+import { findSettlements } from './settlements.ts'
 
 export interface CoverPayout extends Omit<StatedPayout, 'readings'> {
   tx: Hex
@@ -32,7 +32,7 @@ export interface PayoutTransaction {
 export async function readPayoutTransaction(suite: Suite, tx: string): Promise<PayoutTransaction> {
   const hash = tx.toLowerCase()
   if (!isHash(hash)) throw inputError('not-a-payout-id', `invalid transaction hash "${tx}"`)
-  const { settlements, ofPools } = await settlementsOf(suite.chain, hash)
+  const { settlements, ofPools } = await findSettlements(suite, hash)
   const pools = suite.manifest.contracts?.['CoverPools']
   // Any contract can emit these events, also within a real payout.
   const own = ofPools.filter(({ book }) => pools && isAddressEqual(book, pools))

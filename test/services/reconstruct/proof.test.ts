@@ -163,6 +163,23 @@ describe("a payout's proof file", () => {
     }
   }
 
+  it('verifies on a node that has blocks and events, and finds no transaction by its hash', async () => {
+    const node = await lyingNode(world.url, ({ method, result }) =>
+      /^eth_getTransaction/.test(method) ? null : result,
+    )
+    try {
+      const byStore = () => reconstruct({ tx: collected, rpcUrl: node.url, packs: packSource(file('www')) })
+      expect(await byStore().catch(({ code }) => code)).to.equal('no-such-transaction')
+      await startPublisher()()
+      expect(await byStore()).to.include({ ok: true, byProof: true })
+      for (const one of [proof, await proofOf(ofPolicy, world)])
+        expect((await byProof(one, node.url)).ok).to.equal(true)
+    } finally {
+      rmSync(file('www', 'proofs'), { recursive: true, force: true })
+      await node.close()
+    }
+  })
+
   it('is served by a relayer without a public store, also to browsers', async () => {
     const chain = connectChain(chainSchema.parse({ chainId: CHAIN_ID, rpcUrls: [world.url] }))
     let head: Awaited<ReturnType<typeof headOf>> | undefined

@@ -118,7 +118,8 @@ export async function checkPayout(client: Client, parameters: CheckPayoutParamet
   const chain = await connectReader(client, manifest)
   const hash = await findHash(chain, parameters)
   if (proof) requireProofOf(proof, chain, hash)
-  const deps = { chain, evidence, transaction: await settlementsOf(chain, hash), book: trustedBooks(manifest) }
+  const transaction = await settlementsOf(chain, hash, proof ? [proof] : evidence.proofs(hash))
+  const deps = { chain, evidence, transaction, book: trustedBooks(manifest) }
   const source = proof ?? (scan === undefined ? 'published-or-scan' : scan ? 'scan' : 'published')
   const { result, describe, workbook } = await checkTransaction(deps, source)
   const steps = result.steps.map(({ policyId, chainId: _, ...step }) => ({

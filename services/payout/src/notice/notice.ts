@@ -60,7 +60,7 @@ export async function draftNotice(deps: NoticeDeps, agreement: LoanAgreement, pa
     throw inputError('not-settled', `no evidence has counted for cover ${coverId}: wait until it is settled`, {
       coverId,
     })
-  const whole = await settlementsOf(chain, last.transactionHash)
+  const whole = await settlementsOf(chain, last.transactionHash, [{ blocks: [Number(last.blockNumber)] }])
   const transaction = narrowToCover(whole, manifest, agreement)
   const payout = { chain, packs, book: trustedBooks(manifest) }
   // `nexus reconstruct` checks the whole transaction, so the file covers all of it where it can.
@@ -87,7 +87,7 @@ export async function verifyNotice(
     throw verificationError('wrong-notice', `the notice was changed, or ${agreement.signer} did not sign it`)
   const proof = parseProof(proofBytes, 'the proof')
   requireProofOf(proof, chain, proof.payoutTx)
-  const transaction = narrowToCover(await settlementsOf(chain, proof.payoutTx), manifest, agreement)
+  const transaction = narrowToCover(await settlementsOf(chain, proof.payoutTx, [proof]), manifest, agreement)
   const evidence = openEvidence([{ zip: async aepId => proof.packs.get(aepId) ?? null }])
   const checked = await checkTransaction({ chain, transaction, evidence, book: trustedBooks(manifest) }, proof)
   const trigger = await requireTrigger(deps, agreement, transaction, checked)

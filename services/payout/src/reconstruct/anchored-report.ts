@@ -4,6 +4,7 @@ import { unpackHeader } from '@nexus/kit/report'
 import { readEvents } from '@nexus/runtime/events'
 import { type Hex, type PublicClient, slice } from 'viem'
 import { carriedSignatures, operatorsBehind, recovery, type SignedReport, signedReport } from './anchor-call.ts'
+import { readTransaction } from './transaction.ts'
 
 const SIGNATURE_BYTES = 64
 
@@ -36,7 +37,8 @@ async function findGenuine(
  * @throws NexusError `not-anchored`, `no-signatures`
  */
 export async function anchoredReport(
-  client: Pick<PublicClient, 'getContractEvents' | 'getTransaction'> & Partial<Pick<PublicClient, 'readContract'>>,
+  client: Pick<PublicClient, 'getContractEvents' | 'getTransaction'> &
+    Partial<Pick<PublicClient, 'readContract' | 'getBlock'>>,
   { registry, deployedAtBlock }: { registry: Hex; deployedAtBlock: number },
   aepId: Hex,
 ): Promise<SignedReport> {
@@ -46,7 +48,7 @@ export async function anchoredReport(
   })
   if (!event) throw inputError('not-anchored', `no report on the pack ${aepId} is anchored`, { aepId })
   const { feedId, header, receiptsRoot } = event.args
-  const { input, to } = await client.getTransaction({ hash: event.transactionHash })
+  const { input, to } = await readTransaction(client, event.transactionHash, event.blockNumber)
   const report = { feedId, aepId, receiptsRoot, header }
   const copies = carriedSignatures(input, [feedId, aepId, receiptsRoot, header])
   const isDirect = copies.length === 1 && to?.toLowerCase() === registry.toLowerCase()

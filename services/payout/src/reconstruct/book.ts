@@ -17,6 +17,7 @@ export interface AnchorFact extends ReturnType<typeof unpackHeader> {
   receiptsRoot: Hex
   finalAt: number
   tx: Hex
+  txBlock?: number
   /** Time of the anchor's block. */
   anchoredAt: number
 }
@@ -176,7 +177,16 @@ export function bookFactsOf(
     if (!log) throw missing('the anchor of', aepId)
     const { header, feedId, receiptsRoot, finalAt } = log.args
     const anchoredAt = await timeOf(log.blockNumber)
-    return { ...unpackHeader(header), header, feedId, receiptsRoot, finalAt, tx: log.transactionHash, anchoredAt }
+    return {
+      ...unpackHeader(header),
+      header,
+      feedId,
+      receiptsRoot,
+      finalAt,
+      tx: log.transactionHash,
+      txBlock: Number(log.blockNumber),
+      anchoredAt,
+    }
   })
 
   const settledAt = once(() => timeOf(blockNumber))

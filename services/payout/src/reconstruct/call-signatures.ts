@@ -6,6 +6,7 @@ import type { AnchorFact } from './book.ts'
 import type { ChainFacts } from './chain-facts.ts'
 import { type Configuration, signersOf } from './committee.ts'
 import type { Comparison } from './step.ts'
+import { readTransaction } from './transaction.ts'
 
 export async function configurationOf(facts: ChainFacts, { configVersion }: AnchorFact): Promise<Configuration> {
   const configuration = (await facts.configurations()).find(known => known.configVersion === configVersion)
@@ -22,7 +23,7 @@ export const areNamed = (recovered: readonly (Address | null)[], named: readonly
 export async function recoveredFrom(facts: ChainFacts, anchor: AnchorFact, named: readonly Address[]) {
   const { chain, aepId } = facts
   const registry = await facts.registry()
-  const { input } = await chain.ask('anchor', () => chain.client.getTransaction({ hash: anchor.tx }))
+  const { input } = await chain.ask('anchor', () => readTransaction(chain.client, anchor.tx, anchor.txBlock))
   const whoSigned = recovery(reportDigest(chain.chainId, registry, reportOf(facts, anchor)))
   const calls = carriedSignatures(input, [anchor.feedId, aepId, anchor.receiptsRoot, anchor.header])
   let first: (Address | null)[] | undefined

@@ -25,7 +25,7 @@ export async function followMoney(
   for (let hop = 0; hop < MAX_HOPS; hop++) {
     const transfer = await largestTo(chain, asset, to, fromBlock, toBlock)
     if (!transfer) return null
-    const paid = await settlementIn(chain, transfer.tx, to)
+    const paid = await settlementIn(chain, transfer, to)
     if (paid) return paid
     to = transfer.from
     fromBlock = chain.firstBlock
@@ -48,9 +48,13 @@ async function largestTo({ client }: ChainReader, address: Address, to: Address,
   return largest && { from: largest.args.from, tx: largest.transactionHash, blockNumber: largest.blockNumber }
 }
 
-async function settlementIn(chain: ChainReader, tx: Hex, to: Address): Promise<Reason | null> {
+async function settlementIn(
+  chain: ChainReader,
+  { tx, blockNumber }: { tx: Hex; blockNumber: bigint },
+  to: Address,
+): Promise<Reason | null> {
   try {
-    const { settlements, ofPools } = await settlementsOf(chain, tx)
+    const { settlements, ofPools } = await settlementsOf(chain, tx, [{ blocks: [Number(blockNumber)] }])
     const paid = settlements.find(({ paidTo }) => isAddressEqual(paidTo, to))
     if (paid) return { tx, policyId: paid.policyId }
     const collected = ofPools.find(({ events }) =>

@@ -106,7 +106,7 @@ async function openPayout(options: ReconstructOptions): Promise<Payout> {
   if (proof) requireProofOf(proof, chain, payoutTx)
   return {
     chain,
-    transaction: await settlementsOf(chain, payoutTx),
+    transaction: await settlementsOf(chain, payoutTx, proof ? [proof] : packs.proofs?.(payoutTx)),
     packs: proof ? firstOf([{ zip: async aepId => proof.packs.get(aepId) ?? null }, packs]) : packs,
     ...(book ? { book } : {}),
   }

@@ -6,6 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, getAddress, type Hex, type Log, parseEventLogs } from 'viem'
 import { type PoolSettlement, paysCapitalOrShares, poolSettlementsIn } from './pool-settlement.ts'
 import { type ChainReader, isBefore, type Position } from './reader.ts'
+import type { Whereabouts } from './unindexed.ts'
 
 /** A payment by a book of either kind. */
 export interface Payment extends Position {
@@ -55,15 +56,29 @@ export interface SettlementTransaction {
 export const isOfCover = (settlement: Settlement | CoverSettlement): settlement is CoverSettlement =>
   'counted' in settlement
 
-/** @throws NexusError `no-such-transaction`, `no-settlement` (exit 2), `rpc-unreachable` (exit 75) */
-export async function settlementsOf(chain: ChainReader, hash: Hex): Promise<SettlementTransaction> {
-  const receipt = await chain.ask('receipt', () =>
+/**
+ * @param whereabouts read only if the endpoint does not find the hash
+ * @throws NexusError `no-such-transaction`, `no-settlement` (exit 2), `rpc-unreachable` (exit 75)
+ */
+export async function settlementsOf(
+  chain: ChainReader,
+  hash: Hex,
+  whereabouts?: Whereabouts,
+): Promise<SettlementTransaction> {
+  const indexed = await chain.ask('receipt', () =>
     chain.client.getTransactionReceipt({ hash }).catch(error => {
       if (error.name === 'TransactionReceiptNotFoundError') return null
       throw error
     }),
   )
-  if (!receipt) throw inputError('no-such-transaction', `${hash} is not on chain ${chain.chainId}`, { hash })
+  const receipt =
+    indexed ?? (whereabouts && (await (await import('./unindexed.ts')).findInBlocks(chain, hash, whereabouts)))
+  if (!receipt)
+    throw inputError(
+      'no-such-transaction',
+      `${hash} is not on chain ${chain.chainId}, or too old for this endpoint: check the hash, or give the payout's proof file`,
+      { hash },
+    )
   const { blockNumber, logs } = receipt
   const ofPolicies = parseEventLogs({ abi: policyBookAbi, eventName: 'Settled', logs }).map(
     ({ args, address, logIndex }): Settlement => ({

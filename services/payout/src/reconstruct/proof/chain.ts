@@ -48,7 +48,9 @@ export function hintedChain(
 ): ChainReader & { usedHints(): Promise<BlockHints> } {
   const base = chain.client
   const client: Client = {
-    getBlock: cached(base.getBlock, parameters => parameters?.blockNumber?.toString()),
+    getBlock: cached(base.getBlock, parameters =>
+      parameters?.blockNumber?.toString().concat(parameters.includeTransactions ? ' whole' : ''),
+    ),
     getBlockNumber: base.getBlockNumber,
     getContractEvents: hintedEvents as unknown as Client['getContractEvents'], // the caller's ABI types the events
     getTransaction: cached(base.getTransaction, ({ hash }) => hash),

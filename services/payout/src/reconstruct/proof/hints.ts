@@ -95,7 +95,7 @@ export function openHints(chain: ChainReader, transaction: SettlementTransaction
     return [...named.filter(({ blockNumber }) => blockNumber < fromBlock), ...(await read(query, fromBlock, toBlock))]
   }
 
-  const usedBlocks = new Set<number>()
+  const usedBlocks = new Set([Number(transaction.blockNumber)])
   return {
     /**
      * Finds events, and makes sure that none is missing.
