@@ -3,6 +3,7 @@
 import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
 import { bucketSchema, publicUrlSchema } from '@nexus/evidence/relayer/publish/config'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
+import { backupSchema } from '@nexus/runtime/backup/config'
 import { listenSchema, url } from '@nexus/runtime/config'
 import { claimsSchema } from '@nexus/runtime/network/card'
 import { heartbeatSchema } from '@nexus/runtime/node/config'
@@ -147,6 +148,7 @@ const firstGenerationSchema = z.strictObject({
     .refine(one => (one.url === undefined) !== (one.urlFile === undefined), 'a heartbeat with "url" or "urlFile"')
     .optional()
     .describe('An outside monitor, which notices when the node stops calling it'),
+  backup: backupSchema.optional().describe('The bucket for the encrypted backups of the node'),
   contacts: fileName
     .optional()
     .describe(

@@ -5,6 +5,7 @@ import { resolveSources } from '@nexus/evidence/packs/sources-config'
 import { resolveBucket } from '@nexus/evidence/relayer/publish/config'
 import { readLimited } from '@nexus/kit/read-file'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
+import { resolveBackup } from '@nexus/runtime/backup/config'
 import { isInside } from '@nexus/runtime/backup/named-files'
 import { parseConfig } from '@nexus/runtime/config'
 import { heartbeatSchema } from '@nexus/runtime/node/config'
@@ -182,6 +183,7 @@ export function describeNode(world: World) {
     revisions: Object.fromEntries(services.map(one => [one.name, computeRevision(folder, one, services)])),
     alerts: file.alerts && toChannels(file.alerts, '..'),
     heartbeat: file.heartbeat && toHeartbeat(file.heartbeat),
+    backup: file.backup && resolveBackup(file.backup, from('..')),
   }
   return { services, node, outside: [...outside] }
 }

@@ -90,6 +90,10 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'Free some space or move the folder to a larger disk: with less than 64 MiB, the service accepts nothing.',
     },
+    'backup-old': {
+      when: 'A scheduled backup is two hours late.',
+      remedy: 'Run `nexus node backup`, and mend what it names.',
+    },
     'heartbeat-failing': {
       when: 'The outside monitor has not taken ten heartbeats in a row.',
       remedy: 'Check the monitor, and `heartbeat.url`. Until then, nobody would notice a dead node.',

@@ -88,6 +88,7 @@ export const SECRETS = [
 export const KEPT = [
   'node/contracts.json',
   'node/relayer/store/collected/answer.json.gz',
+  'node/relayer/store/pack.zip',
   'node/observatory/store/pack.zip',
   'node/keeper/lists/village.json',
   'node/gas/members.txt',
@@ -125,7 +126,7 @@ export function layNode(root: string): void {
       member: run('member', 'fiat', 'member'),
     },
   })
-  const others = ['node/relayer/rain.csv', 'node/relayer/store/pack.zip', 'node/indexer/data/rows', 'bank/in/names.xml']
+  const others = ['node/relayer/rain.csv', 'node/indexer/data/rows', 'bank/in/names.xml']
   for (const name of [...KEPT, ...others, 'etc/pq.pem', 'etc/2012.csv']) put(at(name), name)
   for (const name of SECRETS) put(at(name), `SECRET ${name}\n`)
   for (const service of WITH_ACCOUNT) put(at(`node/${service}/key.json`), { address: ADDRESS })

@@ -245,13 +245,15 @@ export async function startRunsBridge(pollMs = 100) {
       return bridge.url
     },
     /** The bridge is stopped afterwards. */
-    async whileClosed(work: () => void) {
+    async whileClosed(work: () => unknown) {
       await stopBridge()
       store.close()
-      work()
+      await work()
       store = openBook(places)
       vault = bookVault(store, places.vault)
     },
+    firstConfig,
+    stopMember: () => members[0]?.stop(),
     /** The quorum needs this member. */
     async restartMember(changes: Partial<typeof firstConfig> = {}) {
       await members[0]?.stop()

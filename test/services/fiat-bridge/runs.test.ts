@@ -1,4 +1,8 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
+import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
+import { createBackup } from '@nexus/runtime/backup/create'
+import { restoreBackup } from '@nexus/runtime/backup/restore'
+import { requireRestored } from '@nexus/runtime/backup/restored'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
@@ -26,9 +30,9 @@ describe('a payout run, through a running bridge and committee', () => {
 
   const wait = (days: number) => w.world.clock.moveBy(days * DAY)
   const awaitChallenge = () => wait(4)
-  const askMember = async (route: string, body: object) => {
+  const askMember = async (route: string, body: object, member = 1) => {
     const headers = { 'content-type': 'application/json' }
-    return (await fetch(`${w.urls[1]}/${route}`, { method: 'POST', headers, body: JSON.stringify(body) })).json()
+    return (await fetch(`${w.urls[member]}/${route}`, { method: 'POST', headers, body: JSON.stringify(body) })).json()
   }
   /** Makes a line wait. @returns what lets it go on */
   function hidePayee(payee: Hex = '0x') {
@@ -237,6 +241,71 @@ describe('a payout run, through a running bridge and committee', () => {
         await wait(21)
         await run.reaches('paid sent sent')
       })
+
+    it('pays no line twice and signs no number twice after a lost server, and then goes on', async () => {
+      const { file } = w.world
+      const services = [
+        { role: payments, config: w.config },
+        { role: paymentMember, config: w.firstConfig },
+      ]
+      const run = await w.draft(1)
+      await w.stopMember()
+      await w.whileClosed(async () => {
+        for (const { role, config } of services) {
+          const configFile = file(`config-${role.file}`)
+          writeFileSync(
+            configFile,
+            JSON.stringify(config, (_, value) => (typeof value === 'bigint' ? `${value}` : value)),
+          )
+          await createBackup({ role, configFile }, file(`copy-${role.file}`))
+        }
+      })
+      await w.restartMember()
+      await w.startBridge()
+      await run.open()
+      await run.handed(0)
+      run.answer({ 0: 'Completed' }, ['seen'])
+      const nowSeconds = Number((await w.world.rpc.client.getBlock()).timestamp)
+      async function isSigned(changes: { sequence?: number }) {
+        const view = await w.reader.read()
+        const record = view.runs.get(run.runId) ?? expect.fail()
+        const pack = {
+          ...(await draftVerdict(view, record, { lines: [0], finding: 'paid', nowSeconds, lastSequence: 0 })),
+          ...changes,
+        }
+        const signature = await privateKeyToAccount(seller.privateKey).signTypedData(
+          requestedMessage(sealVerdict(pack).aepId),
+        )
+        return 'signature' in Object(await askMember('verdicts', { ...pack, signature }, 0))
+      }
+      expect([await isSigned({}), await isSigned({ sequence: nowSeconds + DAY })]).to.deep.equal([true, false])
+
+      await w.stopMember()
+      await w.whileClosed(async () => {
+        for (const name of ['book', 'bridge.db', 'member-0.db', 'payees.key.journal', 'files'])
+          rmSync(file(name), { recursive: true })
+        for (const { role } of services) {
+          const out = file(`new-${role.file}`)
+          const { missing } = await restoreBackup(file(`copy-${role.file}`), out, { roles: [role], isDiskLost: true })
+          for (const one of missing.filter(({ kind }) => kind === 'secret'))
+            cpSync(one.file.replace(`${out}/`, file('/')), one.file)
+          await requireRestored(role, `${out}/${role.file}`)
+        }
+      })
+      await w.restartMember()
+      expect(await isSigned({}), 'a number that it has forgotten').to.equal(false)
+      await w.startBridge()
+      await run.handed(0)
+      await wait(2)
+      const later = await w.draft(1)
+      await later.open()
+      await later.handed(0)
+      expect([run.timesSent(), later.timesSent()]).to.deep.equal([[0], [1]])
+      for (const one of [run, later]) {
+        one.answer({ 0: 'Completed' })
+        await one.anchored(0)
+      }
+    })
 
     it('gets back the tokens of an unpaid line whose verdict has crossed a return, without the provider (deep)', async () => {
       const run = await w.draft(2)

@@ -1,66 +1,94 @@
+import { rmSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { temporaryName } from '@nexus/kit/durable'
+import { inputError } from '@nexus/kit/errors'
 import { createBackup } from '@nexus/runtime/backup/create'
-import type { Service } from '@nexus/runtime/backup/plan'
 import { restoreBackup } from '@nexus/runtime/backup/restore'
 import { missingText } from '@nexus/runtime/backup/restored'
 import { readNodeConfig } from '@nexus/runtime/node/config'
 import { emit } from '../shared/output.ts'
-import { nodeRoles, roleOf, servicesOf, wordsFor } from './roles.ts'
+import { findBackupScope, knownServices } from './backup-scope.ts'
+import { nodeRoles, roleOf, wordsFor } from './roles.ts'
 
 interface Options {
   dir: string
   json?: true
 }
 
-const knownServices = (folder: string): Service[] =>
-  servicesOf(folder, readNodeConfig(folder)).flatMap(({ name, role, configFile }) =>
-    role ? [{ name, role, configFile }] : [],
-  )
-
 const section = (title: string, lines: readonly string[]) =>
   lines.length > 0 ? [title, ...lines.map(line => `  ${line}`)] : []
 
-/** With `config`, it backs up that service alone. */
-export async function backUpNode({
-  dir,
-  config,
-  out,
-  json,
-}: Options & { config?: string; out: string }): Promise<void> {
-  const result = await createBackup(
-    config === undefined
-      ? { folder: path.resolve(dir), services: knownServices(dir) }
-      : { role: roleOf(config), configFile: path.resolve(config) },
-    out,
-  )
-  emit(json === true, result, () =>
+type BackupOptions = Options & { config?: string; out?: string }
+
+async function create({ dir, config, out }: BackupOptions) {
+  if (out !== undefined)
+    return createBackup(
+      config === undefined ? findBackupScope(dir) : { role: roleOf(config), configFile: path.resolve(config) },
+      out,
+    )
+  const backup = config === undefined && readNodeConfig(dir).backup
+  if (!backup) throw inputError('bad-config', 'give a new folder with --out, or a node whose node.json has "backup"')
+  return (await import('./backup-bucket.ts')).backUpToBucket(findBackupScope(dir), backup)
+}
+
+/** With `config`, it backs up that service alone. Without `out`, the backup goes to the node's bucket. */
+export async function backUpNode(options: BackupOptions): Promise<void> {
+  const result = await create(options)
+  emit(options.json === true, result, () =>
     [
-      `The backup is in ${result.folder}. It has keys, so keep it private.`,
+      'snapshot' in result
+        ? `The backup ${result.snapshot} is in ${result.bucket}, encrypted. Keep its key on another machine too.`
+        : `The backup is in ${result.folder}. It has keys, so keep it private.`,
       ...section('It has no secrets of these files. Keep them elsewhere:', result.secrets),
-      ...section('It has these only for reference. A restored service needs the current ones:', result.references),
+      ...section(
+        'It has copies of these. A restored service uses the current ones, unless they are lost:',
+        result.references,
+      ),
       ...section('It does not have these, which no setting names:', result.unnamed),
       ...section('It does not have these services, whose files the node does not know:', result.left),
     ].join('\n'),
   )
 }
 
-export async function restoreNode(
-  backup: string,
-  { dir, json, passphrase }: Options & { passphrase?: string },
-): Promise<void> {
-  const { folder, service, missing, left } = await restoreBackup(backup, dir, {
+type RestoreOptions = Options & { passphrase?: string; lostDisk?: true; snapshot?: string }
+
+async function restore(backup: string, { dir, passphrase, lostDisk, snapshot: wanted }: RestoreOptions) {
+  const options = {
     roles: nodeRoles,
+    isDiskLost: lostDisk,
     ...(passphrase === undefined ? { servicesOf: knownServices } : { passphraseFile: passphrase }),
-  })
+  }
+  if (!statSync(backup, { throwIfNoEntry: false })?.isFile()) {
+    if (wanted !== undefined)
+      throw inputError('not-a-backup', `--snapshot needs a file that names a bucket, not ${backup}`)
+    return { ...(await restoreBackup(backup, dir, options)), snapshot: undefined, download: undefined }
+  }
+  const download = temporaryName(`${path.resolve(dir)}.backup`)
+  let isNeeded = false
+  try {
+    const snapshot = await (await import('./backup-bucket.ts')).fetchFromBucket(backup, download, wanted)
+    const result = await restoreBackup(download, dir, options)
+    isNeeded = result.missing.some(({ copy }) => copy)
+    return { ...result, snapshot, download: isNeeded ? download : undefined }
+  } finally {
+    if (!isNeeded) rmSync(download, { recursive: true, force: true })
+  }
+}
+
+export async function restoreNode(backup: string, options: RestoreOptions): Promise<void> {
+  const { dir, json } = options
+  const { folder, service, missing, left, recovered, snapshot, download } = await restore(backup, options)
   const passphrases = missing.filter(({ setting }) => setting.endsWith('passphraseFile')).map(({ file }) => file)
   const start = service ? wordsFor(service.role, service.configFile) : ['node', 'run', '--dir', dir]
-  emit(json === true, { folder, passphrases, missing, left }, () =>
+  emit(json === true, { folder, passphrases, missing, left, recovered, snapshot, download }, () =>
     [
-      `Restored into ${folder}.`,
+      `Restored ${snapshot ? `${snapshot} ` : ''}into ${folder}.`,
+      ...section('These are back as they were at the backup:', recovered),
       ...section('Supply these, or change their settings. A service does not start without its own:', [
         ...missing.flatMap(one => [missingText(one), ...(one.copy ? [`  as it was at the backup: ${one.copy}`] : [])]),
         ...left.map(name => `the service "${name}", which is not in the backup: add it to "roles" in node.json`),
       ]),
+      ...(download ? [`Delete ${download} afterwards: it has the secrets, unencrypted.`] : []),
       `Make sure that the original does not run any more. Then start: nexus ${start.join(' ')}`,
     ].join('\n'),
   )

@@ -47,7 +47,11 @@ async function run({ dir, json }: Input<typeof nodeOptions>): Promise<void> {
     }))
   }
   await runUntilStopped(
-    () => startNode(dir, config, readSpecs(), readSpecs),
+    async () => {
+      const node = await startNode(dir, config, readSpecs(), readSpecs)
+      const stopBackups = config.backup && (await import('./backup-bucket.ts')).startBackups(cwd, config.backup)
+      return { ...node, stop: async () => void (await Promise.all([stopBackups?.(), node.stop()])) }
+    },
     serving => emit(json === true, serving, () => `the node is listening at ${serving.url}`),
   )
 }
@@ -105,12 +109,12 @@ const node = group('Run any services of Nexus as one program, with one configura
   }),
   backup: action({
     description:
-      'Copy the configurations, keys and databases of a node or of one service, also while they run. Passphrases and passwords are left out: keep them elsewhere.',
+      'Copy the configurations, keys, databases and evidence of a node or of one service, also while they run. A copy in a folder has no passphrases or passwords: keep them elsewhere.',
     example: '--dir node --out /mnt/backup/2027-03-01',
     options: {
       ...nodeOptions,
       ...configOption,
-      out: required('folder', 'New folder for the copy'),
+      out: optional('folder', 'New folder for the copy (default: the bucket in node.json, encrypted)'),
     },
     run: backUpNode,
   }),
@@ -118,8 +122,14 @@ const node = group('Run any services of Nexus as one program, with one configura
     description:
       'Make the folder of a node or of one service from a backup, and list what you must supply. A service starts only when it has all of that.',
     example: '/mnt/backup/2027-03-01 --dir node',
-    args: { backup: required('backup', 'Folder from `nexus node backup`') },
-    options: nodeOptions,
+    args: {
+      backup: required('backup', 'Folder from `nexus node backup`, or a JSON file whose "backup" names a bucket'),
+    },
+    options: {
+      ...nodeOptions,
+      lostDisk: flag('The last databases of payments are lost: put back those of the backup, and the book'),
+      snapshot: optional('name', 'Day or name of a backup in the bucket (default: the newest)'),
+    },
     run: input => restoreNode(input.backup, input),
   }),
   site: action({

@@ -14,8 +14,8 @@ const files: FileRules = {
   'operator.keystoreFile': 'fixed',
   'operator.pqKeyFile': 'fixed',
   'publish.folder': 'external',
-  // Peers have the packs. The sources have forgotten the collected answers.
-  storeDir: { kind: 'store', only: 'collected' },
+  // Its peers may be on the same disk.
+  storeDir: 'store',
   databaseFile: { kind: 'database', isRequired: true },
 }
 

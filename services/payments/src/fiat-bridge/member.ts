@@ -19,6 +19,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
+import { isRetiredSequence, retireForgottenSequences } from '../journal/member.ts'
 import { ledgerMigrations } from '../ledger.ts'
 import { createBook } from '../legacy/single-orders/follow.ts'
 import { listBlobsMigration } from '../list-store/blobs.ts'
@@ -86,6 +87,7 @@ function claimReport(
   store: Store,
   { feedId, sequence, aepRoot }: Pick<Report, 'feedId' | 'sequence' | 'aepRoot'>,
 ): boolean {
+  if (isRetiredSequence(store, sequence)) return false
   store.run('INSERT OR IGNORE INTO signed_answers VALUES (?, ?, ?)', feedId, sequence, aepRoot)
   const signed = store.get<{ aep_id: Hex }>(
     'SELECT aep_id FROM signed_answers WHERE feed_id = ? AND sequence = ?',
@@ -128,10 +130,14 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       { client: chain.client, chainId, contract: fiatOrders },
       config.officers,
     )
+    let chainSeconds = 0
     /** @returns the chain's time */
     async function readChain(): Promise<number> {
       await registry.sync()
       const head = await headOf(chain)
+      chainSeconds = head.timestamp
+      if (config.databaseUrl === undefined && retireForgottenSequences(store, chainSeconds))
+        log.warn({}, 'the database is from a backup, so this member confirms payments again in a day')
       await book.sync(head)
       await runs?.sync(book.finalBlock())
       return head.timestamp
@@ -141,7 +147,8 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       const version = registry.configuration()?.version
       if (version === undefined) throw inputError('no-committee', 'no committee is in force', {})
       const report = toReport(version)
-      if (!claimReport(store, report)) return undefined
+      // The registry would refuse a number above the time, and a restored member could sign it again.
+      if (report.sequence > chainSeconds || !claimReport(store, report)) return undefined
       log.info({ aepId: report.aepRoot, answers: Number(report.value) }, 'answers confirmed')
       return { signature: await signReport({ chainId, registry: registryAddress }, report, account) }
     }
@@ -199,7 +206,9 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
         const pack = parseConfig(body, verdictRequestSchema, 'verdict')
         socket.setTimeout(reviewMs(pack)) // the server ends a silent connection much sooner
         const sealed = sealVerdict(pack)
-        const used = { problem: 'this member has signed another pack with that number' }
+        const used = {
+          problem: 'this member has signed another pack with that number, or was restored in the last day',
+        }
         return inTurn(
           `${sealed.aepId} ${pack.signature}`,
           async () => (await review.checkVerdict(pack, await readChain())) ?? (await sign(sealed.reportOf)) ?? used,

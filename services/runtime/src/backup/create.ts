@@ -17,7 +17,7 @@ import { newFolder } from '../new-folder.ts'
 import { openStore } from '../sqlite.ts'
 import { copyShared } from '../sqlite-shared.ts'
 import { copyStore, hashOf, journalOf } from './copy-store.ts'
-import { type BackupManifest, MANIFEST_FILE } from './manifest.ts'
+import { type BackupManifest, MANIFEST_FILE, WORK_FOLDER } from './manifest.ts'
 import { isInside, type Settings } from './named-files.ts'
 import { listFolder, type Node, type Plan, planNode, planService, type Service, toPosix } from './plan.ts'
 import { markerOf, markRestored, REFERENCE_ID } from './restored.ts'
@@ -28,7 +28,7 @@ export interface BackupResult {
   left: string[]
   /** Not in the backup: their owner keeps them elsewhere. */
   secrets: string[]
-  /** A restore does not bring these back. The backup has a copy of each, for reference. */
+  /** Restored services use these at their original paths. The backup has a copy of each. */
   references: string[]
   /** Files and folders beside a configuration that no setting names. They are not in the backup. */
   unnamed: string[]
@@ -55,16 +55,21 @@ export async function createBackup(of: Node | Omit<Service, 'name'>, out: string
     for (const { role, place } of plan.services) await role.markCopy?.(at(place))
     const { files, folders } = listFolder(temporary)
     const manifest: BackupManifest = {
-      version: 1,
+      version: 2,
       createdAt: new Date().toISOString(),
       command: isNode ? undefined : [...of.role.command],
       files: Object.fromEntries(files.map(name => [toPosix(name), hashOf(at(name))])),
       folders: folders.filter(Boolean).map(toPosix),
       references: Object.fromEntries([...plan.references].map(([file, place]) => [file, toPosix(place)])),
+      kinds: Object.fromEntries(plan.kinds),
+      origin: isNode ? of.folder : path.dirname(of.configFile),
     }
     writeJson(at(MANIFEST_FILE), manifest)
   })
-  return { folder, left: plan.leftOut, secrets: [...plan.secrets], references: [...plan.references.keys()], unnamed }
+  const references = [...plan.references.keys()].filter(
+    file => !['published', 'secret'].includes(plan.kinds.get(file) ?? ''),
+  )
+  return { folder, left: plan.leftOut, secrets: [...plan.secrets], references, unnamed }
 }
 
 function withFolder(file: string): string {
@@ -89,7 +94,8 @@ function copyAll(plan: Plan, into: string): void {
   for (const [place, { from, as }] of plan.copies)
     if (as === 'database' || as === 'ledger' || as === 'shared') copyDatabase(from, path.join(into, place), as)
   for (const [place, { from, as }] of plan.copies) {
-    if (as === 'folder') copyFolder(from, path.join(into, place), { plan, secrets, into })
+    if (as === 'folder') copyFolder(from, path.join(into, place), { skipped: plan.named, secrets, into })
+    if (as === 'published') copyFolder(from, path.join(into, place), { skipped: plan.secrets, secrets, into })
     if (as !== 'file') continue
     if (holdsSecret(from, secrets))
       throw inputError(
@@ -117,10 +123,10 @@ function copyDatabase(from: string, to: string, as: 'database' | 'ledger' | 'sha
 function copyFolder(
   from: string,
   to: string,
-  { plan, secrets, into }: { plan: Plan; secrets: Set<string>; into: string },
+  { skipped, secrets, into }: { skipped: Set<string>; secrets: Set<string>; into: string },
 ) {
   const { files, folders } = listFolder(from)
-  const others = [into, ...[...plan.named].filter(named => !isInside(named, from))]
+  const others = [into, ...[...skipped].filter(named => named !== from && isInside(from, named))]
   /** Whatever a setting names follows its own rule. */
   const isOwn = (name: string) => {
     const file = path.join(from, name).replace(/(-journal|\.restored)$/, '')
@@ -172,8 +178,13 @@ function holdsSecret(file: string, secrets: ReadonlySet<string>): boolean {
   )
 }
 
+const SCRATCH = ['node.db', 'rate-limits.db', 'rate-limits.db-wal', 'rate-limits.db-shm', WORK_FOLDER]
+
 function unnamedBeside(configFiles: readonly string[], { named }: Plan): string[] {
-  const known = [...named, ...configFiles.flatMap(file => [markerOf(file), path.join(path.dirname(file), 'node.db')])]
+  const known = [
+    ...named,
+    ...configFiles.flatMap(file => [markerOf(file), ...SCRATCH.map(name => path.join(path.dirname(file), name))]),
+  ]
   return [...new Set(configFiles.map(file => path.dirname(file)))]
     .flatMap(folder => readdirSync(folder).map(name => path.join(folder, name)))
     .filter(entry => !known.some(file => isInside(entry, file) || entry === journalOf(file)))

@@ -19,13 +19,13 @@ export type FileKind =
   | 'input'
   /** Data that grow. The service goes on reading the original; the backup has a copy for reference. */
   | 'source'
-  /** A database whose old state could pay or sign twice. As a `source`, but no service accepts the copy. */
+  /** A database whose old state could pay or sign twice. As a `source`, but a service accepts the copy only from `--lost-disk`. */
   | 'ledger'
   /** A database that several processes use. As a `source`: only its owner can tell whether the copy is the newest. */
   | 'shared'
   /** It belongs to another program. It is not copied. */
   | 'external'
-  /** Never copied. */
+  /** Copied only into an encrypted backup. */
   | 'secret'
 
 export interface FileRule {

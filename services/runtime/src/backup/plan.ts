@@ -1,12 +1,13 @@
 /** Decides what goes where in a backup. It reads configurations, and writes nothing. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { parseGenerationFolder } from '@nexus/chain/generations'
 import { inputError } from '@nexus/kit/errors'
 import { z } from 'zod'
 import { NODE_FILE, readConfig } from '../config.ts'
 import type { Role } from '../node/role.ts'
 import { databaseHeader } from './copy-store.ts'
-import { MANIFEST_FILE, REFERENCE_FOLDER } from './manifest.ts'
+import { MANIFEST_FILE, REFERENCE_FOLDER, type ReferenceKind } from './manifest.ts'
 import { type FileRules, isInside, type NamedFile, namedFiles, readSettings, type Settings } from './named-files.ts'
 
 export interface Service {
@@ -20,6 +21,12 @@ export interface Node {
   folder: string
   /** Those with a role. Any other command is left out, since nobody knows its files. */
   services: readonly Service[]
+  /** They no longer run, and still have keys and packs. Their names are their folders in the node's. */
+  retired?: readonly Service[]
+  /** Public folders that no service names. */
+  published?: readonly string[]
+  /** Only for a backup that will be encrypted. */
+  withSecrets?: boolean
 }
 
 /** All paths are absolute, but for the places in the backup. */
@@ -27,9 +34,12 @@ export interface Plan {
   /** Configurations with their new paths, by place. */
   settings: Map<string, Settings>
   /** By place. */
-  copies: Map<string, { from: string; as: 'file' | 'database' | 'ledger' | 'shared' | 'folder' }>
+  copies: Map<string, { from: string; as: 'file' | 'database' | 'ledger' | 'shared' | 'folder' | 'published' }>
   /** Places by original. */
   references: Map<string, string>
+  /** Of the references that a restore can put back. */
+  kinds: Map<string, ReferenceKind>
+  /** Those that are left out. */
   secrets: Set<string>
   /** Every file that a setting names. */
   named: Set<string>
@@ -40,30 +50,43 @@ export interface Plan {
 /** A folder of the original, and its place in the backup. */
 type Root = readonly [folder: string, place: string]
 
+/** Relayers and payment members publish packs, proofs and lists there. */
+const PUBLISHES = /(^|\.)publish\.folder$/
+
 export const toPosix = (name: string): string => name.split(path.sep).join('/')
 
 export function planService({ role, configFile }: Omit<Service, 'name'>): Plan {
   const planner = createPlanner(new Map([[configFile, role.file]]), [[path.dirname(configFile), '']])
   planner.addService(role, configFile, role.file)
+  planner.addPublished([])
   // Alone, the service has no node whose endpoints it could use.
   const { chain } = readConfig(configFile, z.looseObject({ chain: z.looseObject({ rpcUrls: z.unknown() }).optional() }))
   if (chain) Object.assign(planner.plan.settings.get(role.file)?.['chain'] ?? {}, { rpcUrls: chain.rpcUrls })
   return planner.plan
 }
 
-export function planNode({ folder, services }: Node): Plan {
-  const placeOf = ({ name, configFile }: Service) => path.join(name, path.basename(configFile))
-  const roots = services.map(({ name, configFile }): Root => [path.dirname(configFile), name])
-  const configs = new Map(services.map(service => [service.configFile, placeOf(service)]))
-  const { plan, addSettings, addService, addFixed } = createPlanner(configs, [...roots, [folder, '']])
+export function planNode({ folder, services, retired = [], published = [], withSecrets }: Node): Plan {
+  function folderOf({ name, configFile }: Service): string {
+    const relative = path.relative(folder, path.dirname(configFile))
+    return parseGenerationFolder(path.dirname(relative)) ? relative : name
+  }
+  const placeOf = (service: Service) => path.join(folderOf(service), path.basename(service.configFile))
+  const all = [...services, ...retired]
+  const sites = [...published]
+  const roots = all.map((service): Root => [path.dirname(service.configFile), folderOf(service)])
+  const configs = new Map(all.map(service => [service.configFile, placeOf(service)]))
+  const { plan, addSettings, addService, addFixed, addPublished } = createPlanner(configs, [...roots, [folder, '']], {
+    withSecrets,
+    retired: retired.map(folderOf),
+  })
   const node = addSettings(path.join(folder, NODE_FILE), {}, NODE_FILE, [folder, ''])
   const roles = node['roles'] as Record<string, string[]> // the caller has read node.json
   for (const [name, words] of Object.entries(roles)) {
     const [group, command, served = '-'] = words
-    // A site has no state. It goes on serving the folder into which the relayers publish.
-    if (group === 'node' && command === 'site' && !served.startsWith('-'))
+    if (group === 'node' && command === 'site' && !served.startsWith('-')) {
       roles[name] = words.with(2, path.resolve(folder, served))
-    else if (!services.some(service => service.name === name)) plan.leftOut.push(name)
+      sites.push(path.resolve(folder, served))
+    } else if (!services.some(service => service.name === name)) plan.leftOut.push(name)
   }
   for (const name of plan.leftOut) delete roles[name]
   for (const service of services) {
@@ -72,21 +95,29 @@ export function planNode({ folder, services }: Node): Plan {
     roles[name] = (roles[name] ?? []).map((word, index, words) => {
       const option = words[index - 1]
       if (option === '--config') return toPosix(placeOf(service))
-      if (option === '--dir') return name
+      if (option === '--dir') return toPosix(folderOf(service))
       return option === '--manifest'
         ? toPosix(addFixed(path.resolve(folder, word), `--manifest of ${name}`, [folder, '']))
         : word
     })
   }
+  for (const service of retired) addService(service.role, service.configFile, placeOf(service))
+  addPublished(sites)
   return plan
 }
 
 /** @param configs the places of the services' configurations */
-function createPlanner(configs: ReadonlyMap<string, string>, roots: readonly Root[]) {
+function createPlanner(
+  configs: ReadonlyMap<string, string>,
+  roots: readonly Root[],
+  { withSecrets, retired = [] }: { withSecrets?: boolean | undefined; retired?: readonly string[] } = {},
+) {
+  const stores: string[] = []
   const plan: Plan = {
     settings: new Map(),
     copies: new Map(),
     references: new Map(),
+    kinds: new Map(),
     secrets: new Set(),
     named: new Set(configs.keys()),
     services: [],
@@ -139,12 +170,42 @@ function createPlanner(configs: ReadonlyMap<string, string>, roots: readonly Roo
     if (existsSync(from)) plan.copies.set(place, { from, as: statSync(from).isDirectory() ? 'folder' : 'file' })
   }
 
-  function addReference({ file, rule }: NamedFile, own: Root): void {
+  function addReference(file: string, kind: ReferenceKind | 'source', own: Root): void {
     if (!existsSync(file) || plan.references.has(file)) return
     const place = claim(file, path.join(REFERENCE_FOLDER, own[1], path.basename(file)))
     plan.references.set(file, place)
-    if (rule.kind === 'ledger' || rule.kind === 'shared') plan.copies.set(place, { from: file, as: rule.kind })
+    if (kind !== 'source') plan.kinds.set(file, kind)
+    if (kind === 'ledger' || kind === 'shared' || kind === 'published') plan.copies.set(place, { from: file, as: kind })
     else addCopy(place, file)
+  }
+
+  /** Call it last. A site is copied whole, since it also has the stores of former operators. */
+  function addPublished(sites: readonly string[]): void {
+    const folders = [...sites, ...stores].filter(one => !roots.some(([root]) => isInside(one, root)))
+    for (const folder of folders) {
+      plan.named.add(folder)
+      if (!folders.some(other => other !== folder && isInside(other, folder)))
+        addReference(folder, 'published', [folder, 'public.folders'])
+    }
+  }
+
+  function addSecret(file: string, own: Root): string | undefined {
+    const place = placeWithin(file, own) === undefined ? undefined : placeFor(file, own)
+    // INV-PAY-14: the payments' journal lies beside their key. An old copy would hide what has left since.
+    plan.named.add(`${file}.journal`)
+    if (!withSecrets) plan.secrets.add(file)
+    else if (place === undefined) addReference(file, 'secret', own)
+    else addCopy(place, file)
+    return place
+  }
+
+  function addExternal({ file, setting }: NamedFile, own: Root): string | undefined {
+    if (PUBLISHES.test(setting)) stores.push(file)
+    // Of a journal in a bucket, this keeps only the address and the credentials.
+    if (withSecrets && setting === 'journal' && statSync(file, { throwIfNoEntry: false })?.isFile())
+      for (const one of [{ file }, ...namedFiles(readSettings(file), {}, path.dirname(file))])
+        addReference(one.file, 'secret', own)
+    return configs.get(file)
   }
 
   function addDatabases({ file, rule }: NamedFile, place: string): void {
@@ -161,16 +222,21 @@ function createPlanner(configs: ReadonlyMap<string, string>, roots: readonly Roo
     const setting = `${named.setting} in ${configFile}`
     const isWithin = placeWithin(file, own) !== undefined
     plan.named.add(file)
-    if (rule.kind === 'secret') plan.secrets.add(file)
-    if (rule.kind === 'external') return configs.get(file)
+    if (retired.includes(own[1]) && !existsSync(file)) return placeWithin(file, own)
+    if (rule.kind === 'external') return addExternal(named, own)
     if (rule.kind === 'fixed') return addFixed(file, setting, own)
-    if (rule.kind === 'secret') return isWithin ? placeFor(file, own) : undefined
+    if (rule.kind === 'secret') return addSecret(file, own)
     if (rule.kind === 'shared') {
       requireFile(file, setting)
       for (const ending of ['-wal', '-shm', '-claims']) plan.named.add(file + ending)
     }
-    if (['source', 'ledger', 'shared'].includes(rule.kind) || (rule.kind === 'input' && !isWithin)) {
-      addReference(named, own)
+    if (
+      rule.kind === 'source' ||
+      rule.kind === 'ledger' ||
+      rule.kind === 'shared' ||
+      (rule.kind === 'input' && !isWithin)
+    ) {
+      addReference(file, rule.kind, own)
       return undefined
     }
     const place = placeFor(file, own)
@@ -205,7 +271,7 @@ function createPlanner(configs: ReadonlyMap<string, string>, roots: readonly Roo
       if (existsSync(file)) addFixed(file, file, own)
   }
 
-  return { plan, addSettings, addService, addFixed }
+  return { plan, addSettings, addService, addFixed, addPublished }
 }
 
 /** The databases that a service derives from one setting, such as one for each chain. */

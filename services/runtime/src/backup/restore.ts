@@ -11,9 +11,12 @@ import { copyPrivately, writeJson } from './create.ts'
 import { type BackupManifest, MANIFEST_FILE, manifestSchema, REFERENCE_FOLDER } from './manifest.ts'
 import { isInside, namedFiles, readSettings } from './named-files.ts'
 import { listFolder, type Service } from './plan.ts'
+import { putBack } from './put-back.ts'
 import { type MissingFile, markerOf, markRestored, missingFiles, missingServices } from './restored.ts'
 
 export interface RestoreOptions {
+  /** The payment services' databases, book and vault come from the backup, where they are missing. */
+  isDiskLost?: boolean | undefined
   /** The roles that a backup of one service can have. */
   roles: readonly Role[]
   /** The services of a node's folder. Left out, the backup of a node is refused. */
@@ -30,6 +33,8 @@ export interface RestoreResult {
   missing: (MissingFile & { copy?: string | undefined })[]
   /** Services that the node had, and the backup has not. */
   left: string[]
+  /** What was lost at its original path, and is there again. */
+  recovered: string[]
 }
 
 /** By the path of the original: its copy in the backup. */
@@ -51,7 +56,14 @@ export async function restoreBackup(from: string, out: string, options: RestoreO
   if (!manifest && existsSync(markerOf(path.join(backup, role?.file ?? NODE_FILE))))
     throw damaged(backup, `${MANIFEST_FILE} is missing`)
 
-  const [folder, references] = await newFolder(out, async temporary => {
+  const { isDiskLost = false } = options
+  if (isDiskLost && !manifest?.kinds)
+    throw inputError(
+      'not-a-backup',
+      `${backup} is a plain copy or from an earlier release: restore it without --lost-disk`,
+    )
+
+  const [folder, { references, recovered }] = await newFolder(out, async temporary => {
     if (manifest) copyVerified(backup, manifest, temporary)
     else copyUnverified(backup, temporary)
     const references = { ...manifest?.references }
@@ -61,7 +73,11 @@ export async function restoreBackup(from: string, out: string, options: RestoreO
       if (options.passphraseFile !== undefined) addPassphrase(service, options.passphraseFile)
       await service.role.markCopy?.(service.configFile)
     }
-    return references
+    const services = servicesIn(temporary)
+    const recovered = manifest
+      ? putBack({ backup, manifest, out: path.resolve(out), temporary, services, isDiskLost })
+      : []
+    return { references, recovered }
   })
 
   const services = servicesIn(folder)
@@ -73,7 +89,7 @@ export async function restoreBackup(from: string, out: string, options: RestoreO
     const copy = references[one.file]
     return { ...one, copy: copy && path.join(backup, copy) }
   })
-  return { folder, service: role && services[0], missing, left: role ? [] : missingServices(nodeFile) }
+  return { folder, service: role && services[0], missing, recovered, left: role ? [] : missingServices(nodeFile) }
 }
 
 function readManifest(backup: string): BackupManifest | undefined {
@@ -81,7 +97,7 @@ function readManifest(backup: string): BackupManifest | undefined {
   if (!existsSync(file)) return undefined
   try {
     const json = readSettings(file)
-    if (Number(json['version']) > 1) throw verificationError('newer-backup', 'a newer release of Nexus wrote it')
+    if (Number(json['version']) > 2) throw verificationError('newer-backup', 'a newer release of Nexus wrote it')
     return parseConfig(json, manifestSchema, MANIFEST_FILE)
   } catch (error) {
     throw error instanceof NexusError ? damaged(backup, error.message) : error

@@ -34,7 +34,7 @@ export function missingServices(configFile: string): string[] {
 function describe({ rule, setting }: NamedFile): string {
   if (rule.kind === 'secret')
     return `${setting.endsWith('passphraseFile') ? 'the passphrase or PIN' : 'the secret'}, readable by you only`
-  if (rule.kind === 'ledger') return 'the database that was in use last. An older one could pay or sign twice'
+  if (rule.kind === 'ledger') return 'the database that was in use last. If it is lost, restore again with --lost-disk'
   if (rule.kind === 'shared') return 'the database that was in use last, or else its newest copy'
   if (rule.kind === 'source' || rule.kind === 'input') return 'the current data, and whatever keeps them up to date'
   return rule.kind === 'external' ? 'what the service shares with other programs' : 'the file'
@@ -69,6 +69,8 @@ export const missingText = ({ file, setting, configFile, what }: MissingFile): s
 
 /** SQLite's `application_id` of the copy of a `ledger`: "NXBK". */
 export const REFERENCE_ID = 0x4e58424b
+/** The same, once `--lost-disk` has put the copy in the place of its original: "NXOD". */
+export const OUTDATED_ID = 0x4e584f44
 const APPLICATION_ID_AT = 68
 
 function refuseReferenceCopies({ files = {} }: Pick<Role, 'files'>, configFile: string): void {

@@ -1,6 +1,7 @@
 /** The checks of what a node's services share. Each service checks its own signer, gas, stores and sources. */
 import path from 'node:path'
 import { z } from 'zod'
+import { backupCheck } from '../backup/schedule.ts'
 import { maxStillMsOf } from '../chain.ts'
 import type { Clock } from '../clock.ts'
 import { chainSchema, readConfig, resolveFrom } from '../config.ts'
@@ -12,7 +13,7 @@ import type { NodeConfig } from './config.ts'
 import type { ServiceSpec } from './service.ts'
 
 /** The checks of the node's own settings. `nexus node doctor` runs them once, and the node all the time. */
-export const listOwnChecks = (_folder: string, _config: NodeConfig): Check[] => []
+export const listOwnChecks = (folder: string, config: NodeConfig): Check[] => [backupCheck(folder, config.backup)]
 
 const anyChain = z.object(chainSchema.shape)
 const commonSchema = z.object({

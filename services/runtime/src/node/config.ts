@@ -2,6 +2,7 @@ import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { type ChannelsConfig, channelsSchema, resolveAlerts } from '../alerts/config.ts'
+import { backupSchema, resolveBackup } from '../backup/config.ts'
 import { listenSchema, logLevelSchema, milliseconds, NODE_FILE, readConfig, url } from '../config.ts'
 import { type Finding, warning } from '../finding.ts'
 import { nodeFolder } from './environment.ts'
@@ -24,6 +25,8 @@ export const nodeSchema = z.strictObject({
   alerts: channelsSchema.optional(),
   /** An outside monitor, which the node calls for as long as it can tell people of alarms. */
   heartbeat: heartbeatSchema.optional(),
+  /** Where its encrypted backups go, and how often. */
+  backup: backupSchema.optional(),
   /** A service that gives no sign of life for this long is killed and started again. Left out, two minutes. */
   hungMs: milliseconds.min(1_000).optional(),
   logLevel: logLevelSchema,
@@ -44,7 +47,9 @@ export const checkAlerts = ({ alerts }: NodeConfig): Finding[] =>
 /** @throws NexusError `bad-config` */
 export function readNodeConfig(folder: string): NodeConfig {
   const config = readConfig(path.join(folder, NODE_FILE), nodeSchema)
-  return { ...config, ...resolveAlerts(config, file => path.resolve(folder, file)) }
+  const at = (file: string) => path.resolve(folder, file)
+  if (config.backup) config.backup = resolveBackup(config.backup, at)
+  return { ...config, ...resolveAlerts(config, at) }
 }
 
 /** Whether a node runs this process, and sends its alarms to the same people. */

@@ -68,9 +68,11 @@ async function propose({ store, registry, feedId, rail, clock = systemClock }: C
   const paid = fresh.length > 0 ? fresh : choose('due')
   if (paid.length === 0 || !head) return
   const last = store.get<{ last: number | null }>('SELECT max(sequence) AS last FROM answer_packs')?.last ?? 0
+  const anchored = await registry.latestSequence(feedId)
   const answers: Answers = {
     feedId,
-    sequence: Math.max(last, await registry.latestSequence(feedId)) + 1,
+    // The last pack may have failed because restored members sign only numbers above the time of their restart.
+    sequence: last > anchored ? Math.max(last + 1, head.timestamp - 86_400) : anchored + 1,
     from: head.timestamp - 86_400,
     to: head.timestamp,
     answers: paid.map(({ orderId }) => ({ orderId, isPaid: true })),

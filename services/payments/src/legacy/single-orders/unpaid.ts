@@ -45,7 +45,7 @@ export async function planUnpaid(
   const { timestamp } = await reading(() => client.getBlock())
   const answers: Answers = {
     feedId,
-    sequence: (await readLatestSequence(client, manifest.registry, feedId)) + 1,
+    sequence: Math.max((await readLatestSequence(client, manifest.registry, feedId)) + 1, Number(timestamp) - 86_400),
     from: Number(timestamp) - 86_400,
     to: Number(timestamp),
     answers: orders.map(({ orderId }) => ({ orderId, isPaid: false })),

@@ -1,0 +1,81 @@
+/** A node's backups in S3. */
+import { execFile } from 'node:child_process'
+import { mkdirSync, rmSync } from 'node:fs'
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { openBucket, readCredentials } from '@nexus/evidence/relayer/s3/client'
+import { type Archive, downloadBackup, pruneBackups, uploadBackup } from '@nexus/runtime/backup/archive'
+import { openBackupCipher } from '@nexus/runtime/backup/cipher'
+import { type BackupConfig, backupSchema, resolveBackup } from '@nexus/runtime/backup/config'
+import { createBackup } from '@nexus/runtime/backup/create'
+import { WORK_FOLDER } from '@nexus/runtime/backup/manifest'
+import type { Node } from '@nexus/runtime/backup/plan'
+import { recordBackup, scheduleBackups } from '@nexus/runtime/backup/schedule'
+import { systemClock } from '@nexus/runtime/clock'
+import { readConfig, resolveFrom } from '@nexus/runtime/config'
+import { newFolder } from '@nexus/runtime/new-folder'
+import { openStore } from '@nexus/runtime/sqlite'
+import { z } from 'zod'
+
+const REQUEST_TIMEOUT_MS = 120_000
+/** The next attempt keeps the chunks that this one has uploaded. */
+const BACKUP_TIMEOUT_MS = 6 * 3_600_000
+
+function openArchive({ s3, keyFile }: BackupConfig): Archive {
+  readCredentials(s3.credentialsFile) // its errors name the file, and those of a request do not
+  return { cipher: openBackupCipher(keyFile), bucket: openBucket(s3, { timeoutMs: REQUEST_TIMEOUT_MS }) }
+}
+
+/** @throws NexusError `store-in-use` while another backup of this node runs */
+export async function backUpToBucket(node: Node, config: BackupConfig) {
+  const archive = openArchive(config)
+  const work = path.join(node.folder, WORK_FOLDER)
+  mkdirSync(work, { recursive: true, mode: 0o700 })
+  const lock = openStore(path.join(work, 'lock.db'), ['CREATE TABLE held (id INTEGER)'])
+  const clean = () => rmSync(path.join(work, 'staging'), { recursive: true, force: true })
+  try {
+    clean()
+    const now = new Date()
+    const { folder, ...result } = await createBackup({ ...node, withSecrets: true }, path.join(work, 'staging', 'copy'))
+    const snapshot = await uploadBackup(archive, folder, now)
+    recordBackup(node.folder, now.getTime())
+    await pruneBackups(archive, config.keepDays)
+    return { ...result, bucket: config.s3.url, snapshot }
+  } finally {
+    clean()
+    lock.close()
+  }
+}
+
+/** @param file any JSON file with the section `backup` @returns the name of the snapshot */
+export async function fetchFromBucket(file: string, folder: string, snapshot?: string): Promise<string> {
+  const { backup } = readConfig(file, z.object({ backup: backupSchema }))
+  const archive = openArchive(resolveBackup(backup, resolveFrom(file)))
+  const [, name] = await newFolder(folder, temporary => downloadBackup(archive, temporary, snapshot))
+  return name
+}
+
+/** Each backup is a process of its own: copying would block the node. @returns what stops them */
+export function startBackups(folder: string, config: BackupConfig, clock = systemClock): () => Promise<void> {
+  const args = [fileURLToPath(import.meta.resolve('../main.ts')), 'node', 'backup', '--dir', folder]
+  const backUp = (signal: AbortSignal) =>
+    new Promise<void>((resolve, reject) => {
+      execFile(process.execPath, args, { signal, timeout: BACKUP_TIMEOUT_MS }, (error, _, stderr) =>
+        error ? reject(new Error(readMessage(stderr) ?? error.message)) : resolve(),
+      )
+    })
+  const stopping = new AbortController()
+  const running = scheduleBackups(folder, config, { backUp, signal: stopping.signal, clock })
+  return () => {
+    stopping.abort()
+    return running
+  }
+}
+
+function readMessage(stderr: string): string | undefined {
+  try {
+    return JSON.parse(stderr.trim().split('\n').at(-1) ?? '').message
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,86 @@
+/** When a node makes its backups, and whether the last one is recent. */
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { temporaryName } from '@nexus/kit/durable'
+import { z } from 'zod'
+import { type Clock, systemClock } from '../clock.ts'
+import type { Check } from '../doctor/check.ts'
+import { fault } from '../doctor/fault.ts'
+import { good, warning } from '../finding.ts'
+import { errorFields } from '../log.ts'
+import type { BackupConfig } from './config.ts'
+import { WORK_FOLDER } from './manifest.ts'
+
+const HOUR_MS = 3_600_000
+const LOOK_MS = 60_000
+const RETRY_MS = 600_000
+/** A backup may be this late before it is an alarm. */
+const GRACE_MS = 2 * HOUR_MS
+
+type Schedule = Pick<BackupConfig, 'everyHours'>
+
+const stateSchema = z.object({
+  firstTriedMs: z.number().optional(),
+  succeededMs: z.number().optional(),
+  error: z.string().optional(),
+})
+type State = z.infer<typeof stateSchema>
+
+const stateFile = (folder: string) => path.join(folder, WORK_FOLDER, 'state.json')
+
+function readState(folder: string): State {
+  try {
+    return stateSchema.parse(JSON.parse(readFileSync(stateFile(folder), 'utf8')))
+  } catch {
+    return {} // a backup is then due
+  }
+}
+
+function writeState(folder: string, state: State): void {
+  const file = stateFile(folder)
+  const temporary = temporaryName(file)
+  mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
+  writeFileSync(temporary, JSON.stringify(state), { flush: true })
+  renameSync(temporary, file)
+}
+
+export const recordBackup = (folder: string, succeededMs: number): void => writeState(folder, { succeededMs })
+
+/** Runs until the signal. @param backUp calls `recordBackup`, as a backup by hand does */
+export async function scheduleBackups(
+  folder: string,
+  { everyHours }: Schedule,
+  { backUp, signal, clock }: { backUp(signal: AbortSignal): Promise<void>; signal: AbortSignal; clock: Clock },
+): Promise<void> {
+  async function attempt(): Promise<number> {
+    const state = readState(folder)
+    if (Math.abs(clock.nowMs() - (state.succeededMs ?? Number.NEGATIVE_INFINITY)) < everyHours * HOUR_MS) return LOOK_MS
+    writeState(folder, { firstTriedMs: clock.nowMs(), ...state })
+    try {
+      await backUp(signal)
+    } catch (error) {
+      if (!signal.aborted) writeState(folder, { ...readState(folder), error: errorFields(error).error })
+    }
+    return RETRY_MS
+  }
+  await clock.sleep(LOOK_MS, signal) // new services make their databases first
+  // If not even the state can be written, the check still sees the age.
+  while (!signal.aborted) await clock.sleep(await attempt().catch(() => RETRY_MS), signal)
+}
+
+export function backupCheck(folder: string, schedule: Schedule | undefined, clock: Clock = systemClock): Check {
+  const startedMs = clock.nowMs()
+  async function run() {
+    if (!schedule) return [warning('backup', 'the node makes no backups', 'Add "backup": docs/how-to/backup.md.')]
+    const { succeededMs, firstTriedMs = startedMs, error } = readState(folder)
+    const ageMs = Math.abs(clock.nowMs() - (succeededMs ?? firstTriedMs))
+    const hasNone = succeededMs === undefined
+    const age = hasNone ? 'there is no backup yet' : `the last backup is ${Math.floor(ageMs / HOUR_MS)} h old`
+    const found = error ? `${age}: ${error}` : age
+    if (ageMs > GRACE_MS + (hasNone ? 0 : schedule.everyHours * HOUR_MS))
+      return [fault('backup', { code: 'backup-old', subject: 'node' }, found)]
+    return [hasNone || error ? warning('backup', found, 'Run `nexus node backup`.') : good('backup', found)]
+  }
+  // A node that was off gets ten minutes to catch up.
+  return { name: 'the backup', everyMs: LOOK_MS, confirmations: 20, run }
+}
