@@ -10,6 +10,7 @@ import { toAccount } from 'viem/accounts'
 import { listTexts } from '../engine/items.ts'
 import { applySteps, planSteps, withApplyLock } from '../engine/run.ts'
 import { awaitEarlier } from '../network/carry-out.ts'
+import { unfinished } from '../network/contracts.ts'
 import { type Funding, readCost } from './cost.ts'
 import { deferOthers, deliverOwn, deliverToSafes, describeBatches, NOBODY } from './deliver.ts'
 import { limitFees } from './fee-limit.ts'
@@ -174,7 +175,7 @@ function requirePart(
   if (contracts && sender !== deployer)
     throw inputError(
       'not-admin',
-      `the key is that of ${sender}, but ${deployer} began the deployment, and must finish it`,
+      `the key is that of ${sender}, but ${deployer} began the deployment. If that key is lost, remove ${unfinished(names.manifest)} to start anew`,
     )
   const others =
     contracts && !folder.lock.fixed ? [] : [...otherAdmins, ...[...safes.values()].flatMap(one => one.owners)]

@@ -2689,7 +2689,7 @@ async function main() {
   process.exitCode = result.ok ? 0 : 3
 }
 
-export { canonical, counting, keccak256, merkleRoot, openRecords, payout, recover, together, unzip }
+export { canonical, counting, keccak256, merkleRoot, openRecords, payout, receiptKeyHash, recover, together, unzip }
 
 if (import.meta.main) {
   try {

@@ -11,6 +11,7 @@ import { listIssuers } from '@nexus/governance/credentials'
 import { safeAbi } from '@nexus/governance/safe'
 import { DAY } from '@nexus/kit/time'
 import { checkSignature } from '@nexus/payments/payouts/signature'
+import { describeAdminKeys } from '@nexus/payout/control/admin-keys'
 import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
 import { type Address, erc20Abi, getAddress, parseEther, toHex } from 'viem'
@@ -146,6 +147,16 @@ describe('a network whose admin is a Safe', () => {
     expect(await rolesOf(person(DEPLOYER))).to.deep.equal([])
     expect(await rolesOf(safe)).to.include(0n)
     expect(await ownersOf(safe)).to.have.members([ANA, BEN, CY].map(person))
+  })
+
+  it('tells the site whether one key can act alone', async () => {
+    expect(await describeAdminKeys(deps.client, safe)).to.deep.equal([
+      { key: 'control.safe', values: { account: safe, count: 2, size: 3 } },
+    ])
+    for (const account of [person(DI), read('network.json').safes['officer-1'].address])
+      expect(await describeAdminKeys(deps.client, account)).to.deep.equal([
+        { key: 'control.one-key', values: { account } },
+      ])
   })
 
   it('posts the bonds once, when two owners have worked out the same calls', async () => {

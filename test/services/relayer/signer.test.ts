@@ -1,10 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { planSignerUpdate } from '@nexus/deploy/apply/signers'
 import { mlDsaSigner, verifyReceipt } from '@nexus/evidence/aep/receipt'
 import { selfSigned } from '@nexus/evidence/relayer/operator/certificate'
 import { requestReceipt } from '@nexus/evidence/relayer/receipts'
 import { signReport } from '@nexus/evidence/relayer/signatures'
+import { readStatement, signStatement } from '@nexus/evidence/scope/statement'
 import { openKey } from '@nexus/runtime/keystore'
 import { createAccountFiles } from '@nexus/runtime/new-account'
 import { readSignerFile, testSignature } from '@nexus/runtime/signer/open'
@@ -12,6 +14,10 @@ import { expect } from 'chai'
 import { SigningKey, Transaction, Wallet } from 'ethers'
 import { zeroAddress, zeroHash } from 'viem'
 import { startWeb3Signer } from '../../support/web3signer.ts'
+
+const auditor: { receiptKeyHash(bytes: Uint8Array, report: object, operator: string): string | null } = await import(
+  new URL('../../../standards/auditor/reconstruct.mjs', import.meta.url).href
+)
 
 const KEY = `0x${'46'.repeat(32)}` as const
 const wallet = new Wallet(KEY)
@@ -87,8 +93,39 @@ describe("an operator's signer", () => {
     const [first] = receipt.signatures
     const sign = (text: string) => Buffer.from(wallet.signMessageSync(text).slice(2, 130), 'hex').toString('base64url')
     expect(first.signature).to.equal(sign(`${first.protected}.${receipt.payload}`))
+    const anchored = { ...report, aepId: zeroHash, from: 1n, to: 2n, sequence: 1n, eql: 3n, configVersion: 1n }
+    const audit = () => auditor.receiptKeyHash(Buffer.from(JSON.stringify(receipt)), anchored, wallet.address)
+    expect(audit()).to.match(/^0x/)
     first.signature = sign('something else')
+    expect(audit()).to.equal(null)
     expect(() => verifyReceipt(Buffer.from(JSON.stringify(receipt)))).to.throw('its EIP191 signature is wrong')
+  })
+
+  it('signs its scope in Web3Signer', async () => {
+    const { account } = await open({ url: remote.url, publicKey })
+    const scope = { datasets: [], code: [], feeds: null, assets: null, pools: [], schedules: [], maxPacksPerDay: null }
+    const fields = { chainId: 10, registry: zeroAddress, statedAt: 1, hasObservatory: true, scope }
+    for (const operator of [account.address, zeroAddress]) {
+      const statement = await readStatement(await signStatement({ ...fields, operator }, account), fields)
+      expect(statement !== undefined).to.equal(operator === account.address)
+    }
+  })
+
+  it('follows a key to another place, and refuses another key', async () => {
+    await open({ url: remote.url, publicKey })
+    remote.stop()
+    remote = await startWeb3Signer([KEY])
+    const plan = (key: string) =>
+      planSignerUpdate(
+        root,
+        readSignerFile(write('next.json', JSON.stringify({ url: remote.url, publicKey: key }))),
+        'rename it',
+      )
+    await (await plan(publicKey))?.()
+    const files = { keystoreFile: path.join(root, 'keystore.json'), passphraseFile: path.join(root, 'passphrase') }
+    await testSignature((await openKey(files)).account)
+    expect(await plan(publicKey)).to.equal(undefined)
+    expect(await failureOf(plan(Wallet.createRandom().signingKey.publicKey))).to.include('rename it')
   })
 
   it('keeps ES256K for a device', async () => {
