@@ -3,20 +3,19 @@
  * `$TOKEN` is replaced by one that behaves as USDT on Ethereum; other tests keep the ordinary token.
  * The CI sells 30 of the 200 rows, and stops after page 6, when the books are closed. The deep tests sell all and go on, in the same run.
  * `NEXUS_GUIDE_DIR=FOLDER` keeps the run with its transcript, and goes on from the step that failed.
- * deep/play.test.ts plays the demo of page 1, tutorial-installed.test.ts runs page 12, and delta.test.ts page 15.
+ * deep/play.test.ts plays the demo of page 1, tutorial-installed.test.ts runs page 12, and deep/delta.test.ts page 15.
  */
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
 import { wallets } from '../../services/practice/src/world/wallets.ts'
-import { installedPackage } from '../support/installed.ts'
 import { computePayout } from '../support/maize.ts'
 import { deployMock } from '../support/mocks.ts'
 import { readInsured, shortenList, splitCsv, withShortFigures } from './guide/members.ts'
 import { readSteps } from './guide/pages.ts'
 import { takePictures } from './guide/pictures.ts'
-import { openReader, type Reader } from './guide/reader.ts'
+import { openInstalledReader, type Reader } from './guide/reader.ts'
 
 const { NEXUS_GUIDE_DIR: kept, NEXUS_SCREENSHOTS: pictures } = process.env
 const isWhole = Boolean(process.env['NEXUS_DEEP'] || pictures)
@@ -38,12 +37,9 @@ describe('the guide, with the installed package', function () {
   let reader: Reader
 
   before(async () => {
-    const { command, env } = installedPackage()
     folder = kept ? path.resolve(kept) : mkdtempSync(path.join(tmpdir(), 'nexus-guide-'))
     mkdirSync(folder, { recursive: true })
-    // A reader has none of the test runner's settings.
-    const own = Object.entries(env).filter(([name]) => !name.startsWith('NEXUS_') || name === 'NEXUS_PACKAGES')
-    reader = await openReader(folder, { ...Object.fromEntries(own), PATH: `${path.dirname(command)}:${env['PATH']}` })
+    reader = await openInstalledReader(folder)
     await reader.resume()
   })
   after(async () => {

@@ -6,6 +6,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readPath } from '@nexus/deploy/apply/overlay'
 import { expect } from 'chai'
+import { installedPackage } from '../../support/installed.ts'
 import { reserveNodePorts } from '../../support/node-ports.ts'
 import { WITHIN_MS } from '../../support/process.ts'
 import { type Browsed, createBrowsers, findLink } from './browser.ts'
@@ -163,3 +164,10 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
   }
 }
 export type Reader = Awaited<ReturnType<typeof openReader>>
+
+export function openInstalledReader(folder: string): Promise<Reader> {
+  const { command, env } = installedPackage()
+  // A reader has none of the test runner's settings.
+  const own = Object.entries(env).filter(([name]) => !name.startsWith('NEXUS_') || name === 'NEXUS_PACKAGES')
+  return openReader(folder, { ...Object.fromEntries(own), PATH: `${path.dirname(command)}:${env['PATH']}` })
+}

@@ -1,0 +1,108 @@
+/** What must be true once the city's page has been typed. */
+import { expect } from 'chai'
+import { createPublicClient, erc20Abi, getAddress, http } from 'viem'
+import { splitCsv } from '../../more/guide/members.ts'
+import { readSteps } from '../../more/guide/pages.ts'
+import type { Reader } from '../../more/guide/reader.ts'
+import { calculate, MATCH, SHILLINGS, SUBSIDY } from './delta.ts'
+
+export const PAGE = 'docs/guide/15-city.md'
+/** What each wallet of the practice world starts with. */
+const GIFT = 10_000_000
+const HEAT_CAPITAL = 10_000
+
+const units = (dollars: number) => BigInt(Math.round(dollars * 1e6))
+
+export function checkDelta(reader: () => Reader): void {
+  const { households, projects, accounts } = calculate()
+  const ask = (command: string) => reader().type(command).stdout.trim()
+  const readLines = (file: string): Record<string, string>[] =>
+    reader()
+      .read(file)
+      .trim()
+      .split('\n')
+      .map(line => JSON.parse(line))
+
+  /** By phone, oldest first. The provider records a payment at each change. */
+  function readAmounts(file: string, id: string) {
+    const payments = [...new Map(readLines(file).map(one => [one[id], one])).values()]
+    return (phone: string) => payments.filter(one => `+${one['phone']}` === phone).map(one => Number(one['amount']))
+  }
+
+  const balanceOf = (who: string) =>
+    createPublicClient({ transport: http(ask('echo $NEXUS_RPC')) }).readContract({
+      address: getAddress(ask('echo $TOKEN')),
+      abi: erc20Abi,
+      functionName: 'balanceOf',
+      args: [getAddress(ask(`echo ${who}`))],
+    })
+
+  function readAccount(column: string): number {
+    const [header = [], city = []] = splitCsv(reader().read('report/accounts.csv'))
+    return Number(city[header.indexOf(column)] || Number.NaN)
+  }
+
+  it('takes the clerk at most 25 commands', () => {
+    const typed = readSteps(PAGE).filter(({ text }) => text.includes('as CLERK'))
+    expect(typed).to.have.length.within(1, 25)
+    for (const { text } of typed) expect(text).to.match(/^as CLERK; nexus [^;#]+$/)
+  })
+
+  it('has warned each household once, and then told it to leave', () => {
+    const texts = readLines('world/phones.jsonl')
+    expect(households).to.have.length(300)
+    for (const { phone } of households) {
+      const own = texts
+        .filter(({ to }) => to === phone)
+        .flatMap(({ text = '' }) => /river is high|flood is coming/.exec(text)?.[0] ?? [])
+      expect(own, phone).to.deep.equal(['river is high', 'flood is coming'])
+    }
+  })
+
+  it('has paid each phone within seven days of the peak, with the usual challenge window', () => {
+    const paid = readAmounts('world/payouts.jsonl', 'payoutId')
+    for (const { phone, payout } of households)
+      expect(paid(phone), phone).to.deep.equal([Math.round(payout * SHILLINGS)])
+    expect(JSON.parse(reader().read('network.json')).rules.challengeWindow).to.equal('2 days')
+    expect(readAccount('days from event to money')).to.be.within(5, 7)
+  })
+
+  it('has charged each phone its share of both premiums, the second lower behind the dyke', () => {
+    const charged = readAmounts('world/deposits.jsonl', 'depositId')
+    for (const { phone, first, second } of households)
+      expect(charged(phone), phone).to.deep.equal(
+        [first, second].map(premium => Math.ceil(premium * (1 - SUBSIDY) * SHILLINGS)),
+      )
+    expect(households.filter(({ first, second }) => second < first)).to.have.length(200)
+  })
+
+  it("reports the rail's accounts to the last unit", () => {
+    for (const [column, dollars] of Object.entries(accounts))
+      expect(units(readAccount(column)), column).to.equal(units(dollars))
+  })
+
+  it('has paid the award and the projects, and put the dividend into the next round', async () => {
+    const gains = await Promise.all(['$ANA', '$DYKE', '$PUMPS'].map(async who => (await balanceOf(who)) - units(GIFT)))
+    expect(gains).to.deep.equal([100, ...projects].map(units))
+    expect(await balanceOf('$NEXT_ROUND')).to.equal(units(MATCH + accounts.dividend))
+  })
+
+  it("has the layer's payout in the treasury, and a funded pool against heat", async () => {
+    const { treasury, pools } = JSON.parse(ask('nexus rail plan --json 2>/dev/null'))
+    expect(pools).to.have.keys('flood', 'heat')
+    expect(await balanceOf(treasury)).to.equal(units(accounts.treasury - HEAT_CAPITAL))
+  })
+
+  it('has left the siren at its level', () => {
+    const { gauges } = JSON.parse(reader().read('station/rail-flood-warning.json'))
+    expect(gauges).to.deep.equal({ harbour: '3.50', weir: '3.50', oldtown: '3.50' })
+  })
+
+  it("runs a gas payer that the site names, and that knows the city's residents", async () => {
+    const { passkeys } = JSON.parse(reader().read('site/nexus.json'))
+    const { chain } = JSON.parse(reader().read('node/gas-payer/gas-payer.json'))
+    expect(chain.accounts).to.equal(passkeys.contract)
+    expect(chain.registers).to.deep.equal([ask('echo $REGISTER').toLowerCase()])
+    expect((await fetch(`${passkeys.gasPayers[0]}/ready`)).status).to.equal(200)
+  })
+}

@@ -1,0 +1,156 @@
+/** What a rail's apply writes for its receiver, and what a network takes of its request. deep/delta.test.ts runs both. */
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { playbooksSchema } from '@nexus/cover/playbooks/schema'
+import { readNetworkFile } from '@nexus/deploy/apply/network-file'
+import { readKey } from '@nexus/edge-bridge/bridge'
+import { deviceSchema, readBridgeConfig } from '@nexus/edge-bridge/config'
+import { readWarning } from '@nexus/edge-bridge/warnings/config'
+import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
+import { expect } from 'chai'
+import { z } from 'zod'
+import { listUnserved } from '../../../deploy/apply/rails.ts'
+import { openLockedFolder, ownedSchema } from '../../../deploy/engine/folder.ts'
+import { planStation } from '../../../deploy/rail/services/station.ts'
+
+const hex = (digit: number, bytes: number) => `0x${`${digit}`.repeat(2 * bytes)}`
+
+describe("a rail's services", () => {
+  let root: string
+  const at = (name: string) => path.join(root, name)
+  const read = (name: string) => readFileSync(at(name), 'utf8')
+  const write = (name: string, json: object) => writeFileSync(at(name), JSON.stringify(json))
+  const replace = (name: string, text: string, by: string) => writeFileSync(at(name), read(name).replace(text, by))
+
+  beforeEach(() => {
+    root = mkdtempSync(path.join(tmpdir(), 'nexus-rail-services-'))
+  })
+  afterEach(() => rmSync(root, { recursive: true }))
+
+  describe('the receiver', () => {
+    const logger = (name: string, n: number) => deviceSchema.parse({ name, id: hex(n, 32), key: hex(n, 64) })
+    const loggers = [logger('harbour', 1), logger('weir', 2)]
+    const message = { en: { headline: 'Flood', text: 'Flood' } }
+    const playbook = {
+      kind: 'warning',
+      signal: 'river',
+      levels: '3.50',
+      messages: { approved: message, over: message },
+    }
+    const river = { history: 'river.csv', metric: 'level', gauges: { harbour: hex(7, 32), weir: hex(8, 32) } }
+
+    function plan(playbooks: object = { 'flood-warning': playbook }, devices = loggers) {
+      const folder = openLockedFolder(root, 'lock.json', z.object({ owned: ownedSchema }))
+      return planStation({ folder, book: playbooksSchema.parse({ packs: [], signals: { river }, playbooks }), devices })
+    }
+    async function apply(items = plan()) {
+      for (const item of items) if (item.kind === 'change') await item.run(undefined)
+      return readBridgeConfig(at('station/bridge.json'))
+    }
+
+    beforeEach(() => {
+      cpSync('examples/delta', root, { recursive: true })
+      mkdirSync(at('world'))
+      write('world/sms.json', {})
+      replace('rail.local.json', '$STATION', 'https://gauges.delta.example')
+      replace('rail.local.json', '$SIREN', '127.0.0.1:1502')
+    })
+
+    it('orders its own siren with its own key, and is written once', async () => {
+      const { keyFile, outputs, warnings } = await apply()
+      const key = publicKeyOf(readKey(keyFile))
+      const [warning] = warnings.map(readWarning)
+      expect(warning?.gauges).to.deep.equal({ harbour: '3.50', weir: '3.50' })
+      expect(warning?.people?.file).to.equal(at('households.csv'))
+      expect(warning?.sirens[0]).to.include({ gateway: 'http://127.0.0.1:7431', key, output: outputs[0]?.name })
+      expect(outputs.map(({ keys, modbus }) => [keys, modbus.port])).to.deep.equal([[[key], 1_502]])
+      expect(plan()).to.deep.equal([])
+    })
+
+    it("follows a new logger and a removed playbook, and keeps a technician's additions", async () => {
+      await apply()
+      const config = JSON.parse(read('station/bridge.json'))
+      config.devices.push(logger('pump', 5))
+      config.warnings.push('own.json')
+      write('station/bridge.json', config)
+      const { devices } = await apply(plan(undefined, loggers.with(1, logger('weir', 3))))
+      expect(devices.map(({ key }) => key)).to.have.members([1, 3, 5].map(n => hex(n, 64)))
+      expect(await apply(plan({}, []))).to.deep.include({ warnings: [at('station/own.json')], outputs: [] })
+    })
+
+    it('says who would not be warned', async () => {
+      await apply()
+      replace('households.csv', '+254720000250', 'none')
+      const [phone, unheard] = plan({ 'flood-warning': playbook, surge: playbook }).map(({ text }) => text)
+      expect(phone).to.include('correct the phone in rows 3')
+      expect(unheard).to.include('"surge" warns nobody')
+    })
+
+    it('gets no settings with which it could not start', () => {
+      expect(() => plan(undefined, [logger('harbour', 1), logger('weir', 1)])).to.throw('needs gauges of 2 signers')
+      rmSync(at('world/sms.json'))
+      expect(() => plan()).to.throw('names the file world/sms.json, which does not exist')
+    })
+  })
+
+  describe('the network', () => {
+    const gauges = (host: string) => ({ receivers: [`https://${host}.example`], licence: 'CC0-1.0' })
+    const request = { version: 1, chainId: 31_337, gauges: { river: gauges('delta') }, offers: [], registers: [] }
+    const pool = (n: number) => `${hex(n, 30)}0000`
+
+    function readWith(fields: object, ...requests: object[]) {
+      for (const [n, one] of requests.entries()) write(`${n}.json`, { ...request, ...one })
+      write('network.json', {
+        version: 1,
+        organisation: 'Coast Mutual',
+        chain: { id: 31_337, publicRpc: ['https://rpc.example'] },
+        token: 'test token',
+        admin: hex(1, 20),
+        rules: {
+          challengeWindow: '2 days',
+          operatorBond: '10 nxUSD',
+          accuserReward: '1 nxUSD',
+          disputeBond: '1 nxUSD',
+        },
+        operators: [1, 2, 3, 4].map(n => ({ name: `operator-${n}`, url: `https://node${n}.example` })),
+        funding: { gas: '1' },
+        site: { url: 'https://site.example' },
+        rails: requests.map((_, n) => `${n}.json`),
+        ...fields,
+      })
+      return readNetworkFile(at('network.json'))
+    }
+
+    it('reads the gauges of all its rails, unless the admin has stated that source', () => {
+      expect(readWith({}, {}, { gauges: { river: gauges('port') } }).sources['river']).to.deep.include({
+        receivers: ['https://delta.example', 'https://port.example'],
+      })
+      const sources = { river: { kind: 'stations', ...gauges('own') } }
+      expect(readWith({ sources }, {}).sources).to.deep.equal(sources)
+    })
+
+    it("sells their pools at the admin's rates, pays for their ballots, and says what it cannot serve", () => {
+      const asked = { offers: [{ pool: pool(1) }, { pool: pool(2) }], registers: [hex(4, 20)] }
+      const offers = [{ pool: pool(1), rate: '120' }]
+      const premiums = {
+        offers,
+        initiator: hex(2, 20),
+        approver: hex(3, 20),
+        sms: { gateway: 'sms.json', ask: '0800' },
+      }
+      const payments = { connection: 'pawapay.json', purpose: 'Flood cover', rate: '129', premiums }
+      const file = readWith({ payments, gasPayer: { url: 'https://gas.example' } }, asked)
+      expect(file.payments?.premiums?.offers).to.deep.equal([...offers, { pool: pool(2) }])
+      expect(file.gasPayer?.registers).to.deep.equal(asked.registers)
+      expect(listUnserved(file, at('network.json'))).to.deep.equal([])
+      expect(listUnserved(readWith({}, asked), at('network.json'))).to.have.length(2)
+    })
+
+    it("refuses a rehearsal's request, a rate, and the name of a public source", () => {
+      expect(() => readWith({}, { chainId: 1 })).to.throw('0.json: it is for chain 1')
+      expect(() => readWith({}, { offers: [{ pool: pool(1), rate: '1' }] })).to.throw('rate')
+      expect(() => readWith({}, { gauges: { 'open-meteo': gauges('delta') } })).to.throw('as another source')
+    })
+  })
+})
