@@ -3,6 +3,7 @@ import path from 'node:path'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
+import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { MIN_FREE_BYTES } from '@nexus/runtime/disk'
 import { examineCommon } from '@nexus/runtime/doctor/examine'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
@@ -30,7 +31,7 @@ interface State {
 const TIMEOUT_MS = 5_000
 
 /** Looks for the usual mistakes. It changes nothing, and the bridge may be running. */
-export async function examine(config: BridgeConfig, shared?: SharedChecks): Promise<Finding[]> {
+export async function examine(config: BridgeConfig, shared?: SharedChecks, clock = systemClock): Promise<Finding[]> {
   const needs = {
     folders: [path.dirname(config.databaseFile)],
     minFreeBytes: MIN_FREE_BYTES, // it runs on small cards
@@ -56,7 +57,7 @@ export async function examine(config: BridgeConfig, shared?: SharedChecks): Prom
           )
         : []),
       ...(await checkOpcua(config.opcua, path.dirname(config.databaseFile))),
-      ...(await checkReceivers(config, receivers, transport)),
+      ...(await checkReceivers(config, receivers, transport, clock)),
       ...(await checkWarnings(config.warnings, url => stateOf(url, transport), readSigners(config))),
     ]
   } finally {
@@ -96,7 +97,12 @@ function checkAccess(config: BridgeConfig): Finding[] {
 }
 
 /** Asks every path, also those that the gateway does not need now. */
-async function checkReceivers(config: BridgeConfig, states: readonly ReceiverState[], transport: Transport) {
+async function checkReceivers(
+  config: BridgeConfig,
+  states: readonly ReceiverState[],
+  transport: Transport,
+  clock: Clock,
+) {
   const all = receiversOf(config).map(async receiver => {
     const state = states.find(({ name }) => name === receiver.name)
     const byPath = await Promise.all(
@@ -105,7 +111,7 @@ async function checkReceivers(config: BridgeConfig, states: readonly ReceiverSta
         const label = config.receivers ? `${receiver.name} by ${nameOf(one)}: ` : ''
         const [first, ...rest] = isStick(one)
           ? [await checkStick(one.stick, path.dirname(config.databaseFile), seen)]
-          : await checkNetwork(receiver, one.url, seen, transport)
+          : await checkNetwork(receiver, one.url, seen, transport, clock)
         return first ? [{ ...first, found: `${label}${first.found}` }, ...rest] : []
       }),
     )
@@ -126,11 +132,12 @@ async function checkNetwork(
   url: string,
   seen: PathState | undefined,
   transport: Transport,
+  clock: Clock,
 ): Promise<Finding[]> {
   const state = await stateOf(url, transport)
   if (typeof state === 'string')
     return [unknown('receiver', `${withoutPassword(state)}. Readings are kept here until it answers`)]
-  const behind = Math.round((state.now - Date.now()) / 1_000)
+  const behind = Math.round((state.now - clock.nowMs()) / 1_000)
   const answers =
     seen?.state === 'down'
       ? warning('receiver', `answers, but the last attempt failed: ${seen.problem}`, 'If this lasts, look at the log.')

@@ -21,9 +21,9 @@ export const gateway = {
     await requireRestored({ files }, file)
     return (await import('./main.ts')).runBridge(file, onServing, clock && { clock })
   },
-  async doctor(file, shared?: SharedChecks) {
+  async doctor(file, shared?: SharedChecks, clock?: Clock) {
     const { readBridgeConfig } = await import('./config.ts')
-    return (await import('./doctor.ts')).examine(readBridgeConfig(file), shared)
+    return (await import('./doctor.ts')).examine(readBridgeConfig(file), shared, clock)
   },
   files,
   beside: ['devices.json', 'opcua-key.pem'],

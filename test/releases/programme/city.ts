@@ -1,4 +1,4 @@
-/** The commands of docs/how-to/city.md. Its round is moved into June, so that voting is open in mid-season. */
+/** The commands of the release's docs/how-to/city.md. Its round is moved into June, so that voting is open in mid-season. */
 import { householdsTable, projects, riverHistory } from '@nexus/practice/local/city/scenario'
 import type { User } from './user.ts'
 

@@ -1,5 +1,7 @@
 import { execFile, execFileSync } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
@@ -87,6 +89,16 @@ describe('the practice world (long)', () => {
       peaks[name] = Number(value).toFixed(2)
     }
     expect(peaks).to.deep.equal({ harbour: '4.77', weir: '4.80', oldtown: '4.82' })
+  })
+
+  it('outlives a gateway that resets its connection to the siren', async () => {
+    const readCoil = Buffer.from('000100000006010100000001', 'hex')
+    for (const _ of [1, 2]) {
+      const socket = connect(Number(world.urls.siren.split(':')[1]), '127.0.0.1')
+      socket.write(readCoil)
+      expect((await once(socket, 'data'))[0].toString('hex')).to.equal('00010000000401010100')
+      socket.resetAndDestroy()
+    }
   })
 
   it('gives gateways a clock that jumps with the chain', async () => {

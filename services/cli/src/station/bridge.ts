@@ -5,6 +5,7 @@ import { STICK_FOLDER } from '@nexus/edge-bridge/uplinks/stick-files'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import type { Role } from '@nexus/runtime/node/role'
 import type { Command } from 'commander'
 import { examineService } from '../node/examine.ts'
 import { addressOf } from '../shared/address.ts'
@@ -102,7 +103,11 @@ export const doctor = action({
     'The same as `nexus node doctor` for a gateway. It changes nothing; exit status 3 if something is wrong.',
   example: '--dir gateway',
   options: gatewayOptions,
-  run: ({ dir, json }) => examineService(gateway, path.join(dir, gateway.file), json),
+  async run({ dir, json }) {
+    const clock = await followPracticeClock()
+    const role: Role = { ...gateway, doctor: (file, shared) => gateway.doctor(file, shared, clock) }
+    return examineService(role, path.join(dir, gateway.file), json)
+  },
 })
 
 /** The group without the commands that need a chain, so that a running gateway does not hold them in memory. */
