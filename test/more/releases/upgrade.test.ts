@@ -54,6 +54,10 @@ describe('an upgrade of the fifth release’s programme', function () {
   before(async () => {
     programme = await openProgramme(releaseNamed('fifth'))
     observer = observe(programme)
+    // Twice the services share one practice chain, which cannot answer each of them every second.
+    const chain = { pollMs: 3_000, idleMs: 12_000, timeoutMs: 120_000 }
+    const services = ['relayer', 'observatory', 'keeper', 'payments', 'payment-member']
+    edit('network.json', { settings: Object.fromEntries(services.map(name => [name, { chain }])) })
     old = readManifest(at('manifest.json'))
     start = await observer.rpc.client.getBlock()
     await programme.run('report supervisor --from 2027-01-01 --to 2027-06-01 --out before')
