@@ -276,7 +276,9 @@ describe('a payout run, through a running bridge and committee', () => {
         const signature = await privateKeyToAccount(seller.privateKey).signTypedData(
           requestedMessage(sealVerdict(pack).aepId),
         )
-        return 'signature' in Object(await askMember('verdicts', { ...pack, signature }, 0))
+        const reply = Object(await askMember('verdicts', { ...pack, signature }, 0))
+        if (!reply.signature) expect(reply.problem).to.include('that number')
+        return 'signature' in reply
       }
       expect([await isSigned({}), await isSigned({ sequence: nowSeconds + DAY })]).to.deep.equal([true, false])
 
@@ -292,7 +294,8 @@ describe('a payout run, through a running bridge and committee', () => {
           await requireRestored(role, `${out}/${role.file}`)
         }
       })
-      await w.restartMember()
+      // The run's list is newer than the backup.
+      await w.restartMember({ lists: { ...w.firstConfig.lists, stores: w.urls.slice(1) } })
       expect(await isSigned({}), 'a number that it has forgotten').to.equal(false)
       await w.startBridge()
       await run.handed(0)
