@@ -9,6 +9,7 @@ import { calculate, MATCH, SHILLINGS, SUBSIDY } from './delta.ts'
 export const PAGE = 'docs/guide/15-city.md'
 /** What each wallet of the practice world starts with. */
 const GIFT = 10_000_000
+const PEAK_MS = Date.parse('2027-05-03T12:00:00Z')
 const HEAT_CAPITAL = 10_000
 
 const units = (dollars: number) => BigInt(Math.round(dollars * 1e6))
@@ -16,7 +17,7 @@ const units = (dollars: number) => BigInt(Math.round(dollars * 1e6))
 export function checkDelta(reader: () => Reader): void {
   const { households, projects, accounts } = calculate()
   const ask = (command: string) => reader().type(command).stdout.trim()
-  const readLines = (file: string): Record<string, string>[] =>
+  const readLines = (file: string) =>
     reader()
       .read(file)
       .trim()
@@ -24,9 +25,9 @@ export function checkDelta(reader: () => Reader): void {
       .map(line => JSON.parse(line))
 
   /** By phone, oldest first. The provider records a payment at each change. */
-  function readAmounts(file: string, id: string) {
-    const payments = [...new Map(readLines(file).map(one => [one[id], one])).values()]
-    return (phone: string) => payments.filter(one => `+${one['phone']}` === phone).map(one => Number(one['amount']))
+  function listAmounts(payments: readonly { id: string; phone: string; shillings: number }[]) {
+    const distinct = [...new Map(payments.map(one => [one.id, one])).values()]
+    return (phone: string) => distinct.filter(one => `+${one.phone}` === phone).map(one => one.shillings)
   }
 
   const balanceOf = (who: string) =>
@@ -60,7 +61,11 @@ export function checkDelta(reader: () => Reader): void {
   })
 
   it('has paid each phone within seven days of the peak, with the usual challenge window', () => {
-    const paid = readAmounts('world/payouts.jsonl', 'payoutId')
+    const payouts = readLines('world/payouts.jsonl')
+    for (const { created } of payouts) expect((Date.parse(created) - PEAK_MS) / 86_400_000).to.be.within(5, 7)
+    const paid = listAmounts(
+      payouts.map(({ payoutId, phone, amount }) => ({ id: payoutId, phone, shillings: Number(amount) })),
+    )
     for (const { phone, payout } of households)
       expect(paid(phone), phone).to.deep.equal([Math.round(payout * SHILLINGS)])
     expect(JSON.parse(reader().read('network.json')).rules.challengeWindow).to.equal('2 days')
@@ -68,7 +73,9 @@ export function checkDelta(reader: () => Reader): void {
   })
 
   it('has charged each phone its share of both premiums, the second lower behind the dyke', () => {
-    const charged = readAmounts('world/deposits.jsonl', 'depositId')
+    const charged = listAmounts(
+      readLines('world/deposits.jsonl').map(([, one]) => ({ ...one, shillings: one.cents / 100 })),
+    )
     for (const { phone, first, second } of households)
       expect(charged(phone), phone).to.deep.equal(
         [first, second].map(premium => Math.ceil(premium * (1 - SUBSIDY) * SHILLINGS)),

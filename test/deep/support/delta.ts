@@ -17,7 +17,8 @@ const OPERATORS = 0.02
 const CAPITAL_AND_GAS = 0.021
 const CAPITAL = 250_000
 const RETENTION = 112_500
-const PEAK = 4.8
+/** The level that the flood of 4.8 m keeps for an hour, at the middle gauge. */
+const PEAK = 4.75
 const CREDIT = 25
 
 const band = (from: number, to: number) => (metres: number) => Math.min(1, Math.max(0, (metres - from) / (to - from)))

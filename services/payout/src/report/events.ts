@@ -1,11 +1,15 @@
 /** The days from an event to its money. The chain knows only the measured window, so the event's day comes from the evidence pack. */
+
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { listGenerationsOf } from '@nexus/chain/generations'
 import { minOf } from '@nexus/cover/onchain/pools/shares'
+import type { RunsView } from '@nexus/cover/runs/view'
 import { loadMethod } from '@nexus/evidence/aep/bundled-method'
 import { fetchPack, type Pack } from '@nexus/evidence/aep/open-pack'
 import { tracePack } from '@nexus/evidence/aep/trace'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { blockTimes } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { type Blocks, type Chain, type CoverFact, type MoneyFact, UNKNOWN } from './facts.ts'
 import { householdsOf, listsOf } from './people.ts'
@@ -43,20 +47,40 @@ export interface Receipt {
   assets: bigint | null
 }
 
+/** People have their money when the committee anchors its verdict, a challenge window before the run takes it. */
+async function readConfirmedBlock({ client, manifest }: Chain, { runs }: RunsView, paid: PaidLines): Promise<bigint> {
+  const step = runs.get(paid.runId)?.steps.findLast(({ at }) => at.transactionHash === paid.tx)
+  if (step?.kind !== 'verdict') return paid.block
+  const [anchor] = await readEvents(client, {
+    address: manifest.registry,
+    abi: evidenceRegistryAbi,
+    eventName: 'AepAnchored',
+    args: { aepId: step.aepId },
+    fromBlock: paid.openedAt,
+    toBlock: paid.block,
+    strict: true,
+  })
+  return anchor?.blockNumber ?? paid.block
+}
+
 /** A group's or a list's account is nobody's money yet: what counts is the payment onwards. */
 async function readReceipts(chain: Chain, blocks: Blocks, payments: readonly MoneyFact[]): Promise<Receipt[]> {
   const ever = { ...blocks, first: payments[0]?.block ?? blocks.last.number }
   const lists = (await listsOf(chain, ever)).filter(({ holder }) => payments.some(({ paidTo }) => paidTo === holder))
   const groups = new Set(payments.flatMap(({ isToGroup, paidTo }) => (isToGroup && paidTo ? [paidTo] : [])))
-  const runs: PaidLines[] = []
+  const runs: Receipt[] = []
   for (const manifest of groups.size > 0 ? listGenerationsOf(chain.manifest, one => one.payoutRuns) : []) {
     const view = await readRuns({ ...chain, manifest }, blocks.last.number)
-    runs.push(...(await readPaidLines(view, ever.first, ({ account }) => groups.has(account), new Set())))
+    for (const paid of await readPaidLines(view, ever.first, ({ account }) => groups.has(account), new Set()))
+      runs.push({
+        block: await readConfirmedBlock({ ...chain, manifest }, view, paid),
+        assets: paid.lines?.assets ?? null,
+      })
   }
   return [
     ...payments.filter(({ isToGroup, paidTo }) => !isToGroup && !lists.some(({ holder }) => holder === paidTo)),
     ...(lists.length > 0 ? await householdsOf(chain, ever, lists) : []),
-    ...runs.map(({ block, lines }) => ({ block, assets: lines?.assets ?? null })),
+    ...runs,
   ].sort((a, b) => Number(a.block - b.block))
 }
 
