@@ -128,9 +128,9 @@ function findFailed({ proposals, motions, fileHash }: Agenda, { key }: Motion): 
   const own = proposals.filter(one => findMotion(one, key))
   const since = own.slice(own.findLastIndex(({ state }) => state === 'executed') + 1)
   return since.filter(hasFailed).findLast(proposal => {
-    const asked = proposal.motions.filter(one => one.key !== ADOPTION)
-    const unchanged = motions.filter(one => one.key !== ADOPTION && states(proposal, one))
-    return proposal.fileHash === fileHash || (asked.length > 0 && unchanged.length === asked.length)
+    // A motion that is gone may only have lapsed, which is no change.
+    const asked = motions.filter(one => one.key !== ADOPTION && findMotion(proposal, one.key))
+    return proposal.fileHash === fileHash || (asked.length > 0 && asked.every(one => states(proposal, one)))
   })
 }
 

@@ -26,13 +26,17 @@ export async function planPools(world: RailWorld): Promise<RailItem[]> {
     .filter(one => !hasFailed(one))
     .flatMap(({ motions }) => motions)
     .filter(({ key }) => key.startsWith('pool:') && key.endsWith(`:${year}`) && !pools.some(pool => pool.key === key))
+  const planned =
+    dropped.length === 0
+      ? pools
+      : pools.filter(({ key, settings }) => settings.id || proposals.some(one => findMotion(one, key)))
   return [
     ...dropped.map(({ key, poolId }) =>
       warning(
-        `the file has no playbook ${key.split(':')[1]} any more, but its pool ${poolId} runs on. Under a new name, it would get a second pool and its money again`,
+        `the file has no playbook ${key.split(':')[1]} any more, but its pool ${poolId} runs on. Under a new name, it would get its money again, so apply opens no other pool of ${year}: put it back until you raise "year"`,
       ),
     ),
-    ...(await Promise.all(pools.map(pool => planPool(world, pool)))).flat(),
+    ...(await Promise.all(planned.map(pool => planPool(world, pool)))).flat(),
   ]
 }
 

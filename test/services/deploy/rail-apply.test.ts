@@ -224,20 +224,25 @@ describe("a rail's file, applied (long)", () => {
     it("waits for a plan's model, and then enables it and funds the plan in one vote", async () => {
       const forecast = { kind: 'gauge', title: 'Bridge', options: { value: 'level', unit: 'm', max: '30' } }
       const stages = [{ name: 'act', is: '>= 6', budget: '250 USD' }]
-      await write({
-        year: 2019,
+      const onlyPlan = {
         signals: { river: { history: 'river.csv', forecast } },
         playbooks: { early: { kind: 'plan', signal: 'river', season: flood.season, stages, payees: 'people.csv' } },
         pools: {},
         round: undefined,
-      })
+      }
+      await write({ ...onlyPlan, year: 2019 })
+      const renamed = await clerk.plan()
+      expect(renamed.warnings.join()).to.include('no playbook flood any more')
+      expect(JSON.stringify([renamed.changes, renamed.votes])).not.to.include('pool early')
+      await write({ ...onlyPlan, year: 2020 })
+      const next = await clerk.plan()
+      expect(JSON.stringify([next.changes, next.votes])).to.include('pool early')
       await clerk.apply()
       expect((await clerk.show()).proposals).to.have.length(5)
       await clerk.apply(admin)
       const { left } = await clerk.apply()
       await clerk.pass(6)
       expect(await held(BigInt(`${left.pools['early']}`))).to.equal(250n * UNIT)
-      expect(left.warnings.join()).to.include('no playbook flood any more')
     })
   })
 })

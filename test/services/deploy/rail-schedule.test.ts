@@ -89,6 +89,7 @@ describe("the votes of a rail's file", () => {
       expect(run([a, b, motion('c')], earlier(state, ['a', 'b']))).to.deep.equal(['0: c', 'a failed', 'b failed'])
       expect(run(changed, earlier(state, ['a', 'b'], fileHash))).to.deep.equal(['a failed', 'b failed'])
       expect(run(changed, earlier(state, ['a', 'b']))).to.deep.equal(['0: a b'])
+      expect(run([a], earlier(state, ['a', 'lapsed']))).to.deep.equal(['a failed'])
     }
   })
 
