@@ -78,6 +78,8 @@ export function checkNetworkFile(file: NetworkFile, fileName: string, json?: unk
     problems.push('rules.challengeWindow must be from 1 hour to 30 days')
   if (file.run === 'helm' && file.site.listen)
     problems.push('the chart does not serve the site: remove site.listen, and publish the folder yourself')
+  if (file.run === 'helm' && (file.backup || file.heartbeat))
+    problems.push("the chart has no backup and no heartbeat: remove these fields, and use your cluster's")
   if (problems.length > 0) throw badNetwork(fileName, ...problems)
 }
 

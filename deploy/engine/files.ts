@@ -1,6 +1,7 @@
 /** Changes of the files beside an applied file. */
 import { rm } from 'node:fs/promises'
-import { readSettings } from '@nexus/runtime/backup/named-files'
+import path from 'node:path'
+import { isInside, readSettings } from '@nexus/runtime/backup/named-files'
 import { applyOverlay, listDifferences, listLeaves, type Settings } from '../apply/overlay.ts'
 import { type LockedFolder, toJson } from './folder.ts'
 import type { ChangeBy } from './items.ts'
@@ -13,6 +14,16 @@ export function planFile(folder: LockedFolder, name: string, text: string, mode?
 export function planRemoval(folder: LockedFolder, name: string): ChangeBy<unknown>[] {
   if (!folder.has(name)) return []
   return [{ kind: 'change', text: `remove ${name}, which is no longer needed`, run: () => rm(folder.at(name)) }]
+}
+
+export function planIgnoring(folder: LockedFolder, name: string): ChangeBy<unknown>[] {
+  if (!isInside(folder.at(), folder.at(name))) return []
+  const line = `/${path.relative(folder.at(), folder.at(name)).replaceAll(path.sep, '/')}`
+  const text = folder.read('.gitignore') ?? ''
+  const patterns = [line, line.replace(/\.\w+$/, '.*')]
+  if (text.split(/\r?\n/).some(one => patterns.includes(one))) return []
+  const added = `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${line}\n`
+  return [{ kind: 'change', text: `add ${name} to .gitignore`, run: () => folder.write('.gitignore', added) }]
 }
 
 /** The plan names the settings that change, and never their values. */

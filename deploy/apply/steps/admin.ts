@@ -19,7 +19,23 @@ import { hasGivenPowers } from './hand-over.ts'
 const GAS = 1_500_000n
 const abi = accessManagerAbi
 
-export const planAdmin: Step = async world => {
+export const planAdmin: Step = async world => [...(await planPowers(world)), ...listOwnedSafes(world)]
+
+/** The admin co-owns the officers' Safes, and no role says so. */
+function listOwnedSafes({ file, folder }: World): Item[] {
+  const admins = listRecordedAdmins(folder)
+  return Object.entries(file.safes ?? {})
+    .filter(([, { address }]) => address !== file.admin && !admins.some(admin => admin === address))
+    .flatMap(([name, { owners }]) =>
+      owners
+        .filter(owner => owner !== file.admin && admins.includes(owner))
+        .map(owner =>
+          warning(`the earlier admin ${owner} can still sign for ${name}: replace it in safes.${name}.owners`),
+        ),
+    )
+}
+
+async function planPowers(world: World): Promise<Item[]> {
   const { file, folder, manifest, admins, contracts, latest, safes, awaitsPowers } = world
   const others = admins.filter(one => one !== file.admin)
   const recorded = listRecordedAdmins(folder)
@@ -30,7 +46,8 @@ export const planAdmin: Step = async world => {
   if (!contracts && !awaitsPowers && !others.some(one => recorded.includes(one)))
     return [...record, warning(`${others.join(', ')} can give every role too, and the file does not say so`)]
   const from = others.find(one => one === world.sender) ?? first
-  if (!latest && safes.has(file.admin) && from === world.deployer) return [...record, planFirstMove(world, from)]
+  if (!latest && !manifest.earlier && safes.has(file.admin) && from === world.deployer)
+    return [...record, planFirstMove(world, from)]
   const notes = contracts ? [] : [...(await describeKept(world, others)), ...(await listStrangers(world))]
   const change = { kind: 'change', gas: GAS } as const
   if (!admins.includes(file.admin)) {

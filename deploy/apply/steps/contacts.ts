@@ -1,11 +1,10 @@
 /** The watcher's contacts. They are personal data, so they stay out of the plan, the lock file and version control. */
 import { mkdir, rm } from 'node:fs/promises'
-import path from 'node:path'
 import { type Contact, type ContactNames, readContacts } from '@nexus/governance/watch/contacts'
-import { isInside } from '@nexus/runtime/backup/named-files'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import { getAddress } from 'viem'
 import { listGaps, type Officials, readOfficials } from '../../doctor/contacts.ts'
+import { planIgnoring } from '../../engine/files.ts'
 import { names, toJson } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { type Change, type Step, warning } from '../step.ts'
@@ -45,16 +44,6 @@ async function listOfficials(world: World): Promise<Officials> {
   }
 }
 
-function planIgnoring({ folder }: World, name: string): Change[] {
-  if (!isInside(folder.at(), folder.at(name))) return []
-  const line = `/${path.relative(folder.at(), folder.at(name)).replaceAll(path.sep, '/')}`
-  const text = folder.read('.gitignore') ?? ''
-  const patterns = [line, line.replace(/\.\w+$/, '.*')]
-  if (text.split(/\r?\n/).some(one => patterns.includes(one))) return []
-  const added = `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${line}\n`
-  return [{ kind: 'change', text: `add ${name} to .gitignore`, run: () => folder.write('.gitignore', added) }]
-}
-
 export const planContacts: Step = async world => {
   if (!world.hasNode) return []
   const { file, folder, manifest } = world
@@ -73,7 +62,7 @@ export const planContacts: Step = async world => {
   }
   const count = new Set(contacts.map(({ seat, account }) => seat ?? account)).size
   return [
-    ...planIgnoring(world, file.contacts),
+    ...planIgnoring(folder, file.contacts),
     ...planCopy(COPY, toJson(contacts), `tell ${count} seats and accounts of their duties, as ${file.contacts} says`),
     ...planCopy(`${HOME}/${names.manifest}`, toJson(manifest), `write ${HOME}/${names.manifest}`),
     ...listGaps(await listOfficials(world), contacts).map(gap => warning(`${file.contacts}: ${gap}`)),

@@ -1,4 +1,5 @@
 /** Calls that no field of the network file states, such as a ruling or a pause. */
+import { rename } from 'node:fs/promises'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
@@ -27,6 +28,7 @@ export function planGivenCalls(callsFile: string): Step {
         calls: async () => calls.map((call, n) => ({ ...call, label: `call ${n + 1} of ${callsFile}` })),
         async after() {
           isSent = true
+          await rename(callsFile, `${callsFile}.sent`) // the same command would send them again
         },
       },
     ]

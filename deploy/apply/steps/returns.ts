@@ -8,6 +8,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { openKey } from '@nexus/runtime/keystore'
 import { type Address, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
+import { NOBODY } from '../deliver.ts'
 import { limitFees, readGasPrice } from '../fee-limit.ts'
 import { findKeystore } from '../members.ts'
 import { type Admin, type Item, type Step, send, wait, warning } from '../step.ts'
@@ -21,6 +22,7 @@ const KEPT_GAS = 300_000n
 export const planReturns: Step = async world => {
   if (world.contracts) return []
   const bonds = await Promise.all([world.file.admin, ...world.otherAdmins].map(payer => planBonds(world, payer)))
+  if (world.sender === NOBODY) return bonds.flat()
   // A leaver's money could go to a mistyped address, before that has applied once.
   const isProven =
     world.safes.has(world.file.admin) ||

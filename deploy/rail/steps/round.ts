@@ -10,6 +10,7 @@ import { readRegister } from '@nexus/funding/residents/register'
 import { findMotion, hasFailed, isUnderWay, motionKey } from '@nexus/governance/rail/file/proposals'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
+import { planIgnoring } from '../../engine/files.ts'
 import { wait, warning } from '../../engine/items.ts'
 import { lastDayBefore } from '../days.ts'
 import type { Motion } from '../motion.ts'
@@ -57,7 +58,10 @@ async function planRegister(world: RailWorld, { register, settings }: RailRound)
     await openRegister(by, parties, folder.at(SECRET_FILE))
     by.say(`Back up ${secret}, and show it to nobody: it gives every resident's code`)
   }
-  return [{ kind: 'change', text: `open a register of residents, with its secret in ${SECRET_FILE}`, run }]
+  return [
+    ...planIgnoring(folder, SECRET_FILE),
+    { kind: 'change', text: `open a register of residents, with its secret in ${SECRET_FILE}`, run },
+  ]
 }
 
 async function planOpening(world: RailWorld, { key, settings, times, register }: RailRound): Promise<Motion> {

@@ -1,4 +1,4 @@
-import { rmSync, statSync } from 'node:fs'
+import { rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { temporaryName } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
@@ -69,6 +69,7 @@ async function restore(backup: string, { dir, passphrase, lostDisk, snapshot: wa
     const snapshot = await (await import('./backup-bucket.ts')).fetchFromBucket(backup, download, wanted)
     const result = await restoreBackup(download, dir, options)
     isNeeded = result.missing.some(({ copy }) => copy)
+    if (isNeeded) writeFileSync(path.join(download, '.gitignore'), '*\n') // it has keys and passphrases
     return { ...result, snapshot, download: isNeeded ? download : undefined }
   } finally {
     if (!isNeeded) rmSync(download, { recursive: true, force: true })

@@ -63,10 +63,10 @@ const RULES: readonly Rule[] = [
     ],
   },
   { causes: ['disk-low'], effects: ['not-ready', 'publishing-late'], when: says(/the disk|ENOSPC/) },
-  { causes: ['signer-failing'], effects: ['calls-not-sent', 'transaction-stuck'], when: isSameAccount },
+  { causes: ['signer-failing', 'no-ether'], effects: ['calls-not-sent', 'transaction-stuck'], when: isSameAccount },
   {
     causes: ['no-ether', 'gas-low'],
-    effects: ['no-ether', 'gas-low', 'calls-not-sent', 'transaction-stuck'],
+    effects: ['no-ether', 'gas-low', 'calls-not-sent'],
     when: isSameAccount,
   },
   {
