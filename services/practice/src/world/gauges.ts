@@ -17,6 +17,8 @@ import { type Flood, GAUGES, inventLevelCm, planFlood } from './river.ts'
 const INTERVAL_SECONDS = 1_800
 const FIRST_READING_AT = Date.parse('2027-01-01') / 1_000
 
+type Answer = [status: number, body: string, type: string | undefined]
+
 const timeOf = (sequence: number): number => FIRST_READING_AT + (sequence - 1) * INTERVAL_SECONDS
 
 function writeGauges(folder: string): void {
@@ -37,6 +39,8 @@ export async function openGauges(folder: string) {
   const floods: Flood[] = existsSync(floodsFile) ? JSON.parse(readFileSync(floodsFile, 'utf8')) : []
   const offsetsCm = new Map(Object.entries(GAUGES))
   const heads = new Map<string, Head>()
+  /** Until the next reading. All operators ask for the same ones, at once. */
+  const batches = new Map<string, Answer>()
   let receiver: RunningBridge | undefined
   let now = 0
 
@@ -44,6 +48,7 @@ export async function openGauges(folder: string) {
   async function catchUp(url: string, { id, name }: DeviceConfig): Promise<void> {
     const last = Math.floor((now - FIRST_READING_AT) / INTERVAL_SECONDS) + 1
     for (let head = heads.get(name) ?? START; head.sequence < last; heads.set(name, head)) {
+      batches.clear()
       const readings = Array.from({ length: Math.min(MAX_READINGS, last - head.sequence) }, (_, n) => {
         const sequence = head.sequence + 1 + n
         const at = timeOf(sequence)
@@ -70,11 +75,16 @@ export async function openGauges(folder: string) {
      * The gauges send only when somebody asks. So a jump of the clock never shows them silent, and a world without a city spends nothing on them.
      * @param route of the receiver, without its first slash
      */
-    async ask(at: number, route: string): Promise<Response> {
+    async ask(at: number, route: string): Promise<Answer> {
       now = at
       receiver ??= await startBridge(config, { log: silentLog, clock: { ...systemClock, nowMs: () => now * 1_000 } })
       for (const device of config.devices) await catchUp(receiver.url, device)
-      return fetch(`${receiver.url}/${route}`)
+      const known = batches.get(route)
+      if (known) return known
+      const reply = await fetch(`${receiver.url}/${route}`)
+      const answer: Answer = [reply.status, await reply.text(), reply.headers.get('content-type') ?? undefined]
+      if (reply.ok && route.startsWith('batches/')) batches.set(route, answer)
+      return answer
     },
     stop: async () => receiver?.stop(),
   }

@@ -53,11 +53,6 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string, plan
     return [200, `The river rises from tomorrow on, and peaks at ${height} m at ${formatUtcSeconds(peakAt)}.`]
   }
 
-  async function askReceiver(river: Gauges, route: string): Promise<Reply> {
-    const reply = await river.ask(await clock.nowSeconds(), route)
-    return [reply.status, await reply.text(), reply.headers.get('content-type') ?? undefined]
-  }
-
   async function answer(request: IncomingMessage): Promise<Reply> {
     const { method, url: target = '/' } = request
     const { pathname, search, searchParams } = new URL(target, url)
@@ -69,7 +64,7 @@ export async function serveWorld(rpc: LocalRpc, port: number, file: string, plan
     if (plant && route === 'pawapay') return [200, await renderTrouble(plant, await text(request)), 'text/html']
     if (gauges && method === 'POST' && route === 'flood') return flood(gauges, argument)
     if (gauges && method === 'GET' && route === 'river')
-      return askReceiver(gauges, pathname.slice('/river/'.length) + search)
+      return gauges.ask(await clock.nowSeconds(), pathname.slice('/river/'.length) + search)
     const read = ARCHIVES.get(pathname)
     if (!read) return [404, 'the practice world mirrors only the source open-meteo']
     const { data, error } = archiveQuery.safeParse(Object.fromEntries(searchParams))
