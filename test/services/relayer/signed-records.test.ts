@@ -78,3 +78,36 @@ for (const reading of FEEDS)
       expect(mine).to.include('left out: it signed two histories')
     })
   })
+
+describe('an operator whose receiver failed during its last look', () => {
+  const feed = feedSpecFor({
+    catalogue,
+    model: 'expression',
+    params: {
+      expression: 'max(nyando)',
+      'nyando.quantity': 'level',
+      'nyando.unit': 'm',
+      decimals: 2,
+      payout: '4.00:0/0/0 5.00:1/1/1',
+      gapDays: 30,
+    },
+    ...variablesSource({ nyando: gauges }),
+    datasetVersion: '1',
+    uncertainty: { value: '0.02 m', source: 'the maker of the gauge' },
+  })
+
+  async function judge(asOf: number) {
+    const { pack } = await sealed({ feed, window, obtain: obtain(honest) })
+    const bytes = bytesOf({ ...recordsOf([{ ...honest, batches: [] }], 2), asOf })
+    const own = (await obtain(honest)()).map(input => ({ ...input, bytes }))
+    const readings = createOwnReadings({ catalogue, clock: manualClock().clock, compute, obtain: async () => own })
+    expect(`${(await readings.of(feed, window, 0)).waitingFor}`).to.include('The rule for gaps')
+    const { registry } = fakeRegistry({ timestamp: asOf })
+    return (await evaluate({ catalogue, registry, readings, compute, freshMs: 0 }, pack, pack.files)).kind
+  }
+
+  it('waits for no gap that the pack fills with signed readings, but still for the 72 hours', async () => {
+    expect(await judge(window.to + 3 * DAY)).to.equal('agrees')
+    expect(await judge(window.to + 2 * DAY)).to.equal('not-now')
+  })
+})

@@ -62,7 +62,13 @@ export async function evaluate(
   if (known) return ofChain.length > 0 ? { kind: 'differs', differences: ofChain } : { kind: 'agrees', own: [...known] }
   const compareWithOwn = async (notOlderThanMs: number) => {
     const obtained = await deps.readings.of(feed, window, notOlderThanMs)
-    const compared = await withRecordsOf(files, { own: obtained, compute: deps.compute, feed, window })
+    const compared = await withRecordsOf(files, {
+      own: obtained,
+      catalogue: deps.catalogue,
+      compute: deps.compute,
+      feed,
+      window,
+    })
     return {
       ...compared,
       ofSource: [...compared.doubts, ...sourceDifferences(deps.catalogue, feed, { ...claims, inputs }, compared.own)],

@@ -4,7 +4,7 @@ import { findSignedDataset } from '../packs/feed-sources.ts'
 import { compareRecords } from '../stations/records/compare.ts'
 import { recordsBytes } from '../stations/records/obtain.ts'
 import { openRecords } from '../stations/records/verify.ts'
-import type { Compute, OwnReading } from './own-reading.ts'
+import { computeReading, type OwnReading, type OwnReadingDeps } from './own-reading.ts'
 import type { Difference } from './state.ts'
 
 export interface ComparedReading {
@@ -20,7 +20,12 @@ export interface ComparedReading {
 /** For feeds of signed readings: compares the records in a pack with the own ones. Other feeds stay as they are. */
 export async function withRecordsOf(
   files: ReadonlyMap<string, Uint8Array>,
-  { own, compute, feed, window }: { own: OwnReading; compute: Compute; feed: FeedSpec; window: Window },
+  {
+    own,
+    feed,
+    window,
+    ...deps
+  }: Pick<OwnReadingDeps, 'catalogue' | 'compute'> & { own: OwnReading; feed: FeedSpec; window: Window },
 ): Promise<ComparedReading> {
   const compared = own.inputs.flatMap(({ name, bytes }) => {
     const theirs = files.get(`inputs/${name}`)
@@ -34,8 +39,13 @@ export async function withRecordsOf(
     return records ? { ...input, bytes: recordsBytes(records) } : input
   })
   const [differences, unnamed] = [compared.flatMap(one => one.differences), compared.flatMap(one => one.unnamed)]
+  // The pack can fill the gaps that we waited for. The records keep our own time, so it cannot shorten the wait for late readings.
+  const computed =
+    deps.catalogue && own.waitingFor?.length
+      ? await computeReading(deps, feed, window, inputs)
+      : await deps.compute(feed, window, inputs)
   return {
-    own: { ...own, ...(await compute(feed, window, inputs)) },
+    own: { ...own, ...computed, inputs: own.inputs },
     differences: differences.map(({ check, mine, theirs }) => ({
       check,
       mine: mine.slice(0, 500),
