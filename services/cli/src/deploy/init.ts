@@ -104,7 +104,7 @@ export const init = action({
 /** The network file belongs in version control, and the keys and contacts beside it do not. */
 function ignoreKeys(file: string): void {
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split(/\r?\n/) : []
-  const missing = ['/admin/', `/${names.node}/`, '/contacts.*'].filter(line => !lines.includes(line))
+  const missing = ['/admin/', `/${names.node}/`, '/contacts.*', '/backup.key'].filter(line => !lines.includes(line))
   mkdirSync(path.dirname(file), { recursive: true })
   if (missing.length > 0) appendFileSync(file, `${lines.at(-1) ? '\n' : ''}${missing.join('\n')}\n`)
 }
