@@ -33,10 +33,13 @@ export function observe(programme: Programme) {
       args: [addressOf(account)],
     })
 
-  /** Waits for the services, until the result has these fields. */
+  /** Waits for the services, until the result has these fields. A command that says "try again" is repeated. */
   async function waitFor(read: () => Promise<unknown>, expected: unknown): Promise<void> {
     for (const deadline = Date.now() + WITHIN_MS; ; await sleep(POLL_MS)) {
-      const changes = missing(expected, await read())
+      const changes = await read().then(
+        found => missing(expected, found),
+        error => (`${error}`.includes('exit 75:') ? [`${error}`] : Promise.reject(error)),
+      )
       if (changes.length === 0) return
       if (Date.now() > deadline) expect.fail(`${changes}\n${programme.read('node.log').slice(-4_000)}`)
     }
