@@ -1,25 +1,20 @@
 /** The story's money on chain: a trader advances the cash, and the escrow reimburses it. */
 
 import { readFileSync } from 'node:fs'
-import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import { readEvents } from '@nexus/runtime/events'
-import { chainClock } from '@nexus/runtime/localchain/clock'
 import { getAddress } from 'viem'
 import { accounts } from '../accounts.ts'
 import { endow } from '../commons/endow.ts'
-import { chainEvents } from '../events.ts'
 import { testToken } from '../faucet.ts'
 import type { NetworkDeps } from '../network.ts'
 import { programme } from '../payments/programme.ts'
 import { type Provider, vaultOf } from '../payments/services.ts'
-import { until } from '../poll.ts'
+import { watchRuns } from '../payments/watch-runs.ts'
 import { USD } from '../scenario.ts'
 import type { Flags } from '../shell.ts'
 import { AMOUNT, type Field, HOUSEHOLDS } from './field.ts'
 
 const RATE = 130n
 export const VOUCHER_ASSETS = (AMOUNT * USD) / RATE
-const WITHIN_MS = 900_000
 export const trader: Provider = {
   name: 'cash',
   account: accounts.providers.phones,
@@ -28,23 +23,10 @@ export const trader: Provider = {
 }
 
 export function openEscrow(network: NetworkDeps, { shell, office }: Field) {
-  const { rpc, layout, manifest } = network
-  if (!manifest.fiatOrders) throw new Error('the manifest has no payment orders')
-  const orders = { address: manifest.fiatOrders, abi: fiatOrdersAbi } as const
+  const { rpc, layout } = network
+  const runs = watchRuns(network)
   const token = testToken(network)
   const out = shell.relative(layout.payments(trader.name, 'out'))
-  const reach = (eventName: 'OrderSent' | 'OrderPaid' | 'OrderReturned', count: number) =>
-    until(
-      async () => {
-        const { length } = await readEvents(rpc.client, {
-          ...orders,
-          eventName,
-          fromBlock: BigInt(manifest.deployedAtBlock),
-        })
-        return length >= count ? length : undefined
-      },
-      { what: `${count} × ${eventName}`, withinMs: WITHIN_MS },
-    )
   const { folder, keyFile } = vaultOf(layout, trader)
   const vault = { vault: shell.relative(folder), 'vault-key': shell.relative(keyFile) }
   return {
@@ -84,26 +66,19 @@ export function openEscrow(network: NetworkDeps, { shell, office }: Field) {
         accounts: shell.relative(layout.files('accounts.csv')),
         ...vault,
       })
-      for (const [account] of readFileSync(layout.files('accounts.csv'), 'utf8').matchAll(/^0x\w{40}/gm))
-        await token.mint(getAddress(account), VOUCHER_ASSETS)
+      const [account = ''] = /^0x\w{40}/m.exec(readFileSync(layout.files('accounts.csv'), 'utf8')) ?? []
+      await token.mint(getAddress(account), bonds)
       await programme(network).order(trader, 'orders')
-      await reach('OrderSent', HOUSEHOLDS)
+      await runs.waitFor('the trader to take the run', async () => (await runs.readAll())[0]?.state === 'taken')
     },
     /** Hands the reports on, and waits until the chain has so many results. */
     async settle(paid: number, unpaid: number) {
       await office('pay cash escrow 1', { out })
-      const finalAt = await until(
-        async () => {
-          const anchors = await chainEvents(rpc, manifest).anchors()
-          const answers = anchors.reduce((sum, { value }) => sum + value, 0n)
-          return answers >= paid ? Math.max(...anchors.map(anchor => anchor.finalAt)) : undefined
-        },
-        { what: `answers for ${paid} vouchers`, withinMs: WITHIN_MS },
-      )
-      await chainClock(rpc.request).moveTo(finalAt)
-      const [reimbursed, returned] = await Promise.all([reach('OrderPaid', paid), reach('OrderReturned', unpaid)])
+      await runs.returned(unpaid)
+      await runs.confirmed(paid)
+      const [reimbursed, returned] = await Promise.all([runs.count('paid'), runs.count('returned')])
       const balance = await rpc.client.readContract({
-        ...orders,
+        ...runs.contract,
         functionName: 'balanceOf',
         args: [token.address, trader.account.address],
       })

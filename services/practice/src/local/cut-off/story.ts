@@ -56,7 +56,7 @@ export async function runCutOff({ folder, progress }: { folder: string; progress
         return { rpc, layout, manifest }
       },
     )
-    const services = await paymentServices({ ...network, rpcUrl, purpose: 'Flood' }, [trader])
+    const services = await paymentServices({ ...network, rpcUrl, purpose: 'Flood', inRuns: true }, [trader])
     stops.push(() => services.stop())
     await progress.step('start the committee, and the bridge of a trader who advances the cash', () => services.start())
     const field = await progress.step(
@@ -70,7 +70,10 @@ export async function runCutOff({ folder, progress }: { folder: string; progress
       'Island releases by itself, on its gauge and two cards, and pays up to its local limit',
       async () => payOnIsland(field),
     )
-    await progress.step('the donor funds each household; the trader takes an order for each voucher', escrow.order)
+    await progress.step(
+      'the donor funds the households; the trader takes a run with a line for each voucher',
+      escrow.order,
+    )
     const copiesPaid = await payAndReport(field, progress)
 
     progress.chapter('Reconcile')
