@@ -1,10 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { approveOrders, draftOrders, registerPeople, sendOrders, signOrders } from '@nexus/lib/payments'
 import { mintTokens, skipTo } from '@nexus/lib/testing'
 import { expect } from 'chai'
 import { getAddress, parseEther, zeroHash } from 'viem'
 import { buildRun } from '../../../services/cover/src/runs/build.ts'
 import { LINES, type Line } from '../../../services/cover/src/runs/formats.ts'
+import { accountOf, coverGroupId } from '../../../services/cover/src/runs/groups.ts'
 import { listOrigins } from '../../../services/cover/src/runs/history.ts'
 import { recordsOf } from '../../../services/cover/src/runs/list.ts'
 import { withLedger } from '../../../services/lib/src/payments/ledger.ts'
@@ -26,6 +28,7 @@ import { listMessages } from '../../../services/payments/src/payouts/messages.ts
 import { reviewOrderFile } from '../../../services/payments/src/payouts/review-file.ts'
 import { findLines } from '../../../services/payments/src/payouts/runs/find-lines.ts'
 import { withLines } from '../../../services/payments/src/payouts/runs/lines.ts'
+import { planSurplus } from '../../../services/payments/src/payouts/runs/surplus.ts'
 import { requireRuns } from '../../../services/payments/src/payouts/runs/view.ts'
 import { approvePayouts } from '../../../services/payments/src/payouts/sign.ts'
 import { signDraft } from '../../../services/payments/src/payouts/sign-files.ts'
@@ -41,7 +44,7 @@ import { startRunOrders } from './run-orders-world.ts'
 
 const now = () => new Date().toISOString()
 
-/** One season, in order. In the maize group, Ann has 6,000 KES with a top-up, Ben 3,000 and Cara 1,500. Ben also has an account of his own. */
+/** One season, in order. In the maize group, Ann has 6,000 KES with a top-up, Ben 3,000 and Cara 1,500. Ben also has an account of his own. Somebody has added 3 tokens of cover for nobody. */
 describe('the officers of a payout run', () => {
   let w: Awaited<ReturnType<typeof startRunOrders>>
   let desk: ReturnType<typeof openDesk>
@@ -56,6 +59,8 @@ describe('the officers of a payout run', () => {
     for (const sum of [500, 5_500]) await w.sellInGroup('ann', w.maize, sum, '129')
     await w.sellInGroup('ben', w.maize, 3_000, '129')
     await w.sellInGroup('cara', w.maize, 1_500, '129')
+    const group = accountOf(w.runs.address, { ...w.terms, id: coverGroupId(w.client.account.address, w.maize) })
+    await w.send(coverPoolsOf(w.manifest), 'buy', [BigInt(w.maize), 3_000_000n, group])
     await w.measure(w.maize, '0', 0)
     await w.give('ben', 2_000_000n)
     desk = openDesk(w.store, w.settings)
@@ -113,6 +118,17 @@ describe('the officers of a payout run', () => {
     await desk.background.run()
     return body
   }
+
+  it('leave the seller what the cover for nobody has paid: a third of 3 tokens', async () => {
+    const { address: seller } = w.client.account
+    const args = [w.terms.asset.address, seller] as const
+    const readDeposit = () => w.network.client.readContract({ ...w.runs, functionName: 'balanceOf', args })
+    const before = await readDeposit()
+    expect(await planSurplus(w.network, w.terms.approver)).to.deep.equal([])
+    for (const call of await planSurplus(w.network, seller)) await w.send(call, call.functionName, call.args)
+    expect(Number((await readDeposit()) - before)).to.be.within(999_999, 1_000_000)
+    expect(await planSurplus(w.network, seller)).to.deep.equal([])
+  })
 
   it('see both kinds of money, and ask the chain only about people with an account of their own', async () => {
     expect((await officer.get('/')).body).to.contain('3,500 KES and 2 nxUSD are owed to 3 people')

@@ -1,6 +1,7 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { depositCalls, ordersAt, withdrawCall } from '@nexus/payments/fiat-bridge/contract'
 import { findEscrow } from '@nexus/payments/fiat-bridge/deposits'
+import { planSurplus } from '@nexus/payments/payouts/runs/surplus'
 import { flag, required } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -44,8 +45,10 @@ export const withdraw = transaction({
   async plan(input, { network, account }) {
     const asset = await tokenOf(network, input.asset)
     const assets = parseAmount(input.amount, asset)
+    const escrow = findEscrow(network.manifest, input.singleOrders)
+    const surplus = escrow === network.manifest.payoutRuns ? await planSurplus(network, account.address) : []
     return {
-      calls: [withdrawCall(network.manifest, asset.address, assets, findEscrow(network.manifest, input.singleOrders))],
+      calls: [...surplus, withdrawCall(network.manifest, asset.address, assets, escrow)],
       effects: { provider: account.address, assets },
       text: rows('Withdraw money', [['amount', amountText(assets, asset)]]),
     }

@@ -1,0 +1,20 @@
+/** What a group's cover has paid for nobody, as when a stranger added to it, belongs to its seller. */
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { type Address, isAddressEqual } from 'viem'
+import { requireRuns } from './view.ts'
+
+/** The calls that move the surplus of a seller's groups to its deposit. */
+export async function planSurplus(network: Readable, seller: Address): Promise<PlannedCall[]> {
+  const { groups, payoutRuns: address } = await requireRuns(network)
+  const calls: PlannedCall[] = []
+  for (const group of groups.values().filter(one => isAddressEqual(one.seller, seller))) {
+    const { initiator, approver, cover } = group
+    const args = [{ initiator, approver, seller, coverId: BigInt(cover) }] as const
+    const call = { address, abi: payoutRunsAbi, args }
+    const { surplusAssets } = await reading(() => network.client.readContract({ ...call, functionName: 'groupOf' }))
+    if (surplusAssets > 0n) calls.push({ ...call, label: "collect a group's surplus", functionName: 'releaseSurplus' })
+  }
+  return calls
+}
