@@ -42,7 +42,7 @@ export interface Balance {
 export type Ask = (
   method: Outgoing['method'],
   route: string,
-  more?: Pick<Outgoing, 'body' | 'contentType' | 'headers'>,
+  more?: Pick<Outgoing, 'body' | 'contentType' | 'headers' | 'isReadOnly'>,
 ) => Promise<Answer>
 
 const MAX_BYTES = 256 * 1024 * 1024

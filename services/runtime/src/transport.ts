@@ -17,6 +17,8 @@ export interface Outgoing {
   timeoutMs: number
   /** An answer with more is cut off and refused. */
   mostBytes: number
+  /** It changes nothing, so it is sent again if the server has closed a kept connection. */
+  isReadOnly?: boolean
 }
 
 export interface Answer {
@@ -86,7 +88,9 @@ function send(outgoing: Outgoing, http: HttpAgent, https: HttpsAgent): Promise<A
         tryAgainError('peer-timeout', `${method} ${url} was not answered within ${timeoutMs} ms`, { url, timeoutMs }),
       )
     }, timeoutMs)
+    let hasFailed = false
     const fail = (error: Error) => {
+      hasFailed = true
       clearTimeout(timer)
       request.destroy()
       reject(
@@ -100,7 +104,12 @@ function send(outgoing: Outgoing, http: HttpAgent, https: HttpsAgent): Promise<A
             ),
       )
     }
-    request.on('error', fail)
+    request.on('error', (error: NodeJS.ErrnoException) => {
+      const isStale = request.reusedSocket && (error.code === 'ECONNRESET' || error.code === 'EPIPE')
+      if (hasFailed || !isStale || !outgoing.isReadOnly) return fail(error)
+      clearTimeout(timer)
+      resolve(send(outgoing, http, https))
+    })
     request.on('response', response => {
       const chunks: Buffer[] = []
       let length = 0

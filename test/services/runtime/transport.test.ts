@@ -88,6 +88,25 @@ describe('messages between processes', () => {
       (error: { code?: string }) => error.code ?? 'no code',
     )
 
+  it('repeats only a read-only request when the server has closed a kept connection', async () => {
+    const server = createTcpServer(socket =>
+      socket.once('data', () => {
+        socket.write('HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n')
+        socket.once('data', () => socket.destroy())
+      }),
+    ).listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    const transport = httpTransport()
+    closing.push(() => server.close(), transport.close)
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const post = (isReadOnly: boolean) =>
+      transport.request({ method: 'POST', url, timeoutMs: WITHIN_MS, mostBytes: 1, isReadOnly }).then(
+        ({ status }) => status,
+        ({ code }) => code,
+      )
+    expect([await post(false), await post(true), await post(false)]).to.deep.equal([200, 200, 'peer-unreachable'])
+  })
+
   it('takes a certificate that it trusts itself at any address, and one of an authority only at its own', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-moved-'))
     closing.push(() => rmSync(folder, { recursive: true }))

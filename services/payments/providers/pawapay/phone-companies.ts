@@ -77,7 +77,7 @@ export async function findWallet(
   companies: () => Promise<readonly PhoneCompany[]>,
   { phone, network }: { phone: string; network: string },
 ): Promise<{ phoneNumber: string; provider: string } | 'INVALID_PHONE_NUMBER' | 'UNKNOWN_NETWORK'> {
-  const answer = await ask('POST', '/v2/predict-provider', jsonBody({ phoneNumber: phone }))
+  const answer = await ask('POST', '/v2/predict-provider', { ...jsonBody({ phoneNumber: phone }), isReadOnly: true })
   if (answer.status === 400) return 'INVALID_PHONE_NUMBER'
   const read = predicted.safeParse(jsonOf(answer))
   if (answer.status !== 200 || !read.success) throw answerError('the phone company of a number', answer)
