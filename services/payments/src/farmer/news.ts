@@ -71,7 +71,7 @@ const saleTextId = ({ id, state, payer, payee, told }: Sale) =>
 /** @param write returns undefined if the text must wait */
 const tellSales = (
   deps: NewsDeps,
-  sales: readonly Sale[],
+  sales: readonly Pick<Sale, 'id' | 'state'>[],
   write: (policy: Policy, sale: Sale) => Letter | null | undefined,
 ) =>
   queueEach(deps, sales, ({ id, state }) => {
@@ -86,9 +86,9 @@ const tellSales = (
 
 export async function queueSaleNews(deps: NewsDeps): Promise<void> {
   const { store, provider, nowMs, lateMs } = deps
-  const untold = findSales(
-    store,
-    `id IN (SELECT id FROM sales WHERE told <> state AND (state NOT IN ('new', 'paid', 'buying') OR ${AWAITS_BATCH}))`,
+  const untold = store.all<Pick<Sale, 'id' | 'state' | 'sinceMs' | 'network'>>(
+    `SELECT id, state, sinceMs, network FROM sales
+     WHERE id IN (SELECT id FROM sales WHERE told <> state AND (state NOT IN ('new', 'paid', 'buying') OR ${AWAITS_BATCH}))`,
   )
   const {
     asked = [],
