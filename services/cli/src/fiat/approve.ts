@@ -102,7 +102,14 @@ export const approve = transaction({
         ['signed by', getAddress(first.recipient.initiator)],
         ...(process.stderr.isTTY ? shown : []), // logs must not name people
         ...changeRows(changes),
-        ...(warnings > 0 ? [['look at', `${warnings} with another number than before: ask them`] as const] : []),
+        ...(warnings > 0
+          ? [
+              [
+                'look at',
+                `${warnings} with another number than before: ask them. --people FILE lists everybody`,
+              ] as const,
+            ]
+          : []),
       ]),
     }
   },

@@ -45,7 +45,9 @@ export async function draftRun(
   if (due && [...listOrigins(view, payer), ...listMemberLists(vault, payer)].filter(isDue).length < due.owed.length)
     notes.add(OTHER_LIST)
 
-  async function* linesOf(origin: Origin): AsyncGenerator<NewLine> {
+  /** Sorted by salted ID: in the register's order, a cooperative's roster would tell whose line is whose. */
+  async function linesOf(origin: Origin): Promise<NewLine[]> {
+    const own: NewLine[] = []
     const shares = await readShares(deps, view, payer, origin)
     for (const note of shares.notes) notes.add(note)
     const unknown = new Map(shares.members)
@@ -55,19 +57,20 @@ export async function draftRun(
       if (!request.admits(person)) continue
       for (const { assets, amount, reference, replaced } of await pricer.price(person, shares.fundsOf(member))) {
         const replaces = replaced ? orderIdOf(chainId, contract, replaced) : zeroHash
-        yield { member, origin: origin.id, payee, assets, amount, reference, replaces }
+        own.push({ member, origin: origin.id, payee, assets, amount, reference, replaces })
       }
     }
     for (const [id, { owedAssets }] of unknown)
       if (owedAssets > dustAssets(asset))
         pricer.skip(id, 'this vault does not have them: import them under the same IDs')
+    return own.sort((a, b) => Number(a.member > b.member) - Number(a.member < b.member))
   }
 
   async function* lines(): AsyncGenerator<NewLine> {
     const paid = new Set<Origin>()
     for (const origin of origins) {
       if (paid.size === MAX_ORIGINS) return void notes.add(MORE_GROUPS)
-      for await (const line of linesOf(origin)) {
+      for (const line of await linesOf(origin)) {
         paid.add(origin)
         yield line
       }
