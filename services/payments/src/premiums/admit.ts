@@ -13,6 +13,7 @@ import { awaitsRows, closeBatch } from './groups/closing.ts'
 import { groupsOf } from './groups/records.ts'
 import { recoverBatches } from './groups/recover.ts'
 import { SOLD_OUT, whyNotAsk, whyPaused, whyStop } from './offer.ts'
+import { SELF_SOLD } from './person.ts'
 import type { Sale } from './sale-types.ts'
 import { type Change, changeSale, findSales } from './sales.ts'
 
@@ -25,14 +26,25 @@ const EXPIRY_MS = 86_400_000
 const RESERVED = 'others were asked for the rest of the offer'
 /** Reasons with this beginning raise an alarm at once. */
 export const LACKS = 'the seller lacks'
+/** A request expires after `requestMs`, also in our own queue. So a list's members are admitted so many at a time, while fewer wait. */
+const MAX_QUEUED = 1_000
+const NEW = "state = 'new' AND cover = ?"
+const LISTED = `payer = '' AND NOT ${SELF_SOLD}`
+
+const countQueued = ({ store, clock }: SellerDeps): number =>
+  Number(
+    store.get("SELECT count(*) AS count FROM sales WHERE state = 'asked' AND dueMs <= ?", clock.nowMs())?.['count'],
+  )
 
 /**
  * INV-PREM-3: lets the buyers of a cover be asked for money, as far as tokens, gas and the offer suffice for them and for all who were
  * asked before.
  */
-export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
+export async function admitSales(deps: SellerDeps, cover: Hex, maxQueued = MAX_QUEUED): Promise<void> {
   const { store, chain, network, account, clock, config, transactions } = deps
   if (groupsOf(store, cover).length > 0 && awaitsRows(deps, cover)) return
+  let room = countQueued(deps) < maxQueued ? maxQueued : 0
+  if (room === 0 && !store.get(`SELECT id FROM sales WHERE ${NEW} AND NOT (${LISTED}) LIMIT 1`, cover)) return
   await recoverBatches(deps, cover)
   // Read before the chain: a purchase that is mined in between then counts twice, and never not at all.
   const promised = listReserved(deps)
@@ -80,8 +92,14 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
 
   const nowMs = clock.nowMs()
   store.atomically(() => {
-    const waiting = findSales(store, "state = 'new' AND cover = ? ORDER BY sinceMs, id", cover)
-    for (const sale of waiting) {
+    const waiting = store.all<{ id: string; listed: number }>(
+      `SELECT id, CASE WHEN ${LISTED} THEN 1 ELSE 0 END AS listed FROM sales WHERE ${NEW} ORDER BY sinceMs, id`,
+      cover,
+    )
+    const declined: Sale[] = []
+    for (const { id, listed } of waiting) {
+      const [sale] = listed && room === 0 ? [] : findSales(store, 'id = ?', id)
+      if (!sale) continue
       // A member who has prepaid waits for as long as a pause lasts. Nobody else is asked for money after a day.
       if (paused !== null && (sale.payer || nowMs - sale.sinceMs <= EXPIRY_MS)) {
         const sinceMs = sale.payer ? nowMs : sale.sinceMs
@@ -99,13 +117,15 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
       else if (end !== null) change = { state: 'declined', reason: end, dueMs: null }
       else if (wait !== null) change = { reason: wait, dueMs: nowMs + config.confirmMs }
       else {
+        room -= listed
         buyers.set(...countWith(sale))
         priceAssets += sale.priceAssets
         sumAssets += sale.sumAssets
       }
       changeSale(store, sale, change, nowMs)
+      if (change.state === 'declined') declined.push(sale)
     }
-    deps.seals?.noteDeclined(waiting)
+    deps.seals?.noteDeclined(declined)
   })
   // Nothing on chain holds the rest for those who have paid, and the others should not wait a day for their refusal.
   if (store.get("SELECT id FROM sales WHERE state = 'new' AND cover = ? AND reason = ? LIMIT 1", cover, RESERVED))
