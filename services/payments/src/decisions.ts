@@ -31,6 +31,7 @@ export interface Decided {
  * Takes over what two people found out about payments that no answer settles. A row counts once: to change a decision, add another row.
  * @param reasonOf how much of a reason the ledger may keep: it can name the person who is paid
  * @param paymentFor finds a payment that a row names by its account
+ * @param onUnusable gets the problem of each row that has no effect
  * @throws Refusal if the file is no such table
  */
 export function takeDecisions(
@@ -38,6 +39,7 @@ export function takeDecisions(
   bytes: Uint8Array,
   reasonOf = (reason: string): string => reason,
   paymentFor?: (account: string) => string | undefined,
+  onUnusable?: (problem: string) => void,
 ): Decided {
   const text = tableText(bytes, 'windows-1252') // the names of staff are only compared
   const dialect = dialectOf(text, names => COLUMNS.every(name => names.includes(name)))
@@ -56,6 +58,7 @@ export function takeDecisions(
     const change = decide(store, { payment, result, reason, by, approvedBy }, source, reasonOf)
     if (typeof change === 'string') {
       decided.problems.push(`row ${row}: ${change}`)
+      onUnusable?.(`row ${row}: ${change}`)
       return
     }
     if (change.hasMoved) decided.changed++

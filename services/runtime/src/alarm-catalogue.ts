@@ -281,6 +281,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy: 'Order again. If the run was wrong, find out first who made and signed it.',
       level: 'warn',
     },
+    'decision-unusable': {
+      when: "A row of the bridge's `decisions.csv` has no effect.",
+      remedy:
+        "Correct or delete it, also in the members' files. A payment's ID begins with N: alarms and `nexus fiat reconcile` name it.",
+    },
     'refusal-unproven': {
       when: "The book calls a payout refused, and the provider's files do not. The bridge does not give it back.",
       remedy:

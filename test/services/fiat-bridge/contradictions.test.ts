@@ -9,8 +9,10 @@ import { reconcileOrders } from '@nexus/payments/fiat-bridge/reconcile'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
 import { hear, heardMigration } from '@nexus/payments/heard'
 import { readTemplate, type Template } from '@nexus/payments/template'
+import { listAlarms } from '@nexus/runtime/alarms'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import { holdOrders } from '../../../services/payments/src/fiat-bridge/holds.ts'
 import { iban, settings } from '../payments/iso20022/bank-world.ts'
 import { bankFolder, NOW, openWorld, orderOf, word } from './world.ts'
 
@@ -44,6 +46,8 @@ describe('a bridge whose provider changes its mind', () => {
   const write = (name: string, text: string) => writeFileSync(path.join(bankFolder(folder), name), text)
   const report = (name: string, ...rows: string[]) =>
     write(`out/${name}`, ['Reference,Status,Amount,Reason', ...rows.map(row => `${ID},${row}`)].join('\n'))
+  const readUnusable = () =>
+    listAlarms().find(({ code, subject }) => code === 'decision-unusable' && subject?.startsWith(folder))?.message
   const calls = async () => {
     await world.work()
     await world.work()
@@ -74,15 +78,29 @@ describe('a bridge whose provider changes its mind', () => {
           'both paid and refused by the provider: the bridge waits. Ask the provider, and write the result into decisions.csv',
         count: 1,
         orders: [word(1)],
+        payments: [ID],
       })
       const header = 'Payment,Result,Reason,By,Approved by'
       write('decisions.csv', `${header}\n${ID},unpaid,letter of 3 May,Officer, officer\n${ID},unpaid,,Officer,Manager`)
       expect(await calls()).to.equal('')
       expect(await world.rail.refresh()).to.equal(3)
+      expect(readUnusable()).to.match(/row 2: it takes two different people.*; row 3: the reason is missing/)
       write('decisions.csv', `${header}\n${ID},unpaid,letter of 3 May,Officer,Manager`)
       expect(await calls()).to.equal('giveBack 1')
       expect(await world.rail.refresh()).to.equal(0)
+      expect(readUnusable()).to.equal(undefined)
     })
+
+  it('shows a difference while the committee denies what the provider has told it', async () => {
+    await start(readTemplate('mobile-money'))
+    report('1.csv', 'Completed,1.01,')
+    await calls()
+    holdOrders(world.store, [word(1)], 'denied', Date.now())
+    expect(reconcileOrders(world.store, Date.now())[0]?.differences[0]).to.deep.include({
+      problem: 'not confirmed, because members of the committee do not see them paid',
+      payments: [ID],
+    })
+  })
 
   it('keeps the bond of a paid order whose provider says "failed" later', async () => {
     await start(readTemplate('mobile-money'))

@@ -10,6 +10,7 @@ import { openVault } from '@nexus/payments/fiat-bridge/vault'
 import { paysVouchers, type Template } from '@nexus/payments/template'
 import { silentLog } from '@nexus/runtime/log'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { reportDecisions } from '../../../services/payments/src/fiat-bridge/alarms.ts'
 import { settings } from '../payments/iso20022/bank-world.ts'
 
 export const NOW = 1_800_000_000
@@ -42,7 +43,13 @@ export function openWorld(
   const vault = openVault(path.join(folder, 'payees'), path.join(folder, 'key'))
   const accountOf = (payment: string) => vault.get(orderOfPayment(store, payment)?.order.payee ?? '0x')?.to
   const openRail = paysVouchers(template) ? voucherRail : fileRail
-  const rail = openRail(store, { template, purpose: 'flood', folder: bankFolder(folder), accountOf })
+  const rail = openRail(store, {
+    onDecisions: reportDecisions,
+    template,
+    purpose: 'flood',
+    folder: bankFolder(folder),
+    accountOf,
+  })
   const calls: string[] = []
   const options: Partial<Pick<PayDeps, 'screen' | 'fresh' | 'isCalled' | 'bondSeconds'>> = {}
   const events = {

@@ -9,8 +9,10 @@ import { completePolicies } from '../../../services/payments/src/policies/comple
 import { checkDigit, parsePolicyNumber, toPolicyNumber } from '../../../services/payments/src/policies/number.ts'
 import { getPolicy, policiesOf, sumPolicies } from '../../../services/payments/src/policies/policies.ts'
 import type { ListResult } from '../../../services/payments/src/policies/sell-list.ts'
+import { admitSales } from '../../../services/payments/src/premiums/admit.ts'
 import { buyCovers } from '../../../services/payments/src/premiums/buy.ts'
-import { policySales } from '../../../services/payments/src/premiums/sales.ts'
+import { followMoney } from '../../../services/payments/src/premiums/money.ts'
+import { countSales, policySales } from '../../../services/payments/src/premiums/sales.ts'
 import { startOrder } from '../../../services/payments/src/premiums/shop.ts'
 import { eraseFromRegister } from '../../../services/payments/src/register/erase.ts'
 import { listPayees } from '../../../services/payments/src/register/payees.ts'
@@ -51,6 +53,20 @@ describe('a policy', () => {
     office = await openOffice()
   })
   afterEach(() => office.close())
+
+  it('of a long list waits until earlier requests have left, and a prepaid one does not', async () => {
+    const rows = [1, 2, 3, 4, 5, 6].map(n => `${n},Member ${n},3100000${n},0712000${n}50,East,1000`)
+    async function admitTwo() {
+      await admitSales(office.deps, EAST, 2)
+      return countSales(office.store)
+    }
+    await office.sell(rows.slice(0, 5))
+    expect(await admitTwo()).to.include({ new: 3, asked: 2 })
+    await office.sell(rows.slice(5), PREPAID)
+    expect(await admitTwo()).to.include({ new: 3, asked: 2, paid: 1 })
+    while (countSales(office.store).asked > 0) await followMoney(office.deps)
+    expect(await admitTwo()).to.include({ new: 1, asked: 2, paid: 3 })
+  })
 
   for (const [change, phone] of [
     ["sumAssets = '80000000', priceAssets = '8000000'", PHONE],

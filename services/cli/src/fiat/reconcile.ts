@@ -33,7 +33,12 @@ function textOf({ currency, chain, paid, booked, returned, fees, unanswered, dif
     // Bridges before this report had fees leave them out.
     ...(fees?.count > 0 ? [['bank: kept as fees', sum(fees)] as const] : []),
     ...unanswered.map((what): Row => [`no answer for ${what.days}`, sum(what)]),
-    ...differences.map(({ problem, count, orders }): Row => ['look at', `${count}: ${problem}. First: ${orders[0]}`]),
+    ...differences.map(
+      ({ problem, count, orders, payments = orders }): Row => [
+        'look at',
+        `${count}: ${problem}. First: ${payments.join(', ')}`,
+      ],
+    ),
     [
       'result',
       differences.length === 0

@@ -94,6 +94,11 @@ export function reportForged(deps: { account: string }, payments: readonly strin
   setAlarm(deps, 'refusal-unproven', payments.length > 0 ? message : null)
 }
 
+export function reportDecisions(file: string, unusable: readonly string[]): void {
+  const message = `${file}: ${unusable.slice(0, MAX_NAMED).join('; ')}`
+  setAlarm({ account: file }, 'decision-unusable', unusable.length > 0 ? message : null)
+}
+
 interface Pass {
   lateCount: number
   /** Open hits of the sanctions check. */

@@ -24,6 +24,7 @@ import { mayStart } from '../premiums/buy.ts'
 import { openScreening } from '../screening.ts'
 import type { Template } from '../template.ts'
 import { paysVouchers, readTemplate } from '../template.ts'
+import { reportDecisions } from './alarms.ts'
 import { orderOfPayment } from './book.ts'
 import type { BridgeConfig } from './config.ts'
 import { openDelivery } from './delivery.ts'
@@ -46,12 +47,13 @@ function openRail({ keep }: Keeper, config: BridgeConfig, { store, vault, terms 
     return known && vault.get(known.order.payee)?.to
   }
   const exchange = { template, purpose: config.purpose, folder, accountOf }
+  const watched = { ...exchange, onDecisions: reportDecisions }
   if (!terms) {
-    const rail = paysVouchers(template) ? voucherRail(store, exchange) : fileRail(store, exchange)
+    const rail = paysVouchers(template) ? voucherRail(store, watched) : fileRail(store, watched)
     return { rail, history: ledgerHistory(store), witness: undefined }
   }
   const witness = keep('answers', openWitness(railView(store), exchange))
-  const rail = witness.guardRail(bookRail(store, vault, terms, { ...exchange, beforeFile: witness.expect }))
+  const rail = witness.guardRail(bookRail(store, vault, terms, { ...watched, beforeFile: witness.expect }))
   return { rail, history: witness.history, witness }
 }
 

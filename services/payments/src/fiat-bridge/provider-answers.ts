@@ -30,6 +30,8 @@ export interface Exchange {
   accountOf?: (payment: string) => string | undefined
   /** Finds a payment that a decision names by its account. */
   paymentFor?: (account: string) => string | undefined
+  /** Told after each look at `decisions.csv` what in it cannot be used. */
+  onDecisions?: (file: string, unusable: readonly string[]) => void
   /** Told of the payments of each file, before it is written. */
   beforeFile?: (payments: readonly Pick<Payment, 'id' | 'amount' | 'destination'>[]) => void
 }
@@ -53,7 +55,7 @@ export const lastPart = (store: Store): number =>
 /** A provider's answers, in a ledger without names and account numbers. */
 export function providerAnswers(
   store: Store,
-  { template, purpose, folder, accountOf, paymentFor }: Exchange,
+  { template, purpose, folder, accountOf, paymentFor, onDecisions }: Exchange,
 ): ProviderAnswers {
   const layout = canonicalJson(template)
   const importNumber = (): number => {
@@ -97,13 +99,23 @@ export function providerAnswers(
       ...[name, version],
     )
   /** @returns how many problems there are, or 1 if it cannot be read: cut off, or still being written */
-  const reading = (work: () => number): number => {
+  const reading = (work: () => number, onRefused?: (problem: string) => void): number => {
     try {
       return store.atomically(work)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
+      onRefused?.(error.message)
       return 1
     }
+  }
+  function readDecisions(): number {
+    const file = path.join(folder, 'decisions.csv')
+    const unusable: string[] = []
+    const note = (problem: string) => unusable.push(problem)
+    const take = () => takeDecisions(store, readFileSync(file), codeOf, paymentFor, note).problems.length
+    const problems = existsSync(file) ? reading(take, note) : 0
+    onDecisions?.(file, unusable)
+    return problems
   }
   return {
     expect({ id, amount, country = template.currency === 'EUR' ? 'DE' : '', part = lastPart(store) + 1 }) {
@@ -129,9 +141,7 @@ export function providerAnswers(
           return found
         })
       }
-      const decisions = path.join(folder, 'decisions.csv')
-      if (existsSync(decisions))
-        problems += reading(() => takeDecisions(store, readFileSync(decisions), codeOf, paymentFor).problems.length)
+      problems += readDecisions()
       return (
         problems + contradictionsIn(store).filter(id => store.get('SELECT id FROM payments WHERE id = ?', id)).length
       )

@@ -3,6 +3,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { contradictionsIn } from '../heard.ts'
 import type { Payment } from '../ledger.ts'
 import type { OrderState } from './book.ts'
+import { type HoldReason, holdReasons } from './holds.ts'
 import { currencyCode, type Order } from './order.ts'
 
 interface Sum {
@@ -26,8 +27,8 @@ export interface OrderReport {
   fees: Sum
   /** Handed over, and neither paid nor refused, by the days since then. */
   unanswered: (Sum & { days: string })[]
-  /** Where two of them contradict each other, with the IDs of the first orders. */
-  differences: { problem: string; count: number; orders: Hex[] }[]
+  /** Where two of them contradict each other, with the IDs of the first orders, and of their payments at the provider. */
+  differences: { problem: string; count: number; orders: Hex[]; payments?: string[] }[]
 }
 
 const DAY_MS = 86_400_000
@@ -51,13 +52,15 @@ interface Row {
   ledger: Payment['state'] | null
   answer: string | null
   fee: string | null
+  held: HoldReason | null
 }
 
 const CONTRADICTION =
   'both paid and refused by the provider: the bridge waits. Ask the provider, and write the result into decisions.csv'
 
 /** States that cannot both be true for long, and what to do. */
-function differenceOf({ state, ledger, is_handed: isHanded }: Row): string | null {
+function differenceOf({ state, ledger, is_handed: isHanded, held }: Row): string | null {
+  if (state === 'sent' && held) return `not confirmed, because ${holdReasons[held]}`
   if (state === 'paid' && ledger === 'refused')
     return 'paid on chain, but the money came back: the bridge gives it back'
   if (state === 'paid' && isHanded && ledger !== 'paid') return 'paid on chain, but not by the ledger: ask the bank'
@@ -74,7 +77,8 @@ function* eachRow(store: Store): Generator<Row> {
   for (let after: string | undefined = ''; after !== undefined; ) {
     const rows: Row[] = store.all<Row>(
       `SELECT order_id, payment_id, fiat_orders.state AS state, terms, sent_at, is_handed, payments.state AS ledger, answer,
-     (SELECT max(fee) FROM payment_answers WHERE payment = payment_id AND said = 'returned') AS fee
+     (SELECT max(fee) FROM payment_answers WHERE payment = payment_id AND said = 'returned') AS fee,
+     (SELECT max(held_orders.reason) FROM held_orders WHERE held_orders.order_id = fiat_orders.order_id) AS held
      FROM fiat_orders LEFT JOIN payments ON id = payment_id WHERE order_id > ? ORDER BY order_id LIMIT ${PAGE}`,
       after,
     )
@@ -99,7 +103,7 @@ export function reconcileOrders(store: Store, nowMs: number): OrderReport[] {
 
 function newReport() {
   const sums = new Map<string, { count: number; total: bigint }>()
-  const differences = new Map<string, Hex[]>()
+  const differences = new Map<string, Required<OrderReport['differences'][number]>>()
   const add = (name: string, amount: bigint) => {
     const { count, total } = sums.get(name) ?? { count: 0, total: 0n }
     sums.set(name, { count: count + 1, total: total + amount })
@@ -118,9 +122,11 @@ function newReport() {
       }
       const problem = isUnclear ? CONTRADICTION : differenceOf(row)
       if (problem !== null) {
-        const orders = differences.get(problem) ?? []
-        orders.push(row.order_id)
-        differences.set(problem, orders)
+        const found = differences.get(problem) ?? { problem, count: 0, orders: [], payments: [] }
+        differences.set(problem, found)
+        if (++found.count > MAX_NAMED) return
+        found.orders.push(row.order_id)
+        found.payments.push(row.payment_id)
       }
     },
     result: () => ({
@@ -131,9 +137,7 @@ function newReport() {
       ),
       ...{ paid: sum('paid'), booked: sum('booked'), returned: sum('returned'), fees: sum('fees') },
       unanswered: AGES.filter(([, days]) => sums.has(days)).map(([, days]) => ({ days, ...sum(days) })),
-      differences: [...differences].map(([problem, orders]) => ({
-        ...{ problem, count: orders.length, orders: orders.slice(0, MAX_NAMED) },
-      })),
+      differences: [...differences.values()],
     }),
   }
 }
