@@ -30,6 +30,7 @@ import { hasLedger } from '@nexus/payments/ledger'
 import { readTemplate } from '@nexus/payments/template'
 import type { Input } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
+import { limitHeapGrowth } from '../shared/lean-heap.ts'
 import { type Network, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import type { closeOptions } from './close-options.ts'
@@ -59,6 +60,7 @@ export async function closeMonth(named: string | undefined, options: Options): P
     )
   if (!hasLedger(findBook(bridge)))
     throw inputError('no-ledger', `the bridge of ${config} has no book yet: start it once`)
+  limitHeapGrowth()
   const store = openBook(bridge)
   try {
     const { currency } = readTemplate(bridge.payments.template)

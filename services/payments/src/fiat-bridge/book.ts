@@ -78,6 +78,18 @@ export const findOrders = (store: Store, where: string, ...values: (string | num
 export const ordersIn = (store: Store, ...states: OrderState[]): KnownOrder[] =>
   states.flatMap(state => findOrders(store, 'state = ?', state))
 
+const PAGE = 2_000
+
+/** For states that most orders are in: it holds one page at a time. */
+export function* eachOrderIn(store: Store, state: OrderState): Generator<KnownOrder> {
+  const sql = `SELECT *, rowid AS place FROM fiat_orders WHERE state = ? AND rowid > ? ORDER BY rowid LIMIT ${PAGE}`
+  for (let after: number | undefined = 0; after !== undefined; ) {
+    const rows: (Row & { place: number })[] = store.all(sql, state, after)
+    yield* rows.map(toOrder)
+    after = rows.at(-1)?.place
+  }
+}
+
 /** SQL: the ledger calls its payment refused or reversed, and the chain does not show that yet. */
 export const AWAITS_RETURN = "payment_id IN (SELECT id FROM payments WHERE state = 'refused') AND state <> 'returned'"
 

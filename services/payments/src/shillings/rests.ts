@@ -1,6 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../currency.ts'
-import { ordersIn } from '../fiat-bridge/book.ts'
+import { eachOrderIn } from '../fiat-bridge/book.ts'
 import { shortAmount } from './amounts.ts'
 import { listOfferRates, type PolicyKey } from './offer-rates.ts'
 import { policyMoney } from './policy-money.ts'
@@ -10,7 +10,7 @@ import { readReference } from './reference.ts'
 export function listRests(store: Store): (PolicyKey & { restAmount: bigint })[] {
   const rates = new Map(listOfferRates(store).map(rate => [rate.reference, rate]))
   const short = new Map<string, PolicyKey>()
-  for (const { order } of rates.size > 0 ? ordersIn(store, 'paid') : []) {
+  for (const { order } of rates.size > 0 ? eachOrderIn(store, 'paid') : []) {
     const rate = rates.get(readReference(order))
     if (rate && shortAmount([order], rate) > 0n)
       short.set(rate.cover + order.recipientId, { cover: rate.cover, recipientId: order.recipientId })
