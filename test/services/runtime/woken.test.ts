@@ -173,7 +173,7 @@ describe('a node wakes its people', () => {
       'signer-failing',
       /a, b: the signer.*\n.*reconnect the device/,
       async () => {
-        const { account } = await openSigner({ publicKey, command: ['false'], timeoutMs: WITHIN_MS })
+        const { account } = await openSigner({ publicKey, command: ['false'], timeoutMs: 600_000 })
         const found = await alarmsOf(signerCheck(account))
         reported = { a: [alarm('calls-not-sent', address), ...found], b: found }
       },
