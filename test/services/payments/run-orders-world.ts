@@ -65,6 +65,10 @@ export async function startRunOrders(owners: readonly string[]) {
   async function lastRun() {
     const record = (await listRuns()).at(-1) ?? expect.fail('no run is on chain')
     const lines = [...recordsOf(LINES, await loadList(lists, record.run.lines))]
+    for (const group of Map.groupBy(lines, ({ origin }) => origin).values()) {
+      const members = group.map(({ member }) => member)
+      expect(members, "a group's lines, which must hide the register's order").to.deep.equal(members.toSorted())
+    }
     return { ...record, lines: lines.map(line => ({ ...line, person: vault.personWithKey(line.member) })) }
   }
 

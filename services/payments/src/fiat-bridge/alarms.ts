@@ -95,7 +95,8 @@ export function reportForged(deps: { account: string }, payments: readonly strin
 }
 
 export function reportDecisions(file: string, unusable: readonly string[]): void {
-  const message = `${file}: ${unusable.slice(0, MAX_NAMED).join('; ')}`
+  const rest = unusable.length > MAX_NAMED ? `; and ${unusable.length - MAX_NAMED} more` : ''
+  const message = `${file}: ${unusable.slice(0, MAX_NAMED).join('; ')}${rest}`
   setAlarm({ account: file }, 'decision-unusable', unusable.length > 0 ? message : null)
 }
 
