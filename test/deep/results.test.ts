@@ -1,4 +1,4 @@
-/** Needs Python's asyncua on the PATH (conda-forge), the npm registry once for `node-opcua-client`, and the ports of docs/how-to/deploy-steps.md. */
+/** Needs Python's asyncua on the PATH (conda-forge), the npm registry once for `node-opcua-client`, and the ports of support/hand-steps.ts. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -93,7 +93,7 @@ describe('twenty pumps over a year, by OPC UA, Modbus and carried files', () => 
     else inspected.delete(pump)
   }
 
-  /** Sections 1 to 5 of the manual, on a network of docs/how-to/deploy-steps.md. Pump 1 gets no inspection yet. @returns the funder */
+  /** Sections 1 to 5 of the manual, on a network of support/hand-steps.ts. Pump 1 gets no inspection yet. @returns the funder */
   async function setUp(): Promise<Hex> {
     const funder = await deployContracts(node, reader)
     await appointOperators(node, reader)

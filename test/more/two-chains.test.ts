@@ -73,7 +73,7 @@ describe('one measurement on two chains', () => {
 
     // the second chain, where the same cover is sold before the window
     await second.request('anvil_setBalance', deployer, ETHER)
-    await reader.follow('7. A second chain')
+    await reader.follow('A second chain')
     const here = `--rpc ${second.url} --manifest second.json`
     const manifests = ['manifest.json', 'second.json'].map(name => readManifest(file(name)))
     const [ofFirst, ofSecond] = manifests

@@ -6,6 +6,7 @@ import path from 'node:path'
 import { readManifest } from '@nexus/chain/manifest'
 import { isReady } from '@nexus/practice/local/http'
 import { expect } from 'chai'
+import { HAND_STEPS } from './hand-steps.ts'
 import './manual-ports.ts'
 import { nexus } from './nexus.ts'
 import type { PlainNode } from './plain-node.ts'
@@ -19,7 +20,7 @@ const looks =
 /** Words as a shell splits them; quotes keep spaces. */
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 
-/** Follows docs/how-to/deploy-steps.md in a folder, section by section, as somebody who types its commands and writes its files. */
+/** Follows docs/how-to/deploy-steps.md and the hand steps in a folder, as somebody who types their commands and writes their files. */
 export function readerOf(node: PlainNode, folder: string) {
   const names: Record<string, string> = { RPC_URL: node.url }
   const env: Record<string, string | undefined> = { PATH: process.env['PATH'], HOME: folder }
@@ -96,10 +97,12 @@ export function readerOf(node: PlainNode, folder: string) {
   }
 }
 
+/** The page's blocks of a section, then the hand steps that go on from them. */
 function blocksOf(title: string, language: string): string[] {
-  const section = page.split(/^## /m).find(text => text.startsWith(`${title}\n`))
-  if (!section) throw new Error(`the page has no section "${title}"`)
-  return [...section.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) =>
+  const section = page.split(/^## /m).find(text => text.startsWith(`${title}\n`)) ?? ''
+  if (!section && !HAND_STEPS[title]) throw new Error(`neither the page nor the hand steps have "${title}"`)
+  const shown = [...section.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) =>
     name === language ? [text] : [],
   )
+  return [...shown, ...(HAND_STEPS[title]?.[language] ?? [])]
 }

@@ -5,7 +5,7 @@ import { getAddress } from 'viem'
 import type { readerOf } from './deploy-page.ts'
 import type { PlainNode } from './plain-node.ts'
 
-/** The day that the page calls today. */
+/** The day on which the hand steps begin. */
 export const TODAY = seconds('2027-03-01')
 
 type Reader = ReturnType<typeof readerOf>
@@ -19,7 +19,7 @@ const addressIn = (reader: Reader, file: string, key: 'address' | 'operator'): `
 const idIn = (printed: string, what: string): string =>
   new RegExp(`^${what}: (0x[0-9a-f]{64})$`, 'm').exec(printed)?.[1] ?? `no ${what} in ${printed}`
 
-/** Sections 1 and 2 of docs/how-to/deploy-steps.md. @returns the account that deployed */
+/** Sections 1 and 2 of hand-steps.ts. @returns the account that deployed */
 export async function deployContracts(node: PlainNode, reader: Reader): Promise<`0x${string}`> {
   await reader.follow('1. An account')
   const deployer = addressIn(reader, 'deployer/keystore.json', 'address')
