@@ -20,6 +20,63 @@ const [wells, seed] = projects.map(({ address }) => address) as [Hex, Hex] // as
 const dia = people[3]?.address
 const [bank] = pretenders
 
+const RESIDENTS = `person,account
+1042,$ANA
+1043,$BEN
+2210,$CEM
+2305,$DIA
+`
+/** A round on the page's terms. A comment says who signs, or moves the clock. */
+const COMMANDS = `
+# the city
+nexus round gate --attester $ATTESTER --threshold 20000
+# the attester
+nexus round attest $GATE --list residents.csv
+# the city
+nexus round open terms.json
+nexus round fund $ROUND "10000 nxUSD"
+# a project: wells
+nexus round apply $ROUND --dossier wells.md
+# a project: seed
+nexus round apply $ROUND --dossier seed.md --uri https://city.example/seed
+# a project: roof
+nexus round apply $ROUND --dossier roof.md --uri https://city.example/roof
+# the reviewer
+nexus round accept $ROUND $WELLS --dossier wells.md --reason "three villages asked for it"
+nexus round accept $ROUND $SEED --dossier seed.md --reason "tried in two seasons"
+nexus round reject $ROUND $ROOF --dossier roof.md --reason "a private house"
+# from 2026-03-10T00:00:00Z on
+# a resident: ana
+nexus round give $ROUND 0="40 nxUSD" 1="10 nxUSD" --attestation $ATTESTED_ANA
+nexus round give $ROUND 0="30 nxUSD"
+# a resident: ben
+nexus round give $ROUND 0="40 nxUSD" --attestation $ATTESTED_BEN
+# a resident: cem
+nexus round give $ROUND 1="90 nxUSD" --attestation $ATTESTED_CEM
+nexus round withdraw $ROUND 1
+nexus round give $ROUND 1="80 nxUSD"
+# a resident: dia
+nexus round sign-ballot $ROUND 0="25 nxUSD" --attestation $ATTESTED_DIA --payer $CITY --deadline 2026-03-20T00:00:00Z --out dia.ballot
+# the city
+nexus round relay dia.ballot
+# anyone
+nexus round show $ROUND
+nexus round person $ROUND $DIA
+# from 2026-03-31T00:00:00Z on
+# anyone
+nexus round push $ROUND --batch 50
+nexus round collect $ROUND 0
+nexus round collect $ROUND 1
+# the reviewer
+nexus round release $ROUND 0 --reason "the wells give water"
+nexus round forfeit $ROUND 1 --reason "no seed was sown"
+# a project: wells
+nexus round collect $ROUND 0 --to $WELLS_BANK
+# anyone
+nexus round leftover $ROUND
+nexus round refund-pool $ROUND $CITY
+`
+
 /** As a shell would take it apart. */
 const words = (line: string) => [...line.matchAll(/(?:[^\s"]|"[^"]*")+/g)].map(([word]) => word.replaceAll('"', ''))
 
@@ -47,7 +104,7 @@ describe('the page on rounds, on the chain that `nexus up` makes (long)', () => 
     await welcomeCity({ ...deps, manifest }, seats(world.rpc, established.nvm))
     names = shellOf('CITY')
     for (const name of ['wells', 'seed', 'roof']) await writeFile(world.file(`${name}.md`), `what ${name} is about\n`)
-    await writeFile(world.file('residents.csv'), filled(blocks('csv')[0] ?? ''))
+    await writeFile(world.file('residents.csv'), filled(RESIDENTS))
   })
   after(() => world?.stop())
 
@@ -75,7 +132,7 @@ describe('the page on rounds, on the chain that `nexus up` makes (long)', () => 
     expect(start).to.have.length(1)
     for (const line of start) await run('CITY', line)
     let who = ''
-    for (const line of blocks('sh').join('').split('\n').filter(Boolean)) {
+    for (const line of COMMANDS.split('\n').filter(Boolean)) {
       const said = /^# (.*)$/.exec(line)?.[1]
       const from = said && /^from (\S+) on$/.exec(said)?.[1]
       if (from) await run('ANYONE', `nexus clock ${from}`)

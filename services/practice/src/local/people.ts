@@ -14,7 +14,7 @@ const [ana, ben, cem, dia] = accounts.people
 const [wells, seed, roof] = accounts.projects
 const resident = 'resident: donates in funding rounds'
 const project = 'project: applies for funding'
-/** Everybody in docs/how-to/rounds.md, by the names of its variables. */
+/** The people of a practice round (docs/how-to/rounds.md), by the names of their variables. */
 const rounds: readonly [name: string, account: Account | undefined, may: string][] = [
   ['CITY', accounts.city, 'opens funding rounds'],
   ['ATTESTER', accounts.attester, 'confirms who is a person'],

@@ -19,7 +19,7 @@ export function roundsRole(): bigint {
   return role.id
 }
 
-/** Lets a city open rounds, gives everybody in docs/how-to/rounds.md money, and writes down who they are, for a shell. */
+/** Lets a city open rounds, gives the people of a practice round money, and writes down who they are, for a shell. */
 export async function welcomeCity(
   { rpc, manifest, layout, clock }: Pick<GovernanceDeps, 'rpc' | 'manifest' | 'layout' | 'clock'>,
   nvm: Seats,
