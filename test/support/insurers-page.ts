@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
+import { readTranscript } from './transcript.ts'
 
 /** The page for people who design covers: its files and commands, so that tests can run them. */
-const page = readFileSync('docs/how-to/insurers.md', 'utf8')
+const page = readFileSync('docs/how-to/insurers.md', 'utf8') + readTranscript('backtests')
 
 export const blocks = (language: string): string[] =>
   [...page.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))

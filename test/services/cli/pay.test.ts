@@ -8,9 +8,10 @@ import { expect } from 'chai'
 import { followPage } from '../../support/follow-page.ts'
 import { nexus } from '../../support/nexus.ts'
 import { readSection } from '../../support/page-section.ts'
+import { readTranscript } from '../../support/transcript.ts'
 import { account, iban } from '../payments/iso20022/bank-world.ts'
 
-const page = readSection('docs/how-to/pay.md', 'Pay from a spreadsheet')
+const page = readSection('docs/how-to/pay.md', 'Pay from a spreadsheet') + readTranscript('pay-by-bank')
 const modeOf = async (file: string) => (await stat(file)).mode & 0o777
 
 describe('nexus pay', () => {
@@ -36,11 +37,9 @@ describe('nexus pay', () => {
     expect((await run('pay', 'show', '1')).stdout).to.match(/by manager: HH-002 gets too much/)
   })
 
-  it('reads any reply and reports to a donor as their page says (long)', async () => {
+  it('reads any reply and reports to a donor (long)', async () => {
     const today = new Date().toISOString().slice(0, 10).split('-').reverse().join('.')
-    const text = readSection('docs/how-to/pay.md', 'Read any reply, and report to a donor')
-      .replaceAll('30.06.2026', today)
-      .replace('31.05.2026', '31.05.2020')
+    const text = readTranscript('pay-any-reply').replaceAll('30.06.2026', today).replace('31.05.2026', '31.05.2020')
     expect(await followPage(text, folder)).to.equal(6)
     expect(await readFile(file('report/report.html'), 'utf8')).to.contain('34.75 USD')
   })

@@ -26,10 +26,11 @@ import { deployEarlier } from '../../support/earlier-code.ts'
 import { nexus } from '../../support/nexus.ts'
 import { readSection } from '../../support/page-section.ts'
 import { eventually, getJson } from '../../support/process.ts'
+import { readTranscript } from '../../support/transcript.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const DAY = 86_400
-const page = readSection('docs/how-to/pay.md', 'Pay out on-chain payouts')
+const page = readSection('docs/how-to/pay.md', 'Pay out on-chain payouts') + readTranscript('correct-payout')
 const [officer, manager] = accounts.holders
 const provider = accounts.sponsor
 const members = accounts.operators.slice(0, 4)

@@ -3,6 +3,7 @@ import { commands } from '@nexus/cli/commands'
 import { leavesOf, legacyReference, reference } from '@nexus/cli/reference'
 import { exampleOf } from '@nexus/cli/shared/example'
 import { expect } from 'chai'
+import { readTranscript } from '../../support/transcript.ts'
 
 /** Words as a shell splits them; quotes keep spaces. */
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, a, b, c]) => a ?? b ?? c ?? '')
@@ -38,6 +39,7 @@ describe('the help of each command', () => {
   it('agrees with the commands of the pages on selling covers', async () => {
     const pages = ['docs/how-to/cover.md', 'docs/released/season-pools.md']
       .map(page => readFileSync(page, 'utf8'))
+      .concat(readTranscript('season-pool'))
       .join('')
     const blocks = [...pages.matchAll(/```sh\n([\s\S]*?)```/g)].map(([, text = '']) => text)
     const lines = blocks.flatMap(text => text.split('\n')).filter(line => line.startsWith('nexus '))
