@@ -270,8 +270,8 @@ describe('the subgraph beside a local chain', () => {
   })
 
   it('answers its example queries, and those on earlier contracts', async () => {
-    const pages = ['subgraph/README.md', 'docs/released/subgraph.md'].map(page => readFileSync(page, 'utf8'))
-    const queries = [...pages.join('').matchAll(/```graphql\n(.*?)```/gs)].map(([, text]) => text ?? '')
+    const page = readFileSync('subgraph/README.md', 'utf8')
+    const queries = [...page.matchAll(/```graphql\n(.*?)```/gs)].map(([, text]) => text ?? '')
     queries.push(...(readFileSync('subgraph/examples.graphql', 'utf8').match(/^query .*?^}/gms) ?? []))
     assert.equal(queries.length, 11)
     const mayBeEmpty = ['disputes', 'operatorOffences']

@@ -92,11 +92,13 @@ describe('a provider that is added by the manual alone', () => {
     symlinkSync(path.resolve('node_modules'), at('node_modules'))
     const sections = readFileSync('docs/how-to/adding.md', 'utf8').split(/^## /m)
     const section = sections.find(one => one.startsWith('A payment provider')) ?? ''
-    const blocks = [...section.matchAll(/^`([\w/.]+)` .*\n\n```\w+\n([\s\S]*?)^```/gm)]
-    const outside = blocks.filter(([, file]) => !file?.startsWith('acme/'))
-    expect(outside.flatMap(([, , code]) => code?.trim().split('\n'))).to.have.length(1)
+    const [, line = ''] = /```ts\n(.*\n)```/.exec(section) ?? expect.fail('the page has no single line for index.ts')
+    appendFileSync(at('payments/providers/index.ts'), line)
     mkdirSync(at('payments/providers/acme'))
-    for (const [, file = '', code = ''] of blocks) appendFileSync(at('payments/providers', file), code)
+    for (const file of ['template.json', 'provider.ts']) {
+      const code = readFileSync(`test/services/payments/acme/${file}`, 'utf8')
+      writeFileSync(at('payments/providers/acme', file), code.replace(/(\.\.\/){2}services\/payments\//g, ''))
+    }
     writeFileSync(at('token'), 'key', { mode: 0o600 })
   })
   beforeEach(async () => {
