@@ -15,6 +15,7 @@ import { type Funding, readCost } from './cost.ts'
 import { deferOthers, deliverOwn, deliverToSafes, describeBatches, NOBODY } from './deliver.ts'
 import { limitFees } from './fee-limit.ts'
 import { type Folder, names, openFolder } from './folder.ts'
+import { planBookLinks } from './generations/books.ts'
 import { inEachGeneration } from './generations/each.ts'
 import { planRetirement } from './generations/retirement.ts'
 import { readNetworkFile } from './network-file.ts'
@@ -53,6 +54,7 @@ const networkSteps: readonly Step[] = [
   inEachGeneration(planKeys),
   inEachGeneration(planFunds),
   inEachGeneration(planPayments, one => !one.hasEnded),
+  planBookLinks,
   planSite,
   inEachGeneration(planCommittee, one => !one.hasEnded && !one.awaitedCards?.length),
   planContacts,

@@ -4,6 +4,7 @@ import { eraseWithReplica } from '@nexus/payments/book/replica/replica'
 import { scrub } from '@nexus/payments/encryption/convert'
 import { readCorrespondence } from '@nexus/payments/farmer/correspondence'
 import type { OpenVault } from '@nexus/payments/fiat-bridge/vault'
+import { readLinks } from '@nexus/payments/other-books/links'
 import { findDeath } from '@nexus/payments/payees/deaths'
 import { exportPolicies } from '@nexus/payments/policies/privacy'
 import { type Erasure, eraseEntries, eraseFromRegister } from '@nexus/payments/register/erase'
@@ -81,6 +82,8 @@ export function erasePerson(person: string, options: Input<typeof eraseOptions>)
   const { entries, inLists } = withErasure(options, vault, (store, erasure) =>
     eraseFromRegister(store, vault, { ...erasure, person }),
   )
+  for (const { generation, folder } of readLinks(vault))
+    console.error(`warning: generation ${generation} has its own book: erase this person there too (${folder})`)
   if (entries === 0) throw unknown(person)
   emit(options.json === true, { entries, dryRun, ...(inLists > 0 && { inLists }) }, () =>
     lines(

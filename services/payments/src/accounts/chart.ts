@@ -3,6 +3,8 @@ export const ACCOUNTS = {
   wallet: ['Assets', 'Mobile money wallet'],
   /** The book posts each transfer here, and the provider's statement takes it out again. What stays is the reconciliation. */
   clearing: ['Assets', 'Wallet clearing'],
+  /** What the books of other generations account for. Over all books, this and `wallet` add up to the wallet once. */
+  shared: ['Assets', 'Wallet of other books'],
   bank: ['Assets', 'Bank clearing'],
   tokens: ['Assets', 'Token clearing'],
   unvalued: ['Assets', 'Tokens without a rate'],
@@ -50,6 +52,7 @@ export const ENTRY_KINDS = {
   fee: 'Fees',
   'top-up': 'Top-ups',
   withdrawal: 'Withdrawals',
+  shared: 'Movements of other books',
   statement: 'Cleared by the statement',
   difference: 'Differences booked',
 } as const

@@ -3,6 +3,8 @@ import { createHash } from 'node:crypto'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { keepFee } from '../fees.ts'
+import { readLinks } from '../other-books/links.ts'
+import { openOtherBooks } from '../other-books/open.ts'
 import type { Movement, Statement, Transfer } from '../statement.ts'
 import { figureWriter, fromJson, toJson } from './amounts.ts'
 import { addMonths, monthEndMs, monthText, toDay } from './calendar.ts'
@@ -19,6 +21,8 @@ export interface StatementRecord {
   rows: number
   openingAmount: bigint | null
   changeAmount: bigint
+  /** The book of an earlier generation accounts for the balance, and for all that belongs to no book. */
+  hasEarlierBook?: true
 }
 
 /** All that a statement can name. */
@@ -37,6 +41,30 @@ export function* listTransfers(store: Store): Generator<Transfer> {
   )
   for (const { id } of payouts) yield { kind: 'payout', id }
 }
+
+/** After an upgrade, several books use one wallet. */
+export function* listWalletTransfers(store: Store, vault: AccountsDeps['vault']): Generator<Transfer> {
+  yield* listTransfers(store)
+  for (const other of openOtherBooks(vault)) yield* [...listTransfers(other.store)]
+}
+
+/** Each movement is one book's: a transfer that of the book that made it, and any other that of the oldest. */
+function divideWallet({ store, vault }: AccountsDeps) {
+  const links = readLinks(vault)
+  const hasEarlierBook = links.some(({ isEarlier }) => isEarlier)
+  const ids = links.length > 0 ? new Set(listTransfers(store).map(({ id }) => id)) : undefined
+  const isOwn = ({ transfer }: Movement) => (transfer ? (ids?.has(transfer.id) ?? true) : !hasEarlierBook)
+  return { hasEarlierBook, isOwn }
+}
+
+const sharedPosting = ({ atMs, amount, fee, providerId, receipt }: Movement): Posting => ({
+  day: toDay(atMs),
+  reference: providerId || receipt,
+  kind: 'shared',
+  debit: 'wallet',
+  credit: 'shared',
+  amount: amount - fee,
+})
 
 /** By month, oldest first. A statement without rows has no balance of its own, and takes that of the month before. */
 export function listStatements(store: Store): Map<string, StatementRecord> {
@@ -72,12 +100,13 @@ function movementPostings(
 /** The first balance opens the wallet's account. A later one that does not follow from the statements before it is a difference. */
 function postBalances(store: Store): void {
   let [balance, isOpened] = [0n, false]
-  for (const [month, { openingAmount, changeAmount }] of listStatements(store)) {
+  for (const [month, { openingAmount, changeAmount, hasEarlierBook }] of listStatements(store)) {
     const jump = { day: `${month}-01`, debit: 'wallet', amount: (openingAmount ?? balance) - balance } as const
     const posting: Posting = isOpened
       ? { ...jump, kind: 'statement', credit: 'clearing', item: `balance ${month}` }
       : { ...jump, kind: 'opening', credit: 'opening' }
-    post(store, [[`balance ${month}`, [posting]]])
+    const shared: Posting = { ...jump, kind: isOpened ? 'shared' : 'opening', credit: 'shared' }
+    post(store, [[`balance ${month}`, [hasEarlierBook ? shared : posting]]])
     balance += jump.amount + changeAmount
     isOpened ||= openingAmount !== null
   }
@@ -143,6 +172,7 @@ export async function postStatement(
         throw tryAgainError('accounts-busy', `somebody else is reading a statement of ${monthText(month)}: try again`)
       work()
     })
+  const { hasEarlierBook, isOwn } = divideWallet(deps)
   const prefix = `statement ${month}`
   const sql = 'SELECT DISTINCT subject FROM account_entries WHERE subject > ? AND subject < ?'
   const gone = new Set(store.all<{ subject: string }>(sql, prefix, `${prefix}!`).map(({ subject }) => subject))
@@ -153,7 +183,12 @@ export async function postStatement(
   )
   // In the order of the index, a transaction changes few of its pages.
   for await (const some of inSlices(movements.toSorted((a, b) => (a.key < b.key ? -1 : 1)))) {
-    const facts = some.map((movement): Fact => [`${prefix} ${movement.key}`, movementPostings(movement, strays)])
+    const facts = some.map(
+      (movement): Fact => [
+        `${prefix} ${movement.key}`,
+        isOwn(movement) ? movementPostings(movement, strays) : [sharedPosting(movement)],
+      ],
+    )
     for (const [subject] of facts) gone.delete(subject)
     write(() => post(store, facts))
   }
@@ -164,7 +199,7 @@ export async function postStatement(
         subjects.map(subject => [subject, []]),
       ),
     )
-  await keepPayoutFees(deps, movements)
+  await keepPayoutFees(deps, movements.filter(isOwn))
   const openingAmount = openingBalance ?? (closingBalance === null ? null : closingBalance - changeAmount)
   const record: StatementRecord = {
     source,
@@ -173,6 +208,7 @@ export async function postStatement(
     rows: movements.length,
     openingAmount,
     changeAmount,
+    ...(hasEarlierBook && { hasEarlierBook }),
   }
   write(() => {
     store.run('UPDATE account_statements SET record = ? WHERE month = ?', toJson(record), month)

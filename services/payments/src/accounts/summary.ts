@@ -78,6 +78,8 @@ function sumWallet({ all, own }: Totals, differences: readonly Difference[], sta
     reversalAmount: moved('reversal'),
     feeAmount: ifRead(feeAmount),
     withdrawalAmount: ifRead(moved('withdrawal')),
+    // Months that were sealed without it must stay as they are.
+    ...(moved('shared') !== 0n && { sharedAmount: moved('shared') }),
     bookedAmount: moved('difference') + moved('fee') - feeAmount,
     bookAmount: ifBalance(cash(all)),
     transitAmount: open('in-transit'),

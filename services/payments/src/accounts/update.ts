@@ -9,7 +9,7 @@ import { bookMonths, findMonth } from './months.ts'
 import { postClaims } from './post-claims.ts'
 import { postLists, postOrders } from './post-payouts.ts'
 import { postSales } from './post-sales.ts'
-import { listStatements, listTransfers, postStatement } from './post-statement.ts'
+import { listStatements, listWalletTransfers, postStatement } from './post-statement.ts'
 import type { Sources } from './sources.ts'
 
 export interface StatementFile {
@@ -24,11 +24,11 @@ export interface ReadFailure {
   problem: string
 }
 
-const queryOf = ({ store, currency }: AccountsDeps, month: string): StatementQuery => ({
+const queryOf = ({ store, vault, currency }: AccountsDeps, month: string): StatementQuery => ({
   currency,
   fromMs: monthStartMs(month),
   toMs: monthEndMs(month),
-  transfers: listTransfers(store),
+  transfers: listWalletTransfers(store, vault),
 })
 
 async function takeFile(

@@ -38,10 +38,13 @@ export function findDamage(store: Store, place: string): string | undefined {
 const IDLE_MS = 100
 const connections = new Map<string, { store: Store; idle: NodeJS.Timeout }>()
 
-export function openLinkedVault(place: string, files: VaultFiles): IndexedVault {
+const findTransactionIn = (place: string) => (hasLedger(place) ? transactionFinder(place) : () => undefined)
+
+/** @returns a function that gives an open connection */
+export function bookConnector(place: string, files: VaultFiles): () => Store {
   const name = JSON.stringify([place, files.keyFile])
-  const findTransaction = hasLedger(place) ? transactionFinder(place) : () => undefined
-  function connect(): Store {
+  const findTransaction = findTransactionIn(place)
+  return () => {
     const known = connections.get(name)
     known?.idle.refresh()
     const open = findTransaction() ?? known?.store
@@ -54,6 +57,11 @@ export function openLinkedVault(place: string, files: VaultFiles): IndexedVault 
     connections.set(name, { store, idle })
     return store
   }
+}
+
+export function openLinkedVault(place: string, files: VaultFiles): IndexedVault {
+  const findTransaction = findTransactionIn(place)
+  const connect = bookConnector(place, files)
   connect()
   function afterErasure(): void {
     if (!findTransaction()) scrub(connect(), place)

@@ -11,6 +11,7 @@ import { isHash } from 'viem'
 import { noteChainTime } from '../accounts/calendar.ts'
 import { keepReplica } from '../book/replica/loops.ts'
 import { serveOrders } from '../legacy/single-orders/serve.ts'
+import { createBookFollower, FOLLOW_MS } from '../other-books/follow.ts'
 import { recordAccepts } from '../shillings/rate-rule.ts'
 import { paysVouchers } from '../template.ts'
 import type { Admission, WaitCause } from './admission.ts'
@@ -135,6 +136,8 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     })
     if (parts.replica) keepReplica(repeat, parts.replica, account.address, pollMs)
     if (describeLoss) repeat('book', BOOK_CHECK_MS, async () => void reportLoss(watched, describeLoss()))
+    const followBooks = createBookFollower({ store, buyers: vault })
+    if (guard) repeat('other-books', FOLLOW_MS, async () => void (await followBooks()))
     const watch = sparingly(() => watchPayments(watched, clock.nowMs()))
     repeat('alarms', 5 * pollMs, async () => void watch())
     repeat('send', pollMs, () => parts.sender.step())

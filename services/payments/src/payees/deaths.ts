@@ -6,6 +6,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
 import type { KeptEntry, OpenVault, Payee, VaultEntry } from '../fiat-bridge/vault-types.ts'
+import { findOrigin, readLinks } from '../other-books/links.ts'
 import { personal } from '../personal.ts'
 import { applicationsNaming, findApplications, removeApplication } from '../policies/applications.ts'
 import { policiesOf } from '../policies/policies.ts'
@@ -123,6 +124,15 @@ export function recordDeath(
   // Her day can begin before UTC's.
   if (diedMs > bookNowMs(store, Date.parse(at)) + DAY * 1_000)
     throw inputError('bad-option', 'the date of death is in the future: correct it')
+  keepDeath(store, vault, { person, diedOn, by, at })
+}
+
+/** As `recordDeath`, for a date that was checked. */
+export function keepDeath(
+  store: Store,
+  vault: Keys,
+  { person, diedOn, by, at }: OfficerAct & { diedOn: string },
+): void {
   const personKey = vault.recipientKey(person)
   store.atomically(() => {
     if (!findDeath(store, vault, person)) stopPayouts(store, personKey)
@@ -156,6 +166,18 @@ export async function removeHeir(store: Store, vault: OpenVault, { person, at }:
 
 /** Takes back a mistaken death, also a list's, and its heir. A bridge on the book pays her again once the approver has signed. Safe to repeat. */
 export async function undoDeath(store: Store, vault: OpenVault, act: OfficerAct): Promise<void> {
+  const death = findDeath(store, vault, act.person)
+  const origin = death && readLinks(vault).find(({ generation }) => generation === findOrigin(death))
+  if (origin)
+    throw inputError(
+      'not-allowed',
+      `this death was recorded in the book of generation ${origin.generation}: undo it there, and this book follows`,
+    )
+  await removeDeath(store, vault, act)
+}
+
+/** As `undoDeath`, wherever it was recorded. */
+export async function removeDeath(store: Store, vault: OpenVault, act: OfficerAct): Promise<void> {
   await removeHeir(store, vault, act)
   store.run('DELETE FROM deaths WHERE personKey = ?', vault.recipientKey(act.person))
   for (const { id, reason } of applicationsNaming(store, act.person, insuredName(vault.entries(act.person))))

@@ -9,9 +9,9 @@ import { addNewest, findDeath, type OfficerAct, requireInsured } from './deaths.
 export async function changeNumber(
   store: Store,
   vault: OpenVault,
-  request: OfficerAct & { to: string; isShared: boolean },
+  request: OfficerAct & { to: string; bank?: string; isShared: boolean },
 ): Promise<void> {
-  const { person, to, by, at } = request
+  const { person, to, bank = '', by, at } = request
   // These were about the old number.
   const {
     phone: _phone,
@@ -25,5 +25,5 @@ export async function changeNumber(
   if (to === own.to) return
   if (!request.isShared && openVault(vault.folder, vault.keyFile).peopleAt(to).length > 0)
     throw inputError('not-allowed', `${OTHERS_NUMBER}: correct it, or confirm that they share it`)
-  await addNewest(vault, { ...own, to, bank: '', by, at })
+  await addNewest(vault, { ...own, to, bank, by, at })
 }

@@ -1,13 +1,14 @@
 /** INV-PREM-4, INV-PREM-6: who may buy what. Lists, the desk, USSD, the shop and late premiums all ask here. */
 import type { Hex } from 'viem'
 import { moneyText } from '../currency.ts'
+import { type OtherStanding, readOtherStanding } from '../other-books/sales.ts'
 import { listSoldWith, placeKey, readPlace, type SoldOffer } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { isRegistered, isSelfSold } from '../premiums/person.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { policySales } from '../premiums/sales.ts'
 import type { SalesRequest } from '../premiums/sales-request.ts'
-import { capLeft } from '../premiums/subsidy.ts'
+import { capLeft, sumSponsored } from '../premiums/subsidy.ts'
 import { OTHERS_NUMBER } from '../register/identity.ts'
 import { whyInactive } from './membership.ts'
 import type { Policy } from './policies.ts'
@@ -38,6 +39,7 @@ interface Case extends Admission, Relations {
   liveSales(policy: Policy): Sale[]
   /** She has this policy already, or an officer has confirmed it. */
   isEstablished: boolean
+  otherBooks: OtherStanding
 }
 
 const held = (reason: Reason, problem: string): Objection => ({ reason, problem, isHeld: true })
@@ -86,7 +88,7 @@ function findListedPlace({ store, buyers }: SellerDeps, found: Case): string | u
   const places = [
     ...listed.flatMap(one => (isSameSeason(terms(one.cover), terms(cover)) ? readPlace(terms(one.cover)) : [])),
     ...people
-      .flatMap(person => buyers.entries(person).findLast(entry => entry.place)?.place ?? [])
+      .flatMap(person => buyers.entries(person).findLast(entry => entry.place)?.place ?? found.otherBooks.places)
       .filter(place => catalogue.some(sold => placeKey(sold.place) === placeKey(place))),
   ]
   return places.some(place => placeKey(place) === placeKey(readPlace(terms(cover)))) ? undefined : places[0]
@@ -106,8 +108,20 @@ function checkPlace(deps: SellerDeps, found: Case): Objection | null {
   return listed === undefined ? null : { reason: 'other-place', problem: `this person is listed in ${listed}` }
 }
 
-function checkCap(deps: SellerDeps, { applicant, cover, terms, addedAmount, hers, liveSales }: Case): Objection | null {
-  const left = terms(cover).subsidy ? capLeft(deps, applicant.person, hers.flatMap(liveSales), terms) : null
+function checkOtherBooks(_: SellerDeps, { otherBooks, isEstablished, cover, terms }: Case): Objection[] {
+  const { objections, covers } = otherBooks
+  if (isEstablished) return objections.filter(({ isHeld }) => !isHeld)
+  const { windowStartsAt, windowEndsAt } = terms(cover)
+  const other = covers.find(({ offer }) => offer.startsAt < windowEndsAt && windowStartsAt < offer.endsAt)
+  if (!other) return objections
+  const problem = `this person has policy ${other.policy} this season, in the book of generation ${other.generation}`
+  return [...objections, held('same-person', problem)]
+}
+
+function checkCap(deps: SellerDeps, found: Case): Objection | null {
+  const { applicant, cover, terms, addedAmount, hers, liveSales, otherBooks } = found
+  if (!terms(cover).subsidy) return null
+  const left = capLeft(deps, applicant.person, hers.flatMap(liveSales), terms, sumSponsored(deps, otherBooks))
   if (left === null || addedAmount <= left) return null
   const problem = `this person can insure only ${moneyText(left, deps.currency)} more with a sponsor: see premiums.maxSubsidised`
   return { reason: 'over-cap', problem }
@@ -119,8 +133,10 @@ function findObjections(deps: SellerDeps, admission: Admission, isConfirmed: boo
   const liveSales = ({ number }: Policy) =>
     policySales(deps.store, number).filter(sale => isLive(sale) && !ignored.some(({ id }) => id === sale.id))
   const isEstablished = relations.own.some(one => one.cover === cover && (one.confirmedBy || liveSales(one).length > 0))
-  const found = { ...admission, ...relations, liveSales, isEstablished }
-  return [checkStatus, checkPhone, checkNationalId, checkPlace, checkCap].flatMap(check => check(deps, found) ?? [])
+  const otherBooks = readOtherStanding(deps, { ...applicant, isConfirmed })
+  const found = { ...admission, ...relations, liveSales, isEstablished, otherBooks }
+  const checks = [checkStatus, checkOtherBooks, checkPhone, checkNationalId, checkPlace, checkCap]
+  return checks.flatMap(check => check(deps, found) ?? [])
 }
 
 export const CONFIRM = 'If the row is right, confirm it on the desk or with --confirm ID'

@@ -6,6 +6,10 @@ import { findSales } from './sales.ts'
 
 export const phoneKeyOf = (buyers: SellerDeps['buyers'], phone: string): Hex => buyers.recipientKey(`\0phone ${phone}`)
 
+/** The ID of a buyer who enrols herself by USSD. */
+export const ussdId = (buyers: SellerDeps['buyers'], phone: string): string =>
+  `ussd-${phoneKeyOf(buyers, phone).slice(2, 26)}`
+
 export const deriveRecipientId = ({ config: { initiator, approver }, buyers }: SellerDeps, person: string): Hex =>
   recipientIdOf({ initiator, approver, id: buyers.recipientKey(person) })
 

@@ -1,4 +1,6 @@
+import { bookNowMs } from '../accounts/calendar.ts'
 import { parseMoney } from '../currency.ts'
+import { type OtherStanding, readOtherStanding } from '../other-books/sales.ts'
 import { findRelations } from '../policies/relations.ts'
 import { isLive } from '../policies/status.ts'
 import { readTerms, type Terms } from '../policies/terms.ts'
@@ -17,6 +19,7 @@ export const isSubsidyOpen = ({ store, config }: Pick<SellerDeps, 'store' | 'con
 
 /**
  * INV-PREM-6: how much more a person may insure with a sponsor's help. Her sales count until their periods end.
+ * @param otherAmount what counts in the books of other generations
  * @returns null if the seller has set no cap
  */
 export function capLeft(
@@ -24,10 +27,11 @@ export function capLeft(
   person: string,
   sales: readonly Sale[],
   terms: Terms,
+  otherAmount = 0n,
 ): bigint | null {
   if (config.maxSubsidised === undefined) return null
   if (!isRegistered(person)) return 0n
-  let left = parseMoney(config.maxSubsidised, currency)
+  let left = parseMoney(config.maxSubsidised, currency) - otherAmount
   for (const sale of sales) {
     const { subsidy, windowEndsAt, pool } = terms(sale.cover)
     if (subsidy && pool.readAt < windowEndsAt) left -= sale.sumAmount
@@ -35,10 +39,22 @@ export function capLeft(
   return left > 0n ? left : 0n
 }
 
+export function sumSponsored({ store, clock }: SellerDeps, { covers }: OtherStanding): bigint {
+  return covers
+    .filter(({ offer }) => offer.subsidyBps > 0 && bookNowMs(store, clock.nowMs()) < offer.endsAt * 1_000)
+    .reduce((sum, { sumAmount }) => sum + sumAmount, 0n)
+}
+
 /** The same for all covers of her ID, number and national ID. */
 export async function subsidyLeft(deps: SellerDeps, person: string, phone: string): Promise<bigint | null> {
   if (deps.config.maxSubsidised === undefined) return null
   const terms = await readTerms(deps, { person, phone })
   const sales = findRelations(deps, { person, phone }).hers.flatMap(({ number }) => policySales(deps.store, number))
-  return capLeft(deps, person, sales.filter(isLive), terms)
+  return capLeft(
+    deps,
+    person,
+    sales.filter(isLive),
+    terms,
+    sumSponsored(deps, readOtherStanding(deps, { person, phone })),
+  )
 }

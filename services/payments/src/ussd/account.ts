@@ -3,8 +3,9 @@ import { readPayout } from '../farmer/payouts.ts'
 import { phaseSentences, standingText } from '../farmer/sentence.ts'
 import { applicationStanding, type Fact, isCurrent, payoutFact, readStanding, refundFacts } from '../farmer/standing.ts'
 import { findOffer } from '../offers/records.ts'
+import { openOtherBooks } from '../other-books/open.ts'
 import { applicationsOf } from '../policies/applications.ts'
-import { type Policy, policiesOf } from '../policies/policies.ts'
+import { getPolicy, type Policy, policiesOf } from '../policies/policies.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { policySales } from '../premiums/sales.ts'
 import { policyMoney } from '../shillings/policy-money.ts'
@@ -21,6 +22,18 @@ export const findOwnPolicies = ({ store, buyers }: AccountDeps, phone: string): 
     .filter(({ reason }) => reason !== 'replaced')
     .sort((a, b) => b.createdMs - a.createdMs)
 
+/** The same in the books of all generations. */
+export const findAllPolicies = (deps: AccountDeps, phone: string): Policy[] =>
+  [deps, ...openOtherBooks(deps.buyers)]
+    .flatMap(({ store, buyers }) => findOwnPolicies({ ...deps, store, buyers }, phone))
+    .sort((a, b) => b.createdMs - a.createdMs)
+
+/** With the book that has this policy. */
+function inBookOf(deps: AccountDeps, { number, recipientId }: Policy): AccountDeps {
+  const other = openOtherBooks(deps.buyers).find(({ store }) => getPolicy(store, number)?.recipientId === recipientId)
+  return other ? { ...deps, store: other.store, buyers: other.buyers } : deps
+}
+
 /** Asks only if there are several. */
 export async function* choosePolicy(voice: Voice, policies: readonly Policy[]): Dialogue<Policy | undefined> {
   if (policies.length < 2) return policies[0]
@@ -35,8 +48,8 @@ export function showStanding({ store, buyers, config, clock }: AccountDeps, voic
 
 export async function* showCover(deps: AccountDeps, voice: Voice, phone: string): Dialogue<string> {
   const { store, config } = deps
-  const policies = findOwnPolicies(deps, phone)
-  const isInsured = (some: readonly Policy[]) => some.some(one => isCurrent(store, one))
+  const policies = findAllPolicies(deps, phone)
+  const isInsured = (some: readonly Policy[]) => some.some(one => isCurrent(inBookOf(deps, one).store, one))
   // A row with a wrong number leaves its member insured.
   const refused =
     !isInsured(policies) &&
@@ -44,17 +57,18 @@ export async function* showCover(deps: AccountDeps, voice: Voice, phone: string)
       ({ person, reason }) => reason === 'other-person' || !isInsured(policiesOf(store, person)),
     )
   const policy = yield* choosePolicy(voice, policies)
-  const offer = policy?.status === 'insured' && findOffer(store, policy.cover)
+  const offer = policy?.status === 'insured' && findOffer(inBookOf(deps, policy).store, policy.cover)
   const lines = [
     refused && standingText(voice, applicationStanding(refused), config.sms.ask),
-    policy && showStanding(deps, voice, policy),
+    policy && showStanding(inBookOf(deps, policy), voice, policy),
     offer && phaseSentences(voice, offer).join(' '),
   ]
   return lines.filter(Boolean).join('\n') || voice.say('noCover')
 }
 
-export function showPayments({ store, config }: AccountDeps, voice: Voice, policy: Policy | undefined): string {
+export function showPayments(deps: AccountDeps, voice: Voice, policy: Policy | undefined): string {
   if (!policy) return voice.say('noPayments')
+  const { store, config } = inBookOf(deps, policy)
   const { name, currency } = policy
   const say = (fact: Fact) => standingText(voice, { name, currency, facts: [fact] }, config.sms.ask)
   const { orders, restAmount } = policyMoney(store, policy)

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { parseMoney } from '../currency.ts'
 import { saleCauses } from '../farmer/causes.ts'
 import { manualPinText } from '../farmer/sentence.ts'
+import { openOtherBooks } from '../other-books/open.ts'
 import { findDeath } from '../payees/deaths.ts'
 import { whyNotAdmit } from '../policies/admission.ts'
 import { getPolicy, type Policy, policiesOf } from '../policies/policies.ts'
@@ -10,7 +11,7 @@ import { isDoubtful, isPending } from '../policies/status.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import type { Enqueue } from '../premiums/enqueue.ts'
 import { type Offer, whyNotAsk } from '../premiums/offer.ts'
-import { isRegistered, phoneKeyOf } from '../premiums/person.ts'
+import { isRegistered, ussdId } from '../premiums/person.ts'
 import { findSales, policySales } from '../premiums/sales.ts'
 import { quoteOrder, startOrder } from '../premiums/shop.ts'
 import { subsidyLeft } from '../premiums/subsidy.ts'
@@ -45,11 +46,18 @@ function refuse({ config }: SellerDeps, { say }: Voice, reason: Reason): string 
   return `${say('cannotBuy', { why: say(why) })} ${say(remedy, { ask: config.sms.ask })}`
 }
 
+/** A member of another generation's book keeps her ID. @returns undefined if several have this number */
+function identifyNewcomer(buyers: SellerDeps['buyers'], phone: string): string | undefined {
+  const listed = openOtherBooks(buyers).flatMap(other => other.buyers.peopleAt(phone).filter(isRegistered))
+  const [first, second] = new Set(listed.filter(person => buyers.entries(buyers.spelling(person)).length === 0))
+  return second === undefined ? (first ?? ussdId(buyers, phone)) : undefined
+}
+
 /** Of several members with one phone, she says by her policy number who she is. @returns undefined if we cannot tell */
 async function* identify({ store, buyers }: SellerDeps, voice: Voice, phone: string): Dialogue<string | undefined> {
   const listed = buyers.peopleAt(phone).filter(isRegistered)
   const living = listed.filter(person => !findDeath(store, buyers, person))
-  if (living.length < 2) return living[0] ?? listed[0] ?? `ussd-${phoneKeyOf(buyers, phone).slice(2, 26)}`
+  if (living.length < 2) return living[0] ?? listed[0] ?? identifyNewcomer(buyers, phone)
   const newest = living
     .flatMap(person => policiesOf(store, person).slice(-1))
     .sort((a, b) => a.number.localeCompare(b.number))

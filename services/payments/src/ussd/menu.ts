@@ -4,7 +4,7 @@ import type { Enqueue } from '../premiums/enqueue.ts'
 import { policySales } from '../premiums/sales.ts'
 import { createVoice, type Voice } from '../sms/phrases.ts'
 import { languageOf } from '../sms/text.ts'
-import { choosePolicy, findOwnPolicies, showCover, showPayments } from './account.ts'
+import { choosePolicy, findAllPolicies, showCover, showPayments } from './account.ts'
 import { buy } from './buy.ts'
 import { ask, choose, type Dialogue, lastPage } from './screens.ts'
 
@@ -35,17 +35,19 @@ export async function* menu(deps: MenuDeps, phone: string): Dialogue<string> {
     case 'myCover':
       return yield* lastPage(voice, yield* showCover(deps, voice, phone))
     case 'myPayments':
-      return yield* lastPage(voice, showPayments(deps, voice, yield* choosePolicy(voice, findOwnPolicies(deps, phone))))
+      return yield* lastPage(voice, showPayments(deps, voice, yield* choosePolicy(voice, findAllPolicies(deps, phone))))
     case 'complain':
       return yield* lastPage(voice, yield* complain(deps, voice, phone))
   }
 }
 
 async function* complain(deps: MenuDeps, voice: Voice, phone: string): Dialogue<string> {
-  const policy = yield* choosePolicy(voice, findOwnPolicies(deps, phone))
+  const policy = yield* choosePolicy(voice, findAllPolicies(deps, phone))
   const sale = policy && policySales(deps.store, policy.number).at(-1)
   let text = ''
   while (text === '') text = yield* ask(voice, voice.say('askComplaint'))
+  // The desk cannot look up a sale of another generation.
+  if (policy && !sale) text = `${policy.number}: ${text}`
   const reference = deps.complaints.add({ phone, text, language: voice.language, sale: sale?.id ?? '' })
   return reference ? voice.say('complaint', { reference }) : voice.say('tooMany', { ask: deps.config.sms.ask })
 }

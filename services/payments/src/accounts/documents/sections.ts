@@ -48,6 +48,7 @@ export const walletSection = ({ wallet, currency, statement }: MonthSummary): Se
     ['Payments that came back', wallet.reversalAmount, 'rare'],
     ['Fees', wallet.feeAmount],
     ['Withdrawals', wallet.withdrawalAmount, 'rare'],
+    ['Movements of other books', wallet.sharedAmount ?? 0n, 'rare'],
     ['Other differences booked', wallet.bookedAmount, 'rare'],
     ['Balance by the book', wallet.bookAmount, 'total'],
     ['In transit', wallet.transitAmount, 'rare'],

@@ -1,0 +1,81 @@
+/** What the other books know of a buyer. A list that is sold again after an upgrade must not insure her twice. */
+import { tryAgainError } from '@nexus/kit/errors'
+import { findOffer, type OfferRecord } from '../offers/records.ts'
+import { whyInactive } from '../policies/membership.ts'
+import type { Objection } from '../policies/reasons.ts'
+import { type Applicant, findNationalId, findRelations } from '../policies/relations.ts'
+import { isLive } from '../policies/status.ts'
+import type { SellerDeps } from '../premiums/deps.ts'
+import { policySales, total } from '../premiums/sales.ts'
+import { insuredName } from '../register/identity.ts'
+import { type OtherBook, openOtherBooks } from './open.ts'
+import { compareHolders, readRecord, translateId } from './records.ts'
+
+export interface OtherCover {
+  generation: number
+  policy: string
+  offer: OfferRecord
+  sumAmount: bigint
+}
+
+export interface OtherStanding {
+  objections: Objection[]
+  covers: OtherCover[]
+  /** Where officers have listed her. */
+  places: string[]
+}
+
+function listCovers(deps: SellerDeps, book: OtherBook, applicant: Applicant): OtherCover[] {
+  const { store, buyers, generation } = book
+  return findRelations({ ...deps, store, buyers }, applicant).hers.flatMap(({ number, cover }) => {
+    const sales = policySales(store, number).filter(isLive)
+    if (sales.length === 0) return []
+    const offer = findOffer(store, cover)
+    if (offer) return { generation, policy: number, offer, sumAmount: total(sales, 'sumAmount') }
+    throw tryAgainError(
+      'no-answer',
+      `the bridge of generation ${generation} has not read the offer of policy ${number} yet: start it, and repeat the request`,
+    )
+  })
+}
+
+function readStanding(deps: SellerDeps, book: OtherBook, applicant: Applicant): OtherStanding {
+  const { phone } = applicant
+  const known = deps.buyers.entries(applicant.person)
+  const name = applicant.name || insuredName(known)
+  const nationalId = findNationalId(deps, applicant)
+  const entries = [...known, { name, to: phone, nationalId }]
+  const id = translateId(deps.buyers, book.buyers, applicant.person, entries)
+  const record = readRecord(book, id)
+  const holder = record && compareHolders(entries, record.entries)
+  const hers = holder === 'same' ? record : undefined
+  // Somebody else has her ID there, so only her number and national ID find her.
+  const person = record && !hers ? `${id} (another holder)` : id
+  const where = `the book of generation ${book.generation}`
+  const objections: Objection[] = []
+  const inactive = whyInactive(book, person, name)
+  if (inactive) objections.push({ ...inactive, problem: `in ${where}, ${inactive.problem}` })
+  if (known.length === 0 && holder === 'unknown') {
+    const problem = `${where} has this ID at another number, and no name shows that it is the same person (if it is, change her number there first)`
+    objections.push({ reason: 'other-number', problem, isHeld: true })
+  }
+  if (known.length === 0 && hers?.newest.to !== phone && hers?.entries.some(({ to }) => to === phone)) {
+    const problem = `${where} has replaced this number: correct the row, or change her number there`
+    objections.push({ reason: 'other-number', problem })
+  }
+  return {
+    objections,
+    covers: listCovers(deps, book, { ...applicant, person, name, nationalId }),
+    places: hers?.entries.flatMap(entry => entry.place ?? []).slice(-1) ?? [],
+  }
+}
+
+/** @throws NexusError if a book or one of her offers cannot be read */
+export function readOtherStanding(deps: SellerDeps, applicant: Applicant): OtherStanding {
+  const all = openOtherBooks(deps.buyers).map(book => readStanding(deps, book, applicant))
+  return {
+    objections: all.flatMap(one => one.objections),
+    covers: all.flatMap(one => one.covers),
+    places: all.flatMap(one => one.places),
+  }
+}
