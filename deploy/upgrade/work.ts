@@ -82,7 +82,7 @@ async function listPayments(network: Network, known: readonly KnownOrder[], now:
   ]
 }
 
-async function readRuns({ client, manifest }: Network) {
+export async function readRuns({ client, manifest }: Network) {
   if (!manifest.payoutRuns) return []
   const contract = { address: manifest.payoutRuns, abi: payoutRunsAbi } as const
   const fromBlock = BigInt(manifest.deployedAtBlock)

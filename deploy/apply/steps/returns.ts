@@ -1,15 +1,17 @@
-/** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left. */
+/** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left and of a retired bridge. */
 import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { readBondsFree } from '@nexus/cover/onchain/operator-bonds/free-at'
 import { listHeldBonds } from '@nexus/cover/onchain/operator-bonds/held'
 import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { openKey } from '@nexus/runtime/keystore'
+import { addressIn, openKey } from '@nexus/runtime/keystore'
 import { type Address, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
+import { planWithdrawal } from '../../upgrade/deposits.ts'
 import { NOBODY } from '../deliver.ts'
 import { limitFees, readGasPrice } from '../fee-limit.ts'
+import { names } from '../folder.ts'
 import { findKeystore } from '../members.ts'
 import { type Admin, type Item, type Step, send, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
@@ -28,7 +30,26 @@ export const planReturns: Step = async world => {
     world.safes.has(world.file.admin) ||
     [undefined, world.file.admin].includes(world.sender) ||
     (await world.client.getTransactionCount({ address: world.file.admin })) > 0
-  return [...bonds.flat(), ...(isProven ? [...(await planLeavers(world)), ...(await planGas(world))] : [])]
+  if (!isProven) return bonds.flat()
+  const leavers = await listLeavers(world)
+  return [...bonds.flat(), ...(await planTokens(world, leavers)), ...(await planGas(world, leavers))]
+}
+
+interface Leaver {
+  name: string
+  address: Address
+}
+
+/** The accounts without work, whose keys are here. */
+async function listLeavers({ former, serving, hasEnded, folder }: World): Promise<Leaver[]> {
+  const leavers = former
+    .map(({ name, registration }) => ({ name, address: registration.operator }))
+    .filter(({ address }) => !serving.has(address))
+  for (const name of hasEnded ? [names.payments, names.desk] : []) {
+    const key = findKeystore(folder, name)
+    if (folder.has(key.keystoreFile)) leavers.push({ name, address: await addressIn(key) })
+  }
+  return leavers
 }
 
 /** A bond returns only to its payer. Apply leaves those of an earlier admin to that admin, because its key may have leaked. */
@@ -71,12 +92,15 @@ async function planBonds(world: World, payer: Address): Promise<Item[]> {
   return items
 }
 
-async function planLeavers(world: World): Promise<Item[]> {
-  const { client, file, former, serving, asset } = world
+async function planTokens(world: World, leavers: readonly Leaver[]): Promise<Item[]> {
+  const { client, file, asset } = world
   const items: Item[] = []
-  for (const { name, registration } of former) {
-    const address = registration.operator
-    const assets = serving.has(address) ? 0n : await readBalance(world, asset.address, address)
+  for (const { name, address } of leavers) {
+    const deposits =
+      name === names.payments
+        ? await planWithdrawal(world, { provider: address, asset: asset.address })
+        : { calls: [], assets: 0n }
+    const assets = deposits.assets + (await readBalance(world, asset.address, address))
     if (assets === 0n) continue
     const label = `take back ${amountText(assets, asset)} from ${name}, which has left`
     const call = { label, ...transferCall(asset.address, file.admin, assets) }
@@ -86,17 +110,19 @@ async function planLeavers(world: World): Promise<Item[]> {
       items.push({
         kind: 'change',
         text: label,
-        run: async admin => send(await openLeaver(world, admin, name), [call]),
+        async run(admin) {
+          const leaver = await openLeaver(world, admin, name)
+          for (const one of [...deposits.calls, call]) await send(leaver, [one]) // each needs the one before
+        },
       })
   }
   return items
 }
 
-async function planGas(world: World): Promise<Item[]> {
-  const { client, file, former, serving } = world
+async function planGas(world: World, leavers: readonly Leaver[]): Promise<Item[]> {
+  const { client, file } = world
   const items: Item[] = []
-  for (const { name, registration } of former.filter(one => !serving.has(one.registration.operator))) {
-    const address = registration.operator
+  for (const { name, address } of leavers) {
     // The share covers the data fee of a rollup, which the price of gas leaves out.
     const keptWei = KEPT_GAS * (await readGasPrice(world)) + parseEther(file.funding.gas) / 100n
     const readSpare = async () => (await client.getBalance({ address })) - keptWei
