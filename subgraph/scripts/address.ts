@@ -14,6 +14,10 @@ if (!file) {
   process.exit(2)
 }
 const deployment = JSON.parse(readFileSync(file, 'utf8')) as Deployment
+if ('earlier' in deployment)
+  console.error(
+    'warning: this indexes only the newest contracts. For earlier covers, deploy another subgraph from generation-N/manifest.json',
+  )
 process.stdout.write(
   withAddresses(readFileSync(new URL('subgraph.yaml', builtFolder), 'utf8'), deployment, values.network),
 )

@@ -8,6 +8,7 @@ import type { Route } from '../route.ts'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
+import { wholeNetwork } from './find.ts'
 import type en from './words/en.json'
 
 const load = textsIn<keyof typeof en>(language => import(`./words/${language}.json`))
@@ -33,8 +34,8 @@ function subjectOf(route: Route): string {
   return 'id' in route ? route.id : ''
 }
 
-async function readOwners({ client, config }: Suite, subject: string): Promise<number[]> {
-  return (await findGenerations({ client, manifest: config.newest ?? config.manifest }, subject)).map(generationOf)
+async function readOwners(suite: Suite, subject: string): Promise<number[]> {
+  return (await findGenerations(wholeNetwork(suite), subject)).map(generationOf)
 }
 
 export function GenerationSwitch({ route, children }: { route: Route; children: ReactNode }) {

@@ -7,6 +7,7 @@ import { currentCommittees } from '@nexus/payout/reconstruct/committees'
 import { type Address, getAddress, isAddress, isAddressEqual } from 'viem'
 import { directoryOf } from '../chain/directory.ts'
 import type { Suite } from '../chain/open.ts'
+import { inGenerationOf } from '../generations/find.ts'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName } from '../index/phrases.ts'
 import { keywordsIn } from '../lists/keywords.ts'
@@ -31,7 +32,8 @@ export interface Named {
 }
 
 /** The page of an account: of a pool, a rail, a round or an operator, else of the covers that it bought. */
-export async function placeOfAccount(suite: Suite, address: Address): Promise<string> {
+export async function placeOfAccount(shown: Suite, address: Address): Promise<string> {
+  const suite = await inGenerationOf(shown, address)
   const { client, manifest } = suite
   const isIt = (other: Address) => isAddressEqual(other, address)
   if (Object.values(manifest.pools).some(isIt)) return `/pool/${address}`
@@ -52,7 +54,7 @@ export async function placeOfAccount(suite: Suite, address: Address): Promise<st
 /** The page of a payment to a phone or bank account; null if no payment has this code. */
 export async function placeOfReceipt(suite: Suite, text: string): Promise<string | null> {
   const code = suite.manifest.fiatOrders && readReceiptCode(text)?.code
-  return code && (await readReceipt(suite, code)) ? `/r/${code}` : null
+  return code && (await readReceipt(await inGenerationOf(suite, code), code)) ? `/r/${code}` : null
 }
 
 /** Of the released policy books. Older covers are found by their number. */

@@ -18,7 +18,6 @@ export function Search() {
   const words = useWords()
   const { say } = words
   const suite = useSuite()
-  const { client } = suite
   const [found, setFound] = useState<readonly Named[] | 'looking' | 'failed' | 'mistyped'>()
 
   async function find(text: string) {
@@ -45,10 +44,12 @@ export function Search() {
     if (/^[1-9]\d{0,17}$/.test(text)) return `/complaint/${text}`
     if (/^[1-9]\d{0,77}$/.test(text)) return `/cover/${text}`
     if (!isHash(text)) return null
-    const ofPool = await placeInPools(suite, text)
+    const { inGenerationOf, isTransaction } = await import('../generations/find.ts')
+    const own = await inGenerationOf(suite, text)
+    const ofPool = await placeInPools(own, text)
     if (ofPool) return ofPool
-    if (await client.getTransactionReceipt({ hash: text }).then(Boolean, () => false)) return `/payout/${text}`
-    return `/${(await stateOf(suite, text)) === 'none' ? 'decision' : 'evidence'}/${text}`
+    if ((await stateOf(own, text)) !== 'none') return `/evidence/${text}`
+    return `/${(await isTransaction(suite, text)) ? 'payout' : 'decision'}/${text}`
   }
 
   return (

@@ -1,8 +1,10 @@
+import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { reading } from '@nexus/cover/onchain/reading'
 import { isChainOf } from '@nexus/runtime/chain-identity'
 import { nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
 import { type Chain, type Client, createPublicClient, defineChain, type PublicClient, type Transport } from 'viem'
+import { findOwnManifest } from './generation.ts'
 import { requireChain, requireSameChain } from './require-chain.ts'
 import { transportFrom } from './transport.ts'
 import { requireClientAndManifest } from './usage.ts'
@@ -18,14 +20,25 @@ export interface Network {
   client: PublicClient<Transport, Chain>
 }
 
-/** Checks that a client serves the manifest's chain, and gives it the public actions. @throws NexusError `usage`, `wrong-chain` */
-export async function connect(client: Client, manifest: Manifest): Promise<Network> {
+/**
+ * Checks that a client serves the manifest's chain, and gives it the public actions.
+ * @param subject parameters that may name something of an earlier generation
+ * @throws NexusError `usage`, `wrong-chain`
+ */
+export async function connect(client: Client, manifest: Manifest, subject: object = {}): Promise<Network> {
   requireClientAndManifest(client, manifest)
   const own = createChainClient(client, manifest.chainId)
   requireChain(client.chain?.id ?? (await reading(() => own.getChainId())), manifest)
   await requireSameChain(client, manifest, () => reading(() => isChainOf(own, manifest)))
-  return { manifest, client: own }
+  return { manifest: await findOwnManifest({ client: own, manifest }, subject), client: own }
 }
+
+/** The network with the newest contracts, and then with each earlier generation that has this one. */
+export const eachGeneration = ({ client, manifest }: Network, contract: 'CoverPools' | 'Facilities'): Network[] =>
+  listGenerations(manifest)
+    .filter(one => one === manifest || one.contracts?.[contract])
+    .reverse()
+    .map(one => ({ client, manifest: one }))
 
 /** Gives a user's client the public actions of our viem. */
 export function createChainClient(client: Client, chainId: number): Network['client'] {

@@ -1,6 +1,6 @@
 /** Which generations of a network know a pool, cover, payout, pack, payment, round or facility. */
 import { addressAt, placed } from '@nexus/chain/contracts'
-import { listGenerations } from '@nexus/chain/generations'
+import { generationOf, listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { findOpening, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { reading } from '@nexus/cover/onchain/reading'
@@ -17,10 +17,10 @@ import {
   TransactionReceiptNotFoundError,
 } from 'viem'
 
-interface Network {
+export interface Network {
   client: Pick<
     PublicClient,
-    'getBlock' | 'getBlockNumber' | 'getContractEvents' | 'getTransactionReceipt' | 'readContract'
+    'getBlock' | 'getBlockNumber' | 'getContractEvents' | 'getTransaction' | 'getTransactionReceipt' | 'readContract'
   >
   manifest: Manifest
 }
@@ -38,12 +38,36 @@ export const findGenerations = ({ client, manifest }: Network, name: string): Pr
     const all = listGenerations(manifest)
     const known = await Promise.all(all.map(one => knows({ client, manifest: one }, name)))
     if (known.includes(true) || !isHash(name)) return all.filter((_, n) => known[n])
-    const receipt = await client.getTransactionReceipt({ hash: name }).catch(error => {
-      if (!(error instanceof TransactionReceiptNotFoundError)) throw error
-    })
-    const owners = (receipt?.logs ?? []).map(({ address }) => all.filter(one => isNamed(one, address)))
+    const owners = ((await findLogs({ client, manifest }, name)) ?? []).map(({ address }) =>
+      all.filter(one => isNamed(one, address)),
+    )
     return owners.find(({ length }) => length === 1) ?? []
   })
+
+/** The newest generation with the first of these names that not all know. Other values than text name nothing. */
+export async function findNamedGeneration(network: Network, names: readonly unknown[]): Promise<Manifest | undefined> {
+  if (!network.manifest.earlier) return undefined
+  const texts = names.filter(name => typeof name === 'string')
+  const found = await Promise.all(texts.map(name => findGenerations(network, name)))
+  return found.find(({ length }) => length > 0 && length < generationOf(network.manifest))?.at(-1)
+}
+
+/** The events of a transaction. For a payout that the endpoint no longer finds by its hash, its published proof names the block. */
+export async function findLogs({ client, manifest }: Network, hash: Hash): Promise<{ address: Address }[] | undefined> {
+  const receipt = await client.getTransactionReceipt({ hash }).catch(error => {
+    if (!(error instanceof TransactionReceiptNotFoundError)) throw error
+  })
+  if (receipt) return receipt.logs
+  const { findInBlocks } = await import('@nexus/payout/reconstruct/unindexed')
+  const { openEvidence } = await import('@nexus/payout/reconstruct/evidence-checker')
+  const chain = {
+    client,
+    firstBlock: BigInt(manifest.deployedAtBlock),
+    ask: <T>(_: string, read: () => Promise<T>) => read(),
+  }
+  const payoutTx = hash.toLowerCase() as Hash // still hex
+  return (await findInBlocks(chain, payoutTx, openEvidence(manifest.publicStores ?? []).proofs(payoutTx)))?.logs
+}
 
 async function knows(network: Network, name: string): Promise<boolean> {
   if (isHash(name)) return knowsId(network, name)

@@ -26,7 +26,7 @@ export async function connectSender(client: Client, parameters: WriteParameters)
   requireClientAndManifest(client, parameters?.manifest)
   const account = parameters.account ?? client.account
   if (!account) throw inputError('no-account', 'no account given: pass `account`, or a client that has one')
-  const network = await connect(client, parameters.manifest)
+  const network = await connect(client, parameters.manifest, parameters)
   return { network, account: parseAccount(account), abi: eventsAndErrorsAbi, describeRevert }
 }
 

@@ -6,12 +6,17 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { mergeSettings, type Settings } from '@nexus/deploy/apply/overlay'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { findGenerations } from '@nexus/lib/find-generations'
+import { checkPayout, getPool, getPools } from '@nexus/lib/index'
 import { expect } from 'chai'
+import { createPublicClient, custom, type Hex } from 'viem'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type Observer, observe } from '../../releases/programme/observe.ts'
 import { openProgramme, type Programme } from '../../releases/programme/open.ts'
 import { NODE_PORT } from '../../releases/programme/ports.ts'
 import { releaseNamed } from '../../releases/releases.ts'
+import { openAssistant } from '../../support/assistant.ts'
+import { WITHIN_MS } from '../../support/process.ts'
 
 const page = readFileSync('docs/how-to/brake.md', 'utf8')
 const USD = 1_000_000n
@@ -35,6 +40,13 @@ describe('an upgrade of the fifth release’s programme', function () {
     return programme.run<T>(`${line.slice('nexus '.length)}${signer ? ' --yes' : ''}`, signer)
   }
   const apply = () => follow<{ done: string[]; left: Plan }>('deploy apply', 'ADMIN')
+
+  async function inNewBook(line: string, signer?: string): Promise<void> {
+    const home = programme.expand('$NEXUS_HOME')
+    programme.env['NEXUS_HOME'] = `${home}/generation-2`
+    await programme.run(line, signer)
+    programme.env['NEXUS_HOME'] = home
+  }
 
   async function vote(calls: string, seats: number): Promise<void> {
     const { env } = programme
@@ -71,6 +83,7 @@ describe('an upgrade of the fifth release’s programme', function () {
     expect(left.warnings.join('\n'))
       .to.match(/not today's: EvidenceRegistry \(fifth release\).*RoundFactory.*PayoutRuns \(missing\)/)
       .and.to.match(/stay through an upgrade.*: CompetenceCredentials \(fifth release\)$/m)
+      .and.to.match(/8 arbiters keep their credentials.*: 4000 nxUSD of their own/)
       .and.to.include('pools and facilities have no brake')
     // The flood cover ends last. A notice takes 180 days, and the liability 60.
     expect(left.waits.join()).to.match(
@@ -157,6 +170,33 @@ describe('an upgrade of the fifth release’s programme', function () {
     expect(duties.find(one => one.kind === 'payments.order')).to.include({ generation: 1 })
   })
 
+  it('finds earlier pools and payouts with the newest manifest, by SDK and MCP (deep)', async () => {
+    const { client, request } = observer.rpc
+    const manifest = readManifest(at('manifest.json'))
+    const [poolId, payout] = ['$POOL', '$PAYOUT'].map(programme.expand) as [Hex, Hex] // the kept IDs
+    const { offers } = await getPool(client, { manifest, poolId })
+    expect([offers.length, (await getPools(client, { manifest })).total]).to.deep.equal([3, 3])
+    const coverId = offers[0]?.coverId ?? expect.fail()
+    expect(await checkPayout(client, { manifest, coverId })).to.include({ ok: true })
+    const unindexed = createPublicClient({
+      transport: custom({
+        request: async ({ method, params = [] }) =>
+          method === 'eth_getTransactionReceipt' ? null : request(method, ...params),
+      }),
+    })
+    expect((await findGenerations({ client: unindexed, manifest }, payout)).map(one => one.registry)).to.deep.equal([
+      old.registry,
+    ])
+    const assistant = await openAssistant(['--rpc', programme.expand('$NEXUS_RPC'), '--manifest', at('manifest.json')])
+    try {
+      expect(JSON.stringify(await assistant.ask('show_pools', { pool: poolId }))).to.include(coverId)
+      expect((await assistant.ask('list_covers')).earlier).to.include('"generation": 1')
+      expect(JSON.stringify(await assistant.ask('list_covers', { generation: 1 }))).to.include(coverId)
+    } finally {
+      await assistant.client.close()
+    }
+  })
+
   it('lets the same members spend the same treasury, and endorse the new pool (deep)', async () => {
     const before = await observer.readBalance('$EVE')
     const ids: string[] = []
@@ -197,6 +237,11 @@ describe('an upgrade of the fifth release’s programme', function () {
     const paid = orders.length + inFlight.signed + (await observer.releasePayments('owed.json'))
     await observer.waitUntilPaid(paid)
     await observer.waitFor(() => programme.run(`fiat sales ${NEW_BRIDGE}`), { sales: [{ state: 'covered' }] })
+    // INV-UP-3: only the new book is told of her number. `expectPayments` reads new numbers from north.csv.
+    const moved = '1,Member 2,+254733000150,District 02,6000\n'
+    writeFileSync(at('moved.csv'), `id,name,phone,district,amount\n${moved}`)
+    appendFileSync(at('north.csv'), moved)
+    await inNewBook('fiat import moved.csv --cooperative south --template pawapay --consent form --by officer')
     await fetch(programme.expand('$WEATHER/weather/wet'), { method: 'POST' })
     await programme.run('clock 2027-08-09')
     await observer.waitForSeason('$POOL', { measured: 9 })
@@ -219,12 +264,11 @@ describe('an upgrade of the fifth release’s programme', function () {
 
   it('pays the new bridge’s buyer by a run (deep)', async () => {
     await observer.waitForSeason('$NEW', { waiting: 0 })
-    programme.env['NEXUS_HOME'] = programme.expand('$NEXUS_HOME/generation-2')
-    await programme.run(
+    await inNewBook(
       'fiat order --approver $MANAGER --provider $NEW_SELLER --template pawapay --rate 129 --out run.json',
       'OFFICER',
     )
-    await programme.run('fiat approve run.json --yes', 'MANAGER')
+    await inNewBook('fiat approve run.json --yes', 'MANAGER')
     await observer.waitFor(
       async () => Number(observer.readPayouts().find(one => one.phone === '254710009950')?.amount),
       0.8 * 12_900,
@@ -235,6 +279,7 @@ describe('an upgrade of the fifth release’s programme', function () {
     const browser = (await launchChromium()) ?? expect.fail('Chromium is missing: run scripts/install-tools.sh')
     try {
       const tab = await (await browser.newContext()).newPage()
+      tab.setDefaultTimeout(WITHIN_MS)
       const open = (place: string) => tab.goto(programme.expand(`http://127.0.0.1:${NODE_PORT + 10}/#/${place}`))
       await open('payout/$PAYOUT')
       await tab.getByText('This page shows earlier contracts').waitFor()
@@ -245,11 +290,32 @@ describe('an upgrade of the fifth release’s programme', function () {
           .locator(programme.expand(`a[href*="${id}"]`))
           .first()
           .waitFor()
+      await open('')
+      await tab.getByLabel('Place or name').fill(programme.expand('$POOL'))
+      await tab.getByLabel('Place or name').press('Enter')
+      await tab.waitForURL(/generation=1#\/pool\//)
       await open('operators')
       await tab.getByRole('link', { name: 'generation 1' }).click()
       await tab.getByRole('link', { name: 'Show the newest contracts' }).waitFor()
     } finally {
       await browser.close()
     }
+  })
+
+  it('retires the first committee, and returns its bridge’s money (deep)', async () => {
+    await programme.run('clock +100d')
+    const { done, left } = await apply()
+    expect(done.join(), left.waits.join()).to.include('give notice')
+    await programme.run('clock +181d')
+    const [before, tokens] = await Promise.all([observer.readBalance('$ADMIN'), observer.readBalance('$SELLER')])
+    const escrowed = await observer.readBalance(`${old.fiatOrders}`)
+    expect((await apply()).left.changes).to.deep.equal([])
+    // Only what rounding has left of the farmers' payouts stays. Each of four operators returns its money for a dispute.
+    const rest = await observer.readBalance(`${old.fiatOrders}`)
+    expect([escrowed >= 20_000n * USD, rest < USD]).to.deep.equal([true, true])
+    expect(await observer.readBalance('$ADMIN')).to.equal(before + tokens + escrowed - rest + 4n * 500n * USD)
+    expect(JSON.parse(programme.read('node/node.json')).roles)
+      .to.include.keys('payments-g2')
+      .and.not.to.have.property('payments')
   })
 })

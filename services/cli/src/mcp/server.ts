@@ -2,6 +2,7 @@ import { McpServer } from '@modelcontextprotocol/server'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { printable } from '@nexus/kit/printable'
 import { explain } from '../shared/explain.ts'
+import { answerInGeneration } from './generation.ts'
 import { jsonOf, MAX_ANSWER } from './page.ts'
 import type { Tool, World } from './tool.ts'
 
@@ -21,13 +22,14 @@ const MAX_SEEN = 20
 
 export function createServer(tools: readonly Tool[], world: World): McpServer {
   const server = new McpServer({ name: 'nexus', version: '1.0.0' }, { instructions: instructionsOf(tools) })
-  for (const { name, title, description, acts, input, answer } of tools)
+  for (const tool of tools) {
+    const { name, title, description, acts, input } = tool
     server.registerTool(
       name,
       { title, description, inputSchema: input, annotations: { readOnlyHint: !acts, openWorldHint: false } },
       async args => {
         try {
-          const text = jsonOf(await answer(args, world))
+          const text = jsonOf(await answerInGeneration(tool, args, world))
           if (text.length > MAX_ANSWER) return failure(TOO_LONG)
           world.seen.push(sha256Hex(Buffer.from(text)))
           world.seen.splice(0, world.seen.length - MAX_SEEN)
@@ -37,6 +39,7 @@ export function createServer(tools: readonly Tool[], world: World): McpServer {
         }
       },
     )
+  }
   return server
 }
 

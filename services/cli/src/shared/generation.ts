@@ -4,12 +4,10 @@ import path from 'node:path'
 import { generationFolder, generationOf, listGenerations, parseGenerationFolder } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { readJsonFile } from '@nexus/kit/read-file'
-import { findGenerations } from '@nexus/lib/find-generations'
+import { findNamedGeneration, type Network } from '@nexus/lib/find-generations'
 import { usualVault } from '@nexus/payments/book/place'
 import { z } from 'zod'
 import { invocation } from './define.ts'
-
-type Network = Parameters<typeof findGenerations>[0]
 
 /** These commands take in all generations by themselves. */
 const OF_WHOLE_NETWORK = ['deploy', 'duties', 'duty', 'list', 'nvm', 'report']
@@ -26,8 +24,7 @@ export async function chooseGeneration(network: Network): Promise<Manifest> {
   if (OF_WHOLE_NETWORK.includes(group) && !OF_ONE_GENERATION.includes(command)) return newest
   const all = listGenerations(newest)
   const names = Object.values(input).flatMap(value => [value].flat().slice(0, MAX_NAMES).flatMap(readName))
-  const found = await Promise.all(names.map(name => findGenerations(network, name)))
-  const named = found.find(({ length }) => length > 0 && length < all.length)?.at(-1)
+  const named = await findNamedGeneration(network, names)
   const ofVault = group === 'fiat' ? findByVault(all, input['vault']) : undefined
   const chosen = named ?? ofVault ?? newest
   const number = generationOf(chosen)

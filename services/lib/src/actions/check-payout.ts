@@ -10,11 +10,12 @@ import type { ChainReader } from '@nexus/payout/reconstruct/reader'
 import { settlementsOf } from '@nexus/payout/reconstruct/settlement'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
 import { stepVerdict, type Verdict } from '@nexus/payout/reconstruct/verdict'
-import { type Address, type Client, type Hex, isHash } from 'viem'
+import { type Address, type Client, type Hex, isHash, pad } from 'viem'
 import { parseRecipient } from '../account.ts'
 import { connectReader } from '../chain-reader.ts'
 import type { NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { findOwnManifest } from '../generation.ts'
 import { requireBoolean, requireClientAndManifest } from '../usage.ts'
 
 export type CheckPayoutParameters = NetworkParameters & {
@@ -143,5 +144,6 @@ async function findHash(chain: ChainReader, { manifest, hash, coverId, holder }:
   if (!/^0x[0-9a-f]{1,64}$/i.test(coverId))
     throw inputError('bad-cover', `invalid cover ID "${coverId}": expected 0x and 64 hex digits`, { coverId })
   const account = holder === undefined ? undefined : parseRecipient(holder, 'holder')
-  return findPayout(chain, { address: coverPoolsOf(manifest).address, coverId: BigInt(coverId), holder: account })
+  const own = await findOwnManifest({ client: chain.client, manifest }, { coverId: pad(coverId) })
+  return findPayout(chain, { address: coverPoolsOf(own).address, coverId: BigInt(coverId), holder: account })
 }

@@ -50,6 +50,6 @@ export async function checkTriggerNotice(
   if (typeof notice !== 'string' || !(proof instanceof Uint8Array))
     throw inputError('usage', 'expected the text of the notice in `notice`, and the bytes of its proof file in `proof`')
   const agreement = parseAgreement(parameters.agreement, 'agreement')
-  const deps = { ...(await connect(client, manifest)), chain: await connectReader(client, manifest) }
+  const deps = { ...(await connect(client, manifest, agreement)), chain: await connectReader(client, manifest) }
   return reading(() => verifyNotice(deps, agreement, notice, proof))
 }

@@ -41,7 +41,7 @@ export type GetCoverErrorCode =
 export async function getCover(client: Client, parameters: GetCoverParameters): Promise<GetCoverReturnType> {
   requireNetwork(client, parameters, '{ manifest, coverId }')
   const holder = parameters.holder === undefined ? null : parseRecipient(parameters.holder, 'holder')
-  const network = await connect(client, parameters.manifest)
+  const network = await connect(client, parameters.manifest, parameters)
   const coverId = await resolveCoverId(network, parameters)
   const cover = await describeCover(network, coverId)
   const wording = await readCoverWording(network, cover)

@@ -1,7 +1,7 @@
 import { describeHeldCovers, type HeldCovers } from '@nexus/cover/onchain/pools/holdings'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
-import { connect, type NetworkParameters } from '../connect.ts'
+import { connect, eachGeneration, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
 
@@ -22,5 +22,7 @@ export type GetCoversErrorCode = ChainErrorCode | 'no-cover-pools' | 'bad-addres
 export async function getCovers(client: Client, parameters: GetCoversParameters): Promise<GetCoversReturnType> {
   requireNetwork(client, parameters, '{ manifest, holder }')
   const holder = parseRecipient(parameters.holder, 'holder')
-  return describeHeldCovers(await connect(client, parameters.manifest), holder)
+  const network = await connect(client, parameters.manifest)
+  const all = await Promise.all(eachGeneration(network, 'CoverPools').map(one => describeHeldCovers(one, holder)))
+  return { covers: all.flatMap(one => one.covers), unreadable: all.flatMap(one => one.unreadable) }
 }

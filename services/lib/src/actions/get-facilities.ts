@@ -1,6 +1,6 @@
 import { describeFacility, type FacilityDescription, listFacilities } from '@nexus/cover/onchain/facilities/read'
 import type { Client } from 'viem'
-import { connect, type NetworkParameters } from '../connect.ts'
+import { connect, eachGeneration, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
 
@@ -22,6 +22,8 @@ export async function getFacilities(
 ): Promise<GetFacilitiesReturnType> {
   requireNetwork(client, parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
-  const addresses = await listFacilities(network)
-  return { facilities: await Promise.all(addresses.map(facility => describeFacility(network, facility))) }
+  const lists = eachGeneration(network, 'Facilities').map(async own =>
+    Promise.all((await listFacilities(own)).map(facility => describeFacility(own, facility))),
+  )
+  return { facilities: (await Promise.all(lists)).flat() }
 }

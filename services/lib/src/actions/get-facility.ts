@@ -36,7 +36,7 @@ export async function getFacility(client: Client, parameters: GetFacilityParamet
   requireNetwork(client, parameters, '{ manifest, facility }')
   const address = parseRecipient(parameters.facility, 'facility')
   const depositor = parameters.depositor === undefined ? null : parseRecipient(parameters.depositor, 'depositor')
-  const network = await connect(client, parameters.manifest)
+  const network = await connect(client, parameters.manifest, parameters)
   const facility = await describeFacility(network, address)
   const [outlook, holding] = await Promise.all([
     readOutlook(network, facility),

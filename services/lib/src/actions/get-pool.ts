@@ -44,7 +44,7 @@ export async function getPool(client: Client, parameters: GetPoolParameters): Pr
   requireNetwork(client, parameters, '{ manifest, poolId }')
   const poolId = parsePoolId(parameters.poolId)
   const depositor = parameters.depositor === undefined ? null : parseRecipient(parameters.depositor, 'depositor')
-  const network = await connect(client, parameters.manifest)
+  const network = await connect(client, parameters.manifest, parameters)
   const pool = await describePool(network, poolId)
   const [offers, deposits, shareHolding] = await Promise.all([
     describeOffers(network, pool),

@@ -3,7 +3,7 @@ import { describePool, type PoolDescription } from '@nexus/cover/onchain/pools/d
 import { openedPools } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import type { Client } from 'viem'
-import { connect, type NetworkParameters } from '../connect.ts'
+import { connect, eachGeneration, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
 import { requireParameters } from '../usage.ts'
 
@@ -40,7 +40,11 @@ export async function getPools(client: Client, parameters: GetPoolsParameters): 
   const network = await connect(client, manifest)
   const assets = asset === undefined ? Object.values(manifest.assets) : [(await findAsset(network, asset)).address]
   // An empty filter would match every token.
-  const poolIds = assets.length > 0 ? await openedPools(network, assets) : []
-  const pools = await Promise.all(poolIds.slice(offset, offset + limit).map(poolId => describePool(network, poolId)))
-  return { pools, total: poolIds.length }
+  const generations = assets.length > 0 ? eachGeneration(network, 'CoverPools') : []
+  const lists = generations.map(async own => (await openedPools(own, assets)).map(poolId => ({ own, poolId })))
+  const opened = (await Promise.all(lists)).flat()
+  const pools = await Promise.all(
+    opened.slice(offset, offset + limit).map(({ own, poolId }) => describePool(own, poolId)),
+  )
+  return { pools, total: opened.length }
 }

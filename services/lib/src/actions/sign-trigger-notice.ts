@@ -61,7 +61,7 @@ export async function signTriggerNotice(
       'wrong-signer',
       `the agreement names ${agreement.signer} as its signer, but the key is that of ${address}`,
     )
-  const deps = { ...(await connect(client, manifest)), chain: await connectReader(client, manifest) }
+  const deps = { ...(await connect(client, manifest, agreement)), chain: await connectReader(client, manifest) }
   const { text, ...draft } = await reading(() => draftNotice(deps, agreement, firstOf([packs].flat().map(packSource))))
   return { ...draft, notice: appendSignature(text, await signMessage(client, { account, message: text })) }
 }

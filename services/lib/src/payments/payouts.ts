@@ -46,7 +46,7 @@ export async function registerPeople(
     Officers &
     Partial<LedgerParameters> & { consent: string; asGroup?: boolean },
 ): Promise<{ people: { person: string; account: Address }[]; problems: RowProblem[] }> {
-  const network = await connect(client, parameters?.manifest)
+  const network = await connect(client, parameters?.manifest, parameters)
   const {
     vault: { folder, keyFile },
     bytes,
@@ -106,7 +106,7 @@ async function withPayouts<T>(
   parameters: OrderParameters,
   work: (deps: PayoutDeps, at: string) => Promise<T>,
 ): Promise<T> {
-  const network = await connect(client, parameters?.manifest)
+  const network = await connect(client, parameters?.manifest, parameters)
   const vault = openVault(parameters.vault.folder, parameters.vault.keyFile)
   return withLedger(
     parameters,

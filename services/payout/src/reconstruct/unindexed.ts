@@ -21,7 +21,7 @@ const abi: Abi = [
 ]
 
 /** Stands in for a receipt. Undefined if no named block has an event of the transaction. */
-export async function findInBlocks(chain: ChainReader, hash: Hex, whereabouts: Whereabouts) {
+export async function findInBlocks(chain: Omit<ChainReader, 'chainId'>, hash: Hex, whereabouts: Whereabouts) {
   const { client, firstBlock } = chain
   const head = await chain.ask('newest block', () => client.getBlockNumber({ cacheTime: 0 }))
   const tried = new Set<bigint>()

@@ -2,6 +2,7 @@ import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import { casesOf } from '@nexus/governance/grievance/case-list'
 import { nextStep } from '@nexus/governance/grievance/next'
 import { z } from 'zod'
+import { generationInput } from '../generation.ts'
 import { own } from '../own-words.ts'
 import { nextPage, readPage, skipInput } from '../page.ts'
 import { tool } from '../tool.ts'
@@ -14,7 +15,10 @@ export const openComplaints = tool({
   title: 'Open complaints',
   description:
     'Lists complaints that are open: what each is about and asks for, who has to act next, and until when. The text of a complaint is with the people who hold it; the chain has only its hash.',
-  input: z.object({ skip: skipInput('complaints') }),
+  input: z.object({
+    generation: generationInput,
+    skip: skipInput('complaints'),
+  }),
   answer: ({ skip }, world) =>
     world.onChain(async network => {
       const cases = await casesOf(network)

@@ -12,6 +12,7 @@ import type { Hex } from 'viem'
 import { z } from 'zod'
 import type { Network } from '../../shared/network.ts'
 import { parsePolicyId } from '../../shared/suite.ts'
+import { generationInput } from '../generation.ts'
 import { own } from '../own-words.ts'
 import { nextPage, readPage, skipInput } from '../page.ts'
 import { tool } from '../tool.ts'
@@ -32,6 +33,7 @@ export const listCovers = tool({
   description:
     'Lists covers and policies that were sold, the newest first: what each insures against, where (with coordinates and radius), when, its limit, and what it paid in which transaction. Use it to find the ID of a cover or a payout. Use search for what is on sale now.',
   input: z.object({
+    generation: generationInput,
     paid: z.boolean().optional().describe('true: only those that paid; false: only those that did not'),
     skip: skipInput('of the newest'),
   }),

@@ -2,13 +2,14 @@ import { listDisputes } from '@nexus/governance/disputes/list'
 import { viewDispute } from '@nexus/governance/disputes/view'
 import { listLostBonds } from '@nexus/governance/lost-bonds'
 import { z } from 'zod'
+import { generationInput } from '../generation.ts'
 import { nextPage, readPage, skipInput } from '../page.ts'
 import { tool } from '../tool.ts'
 import { amountText, markUnlessWordless, readOwnAsset } from '../wording.ts'
 
 const MAX_LISTED = 25
 
-const input = z.object({ skip: skipInput('of the list') })
+const input = z.object({ generation: generationInput, skip: skipInput('of the list') })
 
 export const showDisputes = tool({
   name: 'show_disputes',

@@ -1,0 +1,13 @@
+import type { Manifest } from '@nexus/chain/manifest'
+import type { Network } from './find-generations.ts'
+
+/** The parameters by which an action names something that belongs to one generation. */
+const SUBJECTS = ['facility', 'coverId', 'poolId', 'aepId', 'provider']
+
+/** On an upgraded network, an action works with the contracts that have its subject. Others never load that code. */
+export async function findOwnManifest(network: Network, parameters: object): Promise<Manifest> {
+  if (!network.manifest.earlier) return network.manifest
+  const { findNamedGeneration } = await import('./find-generations.ts')
+  const names = SUBJECTS.map(name => Reflect.get(parameters, name))
+  return (await findNamedGeneration(network, names)) ?? network.manifest
+}
