@@ -625,7 +625,7 @@ function rootOf(files) {
   const level = Buffer.of(claims.eql, claims.flags)
   const contents = [['claim/index', concat(bytesOf(claims.feedId), unsigned(claims.index.scaled, 8), ...window, level)]]
   for (const [n, observation] of claims.observations.entries()) {
-    const [whole, fraction = ''] = observation.value.split('.')
+    const [whole, fraction = ''] = (observation.value ?? observation.attributes.atLeast).split('.')
     const scaled = concat(
       unsigned(Date.parse(observation.time), 8),
       unsigned(BigInt(whole + fraction), 8),
@@ -2689,7 +2689,19 @@ async function main() {
   process.exitCode = result.ok ? 0 : 3
 }
 
-export { canonical, counting, keccak256, merkleRoot, openRecords, payout, receiptKeyHash, recover, together, unzip }
+export {
+  canonical,
+  counting,
+  keccak256,
+  merkleRoot,
+  openRecords,
+  payout,
+  receiptKeyHash,
+  recover,
+  rootOf,
+  together,
+  unzip,
+}
 
 if (import.meta.main) {
   try {

@@ -127,7 +127,7 @@ function describe(
     [
       'decided by',
       claims.observations
-        .map(({ id, value }) => `${id} (${value})`)
+        .map(({ id, value, attributes }) => `${id} (${value ?? `at least ${attributes['atLeast']}`})`)
         .slice(0, 5)
         .join(', ') + (claims.observations.length > 5 ? `, … ${claims.observations.length} in total` : ''),
     ],

@@ -39,9 +39,15 @@ export function indexClaim(claims: Pick<Claims, 'feedId' | 'index' | 'window' | 
 /** Digits behind the point of a decimal text, as the source printed it. */
 const decimalsOf = (text: string): number => (text.includes('.') ? text.length - text.indexOf('.') - 1 : 0)
 
+/** Its value, or its lower bound: a gauge that a flood washes away has measured a part of its last day. */
+export function knownValue({ value, attributes: { atLeast } }: Observation): string | null {
+  return value ?? (typeof atLeast === 'string' && /^-?\d{1,15}(\.\d{1,17})?$/.test(atLeast) ? atLeast : null)
+}
+
 /** `SHA-256(RFC 8785 of the observation) ‖ int64 unix ms ‖ int64 scaled value ‖ decimals`: 49 bytes. */
 export function observationClaim(observation: Observation): Uint8Array {
-  const { id, time, value } = observation
+  const { id, time } = observation
+  const value = knownValue(observation)
   if (value === null)
     throw inputError('observation-missing', `observation ${id} is missing and decides nothing`, { id })
   const decimals = decimalsOf(value)

@@ -175,7 +175,9 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
     if (!options.readStations)
       throw inputError('no-register', `${name} needs the register of stations: only services with a chain can read it`)
     const bytes = await options.readStations(feed, options.window, receivers)
-    const retrievedAt = new Date(options.clock.nowSeconds() * 1000).toISOString()
+    // By the chain's time, as the wait for late readings is: no machine's clock may decide when silence becomes a gap.
+    const { asOf }: { asOf: number } = JSON.parse(new TextDecoder().decode(bytes))
+    const retrievedAt = new Date(asOf * 1000).toISOString()
     return { inputs: [{ name, bytes, url: receivers.join(' '), licence, retrievedAt }] }
   }
   const documents = await documentsOverTime(access, options)

@@ -9,6 +9,7 @@ import type { Clock } from '@nexus/runtime/clock'
 import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { windowKey } from '@nexus/runtime/unpaid/events'
+import { knownValue } from '../../aep/leaves.ts'
 import { findGapDeadline, isExpressionResult } from '../../packs/expression.ts'
 import type { Wanted } from '../../scope/collector.ts'
 import type { OwnReading, OwnReadings } from '../own-reading.ts'
@@ -39,9 +40,20 @@ function listUsed({ dataset, result }: Reading): Observation[] {
   return dataset.observations.filter(({ id }) => used.has(id))
 }
 
+/** Of an incomplete day, our copy may have more. */
+function isBorneOut(theirs: Observation, ours: Observation | undefined): boolean {
+  if (ours?.unit !== theirs.unit) return false
+  if (theirs.value !== null) return theirs.value === ours.value
+  return Number(knownValue(theirs)) <= Number(knownValue(ours) ?? -Infinity)
+}
+
+/** In the key of an incomplete day, between its ID and its lower bound. */
+const AT_LEAST = ' ≥ '
+
 /** The source's own value also stands for that of its fallback, which is then not read. */
 const listKeys = (reading: Reading): string[] =>
-  listUsed(reading).flatMap(({ id, time, attributes }) => {
+  listUsed(reading).flatMap(({ id, time, value, attributes }) => {
+    if (value === null) return `${id}${AT_LEAST}${attributes['atLeast']}`
     const period = `fallback of ${attributes['variable'] ?? ''} ${time}`
     return attributes['fallback'] === true ? [period] : [period, id]
   })
@@ -100,10 +112,11 @@ export function openGapLedger(store: Store) {
       if (proofs.some(({ scaled }) => scaled === `${anchor.value}`)) return 'yes'
       if (!pack || !needsGapRule(pack) || pack.result.index.scaled !== `${anchor.value}`) return 'no'
 
-      const ours = new Map(own.dataset.observations.map(({ id, value, unit }) => [id, `${value} ${unit}`]))
-      if (listUsed(pack).some(({ id, value, unit }) => ours.get(id) !== `${value} ${unit}`)) return 'no'
+      const ours = new Map(own.dataset.observations.map(one => [one.id, one]))
+      if (listUsed(pack).some(one => !isBorneOut(one, ours.get(one.id)))) return 'no'
       const theirs = new Set(listKeys(pack))
-      const hidesNothing = ({ hasGaps, keys }: Snapshot) => hasGaps && keys.every(key => theirs.has(key))
+      const hidesNothing = ({ hasGaps, keys }: Snapshot) =>
+        hasGaps && keys.every(key => theirs.has(key) || theirs.has(key.split(AT_LEAST)[0] ?? key))
       if (before && !hidesNothing(before)) return 'no'
       return proofs.some(hidesNothing) ? 'yes' : 'perhaps'
     },
