@@ -1,8 +1,10 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { formatCode, parseCode } from '@nexus/funding/residents/code'
 import { readRegisterList } from '@nexus/funding/residents/list'
+import { readSecret } from '@nexus/funding/residents/open'
 import { registerCall } from '@nexus/funding/residents/register'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { prepareLoadResidents } from '@nexus/lib/actions/load-residents'
 import { hasRegisterCode } from '@nexus/payments/passkeys/registers'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
@@ -106,6 +108,18 @@ describe("a clerk's ordinary mistakes", () => {
     const before = await world.balance(clerk.address)
     for (const each of ['5', '10', '10']) await run('credits', round, '--each', each, '--worth', '1 nxUSD', '--fund')
     expect(before - (await world.balance(clerk.address))).to.equal(200n * UNIT)
+  })
+
+  it('warn of one number in two spellings, also by the SDK', async () => {
+    const { warnings } = await prepareLoadResidents(world.rpc.client, {
+      manifest: world.manifest,
+      account: clerk.address,
+      register,
+      secret: readSecret(world.file('secret')),
+      persons: ['B-77', 'b77', 'B-78'],
+      maxLeavers: 20,
+    })
+    expect(warnings).to.deep.equal(['"b-77" and "b77" may be one person: if so, list her once'])
   })
 
   it('need no setting of a gas payer, which knows a register by its code', async () => {

@@ -18,6 +18,7 @@ import { createProgrammeReader } from '../../../services/payments/src/desk/progr
 import { defaultSettings } from '../../../services/payments/src/desk/settings.ts'
 import { hear } from '../../../services/payments/src/heard.ts'
 import { paymentsOf } from '../../../services/payments/src/ledger.ts'
+import { saveOffer } from '../../../services/payments/src/offers/records.ts'
 import { stateRate } from '../../../services/payments/src/rates.ts'
 import { eraseFromRegister } from '../../../services/payments/src/register/erase.ts'
 import { replyText } from '../../../services/payments/src/replies/table.ts'
@@ -26,6 +27,7 @@ import { send } from '../../../services/payments/src/send.ts'
 import { exportStatement } from '../../../services/practice/src/sandbox/pawapay-statements.ts'
 import { nexus } from '../../support/nexus.ts'
 import { startPostgres } from '../../support/postgres.ts'
+import { offerRecord } from '../premiums/offer-record.ts'
 import { openDesk } from './desk-world.ts'
 import { openPawaPay } from './pawapay-world.ts'
 import { farmerId, farmerPhone, openSeasonBook, type SeasonBook } from './season-book.ts'
@@ -450,6 +452,16 @@ describe('month-end', () => {
       'Odile downloaded 2027-02-premiums.csv',
     ])
     await desk.server.close()
+  })
+
+  it('prints on the schedule that one key signs for the gauges', async () => {
+    sellFebruary()
+    book.setTime('2027-03-02')
+    await preview('2027-02')
+    expect((await documents('2027-02'))['schedules-1.html']).not.to.include('One key signs')
+    saveOffer(book.store, offerRecord({ hasOneSigner: true }), Date.parse('2027-03-02'))
+    await close('2027-02')
+    expect((await documents('2027-02'))['schedules-1.html']).to.include('One key signs for half or more of the gauges')
   })
 
   it('runs by command (deep)', async () => {

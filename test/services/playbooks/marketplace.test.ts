@@ -128,5 +128,23 @@ describe('sector packs and the registry (long)', () => {
     const own = ['--kind', 'model', '--content', site(1), '--name', 'mine', '--component-version', '1.0.0']
     const run = await world.nexus(author, 'registry', 'propose', ...own, ...world.on, '--key-env', 'THE_KEY', '--yes')
     expect(run.stderr).to.include('add --sbom and --uri')
+    const propose = [
+      'registry',
+      'propose',
+      ...own,
+      '--uri',
+      'ipfs://it',
+      '--sbom',
+      world.file('sbom.json'),
+      ...world.on,
+    ]
+    for (const [sbom, isEmpty] of [
+      [{}, true],
+      [{ bomFormat: 'CycloneDX', components: [{ name: 'zod' }] }, false],
+    ] as const) {
+      writeFileSync(world.file('sbom.json'), JSON.stringify(sbom))
+      const { status, stdout } = await world.nexus(author, ...propose, '--key-env', 'THE_KEY', '--dry-run')
+      expect([status, stdout.includes('names no component')]).to.deep.equal([0, isEmpty])
+    }
   })
 })

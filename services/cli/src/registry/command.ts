@@ -1,5 +1,6 @@
 import { componentIdOf, componentKinds } from '@nexus/governance/registry/component'
 import { publishedFeed } from '@nexus/governance/registry/feed'
+import { checkSbom } from '@nexus/governance/registry/sbom'
 import { inputError } from '@nexus/kit/errors'
 import { feedSpecBytes, feedSpecSchema } from '@nexus/kit/feed'
 import { explainIssues } from '@nexus/kit/issues'
@@ -40,6 +41,7 @@ const propose = transaction({
   },
   async plan(input, deps) {
     const { kind, release, source, template, versionText } = await prepareRelease(input)
+    const warnings = input.sbom === undefined ? [] : await checkSbom(input.sbom)
     const publisher = deps.account.address
     const componentId = componentIdOf(kind, publisher, release.name, release.version)
     const call = template
@@ -48,7 +50,7 @@ const propose = transaction({
     return {
       title: `Propose a component (${kind})`,
       calls: [call],
-      effects: { componentId, kind, publisher, ...release, version: versionText },
+      effects: { componentId, kind, publisher, ...release, version: versionText, warnings },
       rows: [
         ['component', `${release.name}@${versionText}`],
         ['id', componentId],
@@ -56,6 +58,7 @@ const propose = transaction({
         ['content hash', `${release.contentHash} (${source})`],
         ['SBOM hash', `${release.sbomHash} (SHA-256 of ${input.sbom ?? 'the list of its files'})`],
         ['download', release.uri],
+        ...warnings.map((text): [string, string] => ['warning', text]),
       ],
     }
   },

@@ -8,6 +8,7 @@ import { readEvents } from '@nexus/runtime/events'
 import { type Address, concat, zeroHash } from 'viem'
 import { readBallot } from './ballot.ts'
 import { type Credits, missingAssetsFor, readCredits } from './credits.ts'
+import { listSimilarPersons } from './duplicates.ts'
 import { registerAt, registerCall } from './register.ts'
 import { keyOf, type Roll, type RollEntry } from './roll.ts'
 
@@ -58,7 +59,7 @@ export async function planChanges(network: Readable, roll: Roll, list: ListedPer
   const setLeft = (changed: readonly [Address, RollEntry][], hasLeft: boolean) =>
     chunks(changed, IDS_PER_CALL).map(some => registerCall(address, 'setLeft', [some.map(([, { id }]) => id), hasLeft]))
   const calls = [...setLeft(left, true), ...setLeft(returned, false)]
-  const warnings: string[] = []
+  const warnings = listSimilarPersons(persons)
   const movers = register.rounds.length > 0 ? await findMovers(network, roll, listed) : []
   for (const round of register.rounds) {
     const credits = await readCredits(network, register, round)

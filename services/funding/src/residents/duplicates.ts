@@ -14,6 +14,7 @@ const MAX_WARNINGS = 20
 const MARKS = /[\s\p{Pd}\u00ad\u2212._/]+/gu
 
 const withoutMarks = (text = '') => text.toLowerCase().replace(MARKS, '')
+const similarityKey = (person: string) => withoutMarks(person).replace(/^0+(?=\d+$)/, '')
 /** Marks between digits can matter: member 3 of household 12 is not member 23 of household 1. */
 const withDigitGroups = (person: string) => person.replace(MARKS, '-').replace(/(?<!\d)-|-(?!\d)/g, '')
 
@@ -28,7 +29,7 @@ export function createDuplicateCheck({ onWarning = printWarning }: ListOptions):
   let warnings = 0
   return entry => {
     const { person, line } = entry
-    const key = withoutMarks(person)
+    const key = similarityKey(person)
     const similar = seen.get(key) ?? []
     const same = similar.find(one => isLikelySame(one, entry))
     const compare = (verb: string, other: Entry) =>
@@ -40,3 +41,10 @@ export function createDuplicateCheck({ onWarning = printWarning }: ListOptions):
     seen.set(key, [...similar, entry])
   }
 }
+
+/** The same for bare numbers. Only names could tell two people apart, so it only warns. */
+export const listSimilarPersons = (persons: readonly string[]): string[] =>
+  [...Map.groupBy(persons, similarityKey).values()]
+    .filter(similar => similar.length > 1)
+    .slice(0, MAX_WARNINGS)
+    .map(similar => `${similar.map(one => `"${excerpt(one)}"`).join(' and ')} may be one person: if so, list her once`)

@@ -59,6 +59,7 @@ export interface Terms {
   lastDay: string
   maxPercent: number
   triggers: string[]
+  hasOneSigner?: true
 }
 
 export interface RowsPage {
@@ -67,11 +68,12 @@ export interface RowsPage {
   terms: Record<Hex, Terms>
 }
 
-export const toTerms = ({ startsAt, endsAt, maxPayoutWad, phases }: OfferRecord): Terms => ({
+export const toTerms = ({ startsAt, endsAt, maxPayoutWad, phases, hasOneSigner }: OfferRecord): Terms => ({
   firstDay: toDay(startsAt * 1_000),
   lastDay: toDay(endsAt * 1_000 - 1),
   maxPercent: Number(maxPayoutWad / 10n ** 14n) / 100,
   triggers: phases.map(({ words }) => words.en.trigger),
+  ...(hasOneSigner && { hasOneSigner }),
 })
 
 export const toPremiumRow = (sale: Sale): PremiumRow => ({

@@ -1,3 +1,4 @@
+import { sentence } from '@nexus/cover/sheet/language'
 import { inputError } from '@nexus/kit/errors'
 import { html, type Markup, nothing } from '@nexus/kit/markup'
 import { findOffer } from '../../offers/records.ts'
@@ -58,7 +59,7 @@ function scheduleWriter(deps: AccountsDeps, { seller, ask }: Insurer) {
     return html`<dl class="amounts">${facts.map(([name, value]) => (value ? html`<div><dt>${name}</dt><dd dir="auto">${value}</dd></div>` : nothing))}</dl>
 <h2>Premium, in ${currency}</h2>${premium}
 <h2>When it pays</h2>${terms ? html`<ul>${terms.triggers.map(trigger => html`<li>${trigger}</li>`)}</ul><p>It pays at most ${terms.maxPercent}% of the sum insured in all.</p>` : html`<p>${UNKNOWN}</p>`}
-<p><strong>A measurement decides, not your loss.</strong> You can have a loss and get nothing. You need not file a claim: a payout goes to your phone. ${rate}</p>
+<p><strong>A measurement decides, not your loss.</strong> You can have a loss and get nothing. You need not file a claim: a payout goes to your phone. ${rate}</p>${terms?.hasOneSigner ? html`<p><strong>${sentence('en', 'oneSigner')}</strong></p>` : nothing}
 ${ask ? html`<p>Questions and complaints: ${ask}. Give your policy number.</p>` : nothing}
 <p class="quiet"><small>The terms are those of offer <code>${policy.cover}</code>.</small></p>`
   }
