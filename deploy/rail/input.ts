@@ -126,6 +126,8 @@ export function parseRailFile(json: unknown, fileName: string): RailFile {
   if (!parsed.success) throw badRail(fileName, ...explainIssues(parsed.error, json))
   if (parsed.data.version === 2 && !secondVersionSchema.safeParse(json).success)
     throw badRail(fileName, 'it has fields of version 3: write "version": 3')
+  if (parsed.data.rail === undefined && /\p{Cc}/u.test(parsed.data.name))
+    throw badRail(fileName, 'name has a tab, line break or other control character, and can never change: remove it')
   const secrets = listSecretPlaces(json, PUBLIC_URL)
   if (secrets.length === 0) return parsed.data
   throw badRail(

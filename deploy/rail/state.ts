@@ -11,9 +11,11 @@ import { readMemberships } from '@nexus/governance/rail/activity'
 import {
   type AdoptedFile,
   type FileProposal,
-  readFileProposals,
+  hasFailed,
+  hasPassed,
   readRailFile,
 } from '@nexus/governance/rail/file/proposals'
+import { listRepeated, type NumberedProposal, readNumberedProposals } from '@nexus/governance/rail/file/repeats'
 import { listRails } from '@nexus/governance/rail/list'
 import { findRail, type RailView, readRail } from '@nexus/governance/rail/read'
 import { readVotes } from '@nexus/governance/rail/roster'
@@ -23,10 +25,7 @@ import { yearOf } from './days.ts'
 import { badRail, type RailInput } from './input.ts'
 import type { VoteSeconds } from './schedule.ts'
 
-export interface NumberedProposal extends FileProposal {
-  /** Its place among the rail's proposals, from 1. */
-  number: number
-}
+export type { NumberedProposal }
 
 export interface RailState extends RailInput {
   /** Of the chain, in unix seconds. */
@@ -48,7 +47,7 @@ export async function readState(input: RailInput): Promise<RailState> {
   const { network, file, clerk } = input
   const found = await findOwnRail(input)
   // Before the rail: what a keeper executes meanwhile is then seen as under way, and never as missing.
-  const all = found ? await readFileProposals(network, found) : []
+  const all = found ? await readNumberedProposals(network, found) : []
   const [rail, memberships, adopted, seconds, { timestamp }] = await Promise.all([
     found && readRail(network, found),
     readMemberships(network, found ? [found] : []),
@@ -60,8 +59,10 @@ export async function readState(input: RailInput): Promise<RailState> {
   const counts = ({ proposer, state }: FileProposal) =>
     rail?.settings.proposalThreshold !== 0n ||
     [clerk, input.sender, ...everMembers].includes(proposer) ||
-    ['succeeded', 'queued', 'executed'].includes(state)
-  const proposals = all.map((proposal, n) => ({ ...proposal, number: n + 1 })).filter(counts)
+    hasPassed({ state })
+  const counted = all.filter(counts)
+  // The end of a repetition is no verdict on its motions.
+  const proposals = counted.filter(one => !hasFailed(one) || listRepeated(counted, one).length === 0)
   const now = Number(timestamp)
   const year = file.year ?? yearOf(now)
   const { sender } = input
@@ -87,7 +88,8 @@ async function readProposerVotes({ network }: RailInput, rail: Rail, account: Ad
 async function findOwnRail({ network, file, fileName, folder, terms }: RailInput): Promise<Rail | undefined> {
   if (file.rail !== undefined) return findRail(network, `${file.rail}`)
   const rails = await listRails(network)
-  const named = rails.filter(({ name }) => name === file.name)
+  // Another editor may store an accent or a space otherwise, which must not open a second rail.
+  const named = rails.filter(({ name }) => name.normalize('NFKC') === file.name.normalize('NFKC'))
   const locked = rails.find(({ governor }) => governor === folder.lock.governor)
   if (locked && named.includes(locked)) return locked
   if (locked && named.length === 0)

@@ -6,6 +6,7 @@ import { encodeCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { planProposal } from '@nexus/governance/rail/calls'
 import { ADOPTION, formatProposal, hasFailed, isUnderWay } from '@nexus/governance/rail/file/proposals'
+import { formatTitle } from '@nexus/governance/rail/file/repeats'
 import { createdProposals } from '@nexus/governance/rail/list'
 import { rationaleOf } from '@nexus/governance/rail/proposal'
 import type { RailView } from '@nexus/governance/rail/read'
@@ -154,7 +155,7 @@ async function propose(
   const motions = [...ready.keys()]
   const notes = (await Promise.all(motions.map(one => one.readNotes?.() ?? []))).flat()
   if (motions.some(({ key }) => key === ADOPTION)) notes.push(...batch.notes)
-  const title = `${rail.name}: proposal ${batch.count + 1}, from the rail's file`
+  const title = formatTitle(rail.name, batch.count)
   const description = formatProposal({ title, motions, notes, fileHash })
   const draft = { calls: orIdleCall(world, rail, [...ready.values()].flat()), description, aepIds: [], effects: null }
   const { calls } = await planProposal(network, rail, clerk.account.address, draft)

@@ -3,7 +3,8 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { consentCall } from '@nexus/governance/rail/consent'
-import { ADOPTION, findMotion, hasFailed, isUnderWay } from '@nexus/governance/rail/file/proposals'
+import { hasFailed, isUnderWay } from '@nexus/governance/rail/file/proposals'
+import { listRepeated, repeatText } from '@nexus/governance/rail/file/repeats'
 import { actionArgs, proposalDocument } from '@nexus/governance/rail/proposal'
 import { consentFor, type RailView, readProposal } from '@nexus/governance/rail/read'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -38,14 +39,12 @@ async function planUnderWay(world: RailWorld, rail: RailView, proposal: Numbered
     name,
     toJson(proposalDocument({ ...proposal, chainId: network.manifest.chainId, governor: rail.governor })),
   )
-  const twin = findTwin(world, proposal)
-  if (twin)
-    return [
-      ...items,
-      warning(
-        `proposal ${number} repeats proposal ${twin.number}, and could pay twice: vote against it, or run nexus rail cancel ${shownPath(world, name)}`,
-      ),
-    ]
+  const first = listRepeated(world.proposals, proposal).find(other => !hasFailed(other))
+  if (first) {
+    const cancel = world.sender === proposal.proposer ? await planStep(world, rail, proposal, 'cancel') : undefined
+    if (cancel?.kind !== 'change') return [...items, warning(repeatText(proposal, first))]
+    return [{ ...cancel, text: `${cancel.text}, which repeats proposal ${first.number}` }]
+  }
 
   const view = await readProposal(network, rail, proposal)
   const lacksConsent = consentFor(view, now).length > 0
@@ -71,33 +70,22 @@ async function planUnderWay(world: RailWorld, rail: RailView, proposal: Numbered
   return [...items, ...consent]
 }
 
-const titleOf = ({ description }: NumberedProposal) => description.split('\n', 1)[0]
-
-/** Two clerks who apply in the same moment give their proposals the same title. */
-const findTwin = ({ proposals }: RailWorld, proposal: NumberedProposal) =>
-  proposals.find(
-    other =>
-      other.number < proposal.number &&
-      (isUnderWay(other) || (!hasFailed(other) && titleOf(other) === titleOf(proposal))) &&
-      proposal.motions.some(({ key }) => key !== ADOPTION && findMotion(other, key)),
-  )
-
 async function planStep(
-  { network, clerk }: RailWorld,
+  { network, clerk, sender = clerk }: RailWorld,
   rail: RailView,
   proposal: NumberedProposal,
-  functionName: 'queue' | 'execute',
+  functionName: 'queue' | 'execute' | 'cancel',
 ): Promise<RailItem> {
   const text = `${functionName} proposal ${proposal.number}`
   const call = { label: text, address: rail.governor, abi: railGovernorAbi, functionName, args: actionArgs(proposal) }
   const isDoneByAnother = async () => (await readProposal(network, rail, proposal)).state !== proposal.state
   try {
-    await simulateCall({ network, account: toAccount(clerk), abi: eventsAndErrorsAbi }, call)
+    await simulateCall({ network, account: toAccount(sender), abi: eventsAndErrorsAbi }, call)
   } catch (error) {
     if (!(await isDoneByAnother())) return warning(`nobody can ${text} now: ${refusalText(error)}`)
   }
-  const run = (sender: Clerk) =>
-    send(sender, [call]).catch(async error => {
+  const run = (by: Clerk) =>
+    send(by, [call]).catch(async error => {
       if (!(await isDoneByAnother())) throw error
     })
   return { kind: 'change', text, run }

@@ -477,6 +477,7 @@ export type NexusErrorCode =
   | 'rehearsal-failed'
   | 'rejected'
   | 'reordered'
+  | 'repeated-proposal'
   | 'replaced'
   | 'replayed'
   | 'respondent-pays'

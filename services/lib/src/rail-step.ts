@@ -24,7 +24,7 @@ export interface SentRailStep {
   transactions: SentCall[]
 }
 
-export type RailStepErrorCode = GetRailProposalErrorCode | SendErrorCode
+export type RailStepErrorCode = GetRailProposalErrorCode | SendErrorCode | 'repeated-proposal'
 
 export async function prepareRailStep(
   client: Client,

@@ -1,12 +1,15 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, readFile, rm, writeFile } from 'node:fs/promises'
+import { createInterface } from 'node:readline'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { type Address, getAddress } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
-import { DAY, UNIT } from '../cli/rail-world.ts'
+import { DAY, HOUR, UNIT } from '../cli/rail-world.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { ana, ben, cleo, createClerk, history, townFile } from './rail-clerk.ts'
 
@@ -60,14 +63,36 @@ describe("a rail's file, applied (long)", () => {
 
   it('names what is wrong in the file, and sends nothing', async () => {
     const before = await clerk.sent(ana)
+    const phases = ['07-01..07-15', '07-16..07-31'].map(season => ({
+      name: season,
+      season,
+      pays: flood.pays,
+      limit: '500 USD',
+    }))
+    const inPhases = { limit: flood.limit, subsidyPercent: 40, phases, combine: 'sum' }
+    const cede = { above: '1 nxUSD', to: 'rail 2' }
+    const dyke = {
+      applicant: ben.address,
+      engineer: cleo.address,
+      signal: 'river',
+      holds: '4.4 m',
+      protects: ['Quay'],
+      from: 2018,
+    }
     const mistakes: [object, string][] = [
       [{ year: undefined }, 'year is missing'],
+      [{ name: 'River\tTown' }, 'control character'],
       [{ version: 2 }, 'write "version": 3'],
       [{ pools: { flod: money } }, 'pools.flod names no cover'],
       [{ pools: {} }, 'pools.flood.subsidy is missing'],
       [{ pools: { flood: { ...money, capital: '6,000 nxUSD' } } }, 'pools.flood.capital'],
       [{ pools: { flood: { ...money, capital: '6000 EUR' } } }, 'pools.flood.capital'],
       [{ pools: { flood: { ...money, salesFrom: '06-20' } } }, 'pools.flood.salesFrom'],
+      [
+        { playbooks: { flood: inPhases }, pools: { flood: { ...money, cede } } },
+        'a layer needs a cover with one phase',
+      ],
+      [{ playbooks: { flood: inPhases }, projects: { dyke } }, 'only a cover with one phase'],
       [{ round: { ...town.round, contributeFrom: '11-19' } }, 'round.contributeFrom'],
       [{ metadataURI: 'https://clerk:word@river.example/' }, 'seems to contain a key'],
     ]
@@ -101,6 +126,9 @@ describe("a rail's file, applied (long)", () => {
     const { description } = JSON.parse(await readFile(world.file('proposals/1.json'), 'utf8'))
     expect(description).to.include(left.fileHash)
     await lose('rail.lock.json', 'pools', 'proposals')
+    await write({ name: town.name.replace(' ', '\u00a0') })
+    expect((await clerk.plan()).rail).to.equal(1)
+    await write()
     const before = await clerk.sent(ben)
     expect((await clerk.apply(ben)).left.pools).to.deep.equal({ flood: poolId })
     expect(await clerk.sent(ben)).to.equal(before)
@@ -139,18 +167,34 @@ describe("a rail's file, applied (long)", () => {
   })
 
   describe('later (deep)', () => {
-    /** Ends an apply between a transaction and whatever would record it. */
+    /** Kills an apply as soon as it tells of this transaction. */
     async function interruptAfter(label: string): Promise<void> {
+      const args = ['rail', 'apply', world.file('rail.json'), ...world.on, '--key-env', 'THE_KEY', '--yes']
+      const child = spawn(process.execPath, [...process.execArgv, 'services/cli/src/main.ts', ...args], {
+        env: { ...process.env, THE_KEY: ana.privateKey },
+        stdio: ['ignore', 'ignore', 'pipe'],
+      })
+      createInterface(child.stderr).on('line', line => line.startsWith(label) && child.kill('SIGKILL'))
+      expect(await once(child, 'exit')).to.deep.equal([null, 'SIGKILL'])
+    }
+
+    /** Ben applies a copy of the folder, and Ana's proposal is mined while he signs his. */
+    async function race(say: (line: string) => void) {
       const { applyRail } = await import('../../../deploy/rail/apply.ts')
       const { createRailDeps } = await import('../../../services/cli/src/rail/run-apply.ts')
       const { openNetwork } = await import('../../../services/cli/src/shared/network.ts')
-      const fileName = world.file('rail.json')
+      for (const name of ['rail.json', 'charter.md', 'river.csv']) await cp(world.file(name), world.file(`ben/${name}`))
+      const fileName = world.file('ben/rail.json')
       const deps = createRailDeps(await openNetwork({ rpc: world.chain.url, manifest: world.manifestFile }), fileName)
-      function say(line: string) {
-        if (line.startsWith(label)) throw new Error('interrupted')
+      const { governor } = await clerk.show()
+      const own = privateKeyToAccount(ben.privateKey)
+      let first: Promise<unknown> | undefined
+      const signTransaction: typeof own.signTransaction = async (transaction, options) => {
+        if (transaction.to?.toLowerCase() === governor.toLowerCase()) first ??= clerk.apply()
+        await first
+        return own.signTransaction(transaction, options)
       }
-      const options = { fileName, account: privateKeyToAccount(ana.privateKey), say, confirm: async () => true }
-      expect(await applyRail(deps, options).then(JSON.stringify, String)).to.include('interrupted')
+      return applyRail(deps, { fileName, account: { ...own, signTransaction }, say, confirm: async () => true })
     }
 
     it('does not repeat a defeated proposal, also after another edit, and then adds only the difference', async () => {
@@ -188,7 +232,7 @@ describe("a rail's file, applied (long)", () => {
       expect((await clerk.tryApply()).error().code).to.equal('other-signal')
     })
 
-    it('renews with a second pack in one vote, although it is interrupted and the secret is lost', async () => {
+    it('renews with a second pack in one vote, although it is killed, and lock file and secret are lost', async () => {
       await world.clock.moveBy(365 * DAY)
       await lose('residents.secret')
       await save('heat.csv', history('tmax (°C)', 30, [35, 39, 34, 36, 35, 40, 33, 36, 35, 34, 36, 35, 37]))
@@ -208,6 +252,7 @@ describe("a rail's file, applied (long)", () => {
         pools: { flood: { ...money, fullPriceOffers: true }, heat: { capital: '900 nxUSD', complaintBond: '0' } },
       })
       await interruptAfter('open the pool')
+      await lose('rail.lock.json')
       await interruptAfter('propose:')
       const { left } = await clerk.apply()
       await clerk.pass(5)
@@ -243,6 +288,33 @@ describe("a rail's file, applied (long)", () => {
       const { left } = await clerk.apply()
       await clerk.pass(6)
       expect(await held(BigInt(`${left.pools['early']}`))).to.equal(250n * UNIT)
+    })
+
+    async function raiseCapital(capital: string) {
+      const file = JSON.parse(await readFile(world.file('rail.json'), 'utf8'))
+      await save('rail.json', JSON.stringify({ ...file, pools: { early: { capital } } }))
+    }
+
+    it('cancels the later of two proposals that two clerks make at once', async () => {
+      await raiseCapital('300 nxUSD')
+      const { done, left } = await race(() => {})
+      expect(done).to.include('cancel proposal 8, which repeats proposal 7')
+      await clerk.pass(7)
+      expect(await held(BigInt(`${left.pools['early']}`))).to.equal(300n * UNIT)
+    })
+
+    it('takes no vote for it, if its clerk is stopped before that', async () => {
+      await raiseCapital('350 nxUSD')
+      const stopped = race(line => line.startsWith('propose:') && expect.fail('stopped'))
+      expect(await stopped.then(JSON.stringify, String)).to.include('stopped')
+      expect((await clerk.apply()).left.warnings.join()).to.include('proposal 10 repeats proposal 9')
+      await world.clock.moveBy(HOUR + 1)
+      const vote = ['rail', 'vote', world.file('proposals/10.json'), 'for', ...world.on, '--key-env', 'THE_KEY']
+      expect((await world.nexus(ana, ...vote, '--yes', '--json')).error().code).to.equal('repeated-proposal')
+      await clerk.pass(9)
+      const { pools: ids, votes, warnings } = await clerk.plan()
+      expect([await held(BigInt(`${ids['early']}`)), votes]).to.deep.equal([350n * UNIT, []])
+      expect(warnings.join()).not.to.include('proposal 10')
     })
   })
 })

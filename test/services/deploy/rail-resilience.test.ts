@@ -83,7 +83,8 @@ describe('a rail that cedes a layer, and builds a dyke (long)', () => {
     const opened = await open('.', town)
     ;({ clerk, treasury, poolId } = opened)
     expect(opened.waits.join()).to.include('rail 2 must offer a layer')
-    layerId = coverId((await open('region', region)).poolId)
+    const layerPool = (await open('region', region)).poolId
+    layerId = coverId(layerPool)
     await world.act(cleo, 'pool', 'deposit', poolId, '--amount', '2000 nxUSD')
     await reach('2018-05-20')
     await sell(0, '4000 nxUSD')
@@ -94,6 +95,17 @@ describe('a rail that cedes a layer, and builds a dyke (long)', () => {
       deadline: '2018-06-17T00:00:00Z',
       needsConsent: true,
     })
+
+    const adopted = await readFile(world.file('rail.json'))
+    for (const [to, hasLayer] of [
+      [ana.address, true],
+      [layerPool, true],
+      [ben.address, false],
+    ] as const) {
+      await write({ pools: { flood: { ...money, cede: { ...cede, to } } } })
+      expect((await clerk.plan()).facts.join().includes(`of the layer ${layerId}`), to).to.equal(hasLayer)
+    }
+    await writeFile(world.file('rail.json'), adopted)
 
     await reach('2018-05-27')
     // Three quarters of 4,000 are the rail's. At 4.9 m that pays 90 %, and the layer 80 % of 1,500.

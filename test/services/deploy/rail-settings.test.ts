@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { keccak256 } from 'viem'
 import { DAY, HOUR, type RailsWorld, startRails, UNIT } from '../cli/rail-world.ts'
 import { ana, ben, cleo, createClerk, townFile } from './rail-clerk.ts'
 
@@ -104,13 +103,17 @@ describe("a rail's settings, from a file of version 2 (deep)", () => {
   it('undoes nothing that the members decided without it', async () => {
     const rail = world.railNumber(1)
     await rail.pass('fee', '1')
-    await rail.pass(
-      'propose',
-      '--calls',
-      await world.save('removal.json', [
-        { contract: 'RailMembership', function: 'remove', args: [ben.address, keccak256('0x')] },
-      ]),
+    const removal = await world.act(
+      ana,
+      'rail',
+      'remove',
+      '--accounts',
+      ben.address,
+      '--description',
+      'He lost his key',
     )
+    await rail.queue(removal.json().effects.proposalId)
+    await rail.execute(removal.json().effects.proposalId)
     const { done, left } = await clerk.apply()
     expect([done, left.votes]).to.deep.equal([[], []])
     expect(left.warnings.join()).to.include('to 1 % by proposal 4').and.include('is no longer a member')

@@ -28,7 +28,7 @@ export interface VoteOnRailProposalReturnType {
   transactions: SentCall[]
 }
 
-export type VoteOnRailProposalErrorCode = GetRailProposalErrorCode | SendErrorCode | 'bad-choice'
+export type VoteOnRailProposalErrorCode = GetRailProposalErrorCode | SendErrorCode | 'bad-choice' | 'repeated-proposal'
 
 /**
  * Checks and simulates a member's vote, and tells its weight. It sends nothing.

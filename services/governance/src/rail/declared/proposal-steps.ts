@@ -19,6 +19,13 @@ async function readNamed({ chain }: ActionContext, input: { rail: string | undef
   return describeRailProposal(view, rail, [], now)
 }
 
+/** Only a proposal from a rail's file costs the code and the requests. @throws NexusError `repeated-proposal` */
+async function requireFirst({ network }: Sender, { rail, proposalId, untrusted }: RailProposalDescription) {
+  if (!untrusted.description.includes('\nRail file: ')) return
+  const { requireNoRepeat } = await import('../file/repeats.ts')
+  await requireNoRepeat(network, await resolveRail(network, `${rail.id}`), proposalId)
+}
+
 /** @returns the call, and the votes that the account had when voting began @throws Refusal `would-revert`; NexusError `bad-choice` */
 export async function planBallot(
   sender: Sender,
@@ -27,6 +34,7 @@ export async function planBallot(
   reason: string | undefined,
 ): Promise<{ calls: ActionCall[]; votes: bigint }> {
   const { address } = sender.account
+  if (support === 'for') await requireFirst(sender, proposal)
   const call = voteCall(proposal, support, reason)
   const sentence = say(reason ? 'voteReasonCall' : 'voteCall', { ...numberOf(proposal.rail), support: say(support) })
   const readVotes = () => readVotingPower(sender.network, proposal, address)
@@ -69,10 +77,16 @@ function findObstacle(proposal: RailProposalDescription, step: Step): Message {
 }
 
 /** @throws Refusal `would-revert` */
-export const planProposalStep = (sender: Sender, proposal: RailProposalDescription, step: Step): Promise<ActionCall> =>
-  checkCall(sender, stepCall(proposal, step), say(`${step}Call`, numberOf(proposal.rail)), () =>
+export async function planProposalStep(
+  sender: Sender,
+  proposal: RailProposalDescription,
+  step: Step,
+): Promise<ActionCall> {
+  if (step !== 'cancel') await requireFirst(sender, proposal)
+  return checkCall(sender, stepCall(proposal, step), say(`${step}Call`, numberOf(proposal.rail)), () =>
     findObstacle(proposal, step),
   )
+}
 
 const defineStep = (step: Step) =>
   defineAction({

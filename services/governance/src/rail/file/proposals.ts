@@ -25,6 +25,8 @@ export interface FileProposal extends Created {
 
 export const isUnderWay = ({ state }: Pick<FileProposal, 'state'>): boolean =>
   state === 'pending' || state === 'active' || state === 'succeeded' || state === 'queued'
+export const hasPassed = ({ state }: Pick<FileProposal, 'state'>): boolean =>
+  state === 'succeeded' || state === 'queued' || state === 'executed'
 export const hasFailed = (proposal: Pick<FileProposal, 'state'>): boolean =>
   proposal.state !== 'executed' && !isUnderWay(proposal)
 
