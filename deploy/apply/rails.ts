@@ -16,6 +16,9 @@ const requestSchema = z.strictObject({
   chainId: z.int(),
   /** By dataset. */
   gauges: z.record(z.string(), z.strictObject({ receivers: z.array(url).min(1).max(31), licence: z.string().min(1) })),
+  tables: z
+    .record(z.string(), z.strictObject({ url: z.url({ protocol: /^https?$/ }), licence: z.string().min(1) }))
+    .default({}),
   offers: z.array(offer.omit({ rate: true })),
   registers: z.array(address),
 })
@@ -28,13 +31,14 @@ const isPublicSource = (dataset: string): boolean =>
   namedSources(loadCatalogue()).some(({ id }) => id === dataset.replace(/-at-.*/, ''))
 
 /**
- * Adds the rails' gauges, pools and registers. The file's own entries stay as they are.
+ * Adds the rails' gauges, tables, pools and registers. The file's own entries stay as they are.
  * @throws NexusError `bad-config`
  */
 export function withRails(written: NetworkFile, fileName: string): NetworkFile {
   const file = structuredClone(written)
   const sold = file.payments?.premiums?.offers
-  for (const { name, chainId, gauges, offers, registers } of readRequests(file, fileName)) {
+  const tableUrls = new Map<string, string>()
+  for (const { name, chainId, gauges, tables, offers, registers } of readRequests(file, fileName)) {
     const refuse = (problem: string) => inputError('bad-config', `${name}: ${problem}`, { file: name })
     if (chainId !== file.chain.id) throw refuse(`it is for chain ${chainId}, and ${fileName} for ${file.chain.id}`)
     for (const [dataset, { receivers, licence }] of Object.entries(gauges)) {
@@ -48,6 +52,14 @@ export function withRails(written: NetworkFile, fileName: string): NetworkFile {
         throw refuse(`another rail gives "${dataset}" the licence ${known.licence}: state it under "sources" yourself`)
       file.sources[dataset] = { kind: 'stations', receivers: [...new Set([...others, ...receivers])], licence }
     }
+    for (const [dataset, { url: baseUrl, licence }] of Object.entries(tables)) {
+      // A feed knows a table only by its name, so one rail would be paid on the other's weather.
+      const isTaken = (tableUrls.get(dataset) ?? baseUrl) !== baseUrl || file.sources[dataset]?.kind === 'stations'
+      if (isTaken || isPublicSource(dataset))
+        throw refuse(`your operators know "${dataset}" as another source: ask the rail to rename it`)
+      tableUrls.set(dataset, baseUrl)
+      file.sources[dataset] ??= { kind: 'http', baseUrl, licence }
+    }
     sold?.push(...offers.filter(({ pool }) => !sold.some(one => one.pool === pool)))
     if (file.gasPayer) file.gasPayer.registers = [...new Set([...file.gasPayer.registers, ...registers])]
   }
@@ -56,7 +68,12 @@ export function withRails(written: NetworkFile, fileName: string): NetworkFile {
 
 /** What the rails ask for, and the file has no service for. */
 export const listUnserved = (file: NetworkFile, fileName: string): string[] =>
-  readRequests(file, fileName).flatMap(({ name, offers, registers }) => [
+  readRequests(file, fileName).flatMap(({ name, tables, offers, registers }) => [
+    ...Object.entries(tables).flatMap(([dataset, table]) => {
+      const own = file.sources[dataset]
+      if (own?.kind === 'http' && own.baseUrl === table.url) return []
+      return `you read "${dataset}" elsewhere than at ${table.url}, which ${name} names: check that it is the same table`
+    }),
     ...(offers.length > 0 && !file.payments?.premiums ? [`you sell no cover of ${name}: add "payments.premiums"`] : []),
     ...(registers.length > 0 && !file.gasPayer ? [`you pay for no ballot of ${name}: add "gasPayer"`] : []),
   ])

@@ -1,15 +1,18 @@
 /** Prices a playbook, writes its pool file, and opens that pool. */
 import { loadStudy } from '@nexus/cover/backtest/node/load-study'
-import { createPlanPool } from '@nexus/cover/plan/pool'
+import type { WrittenDesign } from '@nexus/cover/design/schema'
+import { inAsset } from '@nexus/cover/design/to-terms'
+import { budgetPercent, createPlanPool } from '@nexus/cover/plan/pool'
 import type { Plan } from '@nexus/cover/plan/schema'
-import { datasetOf, findSignal } from '@nexus/cover/playbooks/compile'
+import { datasetOf, findSignal, paysOnGauges } from '@nexus/cover/playbooks/compile'
 import { createProgramme } from '@nexus/cover/programme/programme'
 import { defaultAccess, listDatasets } from '@nexus/cover/rehearsal/access'
 import { waitingDaysWith } from '@nexus/governance/rail/file/ceding'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { toJson } from '../engine/folder.ts'
 import type { RailPool } from './pools.ts'
+import { sum } from './state.ts'
 import { type Clerk, send } from './step.ts'
 import type { RailWorld } from './world.ts'
 
@@ -17,17 +20,69 @@ export const poolFileName = ({ name, year }: RailPool): string => `pools/${name}
 
 /** A pool's ID is the hash of its terms, so a repetition opens no second one. */
 export async function openPool(world: RailWorld, pool: RailPool, treasury: Address, clerk: Clerk): Promise<void> {
-  const { deps, folder, file } = world
+  const { deps, folder, file, book } = world
   const name = poolFileName(pool)
-  const written = pool.plan ? writePlanPool(world, pool, pool.plan) : await writeCoverPool(world, pool, treasury, clerk)
+  const written = await writePool(world, pool, treasury, clerk)
   const shares =
     file.premiumFeePercent > 0 ? [{ kind: 'rail', account: treasury, percent: file.premiumFeePercent / 100 }] : []
-  await folder.write(name, toJson({ ...written, shares }))
-  const { poolId, calls, warnings } = await deps.preparePool(clerk, folder.at(name))
+  const signal = findSignal(book, pool.signal)
+  const readsSignal = !pool.plan || 'designs' in pool.plan
+  const isOnGauges = readsSignal && paysOnGauges(signal)
+
+  /** @param place where operators read the signal; null if nobody knows */
+  async function prepare(place: string | string[] | null | undefined) {
+    const own = readsSignal &&
+      place !== undefined && { [signal.feed ? `${signal.feed.source}` : datasetOf(signal)]: place }
+    await folder.write(name, toJson({ ...written, sources: { ...written.sources, ...own }, shares }))
+    return deps.preparePool(clerk, folder.at(name))
+  }
+  const { poolId, calls, warnings } = await prepare(isOnGauges ? (signal.receivers ?? null) : signal.url).catch(
+    error => {
+      if (!(error instanceof NexusError) || error.code !== 'rehearsal-failed') throw error
+      // A refusal, also for a host that is down: the rail's other business goes on.
+      if (!isOnGauges) throw inputError(error.code, error.message, {}, error)
+      // Nobody can mend the past of signed gauges, so it must not end a city's cover.
+      clerk.say(`Warning: ${pool.name}: the gauges failed their rehearsal:${error.message.replace(/^.*\n|\n/g, ' ')}`)
+      return prepare(null)
+    },
+  )
   for (const warning of warnings) clerk.say(`Warning: ${pool.name}: ${warning}`)
   await send(clerk, calls)
   folder.lock.pools[pool.termsHash] = poolId
   await folder.saveLock()
+}
+
+function writePool(world: RailWorld, pool: RailPool, treasury: Address, clerk: Clerk) {
+  const { plan } = pool
+  if (!plan) return writeCoverPool(world, pool, treasury, clerk)
+  return 'designs' in plan ? writeStagesPool(world, pool, plan.designs) : writePlanPool(world, pool, plan.onForecast)
+}
+
+const loadStudies = ({ fileName }: RailWorld, designs: readonly WrittenDesign[]) =>
+  Promise.all(designs.map(written => loadStudy(JSON.stringify(written), fileName)))
+
+/** Free covers, which only the manager can give out. They pay after the event, so they wait for disputes as any cover does. */
+async function writeStagesPool(world: RailWorld, pool: RailPool, designs: readonly WrittenDesign[]) {
+  const { year, manager, startsAt } = pool
+  const programme = await createProgramme(await loadStudies(world, designs), {
+    file: world.folder.at(poolFileName(pool)),
+    asset: world.asset.address,
+    manager,
+    startsAt,
+    complaintBond: '0',
+    sale: { year, waitingDays: 0 },
+  })
+  const { origin: _, offers, ...fields } = programme.pool
+  const budgets = programme.offers.map(({ limit }) => inAsset(limit, world.asset))
+  return {
+    ...fields,
+    isManagerSeller: true,
+    offers: budgets.map((assets, n) => ({
+      ...offers[n],
+      premiumPercent: 0,
+      maxPercent: budgetPercent(assets, sum(budgets)),
+    })),
+  }
 }
 
 function writePlanPool({ catalogue, asset }: RailWorld, { year, manager }: RailPool, plan: Plan) {
@@ -40,7 +95,10 @@ function writePlanPool({ catalogue, asset }: RailWorld, { year, manager }: RailP
 
 async function writeCoverPool(world: RailWorld, pool: RailPool, treasury: Address, { say }: Clerk) {
   const { name, study, moved, year, manager, startsAt, settings, subsidyPercent: percent } = pool
-  const others = await Promise.all(moved.map(({ written }) => loadStudy(JSON.stringify(written), world.fileName)))
+  const others = await loadStudies(
+    world,
+    moved.map(({ written }) => written),
+  )
   const programme = await createProgramme([study ?? [], others].flat(), {
     file: world.folder.at(poolFileName(pool)),
     asset: world.asset.address,
@@ -54,13 +112,10 @@ async function writeCoverPool(world: RailWorld, pool: RailPool, treasury: Addres
   for (const doubt of new Set([...programme.implausible, ...programme.offers.flatMap(({ doubts }) => doubts)]))
     say(`Warning: ${name}: ${doubt}`)
   // The rail's file renews it, so it names no design.
-  const { origin: _, offers, sources, ...fields } = programme.pool
-  const signal = findSignal(world.book, pool.signal)
+  const { origin: _, offers, ...fields } = programme.pool
   const subsidised = percent > 0 ? offers.map(offer => ({ ...offer, sponsor: { account: treasury, percent } })) : []
   return {
     ...fields,
-    // A rehearsal needs a whole past season of signed readings, which new gauges lack.
-    sources: signal.gauges ? { ...sources, [datasetOf(signal)]: null } : sources,
     offers: [...subsidised, ...(percent === 0 || settings.fullPriceOffers ? offers : [])],
   }
 }

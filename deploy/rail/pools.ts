@@ -3,6 +3,7 @@ import { parseMoney } from '@nexus/cover/backtest/money'
 import { loadStudy } from '@nexus/cover/backtest/node/load-study'
 import { parseSeason, seasonDays, yearsAfter } from '@nexus/cover/backtest/season'
 import type { Study } from '@nexus/cover/backtest/study'
+import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { inAsset } from '@nexus/cover/design/to-terms'
 import { readDocument } from '@nexus/cover/onchain/documents'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
@@ -13,6 +14,7 @@ import { compileDesign, compilePlan, type DesignContext } from '@nexus/cover/pla
 import { listModels } from '@nexus/cover/playbooks/models'
 import { requireOwnSignals } from '@nexus/cover/playbooks/pool-signals'
 import { listPlaybooks, type PlaybookOf } from '@nexus/cover/playbooks/schema'
+import { compileStages, hasForecast } from '@nexus/cover/playbooks/stages'
 import { type MovedDesign, moveTrigger } from '@nexus/cover/resilience/trigger'
 import { decodeDocument } from '@nexus/cover/terms/offer-document'
 import { waitingDaysWith } from '@nexus/governance/rail/file/ceding'
@@ -31,12 +33,16 @@ const DEFAULT_SALES_SECONDS = 30 * DAY
 /** A longer sale is a first day that lies after the last. */
 const MAX_SALES_SECONDS = 274 * DAY
 
+/** It pays on a forecast, or else by one design for each stage. */
+export type RailPlanTerms = Pick<PlaybookOf<'plan'>, 'stages' | 'payees'> &
+  ({ onForecast: Plan } | { designs: WrittenDesign[] })
+
 /** What a playbook sells. Times are unix seconds. */
 interface Product {
   study: Study | undefined
   /** Further offers, for the places that a project protects. */
   moved: MovedDesign[]
-  plan: Plan | undefined
+  plan: RailPlanTerms | undefined
   /** Of the first offers, which the seller sells. */
   places: string[]
   subsidyPercent: number
@@ -85,7 +91,9 @@ async function readPool(state: RailState, name: string, playbook: PlaybookOf<'co
   const settings = new Map(Object.entries(file.pools)).get(name) ?? {}
   const { seller = clerk, manager = clerk, fullPriceOffers = false, id } = settings
   const product =
-    playbook.kind === 'cover' ? await readCover(state, name, playbook, settings) : toPlan(state, name, settings)
+    playbook.kind === 'cover'
+      ? await readCover(state, name, playbook, settings)
+      : toPlan(state, name, playbook, settings)
   const { study, moved, plan, subsidyPercent, startsAt, salesEndAt } = product
   const designs = [study?.design.written, plan, ...moved.map(({ written }) => written)]
   const made = id ?? [
@@ -165,11 +173,16 @@ async function readCover(
   }
 }
 
-function toPlan(state: RailState, name: string, settings: PoolSettings): Product {
+function toPlan(state: RailState, name: string, playbook: PlaybookOf<'plan'>, settings: PoolSettings): Product {
+  const { book, fileName } = state
+  const { season, stages, payees } = playbook
   const unused = Object.keys(settings).find(field => !['capital', 'manager', 'id'].includes(field))
   if (unused) throw badRail(state.fileName, `pools.${name}.${unused} has no effect on a plan: remove it`)
-  const plan = readPlan(JSON.stringify(compilePlan(state.book, name, designContext(state))), state.fileName)
-  const { first, end } = seasonDays(parseSeason(plan.season), state.year)
+  const context = designContext(state)
+  const plan = hasForecast(book, name)
+    ? { stages, payees, onForecast: readPlan(JSON.stringify(compilePlan(book, name, context)), fileName) }
+    : { stages, payees, designs: compileStages(book, name, context).map(({ written }) => written) }
+  const { first, end } = seasonDays(parseSeason(season), state.year)
   return {
     study: undefined,
     moved: [],
@@ -178,7 +191,7 @@ function toPlan(state: RailState, name: string, settings: PoolSettings): Product
     subsidyPercent: 0,
     capitalAssets: settings.capital
       ? amountAt(state, `pools.${name}.capital`, settings.capital)
-      : sum(plan.phases.map(({ budget }) => inAsset(parseMoney(budget, 'budget'), state.asset))),
+      : sum(stages.map(({ budget }) => inAsset(parseMoney(budget, 'budget'), state.asset))),
     startsAt: (first - 1) * DAY,
     salesEndAt: first * DAY,
     seasonEndsAt: end * DAY,

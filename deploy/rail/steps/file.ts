@@ -5,6 +5,7 @@ import { planDocument } from '@nexus/cover/onchain/documents'
 import { checkSignals } from '@nexus/cover/playbooks/check-signals'
 import { pinPacks } from '@nexus/cover/playbooks/pin'
 import { replayPlaybooks } from '@nexus/cover/playbooks/replay'
+import { listSignalSources } from '@nexus/cover/playbooks/sources'
 import { ADOPTION } from '@nexus/governance/rail/file/proposals'
 import { programmeFields } from '@nexus/governance/rail/file/schema'
 import { describeRailFile } from '@nexus/governance/rail/file/words'
@@ -50,6 +51,7 @@ export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
   const { network, book, file, fileHash, published, adopted, folder, year, once } = world
   const items: RailItem[] = [
     ...world.packWarnings,
+    ...listSignalSources(book).unknown,
     ...(await once('signals', () => checkSignals(network, book, { isAdopted: adopted?.hash === fileHash }))),
   ].map(warning)
   if (adopted?.hash === fileHash) return items

@@ -102,9 +102,9 @@ async function listWaits(world: RailWorld, pool: RailPool, poolId: Hex): Promise
       `investors deposit before ${formatUtcSeconds(startsAt)}, or nothing can be sold: nexus pool deposit ${poolId} --amount AMOUNT`,
     )
   if (pool.subsidyPercent > 0) waits.push(`${seller} sells the covers ${during}`)
-  for (const [n, { budget }] of plan?.phases.entries() ?? [])
+  for (const [n, { budget }] of plan?.stages.entries() ?? [])
     waits.push(
-      `${during}, ${manager} names who is paid ${budget}: nexus pool buy ${poolId} --offer ${n} --amount "AMOUNT ${asset.symbol}" --list LIST`,
+      `${during}, ${manager} names who is paid ${budget}, from ${plan?.payees} (docs/how-to/early-action.md): nexus pool buy ${poolId} --offer ${n} --amount "AMOUNT ${asset.symbol}" --list LIST`,
     )
   if ((await readIsListed(network, poolId)) === false) waits.push(listingAdvice({ poolId, startsAt }))
   return waits.map(text => wait(`${name}: ${text}`))

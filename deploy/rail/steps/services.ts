@@ -1,7 +1,9 @@
 /** Writes what services need. They follow the file that the members have adopted, never one that is only proposed. */
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
-import { compileNotice, compileWarning, datasetOf, findSignal } from '@nexus/cover/playbooks/compile'
+import { compileNotice, compilePlan, compileWarning, findSignal } from '@nexus/cover/playbooks/compile'
 import { listPlaybooks, type Playbooks, playbooksSchema } from '@nexus/cover/playbooks/schema'
+import { listSignalSources } from '@nexus/cover/playbooks/sources'
+import { hasForecast } from '@nexus/cover/playbooks/stages'
 import { type DeviceConfig, deviceSchema } from '@nexus/edge-bridge/config'
 import { readSite } from '@nexus/evidence/stations/register/site'
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
@@ -27,7 +29,12 @@ export const planServices: RailStep = async world => {
       : []
   const book = playbooksSchema.safeParse(inOrderOf(world.book, adopted.json)).data
   if (!book) return [warning(`the services stay as they are: the adopted file ${adopted.hash} cannot be read`)]
-  return [...planRequest(world, book), ...planNotices(world, book), ...(await planWarnings(world, book))]
+  return [
+    ...planRequest(world, book),
+    ...planPlanFiles(world, book),
+    ...planNotices(world, book),
+    ...(await planWarnings(world, book)),
+  ]
 }
 
 /** The published file has its keys sorted, but a message's first language is its default. */
@@ -50,37 +57,30 @@ function listSeasons({ proposals }: RailWorld, name: string) {
 
 function planRequest(world: RailWorld, book: Playbooks): RailItem[] {
   const { folder, network, pools, round } = world
-  const signals = [...new Set(listPlaybooks(book, 'cover').map(([, { signal }]) => signal))].map(name => ({
-    name,
-    ...findSignal(book, name),
-  }))
+  const { gauges, tables } = listSignalSources(book)
   const sold = pools
     .filter(({ kind, settings }) => kind === 'cover' && settings.seller)
     .flatMap(({ name }) => listSeasons(world, name))
   const request: RailRequest = {
     version: 1,
     chainId: network.manifest.chainId,
-    gauges: Object.fromEntries(
-      signals.flatMap(({ gauges, receivers, licence = 'none', history }) =>
-        gauges && receivers?.length ? [[datasetOf({ history }), { receivers, licence }]] : [],
-      ),
-    ),
+    gauges,
+    tables,
     offers: [...new Set(sold.map(({ poolId }) => poolId))].map(pool => ({ pool })),
     registers: round?.register ? [round.register] : [],
   }
-  if (signals.length === 0 && !round && !folder.has(REQUEST_FILE)) return []
+  if (pools.length === 0 && !round && !folder.has(REQUEST_FILE)) return []
   const text = `write ${REQUEST_FILE}; send it to the network's admin, who lists it under "rails" in the network file and applies that`
-  return [
-    ...planFile(folder, REQUEST_FILE, toJson(request)).map(change => ({ ...change, text })),
-    ...signals
-      .filter(signal => !signal.feed && !(datasetOf(signal) in request.gauges))
-      .map(signal =>
-        warning(
-          `covers on "${signal.name}" pay only if the operators have "${datasetOf(signal)}" among their "sources": ask the network's admin`,
-        ),
-      ),
-  ]
+  return planFile(folder, REQUEST_FILE, toJson(request)).map(change => ({ ...change, text }))
 }
+
+/** For `nexus plan check` and `payees`. They lie beside the rail's file, because they name its tables. */
+const planPlanFiles = ({ folder, file }: RailWorld, book: Playbooks): RailItem[] =>
+  listPlaybooks(book, 'plan')
+    .filter(([name]) => hasForecast(book, name))
+    .flatMap(([name]) =>
+      planFile(folder, `${name}.plan.json`, toJson(compilePlan(book, name, { railName: file.name }))),
+    )
 
 /** The first offer has the trigger that no project moves. */
 function planNotices(world: RailWorld, book: Playbooks): RailItem[] {
@@ -109,9 +109,10 @@ async function readLoggers({ network, once }: RailWorld, book: Playbooks): Promi
   const devices = new Map<string, DeviceConfig>()
   for (const [playbook, { signal }] of listPlaybooks(book, 'warning'))
     for (const [name, site] of Object.entries(findSignal(book, signal).gauges ?? {})) {
-      if (!Object.hasOwn(compileWarning(book, playbook).gauges, name)) continue
+      const { gauges, metric = 'level' } = compileWarning(book, playbook)
+      if (!Object.hasOwn(gauges, name)) continue
       const { logger, latitude, longitude } = await once(`logger ${site}`, () =>
-        readSite(network, site, METRICS.level.code),
+        readSite(network, site, METRICS[metric].code),
       )
       if (!logger) throw inputError('bad-config', `the gauge "${name}" has no logger in service: ask its owner`)
       const { device: id, key, signedBy } = logger

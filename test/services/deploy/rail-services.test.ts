@@ -130,6 +130,20 @@ describe("a rail's services", () => {
       expect(readWith({ sources }, {}).sources).to.deep.equal(sources)
     })
 
+    it("reads a rail's table, and never gives two tables one name", () => {
+      const table = (host: string, name = 'heat') => ({
+        tables: { [name]: { url: `https://${host}.example/t.csv`, licence: 'none' } },
+      })
+      expect(readWith({}, table('delta'), table('delta')).sources['heat']).to.include({
+        kind: 'http',
+        baseUrl: 'https://delta.example/t.csv',
+      })
+      for (const other of [table('port'), table('port', 'river'), table('port', 'nasa-power')])
+        expect(() => readWith({}, table('delta'), other)).to.throw('as another source')
+      const sources = { heat: { kind: 'http', baseUrl: 'https://own.example/t.csv', licence: 'none' } }
+      expect(`${listUnserved(readWith({ sources }, table('delta')), at('network.json'))}`).to.include('elsewhere')
+    })
+
     it("sells their pools at the admin's rates, pays for their ballots, and says what it cannot serve", () => {
       const asked = { offers: [{ pool: pool(1) }, { pool: pool(2) }], registers: [hex(4, 20)] }
       const offers = [{ pool: pool(1), rate: '120' }]

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { feedSpecSchema } from '@nexus/kit/feed'
 import { expect } from 'chai'
 import { compileDesign, compileNotice, compileWarning } from '../../../services/cover/src/playbooks/compile.ts'
@@ -7,6 +7,7 @@ import { listModels } from '../../../services/cover/src/playbooks/models.ts'
 import { pinPacks } from '../../../services/cover/src/playbooks/pin.ts'
 import { replayPlaybooks } from '../../../services/cover/src/playbooks/replay.ts'
 import { findSectorPack, SECTOR_NAMES } from '../../../services/cover/src/playbooks/sectors.ts'
+import { listSignalSources } from '../../../services/cover/src/playbooks/sources.ts'
 import { describePlaybooks } from '../../../services/cover/src/playbooks/words.ts'
 import { warningSchema } from '../../../services/edge-bridge/src/warnings/config.ts'
 import { parseAgreement } from '../../../services/payout/src/notice/agreement.ts'
@@ -80,6 +81,52 @@ describe("the playbooks of a rail's file", () => {
     expect(listModels(catalogue, resolve(file())).map(({ id }) => id)).to.deep.equal(['plan'])
   })
 
+  it('pay a plan on the gauges themselves, and read its forecast under another name', async () => {
+    const stages = [
+      { name: 'high', is: '>= 4.2 m', budget: '50 USD' },
+      { name: 'higher', is: '> 4.2', budget: '70 USD' },
+    ]
+    const file = withPlaybooks({ flood, 'flood-plan': { season: flood.season, stages, payees: 'people.csv' } })
+    expect((await replay(file))[1])
+      .to.include('50 USD in 2 of 5 seasons: 2022, 2024.')
+      .and.include('70 USD in 1 of 5 seasons: 2022.')
+    expect(listModels(catalogue, resolve(file)).map(({ id }) => id)).to.deep.equal(['expression'])
+    expect(`${listSignalSources(resolve(file)).unknown}`).to.include('"receivers"')
+
+    const forecast = {
+      kind: 'gauge',
+      title: 'Upstream',
+      options: { address: 'https://up.example/a.csv', value: 'm', unit: 'm' },
+    }
+    const { signals } = withRiver({ forecast, receivers: ['https://gauges.example'] })
+    const playbooks = { flood, 'flood-plan': { season: flood.season, stages: stages.slice(1), payees: 'people.csv' } }
+    expect(listSignalSources(resolve({ ...file, signals, playbooks }))).to.deep.equal({
+      gauges: { river: { receivers: ['https://gauges.example'], licence: 'none' } },
+      tables: { 'river-forecast': { url: 'https://up.example/', licence: 'none' } },
+      unknown: [],
+    })
+  })
+
+  it('warn of heat by thermometers, in °C whatever the history has, and pay on the table', async () => {
+    const inFahrenheit = readFileSync(`${folder}/weather.csv`, 'utf8')
+      .replace('°C', '°F')
+      .replace(/,(\d+),/g, (_, celsius) => `,${(celsius * 18 + 320) / 10},`)
+    writeFileSync(`${folder}/fahrenheit.csv`, inFahrenheit)
+    const file = (history: string, playbooks: object) => ({
+      packs: ['heat'],
+      signals: { temperature: { history, gauges: river.gauges } },
+      playbooks,
+    })
+    const warning = { 'heat-warning': { levels: '39' } }
+    for (const history of ['weather.csv', 'fahrenheit.csv'])
+      expect(`${await replay(file(history, warning))}`).to.include('1 time: 2023-05-01.')
+    const book = resolve(file('weather.csv', { ...warning, heat }))
+    expect(`${describePlaybooks(book)}`)
+      .to.include('reach 39 °C')
+      .and.include('for payouts, the table weather.csv')
+    expect(`${listSignalSources(book).unknown}`).to.include('the source "weather": give the signal the "url"')
+  })
+
   it("ask for all of a pack's local values at once", () => {
     expect(() => resolve({ packs: ['heat'], playbooks: { heat: { limit: '9 USD' } } })).to.throw(
       /heat.season is missing.*\n.*heat.pays .*\n.*atLeast is missing. From how many °C.*\nsignals.temperature.history is missing/,
@@ -87,7 +134,11 @@ describe("the playbooks of a rail's file", () => {
   })
 
   it('name each mistake', () => {
-    const plan = { season: '05-01..05-05', stages: [{ name: 'go', is: '> 1', budget: '9 USD' }], payees: 'a.csv' }
+    const plan = {
+      season: '05-01..05-05',
+      stages: [{ name: 'go', is: '> 1', days: '1..3', budget: '9 USD' }],
+      payees: 'a.csv',
+    }
     const cases: [object, string][] = [
       [withPlaybooks({ flod: flood }), 'playbooks.flod is in no pack of the file, which have: flood, flood-warning'],
       [withPlaybooks({ flood: { ...flood, signal: 'constructor' } }), 'signals.constructor.history is missing'],
@@ -117,9 +168,9 @@ describe("the playbooks of a rail's file", () => {
 
   it('keep the hash of each built-in pack, since stored files pin it', () => {
     expect(SECTOR_NAMES.map(name => `${name} ${findSectorPack(name)?.hash.slice(0, 18)}`)).to.deep.equal([
-      'flood 0xb68c4f2e95d03e0c',
-      'heat 0x8fb8c28304b6d5f4',
-      'climate 0x3945f9f36a983d18',
+      'flood 0x41207b1bd9f30600',
+      'heat 0xbdc2c206e93d6f13',
+      'climate 0x5c9909ef15d7ba07',
       'energy 0x9775d0d09d2685c6',
       'cyber 0x204eec1e0ceac7d1',
       'supply-chain 0x0d9076ff39614157',

@@ -107,7 +107,7 @@ describe('sector packs on real data (deep)', () => {
       expect(listOtherDatasets({ ...context, catalogue }, book, feed)).to.deep.equal([])
     })
 
-  it('heat replays its plan and its notice', async () => {
+  it('heat replays its plan, its notice and its warning', async () => {
     const { history } = power('')
     const forecast = { kind: 'gauge', title: 'NASA POWER', history, options: { value: 'T2M_MAX', unit: '°C' } }
     const stages = [{ name: 'activation', is: '>= 37', days: '-2..0', budget: '1200 USD' }]
@@ -115,12 +115,17 @@ describe('sector packs on real data (deep)', () => {
       heat: cover('03-01..06-30', 'from 10 days: 100 %', { atLeast: 36 }),
       'heat-notice': loan,
       'heat-plan': { season: '05-01..05-31', stages, payees: 'people.csv' },
-      'heat-warning': {},
+      'heat-warning': { levels: '37' },
     }
-    const book = resolve({ packs: ['heat'], signals: { temperature: { history, forecast } }, playbooks })
-    const [, notice, plan] = await replayPlaybooks(book, { ...context, folder })
+    const book = resolve({
+      packs: ['heat'],
+      signals: { temperature: { history, forecast, gauges: river.gauges } },
+      playbooks,
+    })
+    const [, notice, plan, warning] = await replayPlaybooks(book, { ...context, folder })
     expect(notice?.text).to.include('2 of 12 seasons: 2023, 2024')
     expect(plan?.text).to.include('100 USD a year, and paid in 1 of 12 seasons: 2024-05')
+    expect(warning?.text).to.include('sounded 7 time')
   })
 
   it('flood replays all four playbooks', async () => {

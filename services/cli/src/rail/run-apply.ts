@@ -29,6 +29,7 @@ export const createRailDeps = (network: Network, railFile: string): RailDeps => 
     const parameters = { manifest: network.manifest, account, pool, allowUnmeasured: true }
     const { poolId, calls, findings, offers } = await prepareRehearsedOpening(network.client, parameters)
     const rehearsals = offers.flatMap(({ rehearsal }) => rehearsal ?? [])
+    const feeds = rehearsals.flatMap(one => one.feeds)
     return {
       poolId,
       calls,
@@ -36,6 +37,9 @@ export const createRailDeps = (network: Network, railFile: string): RailDeps => 
         ...findings.map(({ message }) => message),
         ...wouldHavePaidLines(rehearsals),
         ...stoppedLines(rehearsals),
+        ...new Set(
+          feeds.flatMap(one => (one.status === 'not-rehearsed' ? `it is sold as not rehearsed: ${one.reason}` : [])),
+        ),
       ],
     }
   },

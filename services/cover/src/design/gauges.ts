@@ -2,7 +2,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { findControl, ONE_SIGNER_REMEDY, oneSignerText } from '@nexus/evidence/stations/independence'
 import { Part } from '@nexus/evidence/stations/records/register'
 import { registerOf } from '@nexus/evidence/stations/register/contract'
-import { METRICS } from '@nexus/evidence/stations/signed/reading'
+import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'
 import { getAddress, type Hex, type PublicClient, zeroAddress, zeroHash } from 'viem'
 import { readSigners } from '../onchain/gauge-signers.ts'
@@ -13,12 +13,12 @@ import type { WrittenGauges } from './schema.ts'
  * If one key does, the result says so. That is no refusal, because released commands accept such stations.
  * @throws NexusError `unknown-site`, `no-sensor`, `same-owner`
  */
-export async function checkGauges(
+export async function checkGauges<Measured extends Metric>(
   { client, manifest }: { client: PublicClient; manifest: Manifest },
   sites: readonly Hex[],
-  metric: WrittenGauges['metric'],
+  metric: Measured,
   warn?: (message: string) => void,
-): Promise<WrittenGauges> {
+): Promise<Omit<WrittenGauges, 'metric'> & { metric: Measured }> {
   const register = registerOf({ manifest })
   const { timestamp } = await client.getBlock()
   const owners = await Promise.all(

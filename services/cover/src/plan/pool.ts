@@ -20,6 +20,10 @@ const FORMULA = { rounding: 'down', knots: [{ x: '1', below: '0', at: ONE, above
 /** The default of a pool file, which the document pins. Pools of the first version would refuse a file with `windows`. */
 const SINGLE_DAYS = { lengthSeconds: SECONDS_PER_DAY, stepSeconds: SECONDS_PER_DAY }
 
+/** Rounded up, so that the whole budget fits. */
+export const budgetPercent = (assets: bigint, totalAssets: bigint): number =>
+  Number((assets * 10_000n + totalAssets - 1n) / totalAssets) / 100
+
 /**
  * A plan as a pool of the donor, with one cover for each phase: the reading of any single day pays it, once. The pool file names the
  * terms of a phase as `NAME.json`.
@@ -75,8 +79,7 @@ export function createPlanPool(
       terms: `${name}.json`,
       premiumPercent: 0,
       reportDays: REPORT_DAYS,
-      // rounded up, so that the whole budget fits
-      maxPercent: Number((budget.assets * 10_000n + total - 1n) / total) / 100,
+      maxPercent: budgetPercent(budget.assets, total),
       document: { ...draftDocument(plan, phase, terms[n]?.json), seller: manager.toLowerCase() },
     })),
   }

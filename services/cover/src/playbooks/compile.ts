@@ -11,9 +11,10 @@ import { lookUp } from '../sheet/language.ts'
 import { isSheet } from '../sheet/schema.ts'
 import { merge } from './merge.ts'
 import { listPlaybooks, type PlaybookKind, type PlaybookOf, type Playbooks, type Signal } from './schema.ts'
+import { watchedSchema } from './warning-fields.ts'
 
 /** The code of a playbook without `versions`. Never change them: an upgrade must not change what members voted on. */
-const SHEET_VERSIONS: Versions = { models: { expression: '2.0.0' }, sources: { variables: '2.0.0' } }
+export const SHEET_VERSIONS: Versions = { models: { expression: '2.0.0' }, sources: { variables: '2.0.0' } }
 export const PLAN_VERSIONS: Versions = { models: { plan: '3.0.0' }, sources: { plan: '3.0.0' } }
 const MODEL_VERSIONS: Versions = {
   sources: {
@@ -48,6 +49,12 @@ export function findSignal(book: Playbooks, name: string): Signal {
 /** The name under which operators allow a signal's gauges or table. */
 export const datasetOf = ({ history }: Pick<Signal, 'history'>): string =>
   slug(fileName(history).replace(/\.[^.]*$/, ''))
+
+/** Operators know each name as one source only. */
+export const forecastDataset = (signal: string): string => `${signal}-forecast`
+
+/** The operators' reader of gauges knows no temperature, so covers beside thermometers read the signal's feed or table. */
+export const paysOnGauges = ({ gauges, metric }: Signal): boolean => gauges !== undefined && metric !== 'temperature'
 
 export interface DesignContext {
   railName: string
@@ -94,8 +101,8 @@ const sortByName = (all: Readonly<Record<string, string>>) =>
 
 function compileGauges(name: string, signal: Signal, { register }: DesignContext): WrittenDesign['gauges'] {
   const { gauges, metric, lastsMinutes, trustsOneSigner } = signal
-  if (!gauges) return undefined
-  if (!metric) throw refuse(`the signal "${name}" has gauges: add "metric", one of rain, level, down`)
+  if (!gauges || metric === 'temperature') return undefined
+  if (!metric) throw refuse(`the signal "${name}" has gauges: add "metric", one of rain, level, down, temperature`)
   if (!register) throw inputError('no-stations', `the signal "${name}" has gauges, but this network has no register`)
   const sites = Object.values(gauges).sort()
   return { register: register.toLowerCase(), sites, metric, lastsMinutes, trustsOneSigner }
@@ -103,9 +110,10 @@ function compileGauges(name: string, signal: Signal, { register }: DesignContext
 
 /** @throws NexusError `bad-playbook` */
 export function compilePlan(book: Playbooks, name: string, { railName }: Pick<DesignContext, 'railName'>): WrittenPlan {
-  const { signal: source, season, stages, payees, message, versions } = findPlaybook(book, name, 'plan')
-  const { forecast, place, coordinates } = findSignal(book, source)
-  if (!forecast) throw refuse(`a plan pays before "${source}" is final: add a "forecast" to that signal`)
+  const { signal, season, stages, payees, message, versions } = findPlaybook(book, name, 'plan')
+  const { forecast, place, coordinates } = findSignal(book, signal)
+  if (!forecast) throw refuse(`the signal "${signal}" has no "forecast"`)
+  const source = forecastDataset(signal)
   return {
     version: 1,
     name: `${railName} ${name}`,
@@ -135,16 +143,19 @@ export function compilePlan(book: Playbooks, name: string, { railName }: Pick<De
 export function compileWarning(book: Playbooks, name: string) {
   const { kind: _, title: __, signal: signalName, levels, ...fields } = findPlaybook(book, name, 'warning')
   const signal = findSignal(book, signalName)
-  const names = signal.metric === 'level' ? Object.keys(signal.gauges ?? {}) : []
+  const metric = watchedSchema.safeParse(signal.metric).data
+  const names = metric ? Object.keys(signal.gauges ?? {}) : []
   if (levels !== undefined && names.length === 0)
-    throw refuse(`"levels" need gauges of a water level: add "gauges" to the signal "${signalName}"`)
+    throw refuse(
+      `"levels" need gauges of a water level or a temperature: add "gauges" to the signal "${signalName}", or remove "levels"`,
+    )
   const gauges = typeof levels === 'string' ? Object.fromEntries(names.map(gauge => [gauge, levels])) : (levels ?? {})
   const unknown = Object.keys(gauges).find(gauge => !names.includes(gauge))
   if (unknown) throw refuse(`the signal "${signalName}" has no gauge "${unknown}"; use: ${names.join(', ')}`)
   const count = Object.keys(gauges).length
   if (names.length > 0 && count < fields.needed)
     throw refuse(`it needs ${fields.needed} gauges, and "levels" has ${count}, so it would never sound`)
-  return { name, gauges, trustsOneSigner: signal.trustsOneSigner ?? false, ...fields }
+  return { name, gauges, metric, trustsOneSigner: signal.trustsOneSigner ?? false, ...fields }
 }
 export type CompiledWarning = ReturnType<typeof compileWarning>
 

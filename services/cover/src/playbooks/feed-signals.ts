@@ -11,7 +11,7 @@ import { slug } from '../design/slug.ts'
 import { EXPRESSION, indexText } from '../sheet/schema.ts'
 import { expressionOfModel } from '../sheet/simple-models.ts'
 import { USUAL_VARIABLES } from '../sheet/variables.ts'
-import { type DesignContext, datasetOf } from './compile.ts'
+import { type DesignContext, datasetOf, paysOnGauges } from './compile.ts'
 import { listPlaybooks, type PlaybookOf, type Playbooks, type Signal } from './schema.ts'
 
 export interface SignalDeps extends Pick<DesignContext, 'register'> {
@@ -94,7 +94,7 @@ function isOfSource(
 function isOfTable(signal: UsedSignal, variable: string | undefined, { dataset, options }: FeedDataset): boolean {
   const names = listNames(signal)
   if (variable !== undefined && names.length > 0 && !names.includes(variable)) return false
-  if (signal.gauges && (variable === undefined || variable === signal.metric)) return false
+  if (paysOnGauges(signal) && (variable === undefined || variable === signal.metric)) return false
   return (signal.covers.length > 0 ? signal.covers : [undefined]).some(cover => {
     const own = { ...cover?.variables?.[`${variable}`], ...signal.variables?.[`${variable}`] }
     const stated: Record<string, unknown> = { ...cover?.settings, ...signal.settings, ...own.settings }
@@ -105,6 +105,6 @@ function isOfTable(signal: UsedSignal, variable: string | undefined, { dataset, 
       (key !== 'address' && stated[key] === undefined) ||
       isSame(stated[key], options[key]) ||
       (key === 'station' && `${options['where']}`.endsWith(`=${stated[key]}`))
-    return dataset === (signal.gauges ? `${name}-table` : name) && SELECTORS.every(isChosen)
+    return dataset === (paysOnGauges(signal) ? `${name}-table` : name) && SELECTORS.every(isChosen)
   })
 }

@@ -6,7 +6,7 @@ import { RAIN } from '../design/schema.ts'
 import { START_MODEL } from '../design/starts.ts'
 import { lookUp } from '../sheet/language.ts'
 import { EXPRESSION, isSheet } from '../sheet/schema.ts'
-import { defaultVersions, PLAN_VERSIONS } from './compile.ts'
+import { defaultVersions, PLAN_VERSIONS, SHEET_VERSIONS } from './compile.ts'
 import type { Playbooks, WrittenPlaybooks } from './schema.ts'
 import { findSectorPack } from './sectors.ts'
 
@@ -16,7 +16,10 @@ const distinct = (models: readonly CatalogueModel[]) => [...new Map(models.map(o
 
 function modelsOf(catalogue: Catalogue, { signals, playbooks }: Entries): CatalogueModel[] {
   return Object.values(playbooks).flatMap(playbook => {
-    if (playbook.kind === 'plan') return withVersions(catalogue, playbook.versions ?? PLAN_VERSIONS).model(PLAN)
+    if (playbook.kind === 'plan')
+      return lookUp(signals, `${playbook.signal}`)?.forecast
+        ? withVersions(catalogue, playbook.versions ?? PLAN_VERSIONS).model(PLAN)
+        : withVersions(catalogue, playbook.versions ?? SHEET_VERSIONS).model(EXPRESSION)
     if (playbook.kind !== 'cover') return []
     const design = { ...playbook, variables: playbook.variables ?? lookUp(signals, `${playbook.signal}`)?.variables }
     const id = isSheet(design) ? EXPRESSION : design.starts ? START_MODEL : `${design.index ?? RAIN}`
@@ -25,8 +28,10 @@ function modelsOf(catalogue: Catalogue, { signals, playbooks }: Entries): Catalo
 }
 
 /** The models of a pack's covers. */
-export const listPackModels = (catalogue: Catalogue, pack: Entries): CatalogueModel[] =>
-  distinct(modelsOf(catalogue, pack).filter(({ id }) => id !== PLAN))
+export function listPackModels(catalogue: Catalogue, { signals, playbooks }: Entries): CatalogueModel[] {
+  const covers = Object.entries(playbooks).filter(([, { kind }]) => kind === 'cover')
+  return distinct(modelsOf(catalogue, { signals, playbooks: Object.fromEntries(covers) }))
+}
 
 /** A built-in pack of which the file names no playbook is enabled with all its covers. */
 export function listModels(catalogue: Catalogue, book: Playbooks): CatalogueModel[] {

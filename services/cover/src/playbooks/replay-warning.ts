@@ -6,8 +6,9 @@ import { DAY } from '@nexus/kit/time'
 import { formatDay } from '../../../../oracles/shared/calendar.ts'
 import type { Study } from '../backtest/study.ts'
 import { readPast } from '../sheet/past.ts'
-import { inUsualUnit } from '../sheet/units.ts'
+import { inUnit } from '../sheet/units.ts'
 import type { CompiledWarning } from './compile.ts'
+import { WATCHED } from './warning-fields.ts'
 
 export interface WarningRecord {
   /** The first day of each warning. High days in a row are one warning. */
@@ -20,12 +21,15 @@ export interface WarningRecord {
   isOneSeries: boolean
 }
 
-/** The highest level of each day, in metres. */
+/** The highest level of each day. */
 type Peaks = Map<number, number>
 
-/** @param study of a term sheet on `level` @throws NexusError `no-station`, `no-history` */
-export async function replayWarning(study: Study, { gauges, needed }: CompiledWarning): Promise<WarningRecord> {
-  const series = await readPeaks(study)
+/** @param study of a term sheet on what it watches @throws NexusError `no-station`, `no-history` */
+export async function replayWarning(
+  study: Study,
+  { gauges, needed, metric = 'level' }: CompiledWarning,
+): Promise<WarningRecord> {
+  const series = await readPeaks(study, WATCHED[metric].unit)
   const isOneSeries = series.size === 1
   const watched = Object.entries(gauges).map(([gauge, level]) => {
     const peaks = isOneSeries ? [...series.values()][0] : series.get(plainName(gauge))
@@ -49,14 +53,14 @@ export async function replayWarning(study: Study, { gauges, needed }: CompiledWa
   return { starts, firstDay: formatDay(first), lastDay: formatDay(last), unknownDays, isOneSeries }
 }
 
-async function readPeaks(study: Study): Promise<Map<string, Peaks>> {
+async function readPeaks(study: Study, unit: string): Promise<Map<string, Peaks>> {
   const { sheet, versions } = study.design
   if (!sheet) throw new Error('a warning is replayed on a term sheet')
   const { parts } = await readPast(study, withVersions(study.catalogue, versions), sheet)
   const series = new Map<string, Peaks>()
-  for (const { name, dataset } of parts) {
+  for (const { dataset } of parts) {
     const peaks: Peaks = new Map()
-    for (const { time, value } of inUsualUnit(dataset, sheet.variables[name]).observations) {
+    for (const { time, value } of inUnit(dataset, unit).observations) {
       const day = Math.floor(Date.parse(time) / 1_000 / DAY)
       if (value !== null) peaks.set(day, Math.max(Number(value), peaks.get(day) ?? -Infinity))
     }

@@ -8,6 +8,7 @@ import { moneyText } from '../backtest/money.ts'
 import { loadStudy } from '../backtest/node/load-study.ts'
 import { type Report, shareText, yearName } from '../backtest/report.ts'
 import { backtestSinglePlace } from '../backtest/run.ts'
+import type { Study } from '../backtest/study.ts'
 import { backtestPlan } from '../plan/backtest.ts'
 import { openPlanHistory } from '../plan/history-files.ts'
 import { readPlan } from '../plan/read.ts'
@@ -16,6 +17,8 @@ import { WAD } from '../terms/formula.ts'
 import { compileDesign, compilePlan, compileWarning, type DesignContext } from './compile.ts'
 import { replayWarning } from './replay-warning.ts'
 import { type Playbook, type PlaybookOf, type Playbooks, playbookSchema } from './schema.ts'
+import { compileStages, hasForecast } from './stages.ts'
+import { WATCHED } from './warning-fields.ts'
 
 export interface ReplayContext extends DesignContext {
   /** Of the rail's file. */
@@ -40,14 +43,16 @@ export async function replayPlaybooks(
 ): Promise<{ name: string; text: string }[]> {
   const reports = new Map<string, Report>()
   async function reportOf(cover: string): Promise<Report> {
-    const report = reports.get(cover) ?? (await backtestCover(book, cover, context))
+    const report =
+      reports.get(cover) ?? (await backtest(withSalePrice(await studyOf(book, cover, context), context.year)))
     reports.set(cover, report)
     return report
   }
   async function replay(name: string, playbook: Playbook): Promise<string[]> {
     if (playbook.kind === 'cover') return coverText(playbook, await reportOf(name))
     if (playbook.kind === 'notice') return noticeText(playbook, await reportOf(playbook.cover))
-    return playbook.kind === 'plan' ? planText(book, name, context) : warningText(book, name, playbook, context)
+    if (playbook.kind === 'warning') return warningText(book, name, playbook, context)
+    return hasForecast(book, name) ? planText(book, name, context) : stagesText(book, name, context)
   }
   const replays = []
   for (const [name, playbook] of Object.entries(book.playbooks))
@@ -63,8 +68,7 @@ export async function replayPlaybooks(
 const studyOf = (book: Playbooks, name: string, context: ReplayContext) =>
   loadStudy(JSON.stringify(compileDesign(book, name, context)), join(context.folder, name))
 
-async function backtestCover(book: Playbooks, name: string, context: ReplayContext): Promise<Report> {
-  const study = withSalePrice(await studyOf(book, name, context), context.year)
+async function backtest(study: Study): Promise<Report> {
   const report = await backtestSinglePlace(study)
   if (report) return report
   throw inputError(
@@ -103,6 +107,20 @@ function noticeText({ minPayoutPercent }: PlaybookOf<'notice'>, report: Report):
   return [`The lender would have got notice in ${met.length} of ${count(seasons.length, 'season')}${listed(met)}`]
 }
 
+async function stagesText(book: Playbooks, name: string, context: ReplayContext): Promise<string[]> {
+  const sentences: string[] = []
+  for (const { stage, written } of compileStages(book, name, context)) {
+    const report = await backtest(await loadStudy(JSON.stringify(written), join(context.folder, name)))
+    const { limit } = report.design
+    const seasons = seasonsOf(report)
+    const paid = seasons.filter(({ wad }) => wad > 0n).map(one => one.name)
+    sentences.push(
+      `The stage ${stage} would have paid ${moneyText(limit.assets, limit)} in ${paid.length} of ${count(seasons.length, 'season')}${listed(paid)}`,
+    )
+  }
+  return [...sentences, 'It pays days after the event, as a cover does. To pay before, give the signal a "forecast"']
+}
+
 async function planText(book: Playbooks, name: string, context: ReplayContext): Promise<string[]> {
   const plan = readPlan(JSON.stringify(compilePlan(book, name, context)), name)
   if (Object.values(plan.sources).some(({ history }) => history === undefined))
@@ -118,10 +136,9 @@ async function planText(book: Playbooks, name: string, context: ReplayContext): 
   })
 }
 
-/** Any cover on the level will do to read the history as operators do. */
-const ON_LEVEL = {
+/** Any cover will do to read the history as operators do. */
+const ANY_COVER = {
   kind: 'cover',
-  index: 'max(level)',
   season: '01-01..12-31',
   pays: '0: 0 %, 1: 100 %',
   limit: '1 USD',
@@ -133,9 +150,14 @@ async function warningText(
   { signal, levels, messages }: PlaybookOf<'warning'>,
   context: ReplayContext,
 ): Promise<string[]> {
-  if (levels === undefined) return ['Only an order starts it, so it has no past']
-  const playbooks = { [name]: playbookSchema.parse({ ...ON_LEVEL, signal }) }
-  const record = await replayWarning(await studyOf({ ...book, playbooks }, name, context), compileWarning(book, name))
+  if (levels === undefined)
+    return [
+      'Only an order starts it, so it has no past. To start it by measurements, give the signal "gauges", and it "levels"',
+    ]
+  const warning = compileWarning(book, name)
+  const index = `max(${WATCHED[warning.metric ?? 'level'].variable})`
+  const playbooks = { [name]: playbookSchema.parse({ ...ANY_COVER, signal, index }) }
+  const record = await replayWarning(await studyOf({ ...book, playbooks }, name, context), warning)
   const { starts, firstDay, lastDay, unknownDays, isOneSeries } = record
   const sentences = [
     `From ${firstDay} to ${lastDay}, it would have sounded ${count(starts.length, 'time')}${listed(starts)}`,

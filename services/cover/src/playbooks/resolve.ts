@@ -10,10 +10,12 @@ import { withDesignPack } from '../marketplace/design.ts'
 import { readPlan } from '../plan/read.ts'
 import { readWritten } from '../sheet/fit-history.ts'
 import { lookUp } from '../sheet/language.ts'
-import { compileDesign, compileNotice, compilePlan, compileWarning, datasetOf } from './compile.ts'
+import { compileDesign, compileNotice, compilePlan, compileWarning, datasetOf, paysOnGauges } from './compile.ts'
 import { merge, valueAt } from './merge.ts'
 import { type PackEntry, type PlaybookKind, type Playbooks, playbooksSchema, type WrittenPlaybooks } from './schema.ts'
 import type { Asking, SectorPack } from './sector-pack.ts'
+import { SECTOR_NAMES } from './sectors.ts'
+import { compileStages, hasForecast } from './stages.ts'
 
 export const listPackEntries = ({ packs }: Pick<WrittenPlaybooks, 'packs'>): PackEntry[] =>
   packs.map(entry => (typeof entry === 'string' ? { name: entry } : entry))
@@ -44,7 +46,9 @@ export function resolvePlaybooks(
         problems.push(`${part}.${name}.${path} is missing. ${question}`)
     if (part === 'playbooks' && !('kind' in entry)) {
       const known = [...new Set(packs.flatMap(pack => Object.keys(pack.playbooks)))].join(', ') || 'none'
-      problems.push(`playbooks.${name} is in no pack of the file, which have: ${known}. Add its pack, or its "kind"`)
+      problems.push(
+        `playbooks.${name} is in no pack of the file, which have: ${known}. Add its "kind", or its pack: ${SECTOR_NAMES.join(', ')}`,
+      )
     }
     return [name, entry]
   }
@@ -58,6 +62,9 @@ export function resolvePlaybooks(
   const { data: book, error } = playbooksSchema.safeParse(json)
   if (error) throw refuse(explainIssues(error, json))
   problems.push(...findSharedDatasets(book))
+  for (const [name, signal] of Object.entries(book.signals))
+    if (signal.url && paysOnGauges(signal))
+      problems.push(`signals.${name}.url has no effect on gauges: write "receivers"`)
   for (const [name, { kind }] of Object.entries(book.playbooks))
     try {
       tryCompiling(catalogue, book, name, kind)
@@ -83,7 +90,9 @@ function pin({ name, hash }: PackEntry, packs: readonly SectorPack[]): PackEntry
 function findSharedDatasets({ signals }: Playbooks): string[] {
   const own = Object.entries(signals).filter(([, { feed }]) => !feed)
   return [...Map.groupBy(own, ([, signal]) => datasetOf(signal))]
-    .filter(([, all]) => new Set(all.map(([, { gauges, history }]) => (gauges ? null : history))).size > 1)
+    .filter(
+      ([, all]) => new Set(all.map(([, one]) => (paysOnGauges(one) ? null : `${one.history} ${one.url}`))).size > 1,
+    )
     .map(
       ([dataset, all]) =>
         `signals: operators would read ${all.map(([name]) => name).join(' and ')} as one dataset "${dataset}": give their histories different names`,
@@ -100,6 +109,8 @@ function tryDesign(catalogue: Catalogue, written: WrittenDesign): void {
 
 function tryCompiling(catalogue: Catalogue, book: Playbooks, name: string, kind: PlaybookKind): void {
   if (kind === 'cover') tryDesign(catalogue, compileDesign(book, name, ANY_RAIL))
+  else if (kind === 'plan' && !hasForecast(book, name))
+    for (const { written } of compileStages(book, name, ANY_RAIL)) tryDesign(catalogue, written)
   else if (kind === 'plan') readPlan(JSON.stringify(compilePlan(book, name, ANY_RAIL)), 'plan')
   else if (kind === 'warning') compileWarning(book, name)
   else compileNotice(book, name, ANY_RAIL)

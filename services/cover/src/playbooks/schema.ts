@@ -14,8 +14,8 @@ const MAX_STAGES = 8
 
 const gaugeName = z.string().regex(/^[\w.-]{1,64}$/, "the gauge's name at its receiver")
 const [forecast, publishedGauge, officialWarning] = plan.shape.sources.valueType.options
-const { lastsMinutes, trustsOneSigner } = design.shape.gauges.unwrap().shape
-const receiver = line(500).refine(
+const { metric, lastsMinutes, trustsOneSigner } = design.shape.gauges.unwrap().shape
+const publicUrl = line(500).refine(
   text => isSecureUrl(text.replace(/^http:/, 'https:')) && !text.includes('?'),
   'an http or https URL without a login or query',
 )
@@ -34,21 +34,27 @@ export const signalSchema = design
   })
   .extend({
     history: line(500).describe("The table of its past, relative to the rail's file."),
+    url: publicUrl
+      .optional()
+      .describe('Where operators read that table, kept up to date. With a feed: a mirror, for the rehearsal only.'),
     variable: line(40).optional().describe('What it measures, as a named source calls it: level, tmax, rain.'),
     gauges: boundedRecord(gaugeName, hash, MAX_GAUGES)
       .refine(all => Object.keys(all).length > 0, 'at least one gauge')
       .refine(all => new Set(Object.values(all)).size === Object.keys(all).length, 'a different site for each gauge')
       .optional()
       .describe('The site ID of each gauge, by its name at the receiver.'),
-    metric: design.shape.gauges.unwrap().shape.metric.optional().describe('What the gauges measure.'),
+    metric: z
+      .enum([...metric.options, 'temperature'])
+      .optional()
+      .describe('What the gauges measure. Thermometers only warn.'),
     lastsMinutes,
     trustsOneSigner: trustsOneSigner.describe('One key may sign for half of the gauges. Buyers are told.'),
-    receivers: z.array(receiver).max(MAX_GAUGES).optional().describe('Where operators get the signed readings.'),
+    receivers: z.array(publicUrl).max(MAX_GAUGES).optional().describe('Where operators get the signed readings.'),
     licence: line(100).optional().describe('Of the readings, such as CC-BY-4.0.'),
     forecast: z
       .discriminatedUnion('kind', [forecast, publishedGauge, officialWarning])
       .optional()
-      .describe('What is published ahead of it or at once, as a source of a plan.'),
+      .describe('What is published ahead of it or at once, for plans. Without it, they pay on the signal itself.'),
   })
 export type Signal = z.infer<typeof signalSchema>
 
@@ -93,7 +99,7 @@ const warningSchema = z.strictObject({
   levels: z
     .union([levelSchema, z.record(gaugeName, levelSchema)])
     .optional()
-    .describe('In metres: one for all gauges, or one for each.'),
+    .describe('In metres or °C: one for all gauges, or one for each.'),
   ...warningFields,
 })
 

@@ -1,5 +1,6 @@
 /** The built-in sector packs. Rails pin their hashes, so a released one never changes: add another under a new name. */
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
+import { DAY } from '@nexus/kit/time'
 import { templates } from '../design/templates.ts'
 import { lookUp } from '../sheet/language.ts'
 import type { Fragment } from './fragment.ts'
@@ -25,7 +26,7 @@ const notice = (cover: string): Fragment['playbooks'][string] => ({
 
 const planQuestions = (threshold: string) => ({
   season: 'From which day to which does it run, such as "07-01..09-30"?',
-  stages: `What pays how much, such as [{ "name": "activation", "is": "${threshold}", "days": "1..3", "budget": "5000 USD" }]?`,
+  stages: `What pays how much, such as [{ "name": "activation", "is": "${threshold}", "budget": "5000 USD" }]?`,
   payees: 'Which table lists those who are paid?',
 })
 
@@ -53,7 +54,7 @@ const flood: Fragment = {
       kind: 'plan',
       signal: 'river',
       message: say('Flood likely', 'A flood is likely. You get money now, so that you can prepare.'),
-      asks: planQuestions('>= 2500'),
+      asks: planQuestions('>= 4.5'),
     },
     'flood-notice': notice('flood'),
   },
@@ -61,7 +62,7 @@ const flood: Fragment = {
 
 const heat: Fragment = {
   triedOn: 'daily highs at Campeche, Mexico, 2013 to 2024 (NASA POWER)',
-  signals: {},
+  signals: { temperature: { metric: 'temperature' } },
   playbooks: {
     heat: {
       signal: 'temperature',
@@ -76,7 +77,10 @@ const heat: Fragment = {
       signal: 'temperature',
       event: 'Extreme heat',
       response: 'Shelter',
+      // Cool nights must not make each day of a heat wave a new warning.
+      validSeconds: 3 * DAY,
       messages: {
+        danger: say('Great heat', 'It is very hot. Avoid hard work, and keep water with you.'),
         approved: say('Dangerous heat', 'Stay in the shade, drink often, and look after old people and children.'),
         over: say('All clear', 'The dangerous heat is over.'),
       },
@@ -99,7 +103,7 @@ const SECTORS: Readonly<Record<string, Fragment>> = {
   climate: {
     triedOn:
       'the data of the packs flood and heat, and daily rain at Campeche, 2013 to 2024 (NASA POWER). Its other five covers were not replayed on real data',
-    signals: { ...flood.signals, rain: { metric: 'rain' } },
+    signals: { ...flood.signals, ...heat.signals, rain: { metric: 'rain' } },
     playbooks: {
       ...flood.playbooks,
       ...heat.playbooks,

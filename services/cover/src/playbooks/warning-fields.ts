@@ -5,7 +5,15 @@ import { z } from 'zod'
 export const text = (max: number) => z.string().trim().min(1).max(max)
 export const seconds = (min: number, max: number) => z.int().min(min).max(max)
 
-/** In metres. */
+/** What the gauges of a warning can measure: the unit of their levels, and the variable of their history. */
+export const WATCHED = {
+  level: { unit: 'm', variable: 'level' },
+  temperature: { unit: '°C', variable: 'tmax' },
+} as const
+export const watchedSchema = z.enum(['level', 'temperature'])
+export type Watched = z.infer<typeof watchedSchema>
+
+/** In the unit of what is watched. */
 export const levelSchema = z.string().regex(/^-?\d{1,6}(\.\d{1,9})?$/, 'a level such as "3.20"')
 
 /** Phones join a few messages into one; longer ones are dropped on the way. */

@@ -2,6 +2,7 @@
 import { ruleText, type WrittenPhase } from '../design/schema.ts'
 import { indexText } from '../sheet/schema.ts'
 import type { Playbook, PlaybookOf, Playbooks, Signal } from './schema.ts'
+import { WATCHED } from './warning-fields.ts'
 
 /** A setting can hold a model's coefficients. */
 const MAX_TERM_LENGTH = 200
@@ -12,7 +13,7 @@ const sorted = <T>(all: Readonly<Record<string, T>>) => Object.entries(all).sort
 export const describePlaybooks = ({ packs, signals, playbooks }: Playbooks): string[] => [
   ...packs.map(({ name, hash }) => `Pack ${name}${hash ? `, pinned at ${hash.slice(0, 10)}…` : '.'}`),
   ...sorted(signals).map(([name, signal]) => `Signal ${name}: ${signalText(signal)}.`),
-  ...sorted(playbooks).map(([name, playbook]) => `Playbook ${name}: ${playbookText(playbook)}`),
+  ...sorted(playbooks).map(([name, playbook]) => `Playbook ${name}: ${playbookText(playbook, signals)}`),
 ]
 
 function signalText(signal: Signal): string {
@@ -29,28 +30,32 @@ function signalText(signal: Signal): string {
     .join('. ')
 }
 
-function measurementText({ gauges, feed, coordinates, history, settings }: Signal): string {
-  if (gauges) {
-    const names = sorted(gauges).map(([name, site]) => `${name} (site ${site.slice(0, 10)}…)`)
-    return `the ${names.length === 1 ? 'gauge' : 'gauges'} ${names.join(', ')}`
-  }
-  if (!feed) return `the table ${history}${inBrackets(listTerms(settings))}, as operators get it`
+function measurementText(signal: Signal): string {
+  if (!signal.gauges) return publishedText(signal)
+  const names = sorted(signal.gauges).map(([name, site]) => `${name} (site ${site.slice(0, 10)}…)`)
+  const text = `the ${names.length === 1 ? 'gauge' : 'gauges'} ${names.join(', ')}`
+  return signal.metric === 'temperature' ? `for warnings, ${text}; for payouts, ${publishedText(signal)}` : text
+}
+
+function publishedText({ feed, coordinates, history, settings, url }: Signal): string {
+  if (!feed)
+    return `the table ${history}${inBrackets(listTerms(settings))}, as operators get it${url ? ` from ${url}` : ''}`
   const { source, ...choices } = feed
   return `${source}${inBrackets(listTerms({ ...choices, ...coordinates }))}`
 }
 
-function playbookText(playbook: Playbook): string {
+function playbookText(playbook: Playbook, signals: Playbooks['signals']): string {
   switch (playbook.kind) {
     case 'cover':
       return coverText(playbook)
     case 'warning':
-      return warningText(playbook)
+      return warningText(playbook, signals[playbook.signal])
     case 'plan': {
       const stages = playbook.stages.map(({ name, budget, is, members, days }) => {
         const condition = members ? `${is} % of its members are ${members}` : is ? `it is ${is}` : 'it warns'
         return `${name} pays ${budget} if ${condition}${days ? ` on the days ${days}` : ''}`
       })
-      return `early action on the forecast of ${playbook.signal}, ${playbook.season}: ${stages.join('; ')}.`
+      return `early action on ${signals[playbook.signal]?.forecast ? 'the forecast' : 'each measured day'} of ${playbook.signal}, ${playbook.season}: ${stages.join('; ')}.`
     }
     case 'notice': {
       const { cover, minPayoutPercent, signer, lender, reference, effect } = playbook
@@ -96,12 +101,13 @@ const quote = (message: Readonly<Record<string, { text: string }>>): string =>
     .map(([, { text }]) => `“${text}”`)
     .join(' ')
 
-function warningText({ signal, levels, needed, messages, response }: PlaybookOf<'warning'>): string {
+function warningText({ signal, levels, needed, messages, response }: PlaybookOf<'warning'>, watched?: Signal): string {
   const decision = `A person decides whether to ${response.toLowerCase()}: ${quote(messages.approved)}`
   if (levels === undefined) return `a warning of ${signal}, which an order starts. ${decision}`
+  const { unit } = WATCHED[watched?.metric === 'temperature' ? 'temperature' : 'level']
   const level =
     typeof levels === 'string'
-      ? `${levels} m`
-      : `their levels${inBrackets(sorted(levels).map(([gauge, one]) => `${gauge} ${one} m`))}`
+      ? `${levels} ${unit}`
+      : `their levels${inBrackets(sorted(levels).map(([gauge, one]) => `${gauge} ${one} ${unit}`))}`
   return `when ${needed} gauges of ${signal} reach ${level}, the siren sounds at once${messages.danger ? `, and people read ${quote(messages.danger)}` : '.'} ${decision}`
 }

@@ -3,7 +3,7 @@ import { verifyPack } from '@nexus/evidence/aep/verify'
 import { type Produced, produceAep } from '@nexus/evidence/observatory/produce'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { type Computed, computeIndex, type NamedInput, type ParseInputs } from '@nexus/evidence/packs/compute'
-import { PLAN } from '@nexus/evidence/packs/feed-sources'
+import { listSignedDatasets, PLAN } from '@nexus/evidence/packs/feed-sources'
 import type { ReadStations } from '@nexus/evidence/packs/fetch'
 import { failureIn, goneIn } from '@nexus/evidence/packs/plan-inputs'
 import type { Sources } from '@nexus/evidence/packs/sources-config'
@@ -65,10 +65,13 @@ export async function readPeriod(stage: Stage, window: Window, now: number) {
     const failure = failed(code, message)
     if (NO_SUCH_PERIOD.has(details['status']) || code === 'source-forgotten')
       return { kind: 'no-evidence', failure, dataset: null, isWaiting: false } as const
-    const isEmpty = (code === 'no-rows' || code === 'no-values') && !inputs.some(hasDates)
+    const isEmpty = (code === 'no-rows' || code === 'no-values') && (isOnStations(feed) || !inputs.some(hasDates))
     return isEmpty ? ({ kind: 'empty' } as const) : ({ kind: 'failed', failure } as const)
   }
 }
+
+/** Their records state the period that was asked for, also if it lies before their first reading. */
+export const isOnStations = (feed: FeedSpec): boolean => listSignedDatasets(feed).length === listDatasets(feed).length
 
 /** An answer with dates has rows, so it is the feed's description that misses them. */
 const hasDates = ({ bytes }: NamedInput): boolean =>

@@ -3,7 +3,7 @@ import { listSignedDatasets, PLAN } from '@nexus/evidence/packs/feed-sources'
 import type { Dataset, Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import { timingOf } from './access.ts'
-import { attemptPeriod, readPeriod, type Stage } from './attempt.ts'
+import { attemptPeriod, isOnStations, readPeriod, type Stage } from './attempt.ts'
 import {
   contains,
   coveredSpan,
@@ -62,8 +62,9 @@ export async function rehearseLatest(
     emptyGauges: null,
     waiting: null,
   }
+  const spanOf = isOnStations(stage.feed) ? valueSpan : coveredSpan
   const see = (dataset: Dataset) => {
-    seen.covered = union(seen.covered, coveredSpan(dataset))
+    seen.covered = union(seen.covered, spanOf(dataset))
     seen.values = union(seen.values, valueSpan(dataset))
     seen.hasRows ||= dataset.observations.length > 0
   }
@@ -106,7 +107,7 @@ export async function rehearseLatest(
       if (dataset) see(dataset)
       else seen.isRefused = true
       seen.isUnknown ||= dataset !== null
-      const span = dataset && coveredSpan(dataset)
+      const span = dataset && spanOf(dataset)
       const isWhole = span !== null && contains(span, window) && !isWaiting
       if (seen.failure === null || (isWhole && !seen.hasWholePeriod)) seen.failure = failure
       seen.hasWholePeriod ||= isWhole

@@ -74,8 +74,12 @@ export function requirePlausibleUnit(
 
 /** Rain in mm and levels in m, for the checks that look for stuck gauges and wrong scales. No payout uses it. */
 export function inUsualUnit(dataset: Dataset, { quantity = '' }: Variable = {}): Dataset {
-  if (!['rain', 'level'].includes(quantity)) return dataset
-  const to = unitNamed(QUANTITIES.get(quantity)?.unit ?? '')
+  return ['rain', 'level'].includes(quantity) ? inUnit(dataset, QUANTITIES.get(quantity)?.unit ?? '') : dataset
+}
+
+/** A dataset of another dimension stays as it is. */
+export function inUnit(dataset: Dataset, wanted: string): Dataset {
+  const to = unitNamed(wanted)
   const unit = columnsOf(dataset)?.unit ?? dataset.observations[0]?.unit ?? ''
   const from = unitNamed(unit)
   if (!to || from?.dimension !== to.dimension || from.per !== null || from.name === to.name) return dataset

@@ -1,5 +1,12 @@
 import { schema as planSchema } from '@nexus/cover/plan/schema'
-import { levelSchema, seconds, text, type WarningMessage, warningFields } from '@nexus/cover/playbooks/warning-fields'
+import {
+  levelSchema,
+  seconds,
+  text,
+  type WarningMessage,
+  warningFields,
+  watchedSchema,
+} from '@nexus/cover/playbooks/warning-fields'
 import { inputError } from '@nexus/kit/errors'
 import { parseConfig, readConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { z } from 'zod'
@@ -35,7 +42,9 @@ const sirenSchema = z.strictObject({
 export const warningSchema = z
   .strictObject({
     name: z.string().regex(/^[\w.-]{1,64}$/, 'letters, digits, dot, hyphen or underscore, at most 64'),
-    /** The level of each gauge, in metres, from which on it counts. Without gauges, only orders start the warning. */
+    /** What the gauges measure. Default: a water level. */
+    metric: watchedSchema.optional(),
+    /** The level of each gauge, in metres or °C, from which on it counts. Without gauges, only orders start the warning. */
     gauges: z.record(z.string(), levelSchema).default({}),
     /** Gauges for which one machine signs count as one, unless this is set. */
     trustsOneSigner: z.boolean().default(false),

@@ -1,3 +1,4 @@
+import { WATCHED } from '@nexus/cover/playbooks/warning-fields'
 import { findControl, ONE_SIGNER_REMEDY, oneSignerText } from '@nexus/evidence/stations/independence'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
@@ -11,8 +12,10 @@ import type { WarningConfig } from './config.ts'
 /** The last level of a gauge, if it is recent. */
 export interface GaugeLevel {
   gauge: string
-  /** In metres, as it was signed. */
+  /** As it was signed. */
   level: string
+  /** Default: metres. */
+  unit?: string
   /** From this level on, it counts. */
   limit: string
   /** Unix seconds. */
@@ -32,13 +35,17 @@ const MAX_AHEAD_SECONDS = 600
 
 /** The gauges whose last reading is fresh and high. A gauge that gives no value now does not count. */
 export function highGauges({ spool, devices, ownKey }: Deps, config: WarningConfig, now: number): GaugeLevel[] {
+  const { metric = 'level' } = config
+  const named = metric === 'level' ? {} : { unit: WATCHED[metric].unit }
   return Object.entries(config.gauges).flatMap(([gauge, limit]) => {
     const device = devices.find(({ name }) => name === gauge)
     if (!device) return []
     const range = { from: now - config.freshSeconds, to: now + MAX_AHEAD_SECONDS + 1 }
-    const [last] = spool.readingsOf(device.id, 'level', { ...range, top: 1, skip: 0, newestFirst: true })
+    const [last] = spool.readingsOf(device.id, metric, { ...range, top: 1, skip: 0, newestFirst: true })
     const isHigh = typeof last?.value === 'string' && Number(last.value) >= Number(limit)
-    return isHigh ? [{ gauge, level: last.value ?? '', limit, at: last.at, signer: device.key ?? ownKey }] : []
+    return isHigh
+      ? [{ gauge, level: last.value ?? '', ...named, limit, at: last.at, signer: device.key ?? ownKey }]
+      : []
   })
 }
 

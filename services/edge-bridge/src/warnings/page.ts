@@ -106,7 +106,8 @@ export function questionHtml({ config, warning, report, person, now, accepted }:
   const evidence =
     reason.kind === 'gauges'
       ? reason.levels.map(
-          ({ gauge, level, limit, at }) => `${gauge}: ${level} m ≥ ${limit} m, ${agoText(language, now - at)}`,
+          ({ gauge, level, limit, at, unit = 'm' }) =>
+            `${gauge}: ${level} ${unit} ≥ ${limit} ${unit}, ${agoText(language, now - at)}`,
         )
       : evidenceOf(reason).map(pair => pair.join(': '))
   const body = html`<h1>${config.sender.name}</h1>

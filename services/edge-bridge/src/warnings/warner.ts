@@ -269,8 +269,11 @@ export function evidenceOf(reason: WarningReason): Alert['evidence'] {
   switch (reason.kind) {
     case 'gauges':
       return reason.levels.map(
-        ({ gauge, level, limit, at }) =>
-          [`gauge ${gauge}`, `${level} m at ${formatUtcSeconds(at)}; dangerous from ${limit} m on`] as const,
+        ({ gauge, level, limit, at, unit = 'm' }) =>
+          [
+            `gauge ${gauge}`,
+            `${level} ${unit} at ${formatUtcSeconds(at)}; dangerous from ${limit} ${unit} on`,
+          ] as const,
       )
     case 'reading':
       return [

@@ -7,7 +7,7 @@ import { type Answer, dueSendings, reports, type Warning } from '@nexus/edge-bri
 import { type WarningConfig, warningSchema } from '@nexus/edge-bridge/warnings/config'
 import { checkSigners, type GaugeLevel, highGauges, isEnough, requireGauges } from '@nexus/edge-bridge/warnings/gauges'
 import { createSmsSender } from '@nexus/edge-bridge/warnings/send-sms'
-import { createWarner } from '@nexus/edge-bridge/warnings/warner'
+import { createWarner, evidenceOf } from '@nexus/edge-bridge/warnings/warner'
 import type { Hex } from '@nexus/kit/canonical'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
 import { listAlarms } from '@nexus/runtime/alarms'
@@ -54,6 +54,23 @@ describe('Gauges that start a warning', () => {
       [{ ahero: ['3.0', 0], sondu: ['1.00', 0], kibos: ['3.51', 60] }, true],
     ]
     for (const [last, expected] of cases) expect(isEnough(high(last), config), JSON.stringify(last)).to.equal(expected)
+  })
+
+  it('can be thermometers, whose heat is no flood', () => {
+    const hot = { sequence: 1, at: NOW, metric: 'temperature' as const, value: '41.5', unit: 'Cel', aheadSeconds: null }
+    const deps = {
+      devices,
+      ownKey,
+      spool: { readingsOf: (_: Hex, metric: string) => (metric === hot.metric ? [hot] : []) },
+    }
+    const heat = warningSchema.parse({
+      ...config,
+      metric: 'temperature',
+      gauges: { ahero: '40', sondu: '41.5', kibos: '42' },
+    })
+    const levels = highGauges(deps, heat, NOW)
+    expect([levels.length, isEnough(levels, heat), highGauges(deps, config, NOW)]).to.deep.equal([2, true, []])
+    expect(`${evidenceOf({ kind: 'gauges', levels })}`).to.match(/41.5 °C at .* from 40 °C on/)
   })
 
   it('go on, and are reported, if one key signs for several that make half', () => {
