@@ -76,8 +76,8 @@ describe('a rail on signed gauges and a published table (deep)', () => {
     })
 
   /** As an operator does, whose machine says that it is this day. */
-  async function measure(stage: number, day: string) {
-    const { parts } = await offerOf('flood-plan', stage)
+  async function measure(day: string, name: string, stage = 0) {
+    const { parts } = await offerOf(name, stage)
     const sharing = { transport, relayers: [], onRefused() {} }
     return produceAep({
       catalogue,
@@ -85,7 +85,7 @@ describe('a rail on signed gauges and a published table (deep)', () => {
       window: SEASON,
       access: { kind: 'stations', receivers: [url], licence: 'none' },
       readStations: stationReader({ client: world.rpc.client, fromBlock: 0, sharing }),
-      sequence: stage + 1,
+      sequence: 1,
       clock: { nowSeconds: () => seconds(day) },
     })
   }
@@ -163,7 +163,7 @@ describe('a rail on signed gauges and a published table (deep)', () => {
     })
   })
 
-  it("pays the stage of a plan that the gauges have reached, and judges their silence by the chain's time", async () => {
+  it('pays the stage of a plan that the gauges have reached, although they fail during a day', async () => {
     await world.clock.moveTo(seconds('2027-02-09T08:00:00Z'))
     const buy = (offer: number, amount: string) => [
       'pool',
@@ -182,34 +182,36 @@ describe('a rail on signed gauges and a published table (deep)', () => {
     await world.act(ana, ...buy(1, '500 nxUSD'))
     await river.flood(seconds('2027-02-09'), 4.8)
     await world.clock.moveTo(seconds('2027-02-19'))
-    expect((await measure(1, '2030-01-01')).kind).to.equal('no-index')
-
-    await world.clock.moveTo(seconds('2027-04-01'))
+    expect((await measure('2027-02-19', 'flood-plan', 1)).kind).to.equal('no-index')
+    const made = await measure('2027-02-19', 'flood-plan')
+    if (made.kind !== 'aep') expect.fail(`no index: ${made.waitingFor}`)
+    expect(verifyPack(made.zip).checks.filter(({ ok }) => !ok)).to.deep.equal([])
+    const { feedId, coverId } = await offerOf('flood-plan')
+    const value = BigInt(made.pack.claims.index.scaled)
+    await anchorReport(
+      world,
+      { feedId, ...SEASON, aepRoot: made.pack.aepId, value, eql: 1, sequence: 1, flags: 0 },
+      { signing: 5 },
+    )
     const before = await balance()
-    for (const stage of [0, 1]) {
-      const made = await measure(stage, '2020-01-01')
-      if (made.kind !== 'aep') expect.fail(`no index: ${made.waitingFor}`)
-      const { aepId, claims } = made.pack
-      expect(verifyPack(made.zip).checks.filter(({ ok }) => !ok)).to.deep.equal([])
-      const { feedId } = await offerOf('flood-plan', stage)
-      const value = BigInt(claims.index.scaled)
-      await anchorReport(
-        world,
-        { feedId, ...SEASON, aepRoot: aepId, value, eql: 1, sequence: stage + 1, flags: 0 },
-        { signing: 5 },
-      )
-    }
-    await world.clock.moveTo(seconds('2027-05-05'))
-    for (const stage of [0, 1]) await world.act(ben, 'pool', 'settle', (await offerOf('flood-plan', stage)).coverId)
+    await world.clock.moveTo(seconds('2027-02-26'))
+    await world.act(ben, 'pool', 'settle', coverId)
     await world.act(payee, 'pool', 'collect', `${pools['flood-plan']}`)
     expect((await balance()) - before).to.equal(250n * UNIT)
-    expect((await offerOf('flood-plan', 1)).payoutWad).to.equal(0n)
+  })
+
+  it("waits 30 days for their gap by the chain's time, whatever a machine's clock says", async () => {
+    expect((await measure('2030-01-01', 'flood')).kind).to.equal('no-index')
+    await world.clock.moveTo(seconds('2027-03-18'))
+    const { kind, result } = await measure('2020-01-01', 'flood')
+    expect(kind).to.equal('aep')
+    expect(Number(result.index.value)).to.be.within(4.7, 4.8)
   })
 
   it('rehearses a named source at its mirror, on the history that `cover new` has fetched', async () => {
     const mirror = await serveRain()
     try {
-      const source = ['--source', 'open-meteo', '--place', 'Town 2, 40', '--from', '2018', '--mirror', mirror.url]
+      const source = ['--source', 'open-meteo', '--place', 'Town 2, 40', '--from', '2018-01', '--mirror', mirror.url]
       const fetched = await world.nexus(
         ana,
         'cover',
