@@ -1,5 +1,6 @@
 import type { RailStep } from './step.ts'
 import { planCeding } from './steps/ceding.ts'
+import { planCollecting } from './steps/collecting.ts'
 import { planDividends, planProjects } from './steps/dividend.ts'
 import { planAdoption, planDocuments } from './steps/file.ts'
 import { planMembers } from './steps/members.ts'
@@ -12,6 +13,7 @@ import { planEnabling, planRules } from './steps/settings.ts'
 
 /** The calls of a proposal have this order too. Documents come twice, because the opening adds one. */
 export const railSteps: readonly RailStep[] = [
+  planCollecting,
   planProposals,
   planDocuments,
   planModels,

@@ -27,9 +27,12 @@ const [cover, moved, layer] = [band(4, 5), band(4.4, 5.4), band(4.5, 5)]
 export function calculate() {
   const years = Map.groupBy(readRows('river.csv'), ([day]) => day?.slice(0, 4))
   const peaks = [...years.values()].map(days => Math.max(...days.map(([, level]) => Number(level))))
-  // The premium of 1,000 dollars is rounded up to a cent.
-  const price = (pays: typeof cover, fee: number) =>
-    Math.ceil((100_000 * (sum(peaks.map(pays)) / peaks.length + CAPITAL_AND_GAS)) / (1 - OPERATORS - fee)) / 100_000
+  /** Each loading on 1,000 dollars is rounded up to a cent. */
+  function price(pays: typeof cover, fee: number): number {
+    const cents = Math.round(100_000 * (sum(peaks.map(pays)) / peaks.length + CAPITAL_AND_GAS))
+    const loadings = [OPERATORS, fee].map(share => Math.ceil((share * cents) / (1 - OPERATORS - fee)))
+    return (cents + sum(loadings)) / 100_000
+  }
   const households = readRows('households.csv').map(([, , phone = '', shillings, area]) => {
     const insured = Number(shillings) / SHILLINGS
     return {
@@ -54,7 +57,8 @@ export function calculate() {
   )
 
   const firstYear = first * (1 - OPERATORS - SUBSIDY) - gross + ceded - cededPremium - MATCH - sum(ballots.flat())
-  const setAside = CAPITAL + 2 * 20_000 + MATCH + dividend + households.length * 5 * CREDIT
+  // After the second sale, the pool keeps only the capital that backs its covers.
+  const setAside = total('insured') + SUBSIDY * second + MATCH + dividend + households.length * 5 * CREDIT
   const accounts = {
     treasury: 600_000 + firstYear - setAside,
     rounds: 2 * MATCH + dividend,

@@ -139,7 +139,9 @@ describe('a rail that cedes a layer, and builds a dyke (long)', () => {
     }
     await reach('2018-09-10')
     for (const cover of covers) await world.act(ben, 'pool', 'settle', cover)
-    await world.act(ben, 'rail', 'collect', '--rail', '1')
+    const { done, left } = await clerk.apply()
+    expect(done.join()).to.include('collect 900 nxUSD for the treasury').and.to.include(`treasury from ${poolId}`)
+    expect(left.changes).to.deep.equal([])
 
     const premium = 4_000n * (await ppmOf(coverId(poolId)))
     const { accounts } = await report(2018, '--out', world.file('report'))
