@@ -1,12 +1,14 @@
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
+import { syncBuiltinESMExports } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as pause } from 'node:timers/promises'
 import { type Alarm, clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { recordBackup } from '@nexus/runtime/backup/schedule'
 import { connectChain, headOf } from '@nexus/runtime/chain'
 import { chainSchema } from '@nexus/runtime/config'
 import { sendTestAlert } from '@nexus/runtime/doctor/alerts'
@@ -20,6 +22,7 @@ import { toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { listOwnChecks } from '../../../services/runtime/src/node/checks.ts'
 import { openSigner } from '../../../services/runtime/src/signer/open.ts'
+import { mailServer } from '../../support/mail-server.ts'
 import { WITHIN_MS } from '../../support/process.ts'
 import { manualClock } from './support.ts'
 
@@ -39,6 +42,9 @@ describe('a node wakes its people', () => {
   let [folder, hook] = ['', '']
   let [skippedSeconds, balance, heartbeats, isRoomOpen] = [0, 0n, 0, true]
   let posts: Post[] = []
+  const mails: string[] = []
+  const smtp = mailServer(mails, () => isRoomOpen)
+  let furtherChains = 0
   /** What two services say at `/ready`. */
   let reported: Record<string, Alarm[]> = {}
   let chain: ReturnType<typeof chainSchema.parse>
@@ -90,6 +96,7 @@ describe('a node wakes its people', () => {
       posts.push(post)
       return [200, 'ok']
     })
+    await once(smtp.listen(0, '127.0.0.1'), 'listening')
     config = nodeSchema.parse({
       roles: {},
       listen: { port: 0 },
@@ -102,6 +109,7 @@ describe('a node wakes its people', () => {
   beforeEach(() => {
     ;[first, second, time, posts, reported] = [healthy(), healthy(), manualClock(Date.now()), [], {}]
     ;[skippedSeconds, balance, heartbeats, isRoomOpen] = [0, 0n, 0, true]
+    ;[mails.length, furtherChains] = [0, 0]
     rmSync(path.join(folder, 'node.db'), { force: true })
   })
   async function stop() {
@@ -111,22 +119,23 @@ describe('a node wakes its people', () => {
   }
   afterEach(stop)
   after(() => {
+    smtp.close()
     for (const server of servers) server.close().closeAllConnections()
     rmSync(folder, { recursive: true })
   })
 
   /** Pings, services, alerts, endpoints, disk and heartbeat each have a loop. */
   async function settle() {
-    while (time.sleeping() < 6 + listOwnChecks(folder, config).length) await pause(1)
+    while (time.sleeping() < 6 + furtherChains + listOwnChecks(folder, config).length) await pause(1)
   }
-  async function start(names = ['a']) {
+  async function start(names = ['a'], changes: object = {}) {
     const specs = names.map(name => ({
       name,
       cwd: folder,
       args: [path.join(folder, 'idle.mjs')],
       configFile: path.join(folder, `${name}.json`),
     }))
-    node = await startNode(folder, config, specs, () => specs, time.clock)
+    node = await startNode(folder, nodeSchema.parse({ ...config, ...changes }), specs, () => specs, time.clock)
     await settle()
   }
   async function pass(steps: number, minutes = 5) {
@@ -223,6 +232,69 @@ describe('a node wakes its people', () => {
       await pass(9)
       expect(told()).to.deep.equal([`${code} began`, `${code} ended`])
     })
+
+  const byMail = () => ({
+    host: '127.0.0.1',
+    port: (smtp.address() as AddressInfo).port,
+    from: 'node@example.org',
+    to: ['night@example.org'],
+  })
+
+  it('once for a full disk and what follows from it, by hook and by e-mail, and once at its end', async () => {
+    await start(['a'], { alerts: { ...config.alerts, mail: byMail() } })
+    const { statfsSync } = fs
+    Object.assign(fs, { statfsSync: (place: string) => ({ ...statfsSync(place), bavail: 0 }) })
+    syncBuiltinESMExports()
+    try {
+      reported = { a: [alarm('not-ready', 'service', 'ENOSPC: no space left on device')] }
+      await pass(13)
+    } finally {
+      Object.assign(fs, { statfsSync })
+      syncBuiltinESMExports()
+    }
+    reported = {}
+    await pass(9)
+    expect(told()).to.deep.equal(['disk-low began', 'disk-low ended'])
+    expect(mails.map(mail => /Subject: (.*)/.exec(mail)?.[1])).to.deep.equal([
+      'Nexus node: 1 new',
+      'Nexus node: 1 over',
+    ])
+    expect(mails[0]).to.match(/0.0 GiB are free.*\s+What to do: \w/)
+  })
+
+  it('once for an old backup, with the remedy, and once when a new one is made', async () => {
+    const backup = { s3: { url: `${hook}/bucket`, region: 'eu-west-1', credentialsFile: 's3.json' }, keyFile: 'key' }
+    recordBackup(folder, Date.now() - DAY * 1_000)
+    await start(['a'], { backup })
+    await pass(30)
+    expect(posts[0]?.text).to.match(/the last backup is 24 h old.*\n.*nexus node backup/)
+    recordBackup(folder, Date.now())
+    await pass(9)
+    expect(told()).to.deep.equal(['backup-old began', 'backup-old ended'])
+  })
+
+  it('for faults on its own chain, while a second chain is down', async () => {
+    const rpcUrls = [await serve(() => [503, {}]), await serve(() => [503, {}])]
+    const { port } = new URL(await serve(() => [200, { ready: true, alarms: reported['both'] }]))
+    const alsoOn = [{ chain: { ...chain, chainId: 10, rpcUrls } }]
+    writeFileSync(path.join(folder, 'both.json'), JSON.stringify({ chain, alsoOn, listen: { port: Number(port) } }))
+    furtherChains = 1
+    reported = { both: [alarm('not-ready', 'service')] }
+    await start(['a', 'both'])
+    await pass(7)
+    reported['a'] = [alarm('calls-not-sent', address)]
+    second.hasQuota = false
+    await pass(7)
+    expect(told()).to.deep.equal(['chain-unreachable began', 'calls-not-sent began', 'endpoint-failing began'])
+  })
+
+  it('with a test alert by e-mail', async () => {
+    const send = async () => (await sendTestAlert({ mail: byMail() }, 'Node')).map(({ found }) => found).join()
+    expect(await send()).to.include('took a test alert by mail')
+    expect(mails.join()).to.include('Subject: Node: test alert').and.include('To: night@example.org')
+    isRoomOpen = false
+    expect(await send()).to.match(/did not take.*550/)
+  })
 
   it('for an effect that outlasts its cause, and for another account at once', async () => {
     const waiting = [alarm('calls-not-sent', address), alarm('no-ether', `0x${'11'.repeat(20)}`)]

@@ -2,7 +2,7 @@ import { listAlarms, remedyOf } from '../alarms.ts'
 import type { Cause } from '../finding.ts'
 import { type LoopDeps, startLoop } from '../loop.ts'
 import { openStore, type Store } from '../sqlite.ts'
-import { withoutEffects } from './causes.ts'
+import { type DependsOnChain, withoutEffects } from './causes.ts'
 import type { ChannelsConfig } from './config.ts'
 import { alertsMigration, type Finding, type Journal, listOpenAlerts, openJournal, resumeAlerts } from './journal.ts'
 import { createTeller } from './teller.ts'
@@ -16,6 +16,8 @@ export interface AlarmTellerOptions extends LoopDeps {
   sender: string
   /** Asked before a new alarm is told, since an effect can show before its cause is an alarm. */
   findCauses?(): Promise<Cause[]>
+  /** Left out, every alarm does. */
+  dependsOnChain?: DependsOnChain
   /** Chooses among the alarms at each look. */
   filter?(findings: readonly Finding[]): Finding[]
 }
@@ -51,10 +53,11 @@ export async function startAlarmTeller(options: AlarmTellerOptions): Promise<() 
     const fresh = withoutEffects(
       findings.filter(one => !isOpen(one)),
       open,
+      options.dependsOnChain,
     )
     const causes = (fresh.length > 0 && (await options.findCauses?.())) || []
     const suspected = causes.map(({ code, subject }) => ({ kind: code, subject, message: '' }))
-    return [...findings.filter(isOpen), ...withoutEffects(fresh, suspected)]
+    return [...findings.filter(isOpen), ...withoutEffects(fresh, suspected, options.dependsOnChain)]
   }
 
   function tellFrom(from: Store, sender: string) {

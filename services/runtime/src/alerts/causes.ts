@@ -33,10 +33,13 @@ export function sharedSubjectOf({ code, subject }: Cause): string | undefined {
   return SHARED.has(code) ? subject : undefined
 }
 
+/** Whether an alarm can follow from the outage of a chain. */
+export type DependsOnChain = (effect: Finding, chainId: number) => boolean
+
 interface Rule {
   causes: readonly string[]
   effects: readonly string[]
-  when?(cause: Finding, effect: Finding): boolean
+  when?(cause: Finding, effect: Finding, dependsOnChain: DependsOnChain): boolean
 }
 
 const accountIn = ({ subject }: Finding) => /0x[0-9a-f]{40}/.exec(subject.toLowerCase())?.[0] ?? subject
@@ -61,8 +64,9 @@ const RULES: readonly Rule[] = [
       'terms-not-read',
       'work-not-checked',
     ],
+    when: (cause, effect, dependsOnChain) => dependsOnChain(effect, Number(cause.subject)),
   },
-  { causes: ['disk-low'], effects: ['not-ready', 'publishing-late'], when: says(/the disk|ENOSPC/) },
+  { causes: ['disk-low'], effects: ['backup-old', 'not-ready', 'publishing-late'], when: says(/the disk|ENOSPC/) },
   { causes: ['signer-failing', 'no-ether'], effects: ['calls-not-sent', 'transaction-stuck'], when: isSameAccount },
   {
     causes: ['no-ether', 'gas-low'],
@@ -92,17 +96,21 @@ const DEEPEST_FIRST = RULES.flatMap(({ causes }) => causes)
 const depthOf = ({ kind }: Finding) =>
   DEEPEST_FIRST.includes(kind) ? DEEPEST_FIRST.indexOf(kind) : DEEPEST_FIRST.length
 
-const explains = (cause: Finding, effect: Finding): boolean =>
+const explains = (cause: Finding, effect: Finding, dependsOnChain: DependsOnChain): boolean =>
   RULES.some(
     ({ causes, effects, when }) =>
-      causes.includes(cause.kind) && effects.includes(effect.kind) && (when?.(cause, effect) ?? true),
+      causes.includes(cause.kind) && effects.includes(effect.kind) && (when?.(cause, effect, dependsOnChain) ?? true),
   )
 
 /** The new alarms that are worth a message. An effect that outlasts its cause gets one then. */
-export function withoutEffects(fresh: readonly Finding[], known: readonly Finding[]): Finding[] {
+export function withoutEffects(
+  fresh: readonly Finding[],
+  known: readonly Finding[],
+  dependsOnChain: DependsOnChain = () => true,
+): Finding[] {
   const kept: Finding[] = []
   for (const finding of fresh.toSorted((a, b) => depthOf(a) - depthOf(b)))
-    if (![...known, ...kept].some(cause => explains(cause, finding))) kept.push(finding)
+    if (![...known, ...kept].some(cause => explains(cause, finding, dependsOnChain))) kept.push(finding)
   return kept
 }
 

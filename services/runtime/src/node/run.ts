@@ -17,6 +17,7 @@ import { checkAlerts, type NodeConfig } from './config.ts'
 import { heartbeatCheck } from './heartbeat.ts'
 import { mergeAlarms } from './merge-alarms.ts'
 import { mergeMetrics } from './merge-metrics.ts'
+import { dependsOnChain } from './outage.ts'
 import { pageOf } from './page.ts'
 import { resetRateLimits } from './rate-limits.ts'
 import { keepService, PINGS_PER_LIMIT, type ServiceSpec, type ServiceState } from './service.ts'
@@ -159,6 +160,8 @@ export async function startNode(
       about: 'Nexus node',
       sender: `node-${path.basename(path.resolve(folder))}`,
       findCauses: () => shared.refresh(),
+      dependsOnChain: (effect, chainId) =>
+        dependsOnChain({ folder, specs: services.map(({ spec }) => spec), states }, effect, chainId),
       filter: allowCatchingUp(),
     })
     return { url }
