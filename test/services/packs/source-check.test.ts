@@ -1,15 +1,17 @@
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { openGrids } from '@nexus/cover/grid/for-operators'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
 import { expect } from 'chai'
 import { readsDailyPublishers } from '../../../services/evidence/src/observatory/daily-publisher.ts'
 import { sourcesCheck } from '../../../services/evidence/src/observatory/source-check.ts'
+import { withGrids } from '../../../services/evidence/src/packs/grid-inputs.ts'
 import { limitFor } from '../../../services/evidence/src/packs/host-limit.ts'
 
 describe("a node's use of publishers", () => {
@@ -62,6 +64,57 @@ describe("a node's use of publishers", () => {
       server.close().closeAllConnections()
     }
   })
+
+  for (const [publisher, product, expected] of [
+    [
+      'chirps-v3',
+      'CHIRPS version=3.0 step=pentad',
+      /^GET .*\/pentads\/global\/tifs\/chirps-v3.0.2027.02.1.tif bytes=0-/,
+    ],
+    ['era5', 'ERA5 step=day', /^POST .*\/profiles\/v1\/account\/verification\/pat a-personal-token$/],
+  ] as const)
+    it(`tests the grid of ${publisher} with one small request for all its covers`, async () => {
+      let [isOpen, nowMs] = [true, Date.parse('2027-06-15')]
+      const asked: string[] = []
+      const server = createServer(({ method, url, headers }, response) => {
+        asked.push(`${method} ${url} ${headers.range ?? headers['private-token']}`)
+        if (isOpen && headers.range) response.writeHead(206, { 'content-range': 'bytes 0-1/2' }).end('II')
+        else response.writeHead(isOpen ? 200 : 403).end('{}')
+      })
+      await once(server.listen(0, '127.0.0.1'), 'listening')
+      const folder = mkdtempSync(path.join(tmpdir(), 'nexus-probe-'))
+      const loginFile = publisher === 'era5' ? path.join(folder, 'login') : undefined
+      if (loginFile) writeFileSync(loginFile, 'a-personal-token', { mode: 0o600 })
+      const baseUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+      const plain = feedOn('open-meteo')
+      const feedOf = async (dataset: string) => ({
+        ...plain,
+        source: { ...plain.source, dataset, options: {} },
+        datasetVersion: `2027; product=${product} variable=rain place=Niamey cells=13.525,2.075`,
+      })
+      const check = sourcesCheck({
+        catalogue: withGrids(catalogue, openGrids, folder),
+        sources: { [publisher]: { kind: 'grid', baseUrl, loginFile, licence: 'CC-BY-4.0', requestsPerSecond: 1_000 } },
+        chain,
+        listWanted: async () => ['millet', 'maize'].map(name => ({ feed: () => feedOf(name) })),
+        clock: { nowMs: () => nowMs },
+      })
+      const look = async () => {
+        nowMs += 6 * 3_600_000
+        return (await check.run()).map(({ cause }) => cause?.code).join()
+      }
+      try {
+        expect([await look(), await look(), asked.length]).to.deep.equal(['', '', 1])
+        expect(asked[0]).to.match(expected)
+        isOpen = false
+        expect([await look(), await look(), await look()]).to.deep.equal(['', '', 'source-failing'])
+        isOpen = true
+        expect(await look()).to.equal('')
+      } finally {
+        server.close().closeAllConnections()
+        rmSync(folder, { recursive: true })
+      }
+    })
 
   it('tests no outside host for a chain on this machine', async () => {
     const real = globalThis.fetch

@@ -1,4 +1,5 @@
 /** Cuts the cells of a sold cover out of their published grid. Relayers and observatories keep the tables, and fetch only what is new. */
+
 import { existsSync } from 'node:fs'
 import { mkdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
@@ -12,6 +13,7 @@ import { namedSource, publisherUrl } from '@nexus/evidence/packs/named-sources'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { recordedArea } from './cells.ts'
+import { probeGrid } from './probe.ts'
 import { ERA5, publishedNamed, sourceOfProduct } from './products.ts'
 
 /** Strangers write feeds. One that needs decades of maps gives way to the others, and continues at its next turn. */
@@ -30,7 +32,7 @@ export function openGrids(catalogue: Catalogue, folder: string): CutGrid {
     return next
   }
   const fetchedAt = new Map<string, number>()
-  return request =>
+  const cut: CutGrid = request =>
     alone(async () => {
       const { origin, from, to, now } = request
       requireSmall(origin)
@@ -46,6 +48,8 @@ export function openGrids(catalogue: Catalogue, folder: string): CutGrid {
       const text = existsSync(file) ? (await readFile(file, 'utf8')).replace(/^# source=.*\n/gm, '') : ''
       return { bytes: new TextEncoder().encode(text), fetchedAt: fetchedAt.get(key) ?? now }
     })
+  cut.probe = request => probeGrid(catalogue, request)
+  return cut
 }
 
 async function extendTable(catalogue: Catalogue, file: string, request: GridRequest): Promise<void> {

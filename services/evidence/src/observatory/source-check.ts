@@ -1,4 +1,5 @@
 /** Asks the sources of sold covers before their windows end, so that an expired login or a dead server shows in time. */
+
 import { accessSync, constants } from 'node:fs'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
@@ -13,7 +14,7 @@ import { type Finding, good } from '@nexus/runtime/finding'
 import { hostOf } from '@nexus/runtime/secrets'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { splitFeed } from '../packs/feed-sources.ts'
-import type { HttpAccess } from '../packs/fetch.ts'
+import { findCutGrid } from '../packs/grid-inputs.ts'
 import { findNamedSource } from '../packs/named-sources.ts'
 import { askSource } from '../packs/source-documents.ts'
 import type { Sources } from '../packs/sources-config.ts'
@@ -55,6 +56,15 @@ interface SourceCheckDeps {
   clock?: Pick<Clock, 'nowMs'>
 }
 
+interface Sample {
+  /** The dataset, or the publisher of a grid. */
+  name: string
+  server: string
+  /** Whether the server must have what is asked for. */
+  isKnown: boolean
+  request(): Promise<unknown>
+}
+
 export function sourcesCheck({ catalogue, sources, chain, listWanted, clock = systemClock }: SourceCheckDeps): Check {
   /** A network for practice troubles no publisher. */
   const isPractice = isDevelopmentChain(chain.chainId) || chain.rpcUrls.every(isOnThisMachine)
@@ -62,35 +72,56 @@ export function sourcesCheck({ catalogue, sources, chain, listWanted, clock = sy
   let results = new Map<string, { nextAtMs: number; failures: Finding[] }>()
   let isStarting = true
 
-  /** One feed for each dataset. */
+  async function toSample(feed: FeedSpec): Promise<Sample | null> {
+    const { dataset, options } = feed.source
+    const probe = catalogue.cutGrid?.probe
+    // A table that the operator has listed goes first.
+    const grid = (sources[dataset]?.kind ?? 'grid') === 'grid' && findCutGrid({ catalogue, feed, sources })
+    if (grid && probe) {
+      const { baseUrl } = grid.access
+      const request = () => probe({ ...grid, now: nowSeconds() })
+      return { name: grid.publisher, server: baseUrl ?? '', isKnown: !baseUrl, request } // a mirror may have only some months
+    }
+    const access = httpAccessOf(catalogue, sources, dataset)
+    const from = (Math.floor(nowSeconds() / DAY) - AGE_DAYS) * DAY
+    return (
+      access && {
+        name: dataset,
+        server: access.baseUrl ?? `${options['address']}`,
+        isKnown: findNamedSource(catalogue, feed.source) !== null,
+        request: () =>
+          askSource(access, { from, to: from + DAY }, { catalogue, feed, clock: { nowSeconds } }, { exact: true }),
+      }
+    )
+  }
+
+  /** One for each name. Its job reports a feed that cannot be read. */
   async function listSamples() {
-    const samples = new Map<string, { feed: FeedSpec; access: HttpAccess }>()
+    const samples = new Map<string, Sample>()
     for (const wanted of await listWanted()) {
-      const whole = await wanted.feed().catch(() => null) // its job reports a feed that cannot be read
+      const whole = await wanted.feed().catch(() => null)
       for (const feed of whole ? splitFeed(whole) : []) {
-        const { dataset, options } = feed.source
-        const access = samples.has(dataset) ? null : httpAccessOf(catalogue, sources, dataset)
-        if (access && (!isPractice || isOnThisMachine(access.baseUrl ?? `${options['address']}`)))
-          samples.set(dataset, { feed, access })
+        const sample = samples.has(feed.source.dataset) ? null : await toSample(feed).catch(() => null)
+        if (sample && !samples.has(sample.name) && (!isPractice || isOnThisMachine(sample.server)))
+          samples.set(sample.name, sample)
       }
     }
     return samples
   }
 
-  async function ask(feed: FeedSpec, access: HttpAccess): Promise<Finding | 'answers' | 'not-asked'> {
-    const from = (Math.floor(nowSeconds() / DAY) - AGE_DAYS) * DAY
+  async function ask({ name, server, isKnown, request }: Sample): Promise<Finding | 'answers' | 'not-asked'> {
     try {
-      await askSource(access, { from, to: from + DAY }, { catalogue, feed, clock: { nowSeconds } }, { exact: true })
+      await request()
       return 'answers'
     } catch (error) {
       if (!(error instanceof NexusError)) return 'not-asked' // strangers write feeds, and one must not stop the others
       const { status, url, isQueued } = error.details
       if (isQueued) return 'not-asked'
-      const hasMoved = status === 404 && findNamedSource(catalogue, feed.source) !== null
+      const hasMoved = status === 404 && isKnown
       const isDenied = DENIED.includes(status) || /login|secret/.test(error.code)
       if (error.exitCode !== ExitCode.tryAgain && !isDenied && !hasMoved) return 'answers'
-      const { dataset } = feed.source
-      return sourceFault(typeof url === 'string' ? hostOf(url) : dataset, `a cover needs ${dataset}: ${error.message}`)
+      const asked = URL.canParse(server) ? server : url // as the messages of late windows name it
+      return sourceFault(typeof asked === 'string' ? hostOf(asked) : name, `a cover needs ${name}: ${error.message}`)
     }
   }
 
@@ -102,9 +133,9 @@ export function sourcesCheck({ catalogue, sources, chain, listWanted, clock = sy
       const samples = isStarting ? [] : await listSamples()
       isStarting = false
       const next: typeof results = new Map()
-      for (const [dataset, { feed, access }] of samples) {
+      for (const [dataset, sample] of samples) {
         const last = results.get(dataset) ?? { nextAtMs: 0, failures: [] }
-        const outcome = signal?.aborted || clock.nowMs() < last.nextAtMs ? 'not-asked' : await ask(feed, access)
+        const outcome = signal?.aborted || clock.nowMs() < last.nextAtMs ? 'not-asked' : await ask(sample)
         if (outcome === 'not-asked') next.set(dataset, last)
         else if (outcome === 'answers') next.set(dataset, { nextAtMs: clock.nowMs() + AGAIN_MS, failures: [] })
         else next.set(dataset, { nextAtMs: 0, failures: [...last.failures, outcome].slice(-CONFIRMATIONS) })

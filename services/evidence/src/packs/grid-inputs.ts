@@ -45,12 +45,19 @@ interface Asked {
 
 const formatMonth = (at: number): string => new Date(at * 1000).toISOString().slice(0, 7)
 
-/** Null if the feed names no grid that is cut here. @throws NexusError `source-unavailable`, `other-grid` */
-export async function obtainGrid({ catalogue, feed, window, sources, clock }: Asked) {
+/** Null if the feed names no grid that is cut here. @throws NexusError `bad-grid-record` */
+export function findCutGrid({ catalogue, feed, sources }: Pick<Asked, 'catalogue' | 'feed' | 'sources'>) {
   const origin = catalogue.cutGrid && feed.source.options['address'] === undefined ? gridOfFeed(feed) : null
   const publisher = gridPublisher(origin) ?? ''
   const access = listGrids(catalogue, sources).get(publisher)
-  if (!origin || !access || !catalogue.cutGrid) return null
+  return origin && access ? { origin, publisher, access } : null
+}
+
+/** Null as `findCutGrid`. @throws NexusError `source-unavailable`, `other-grid` */
+export async function obtainGrid({ catalogue, feed, window, sources, clock }: Asked) {
+  const grid = findCutGrid({ catalogue, feed, sources })
+  if (!grid || !catalogue.cutGrid) return null
+  const { origin, publisher, access } = grid
   const named = namedSource(catalogue, publisher)
   const { since, delayDays } = named.service
   const [now, needed] = [clock.nowSeconds(), findNeededTime(feed, window)]

@@ -24,5 +24,11 @@ export interface GridRequest {
   acceptsGaps: boolean
 }
 
-/** Gives the table of the cells. It has no bytes while nothing is published. */
-export type CutGrid = (request: GridRequest) => Promise<{ bytes: Uint8Array; fetchedAt: number }>
+export type GridProbe = Pick<GridRequest, 'origin' | 'publisher' | 'access' | 'now'>
+
+export interface CutGrid {
+  /** Gives the table of the cells. It has no bytes while nothing is published. */
+  (request: GridRequest): Promise<{ bytes: Uint8Array; fetchedAt: number }>
+  /** Tests server and login with one small request. @throws NexusError as a download does */
+  probe?(request: GridProbe): Promise<void>
+}
