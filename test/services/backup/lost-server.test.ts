@@ -83,6 +83,25 @@ describe('a lost server', () => {
       ['site', 'vault', 'book/payments.db', 'node/bridge/state.db'].map(name => at(name)),
     )
     expect(readdirSync(at('vault'))).to.have.members(['one', 'book.json'])
+    lose('node/bridge/state.db')
+    expect((await restore(at('node'))).recovered).to.deep.equal([])
+    expect((await restore(at('node'), true)).recovered).to.deep.equal([at('node/bridge/state.db')])
+  })
+
+  it('gets back only what is missing, if most of the node is still there', async () => {
+    await backUp()
+    const config = text(at(configOf('keeper')))
+    const before = readdirSync(at('node'))
+    for (const name of ['node/relayer', 'node/keeper/key.json']) lose(name)
+    put(at('node/bridge/key.json'), 'newer')
+    const { recovered, missing } = await restore(at('node'))
+    expect(recovered).to.have.members([at('node/relayer'), at('node/keeper/key.json')])
+    expect(text(at('node/relayer/store/pack.zip'))).to.equal('node/relayer/store/pack.zip')
+    expect([text(at(configOf('keeper'))), text(at('node/bridge/key.json'))]).to.deep.equal([config, 'newer'])
+    const isMarked = (name: string) => existsSync(at(`${configOf(name)}.restored`))
+    expect([isMarked('relayer'), isMarked('keeper')]).to.deep.equal([true, false])
+    expect(missing.map(({ setting }) => setting).join()).to.include('passphraseFile')
+    expect(readdirSync(at('node'))).to.deep.equal(before)
   })
 
   it('comes back from the scheduled backup in its bucket, with its secrets', async () => {

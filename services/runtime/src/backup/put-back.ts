@@ -19,6 +19,8 @@ interface Restore {
   temporary: string
   services: readonly Service[]
   isDiskLost: boolean
+  /** `out` exists, and gets only what it lacks. */
+  isRepair: boolean
 }
 
 /** @returns the files and folders that got something */
@@ -50,8 +52,10 @@ export function putBack(restore: Restore): string[] {
   return [...written]
 }
 
-const whileFilling = ({ out, temporary }: Restore, file: string): string =>
-  isInside(out, file) ? path.join(temporary, path.relative(out, file)) : file
+const whileFilling = ({ out, temporary, isRepair }: Restore, file: string): string =>
+  isInside(out, file) && !(isRepair && existsSync(path.dirname(file)))
+    ? path.join(temporary, path.relative(out, file))
+    : file
 
 /** A lost site that lay in or beside the node moves with it. */
 function relocate({ manifest: { origin }, out }: Restore, original: string): string {

@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { temporaryName } from '@nexus/kit/durable'
 import { inputError, NexusError, verificationError } from '@nexus/kit/errors'
 import { NODE_FILE, parseConfig } from '../config.ts'
 import { newFolder } from '../new-folder.ts'
@@ -8,6 +9,7 @@ import type { Role } from '../node/role.ts'
 import { openStore } from '../sqlite.ts'
 import { hashOf, journalOf } from './copy-store.ts'
 import { copyPrivately, writeJson } from './create.ts'
+import { fillGaps, listImported } from './fill-gaps.ts'
 import { type BackupManifest, MANIFEST_FILE, manifestSchema, REFERENCE_FOLDER } from './manifest.ts'
 import { isInside, namedFiles, readSettings } from './named-files.ts'
 import { listFolder, type Service } from './plan.ts'
@@ -44,7 +46,7 @@ const damaged = (backup: string, problem: string) =>
   verificationError('backup-damaged', `${backup} is damaged or incomplete: ${problem}. Use another backup`, { backup })
 
 /**
- * Makes a new folder from a backup of any release: all of it, or nothing.
+ * Makes a new folder from a backup of any release: all of it, or nothing. The node that was backed up gets what it lacks.
  * @throws NexusError `not-a-backup`, `backup-damaged`, `folder-not-empty`
  */
 export async function restoreBackup(from: string, out: string, options: RestoreOptions): Promise<RestoreResult> {
@@ -63,7 +65,11 @@ export async function restoreBackup(from: string, out: string, options: RestoreO
       `${backup} is a plain copy or from an earlier release: restore it without --lost-disk`,
     )
 
-  const [folder, { references, recovered }] = await newFolder(out, async temporary => {
+  const folder = path.resolve(out)
+  const isRepair = !role && manifest?.origin === folder && existsSync(folder) && readdirSync(folder).length > 0
+  // Inside the node, since version control must not see the keys.
+  const target = isRepair ? temporaryName(path.join(folder, 'restore')) : folder
+  const [, { references, recovered }] = await newFolder(target, async temporary => {
     if (manifest) copyVerified(backup, manifest, temporary)
     else copyUnverified(backup, temporary)
     const references = { ...manifest?.references }
@@ -75,12 +81,18 @@ export async function restoreBackup(from: string, out: string, options: RestoreO
     }
     const services = servicesIn(temporary)
     const recovered = manifest
-      ? putBack({ backup, manifest, out: path.resolve(out), temporary, services, isDiskLost })
+      ? putBack({ backup, manifest, out: folder, temporary, services, isDiskLost, isRepair })
       : []
     return { references, recovered }
   })
+  if (isRepair)
+    try {
+      recovered.push(...fillGaps(target, folder, listImported(servicesIn(target), target, folder)))
+    } finally {
+      rmSync(target, { recursive: true })
+    }
 
-  const services = servicesIn(folder)
+  const services = servicesIn(folder).filter(({ configFile }) => existsSync(configFile)) // one may be newer than the backup
   const nodeFile = path.join(folder, NODE_FILE)
   const missing = [
     ...(role ? [] : missingFiles({}, nodeFile)),
@@ -89,7 +101,13 @@ export async function restoreBackup(from: string, out: string, options: RestoreO
     const copy = references[one.file]
     return { ...one, copy: copy && path.join(backup, copy) }
   })
-  return { folder, service: role && services[0], missing, recovered, left: role ? [] : missingServices(nodeFile) }
+  return {
+    folder,
+    service: role && services[0],
+    missing,
+    recovered: recovered.filter(existsSync),
+    left: role ? [] : missingServices(nodeFile),
+  }
 }
 
 function readManifest(backup: string): BackupManifest | undefined {
