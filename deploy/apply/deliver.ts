@@ -35,7 +35,7 @@ export async function deliverOwn(world: World, admin: Admin, items: readonly Ite
     if ('run' in item) await item.run(admin)
     else if (item.from !== world.sender) continue
     else {
-      await send(admin, await item.calls(await draftNow(admin)))
+      await (item.sendOnce?.(admin) ?? send(admin, await item.calls(await draftNow(admin))))
       await item.after?.()
     }
     done.push(item.text)

@@ -49,6 +49,8 @@ export interface Calls extends Cost {
   calls(drafter: Drafter): Promise<readonly AnyCall[]>
   /** A Safe sends them in a transaction of their own, after all others. */
   isLast?: true
+  /** For calls whose effect no later plan can see: a key sends them in this way. */
+  sendOnce?(admin: Admin): Promise<void>
   after?(): Promise<void>
 }
 

@@ -69,7 +69,12 @@ export const isDeployed = async ({ client }: Pick<Wiring, 'client'>, address: Ad
  * Sends one transaction and waits until it is mined.
  * @throws NexusError `would-revert` with its reason, before anything is sent; `reverted`; `unknown`; `chain-unavailable`
  */
-export async function mined(wiring: Wiring, what: string, tx: { to: Address; data: Hex; value?: bigint }) {
+export async function mined(
+  wiring: Wiring,
+  what: string,
+  tx: { to: Address; data: Hex; value?: bigint },
+  role?: 'step',
+) {
   const { client, wallet } = wiring
   const estimated = await client.estimateGas({ account: wallet.account, ...tx }).catch((cause: unknown) => {
     const revert = cause instanceof BaseError ? cause.walk(one => one instanceof ExecutionRevertedError) : null
@@ -79,7 +84,7 @@ export async function mined(wiring: Wiring, what: string, tx: { to: Address; dat
   })
   const { gasLimit } = await client.getBlock()
   const gas = withMargin(estimated, gasLimit)
-  const receipt = await sendTransaction(wiring, what, { ...tx, gas })
+  const receipt = await sendTransaction(wiring, what, { ...tx, gas }, role)
   const hash = receipt.transactionHash
   if (receipt.status !== 'success')
     throw inputError('reverted', `${what}: ${hash} was mined and reverted`, { tx: hash })

@@ -47,12 +47,12 @@ describe('a network whose admin is a Safe', () => {
       if (existsSync(at(name, from))) cpSync(at(name, from), at(name, to), { recursive: true })
     }
   }
-  const applyOn = (machine: Machine, who?: number, callsFile?: string) =>
+  const applyOn = (machine: Machine, who?: number, callsFile?: string, say = (_: string) => {}) =>
     applyNetwork(deps, {
       fileName: at('network.json', machine),
       account: who === undefined ? undefined : accountAt(who),
       callsFile,
-      say() {},
+      say,
       confirm: async () => true,
     })
   /** With only the files in version control. */
@@ -227,6 +227,21 @@ describe('a network whose admin is a Safe', () => {
     expect(await chain.client.getBalance({ address: person(31) })).to.equal(7n)
   })
 
+  /** It ends when its first transaction is mined. */
+  async function interruptCalls(who: number): Promise<void> {
+    const stop = (line: string) => /0x\w{64}$/.test(line) && expect.fail('cut off')
+    expect(await applyOn('server', who, at('calls.json'), stop).catch(String)).to.include('cut off')
+  }
+
+  it("does not repeat the Safe's calls after an interruption", async () => {
+    writeFileSync(at('calls.json'), JSON.stringify([{ to: person(32), value: '3', data: '0x' }]))
+    await apply(BEN, at('calls.json'))
+    await interruptCalls(CY)
+    expect((await apply(CY, at('calls.json'))).done.join()).to.include('has sent already')
+    expect(await apply(BEN, at('calls.json')).catch(String)).to.include('were sent')
+    expect(await chain.client.getBalance({ address: person(32) })).to.equal(3n)
+  })
+
   it('moves every role to another admin, which must act before the old one loses any', async () => {
     const roles = await rolesOf(safe)
     edit({ admin: person(DI) })
@@ -240,7 +255,42 @@ describe('a network whose admin is a Safe', () => {
     expect([await rolesOf(safe), await readIssuers()]).to.deep.equal([[], []])
   })
 
+  it("sends each of a key's calls once, through interruptions and a corrected file", async () => {
+    const pay = (...values: number[]) =>
+      writeFileSync(
+        at('calls.json'),
+        JSON.stringify(values.map(value => ({ to: person(33), value: `${value}`, data: '0x' }))),
+      )
+    pay(1, 1, 10)
+    await interruptCalls(DI)
+    await interruptCalls(DI)
+    pay(1, 1, 100)
+    await apply(DI, at('calls.json'))
+    expect(await chain.client.getBalance({ address: person(33) })).to.equal(102n)
+    expect(globSync('calls.json*', { cwd: at('') })).to.deep.equal(['calls.json.sent'])
+  })
+
   describe('later (deep)', () => {
+    it('goes from one key to another, and back', async () => {
+      const roles = await rolesOf(person(DI))
+      for (const [old, next] of [
+        [DI, DEPLOYER],
+        [DEPLOYER, DI],
+      ] as const) {
+        edit({ admin: person(next) })
+        for (const who of [old, next]) await apply(who)
+        expect(await rolesOf(person(next))).to.have.members(roles)
+        expect(await rolesOf(person(old))).to.deep.equal([])
+      }
+    })
+
+    it('warns of what a lost disk would take, once the site is public', async () => {
+      const { site } = read('network.json')
+      edit({ site: { ...site, url: 'https://cover.example.org' } })
+      const { warnings } = await planNetwork(deps, at('network.json')).finally(() => edit({ site }))
+      expect(warnings.join()).to.include('makes no backups').and.include('a "store" in S3')
+    })
+
     function replaceOperator(n: number) {
       edit({
         operators: read('network.json').operators.with(n, { name: `new-${n}`, url: `https://127.0.0.1:743${n}` }),
