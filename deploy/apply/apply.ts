@@ -20,6 +20,7 @@ import { inEachGeneration } from './generations/each.ts'
 import { planRetirement } from './generations/retirement.ts'
 import { readNetworkFile } from './network-file.ts'
 import { findDeskUrl } from './payments/desk.ts'
+import { planFormerProviders, planUnknownRevocations } from './revoked-keys.ts'
 import type { Admin, Step } from './step.ts'
 import { planAdmin } from './steps/admin.ts'
 import { planArbiters } from './steps/arbiters.ts'
@@ -52,6 +53,8 @@ const networkSteps: readonly Step[] = [
   planActivation,
   inEachGeneration(planRetirement),
   inEachGeneration(planKeys),
+  inEachGeneration(planFormerProviders),
+  planUnknownRevocations,
   inEachGeneration(planFunds),
   inEachGeneration(planPayments, one => !one.hasEnded),
   planBookLinks,

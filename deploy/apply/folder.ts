@@ -18,6 +18,8 @@ export const names = {
   desk: 'desk',
   gasPayer: 'gas-payer',
   watcher: 'watcher',
+  /** Below the node: the keys that were replaced. No service can have this name. */
+  revoked: 'revoked.keys',
   /** In the watcher's folder: what apply read from the contacts file. */
   contacts: 'contacts.json',
   /** Among what is published: whose payments the operators confirm. */
@@ -33,6 +35,8 @@ const lockSchema = z.strictObject({
   keys: z.record(z.string(), address).default({}),
   /** The same for keys that only pay gas. A lost one is made again. */
   gasKeys: z.record(z.string(), address).optional(),
+  /** By service: its revoked keys, oldest first. */
+  formerKeys: z.record(z.string(), z.array(address)).optional(),
   /** The admins after the deployer, which `fixed` has. */
   admins: z.array(address).optional(),
   /** The partners that have got their first funds. */

@@ -198,7 +198,16 @@ function planMember(options: JoinOptions, manifest: Manifest, provider?: Provide
     stores: listAllowedStores(options, manifest),
     publishers: provider.listKey ? [provider.listKey] : [],
   }
-  return describeMember({ operator: 'relayer', chain, listen, provider: provider.address, template, connection, lists })
+  return describeMember({
+    operator: 'relayer',
+    chain,
+    listen,
+    provider: provider.address,
+    formerAccounts: manifest.formerProviders,
+    template,
+    connection,
+    lists,
+  })
 }
 
 /** Undefined for a network without payments. Web servers answer a missing file in many ways. */

@@ -104,6 +104,10 @@ const firstGenerationSchema = z.strictObject({
     .max(31),
   keeper: z.strictObject({ signer }).optional(),
   desk: z.strictObject({ signer }).optional(),
+  revokedKeys: z
+    .array(account)
+    .optional()
+    .describe('Leaked or lost keys of bridge, keeper, desk or gas payer. Apply replaces them'),
   funding: z.strictObject({
     gas: gasSchema.describe('For each service. Apply refills an account that has less than half'),
     disputes: z.int().min(0).max(100).default(1).describe('How many dispute bonds each operator holds'),

@@ -72,6 +72,7 @@ export function computeRevision(folder: Folder, service: Service, all: readonly 
     { ...service.settings, network: null, joinsAfter: undefined },
     { ...relayer?.settings, network: null, publish: null, signedElsewhere: null, joinsAfter: undefined },
     listStartFiles(folder, service).map(file => folder.read(file)),
+    ...(folder.lock.formerKeys?.[service.name] ?? []),
     ...(bridge
       ? [mergeSettings({ ...bridge, listStores: undefined }, { accepts: [], members: [], premiums: { offers: [] } })]
       : []),

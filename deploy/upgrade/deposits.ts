@@ -57,8 +57,11 @@ async function releaseRuns(network: Network, owner: Owner, address: Address): Pr
   }
 }
 
-/** The provider's calls that take it all out, with the bonds that a stopped bridge has not released. The generation must have no work. */
-export async function planWithdrawal(network: Network, owner: Owner): Promise<Withdrawal> {
+/**
+ * The provider's calls that take it all out.
+ * @param withBonds also those that a stopped bridge has not released. The generation must then have no work
+ */
+export async function planWithdrawal(network: Network, owner: Owner, withBonds = true): Promise<Withdrawal> {
   const { manifest } = network
   const whole: Withdrawal = { calls: [], assets: 0n }
   for (const [escrow, release] of [
@@ -66,7 +69,7 @@ export async function planWithdrawal(network: Network, owner: Owner): Promise<Wi
     [manifest.payoutRuns, releaseRuns],
   ] as const) {
     if (!escrow) continue
-    const bonds = await release(network, owner, escrow)
+    const bonds = withBonds ? await release(network, owner, escrow) : { calls: [], assets: 0n }
     const assets = bonds.assets + (await readProviderDeposit(network, owner.asset, owner.provider, escrow))
     if (assets > 0n) whole.calls.push(...bonds.calls, withdrawCall(manifest, owner.asset, assets, escrow))
     whole.assets += assets

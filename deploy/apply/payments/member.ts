@@ -41,6 +41,7 @@ interface MemberOptions {
   chain: ReturnType<typeof describeChain>
   listen: Partial<Listen>
   provider: Hex
+  formerAccounts?: readonly Hex[] | undefined
   template: string
   connection: string
   /** Only for a member of the seller's own organisation. */
@@ -54,6 +55,7 @@ export const describeMember = ({
   chain,
   listen,
   provider,
+  formerAccounts,
   template,
   connection,
   officers,
@@ -65,7 +67,7 @@ export const describeMember = ({
   },
   chain,
   listen,
-  providers: [{ address: provider, payments: { template, connection, folder: 'files' } }],
+  providers: [{ address: provider, formerAccounts, payments: { template, connection, folder: 'files' } }],
   ...(officers && { officers }),
   ...(chain.payoutRuns && { lists }),
 })
@@ -73,6 +75,8 @@ export const describeMember = ({
 /** A relayer's `signedElsewhere` with a provider's feeds. No feed ever leaves it, because its signatures stay on chain. */
 export function listSignedElsewhere(manifest: Manifest, provider: Hex, ...relayers: Settings[]): unknown[] {
   const contracts = [ordersAt(manifest).address, findRuns(manifest)].filter(one => one !== undefined)
-  const feeds = contracts.map(contract => feedOf(manifest.chainId, contract, provider))
+  const feeds = [provider, ...(manifest.formerProviders ?? [])].flatMap(account =>
+    contracts.map(contract => feedOf(manifest.chainId, contract, account)),
+  )
   return [...new Set([...feeds, ...relayers.flatMap(one => one['signedElsewhere'] ?? [])])]
 }

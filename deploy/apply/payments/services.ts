@@ -1,4 +1,5 @@
 /** The bridge and the members that the section `payments` adds to your node. */
+
 import { generationOf } from '@nexus/chain/generations'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
@@ -9,6 +10,7 @@ import { type Hex, zeroAddress } from 'viem'
 import { portOffsets } from '../addresses.ts'
 import { names } from '../folder.ts'
 import { manifestNameOf, rootFrom } from '../generations/folder.ts'
+import { listFormerProviders } from '../members.ts'
 import { mergeSettings } from '../overlay.ts'
 import { createService, readPresent, type Service } from '../service.ts'
 import type { World } from '../world.ts'
@@ -46,6 +48,7 @@ export function describePayments(
   const { file, fileName, folder, manifest, asset, deps, provider = zeroAddress } = world
   const { payments } = file
   if (!payments) return []
+  const formerAccounts = listFormerProviders(world)
   const chain = describeChain(manifest, deps.rpcUrls)
   const template = isTemplateFile(payments.template) ? locate(payments.template) : payments.template
   const connection = locate(payments.connection)
@@ -65,13 +68,24 @@ export function describePayments(
   const publishers = chain.payoutRuns ? [findListKey(world) ?? zeroAddress] : []
   const members = seats.map(({ operator, member, listen, publish, url }) => {
     const lists = { publish, stores: [...ownUrls.filter(other => other !== url).sort(), ...publicStores], publishers }
-    const settings = describeMember({ operator, chain, listen, provider, template, connection, officers, lists })
+    const settings = describeMember({
+      operator,
+      chain,
+      listen,
+      provider,
+      formerAccounts,
+      template,
+      connection,
+      officers,
+      lists,
+    })
     return createService(file, member, { ...settings, databaseFile: findDatabase(member) })
   })
 
   const { premiums, purpose, rate } = payments
   const bridge = createService(file, BRIDGE, {
     account: { keystoreFile: operatorFiles.keystore, passphraseFile: operatorFiles.passphrase },
+    formerAccounts,
     chain,
     listen: { port: file.port + portOffsets.payments },
     databaseFile: findDatabase(BRIDGE),

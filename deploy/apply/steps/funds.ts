@@ -4,7 +4,7 @@ import { addressIn } from '@nexus/runtime/keystore'
 import { type Hex, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { names } from '../folder.ts'
-import { findKeystore } from '../members.ts'
+import { findKeystore, isRevoked } from '../members.ts'
 import { hasDesk } from '../payments/desk.ts'
 import { type AnyCall, type Item, type Step, warning } from '../step.ts'
 
@@ -54,6 +54,7 @@ export const planFunds: Step = async world => {
   await fund(names.keeper, world.keeper, 0n)
   if (file.payments) await fund(names.payments, world.provider, 0n, file.payments.funding.gas)
   function findAccount(name: string) {
+    if (isRevoked(world, folder.lock.gasKeys?.[name])) return undefined
     if (!world.hasNode) return folder.lock.gasKeys?.[name]
     return folder.has(names.node, name) ? addressIn(findKeystore(folder, name)) : undefined
   }

@@ -11,9 +11,10 @@ import { resolveSigner, type Signer } from '@nexus/runtime/signer/schema'
 import { listenFor, portOffsets } from '../addresses.ts'
 import { readOwnCard } from '../cards.ts'
 import { names } from '../folder.ts'
-import { findKeystore } from '../members.ts'
+import { findKeystore, isRevoked } from '../members.ts'
 import { badNetwork, findRepeats } from '../network-file.ts'
 import { hasDesk } from '../payments/desk.ts'
+import { findRevokedKey, planReplacement } from '../revoked-keys.ts'
 import { configName } from '../service.ts'
 import { describeFollowing, storeUrl } from '../services.ts'
 import { hasFiles, planSignerUpdate } from '../signers.ts'
@@ -36,6 +37,7 @@ export const planKeys: Step = async world => {
   const createAccount = (name: string) =>
     newFolder(folder.at(names.node, name), place => writeAccount(place, signers.get(name)))
   function planKey(name: string, create: (place: string) => Promise<unknown>): void {
+    changes.push(...planReplacement(world, name, { signer: signers.get(name), create }))
     if (Object.hasOwn(folder.lock.keys, name)) return
     const isMade = folder.has(names.node, name)
     async function run() {
@@ -79,8 +81,15 @@ export const planKeys: Step = async world => {
   )
   if (file.payments) planKey(names.payments, () => createAccount(names.payments))
   for (const name of [...(hasDesk(world) ? [names.desk] : []), ...(file.gasPayer ? [names.gasPayer] : [])]) {
+    changes.push(...planReplacement(world, name, { signer: signers.get(name), create: () => createAccount(name) }))
+    if (findRevokedKey(world, name)) continue
     const isMade = folder.has(names.node, name)
     const readAddress = () => addressIn(findKeystore(folder, name))
+    if (isMade && isRevoked(world, await readAddress()))
+      throw badNetwork(
+        world.fileName,
+        `${names.node}/${name} has a revoked key: add ${folder.lock.gasKeys?.[name]} to "revokedKeys" too, or restore a newer backup`,
+      )
     if (isMade && folder.lock.gasKeys?.[name] === (await readAddress())) continue
     async function run() {
       if (!isMade) await createAccount(name)
@@ -108,14 +117,18 @@ async function planSigners(world: World, signers: ReadonlyMap<string, Signer>): 
   const accounts = new Map(Object.entries({ ...folder.lock.keys, ...folder.lock.gasKeys }))
   for (const [name, signer] of signers) {
     const isOperator = own.some(one => one.name === name)
-    if (folder.has(names.node, name)) {
-      const remedy = isOperator ? 'a new key needs a new "name" and port' : 'see docs/how-to/keys.md'
+    if (folder.has(names.node, name) && !findRevokedKey(world, name)) {
+      const remedy = isOperator
+        ? 'a new key needs a new "name" and port'
+        : 'to replace a key, add the old one to "revokedKeys"'
       const run = await planSignerUpdate(folder.at(names.node, name), signer, remedy)
       if (run) items.push({ kind: 'change', text: `update the signer of ${name}`, run }, warning(RESTART))
       continue
     }
     if (!hasFiles(signer)) throw badNetwork(fileName, `the signer of ${name} names a file that does not exist`)
     accounts.set(name, await readSignerAddress(signer))
+    if (isRevoked(world, accounts.get(name)))
+      throw badNetwork(fileName, `the signer of ${name} has a revoked key: give it another`)
     if (isOperator && 'url' in signer && partners.length > 0)
       items.push(warning(`${name} has a remote signer: partners need this release or a later one to read its receipts`))
   }

@@ -36,6 +36,7 @@ export const planNode: Step = async world => {
   items.push(...listUnknownServers(file).map(warning))
   items.push(...listUnserved(file, world.fileName).map(warning))
   if (!file.alerts) items.push(warning('nobody is told of alarms: add "alerts"'))
+  items.push(...listLosses(world).map(warning))
   if (partners.some(({ card }) => !isLoopback(card.url)))
     for (const { name, url } of own.filter(one => isLoopback(one.url)))
       items.push(warning(`partners cannot reach ${name} at ${url}: give it a public "url"`))
@@ -87,6 +88,19 @@ function requireFreePorts({ file, fileName }: World, services: readonly Service[
         fileName,
         `${all.map(({ name }) => name).join(' and ')} would share port ${port}: choose another. An operator that leaves keeps its port until its committee has ended`,
       )
+}
+
+/** What would go with the node's disk. A network for practice has nothing to lose. */
+function listLosses({ file, own, partners }: World): string[] {
+  if (file.token === 'test token' && isLoopback(file.site.url)) return []
+  const losses: string[] = []
+  if (!file.backup && file.run !== 'helm')
+    losses.push('the node makes no backups: add "backup" (docs/how-to/backup.md)')
+  if (partners.length === 0 && !own.some(({ store }) => store))
+    losses.push(
+      `packs and lists that are newer than the last backup are on one disk. Without them, a payout cannot be verified${file.payments ? ', nor a group paid' : ''}: give an operator a "store" in S3 (docs/how-to/backup.md)`,
+    )
+  return losses
 }
 
 /** A mirror under a misspelt name is never asked. */

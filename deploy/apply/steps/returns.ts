@@ -1,4 +1,5 @@
-/** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left and of a retired bridge. */
+/** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left and of a retired or revoked bridge. */
+
 import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { readBondsFree } from '@nexus/cover/onchain/operator-bonds/free-at'
@@ -13,6 +14,7 @@ import { NOBODY } from '../deliver.ts'
 import { limitFees, readGasPrice } from '../fee-limit.ts'
 import { names } from '../folder.ts'
 import { findKeystore } from '../members.ts'
+import { listUsableFormerKeys } from '../revoked-keys.ts'
 import { type Admin, type Item, type Step, send, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 import { readWantedCommittee } from './committee.ts'
@@ -31,7 +33,7 @@ export const planReturns: Step = async world => {
     [undefined, world.file.admin].includes(world.sender) ||
     (await world.client.getTransactionCount({ address: world.file.admin })) > 0
   if (!isProven) return bonds.flat()
-  const leavers = await listLeavers(world)
+  const leavers = [...(await listLeavers(world)), ...(await listUsableFormerKeys(world))]
   return [...bonds.flat(), ...(await planTokens(world, leavers)), ...(await planGas(world, leavers))]
 }
 
@@ -97,8 +99,8 @@ async function planTokens(world: World, leavers: readonly Leaver[]): Promise<Ite
   const items: Item[] = []
   for (const { name, address } of leavers) {
     const deposits =
-      name === names.payments
-        ? await planWithdrawal(world, { provider: address, asset: asset.address })
+      name === names.payments || name.startsWith(names.revoked)
+        ? await planWithdrawal(world, { provider: address, asset: asset.address }, world.hasEnded === true)
         : { calls: [], assets: 0n }
     const assets = deposits.assets + (await readBalance(world, asset.address, address))
     if (assets === 0n) continue

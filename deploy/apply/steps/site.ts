@@ -9,6 +9,7 @@ import { listCards } from '../cards.ts'
 import { names, toJson } from '../folder.ts'
 import { describePasskeys } from '../gas-payer.ts'
 import { manifestNameOf } from '../generations/folder.ts'
+import { listFormerProviders } from '../members.ts'
 import { mergeSettings } from '../overlay.ts'
 import { findRuns, isTemplateFile } from '../payments/member.ts'
 import { findListKey } from '../payments/services.ts'
@@ -42,7 +43,13 @@ export const planSite: Step = async world => {
     ])
   // Earlier stores stay, because they hold the packs of earlier payouts.
   const publicStores = [...new Set([...stores, ...(world.manifest.publicStores ?? [])])]
-  const describe = (one: World) => ({ ...one.manifest, publicStores, ...nameOfficers(one), ...nameListStores(one) })
+  const describe = (one: World) => ({
+    ...one.manifest,
+    publicStores,
+    formerProviders: listFormerProviders(one),
+    ...nameOfficers(one),
+    ...nameListStores(one),
+  })
   const manifest = manifestSchema.parse(withEarlier(describe(newest), worlds.slice(0, -1).map(describe)))
   const cards = toJson((await Promise.all(worlds.map(listCards))).flat())
   const seats = (file.seats ?? []).flatMap(({ owner, name }) => (owner ? [[owner, name]] : []))

@@ -94,6 +94,8 @@ const generationSchema = z.strictObject({
   payoutRuns: address.optional(),
   /** Who orders the payouts of the covers that the network's own provider sells. Their duties come from this. */
   officers: z.strictObject({ provider: address, initiator: address, approver: address }).optional(),
+  /** The accounts that the network's bridge had before, oldest first. Their keys are revoked. */
+  formerProviders: z.array(address).optional(),
   /** The register of field stations. */
   devices: address.optional(),
   funding: fundingSchema.optional(),

@@ -5,6 +5,7 @@ import type { Attempt, Call, CallRecord } from './calls.ts'
 import { type Head, headOf } from './chain.ts'
 import { explainFailure, wordsOf } from './failures.ts'
 import { type FeeData, readFeeData, toWei } from './fees.ts'
+import { closeFormerAttempts } from './former-attempts.ts'
 import { costOf, createFunds } from './funds.ts'
 import { readL1Fee } from './l1-fee.ts'
 import { watchLateCalls } from './late-calls.ts'
@@ -171,7 +172,10 @@ export function createSender(deps: SenderDeps): Sender {
     funds.report()
   }
 
+  let hasClosedFormer = false
   async function pass(): Promise<number | undefined> {
+    if (!hasClosedFormer) await closeFormerAttempts(deps)
+    hasClosedFormer = true
     const isIdle = calls.inState('queued').length === 0 && calls.openAttempts().length === 0
     if (isIdle) {
       await lookAtFunds().catch(error => log.debug(errorFields(error), 'the balance cannot be read now'))

@@ -187,12 +187,39 @@ describe('payments in the network file', () => {
       .and.include('payees.key')
   })
 
+  /** @returns the URL of its member */
+  async function joinAsPartner(): Promise<string> {
+    const [site, member] = [`http://127.0.0.1:${port + 10}`, `http://127.0.0.1:${port + 84}`]
+    const urls = `--url https://127.0.0.1:${port + 25} --public-url ${site}/partner --member-url ${member}`
+    await run(`node join ${site} --organisation University ${urls} --payments pawapay.json --dir partner`)
+    return member
+  }
+  async function startPayments(): Promise<Running> {
+    for (const name of ['partner/member', 'node/operator-3-member', 'node/operator-4-member'])
+      running.push(await startMember(readMemberConfig(at(`${name}/member.json`)), { log: silentLog }))
+    const bridge = await startBridge(readBridgeConfig(at('node/payments/bridge.json')), { log: silentLog })
+    running.push(bridge)
+    return bridge
+  }
+  function mintPayout() {
+    const [inbox] = /\b0x[0-9a-fA-F]{40}\b/.exec(readFileSync(at('accounts.csv'), 'utf8')) ?? []
+    return run(`deploy mint ${inbox} --amount 10nxUSD --yes`)
+  }
+  const shared = `--template pawapay --approver ${manager}`
+  const order = (from: string, out: string) => run(`fiat order ${shared} --provider ${from} --rate 130 --out ${out}`, 1)
+  async function approve(file: string, bridge: Running, paid: number): Promise<void> {
+    await run(`fiat approve ${file} --yes`, 2)
+    await eventually('the order to be paid', async () => {
+      await passHours(0.5)
+      await chain.request('anvil_mine', toHex(70)) // until it is final
+      return (await getJson<{ orders: { paid?: number } }>(`${bridge.url}/ready`))?.orders.paid === paid || undefined
+    })
+  }
+
   it('confirms a payout after a partner has replaced one operator, while another is down', async () => {
     const site = await serveSite(at('site'), { host: '127.0.0.1', port: port + 10 })
     running.push(site)
-    const member = `http://127.0.0.1:${port + 84}`
-    const urls = `--url https://127.0.0.1:${port + 25} --public-url ${site.url}/partner --member-url ${member}`
-    await run(`node join ${site.url} --organisation University ${urls} --payments pawapay.json --dir partner`)
+    const member = await joinAsPartner()
     const partner = { card: 'partner/relayer/card.json', sponsored: true }
     const { operators } = read('network.json')
     expect(await tryEdit({ operators: operators.with(0, partner) })).to.include('while one more operator is down')
@@ -207,30 +234,55 @@ describe('payments in the network file', () => {
     for (const name of ['partner/relayer', 'node/operator-2'])
       expect(read(`${name}/relayer.json`).signedElsewhere).to.deep.equal([feed, verdicts])
 
-    for (const name of ['partner/member', 'node/operator-3-member', 'node/operator-4-member'])
-      running.push(await startMember(readMemberConfig(at(`${name}/member.json`)), { log: silentLog }))
-    const bridge = await startBridge(readBridgeConfig(at('node/payments/bridge.json')), { log: silentLog })
-    running.push(bridge)
+    const bridge = await startPayments()
     expect(await run(`fiat sales --bridge ${bridge.url} --token-file node/payments/sales.token`)).to.include('no sales')
 
     writeFileSync(at('people.csv'), 'ID,Name,Phone\n1,Amina Test,0712345678\n')
-    const shared = `--template pawapay --approver ${manager}`
     await run(
       `fiat import people.csv ${shared} --initiator ${officer} --consent forms --by officer --amount 1 --accounts accounts.csv`,
     )
-    const [inbox] = /\b0x[0-9a-fA-F]{40}\b/.exec(readFileSync(at('accounts.csv'), 'utf8')) ?? []
-    await run(`deploy mint ${inbox} --amount 10nxUSD --yes`)
-    await run(`fiat order ${shared} --provider ${provider()} --rate 130 --out orders.json`, 1)
-    await run('fiat approve orders.json --yes', 2)
-    await eventually('the order to be paid', async () => {
-      await passHours(0.5)
-      await chain.request('anvil_mine', toHex(70)) // until it is final
-      return (await getJson<{ orders: { paid?: number } }>(`${bridge.url}/ready`))?.orders.paid
-    })
+    await mintPayout()
+    await order(provider(), 'orders.json')
+    await approve('orders.json', bridge, 1)
     expect(pawapay.wallet.entries.map(({ cents }) => cents)).to.deep.equal([-130_000])
     const { lines } = read('orders.json').run.run
     for (const store of ['partner/public', 'site/stores/operator-3', 'site/stores/operator-4'])
       await eventually(`the run's list in ${store}`, async () => existsSync(at(`${store}/lists/${lines}`)) || undefined)
     expect((await apply()).done, 'a bond in use is not refilled').to.deep.equal([])
+  })
+
+  it('replaces revoked keys, names what stays with the old bridge, and pays through the new one (deep)', async () => {
+    const [site, ...services] = running.splice(0)
+    if (site) running.push(site)
+    await Promise.all(services.map(one => one.stop()))
+    const { keys, gasKeys } = read('network.lock.json')
+    const { revisions } = read('node/node.json')
+    const old = getAddress(keys.payments)
+    expect(await tryEdit({ revokedKeys: [keys['operator-2']] })).to.include('a new "name" and port')
+    expect(await tryEdit({ revokedKeys: [toHex(1, { size: 20 })] })).to.include('nothing is replaced')
+    rmSync(at('node/keeper'), { recursive: true })
+    expect(await tryEdit({})).to.include(`add ${keys.keeper} to "revokedKeys"`)
+    edit({ revokedKeys: [old, keys.keeper, gasKeys.desk] })
+    expect(await tryEdit({}))
+      .to.include(`stays with ${old}: 80 nxUSD in its account; 207 nxUSD of deposits`)
+      .and.include('10 nxUSD of bonds')
+      .and.include('"University" must repeat')
+    const { done, left } = await apply()
+    expect(done.join()).to.include('take back 287 nxUSD')
+    expect(left.warnings.join()).to.include(`stays with ${old}: 10 nxUSD of bonds`)
+    expect(left.changes).to.deep.equal([])
+    expect(await readFunds()).to.deep.equal([80_000_000n, 100_000_000n, 7_000_000n])
+    for (const name of ['payments', 'keeper', 'desk', 'operator-3-member'])
+      expect(read('node/node.json').revisions[name], name).not.to.equal(revisions[name])
+    expect(keys.payments).to.include(read(`node/revoked.keys/${keys.payments}/keystore.json`).address)
+
+    await joinAsPartner()
+    const bridge = await startPayments()
+    expect(bridge.address).to.equal(getAddress(provider())).and.not.equal(old)
+    await mintPayout()
+    expect(await order(old, 'refused.json').catch(String)).to.include('is revoked')
+    await order(provider(), 'later.json')
+    await approve('later.json', bridge, 2)
+    expect(pawapay.wallet.entries.map(({ cents }) => cents)).to.deep.equal([-130_000, -130_000])
   })
 })

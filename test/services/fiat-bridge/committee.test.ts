@@ -34,7 +34,7 @@ describe('a bridge and its committee', () => {
   let foreignSequence: number
 
   const confirmed = () => anchored.map(({ answers }) => answers.map(({ orderId }) => Number(orderId)))
-  async function work(minutes = 0): Promise<void> {
+  async function work(minutes = 0, formerFeeds = new Map<string, Hex>()): Promise<void> {
     nowMs += minutes * MINUTE
     const { store, rail } = world
     const deps: CommitteeDeps = {
@@ -42,6 +42,7 @@ describe('a bridge and its committee', () => {
       rail,
       at,
       feedId: word(9),
+      formerFeeds,
       log: silentLog,
       clock: { nowMs: () => nowMs },
       registry: {
@@ -90,6 +91,15 @@ describe('a bridge and its committee', () => {
     for (const { code } of listAlarms()) clearAlarm(code, folder)
     world.close()
     rmSync(folder, { recursive: true })
+  })
+
+  it("confirms an unreported order of the bridge's former key in that key's feed", async () => {
+    const [former, present] = [`0x${'b6'.repeat(20)}`, orderOf(1, '0x').provider]
+    const sql = `UPDATE fiat_orders SET is_reported = 0, provider = ?, terms = replace(terms, ?, ?) WHERE order_id = ?`
+    world.store.run(sql, former, present, former, word(1))
+    await work(0, new Map([[former, word(8)]]))
+    expect(anchored.map(({ feedId }) => Number(feedId))).to.deep.equal([8, 9])
+    expect(confirmed()[0]).to.deep.equal([1])
   })
 
   it('confirm the other orders while one is denied, even if a member denies all', async () => {

@@ -20,7 +20,7 @@ import { bookVault } from '../../../services/payments/src/book/people.ts'
 import { openBook } from '../../../services/payments/src/book/set-up.ts'
 import { findOrders } from '../../../services/payments/src/fiat-bridge/book.ts'
 import { type Running, startBridge } from '../../../services/payments/src/fiat-bridge/bridge.ts'
-import { bridgeSchema, memberSchema } from '../../../services/payments/src/fiat-bridge/config.ts'
+import { bridgeSchema, type MemberConfig, memberSchema } from '../../../services/payments/src/fiat-bridge/config.ts'
 import { depositCalls } from '../../../services/payments/src/fiat-bridge/contract.ts'
 import { startMember } from '../../../services/payments/src/fiat-bridge/member.ts'
 import { currencyHex, linePaymentId, railHex } from '../../../services/payments/src/fiat-bridge/order.ts'
@@ -82,7 +82,7 @@ export async function startRunsBridge(pollMs = 100) {
   }
   const paymentsIn = (folder: string) => ({ template: 'mobile-money', folder: file(folder) })
   const members: Running[] = []
-  const memberConfigs = []
+  const memberConfigs: MemberConfig[] = []
   for (const [n, operator] of operators.slice(0, 5).entries()) {
     const config = memberSchema.parse({
       ...(await configure(operator, `member-${n}`)),
@@ -107,6 +107,7 @@ export async function startRunsBridge(pollMs = 100) {
     purpose: 'Maize',
   })
   let bridge: Running | undefined
+  let provider: Account = seller
   let [people, reports] = [0, 0]
   const at = { address: payoutRuns, abi: payoutRunsAbi }
 
@@ -149,7 +150,7 @@ export async function startRunsBridge(pollMs = 100) {
     const sendBy = Number((await rpc.client.getBlock()).timestamp) + 20 * DAY
     const terms = {
       ...payer,
-      provider: seller.address,
+      provider: provider.address,
       currency: currencyHex('KES'),
       rail: railHex('spreadsheet'),
       sendBy,
@@ -260,9 +261,24 @@ export async function startRunsBridge(pollMs = 100) {
       const listen = { ...firstConfig.listen, port: Number(new URL(`${urls[0]}`).port) }
       members[0] = await startMember({ ...firstConfig, listen, ...changes }, { log })
     },
+    /** The bridge is stopped afterwards. */
+    async replaceKey(next: Account) {
+      await stopBridge()
+      const formerAccounts = bridgeSchema.shape.formerAccounts.parse([provider.address])
+      provider = next
+      Object.assign(config, { formerAccounts, account: (await configure(next, 'successor')).account })
+      const providers = memberSchema.shape.providers.parse([
+        { address: next.address, formerAccounts, payments: paymentsIn('seen') },
+      ])
+      for (const [n, member] of memberConfigs.entries()) {
+        await members[n]?.stop()
+        const listen = { ...member.listen, port: Number(new URL(`${urls[n]}`).port) }
+        members[n] = await startMember({ ...member, listen, providers }, { log })
+      }
+    },
     async deposit(tokens: number) {
       await mint(deployer.address, BigInt(tokens) * TOKEN)
-      for (const call of depositCalls(world.manifest, seller.address, asset, BigInt(tokens) * TOKEN, payoutRuns))
+      for (const call of depositCalls(world.manifest, provider.address, asset, BigInt(tokens) * TOKEN, payoutRuns))
         await send(call)
     },
     readDeposit: async () =>

@@ -1,5 +1,6 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
+import { accounts } from '@nexus/practice/local/accounts'
 import { createBackup } from '@nexus/runtime/backup/create'
 import { restoreBackup } from '@nexus/runtime/backup/restore'
 import { requireRestored } from '@nexus/runtime/backup/restored'
@@ -359,6 +360,46 @@ describe('a payout run, through a running bridge and committee', () => {
       await run.reaches('sent returned returned')
       await run.handed(0)
       expect(run.timesSent()).to.deep.equal([0, 0, 0])
+    })
+
+    // Last, because the bridge keeps its new key.
+    it('confirms under a new key what the old one paid, and pays nothing that only the old one took', async () => {
+      const [flying, stolen] = [await w.draft(3), await w.draft(1)]
+      const showPayee = hidePayee(flying.listed[2]?.payee)
+      await flying.open()
+      await flying.handed(0, 1)
+      await w.replaceKey(accounts.sponsor)
+      showPayee()
+      await stolen.open()
+      await w.send({ ...w.at, functionName: 'take', args: [stolen.run] }, seller)
+      await w.deposit(1)
+      await w.startBridge()
+      const later = await w.draft(1)
+      await later.open()
+      await later.handed(0)
+      flying.answer({ 0: 'Completed', 1: 'Failed' })
+      later.answer({ 0: 'Completed' })
+      for (const run of [flying, later]) await run.anchored(0)
+      for (const { runId } of [flying, stolen])
+        await eventually(
+          'an alarm',
+          async () => (await alarm('run-waiting')).includes(`${runId} names a revoked key, and`) || undefined,
+        )
+      await awaitChallenge()
+      await flying.reaches('paid sent sent')
+      await later.reaches('paid')
+      flying.answer({ 1: 'Failed' }) // a refusal counts once a second report has it
+      const { call, pack } = await planUnpaidLines(
+        w.network,
+        await w.reader.read(),
+        { runId: flying.runId, lines: [1] },
+        w.urls,
+      )
+      await w.send(call)
+      await awaitChallenge()
+      for (const one of (await planVerdict(w.network, await w.reader.read(), pack)).calls) await w.send(one)
+      expect(await flying.totals()).to.include({ paid: 1, returned: 1 })
+      expect([flying, stolen, later].map(run => run.timesSent())).to.deep.equal([[1, 1, 0], [0], [1]])
     })
   })
 })

@@ -1,7 +1,9 @@
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { getCover, settleCover } from '@nexus/lib/actions'
 import { shopSale } from '@nexus/payments/premiums/shop-api'
+import { accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
+import { writeKeystore } from '@nexus/practice/local/keys'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { listAlarms } from '@nexus/runtime/alarms'
 import { expect } from 'chai'
@@ -18,7 +20,7 @@ import {
   startGroupWorld,
 } from './group-world.ts'
 import { sellUnderFaults } from './many-sales.ts'
-import { poolsOn, rival } from './seller.ts'
+import { poolsOn, rival, seller } from './seller.ts'
 
 const range = (from: number, count: number) => Array.from({ length: count }, (_, n) => from + n)
 const PREPAID = { payer: 'Hill Coop' }
@@ -94,6 +96,38 @@ describe('covers that are sold in groups (long)', () => {
     expect([await readInsured(network, maize, leaf), await readInsured(network, beans, leaf)]).to.deep.equal([
       8n * USD,
       0n,
+    ])
+  })
+
+  it('sells on under a new key, and neither repeats nor refunds a purchase that the old one signed', async () => {
+    await open()
+    await s.sell(maize, [1], 1_000)
+    await s.reach('covered', 1)
+    await s.order(maize, 2)
+    await s.textTo(2, WAITS)
+    const signed = s.fork.signed.size
+    s.fork.faults.drops = () => true
+    await s.sell(beans, [3], 1_000)
+    await eventually('a signed purchase', async () => s.fork.signed.size > signed || undefined)
+    await s.stop()
+    s.fork.faults.drops = undefined
+
+    const next = accounts.deployer
+    const account = { keystoreFile: s.shop.file('next.json'), passphraseFile: s.shop.file('next.pass') }
+    await writeKeystore(next, account.keystoreFile, account.passphraseFile)
+    await poolsOn(s.fork.rpc, world).mint(next.address, CAPACITY)
+    world.stores.allow(next.address)
+    await s.start(config => void Object.assign(config, { account, formerAccounts: [seller.address] }))
+    await s.sell(maize, [1, 4], 1_000)
+    await s.reach('covered', 2)
+    await s.reach('unclear', 1)
+    await s.reach('refunded', 1)
+    expect(await sizes()).to.deep.equal([1, 1])
+    expect([1, 2, 3, 4].map(n => s.shop.movesOn(phoneOf(n)))).to.deep.equal([
+      [-5_000],
+      [-5_000, 5_000],
+      [-5_000],
+      [-5_000],
     ])
   })
 

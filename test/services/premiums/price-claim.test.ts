@@ -53,6 +53,8 @@ describe('orders at a published rate', () => {
           !isLast && random(2) ? ((Number(rate.rate) * (7_000 + random(4_000))) / 10_000).toFixed(2) : undefined
         const claim = toClaim(rate, collected, payoutAmount(sumAmount, payoutWad), history)
         const { amount, assets } = priceClaim(claim, { provider: blank.provider, step, todaysRate })
+        const successor = { provider: word(2), formerAccounts: [blank.provider], step, todaysRate }
+        expect(priceClaim(claim, successor), 'under a new key').to.include({ amount, assets })
         if (amount === 0n) continue
         const opened = { orderId: word(10 * n + phase), order: { ...blank, amount, assets } }
         paid += amount

@@ -6,7 +6,7 @@ import type { BridgeConfig } from '../fiat-bridge/config.ts'
 import type { Network } from '../fiat-bridge/known-orders.ts'
 import type { Statement, StatementQuery } from '../statement.ts'
 import { readTemplate } from '../template.ts'
-import { readTokenBalances, type TokenBalances } from './tokens.ts'
+import { addBalances, readTokenBalances, type TokenBalances } from './tokens.ts'
 
 /** What a close reads outside the book. A null statement means that the provider has none in this form. */
 export interface Sources {
@@ -17,13 +17,21 @@ export interface Sources {
   readTokens(endMs: number): Promise<TokenBalances>
 }
 
-export function bridgeSources({ payments, account, accepts }: BridgeConfig, connect: () => Promise<Network>): Sources {
+export function bridgeSources(
+  { payments, account, formerAccounts = [], accepts }: BridgeConfig,
+  connect: () => Promise<Network>,
+): Sources {
   const connection = payments.connection === undefined ? undefined : readConnection(payments.connection)
   const assets = accepts.map(({ asset }) => getAddress(asset))
   return {
     connection: connection ? connectionName(connection) : '',
     fetchStatement: async query => (connection ? fetchStatement(connection, query) : null),
     readStatement: (bytes, query) => readStatement(readTemplate(payments.template), bytes, query),
-    readTokens: async endMs => readTokenBalances(await connect(), getAddress(await addressIn(account)), assets, endMs),
+    async readTokens(endMs) {
+      const network = await connect()
+      const accounts = [await addressIn(account), ...formerAccounts]
+      const all = await Promise.all(accounts.map(one => readTokenBalances(network, getAddress(one), assets, endMs)))
+      return all.reduce(addBalances)
+    },
   }
 }

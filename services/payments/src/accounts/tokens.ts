@@ -138,3 +138,14 @@ export async function readTokenBalances(
     return readNow()
   })
 }
+
+/** Adds what the same bridge holds under another account. Both list the same tokens. */
+export function addBalances(total: TokenBalances, other: TokenBalances): TokenBalances {
+  const holdings = total.holdings.map((holding, n) => {
+    const sum = { ...holding }
+    for (const field of ['bridgeAssets', 'depositAssets', 'escrowAssets', 'bondAssets', 'lostAssets'] as const)
+      sum[field] += other.holdings[n]?.[field] ?? 0n
+    return sum
+  })
+  return { ...total, holdings }
+}

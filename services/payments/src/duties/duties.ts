@@ -8,7 +8,7 @@ import { isAddressEqual } from 'viem'
 import { knownOrders } from '../fiat-bridge/known-orders.ts'
 import { say } from './messages.ts'
 import { answerOrder, approveOrders, listUnanswered, recoverOrders } from './orders.ts'
-import { readPayouts, readUnordered } from './owed.ts'
+import { isProvider, readPayouts, readUnordered } from './owed.ts'
 import { findRecovery, stopRecovery } from './passkeys.ts'
 import { readWithoutRun, reportRun } from './runs.ts'
 
@@ -47,7 +47,9 @@ async function findOfOfficer(context: DutyContext): Promise<Duty[]> {
   ]
   const runs = await readUnfinishedRuns(chain, { approver: officers.approver })
   const left = [
-    ...all.filter(one => one.isLeft && isAddressEqual(one.order.provider, officers.provider)).map(one => one.orderId),
+    ...all
+      .filter(one => one.isLeft && isProvider(chain.manifest, officers.provider, one.order.provider))
+      .map(one => one.orderId),
     ...runs.filter(one => dueFunctionOf(one, context.now) === 'abandon').map(one => one.runId),
   ]
   if (!left[0]) return duties

@@ -4,7 +4,7 @@ import { assetOfPool, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/o
 import type { Readable } from '@nexus/cover/onchain/reading'
 import { accountsAt } from '@nexus/cover/runs/groups'
 import { readEvents } from '@nexus/runtime/events'
-import type { Address, Hex } from 'viem'
+import { type Address, type Hex, isAddressEqual } from 'viem'
 import { ordersAt } from '../fiat-bridge/contract.ts'
 import type { KnownOrder } from '../fiat-bridge/known-orders.ts'
 import { dustAssets } from '../payouts/chain.ts'
@@ -24,14 +24,24 @@ export interface Unordered {
   newestCoverId: Hex
 }
 
+/** Whether an account is the provider's, or was before its key was replaced. */
+export const isProvider = (manifest: Readable['manifest'], provider: Address, account: Address): boolean =>
+  listAccounts(manifest, provider).some(one => isAddressEqual(one, account))
+
+const listAccounts = ({ officers, formerProviders = [] }: Readable['manifest'], provider: Address): Address[] =>
+  officers && isAddressEqual(officers.provider, provider) ? [provider, ...formerProviders] : [provider]
+
 /** What the pools have paid to the holders for whom a provider bought. */
 export async function readPayouts({ client, manifest }: Readable, provider: Address): Promise<Payout[]> {
   const range = { ...coverPoolsOf(manifest), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-  const bought = await readEvents(client, { ...range, eventName: 'CoverBought', args: { payer: provider } })
+  const readBought = (payer: Address) => readEvents(client, { ...range, eventName: 'CoverBought', args: { payer } })
+  const bought = (await Promise.all(listAccounts(manifest, provider).map(readBought))).flat()
   if (bought.length === 0) return []
   const sold = new Set(bought.map(({ args }) => `${args.coverId} ${args.holder}`))
   const collected = await readEvents(client, { ...range, eventName: 'Collected' })
-  return collected.map(({ args }) => args).filter(({ id, to }) => to !== provider && sold.has(`${id} ${to}`))
+  return collected
+    .map(({ args }) => args)
+    .filter(({ id, to }) => sold.has(`${id} ${to}`) && !isProvider(manifest, provider, to))
 }
 
 /** One entry for each token in which somebody is owed more than rounding leaves. */

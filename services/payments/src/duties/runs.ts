@@ -10,10 +10,10 @@ import { accountOf, isSameOfficers, type Officers } from '@nexus/cover/runs/grou
 import { creditedAssets, foldRuns, type GroupRecord, type RunRecord } from '@nexus/cover/runs/history'
 import { isTaken, readUnfinishedRuns } from '@nexus/cover/runs/late'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, type Hex, isAddressEqual } from 'viem'
+import type { Address, Hex } from 'viem'
 import { dustAssets } from '../payouts/chain.ts'
 import { say } from './messages.ts'
-import type { Payout } from './owed.ts'
+import { isProvider, type Payout } from './owed.ts'
 
 interface Waiting {
   asset: Asset
@@ -39,7 +39,7 @@ export async function readWithoutRun(
   const history = foldRuns(
     await readEvents(client, { ...contract, fromBlock: BigInt(manifest.deployedAtBlock), strict: true }),
   )
-  const sold = [...history.groups.values()].filter(({ seller }) => isAddressEqual(seller, officers.provider))
+  const sold = [...history.groups.values()].filter(({ seller }) => isProvider(manifest, officers.provider, seller))
   const groups = new Map(sold.map(group => [accountOf(contract.address, group), group]))
   const runs = [...history.runs.values()].filter(({ run }) => isSameOfficers(run, officers))
   const drawn = Map.groupBy(

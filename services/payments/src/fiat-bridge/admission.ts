@@ -27,6 +27,7 @@ export interface Admission {
 }
 
 export const WAIT_CAUSES = {
+  revoked: 'an order waits, because it names a revoked key',
   rate: "the offer's rate is not verified yet",
   final: 'it waits for a block to become final',
   error: 'its check has failed',

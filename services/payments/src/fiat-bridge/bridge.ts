@@ -12,7 +12,7 @@ import { noteChainTime } from '../accounts/calendar.ts'
 import { keepReplica } from '../book/replica/loops.ts'
 import { serveOrders } from '../legacy/single-orders/serve.ts'
 import { createBookFollower, FOLLOW_MS } from '../other-books/follow.ts'
-import { recordAccepts } from '../shillings/rate-rule.ts'
+import { recordAccepts, recordRevoked } from '../shillings/rate-rule.ts'
 import { paysVouchers } from '../template.ts'
 import type { Admission, WaitCause } from './admission.ts'
 import { reportForged, reportLoss, reportPass, watchPayments } from './alarms.ts'
@@ -76,6 +76,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     })
     server.get('/reconciliation', async () => reconcileOrders(store, clock.nowMs()))
     recordAccepts(store, provider, config.accepts)
+    recordRevoked(store, config.formerAccounts ?? [])
     const rates = startSelling(frame, parts, { server, metrics })
     const { premiums, accepts } = config
     const admission: Admission = {

@@ -24,7 +24,11 @@ type Payments = z.infer<typeof payments>
 /** URL of a PostgreSQL database, in place of `databaseFile`. */
 const databaseUrl = z.string().refine(isPostgresUrl, 'a URL such as postgresql://host/database').optional()
 
+/** The accounts whose keys a bridge had before, oldest first. */
+const formerAccounts = z.array(address).optional()
+
 export const bridgeSchema = payingServiceSchema.extend({
+  formerAccounts,
   chain,
   databaseUrl,
   /** The programme's book: a folder, or the URL of a PostgreSQL database. A bridge that sells has one by default: see `findBook`. */
@@ -71,7 +75,7 @@ export const memberSchema = payingServiceSchema.extend({
   chain,
   databaseUrl,
   /** Whose payments this member can check. `folder`: its own copy of the answers, in `out/`. */
-  providers: z.array(z.strictObject({ address, payments })).min(1),
+  providers: z.array(z.strictObject({ address, formerAccounts, payments })).min(1),
   /** Orders that this institution found not to be paid, though the provider does not say so: their IDs, one a line. */
   unpaidFile: z.string().optional(),
   /** This institution's own officers. If two of them sign that their order was paid, that counts as a row of decisions.csv. */
@@ -113,6 +117,6 @@ export function readMemberConfig(file: string): MemberConfig {
     ...config,
     ...(config.unpaidFile === undefined ? {} : { unpaidFile: at(config.unpaidFile) }),
     ...(config.lists && { lists: { ...config.lists, ...resolvePublish(config.lists, at) } }),
-    providers: config.providers.map(({ address, payments }) => ({ address, payments: paymentsAt(at, payments) })),
+    providers: config.providers.map(one => ({ ...one, payments: paymentsAt(at, one.payments) })),
   }
 }

@@ -14,19 +14,22 @@ import { listPayments, type ProviderAnswers, providerAnswers } from './provider-
 import type { RailAnswer } from './rail.ts'
 
 export interface Sight {
+  /** The provider's present account. */
+  address: Hex
   answers: ProviderAnswers
   /** Brings the provider's answers into the folder. Some providers must be asked for each payment. */
   fetch(payments: readonly { id: string; amount: bigint; currency: Hex }[]): Promise<void>
   close(): void
 }
 
-export function openSight(store: Store, { payments }: MemberConfig['providers'][number], log: Log): Sight {
+export function openSight(store: Store, { address, payments }: MemberConfig['providers'][number], log: Log): Sight {
   const { folder } = payments
   const template = readTemplate(payments.template)
   const openAnswers = paysVouchers(template) ? voucherRail : providerAnswers
   const answers = openAnswers(store, { template, purpose: 'checked', folder })
   const delivery = openDelivery(payments, log)
   return {
+    address,
     answers,
     async fetch(asked) {
       await listPayments(

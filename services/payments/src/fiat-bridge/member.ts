@@ -82,13 +82,18 @@ export function unconfirmedOf(
   })
 }
 
-/** Remembers what is signed under a number: two packs with one number cost the bond. @returns whether this one may be signed */
+/**
+ * Remembers what is signed under a number: two packs with one number cost the bond.
+ * @param anchored the feed's last number on chain. An old or empty database may have forgotten any up to it
+ * @returns whether this one may be signed
+ */
 function claimReport(
   store: Store,
   { feedId, sequence, aepRoot }: Pick<Report, 'feedId' | 'sequence' | 'aepRoot'>,
+  anchored = -1,
 ): boolean {
   if (isRetiredSequence(store, sequence)) return false
-  store.run('INSERT OR IGNORE INTO signed_answers VALUES (?, ?, ?)', feedId, sequence, aepRoot)
+  if (sequence > anchored) store.run('INSERT OR IGNORE INTO signed_answers VALUES (?, ?, ?)', feedId, sequence, aepRoot)
   const signed = store.get<{ aep_id: Hex }>(
     'SELECT aep_id FROM signed_answers WHERE feed_id = ? AND sequence = ?',
     feedId,
@@ -119,10 +124,15 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
     const chain = connectChain(config.chain, undefined, { log })
     await requireChainId(chain)
     const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
-    const providers = config.providers.map(({ address }) => address)
+    const sights = new Map(
+      config.providers.flatMap(one => {
+        const sight = keep('delivery', openSight(store, one, log))
+        return [one.address, ...(one.formerAccounts ?? [])].map(address => [address, sight] as const)
+      }),
+    )
+    const providers = [...sights.keys()]
     const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers })
     const runs = payoutRuns && followRuns(chain, store, { payoutRuns, fromBlock, lists })
-    const sights = new Map(config.providers.map(one => [one.address, keep('delivery', openSight(store, one, log))]))
     const readUnpaid = () => unpaidIn(config.unpaidFile)
 
     const decisions = createDecisionInbox(
@@ -136,7 +146,7 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       await registry.sync()
       const head = await headOf(chain)
       chainSeconds = head.timestamp
-      if (config.databaseUrl === undefined && retireForgottenSequences(store, chainSeconds))
+      if (retireForgottenSequences(store, chainSeconds, config.databaseUrl !== undefined))
         log.warn({}, 'the database is from a backup, so this member confirms payments again in a day')
       await book.sync(head)
       await runs?.sync(book.finalBlock())
@@ -148,7 +158,8 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       if (version === undefined) throw inputError('no-committee', 'no committee is in force', {})
       const report = toReport(version)
       // The registry would refuse a number above the time, and a restored member could sign it again.
-      if (report.sequence > chainSeconds || !claimReport(store, report)) return undefined
+      if (report.sequence > chainSeconds) return undefined
+      if (!claimReport(store, report, await registry.latestSequence(report.feedId))) return undefined
       log.info({ aepId: report.aepRoot, answers: Number(report.value) }, 'answers confirmed')
       return { signature: await signReport({ chainId, registry: registryAddress }, report, account) }
     }

@@ -29,6 +29,7 @@ import { orderOfPayment } from './book.ts'
 import type { BridgeConfig } from './config.ts'
 import { openDelivery } from './delivery.ts'
 import { fileRail } from './files.ts'
+import { requireFirstAccount } from './former-accounts.ts'
 import { createScreen } from './screen.ts'
 import { openStores, type Stores } from './stores.ts'
 
@@ -60,7 +61,9 @@ function openRail({ keep }: Keeper, config: BridgeConfig, { store, vault, terms 
 export function openParts({ keep }: Keeper, config: BridgeConfig, { account, clock, log }: Deps) {
   const { chainId, fiatOrders, payoutRuns, fromBlock } = config.chain
   const template = readTemplate(config.payments.template)
-  const stores = openStores({ keep }, config, { address: account.address, template, clock, log })
+  const { formerAccounts } = config
+  const address = requireFirstAccount(config, account.address)
+  const stores = openStores({ keep }, config, { address, template, clock, log })
   const { own, store, vault, calls, seals } = stores
   const chain = connectChain(config.chain, undefined, { log })
   const provider = account.address.toLowerCase() as Hex // still hex
@@ -72,7 +75,18 @@ export function openParts({ keep }: Keeper, config: BridgeConfig, { account, clo
   const signing = { client: chain.client, chainId, contract: fiatOrders }
   const guard =
     witness &&
-    guardBook({ store, own, vault, witness, chain: signing, payoutRuns, officers: config.premiums, provider, log })
+    guardBook({
+      store,
+      own,
+      vault,
+      witness,
+      chain: signing,
+      payoutRuns,
+      officers: config.premiums,
+      provider,
+      formerAccounts,
+      log,
+    })
   const errors = [...fiatOrdersAbi, ...payoutRunsAbi, ...evidenceRegistryAbi, ...coverPoolsAbi]
   const sender = createSender({
     chain,

@@ -5,8 +5,9 @@ import { addressIn } from '@nexus/runtime/keystore'
 import { silentLog } from '@nexus/runtime/log'
 import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import { isFenced } from '../book/fence.ts'
-import { type MemberConfig, readBridgeConfig, readMemberConfig } from './config.ts'
+import { type BridgeConfig, readBridgeConfig, readMemberConfig } from './config.ts'
 import { openDatabase } from './database.ts'
+import { requireFirstAccount } from './former-accounts.ts'
 import { memberMigrations } from './member.ts'
 import { bridgeMigrations } from './migrations.ts'
 
@@ -19,12 +20,16 @@ export const checkMember = (configFile: string): Promise<void> =>
   requireUsed(readMemberConfig(configFile), 'member', memberMigrations)
 
 async function requireUsed(
-  { account, databaseFile, ...config }: Pick<MemberConfig, 'account' | 'databaseFile' | 'databaseUrl'>,
+  {
+    account,
+    databaseFile,
+    ...config
+  }: Pick<BridgeConfig, 'account' | 'formerAccounts' | 'databaseFile' | 'databaseUrl'>,
   service: string,
   migrations: readonly string[],
 ): Promise<void> {
   const databaseUrl = [config.databaseUrl, process.env['DATABASE_URL']].find(url => url && isPostgresUrl(url))
-  const schema = `${service}_${await addressIn(account)}`
+  const schema = `${service}_${requireFirstAccount(config, await addressIn(account)).toLowerCase()}`
   const store = openDatabase({ databaseFile, databaseUrl }, schema, migrations, silentLog)
   try {
     if (store.get('SELECT 1 FROM followed') || isFenced(store, databaseUrl ?? databaseFile)) return

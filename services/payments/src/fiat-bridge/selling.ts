@@ -14,9 +14,19 @@ export function startSelling(
 ): PublishedRates | undefined {
   const { config, store, vault, account, template, clock, log } = parts
   if (!config.premiums) return undefined
+  const { formerAccounts } = config
   const { chainId } = config.chain
   const copies = frame.keep('rates', openRateCopies(config, vault))
-  const rates = createPublisher({ store, account, chainId, currency: template.currency, copies, clock, log })
+  const rates = createPublisher({
+    store,
+    account,
+    formerAccounts,
+    chainId,
+    currency: template.currency,
+    copies,
+    clock,
+    log,
+  })
   serveRates(server, store, rates)
   frame.repeat('rates', config.premiums.confirmMs, async () => void (await rates.check()))
   const { seals, chain, sender, calls } = parts

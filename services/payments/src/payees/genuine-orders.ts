@@ -1,9 +1,11 @@
 /** INV-PAYEE-2: a row of the book is paid only if the chain shows that this bridge took that very order, and only under one payment ID. */
+
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Hex, isAddressEqual } from 'viem'
 import { type KnownOrder, type OpenedOrder, orderOf } from '../fiat-bridge/book.ts'
 import { readEachAt } from '../fiat-bridge/contract.ts'
+import { isFormerAccount } from '../fiat-bridge/former-accounts.ts'
 import { orderIdOf } from '../fiat-bridge/order.ts'
 import type { SigningChain } from '../payouts/signature.ts'
 import type { Witness } from './witness.ts'
@@ -17,6 +19,7 @@ export interface VerifierDeps {
   chain: SigningChain
   payoutRuns?: Hex | undefined
   provider: Hex
+  formerAccounts?: readonly Hex[] | undefined
   witness?: Witness | undefined
   log: Log
 }
@@ -37,7 +40,8 @@ export const pinPaymentIds = <T extends Pick<KnownOrder, 'orderId' | 'paymentId'
     }),
   )
 
-export function createOrderVerifier({ store, own, chain, payoutRuns, provider, witness, log }: VerifierDeps) {
+export function createOrderVerifier(deps: VerifierDeps) {
+  const { store, own, chain, payoutRuns, provider, witness, log } = deps
   pinPaymentIds(
     own,
     store.all<Pick<KnownOrder, 'orderId' | 'paymentId'>>(
@@ -46,7 +50,8 @@ export function createOrderVerifier({ store, own, chain, payoutRuns, provider, w
   )
 
   const isOf = (contract: Hex, { orderId, order }: OpenedOrder): boolean =>
-    orderIdOf(chain.chainId, contract, order) === orderId && isAddressEqual(order.provider, provider)
+    orderIdOf(chain.chainId, contract, order) === orderId &&
+    (isAddressEqual(order.provider, provider) || isFormerAccount(deps, order.provider))
   const isIntact = (known: OpenedOrder): boolean => isOf(chain.contract, known)
   /** Whether this very order or line was handed over under this payment ID. */
   const isGenuine = (known: KnownOrder): boolean =>

@@ -8,7 +8,7 @@ import { exchange, type Order, roundingAllowance } from '../fiat-bridge/order.ts
 import { sumOf } from '../shillings/amounts.ts'
 import { type AccountClaims, type PastOrder, RATE_ALTERED } from '../shillings/claims.ts'
 import { type Priced, priceClaim } from '../shillings/price-claim.ts'
-import { findAccepts } from '../shillings/rate-rule.ts'
+import { findAccepts, listRevoked } from '../shillings/rate-rule.ts'
 import { answerSecondsWith } from '../shillings/reference.ts'
 import { paysVouchers } from '../template.ts'
 import { dustAssets } from './chain.ts'
@@ -62,6 +62,16 @@ function readTodaysRate({ todaysValue, rateWad, book, provider }: DraftRequest):
   )
 }
 
+/** @throws NexusError `bad-option` for a provider that is such an account itself */
+function readFormerAccounts({ book, provider }: DraftRequest): string[] {
+  const revoked = book && findAccepts(book, provider) ? listRevoked(book) : []
+  if (!revoked.includes(provider.toLowerCase())) return revoked
+  throw inputError(
+    'bad-option',
+    `the key of the provider ${provider} is revoked: give your bridge's new account, which \`nexus deploy plan\` prints`,
+  )
+}
+
 /** INV-CASH-5 @throws NexusError `wrong-template`, `voucher-outlasts-order` */
 function requireOutlasted(voucher: VoucherTerms, answerBy: number, currency: string): void {
   if (voucher.currency !== currency)
@@ -80,6 +90,7 @@ const ifReturned = (last: PastOrder | undefined) => (last?.state === 'returned' 
 /** Prices one draft, and counts what it leaves out. @throws NexusError `bad-rate`, `not-supported` */
 export function createPricer(request: DraftRequest, sendBy: number, others?: OtherPayments) {
   const { provider, template, asset, answerSeconds } = request
+  const formerAccounts = readFormerAccounts(request)
   const todaysRate = readTodaysRate(request)
   const step = paidStep(request)
   const skipped = new Map<string, Set<Hex>>()
@@ -103,7 +114,7 @@ export function createPricer(request: DraftRequest, sendBy: number, others?: Oth
       skip(id, 'it is promised in another currency: use its template')
     const priced = [
       ...payable.map(claim => ({
-        ...priceClaim(claim, { provider, step, todaysRate, maxAmount }),
+        ...priceClaim(claim, { provider, formerAccounts, step, todaysRate, maxAmount }),
         reference: claim.rate.reference,
         answerBy: sendBy + answerSecondsWith(claim.rate.reference, answerSeconds),
         replaced: ifReturned(claim.orders.at(-1)),

@@ -10,6 +10,7 @@ import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
 import { takeClosedBatches } from './groups/closing.ts'
+import { isOfFormerKey } from './groups/group.ts'
 import { buyBatches } from './groups/purchase.ts'
 import { groupsOf } from './groups/records.ts'
 import { findUnclaimed } from './groups/recover.ts'
@@ -46,6 +47,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
   const nowMs = clock.nowMs()
   const whyRefund = (sale: Sale): string | null => {
     if (closed !== null) return closed
+    if (isOfFormerKey(deps, sale)) return "the seller's key was replaced: sell it again"
     if (sale.sumAssets > offer.capacityAssets) return SOLD_OUT
     if (priceInAssets(offer, sale.sumAssets) > sale.priceAssets) return 'the price has risen'
     if (nowMs - sale.sinceMs > config.buyMs) {

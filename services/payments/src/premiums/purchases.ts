@@ -1,7 +1,8 @@
 import { type Head, headOf, readChain } from '@nexus/runtime/chain'
 import { permanentBlock } from '@nexus/runtime/finality'
+import { recoverSigner } from '@nexus/runtime/former-attempts'
 import { readReceipt } from '@nexus/runtime/transactions/outcome'
-import type { Hex } from 'viem'
+import { type Hex, isAddressEqual } from 'viem'
 import { holdsSingleCover } from '../legacy/single-covers.ts'
 import type { SellerDeps } from './deps.ts'
 import { isBatchEnrolled, keepBatch } from './groups/purchase.ts'
@@ -35,6 +36,15 @@ export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
     sender.submit({ key: `fill:${nonce}`, to: account, data: '0x' })
   }
 
+  /** No other key can use up that nonce. */
+  function doubt(key: string): void {
+    const reason = 'a replaced key signed this purchase, which can still be mined: look whether she holds the cover'
+    store.atomically(() => {
+      for (const sale of findSales(store, "purchase = ? AND state = 'buying'", key))
+        changeSale(store, sale, { state: 'unclear', reason, dueMs: null }, clock.nowMs())
+    })
+  }
+
   /** @returns undefined while it is open */
   async function judge(key: string, first: Sale, head: Head, permanent: bigint): Promise<boolean | undefined> {
     const [attempt] = calls.attemptsOf(key)
@@ -42,9 +52,11 @@ export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
     let seen = spent.get(key)
     if (!seen) {
       const blockNumber = head.number
-      const used = await readChain(() => client.getTransactionCount({ address: account, blockNumber }))
+      const address = await recoverSigner(attempt)
+      const used = await readChain(() => client.getTransactionCount({ address, blockNumber }))
       if (used <= attempt.nonce) {
-        useUp(used)
+        if (isAddressEqual(address, account)) useUp(used)
+        else doubt(key)
         return undefined
       }
       const isHeld = await (first.groupId ? isBatchEnrolled : holdsSingleCover)(deps, first, blockNumber)

@@ -4,6 +4,8 @@ import type { Claim } from './claims.ts'
 
 export interface ClaimTerms {
   provider: string
+  /** The same provider's earlier accounts, in lower case. */
+  formerAccounts?: readonly string[]
   /** The provider pays multiples of this. */
   step: bigint
   /** The day's rate, if the insurer cannot pay more than the tokens are worth today. */
@@ -22,11 +24,13 @@ export interface Priced extends Exchanged {
  * INV-RATE-2: the order for a claim. The contract takes no order without tokens, so one base unit stays in her account while anything stays owed. The order of the
  * rest spends it, and the chain then refuses a second one.
  */
-export function priceClaim(claim: Claim, { provider, step, todaysRate, maxAmount }: ClaimTerms): Priced {
+export function priceClaim(claim: Claim, terms: ClaimTerms): Priced {
+  const { provider, formerAccounts = [], step, todaysRate, maxAmount } = terms
+  const accounts = [provider.toLowerCase(), ...formerAccounts]
   const { rate } = claim
   // A rest comes from the provider that got the tokens, and only once it has them: an open order can still return.
   const paid = claim.orders
-    .filter(({ order, state }) => state === 'paid' && order.provider.toLowerCase() === provider.toLowerCase())
+    .filter(({ order, state }) => state === 'paid' && accounts.includes(order.provider.toLowerCase()))
     .map(({ order }) => order)
   const open = claim.orders.filter(({ state }) => state === 'open').map(({ order }) => order)
   const worth = toAmount(claim.assets, rate)

@@ -1,4 +1,5 @@
 /** INV-RATE-1: the seller fixes, signs and publishes its rates. It keeps a copy beside its journal, which neither a restore nor a writer of the book changes. */
+
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Clock } from '@nexus/runtime/clock'
@@ -8,6 +9,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { type Hex, isHash, type LocalAccount } from 'viem'
 import { bookNowMs } from '../accounts/calendar.ts'
 import { setAlarm } from '../fiat-bridge/alarms.ts'
+import { isFormerAccount } from '../fiat-bridge/former-accounts.ts'
 import type { Storage } from '../journal/storage.ts'
 import { findSales, isEnded } from '../premiums/sales.ts'
 import {
@@ -23,6 +25,7 @@ import {
 import { nextReference } from './reference.ts'
 
 export interface PublisherDeps {
+  formerAccounts?: readonly Hex[] | undefined
   store: Store
   account: Pick<LocalAccount, 'address' | 'signMessage'>
   chainId: number
@@ -81,8 +84,8 @@ export function createPublisher(deps: PublisherDeps): PublishedRates {
     for (const copy of own.values()) repair(copy)
     for (const rate of listOfferRates(store).filter(({ cover }) => !own.has(cover))) {
       const exceptions = listExceptions(store, rate.cover)
-      if (rate.seller === seller && rate.chainId === chainId && (await isIntact(store, rate)))
-        keep({ rate, exceptions })
+      const isOwn = rate.seller === seller || isFormerAccount(deps, rate.seller)
+      if (isOwn && rate.chainId === chainId && (await isIntact(store, rate))) keep({ rate, exceptions })
       else alteredAtMs.set(rate.cover, clock.nowMs())
     }
     const altered = [...alteredAtMs]

@@ -71,3 +71,12 @@ export function findAccepts(store: Store, provider: string): Accepted[] | undefi
   )
   return row && JSON.parse(row.accepts)
 }
+
+/** A former account of the bridge accepts nothing. */
+export function recordRevoked(store: Store, accounts: readonly string[]): void {
+  for (const account of accounts) recordAccepts(store, account, [])
+}
+
+/** In lower case. */
+export const listRevoked = (store: Store): string[] =>
+  store.all<{ provider: string }>("SELECT provider FROM accepted_rates WHERE accepts = '[]'").map(row => row.provider)

@@ -1,4 +1,5 @@
 /** INV-FIAT-13: each line of a taken run is handed over or returned unsent, and never both. One that waits holds up no other. */
+
 import { setImmediate } from 'node:timers/promises'
 import { tryAgainError } from '@nexus/kit/errors'
 import { headOf } from '@nexus/runtime/chain'
@@ -8,6 +9,7 @@ import { pinPaymentIds } from '../../payees/genuine-orders.ts'
 import { findRefusal, recordRefusal } from '../../shillings/account-orders.ts'
 import { type Admitted, admitOrder, checkTerms, type WaitCause } from '../admission.ts'
 import { repairLine } from '../book.ts'
+import { isFormerAccount } from '../former-accounts.ts'
 import { handOver } from '../hand-over.ts'
 import { type Choice, findChoice, keepChoices } from './choices.ts'
 import type { RunDeps } from './deps.ts'
@@ -62,6 +64,7 @@ export function createDispatch(deps: RunDeps, verify: (record: FollowedRun) => P
   }
 
   async function admit(known: DueLine): Promise<Admitted> {
+    if (isFormerAccount(deps.config, known.order.provider)) return { kind: 'waits', cause: 'revoked' }
     await setImmediate() // the same process answers buyers
     try {
       return await admitOrder(deps.admission, known, deps.nowSeconds())

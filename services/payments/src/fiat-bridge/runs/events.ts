@@ -126,9 +126,9 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
       }
     },
     find: (runId: Hex): FollowedRun | undefined => runs.get(runId),
-    /** Oldest first. @param provider in lower case */
-    list: (provider: Hex): FollowedRun[] =>
-      [...runs.values()].filter(({ run }) => run.provider.toLowerCase() === provider),
+    /** Oldest first. @param providers in lower case */
+    list: (...providers: string[]): FollowedRun[] =>
+      [...runs.values()].filter(({ run }) => providers.includes(run.provider.toLowerCase())),
     /** A new one, which tries again to read the lists that an earlier one could not. */
     view: (): RunsView => reader.view(events),
     /** At the latest block. */

@@ -42,15 +42,13 @@ const NOT_SEEN = 'this member does not see the run in a final block yet'
 const OTHER_PROVIDER = 'this member does not check that provider'
 
 /** A later verdict outdates those that await finality. If anybody could get one at will, no paid line would ever be confirmed. */
-async function checkRequest(record: FollowedRun, request: VerdictRequest): Promise<string | null> {
+async function checkRequest(record: FollowedRun, request: VerdictRequest, provider: Hex): Promise<string | null> {
   const { findings, signature = '0x' } = request
   if (!findings.includes('1'))
     return findings.includes('2') || changesTotals(record, verdictIn(request)) ? null : 'the verdict says nothing new'
   const message = requestedMessage(sealVerdict(request).aepId)
   const signer = await recoverTypedDataAddress({ ...message, signature }).catch(() => undefined)
-  return signer && isAddressEqual(signer, record.run.provider)
-    ? null
-    : "only the run's provider may ask to confirm a payment"
+  return signer && isAddressEqual(signer, provider) ? null : "only the run's provider may ask to confirm a payment"
 }
 
 export function createReview({ store, runs, lists, account, sights, readUnpaid, applyDecision }: ReviewDeps) {
@@ -155,7 +153,7 @@ export function createReview({ store, runs, lists, account, sights, readUnpaid, 
       if (!sight || pack.feedId !== feedOf(view.chainId, view.payoutRuns, provider)) return { problem: OTHER_PROVIDER }
       if (findings.length !== count) return { problem: `the run has ${count} lines, not ${findings.length}` }
       if (pack.to > nowSeconds + MAX_AHEAD_SECONDS) return { problem: "the pack's window ends in the future" }
-      const problem = await checkRequest(record, pack)
+      const problem = await checkRequest(record, pack, sight.address)
       if (problem !== null) return { problem }
       const check = await recompute(record)
       if (check.kind === 'right') await projectRun(store, () => view, record)

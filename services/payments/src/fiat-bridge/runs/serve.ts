@@ -1,4 +1,5 @@
 /** A bridge's work on PayoutRuns. Its loops wake after each look at the chain, and make no request for a finished run. */
+
 import type { Head } from '@nexus/runtime/chain'
 import type { Frame } from '@nexus/runtime/frame'
 import type { Metrics } from '@nexus/runtime/metrics'
@@ -6,6 +7,7 @@ import type { Hex } from 'viem'
 import { openBridgeLists } from '../../list-store/client.ts'
 import type { Admission, WaitCause } from '../admission.ts'
 import type { Shortfall } from '../bonds.ts'
+import { isFormerAccount } from '../former-accounts.ts'
 import type { Parts } from '../parts.ts'
 import { sparingly } from '../sparingly.ts'
 import { createAttempts, reportRuns } from './attempts.ts'
@@ -63,6 +65,23 @@ export function serveRuns(
   const gauge = metrics.gauge('runs', 'Payout runs by state.', ['state'])
   let shortfalls: Shortfall[] = []
 
+  const listRuns = () => runs.list(provider, ...(config.formerAccounts ?? []))
+  const isFormer = ({ run }: FollowedRun) => isFormerAccount(config, run.provider)
+
+  /** Only a run's provider can take it or return its lines. */
+  function describeStranded(record: FollowedRun, refused: readonly number[] = []): string[] {
+    const { runId, state } = record
+    const count = refused.length + (tallies.get(record)?.unanswered ?? 0)
+    const about = `the run ${runId} names a revoked key`
+    if (state === 'open')
+      return [`${about}: after its last day for sending, run \`nexus fiat recover\` and order again`]
+    return count > 0
+      ? [
+          `${about}, and ${count} of its lines are not paid: return those that the provider has refused or never got with \`nexus fiat unpaid\``,
+        ]
+      : []
+  }
+
   /** @returns whether it has more to do at once */
   async function pay(record: FollowedRun, refused: readonly number[]): Promise<boolean> {
     const { runId } = record
@@ -85,7 +104,7 @@ export function serveRuns(
 
   /** Beside the payments: members of the committee can take their time. */
   const confirmLoop = repeat('verdicts', IDLE_MS, async () => {
-    for (const record of runs.list(provider))
+    for (const record of listRuns())
       await confirming.attempt(record, async () => {
         await verdicts.follow(record)
         const tally = tallies.get(record)
@@ -97,17 +116,18 @@ export function serveRuns(
   const payLoop = repeat('runs', IDLE_MS, async () => {
     if (!seen) return undefined
     if (await runs.sync(seen.finalBlock)) stir()
-    const records = runs.list(provider)
+    const records = listRuns()
     const refused = readRefused()
     const wanted: FollowedRun[] = []
     let hasMore = false
     for (const record of records)
       await paying.attempt(record, async () => {
         if (record.state !== 'open') hasMore = (await pay(record, refused.get(record.runId) ?? [])) || hasMore
-        else if (await taker.isWanted(record)) wanted.push(record)
+        else if (!isFormer(record) && (await taker.isWanted(record))) wanted.push(record)
       })
     confirmLoop.wake()
-    reportRuns(deps, records, [...paying.listLasting(), ...confirming.listLasting()])
+    const stranded = records.filter(isFormer).flatMap(one => describeStranded(one, refused.get(one.runId)))
+    reportRuns(deps, records, [...paying.listLasting(), ...confirming.listLasting(), ...stranded])
     gauge.reset()
     for (const record of records)
       gauge.inc({ state: record.state === 'taken' && isFinished(record) ? 'finished' : record.state })

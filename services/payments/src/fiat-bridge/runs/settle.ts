@@ -1,10 +1,12 @@
 /** The provider's own calls on a run that it took: returns, reports, and the release of its bond. */
+
 import { payoutRunsAbi as abi } from '@nexus/chain/abi/PayoutRuns'
 import { buildReturns } from '@nexus/cover/runs/formats'
 import { DAY } from '@nexus/kit/time'
 import { encodeFunctionData, type Hex } from 'viem'
 import { contradictionsIn } from '../../heard.ts'
 import { AWAITS_RETURN, orderOfPayment } from '../book.ts'
+import { isFormerAccount } from '../former-accounts.ts'
 import { linePaymentId } from '../order.ts'
 import type { RunDeps } from './deps.ts'
 import { type FollowedRun, openAssetsOf } from './events.ts'
@@ -42,7 +44,7 @@ export function createSettlement(deps: RunDeps) {
     ): Promise<void> {
       const { runId, run, steps, returnedAssets } = record
       const key = returnKey(record)
-      if (unsent.size + refused.length === 0 || isCalled(key)) return
+      if (unsent.size + refused.length === 0 || isCalled(key) || isFormerAccount(deps.config, run.provider)) return
       const proven = refused.filter(number => rail.ask(linePaymentId(runId, number)).kind === 'refused')
       const lines = [...new Set([...unsent, ...proven])].filter(number => tally.stateOf(number) !== 'returned')
       if (lines.length === 0) return
@@ -64,7 +66,7 @@ export function createSettlement(deps: RunDeps) {
 
     report(record: FollowedRun, tally: Tally): void {
       const { runId, run, events } = record
-      if (tally.openCount === 0 || nowSeconds() >= run.answerBy) return
+      if (tally.openCount === 0 || nowSeconds() >= run.answerBy || isFormerAccount(deps.config, run.provider)) return
       const reports = events.flatMap(event => (event.eventName === 'RunReported' ? event.args.paidAssets : []))
       const key = `report:${runId}:${reports.length}`
       const paidAssets = tally.assets.paid + tally.paidAssets

@@ -50,7 +50,6 @@ export const findVerdictPack = (own: Store, aepId: Hex): VerdictPack | undefined
 export function createVerdicts(deps: RunDeps) {
   const { own, store, runs, registry, config, transport, submit, isCalled, clock, log } = deps
   const { chainId, timeoutMs } = config.chain
-  const feedId = feedOf(chainId, runs.address, deps.provider)
   const isGathered = createGathering(deps)
   const restsUntilMs = new Map<Hex, number>()
   /** Tallies whose paid lines are all before the committee. */
@@ -203,6 +202,7 @@ export function createVerdicts(deps: RunDeps) {
     const isWhole = tally.unanswered === 0 && lines?.length === tally.paid.length
     if (!lines || !(isWhole || isGathered(`verdict ${runId}`, count))) return
     const last = own.get<{ last: number | null }>('SELECT max(sequence) AS last FROM run_packs')?.last ?? 0
+    const feedId = feedOf(chainId, runs.address, record.run.provider)
     const lastSequence = Math.max(last, await registry.latestSequence(feedId))
     if (isChanging(record)) return
     const pack = await draftVerdict(runs.view(), record, {

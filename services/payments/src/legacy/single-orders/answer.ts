@@ -8,7 +8,7 @@ import type { Registry } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
 import { encodeFunctionData } from 'viem'
 import { type Answers, aepIdOf, proverOf } from '../../fiat-bridge/answers.ts'
-import { findOrders, orderOf } from '../../fiat-bridge/book.ts'
+import { findOrders, type OpenedOrder, orderOf } from '../../fiat-bridge/book.ts'
 import { anchorData, findDenied, packOf, type Reply } from '../../fiat-bridge/committee.ts'
 import { holdOrders, readHolds, releaseOrders } from '../../fiat-bridge/holds.ts'
 import type { Rail } from '../../fiat-bridge/rail.ts'
@@ -22,6 +22,8 @@ export interface CommitteeDeps {
   at: { chainId: number; registry: Hex }
   /** Of the provider's answers. */
   feedId: Hex
+  /** By its former accounts, in lower case. Their orders can no longer be reported. */
+  formerFeeds?: ReadonlyMap<string, Hex>
   rail: Pick<Rail, 'ask'>
   /** Has all members look at answers. */
   ask(answers: Answers): Promise<Reply[]>
@@ -54,10 +56,17 @@ export async function answerOrders(deps: CommitteeDeps): Promise<void> {
 /** A member asks its provider about each. */
 const MAX_ANSWERS = 500
 
-async function propose({ store, registry, feedId, rail, clock = systemClock }: CommitteeDeps): Promise<void> {
+async function propose(deps: CommitteeDeps): Promise<void> {
+  const { store, registry, formerFeeds = new Map<string, Hex>(), rail, clock = systemClock } = deps
+  const feedFor = ({ order }: OpenedOrder) => formerFeeds.get(order.provider.toLowerCase()) ?? deps.feedId
   const head = registry.head()
   const holds = readHolds(store, clock.nowMs())
-  const unasked = findOrders(store, "run_id IS NULL AND state = 'sent' AND is_reported = 1 AND aep_id IS NULL")
+  const isDue = `is_reported = 1${' OR provider = ?'.repeat(formerFeeds.size)}`
+  const unasked = findOrders(
+    store,
+    `run_id IS NULL AND state = 'sent' AND (${isDue}) AND aep_id IS NULL`,
+    ...formerFeeds.keys(),
+  )
   const choose = (hold: 'due' | undefined) =>
     unasked
       .values()
@@ -65,8 +74,10 @@ async function propose({ store, registry, feedId, rail, clock = systemClock }: C
       .take(MAX_ANSWERS)
       .toArray()
   const fresh = choose(undefined)
-  const paid = fresh.length > 0 ? fresh : choose('due')
-  if (paid.length === 0 || !head) return
+  const chosen = fresh.length > 0 ? fresh : choose('due')
+  if (!chosen[0] || !head) return
+  const feedId = feedFor(chosen[0])
+  const paid = chosen.filter(known => feedFor(known) === feedId)
   const last = store.get<{ last: number | null }>('SELECT max(sequence) AS last FROM answer_packs')?.last ?? 0
   const anchored = await registry.latestSequence(feedId)
   const answers: Answers = {

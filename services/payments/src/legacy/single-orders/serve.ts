@@ -8,6 +8,7 @@ import { createBondCheck, depositReader } from '../../fiat-bridge/bonds.ts'
 import { hasWork, type OpenedOrder } from '../../fiat-bridge/book.ts'
 import { askMembers } from '../../fiat-bridge/committee.ts'
 import { readBondSeconds } from '../../fiat-bridge/contract.ts'
+import { isFormerAccount } from '../../fiat-bridge/former-accounts.ts'
 import { feedOf } from '../../fiat-bridge/order.ts'
 import type { Parts } from '../../fiat-bridge/parts.ts'
 import { recordTaken } from '../../journal/bridge.ts'
@@ -39,7 +40,10 @@ export function serveOrders(parts: Parts, admission: Admission) {
   const { chainId, fiatOrders, fromBlock } = config.chain
   const at = { chainId, registry: config.chain.registry }
   const feedId = feedOf(chainId, fiatOrders, provider)
-  const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers: [provider] })
+  const { formerAccounts = [] } = config
+  const formerFeeds = new Map(formerAccounts.map(one => [one, feedOf(chainId, fiatOrders, one)]))
+  const isFormer = ({ order }: Pick<OpenedOrder, 'order'>) => isFormerAccount(config, order.provider)
+  const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers: [provider, ...formerAccounts] })
   const batches = createBatches({ store: own, sender, submitAlone: submit, to: fiatOrders })
   const checkBonds = createBondCheck({
     readDeposit: depositReader(chain, fiatOrders, provider),
@@ -55,6 +59,7 @@ export function serveOrders(parts: Parts, admission: Admission) {
   }
 
   function call(functionName: Step, { orderId, order }: OpenedOrder): void {
+    if (functionName !== 'releaseBond' && isFormer({ order })) return
     if (guard?.isIntact({ orderId, order }) === false) {
       log.error({ order: orderId }, "an order's terms were changed in the book")
       return
@@ -83,7 +88,9 @@ export function serveOrders(parts: Parts, admission: Admission) {
       const unread = await payOrders({
         ...admission,
         async verifyOrders(orders) {
-          const kept = orders.filter(known => !isCalled('giveBack', known))
+          const kept = orders.filter(
+            known => !isCalled('giveBack', known) && !(isFormer(known) && known.sentAt === null),
+          )
           return guard ? guard.verifyOrders(kept) : kept
         },
         fresh: await book.fresh(head),
@@ -94,14 +101,27 @@ export function serveOrders(parts: Parts, admission: Admission) {
         isCalled,
         onWait: cause => waiting.push(cause),
       })
-      const { backed, shortfalls } = await checkBonds([...wanted.values()])
+      const { backed, shortfalls } = await checkBonds([...wanted.values()].filter(known => !isFormer(known)))
       recordTaken(store, backed)
       for (const known of backed) call('markSent', known)
       batches.send()
       return { unread, waiting, shortfalls }
     },
     async answer(): Promise<void> {
-      await answerOrders({ store, registry, at, feedId, rail, ask, submit, isUnderWay, call: batches.add, log, clock })
+      await answerOrders({
+        store,
+        registry,
+        at,
+        feedId,
+        formerFeeds,
+        rail,
+        ask,
+        submit,
+        isUnderWay,
+        call: batches.add,
+        log,
+        clock,
+      })
       batches.send()
     },
   }

@@ -1,7 +1,7 @@
 /** Which group a sale belongs to. It asks the chain nothing. */
 import { accountOf, coverGroupId } from '@nexus/cover/runs/groups'
 import { inputError } from '@nexus/kit/errors'
-import { getAddress, type Hex } from 'viem'
+import { getAddress, type Hex, isAddressEqual } from 'viem'
 import { recipientIdOf } from '../../fiat-bridge/order.ts'
 import type { SellerDeps } from '../deps.ts'
 import type { Sale } from '../sale-types.ts'
@@ -14,7 +14,7 @@ export function requireRuns({ runs }: Pick<SellerDeps, 'runs'>) {
 }
 
 function deriveGroup(
-  deps: SellerDeps,
+  deps: Pick<SellerDeps, 'account' | 'runs'>,
   cover: Hex,
   { initiator, approver }: Pick<SaleGroup, 'initiator' | 'approver'>,
 ): SaleGroup {
@@ -35,4 +35,11 @@ export function verifyGroup(deps: SellerDeps, { groupId = '', cover }: Sale): Sa
   return [deps.config, findGroup(deps.store, groupId) ?? deps.config]
     .map(officers => deriveGroup(deps, cover, officers))
     .find(group => group.groupId === groupId)
+}
+
+/** Whether the sale began under an earlier key of this seller. Only that key could enrol it. */
+export function isOfFormerKey(deps: SellerDeps, { groupId = '', cover }: Sale): boolean {
+  const group = findGroup(deps.store, groupId)
+  if (!group || isAddressEqual(group.seller, deps.account)) return false
+  return deriveGroup({ ...deps, account: group.seller }, cover, group).groupId === groupId
 }
