@@ -147,8 +147,8 @@ describe('an agent with a purse (long)', () => {
     const texts: string[] = []
     const server = createServer(async (request, response) => {
       const body = JSON.parse(await text(request)) as { alerts: typeof received } | { text: string }
-      if ('text' in body) texts.push(body.text)
-      else received.push(...body.alerts)
+      if ('alerts' in body) received.push(...body.alerts)
+      else texts.push(body.text)
       response.end()
     })
     await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))

@@ -116,7 +116,9 @@ export async function openGroupSeller(world: GroupWorld, more: object = {}) {
   }
 
   async function post(route: string, body: object) {
-    const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }
+    // A kept connection would outlive the bridge that a test restarts.
+    const headers = { 'content-type': 'application/json', connection: 'close' }
+    const request = { method: 'POST', headers, body: JSON.stringify(body) }
     return (await fetch(`${bridge?.url}/shop/${route}`, request)).json()
   }
   const ticketOf = (member: number) => toHex(member, { size: 16 })
