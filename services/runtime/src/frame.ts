@@ -22,7 +22,7 @@ export interface Frame {
   /** Tells people of the alarms of this process, if the configuration names somebody. */
   tell(
     config: ChannelsConfig | undefined,
-    from: Pick<AlarmTellerOptions, 'store' | 'about' | 'sender' | 'findCauses' | 'filter'>,
+    from: Pick<AlarmTellerOptions, 'store' | 'about' | 'sender' | 'findCauses' | 'dependsOnChain' | 'filter'>,
   ): Promise<void>
 }
 
