@@ -89,7 +89,7 @@ export const smsOptions = {
   payer: optional('name', 'Who pays, as people know it. Without it, messages look like those of strangers'),
   ask: optional('phone', 'Phone number or place where people can ask'),
   language: withDefault(
-    optional('language', 'For people whose language is not in the spreadsheet: en, fr, es, sw or ar'),
+    optional('language', 'For people whose language is not in the spreadsheet: en, fr, es, sw, ar or am'),
     'en',
   ),
   ledger: ledgerOptions.ledger,
