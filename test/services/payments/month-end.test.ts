@@ -136,6 +136,7 @@ describe('month-end', () => {
       .to.include('12,000.00 KES')
       .and.include('pays below 100 mm')
       .and.not.include('<b>')
+      .and.not.include('One key signs')
     const before = await documents('2027-04')
     expect(before['claims.csv'])
       .to.include(`${akinyi.policy},Siaya,1. Rain,60 mm,KES,4800.00,4800.00,4800.00,0.00,2027-04-22,RP1-0,\r`)
@@ -457,8 +458,6 @@ describe('month-end', () => {
   it('prints on the schedule that one key signs for the gauges', async () => {
     sellFebruary()
     book.setTime('2027-03-02')
-    await preview('2027-02')
-    expect((await documents('2027-02'))['schedules-1.html']).not.to.include('One key signs')
     saveOffer(book.store, offerRecord({ hasOneSigner: true }), Date.parse('2027-03-02'))
     await close('2027-02')
     expect((await documents('2027-02'))['schedules-1.html']).to.include('One key signs for half or more of the gauges')

@@ -143,8 +143,8 @@ describe('sector packs and the registry (long)', () => {
       [{ bomFormat: 'CycloneDX', components: [{ name: 'zod' }] }, false],
     ] as const) {
       writeFileSync(world.file('sbom.json'), JSON.stringify(sbom))
-      const { status, stdout } = await world.nexus(author, ...propose, '--key-env', 'THE_KEY', '--dry-run')
-      expect([status, stdout.includes('names no component')]).to.deep.equal([0, isEmpty])
+      const { status, stderr } = await world.nexus(author, ...propose, '--key-env', 'THE_KEY', '--dry-run')
+      expect([status, stderr.includes('names no component')]).to.deep.equal([0, isEmpty])
     }
   })
 })
