@@ -31,7 +31,7 @@ export const bridgeSchema = payingServiceSchema.extend({
   formerAccounts,
   chain,
   databaseUrl,
-  /** The programme's book: a folder, or the URL of a PostgreSQL database. A bridge that sells has one by default: see `findBook`. */
+  /** The programme's book: a folder, or the URL of a PostgreSQL database. A bridge that sells has one by default. */
   book: z.string().min(1).optional(),
   /** A folder or the settings of a bucket, which a restore of the database leaves alone. Default: beside the vault's key. */
   journal: z.string().min(1).optional(),

@@ -73,7 +73,7 @@ export const keeperSchema = payingServiceSchema.extend({
   /** Servers of the drand network that draws by time use, each with the network's hash in its path. */
   drandUrls: z.array(url).max(8).default([]),
   gas: gasSchema.prefault({}),
-  /** Accuses operators whose report contradicts its pack. Without it, the keeper accuses nobody. */
+  /** Accuses operators whose report contradicts its pack. Without it, the keeper searches no packs. */
   accuse: z
     .strictObject({
       /** The OperatorBonds contract. */
