@@ -236,7 +236,7 @@ describe('an upgrade of the fifth release’s programme', function () {
     const { orders, inFlight } = programme.facts
     const paid = orders.length + inFlight.signed + (await observer.releasePayments('owed.json'))
     await observer.waitUntilPaid(paid)
-    await observer.waitFor(() => programme.run(`fiat sales ${NEW_BRIDGE}`), { sales: [{ state: 'covered' }] })
+    await observer.waitFor(() => programme.run(`fiat sales ${NEW_BRIDGE}`), { sales: { covered: 1 } })
     // INV-UP-3: only the new book is told of her number. `expectPayments` reads new numbers from north.csv.
     const moved = '1,Member 2,+254733000150,District 02,6000\n'
     writeFileSync(at('moved.csv'), `id,name,phone,district,amount\n${moved}`)

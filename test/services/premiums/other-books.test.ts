@@ -18,6 +18,7 @@ import { changeNumber } from '../../../services/payments/src/payees/numbers.ts'
 import { policiesOf } from '../../../services/payments/src/policies/policies.ts'
 import { deriveRecipientId } from '../../../services/payments/src/premiums/person.ts'
 import { createQueue } from '../../../services/payments/src/premiums/routes.ts'
+import { enrol } from '../../../services/payments/src/register/enrol.ts'
 import { endExclusion, exclude } from '../../../services/payments/src/register/exclusions.ts'
 import { listPayees } from '../../../services/payments/src/register/payees.ts'
 import { createVoice } from '../../../services/payments/src/sms/phrases.ts'
@@ -100,8 +101,11 @@ describe('INV-UP-3: the books of two generations', () => {
     expect(both('to')).to.deep.equal([NEW, NEW])
   })
 
-  it('keep apart two people with one ID', async () => {
-    await sell(second, row(NEW, 'Baraka'))
+  it('keep apart two people with one ID, once an officer has said so', async () => {
+    const people = [{ row: 2, person, name: 'Baraka', to: NEW, bank: '', amount: 1n }]
+    const { held } = await enrol(second.deps.buyers, { people, consent: 'forms', by: 'Olive', now: () => act().at })
+    expect(held[0]?.problem).to.include('generation 1 has this ID at another number')
+    await sell(second, row(NEW, 'Baraka'), ['1'])
     await follow()
     expect([...both('to'), guard(first)(payeeIn(first).payee)]).to.deep.equal([OLD, NEW, 'approved'])
   })

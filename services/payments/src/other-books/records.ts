@@ -4,7 +4,7 @@ import { readVoucherAccount } from '../cash/account.ts'
 import type { IndexedVault, KeptEntry } from '../fiat-bridge/vault-types.ts'
 import { ussdId } from '../premiums/person.ts'
 import { type Identity, insuredName, isStranger, ownEntries } from '../register/identity.ts'
-import type { Book } from './open.ts'
+import type { Book, OtherBook } from './open.ts'
 
 export interface PersonRecord<B extends Book = Book> {
   book: B
@@ -21,17 +21,23 @@ export function readRecord<B extends Book>(book: B, person: string): PersonRecor
 }
 
 /** Two lists can give one ID to different people. So it takes a number, name or national ID as well. */
-export function compareHolders(first: readonly Identity[], second: readonly Identity[]): 'same' | 'other' | 'unknown' {
+export function isSameHolder(first: readonly Identity[], second: readonly Identity[]): boolean {
   const [a, b] = [ownEntries(first), ownEntries(second)]
-  if (a.some(one => b.some(other => one.to === other.to))) return 'same'
+  if (a.some(one => b.some(other => one.to === other.to))) return true
   const summarise = (entries: readonly Identity[]): Identity => ({
     name: insuredName(entries),
     to: entries.at(-1)?.to ?? '',
     nationalId: entries.at(-1)?.nationalId,
   })
   const [one, other] = [summarise(a), summarise(b)]
-  if (isStranger(one, other)) return 'other'
-  return (one.name && other.name) || (one.nationalId && other.nationalId) ? 'same' : 'unknown'
+  return !isStranger(one, other) && Boolean((one.name && other.name) || (one.nationalId && other.nationalId))
+}
+
+/** Why a newcomer's row needs an officer: if she is the other book's holder of her ID, that book would go on paying her old number. */
+export function findDoubt(other: OtherBook, person: string, listed: Identity): string | undefined {
+  const record = readRecord(other, other.buyers.spelling(person))
+  if (!record || isSameHolder([listed], record.entries)) return undefined
+  return `the book of generation ${other.generation} has this ID at another number, and no name shows that it is the same person (if it is, change her number there first)`
 }
 
 /** An ID as another vault has it. That of a buyer by USSD follows from her number and the vault's key. */
@@ -53,7 +59,7 @@ export const findRecords = <B extends Book>(
 ): PersonRecord<B>[] =>
   books
     .flatMap(other => readRecord(other, translateId(book.buyers, other.buyers, person, entries)) ?? [])
-    .filter(record => compareHolders(entries, record.entries) === 'same')
+    .filter(record => isSameHolder(entries, record.entries))
 
 /** The same for all entries that pay the same person at the same number. */
 export const targetOf = ({ to, name, isHeir }: Identity): string => (isHeir ? `${to} ${name}` : to)

@@ -9,7 +9,7 @@ import type { SellerDeps } from '../premiums/deps.ts'
 import { policySales, total } from '../premiums/sales.ts'
 import { insuredName } from '../register/identity.ts'
 import { type OtherBook, openOtherBooks } from './open.ts'
-import { compareHolders, readRecord, translateId } from './records.ts'
+import { findDoubt, isSameHolder, readRecord, translateId } from './records.ts'
 
 export interface OtherCover {
   generation: number
@@ -44,21 +44,19 @@ function readStanding(deps: SellerDeps, book: OtherBook, applicant: Applicant): 
   const known = deps.buyers.entries(applicant.person)
   const name = applicant.name || insuredName(known)
   const nationalId = findNationalId(deps, applicant)
-  const entries = [...known, { name, to: phone, nationalId }]
+  const listed = { name, to: phone, nationalId }
+  const entries = [...known, listed]
   const id = translateId(deps.buyers, book.buyers, applicant.person, entries)
   const record = readRecord(book, id)
-  const holder = record && compareHolders(entries, record.entries)
-  const hers = holder === 'same' ? record : undefined
+  const hers = record && isSameHolder(entries, record.entries) ? record : undefined
   // Somebody else has her ID there, so only her number and national ID find her.
   const person = record && !hers ? `${id} (another holder)` : id
   const where = `the book of generation ${book.generation}`
   const objections: Objection[] = []
   const inactive = whyInactive(book, person, name)
   if (inactive) objections.push({ ...inactive, problem: `in ${where}, ${inactive.problem}` })
-  if (known.length === 0 && holder === 'unknown') {
-    const problem = `${where} has this ID at another number, and no name shows that it is the same person (if it is, change her number there first)`
-    objections.push({ reason: 'other-number', problem, isHeld: true })
-  }
+  const doubt = known.length === 0 && findDoubt(book, id, listed)
+  if (doubt) objections.push({ reason: 'other-number', problem: doubt, isHeld: true })
   if (known.length === 0 && hers?.newest.to !== phone && hers?.entries.some(({ to }) => to === phone)) {
     const problem = `${where} has replaced this number: correct the row, or change her number there`
     objections.push({ reason: 'other-number', problem })

@@ -1,6 +1,8 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { OpenVault, VaultEntry } from '../fiat-bridge/vault-types.ts'
 import { indexByKey } from '../lists/key-index.ts'
+import { openOtherBooks } from '../other-books/open.ts'
+import { findDoubt } from '../other-books/records.ts'
 import { findDeath } from '../payees/deaths.ts'
 import type { Person, Problem } from '../people.ts'
 import { personKey, targetKey } from '../same-person.ts'
@@ -44,6 +46,7 @@ export async function enrol(vault: OpenVault, request: Enrolment, store?: Store)
   const confirmed = idMatcher(request.confirmed ?? [])
   const findClash = clashFinder(vault, request.people)
   const byMember = Map.groupBy(vault.people(), memberId)
+  const otherBooks = openOtherBooks(vault)
   const done: Enrolled = { people: [], held: [], differences: noDifferences() }
   for (const [place, listed] of request.people.entries()) {
     const { person, row } = listed
@@ -63,12 +66,14 @@ export async function enrol(vault: OpenVault, request: Enrolment, store?: Store)
     const isConfirmed = confirmed(person)
     const isTwin = (other: string) =>
       (isScoped(other) || isScoped(person)) && vault.entries(other).at(-1)?.to === listed.to
+    const doubt = !last && otherBooks.map(other => findDoubt(other, person, listed)).find(Boolean)
     let problem: string | undefined
     if ((difference === 'otherPerson' && (last || isScoped(person))) || hasCollision(entries))
       problem = `${STRANGER}. ${OWN_IDS}. If the ID and its payouts are this person's, add --confirm ID`
     else if (!last && byMember.get(memberId(person))?.some(isTwin))
       problem =
         'this ID and number are registered under another cooperative, or under none: use --cooperative as before. For a second account, add --confirm ID'
+    else if (doubt) problem = `${doubt}. For somebody else, add --confirm ID`
     else problem = findClash(listed, last)
     done.differences[difference]++
     if (problem !== undefined && !isConfirmed) {
