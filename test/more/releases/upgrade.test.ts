@@ -232,12 +232,16 @@ describe('an upgrade of the fifth release’s programme', function () {
     await observer.waitFor(() => programme.run(sell).then(() => 'asked', String), 'asked')
   })
 
-  it('pays old and new covers from one node (deep)', async () => {
+  it('pays what was owed, while the new bridge buys (deep)', async () => {
     const { orders, inFlight } = programme.facts
     const paid = orders.length + inFlight.signed + (await observer.releasePayments('owed.json'))
     await observer.waitUntilPaid(paid)
     await observer.waitFor(() => programme.run(`fiat sales ${NEW_BRIDGE}`), { sales: { covered: 1 } })
-    // INV-UP-3: only the new book is told of her number. `expectPayments` reads new numbers from north.csv.
+  })
+
+  it('pays the harvest, and INV-UP-3: to a number that only the new book was told (deep)', async () => {
+    const paid = observer.readPayouts().length
+    // `expectPayments` reads new numbers from north.csv.
     const moved = '1,Member 2,+254733000150,District 02,6000\n'
     writeFileSync(at('moved.csv'), `id,name,phone,district,amount\n${moved}`)
     appendFileSync(at('north.csv'), moved)
@@ -249,7 +253,9 @@ describe('an upgrade of the fifth release’s programme', function () {
     await observer.waitForSeason('$POOL', { final: 9, waiting: 0 })
     await observer.waitUntilPaid(paid + (await observer.releasePayments('harvest.json')))
     await observer.expectPayments(['04-20', '05-31', '07-31'])
+  })
 
+  it('measures and pays an old and a new cover from one node (deep)', async () => {
     const before = await observer.readBalance('$VILLA')
     const days = Array.from({ length: 92 }, (_, n) => new Date(Date.UTC(2027, 6, 1 + n)).toISOString().slice(0, 10))
     appendFileSync(at('river.csv'), days.map(day => `${day},${day === '2027-08-15' ? '4.80' : '3.00'}\n`).join(''))
