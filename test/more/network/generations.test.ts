@@ -10,7 +10,7 @@ import { joinNetwork } from '@nexus/deploy/apply/join'
 import { serveSite } from '@nexus/deploy/site/serve'
 import { DAY } from '@nexus/kit/time'
 import { expect } from 'chai'
-import { erc20Abi, toHex } from 'viem'
+import { type Address, erc20Abi, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { nexus } from '../../support/nexus.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
@@ -33,13 +33,14 @@ describe('two generations before the hand-over (deep)', function () {
   const apply = (say = (_: string) => {}) =>
     applyNetwork(deps, { fileName: at('network.json'), account: admin, say, confirm: async () => true })
   const passDays = async (days: number) => chain.moveTo(Number((await chain.client.getBlock()).timestamp) + days * DAY)
-  function readBonds(generation: number) {
-    const { assets, operatorBonds } = read(`generation-${generation}/manifest.json`)
+  const readBonds = (generation: number) => readTokens(read(`generation-${generation}/manifest.json`).operatorBonds)
+  function readTokens(account: Address) {
+    const { assets } = read('manifest.json')
     return chain.client.readContract({
       address: assets.nxUSD,
       abi: erc20Abi,
       functionName: 'balanceOf',
-      args: [operatorBonds],
+      args: [account],
     })
   }
 
@@ -77,6 +78,10 @@ describe('two generations before the hand-over (deep)', function () {
     }
     const init = `deploy init --organisation Mutual --token test --site http://127.0.0.1:7410 --admin ${admin.address}`
     await nexus(init.split(' '), { cwd: root, env: { HOME: root, NEXUS_RPC: chain.url } })
+    writeFileSync(at('pawapay.token'), 'secret', { mode: 0o600 })
+    writeFileSync(at('pawapay.json'), JSON.stringify({ url: chain.url, tokenFile: 'pawapay.token', pawapay: {} }))
+    const funding = { premiums: '100 nxUSD', bonds: '20 nxUSD', orderBonds: '3 nxUSD' }
+    edit({ payments: { connection: 'pawapay.json', purpose: 'Cover', rate: '129', funding } })
     expect((await apply()).left.warnings.join()).not.to.include("not today's")
     site = await serveSite(at('site'), { host: '127.0.0.1', port: 0 })
     await join(7_721)
@@ -131,7 +136,10 @@ describe('two generations before the hand-over (deep)', function () {
       .and.to.have.property('governance')
     expect(read('node/node.json').roles).to.include.keys('operator-1', 'operator-1-g2')
     await passDays(181)
-    await apply()
+    const before = await readTokens(admin.address)
+    expect((await apply()).done.join()).to.match(/take back about [^,]* from payments/)
+    // The bridge's tokens and both deposits, and each operator's money for a dispute.
+    expect((await readTokens(admin.address)) - before).to.equal((123n + 4n * 500n) * 1_000_000n)
     expect(Object.keys(read('node/node.json').roles).filter(name => !name.includes('-g2'))).to.have.members([
       'site',
       'keeper',

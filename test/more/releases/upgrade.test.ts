@@ -242,7 +242,7 @@ describe('an upgrade of the fifth release’s programme', function () {
   it('pays the harvest, and INV-UP-3: to a number that only the new book was told (deep)', async () => {
     const paid = observer.readPayouts().length
     // `expectPayments` reads new numbers from north.csv.
-    const moved = '1,Member 2,+254733000150,District 02,6000\n'
+    const moved = '3,Member 6,+254733000550,District 03,7000\n'
     writeFileSync(at('moved.csv'), `id,name,phone,district,amount\n${moved}`)
     appendFileSync(at('north.csv'), moved)
     await inNewBook('fiat import moved.csv --cooperative south --template pawapay --consent form --by officer')
