@@ -37,6 +37,7 @@ import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
 import { planSafes } from './steps/safes.ts'
 import { planSeats } from './steps/seats.ts'
+import { planSecrets } from './steps/secrets.ts'
 import { planSite } from './steps/site.ts'
 import { planActivation, planSuccessorContracts, planWeaknesses } from './steps/upgrade.ts'
 import { type ApplyDeps, readWorld, type World } from './world.ts'
@@ -63,6 +64,7 @@ const networkSteps: readonly Step[] = [
   planContacts,
   inEachGeneration(planServices),
   planNode,
+  planSecrets,
   planEndpoints,
   planRunner,
   planArbiterIssuers,

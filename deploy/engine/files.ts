@@ -19,11 +19,12 @@ export function planRemoval(folder: LockedFolder, name: string): ChangeBy<unknow
 export function planIgnoring(folder: LockedFolder, name: string): ChangeBy<unknown>[] {
   if (!isInside(folder.at(), folder.at(name))) return []
   const line = `/${path.relative(folder.at(), folder.at(name)).replaceAll(path.sep, '/')}`
-  const text = folder.read('.gitignore') ?? ''
+  const read = () => folder.read('.gitignore') ?? ''
   const patterns = [line, line.replace(/\.\w+$/, '.*')]
-  if (text.split(/\r?\n/).some(one => patterns.includes(one))) return []
-  const added = `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${line}\n`
-  return [{ kind: 'change', text: `add ${name} to .gitignore`, run: () => folder.write('.gitignore', added) }]
+  const covers = (pattern: string) => patterns.includes(pattern) || (/.\/$/.test(pattern) && line.startsWith(pattern))
+  if (read().split(/\r?\n/).some(covers)) return []
+  const run = () => folder.write('.gitignore', `${read().replace(/[^\n]$/, '$&\n')}${line}\n`)
+  return [{ kind: 'change', text: `add ${name} to .gitignore`, run }]
 }
 
 /** The plan names the settings that change, and never their values. */

@@ -336,7 +336,7 @@ describe('plan and apply', () => {
     const secrets = [RPC_KEY, HOOK_KEY, passphrase.trim(), btoa(passphrase), 'PRIVATE KEY', 'ciphertext']
     const secretFiles = listFiles().filter(name => secrets.some(secret => readFileSync(at(name)).includes(secret)))
     expect(secretFiles.filter(name => !name.startsWith('node/'))).to.deep.equal(['hook'])
-    expect(readFileSync(at('.gitignore'), 'utf8')).to.equal('/admin/\n/node/\n/contacts.*\n/backup.key\n')
+    expect(readFileSync(at('.gitignore'), 'utf8')).to.equal('/admin/\n/node/\n/contacts.*\n/backup.key\n/hook\n')
     expect(read('node/node.json').alerts.webhook.url).to.include(HOOK_KEY)
   })
 

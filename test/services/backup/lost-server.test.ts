@@ -66,6 +66,16 @@ describe('a lost server', () => {
     expect(existsSync(at())).to.equal(false)
   })
 
+  it('gets back a store that had published nothing yet', async () => {
+    change('node/node.json', { roles: { ...json(at('node/node.json')).roles, site: ['node', 'site', '../site'] } })
+    lose('site/stores/now')
+    await backUp()
+    lose()
+    const { missing } = await restore(at('node'))
+    expect(missing.map(({ file }) => file)).not.to.include(at('site/stores/now'))
+    expect(readdirSync(at('site/stores/now'))).to.deep.equal([])
+  })
+
   it('gets back a lost book, never its journal, and replaces nothing that has survived', async () => {
     change(configOf('bridge'), { vault: { folder: '../../vault', keyFile: '../../vault/key' } })
     for (const name of ['vault/one', 'vault/key', 'vault/key.journal/batch', 'book/note']) put(at(name), name)
@@ -108,6 +118,13 @@ describe('a lost server', () => {
     const backup = { s3: s3.bucket('backups'), keyFile: safe('backup.key') }
     change('node/node.json', { backup })
     put(safe('network.json'), { organisation: 'Mutual', backup })
+    const named = {
+      alerts: { webhook: { urlFile: 'hook' } },
+      contacts: 'people.csv',
+      signer: { passphraseFile: 'admin' },
+    }
+    put(at('network.json'), named)
+    for (const name of ['hook', 'people.csv', 'admin']) put(at(name), name)
     const config = readNodeConfig(at('node')).backup ?? expect.fail()
     await new Promise(resolve => {
       let sleeps = 0
@@ -119,7 +136,8 @@ describe('a lost server', () => {
     lose()
     const { status, stderr } = await nexus(['node', 'restore', 'network.json', '--dir', at('node')], { cwd: root })
     expect(status, stderr).to.equal(0)
-    for (const name of [...KEPT, ...PUBLISHED]) expect(text(at(name))).to.equal(name)
+    for (const name of [...KEPT, ...PUBLISHED, 'hook', 'people.csv']) expect(text(at(name))).to.equal(name)
+    expect(existsSync(at('admin'))).to.equal(false)
     for (const name of SECRETS.filter(one => !one.endsWith('s3.json')))
       expect(text(at(name))).to.equal(`SECRET ${name}\n`)
   })

@@ -3,6 +3,8 @@ import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { parseGenerationFolder } from '@nexus/chain/generations'
 import { names } from '@nexus/deploy/apply/folder'
+import { NexusError } from '@nexus/kit/errors'
+import { namedFiles, readSettings } from '@nexus/runtime/backup/named-files'
 import type { Node, Service } from '@nexus/runtime/backup/plan'
 import { readNodeConfig } from '@nexus/runtime/node/config'
 import { nodeRoles, servicesOf } from './roles.ts'
@@ -29,5 +31,24 @@ export function findBackupScope(dir: string): Node {
       const role = nodeRoles.find(({ file }) => existsSync(path.join(folder, name, file)))
       return role ? { name, role, configFile: path.join(folder, name, role.file) } : []
     })
-  return { folder, services, retired, published: [beside(names.site)] }
+  return {
+    folder,
+    services,
+    retired,
+    published: [beside(names.site)],
+    secrets: listCopiedSecrets(beside('network.json')),
+  }
+}
+
+/** Apply copies hooks and contacts into the node, and needs their files again after a restore. The admin's key stays out. */
+function listCopiedSecrets(networkFile: string): string[] {
+  try {
+    return namedFiles(readSettings(networkFile), { contacts: 'secret' }, path.dirname(networkFile))
+      .filter(({ setting }) => /^contacts$|(^heartbeat|\.webhook)\.\w+File$/.test(setting))
+      .map(({ file }) => file)
+  } catch (error) {
+    // A half-edited file must not stop the backup, which has their contents in the node's settings.
+    if (error instanceof NexusError) return []
+    throw error
+  }
 }

@@ -25,6 +25,8 @@ export interface Node {
   retired?: readonly Service[]
   /** Public folders that no service names. */
   published?: readonly string[]
+  /** Private files outside the node that no service names. */
+  secrets?: readonly string[]
   /** Only for a backup that will be encrypted. */
   withSecrets?: boolean
 }
@@ -51,7 +53,7 @@ export interface Plan {
 type Root = readonly [folder: string, place: string]
 
 /** Relayers and payment members publish packs, proofs and lists there. */
-const PUBLISHES = /(^|\.)publish\.folder$/
+export const PUBLISHES = /(^|\.)publish\.folder$/
 
 export const toPosix = (name: string): string => name.split(path.sep).join('/')
 
@@ -65,7 +67,7 @@ export function planService({ role, configFile }: Omit<Service, 'name'>): Plan {
   return planner.plan
 }
 
-export function planNode({ folder, services, retired = [], published = [], withSecrets }: Node): Plan {
+export function planNode({ folder, services, retired = [], published = [], secrets = [], withSecrets }: Node): Plan {
   function folderOf({ name, configFile }: Service): string {
     const relative = path.relative(folder, path.dirname(configFile))
     return parseGenerationFolder(path.dirname(relative)) ? relative : name
@@ -75,10 +77,14 @@ export function planNode({ folder, services, retired = [], published = [], withS
   const sites = [...published]
   const roots = all.map((service): Root => [path.dirname(service.configFile), folderOf(service)])
   const configs = new Map(all.map(service => [service.configFile, placeOf(service)]))
-  const { plan, addSettings, addService, addFixed, addPublished } = createPlanner(configs, [...roots, [folder, '']], {
-    withSecrets,
-    retired: retired.map(folderOf),
-  })
+  const { plan, addSettings, addService, addFixed, addSecret, addPublished } = createPlanner(
+    configs,
+    [...roots, [folder, '']],
+    {
+      withSecrets,
+      retired: retired.map(folderOf),
+    },
+  )
   const node = addSettings(path.join(folder, NODE_FILE), {}, NODE_FILE, [folder, ''])
   const roles = node['roles'] as Record<string, string[]> // the caller has read node.json
   for (const [name, words] of Object.entries(roles)) {
@@ -102,6 +108,7 @@ export function planNode({ folder, services, retired = [], published = [], withS
     })
   }
   for (const service of retired) addService(service.role, service.configFile, placeOf(service))
+  for (const file of secrets) addSecret(file, [folder, ''])
   addPublished(sites)
   return plan
 }
@@ -271,7 +278,7 @@ function createPlanner(
       if (existsSync(file)) addFixed(file, file, own)
   }
 
-  return { plan, addSettings, addService, addFixed, addPublished }
+  return { plan, addSettings, addService, addFixed, addSecret, addPublished }
 }
 
 /** The databases that a service derives from one setting, such as one for each chain. */

@@ -8,7 +8,7 @@ import { openStore } from '../sqlite.ts'
 import { copyPrivately, writeJson } from './create.ts'
 import type { BackupManifest, ReferenceKind } from './manifest.ts'
 import { allNamedFiles, isInside, namedFiles, readSettings } from './named-files.ts'
-import type { Service } from './plan.ts'
+import { PUBLISHES, type Service } from './plan.ts'
 import { OUTDATED_ID } from './restored.ts'
 
 interface Restore {
@@ -47,6 +47,7 @@ export function putBack(restore: Restore): string[] {
     if (isPublic || existsSync(root) || !manifest.folders.includes(place)) copyInto(root)
     else createWhole(root, copyInto)
     if (target !== original) redirect(restore, original, target)
+    if (isPublic) createStores(restore, target)
   }
   if (isDiskLost) createExchangeFolders(restore)
   return [...written]
@@ -104,6 +105,14 @@ function copyWhole(from: string, to: string, kind: ReferenceKind): void {
     fsyncSync(descriptor)
     closeSync(descriptor)
   })
+}
+
+/** The backup has the whole site, so a store that it lacks had published nothing yet. */
+function createStores(restore: Restore, site: string): void {
+  for (const { role, configFile } of restore.services)
+    for (const { file, setting } of allNamedFiles(configFile, role.files ?? {}))
+      if (PUBLISHES.test(setting) && isInside(site, file))
+        mkdirSync(whileFilling(restore, file), { recursive: true, mode: 0o755 })
 }
 
 /** A provider's folder starts empty. One outside the node may be on a disk that is not mounted yet, so the operator supplies it. */
