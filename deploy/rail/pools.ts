@@ -142,6 +142,8 @@ async function readCover(
   const { book, file, fileName, year } = state
   const written = compileDesign(book, name, designContext(state))
   const study = await state.once(`study ${name}`, () => loadStudy(JSON.stringify(written), fileName))
+  // A later year's project is checked now, before residents fund it.
+  moveTrigger(study.design, listProtections(file.projects, playbook.signal, Number.POSITIVE_INFINITY))
   const moved = moveTrigger(study.design, listProtections(file.projects, playbook.signal, year))
   const seasons = study.design.phases.map(({ season }, _, [first]) =>
     seasonDays(season, year + yearsAfter(first?.season ?? season, season)),

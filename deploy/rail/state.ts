@@ -116,6 +116,11 @@ async function readVoteSeconds({ network, file }: RailInput, rail: Rail | undefi
 
 /** An amount of the file, in the budget's token. One that is left out is 0. */
 export function amountAt({ fileName, asset }: RailInput, place: string, text = '0'): bigint {
+  if (/^[1-9]\d{0,2}\.\d{3}(?!\d)/.test(text.trim()))
+    throw badRail(
+      fileName,
+      `${place}: the point in "${text}" may separate thousands: remove it, or add a fourth decimal`,
+    )
   try {
     return parseAmount(text, asset)
   } catch (error) {

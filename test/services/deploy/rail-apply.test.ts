@@ -223,6 +223,16 @@ describe("a rail's file, applied (long)", () => {
       expect(plan.votes.flatMap(({ motions }) => motions)).to.deep.equal([`adopt the file ${plan.fileHash}`])
     })
 
+    it("refuses a point between thousands, and a later year's dyke below the trigger", async () => {
+      await write({ pools: { flood: { ...money, capital: '6.000 nxUSD' } } })
+      expect((await clerk.tryApply()).error().message).to.include('pools.flood.capital: the point')
+      const people = { applicant: ben.address, engineer: cleo.address }
+      await write({
+        projects: { dyke: { ...people, signal: 'river', holds: '0.5 m', protects: ['Quay'], from: 2030 } },
+      })
+      expect((await clerk.tryApply()).error().message).to.include('not what it adds')
+    })
+
     it("refuses an insurer's pool of another year, or on another signal", async () => {
       const next = { year: 2019, pools: { flood: { ...money, id: poolId } } }
       await write(next)

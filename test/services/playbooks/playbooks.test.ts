@@ -66,6 +66,15 @@ describe("the playbooks of a rail's file", () => {
     expect(offers[0]?.terms?.readings, 'it pays early').to.equal('any')
   })
 
+  it('notice levels in centimetres, and a subsidy as a fraction', async () => {
+    const wrong = { 'flood-warning': { levels: '350' }, flood: { ...flood, pays: '40 m: 0 %, 50 m: 100 %' } }
+    const findIdle = async (file: object) =>
+      (await replayPlaybooks(resolve(file), { ...context, folder })).filter(one => one.isIdle).map(one => one.name)
+    expect(await findIdle(withPlaybooks(wrong))).to.have.members(['flood-warning', 'flood'])
+    expect(await findIdle(city)).to.deep.equal([])
+    expect(() => resolve(withPlaybooks({ flood: { ...flood, subsidyPercent: 0.35 } }))).to.throw('no fraction')
+  })
+
   it('replay a plan, or say that they cannot', async () => {
     const options = { address: 'https://weather.example.org/tmax.csv', value: 'tmax (°C)', unit: '°C' }
     const stages = [{ name: 'activation', is: '>= 38', days: '-2..0', budget: '5000 USD' }]

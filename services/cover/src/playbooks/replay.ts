@@ -27,6 +27,18 @@ export interface ReplayContext extends DesignContext {
   year: number
 }
 
+export interface Replay {
+  name: string
+  text: string
+  /** A siren or cover that the history never starts. Its level may have the wrong unit. */
+  isIdle: boolean
+}
+
+interface Past {
+  sentences: string[]
+  isIdle?: boolean
+}
+
 /** A longer list is cut to its end. */
 const MAX_LISTED = 10
 const PPM = 1_000_000n
@@ -37,10 +49,7 @@ const listed = (all: readonly string[]): string =>
   all.length === 0 ? '' : `${all.length > MAX_LISTED ? ', most recently' : ''}: ${all.slice(-MAX_LISTED).join(', ')}`
 
 /** @throws NexusError what a history is refused for, with the playbook's name */
-export async function replayPlaybooks(
-  book: Playbooks,
-  context: ReplayContext,
-): Promise<{ name: string; text: string }[]> {
+export async function replayPlaybooks(book: Playbooks, context: ReplayContext): Promise<Replay[]> {
   const reports = new Map<string, Report>()
   async function reportOf(cover: string): Promise<Report> {
     const report =
@@ -48,16 +57,17 @@ export async function replayPlaybooks(
     reports.set(cover, report)
     return report
   }
-  async function replay(name: string, playbook: Playbook): Promise<string[]> {
-    if (playbook.kind === 'cover') return coverText(playbook, await reportOf(name))
-    if (playbook.kind === 'notice') return noticeText(playbook, await reportOf(playbook.cover))
-    if (playbook.kind === 'warning') return warningText(book, name, playbook, context)
-    return hasForecast(book, name) ? planText(book, name, context) : stagesText(book, name, context)
+  async function replay(name: string, playbook: Playbook): Promise<Past> {
+    if (playbook.kind === 'cover') return describeCover(playbook, await reportOf(name))
+    if (playbook.kind === 'notice') return { sentences: noticeText(playbook, await reportOf(playbook.cover)) }
+    if (playbook.kind === 'warning') return describeWarning(book, name, playbook, context)
+    return { sentences: await (hasForecast(book, name) ? planText : stagesText)(book, name, context) }
   }
   const replays = []
   for (const [name, playbook] of Object.entries(book.playbooks))
     try {
-      replays.push({ name, text: (await replay(name, playbook)).join('. ') })
+      const { sentences, isIdle = false } = await replay(name, playbook)
+      replays.push({ name, text: sentences.join('. '), isIdle })
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
       throw inputError(error.code, `playbooks.${name}: ${error.message}`, error.details, error)
@@ -80,7 +90,7 @@ async function backtest(study: Study): Promise<Report> {
 const seasonsOf = (report: Report) =>
   report.years.flatMap(({ year, payout }) => (payout ? { name: yearName(report, year), ...payout } : []))
 
-function coverText({ subsidyPercent }: PlaybookOf<'cover'>, report: Report): string[] {
+function describeCover({ subsidyPercent }: PlaybookOf<'cover'>, report: Report): Past {
   const { design, premium, years } = report
   const money = (assets: bigint) => moneyText(assets, design.limit)
   const seasons = seasonsOf(report)
@@ -98,7 +108,7 @@ function coverText({ subsidyPercent }: PlaybookOf<'cover'>, report: Report): str
   }
   if (years.length > seasons.length)
     sentences.push(`Without a result: ${count(years.length - seasons.length, 'season')}`)
-  return [...sentences, ...implausibleText(report), ...doubtsText(report)]
+  return { sentences: [...sentences, ...implausibleText(report), ...doubtsText(report)], isIdle: paid.length === 0 }
 }
 
 function noticeText({ minPayoutPercent }: PlaybookOf<'notice'>, report: Report): string[] {
@@ -144,16 +154,18 @@ const ANY_COVER = {
   limit: '1 USD',
 }
 
-async function warningText(
+async function describeWarning(
   book: Playbooks,
   name: string,
   { signal, levels, messages }: PlaybookOf<'warning'>,
   context: ReplayContext,
-): Promise<string[]> {
+): Promise<Past> {
   if (levels === undefined)
-    return [
-      'Only an order starts it, so it has no past. To start it by measurements, give the signal "gauges", and it "levels"',
-    ]
+    return {
+      sentences: [
+        'Only an order starts it, so it has no past. To start it by measurements, give the signal "gauges", and it "levels"',
+      ],
+    }
   const warning = compileWarning(book, name)
   const index = `max(${WATCHED[warning.metric ?? 'level'].variable})`
   const playbooks = { [name]: playbookSchema.parse({ ...ANY_COVER, signal, index }) }
@@ -165,5 +177,5 @@ async function warningText(
   ]
   if (unknownDays > 0) sentences.push(`Too few values to tell: ${count(unknownDays, 'day')}`)
   if (isOneSeries) sentences.push('One series stood in for all gauges')
-  return sentences
+  return { sentences, isIdle: starts.length === 0 }
 }

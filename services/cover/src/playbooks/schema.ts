@@ -89,7 +89,13 @@ const coverSchema = design
     kind: z.literal('cover'),
     title,
     signal: name,
-    subsidyPercent: z.number().min(0).max(100).multipleOf(0.01).default(0),
+    subsidyPercent: z
+      .number()
+      .min(0)
+      .max(100)
+      .multipleOf(0.01)
+      .refine(percent => percent === 0 || percent >= 1, 'per cent, such as 35, and no fraction')
+      .default(0),
   })
 
 const warningSchema = z.strictObject({
