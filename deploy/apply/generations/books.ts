@@ -1,10 +1,11 @@
 /** Tells each generation's book where the others are. */
 import { generationOf } from '@nexus/chain/generations'
+import { findLinkedBook } from '@nexus/payments/book/place'
 import { formatLinks, linksFile } from '@nexus/payments/other-books/links'
 import { names } from '../folder.ts'
 import { BRIDGE, findVault } from '../payments/services.ts'
 import type { NetworkFile } from '../schema.ts'
-import { planFile, type Step, warning } from '../step.ts'
+import { planFile, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
 export const UNLINKED =
@@ -25,6 +26,10 @@ export const planBookLinks: Step = async ({ generations, file, folder, hasNode }
   const serving = generations.filter(one => !one.hasEnded)
   if (!canLinkBooks(file)) return serving.length > 1 ? [warning(UNLINKED)] : []
   const books = serving.map(locateBook)
+  // A bridge in a container makes its book at its first start. A link to no book would stop the others' payouts.
+  const unmade = file.run !== 'node' && books.find(one => findLinkedBook(one) === undefined)
+  if (unmade)
+    return [wait(`start the bridge of generation ${unmade.generation}, and apply again. Until then, ${UNLINKED}`)]
   return books.flatMap(own => {
     const links = books.filter(one => one !== own).map(one => ({ ...one, isEarlier: one.generation < own.generation }))
     return planFile(folder, linksFile(own.folder), formatLinks(own.folder, links), 0o600)

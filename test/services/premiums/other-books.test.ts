@@ -92,13 +92,14 @@ describe('INV-UP-3: the books of two generations', () => {
     expect(() => check(payee)).to.throw('has no book of generation 2')
   })
 
-  it('take her number from a new list, and refuse an older one', async () => {
+  it('refuse a list with her earlier number, or with a mistyped one', async () => {
     expect(await sell(second, row(NEW, ''))).to.include('no name shows that it is the same person')
     await changeNumber(first.store, first.deps.buyers, { ...act(), at: '2027-02-02', to: HEIRS, isShared: false })
     expect(await sell(second, row(OLD))).to.include('generation 1 has replaced this number')
-    await sell(second, row(NEW))
+    expect(await sell(second, row(NEW))).to.include('generation 1 has another number')
+    await sell(second, row(HEIRS))
     await follow()
-    expect(both('to')).to.deep.equal([NEW, NEW])
+    expect(both('to')).to.deep.equal([HEIRS, HEIRS])
   })
 
   it('keep apart two people with one ID, once an officer has said so', async () => {

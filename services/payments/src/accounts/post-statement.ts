@@ -49,10 +49,12 @@ export function* listWalletTransfers(store: Store, vault: AccountsDeps['vault'])
 }
 
 /** Each movement is one book's: a transfer that of the book that made it, and any other that of the oldest. */
-function divideWallet({ store, vault }: AccountsDeps) {
+function divideWallet({ store, vault }: AccountsDeps, month: string) {
   const links = readLinks(vault)
-  const hasEarlierBook = links.some(({ isEarlier }) => isEarlier)
-  const ids = links.length > 0 ? new Set(listTransfers(store).map(({ id }) => id)) : undefined
+  // A retired book is no longer linked, and keeps the months that it has shared.
+  const hasEarlierBook =
+    links.some(({ isEarlier }) => isEarlier) || listStatements(store).get(month)?.hasEarlierBook === true
+  const ids = hasEarlierBook || links.length > 0 ? new Set(listTransfers(store).map(({ id }) => id)) : undefined
   const isOwn = ({ transfer }: Movement) => (transfer ? (ids?.has(transfer.id) ?? true) : !hasEarlierBook)
   return { hasEarlierBook, isOwn }
 }
@@ -157,6 +159,7 @@ export async function postStatement(
       'bad-statement',
       `the statement of ${monthText(month)} cannot be used: ${problem}. Export the whole month again, without a filter`,
     )
+  const { hasEarlierBook, isOwn } = divideWallet(deps, month)
   const digest = movements
     .reduce((hash, { key, amount, fee }) => hash.update(`${key} ${amount} ${fee}\n`), createHash('sha256'))
     .digest('hex')
@@ -172,7 +175,6 @@ export async function postStatement(
         throw tryAgainError('accounts-busy', `somebody else is reading a statement of ${monthText(month)}: try again`)
       work()
     })
-  const { hasEarlierBook, isOwn } = divideWallet(deps)
   const prefix = `statement ${month}`
   const sql = 'SELECT DISTINCT subject FROM account_entries WHERE subject > ? AND subject < ?'
   const gone = new Set(store.all<{ subject: string }>(sql, prefix, `${prefix}!`).map(({ subject }) => subject))

@@ -57,8 +57,12 @@ function readStanding(deps: SellerDeps, book: OtherBook, applicant: Applicant): 
   if (inactive) objections.push({ ...inactive, problem: `in ${where}, ${inactive.problem}` })
   const doubt = known.length === 0 && findDoubt(book, id, listed)
   if (doubt) objections.push({ reason: 'other-number', problem: doubt, isHeld: true })
-  if (known.length === 0 && hers?.newest.to !== phone && hers?.entries.some(({ to }) => to === phone)) {
-    const problem = `${where} has replaced this number: correct the row, or change her number there`
+  // Her first number here is copied there, so a typing error would redirect what she is owed.
+  if (known.length === 0 && hers && hers.newest.to !== phone) {
+    const fact = hers.entries.some(({ to }) => to === phone)
+      ? 'has replaced this number'
+      : 'has another number for this ID'
+    const problem = `${where} ${fact}: correct the row, or change her number there`
     objections.push({ reason: 'other-number', problem })
   }
   return {
