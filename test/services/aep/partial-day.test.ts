@@ -46,8 +46,8 @@ describe('a day that a gauge has measured only in part', () => {
     const anchor = { ...window, value: BigInt(`${own.result.index.scaled}`) }
     // Another index of our own, so that only the days are compared.
     ledger.note(feed, window, { ...own, result: { ...own.result, index: { ...own.result.index, scaled: '0' } } })
-    const packs = await Promise.all(['12', '5', '31'].map(bound => read('NA', bound)))
-    expect(packs.map(pack => ledger.explains(feed, anchor, whole, pack))).to.deep.equal(['yes', 'perhaps', 'no'])
+    const packs = await Promise.all(['12', '20', '5', '31'].map(bound => read('NA', bound)))
+    expect(packs.map(pack => ledger.explains(feed, anchor, whole, pack))).to.deep.equal(['yes', 'yes', 'perhaps', 'no'])
     store.close()
   })
 })

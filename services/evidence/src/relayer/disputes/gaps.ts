@@ -115,8 +115,12 @@ export function openGapLedger(store: Store) {
       const ours = new Map(own.dataset.observations.map(one => [one.id, one]))
       if (listUsed(pack).some(one => !isBorneOut(one, ours.get(one.id)))) return 'no'
       const theirs = new Set(listKeys(pack))
-      const hidesNothing = ({ hasGaps, keys }: Snapshot) =>
-        hasGaps && keys.every(key => theirs.has(key) || theirs.has(key.split(AT_LEAST)[0] ?? key))
+      const bounds = new Map(listUsed(pack).map(one => [one.id, Number(knownValue(one) ?? -Infinity)]))
+      function isKept(key: string): boolean {
+        const [id = key, bound] = key.split(AT_LEAST)
+        return theirs.has(key) || theirs.has(id) || (bounds.get(id) ?? -Infinity) >= Number(bound ?? Infinity)
+      }
+      const hidesNothing = ({ hasGaps, keys }: Snapshot) => hasGaps && keys.every(isKept)
       if (before && !hidesNothing(before)) return 'no'
       return proofs.some(hidesNothing) ? 'yes' : 'perhaps'
     },
