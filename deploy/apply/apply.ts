@@ -20,7 +20,7 @@ import { inEachGeneration } from './generations/each.ts'
 import { planRetirement } from './generations/retirement.ts'
 import { readNetworkFile } from './network-file.ts'
 import { findDeskUrl } from './payments/desk.ts'
-import { planFormerProviders, planUnknownRevocations } from './revoked-keys.ts'
+import { findRevokedKey, planFormerProviders, planUnknownRevocations } from './revoked-keys.ts'
 import type { Admin, Step } from './step.ts'
 import { planAdmin } from './steps/admin.ts'
 import { planArbiters } from './steps/arbiters.ts'
@@ -40,7 +40,7 @@ import { planSeats } from './steps/seats.ts'
 import { planSecrets } from './steps/secrets.ts'
 import { planSite } from './steps/site.ts'
 import { planActivation, planSuccessorContracts, planWeaknesses } from './steps/upgrade.ts'
-import { type ApplyDeps, readWorld, type World } from './world.ts'
+import { type ApplyDeps, listWorlds, readWorld, type World } from './world.ts'
 
 export type { ApplyDeps }
 
@@ -151,7 +151,11 @@ export async function applyNetwork(deps: ApplyDeps, options: ApplyOptions) {
     requirePart(world, account.address)
     const plan = await createPlan(steps, world)
     const done: string[] = []
-    if (plan.shortfall) throw inputError('not-funded', `nothing was sent: ${plan.shortfall.text}`, plan.shortfall)
+    if (plan.shortfall) {
+      const isLeaked = listWorlds(world).some(one => findRevokedKey(one, names.payments))
+      const advice = isLeaked ? ". To replace the bridge's key at once, apply without a key first" : ''
+      throw inputError('not-funded', `nothing was sent: ${plan.shortfall.text}${advice}`, plan.shortfall)
+    }
     if (plan.changes.length === 0 || !(await confirm(plan))) return { done, left: plan }
     // The question may have waited for hours.
     if (!world.contracts) world = await read()

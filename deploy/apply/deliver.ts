@@ -1,10 +1,10 @@
 /** Who carries out a change: the key at hand, the owners of a Safe, or a later apply with another key. */
 
 import { type Address, zeroAddress } from 'viem'
-import { draftName, readDraft } from './safes/draft-file.ts'
+import { draftName, listOutdatedSigners, readDraft } from './safes/draft-file.ts'
 import type { Safe } from './safes/safe.ts'
 import { advanceSafe } from './safes/transaction.ts'
-import { type Admin, type Calls, type Change, draftNow, type Item, type Note, send, wait } from './step.ts'
+import { type Admin, type Calls, type Change, draftNow, type Item, type Note, send, wait, warning } from './step.ts'
 import type { World } from './world.ts'
 
 /** The sender of an apply without a key. */
@@ -65,15 +65,18 @@ export async function deliverToSafes(world: World, admin: Admin, items: readonly
 }
 
 export const describeBatches = (world: World, items: readonly Item[]): Note[] =>
-  listBatches(world, items).map(({ safe, changes }) => {
-    const { signatures } = readDraft(
-      world,
-      safe,
-      changes.map(({ text }) => text),
-    )
+  listBatches(world, items).flatMap(({ safe, changes }) => {
+    const texts = changes.map(({ text }) => text)
+    const { signatures } = readDraft(world, safe, texts)
     const absent: Address[] = safe.owners.filter(owner => !signatures[owner])
     const count = safe.owners.length - absent.length
-    return wait(
+    const next = wait(
       `transaction ${safe.nonce} of the Safe ${safe.address} has ${count} of ${safe.threshold} signatures. ${absent.join(' or ') || 'Anyone'} applies next, with the same files and ${draftName(safe.address)}`,
     )
+    const outdated = listOutdatedSigners(world, safe, texts).map(owner =>
+      warning(
+        `${owner} must sign again: the file or the chain has changed since, and so has transaction ${safe.nonce} of the Safe`,
+      ),
+    )
+    return [next, ...outdated]
   })

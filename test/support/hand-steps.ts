@@ -1,5 +1,17 @@
 /** The single commands and files that `nexus deploy apply` replaces. Users' scripts still have them. By step and language. */
 export const HAND_STEPS: Record<string, Record<string, string[]>> = {
+  Parameters: {
+    json: [
+      `{
+  "version": 2,
+  "name": "Kisumu",
+  "asset": "0x1c7D4B196Cb0C7B01d743Fbc6116a902379C7238",
+  "challengeWindow": "3 days",
+  "complaints": { "answer": "10 days", "bond": "5 USDC" }
+}
+`,
+    ],
+  },
   '1. An account': {
     sh: [
       `nexus deploy key deployer

@@ -32,6 +32,12 @@ function readStored({ folder }: World, { address }: Safe): Draft | undefined {
 export const isSpent = (world: World, safe: Safe): boolean =>
   (readStored(world, safe)?.nonce ?? safe.nonce) < safe.nonce
 
+/** The owners who signed other changes at the Safe's present nonce. */
+export function listOutdatedSigners(world: World, safe: Safe, changes: string[]): string[] {
+  const stored = readStored(world, safe)
+  return stored?.nonce === safe.nonce && `${stored.changes}` !== `${changes}` ? Object.keys(stored.signatures) : []
+}
+
 /** A new one, unless the file has these changes at the Safe's present nonce. */
 export function readDraft(world: World, safe: Safe, changes: string[]): Draft {
   const [{ now }, { nonce }] = [world, safe]

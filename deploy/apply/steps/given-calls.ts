@@ -43,19 +43,28 @@ const files: JournalStore = {
 interface Drafted {
   nonce: number
   hash: Hex
+  labels: string[]
 }
 
 const draftAt = (world: World, safe: Safe, calls: readonly Call[]): Drafted => ({
   nonce: safe.nonce,
   hash: hashTypedData(toTypedData(world, safe, calls)),
+  labels: calls.map(labelOf),
 })
 
 /** @throws NexusError `unfinished-run` if a wallet may have sent the same calls in another form */
 async function isExecuted(world: World, safe: Safe, calls: readonly Call[], record: string): Promise<boolean> {
   const drafted = await readRecord<Drafted>(files, record)
   if (!drafted || drafted.nonce >= safe.nonce) return false
-  const { nonce, hash } = drafted
-  if (hash !== draftAt(world, { ...safe, nonce }, calls).hash) return false
+  const { nonce, hash, labels } = drafted
+  const present = draftAt(world, { ...safe, nonce }, calls)
+  const repeated = present.labels.filter(label => labels.includes(label))
+  if (repeated.length === 0) return false
+  if (hash !== present.hash)
+    throw inputError(
+      'unfinished-run',
+      `${repeated.join(', ')} was signed in transaction ${nonce} of the Safe ${safe.address}, which is over: remove it from the file. To send it again, delete ${record}`,
+    )
   const fromBlock = BigInt(world.manifest.deployedAtBlock)
   const events = await readEvents(world.client, { address: safe.address, abi: executionAbi, fromBlock, strict: true })
   if (events.some(({ args }) => args.txHash === hash)) return true

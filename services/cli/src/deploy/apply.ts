@@ -134,7 +134,7 @@ export const apply = action({
           ? ['nothing was sent', ...section('Waits', left.waits)].join('\n')
           : planText(left)
       return [
-        `Applied ${input.file}.`,
+        `Applied ${input.file}${left.changes.length > 0 ? ' only in part' : ''}.`,
         ...section('Left for the next apply', left.changes),
         ...notes(left),
         startText(input.file),
