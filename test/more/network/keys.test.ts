@@ -229,6 +229,21 @@ describe('a network whose admin is a Safe', () => {
     expect(await chain.client.getBalance({ address: person(31) })).to.equal(7n)
   })
 
+  it('pulls the brake with its reason, from printed or exported calls', async () => {
+    const printed = await run('nvm brake --pause 1 --reason miscounted --as-calls', BEN)
+    await run(`nvm brake --pause 1 --reason miscounted --unsigned brake.json --from ${safe}`)
+    expect(JSON.parse(printed)).to.deep.equal([
+      { to: read('brake.json').calls[0].to, data: read('brake.json').calls[0].data },
+    ])
+    edit({ from: person(BEN) }, 'brake.json')
+    expect(await apply(BEN, at('brake.json')).catch(String)).to.include(`with --from ${safe}`)
+    edit({ from: safe }, 'brake.json')
+    await apply(BEN, at('brake.json'))
+    writeFileSync(at('brake.json'), printed)
+    await apply(CY, at('brake.json'))
+    expect(await run('pool show')).to.match(/^Deposits and sales of all pools are paused .*\s+reason +"miscounted"/)
+  })
+
   /** It ends when its first transaction is mined. */
   async function interruptCalls(who: number): Promise<void> {
     const stop = (line: string) => /0x\w{64}$/.test(line) && expect.fail('cut off')

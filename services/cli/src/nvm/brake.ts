@@ -2,15 +2,21 @@ import { type BrakeScope, brakeAbi } from '@nexus/cover/onchain/brake'
 import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { type BrakeAction, planBrake, toAdminCall } from '@nexus/governance/brake'
 import type { Call } from '@nexus/governance/call'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { getRequiredRole } from '@nexus/governance/required-role'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
-import { decodeFunctionData } from 'viem'
+import { decodeFunctionData, encodeFunctionData, slice } from 'viem'
+import { toAccount } from 'viem/accounts'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, optional } from '../shared/fields.ts'
-import { reading } from '../shared/network.ts'
-import { rows } from '../shared/output.ts'
+import { roleOptions } from '../shared/named-calls.ts'
+import { type Network, openNetwork, reading } from '../shared/network.ts'
+import { emit, rows } from '../shared/output.ts'
+import { asVerdict } from '../shared/refusal.ts'
 import { transact } from '../shared/transact.ts'
+import { isExport } from '../shared/unsigned.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { actAsSeat, seatOptions } from './as-seat.ts'
 import { planDecision } from './open.ts'
@@ -70,9 +76,21 @@ async function chooseCall(deps: Deps, calls: readonly Call[], reason: string) {
   }
 }
 
+/** An account that can send the calls. The admin comes first, because only it can publish the reason. */
+async function findSender(network: Network, [first]: readonly Call[]) {
+  if (!first) throw new Error('a brake without a call')
+  const selector = slice(first.data, 0, 4)
+  const { role, holders } = await getRequiredRole(network, first.to, selector)
+  // The manager's own functions have no role assigned, which means the admin's.
+  const admins = (await getRequiredRole(network, network.manifest.accessManager, selector)).holders
+  const sender = holders.find(one => admins.includes(one)) ?? holders[0]
+  if (sender) return toAccount(sender)
+  throw inputError('nobody-holds', `no account holds the role ${role}: grant the role first`, { role })
+}
+
 export const brake = action({
   description:
-    'Pause the deposits and sales of all pools and facilities, or end them permanently. Payouts, refunds and collections go on. A seat opens the decision; before the hand-over, the admin acts at once.',
+    'Pause the deposits and sales of all pools and facilities, or end them permanently. Payouts, refunds and collections go on. A seat opens the decision; before the hand-over, the admin acts at once, or with --as-calls if it is a Safe.',
   example: `--seat 2 --reason "Pools count a refund twice" ${sending}`,
   options: {
     seat: optional('n', 'Number of the seat that opens the decision; leave it out before the hand-over', parseSeatId),
@@ -81,15 +99,18 @@ export const brake = action({
     end: flag('End deposits and sales permanently; a ratification. Nobody can undo it'),
     enable: flag('Give roles and classes to the brake of a contract that was added later, if `nexus doctor` asks'),
     facilities: flag('Stop only facilities, and leave the pools open'),
+    asCalls: roleOptions.asCalls,
     ...rationaleOptions,
     ...seatOptions,
   },
   async run(input) {
     const { seat } = input
+    if (input.asCalls && (seat !== undefined || isExport(input)))
+      throw inputError('usage', '--as-calls is for the admin: leave out --seat, --unsigned and --for-safe')
     const scope = input.facilities ? 'facilities' : 'pools'
     const chosen = chooseAction(input)
     const { text: reason } = await rationaleOf(input)
-    const readCalls = ({ network }: Deps) => reading(() => planBrake(network, scope, chosen, reason))
+    const readCalls = ({ network }: Pick<Deps, 'network'>) => reading(() => planBrake(network, scope, chosen, reason))
     if (seat !== undefined)
       return actAsSeat(input, seat, async (deps, keys) => {
         // The reason goes on chain, because pages show it to buyers and depositors.
@@ -109,6 +130,16 @@ export const brake = action({
       const text = rows(actionText(scope, chosen), [['public reason', shown]])
       return { calls: [call], effects: { scope, ...chosen, hasReason }, text }
     }
-    return transact(input, planAsAdmin, { exportable: true })
+    if (!input.asCalls) return transact(input, planAsAdmin, { exportable: true })
+    await asVerdict(async () => {
+      const network = await openNetwork(input)
+      const account = await reading(async () => findSender(network, await readCalls({ network })))
+      const { calls, text } = await planAsAdmin({ network, abi: eventsAndErrorsAbi, account })
+      process.stderr.write(
+        `${text}\nNothing is stopped until ${account.address} sends this: nexus deploy apply --calls FILE\n`,
+      )
+      const file = calls.map(call => ({ to: call.address, data: encodeFunctionData(call) }))
+      emit(false, null, () => JSON.stringify(file, null, 2))
+    })
   },
 })

@@ -23,7 +23,7 @@ export interface RoleOptions {
 }
 
 export const roleOptions = {
-  asCalls: flag('Send nothing; print the calls as JSON for `nexus nvm open --calls`. Needs no key'),
+  asCalls: flag('Send nothing; print the calls for --calls of `nexus nvm open` or `nexus deploy apply`. Needs no key'),
   later: flag('With --as-calls: skip the simulation, for calls that the contract would still refuse now'),
 }
 
