@@ -13,7 +13,7 @@ import type { Address } from 'viem'
 import { toJson } from '../engine/folder.ts'
 import type { RailPool } from './pools.ts'
 import { sum } from './state.ts'
-import { type Clerk, send } from './step.ts'
+import { type Clerk, refusalText, send } from './step.ts'
 import type { RailWorld } from './world.ts'
 
 export const poolFileName = ({ name, year }: RailPool): string => `pools/${name}-${year}.json`
@@ -22,7 +22,7 @@ export const poolFileName = ({ name, year }: RailPool): string => `pools/${name}
 export async function openPool(world: RailWorld, pool: RailPool, treasury: Address, clerk: Clerk): Promise<void> {
   const { deps, folder, file, book } = world
   const name = poolFileName(pool)
-  const written = await writePool(world, pool, treasury, clerk)
+  const written = await writePool(world, pool, treasury)
   const shares =
     file.premiumFeePercent > 0 ? [{ kind: 'rail', account: treasury, percent: file.premiumFeePercent / 100 }] : []
   const signal = findSignal(book, pool.signal)
@@ -52,9 +52,9 @@ export async function openPool(world: RailWorld, pool: RailPool, treasury: Addre
   await folder.saveLock()
 }
 
-function writePool(world: RailWorld, pool: RailPool, treasury: Address, clerk: Clerk) {
+function writePool(world: RailWorld, pool: RailPool, treasury: Address) {
   const { plan } = pool
-  if (!plan) return writeCoverPool(world, pool, treasury, clerk)
+  if (!plan) return writeCoverPool(world, pool, treasury)
   return 'designs' in plan ? writeStagesPool(world, pool, plan.designs) : writePlanPool(world, pool, plan.onForecast)
 }
 
@@ -93,24 +93,38 @@ function writePlanPool({ catalogue, asset }: RailWorld, { year, manager }: RailP
   return { ...pool, offers, sources: Object.fromEntries(unknown.map(({ dataset }) => [dataset, null])) }
 }
 
-async function writeCoverPool(world: RailWorld, pool: RailPool, treasury: Address, { say }: Clerk) {
-  const { name, study, moved, year, manager, startsAt, settings, subsidyPercent: percent } = pool
-  const others = await loadStudies(
-    world,
-    moved.map(({ written }) => written),
-  )
-  const programme = await createProgramme([study ?? [], others].flat(), {
-    file: world.folder.at(poolFileName(pool)),
-    asset: world.asset.address,
-    manager,
-    startsAt,
-    complaintBond: settings.complaintBond,
-    sale: { year, waitingDays: waitingDaysWith(settings.cede) },
+function priceCover(world: RailWorld, pool: RailPool) {
+  const { name, study, moved, year, manager, startsAt, settings } = pool
+  return world.once(`programme ${name}`, async () => {
+    const others = await loadStudies(
+      world,
+      moved.map(({ written }) => written),
+    )
+    return createProgramme([study ?? [], others].flat(), {
+      file: world.folder.at(poolFileName(pool)),
+      asset: world.asset.address,
+      manager,
+      startsAt,
+      complaintBond: settings.complaintBond,
+      sale: { year, waitingDays: waitingDaysWith(settings.cede, settings.waitingDays) },
+    })
   })
+}
+
+/** What speaks against a cover's price, while the file can still change it. */
+export async function listPriceDoubts(world: RailWorld, pool: RailPool): Promise<string[]> {
+  if (pool.plan) return []
+  return priceCover(world, pool).then(
+    ({ implausible, offers }) => [...new Set([...implausible, ...offers.flatMap(({ doubts }) => doubts)])],
+    error => [refusalText(error)],
+  )
+}
+
+async function writeCoverPool(world: RailWorld, pool: RailPool, treasury: Address) {
+  const { settings, subsidyPercent: percent } = pool
+  const programme = await priceCover(world, pool)
   const [skipped] = programme.skipped
   if (skipped) throw inputError('no-result', `${skipped.place} has no price: ${skipped.problem}`)
-  for (const doubt of new Set([...programme.implausible, ...programme.offers.flatMap(({ doubts }) => doubts)]))
-    say(`Warning: ${name}: ${doubt}`)
   // The rail's file renews it, so it names no design.
   const { origin: _, offers, ...fields } = programme.pool
   const subsidised = percent > 0 ? offers.map(offer => ({ ...offer, sponsor: { account: treasury, percent } })) : []

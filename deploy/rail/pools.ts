@@ -148,7 +148,8 @@ async function readCover(
   const seasons = study.design.phases.map(({ season }, _, [first]) =>
     seasonDays(season, year + yearsAfter(first?.season ?? season, season)),
   )
-  const salesEndAt = (Math.min(...seasons.map(({ first }) => first)) - waitingDaysWith(settings.cede)) * DAY
+  const salesEndAt =
+    (Math.min(...seasons.map(({ first }) => first)) - waitingDaysWith(settings.cede, settings.waitingDays)) * DAY
   const startsAt = settings.salesFrom
     ? lastDayBefore(salesEndAt, settings.salesFrom)
     : salesEndAt - DEFAULT_SALES_SECONDS

@@ -10,7 +10,7 @@ import type { Hex } from 'viem'
 import { wait, warning } from '../../engine/items.ts'
 import { badRail } from '../input.ts'
 import type { Motion } from '../motion.ts'
-import { openPool, poolFileName } from '../open-pool.ts'
+import { listPriceDoubts, openPool, poolFileName } from '../open-pool.ts'
 import type { RailPool } from '../pools.ts'
 import { listUnmetProjects } from '../projects.ts'
 import { amountAt, findExecuted, listTreasuryCalls, sum } from '../state.ts'
@@ -76,7 +76,8 @@ async function planOpening(world: RailWorld, pool: RailPool): Promise<RailItem[]
         `it is too late for the pool ${name} of ${year}: deposits end on ${formatUtcSeconds(startsAt)}. Raise "year"${pool.plan ? '' : `, or write a later pools.${name}.salesFrom`}`,
       ),
     ]
-  if (!rail) return []
+  const doubts = (await listPriceDoubts(world, pool)).map(doubt => warning(`${name}: ${doubt}`))
+  if (!rail) return doubts
   // Whoever opens a pool pays its manager's bond.
   if (!world.canPropose && world.sender !== pool.manager) return [wait(`the clerk applies, to open the pool ${name}`)]
   const unmet = pool.moved.length > 0 ? await listUnmetProjects({ ...world, rail }, signal, year) : []
@@ -86,7 +87,7 @@ async function planOpening(world: RailWorld, pool: RailPool): Promise<RailItem[]
       ? `; you pay what its manager's bond lacks of ${settings.complaintBond}`
       : ''
   const text = `open the pool ${poolFileName(pool)}, on sale from ${formatUtcSeconds(startsAt)} to ${formatUtcSeconds(salesEndAt)}${bond}`
-  return [{ kind: 'change', text, run: clerk => openPool(world, pool, rail.treasury, clerk) }]
+  return [...doubts, { kind: 'change', text, run: clerk => openPool(world, pool, rail.treasury, clerk) }]
 }
 
 async function listWaits(world: RailWorld, pool: RailPool, poolId: Hex): Promise<RailItem[]> {

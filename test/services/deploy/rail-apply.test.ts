@@ -223,6 +223,11 @@ describe("a rail's file, applied (long)", () => {
       expect(plan.votes.flatMap(({ motions }) => motions)).to.deep.equal([`adopt the file ${plan.fileHash}`])
     })
 
+    it('ends the sales earlier with a waiting period', async () => {
+      await write({ year: 2019, pools: { flood: { ...money, waitingDays: 61 } } })
+      expect((await clerk.plan()).changes.join()).to.include('on sale from 2019-04-01T00:00:00Z to 2019-05-01')
+    })
+
     it("refuses a point between thousands, and a later year's dyke below the trigger", async () => {
       await write({ pools: { flood: { ...money, capital: '6.000 nxUSD' } } })
       expect((await clerk.tryApply()).error().message).to.include('pools.flood.capital: the point')

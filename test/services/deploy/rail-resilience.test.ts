@@ -284,7 +284,8 @@ describe('a rail that cedes a layer, and builds a dyke (long)', () => {
       const { accounts, dividends } = await report(2019)
       expect(accounts[0]).to.include({
         dividend: formatUnits(dividend, 6),
-        rounds: formatUnits(100n * UNIT + dividend, 6),
+        // The 100 for this round, less the 100 that the last one did not use.
+        rounds: formatUnits(dividend, 6),
         gross: '0',
       })
       expect(dividends[0]).to.include({ place: 'Quay', insured: '3000', 'paid to round': round })

@@ -1,4 +1,6 @@
 /** A rail's file, as `nexus rail plan` and `apply` read it. */
+
+import { DEFAULT_WAITING_DAYS } from '@nexus/cover/design/sale'
 import { playbookFields } from '@nexus/cover/playbooks/schema'
 import { getAddress, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
@@ -34,6 +36,12 @@ const poolSchema = z.strictObject({
     .or(amount)
     .optional()
     .describe("The manager's bond. Whoever applies pays what it lacks"),
+  waitingDays: z
+    .int()
+    .min(DEFAULT_WAITING_DAYS)
+    .max(180)
+    .optional()
+    .describe('Sales end so many days before the season. Default: 14'),
   salesFrom: day.optional().describe('Deposits end and sales begin. Default: 30 days before the sales end'),
   fullPriceOffers: z.boolean().optional().describe('Anybody can also buy the cover without the subsidy'),
   cede: cedingSchema.optional(),

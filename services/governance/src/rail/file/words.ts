@@ -24,7 +24,16 @@ export function describeRailFile(json: unknown): string[] | null {
   ]
 }
 
-function poolText({ id, capital, subsidy, seller, manager, salesFrom, fullPriceOffers }: PoolSettings): string {
+function poolText({
+  id,
+  capital,
+  subsidy,
+  seller,
+  manager,
+  salesFrom,
+  waitingDays,
+  fullPriceOffers,
+}: PoolSettings): string {
   const amounts =
     typeof subsidy === 'string'
       ? [`${subsidy} for each offer`]
@@ -36,6 +45,7 @@ function poolText({ id, capital, subsidy, seller, manager, salesFrom, fullPriceO
     capital && `The treasury deposits ${capital}.`,
     subsidy && `The subsidy is at most ${amounts.join(', ')}, and ${seller ?? 'the clerk'} chooses who gets it.`,
     salesFrom && `Sales begin on ${salesFrom}.`,
+    waitingDays && `The waiting period is ${waitingDays} days.`,
     fullPriceOffers && 'Anybody can buy at the full price.',
   ]
     .filter(Boolean)
