@@ -13,6 +13,7 @@ const LOOPS = [
   'complete',
   'pull',
   'repair',
+  'reclaim',
   'balance',
   'dispute',
   'publish',

@@ -18,7 +18,7 @@ import { watchGaps } from './disputes/gaps.ts'
 import { openLedger } from './disputes/ledger.ts'
 import { createDisputeLoop } from './disputes/wiring.ts'
 import { type GatherDeps, gather } from './gather.ts'
-import { tryReceivePack } from './intake.ts'
+import { receivePack, tryReceivePack } from './intake.ts'
 import { createLeader } from './lead.ts'
 import { tellMembership } from './membership.ts'
 import { ANCHOR } from './operator/doctor/committee.ts'
@@ -26,6 +26,7 @@ import type { LoopName, Parts } from './parts.ts'
 import { createPublisher } from './publish/publisher.ts'
 import { readPublishedPack } from './publish/site.ts'
 import { pullPacks } from './pull.ts'
+import { createReclaimer } from './reclaim.ts'
 import { isInDoubt } from './recovery.ts'
 import { repairPacks } from './repair.ts'
 import type { PackRecord } from './state.ts'
@@ -86,9 +87,7 @@ export function startLoops(parts: Parts): void {
     if (wasStarting) return FIRST_REPAIR_MS
     if (s3?.isUp() === false) return REPAIR_AGAIN_MS
     if (repairedUpTo === 0) repairs.isDue = false
-    const { keepDays } = config.packs
-    const now = registry.head()?.timestamp
-    const keepFrom = keepDays === undefined || now === undefined ? undefined : now - keepDays * 86_400
+    const keepFrom = keepFromOf(parts)
     const onStoreFailure = () => {
       repairs.isDue = true
     }
@@ -108,6 +107,7 @@ export function startLoops(parts: Parts): void {
     if (config.packs.previousS3) log.info({}, 'all packs are copied: "packs.previousS3" can be removed')
     return undefined
   })
+  add('reclaim', config.packs.pullMs, reclaimerOf(parts))
   if (config.publish) add('publish', config.packs.pullMs, publisherOf(parts, config.publish))
   if (config.chain.coverPools) add('collect', config.packs.pullMs, collectorOf(parts, config.chain.coverPools))
   const disputes = createDisputeLoop(parts)
@@ -120,6 +120,32 @@ export function startLoops(parts: Parts): void {
     add('store', 5_000, s3.maintain)
     life.add('requests to the bucket', s3.close) // stopped first, so that no loop waits for a slow store
   }
+}
+
+/** Packs whose window ended before this time are not kept. */
+function keepFromOf({ config, registry }: Parts): number | undefined {
+  const { keepDays } = config.packs
+  const now = registry.head()?.timestamp
+  return keepDays === undefined || now === undefined ? undefined : now - keepDays * 86_400
+}
+
+function reclaimerOf(parts: Parts): LoopOptions['step'] {
+  const { config, identity, database, registry, store, intake } = parts
+  const { clock, log, operator } = identity
+  return createReclaimer({
+    clock,
+    log,
+    database,
+    registry,
+    operator,
+    stores: [
+      async aepId => config.publish && readPublishedPack(config.publish, aepId, config.packs.mostBytes),
+      async aepId => store.zip(aepId),
+    ],
+    isKept: ({ feedId, to }) =>
+      !intake.signedElsewhere.has(feedId) && (intake.feeds?.has(feedId) ?? true) && to >= (keepFromOf(parts) ?? 0),
+    receive: zip => receivePack(intake, zip),
+  })
 }
 
 function collectorOf(parts: Parts, coverPools: Hex): LoopOptions['step'] {

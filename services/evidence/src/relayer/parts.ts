@@ -78,6 +78,7 @@ export type LoopName =
   | 'dispute'
   | 'balance'
   | 'repair'
+  | 'reclaim'
   | 'chain'
   | 'decide'
   | 'anchor'

@@ -18,6 +18,7 @@ const SHARED = new Set([
   'finality-unknown',
   'gas-low',
   'network-not-followed',
+  'pack-lost',
   'signer-failing',
   'source-corrected',
   'source-failing',
