@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { closeSync, mkdirSync, openSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { findExitReason } from './exit-reason.ts'
 import { PING } from './watchdog.ts'
 
 export interface LaunchOptions {
@@ -46,6 +47,8 @@ export interface Kept {
   readonly pid: number | undefined
   /** Ends in a row that nobody asked for. */
   readonly restarts: number
+  /** Of the last such end: the error that the process gave, else the signal or exit status. */
+  readonly endCause?: string | undefined
   /** How many pings in a row the present process has not answered. */
   readonly missedPings: number
   /** Asks for a sign of life. A process that is stopped, blocked or has a hung loop gives none. */
@@ -70,6 +73,7 @@ export function keepRunning(options: KeepOptions): Kept {
   let restarts = 0
   let beganMs = 0
   let missedPings = 0
+  let lastEnd: { reason?: string | undefined; status?: string } = {}
   const isHealthy = () => performance.now() - beganMs > HEALTHY_MS
 
   const begin = () => {
@@ -77,13 +81,17 @@ export function keepRunning(options: KeepOptions): Kept {
     const started = launch(options)
     child = started
     missedPings = 0
-    started.stdio[PONGS]?.on('data', () => {
+    const ending: typeof lastEnd = {} // the reason may arrive after the exit
+    started.stdio[PONGS]?.on('data', (data: Buffer) => {
+      ending.reason ??= findExitReason(data.toString())
       if (child === started) missedPings = 0
     })
     started.once('exit', (status, signal) => {
       if (child === started) child = undefined
       if (!isWanted) return
-      options.onEnd?.(signal ?? `exit status ${status}`)
+      ending.status = signal ?? `exit status ${status}`
+      lastEnd = ending
+      options.onEnd?.(ending.status)
       restarts = isHealthy() ? 1 : restarts + 1
       const pauseMs = options.pauseMs(restarts)
       if (pauseMs !== undefined) timer = setTimeout(begin, pauseMs)
@@ -107,6 +115,9 @@ export function keepRunning(options: KeepOptions): Kept {
     },
     get restarts() {
       return child && isHealthy() ? 0 : restarts
+    },
+    get endCause() {
+      return lastEnd.reason ?? lastEnd.status
     },
     get missedPings() {
       return child ? missedPings : 0

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
@@ -11,6 +11,7 @@ import { freePorts } from '@nexus/runtime/ports'
 import { createServer, listen } from '@nexus/runtime/server'
 import { createWatchdog, MAX_IDLE_MINUTES, watchdog } from '@nexus/runtime/watchdog'
 import { expect } from 'chai'
+import { mergeAlarms } from '../../../services/runtime/src/node/merge-alarms.ts'
 import { eventually } from '../../support/process.ts'
 
 describe('the watchdog', () => {
@@ -133,6 +134,22 @@ describe('a service of a node, which is pinged (long)', () => {
     await eventually('another process', async () => ![pid, undefined].includes(service.process.pid) || undefined)
     expect(() => process.kill(pid, 0)).to.throw('ESRCH')
     expect(pingsUntilKilled()).to.equal(2 * PINGS_PER_LIMIT)
+  })
+
+  it('is an alarm that names the error with which it ended, without secrets', async () => {
+    const pid = await start(`
+      process.on('SIGHUP', async () => {
+        const { inputError } = await import('${import.meta.resolve('@nexus/kit/errors')}')
+        const { reportError } = await import('${import.meta.resolve('../../../services/cli/src/shared/output.ts')}')
+        process.exit(reportError(inputError('restore-incomplete', 'Supply:\\n  http://127.0.0.1/key')))
+      })
+      process.getBuiltinModule('fs').writeFileSync('listening', '')`)
+    await eventually('its handler', async () => existsSync(path.join(folder, 'listening')) || undefined)
+    process.kill(pid, 'SIGHUP')
+    await eventually('the reason', async () => service.process.endCause?.includes('Supply') || undefined)
+    expect(mergeAlarms([await service.look()]).map(({ message }) => message)).to.deep.equal([
+      'ahero has ended once by itself: Supply: http://127.0.0.1 (restore-incomplete)',
+    ])
   })
 
   const hungLoop = `

@@ -1,5 +1,6 @@
 import { ExitCode } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { setExitReason } from '@nexus/runtime/exit-reason'
 import { explain } from './explain.ts'
 
 /** One JSON document on stdout with `--json`, else text for people. Logs and progress go to stderr. */
@@ -25,6 +26,7 @@ export function reportError(error: unknown, asText = false): ExitCode {
   }
   const line = JSON.stringify({ code, message, details }, (_, v) => (typeof v === 'bigint' ? v.toString() : v))
   process.stderr.write(`${asText ? errorText(code, message) : line}\n`)
+  setExitReason(code, known ? message : 'its log has the stack')
   return exitCode
 }
 

@@ -14,7 +14,7 @@ export const isAlarmOf = (
 
 /** The alarms of a node's services, with their names. What several of them see of one cause is one alarm. */
 export function mergeAlarms(
-  states: readonly Pick<ServiceState, 'name' | 'alarms' | 'isReady' | 'restarts'>[],
+  states: readonly Pick<ServiceState, 'name' | 'alarms' | 'isReady' | 'restarts' | 'endCause'>[],
 ): Alarm[] {
   const merged = new Map<string, { alarm: Alarm; names: Set<string> }>()
   for (const { name, alarms } of states)
@@ -28,10 +28,10 @@ export function mergeAlarms(
   const down = states.filter(({ restarts, isReady }) => restarts > 0 && isReady !== true)
   return [
     ...merged.values().map(({ alarm, names }) => ({ ...alarm, message: `${[...names].join(', ')}: ${alarm.message}` })),
-    ...down.map(({ name, restarts }) => ({
+    ...down.map(({ name, restarts, endCause }) => ({
       code: 'service-down',
       subject: name,
-      message: `${name} has ended ${restarts === 1 ? 'once' : `${restarts} times in a row`} by itself`,
+      message: `${name} has ended ${restarts === 1 ? 'once' : `${restarts} times in a row`} by itself${endCause ? `: ${endCause}` : ''}`,
     })),
   ]
 }

@@ -32,6 +32,8 @@ export interface ServiceState {
   unpaid?: string | undefined
   /** It ended so often in a row by itself. */
   restarts: number
+  /** Why it ended the last of these times. */
+  endCause?: string | undefined
   /** Where it answers; undefined if its configuration does not say. */
   url: string | undefined
 }
@@ -100,7 +102,8 @@ export function keepService(
       const isDown = pid === undefined
       if (isDown) answeredMs = nowMs() // it gets the same time for its next start
       const { url, tls } = addressOf(configFile)
-      const state = { name, pid, restarts, url, alarms: lastAlarms, problems: [] }
+      const endCause = restarts > 0 ? process.endCause : undefined
+      const state = { name, pid, restarts, endCause, url, alarms: lastAlarms, problems: [] }
       if (isDown || !url) return { ...state, isReady: isDown ? false : undefined }
       try {
         const {
