@@ -5,11 +5,16 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { openGrids } from '@nexus/cover/grid/for-operators'
+import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
+import { startObservatory } from '@nexus/evidence/observatory/observatory'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
+import { silentLog } from '@nexus/runtime/log'
+import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { readsDailyPublishers } from '../../../services/evidence/src/observatory/daily-publisher.ts'
+import { examineObservatory } from '../../../services/evidence/src/observatory/doctor.ts'
 import { sourcesCheck } from '../../../services/evidence/src/observatory/source-check.ts'
 import { withGrids } from '../../../services/evidence/src/packs/grid-inputs.ts'
 import { limitFor } from '../../../services/evidence/src/packs/host-limit.ts'
@@ -115,6 +120,49 @@ describe("a node's use of publishers", () => {
         rmSync(folder, { recursive: true })
       }
     })
+
+  it('has a running observatory ask a grid for the doctor, once a minute', async () => {
+    let requests = 0
+    const server = createServer(({ url }, response) => {
+      if (url?.endsWith('.tif')) requests++
+      response.writeHead(403).end('{}')
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const baseUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-probe-'))
+    const plain = feedOn('open-meteo')
+    const feed = {
+      ...plain,
+      source: { ...plain.source, dataset: 'millet', options: {} },
+      datasetVersion: '2027; product=CHIRPS version=3.0 step=pentad variable=rain place=Niamey cells=13.525,2.075',
+    }
+    const file = path.join(folder, 'observatory.json')
+    writeFileSync(
+      file,
+      JSON.stringify({
+        chain: { chainId: 31_337, rpcUrls: [baseUrl], registry: `0x${'11'.repeat(20)}` },
+        listen: { port: (await freePorts(1))[0] },
+        relayers: [baseUrl],
+        jobs: [{ name: 'millet', feed, window: { from: '2099-01-01T00:00:00Z', to: '2099-02-01T00:00:00Z' } }],
+        sources: { 'chirps-v3': { kind: 'grid', baseUrl, licence: 'CC-BY-4.0' } },
+        storeDir: 'store',
+        databaseFile: 'observatory.db',
+      }),
+    )
+    const config = readObservatoryConfig(file)
+    const observatory = await startObservatory(config, { log: silentLog, openGrids })
+    try {
+      for (let run = 0; run < 2; run++) {
+        const findings = (await examineObservatory(config)).filter(({ check }) => check === 'source')
+        expect(findings.map(({ state, found }) => `${state} ${found}`).join()).to.match(/^bad a cover needs chirps-v3/)
+      }
+      expect(requests).to.equal(1)
+    } finally {
+      await observatory.stop()
+      server.close().closeAllConnections()
+      rmSync(folder, { recursive: true })
+    }
+  })
 
   it('tests no outside host for a chain on this machine', async () => {
     const real = globalThis.fetch

@@ -1,24 +1,32 @@
 import path from 'node:path'
 import { examineCommon } from '@nexus/runtime/doctor/examine'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
-import { httpTransport, type Transport } from '@nexus/runtime/transport'
+import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
+import { localUrl } from '@nexus/runtime/listen-address'
+import { httpTransport, jsonOf, type Transport } from '@nexus/runtime/transport'
 import type { ObservatoryConfig } from './config.ts'
 import { checkSourceFiles } from './source-check.ts'
 
 const TIMEOUT_MS = 5_000
+const SOURCES_TIMEOUT_MS = 30_000
 
 /** Looks for the usual mistakes of an observatory, and asks it for its alarms. It changes nothing, and the observatory may be running. */
 export async function examineObservatory(config: ObservatoryConfig, shared?: SharedChecks): Promise<Finding[]> {
   const chains = [config, ...config.alsoOn]
   const folders = [path.dirname(config.databaseFile), config.storeDir]
-  const { findings } = await examineCommon({ folders, chains, listens: config, service: { isStrict: true } }, shared)
+  const { findings, report } = await examineCommon(
+    { folders, chains, listens: config, service: { isStrict: true } },
+    shared,
+  )
   const transport = httpTransport(config.tls ?? config.clientTls, { acceptsMoved: true })
   try {
     return [
       ...findings,
       checkCovers(config),
       ...checkSourceFiles(config.sources),
+      ...(report
+        ? await askSources(transport, config)
+        : [unknown('source', 'only a running observatory asks the publishers')]),
       ...(await Promise.all(chains.flatMap(({ relayers }) => relayers.map(url => checkRelayer(transport, url))))),
     ]
   } finally {
@@ -34,6 +42,18 @@ const checkCovers = ({ chain, jobs }: ObservatoryConfig): Finding =>
         `it measures only its ${jobs.length} hand-written jobs, and no cover that is sold`,
         'Add chain.coverPools and chain.assets from the manifest.',
       )
+
+/** The observatory asks them: it knows the sold covers, and shares the publishers' limits with its node. */
+async function askSources(transport: Transport, config: ObservatoryConfig): Promise<Finding[]> {
+  const url = `${localUrl(config)}/sources`
+  try {
+    const answer = await transport.request({ method: 'GET', url, timeoutMs: SOURCES_TIMEOUT_MS, mostBytes: 1_000_000 })
+    const body = jsonOf(answer) as { findings?: Finding[] } | undefined // our own service's answer
+    return body?.findings ?? [unknown('source', `${url} answers with status ${answer.status}`)]
+  } catch (error) {
+    return [unknown('source', (error as Error).message)]
+  }
+}
 
 async function checkRelayer(transport: Transport, relayer: string): Promise<Finding> {
   try {

@@ -370,7 +370,8 @@ export async function startObservatory(
   }
   return startService({ log, clock, random: deps.random, failures }, async frame => {
     const { life, keep, serve, repeat, check, tell } = frame
-    const catalogue = withPackSources(loadCatalogue(config.packsDir), config.addedPacks)
+    const builtIn = loadCatalogue(config.packsDir)
+    const catalogue = withPackSources(withGrids(builtIn, deps.openGrids, config.storeDir), config.addedPacks)
     const chains = assemble(config, { ...deps, onStep }, { log, keep, catalogue, metrics })
     const passes = new Map<ChainParts, PassState>()
     const raiseAlarms = watchJobs(catalogue)
@@ -404,6 +405,13 @@ export async function startObservatory(
         }
       },
     })
+    const sources = sourcesCheck({
+      catalogue,
+      sources: config.sources,
+      chain: config.chain,
+      listWanted: () => listWanted(chains, config.jobs),
+    })
+    server.get('/sources', async () => ({ findings: await sources.probe() }))
     server.get('/jobs', async () => ({ jobs: reports() }))
     server.get('/', async (_, reply) => reply.type('text/html; charset=utf-8').send(renderJobs(reports())))
     const url = await serve(server, config.listen)
@@ -435,14 +443,7 @@ export async function startObservatory(
     }
     const collectMs = Math.max(config.chain.pollMs, Math.min(COLLECT_EVERY_MS, config.sourceRetryMs))
     repeat('collect', collectMs, collectFor(chains, config, { catalogue, clock, log, keep }))
-    check(
-      sourcesCheck({
-        catalogue,
-        sources: config.sources,
-        chain: config.chain,
-        listWanted: () => listWanted(chains, config.jobs),
-      }),
-    )
+    check(sources)
     const [first] = chains
     if (first)
       await tell(config.alerts, {
@@ -452,7 +453,15 @@ export async function startObservatory(
       })
     const { studio } = config
     if (studio && first && deps.studioServer) {
-      const studioServer = await deps.studioServer({ config, studio, catalogue, chain: first.chain, clock, log })
+      const withoutGrids = withPackSources(builtIn, config.addedPacks) // visitors must not hold up the cuts of sold covers
+      const studioServer = await deps.studioServer({
+        config,
+        studio,
+        catalogue: withoutGrids,
+        chain: first.chain,
+        clock,
+        log,
+      })
       log.info({ url: await serve(studioServer, studio.listen) }, 'observatory serves the studio')
     }
     log.info({ url, jobs: config.jobs.length, relayers: config.relayers.length }, 'observatory serves')

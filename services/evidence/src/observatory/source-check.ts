@@ -1,6 +1,7 @@
 /** Asks the sources of sold covers before their windows end, so that an expired login or a dead server shows in time. */
 
 import { accessSync, constants } from 'node:fs'
+import { setTimeout as delay } from 'node:timers/promises'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
@@ -10,8 +11,8 @@ import type { ChainConfig } from '@nexus/runtime/config'
 import type { Check } from '@nexus/runtime/doctor/check'
 import { isOnThisMachine } from '@nexus/runtime/doctor/endpoint'
 import { fault } from '@nexus/runtime/doctor/fault'
-import { type Finding, good } from '@nexus/runtime/finding'
-import { hostOf } from '@nexus/runtime/secrets'
+import { type Finding, good, unknown } from '@nexus/runtime/finding'
+import { hostOf, withoutSecrets } from '@nexus/runtime/secrets'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { splitFeed } from '../packs/feed-sources.ts'
 import { findCutGrid } from '../packs/grid-inputs.ts'
@@ -23,6 +24,10 @@ import { httpAccessOf, type Wanted } from '../scope/collector.ts'
 const EVERY_MS = 600_000
 /** Publishers block those who keep asking the same. */
 const AGAIN_MS = 6 * 3_600_000
+/** Doctors share a result for this long, so that no caller can use up a publisher's limit. */
+const SHARE_MS = 60_000
+/** The observatory's server closes a connection that is silent for 20 s. */
+const PROBE_MS = 15_000
 const CONFIRMATIONS = 3
 /** Old enough to be published, and new enough not to be forgotten. */
 const AGE_DAYS = 10
@@ -65,12 +70,24 @@ interface Sample {
   request(): Promise<unknown>
 }
 
-export function sourcesCheck({ catalogue, sources, chain, listWanted, clock = systemClock }: SourceCheckDeps): Check {
+interface SourcesCheck extends Check {
+  /** For the doctor: asks each source now, and raises no alarm. */
+  probe(): Promise<Finding[]>
+}
+
+export function sourcesCheck({
+  catalogue,
+  sources,
+  chain,
+  listWanted,
+  clock = systemClock,
+}: SourceCheckDeps): SourcesCheck {
   /** A network for practice troubles no publisher. */
   const isPractice = isDevelopmentChain(chain.chainId) || chain.rpcUrls.every(isOnThisMachine)
   const nowSeconds = () => Math.floor(clock.nowMs() / 1_000)
   let results = new Map<string, { nextAtMs: number; failures: Finding[] }>()
   let isStarting = true
+  let probed: { atMs: number; findings: Promise<Finding[]> } | undefined
 
   async function toSample(feed: FeedSpec): Promise<Sample | null> {
     const { dataset, options } = feed.source
@@ -125,9 +142,24 @@ export function sourcesCheck({ catalogue, sources, chain, listWanted, clock = sy
     }
   }
 
+  async function probeOne(sample: Sample): Promise<Finding> {
+    const outcome = await Promise.race([ask(sample), delay(PROBE_MS, 'slow' as const, { ref: false })])
+    if (outcome === 'answers') return good('source', `${sample.name} answers`)
+    if (outcome === 'slow') return unknown('source', `${sample.name} has not answered in ${PROBE_MS / 1_000} s`)
+    if (outcome === 'not-asked') return unknown('source', `${sample.name} cannot be asked now`)
+    return { ...outcome, found: withoutSecrets(outcome.found) }
+  }
+
   return {
     name: 'the sources',
     everyMs: EVERY_MS,
+    probe() {
+      if (!probed || Math.abs(clock.nowMs() - probed.atMs) >= SHARE_MS) {
+        const findings = listSamples().then(samples => Promise.all([...samples.values()].map(probeOne)))
+        probed = { atMs: clock.nowMs(), findings }
+      }
+      return probed.findings
+    },
     async run(signal) {
       // After a start, work that is due comes first.
       const samples = isStarting ? [] : await listSamples()
