@@ -70,7 +70,12 @@ export async function advanceSafe(
     } else if (signature) admin.say(`${owner} must sign again: it signed other calls, or their date has passed`)
   }
   await writeDraft(world, safe.address, { ...draft, signatures }, calls)
-  if (Object.keys(signatures).length < safe.threshold) return progress
+  if (Object.keys(signatures).length < safe.threshold) {
+    const own = admin.account.address
+    const why = safe.owners.includes(own) ? 'has signed already' : 'is no owner'
+    if (progress === 'waiting') admin.say(`your key ${own} adds no signature for the Safe ${safe.address}: it ${why}`)
+    return progress
+  }
   const data = encodeExecution(multiSend, calls, concat(Object.values(signatures)))
   await send(admin, [
     { label: `send transaction ${safe.nonce} of the Safe ${safe.address}`, to: safe.address, value: 0n, data },

@@ -240,6 +240,9 @@ describe('a network whose admin is a Safe', () => {
     edit({ from: safe }, 'brake.json')
     await apply(BEN, at('brake.json'))
     writeFileSync(at('brake.json'), printed)
+    const said: string[] = []
+    for (const who of [BEN, DEPLOYER]) await applyOn('server', who, at('brake.json'), line => void said.push(line))
+    expect(said.join()).to.match(/it has signed already.*it is no owner/)
     await apply(CY, at('brake.json'))
     expect(await run('pool show')).to.match(/^Deposits and sales of all pools are paused .*\s+reason +"miscounted"/)
   })
