@@ -11,8 +11,10 @@ import { backupCheck, recordBackup, scheduleBackups } from '@nexus/runtime/backu
 import { readNodeConfig } from '@nexus/runtime/node/config'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import { startBackups } from '../../../services/cli/src/node/backup-bucket.ts'
+import { checkBackupBucket, startBackups } from '../../../services/cli/src/node/backup-bucket.ts'
 import { findBackupScope, knownServices } from '../../../services/cli/src/node/backup-scope.ts'
+import { withNames } from '../../../services/cli/src/node/doctor.ts'
+import { checkPublicStore } from '../../../services/evidence/src/relayer/publish/check.ts'
 import { nexus } from '../../support/nexus.ts'
 import { s3Error, startS3Sandbox } from '../relayer/support/s3.ts'
 import { configOf, json, KEPT, layNode, put, SECRETS } from './node.ts'
@@ -134,12 +136,34 @@ describe('a lost server', () => {
     expect((await backupCheck(at('node'), config).run())[0]?.found).to.equal('the last backup is 0 h old')
     for (const [name, bytes] of s3.objects) expect(name + Buffer.from(bytes)).not.to.match(/SECRET|relayer|SQLite/)
     lose()
+    const killed = ['.node.backup.0123456789ab.tmp.0123456789ab.tmp', 'node.0123456789ab.tmp']
+    for (const name of [...killed, 'node.tmp']) put(at(name, 'passphrase'), 'secret')
     const { status, stderr } = await nexus(['node', 'restore', 'network.json', '--dir', at('node')], { cwd: root })
     expect(status, stderr).to.equal(0)
     for (const name of [...KEPT, ...PUBLISHED, 'hook', 'people.csv']) expect(text(at(name))).to.equal(name)
+    expect([...killed, 'node.tmp'].filter(name => existsSync(at(name)))).to.deep.equal(['node.tmp'])
     expect(existsSync(at('admin'))).to.equal(false)
     for (const name of SECRETS.filter(one => !one.endsWith('s3.json')))
       expect(text(at(name))).to.equal(`SECRET ${name}\n`)
+  })
+
+  it('is warned of by the doctor, which names each failing bucket once', async () => {
+    const backup = { s3: s3.bucket('backups'), keyFile: safe('backup.key'), everyHours: 1, keepDays: 1 }
+    const publish = { publicUrl: s3.bucket('public').url, s3: s3.bucket('public') }
+    const check = () => Promise.all([checkBackupBucket(backup), checkPublicStore(publish)])
+    expect(
+      (await check()).map(({ state }) => state),
+      'a private bucket',
+    ).to.deep.equal(['good', 'warning'])
+    s3.fault = () => s3Error(503, 'SlowDown')
+    const findings = withNames([
+      { name: 'a', findings: await check() },
+      { name: 'b', findings: await check() },
+    ])
+    expect(findings.map(one => `${one.state} ${one.check}: ${one.found}`)).to.deep.equal([
+      `bad a, b: bucket: backup.s3 (${backup.s3.url}): the bucket refused the listing: HTTP 503 SlowDown`,
+      `bad a, b: public store: ${publish.publicUrl}/refusals answers with status 503`,
+    ])
   })
 
   it('has only whole backups in its bucket, which share their chunks and are thinned out', async () => {

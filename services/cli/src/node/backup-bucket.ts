@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { openBucket, readCredentials } from '@nexus/evidence/relayer/s3/client'
+import { isStoreFailure, openBucket, readCredentials, storeFailure } from '@nexus/evidence/relayer/s3/client'
 import { type Archive, downloadBackup, pruneBackups, uploadBackup } from '@nexus/runtime/backup/archive'
 import { openBackupCipher } from '@nexus/runtime/backup/cipher'
 import { type BackupConfig, backupSchema, resolveBackup } from '@nexus/runtime/backup/config'
@@ -13,17 +13,46 @@ import type { Node } from '@nexus/runtime/backup/plan'
 import { recordBackup, scheduleBackups } from '@nexus/runtime/backup/schedule'
 import { systemClock } from '@nexus/runtime/clock'
 import { readConfig, resolveFrom } from '@nexus/runtime/config'
+import { bad, type Finding, good } from '@nexus/runtime/finding'
 import { newFolder } from '@nexus/runtime/new-folder'
 import { openStore } from '@nexus/runtime/sqlite'
 import { z } from 'zod'
 
 const REQUEST_TIMEOUT_MS = 120_000
+const CHECK_TIMEOUT_MS = 10_000
 /** The next attempt keeps the chunks that this one has uploaded. */
 const BACKUP_TIMEOUT_MS = 6 * 3_600_000
 
-function openArchive({ s3, keyFile }: BackupConfig): Archive {
+function openArchive({ s3, keyFile }: BackupConfig, timeoutMs = REQUEST_TIMEOUT_MS): Archive {
   readCredentials(s3.credentialsFile) // its errors name the file, and those of a request do not
-  return { cipher: openBackupCipher(keyFile), bucket: openBucket(s3, { timeoutMs: REQUEST_TIMEOUT_MS }) }
+  const bucket = openBucket(s3, { timeoutMs })
+  function nameBucket(error: unknown): never {
+    throw isStoreFailure(error) ? storeFailure(`backup.s3 (${s3.url}): ${error.message}`, error.cause) : error
+  }
+  return {
+    cipher: openBackupCipher(keyFile),
+    bucket: {
+      get: name => bucket.get(name).catch(nameBucket),
+      put: (name, bytes, contentType) => bucket.put(name, bytes, contentType).catch(nameBucket),
+      delete: name => bucket.delete(name).catch(nameBucket),
+      list: (start, after) => bucket.list(start, after).catch(nameBucket),
+    },
+  }
+}
+
+/** For the doctor. It writes nothing, so only a backup shows that uploads work. */
+export async function checkBackupBucket(config: BackupConfig): Promise<Finding> {
+  try {
+    const { bucket, cipher } = openArchive(config, CHECK_TIMEOUT_MS)
+    await bucket.list(`${cipher.id}/`)
+    return good('bucket', `${config.s3.url} can be listed`)
+  } catch (error) {
+    return bad(
+      'bucket',
+      (error as Error).message,
+      'Check that the store runs, and the URL, region and files under "backup".',
+    )
+  }
 }
 
 /** @throws NexusError `store-in-use` while another backup of this node runs */

@@ -1,4 +1,4 @@
-import { rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { temporaryName } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
@@ -52,6 +52,17 @@ export async function backUpNode(options: BackupOptions): Promise<void> {
 
 type RestoreOptions = Options & { passphrase?: string; lostDisk?: true; snapshot?: string }
 
+/** A killed restore leaves folders with keys in plain text. A download that was kept on purpose has a `.gitignore`. */
+function removeLeftovers(folder: string, backup: string): void {
+  const { dir: parent, base } = path.parse(folder)
+  for (const name of existsSync(parent) ? readdirSync(parent) : []) {
+    if (name === path.basename(backup)) continue
+    const [, stem] = /^(.+?)(\.[0-9a-f]{12}\.tmp)+$/.exec(name) ?? []
+    if ((stem === base || stem === `.${base}.backup`) && !existsSync(path.join(parent, name, '.gitignore')))
+      rmSync(path.join(parent, name), { recursive: true, force: true })
+  }
+}
+
 async function restore(backup: string, { dir, passphrase, lostDisk, snapshot: wanted }: RestoreOptions) {
   const options = {
     roles: nodeRoles,
@@ -79,6 +90,7 @@ async function restore(backup: string, { dir, passphrase, lostDisk, snapshot: wa
 export async function restoreNode(backup: string, options: RestoreOptions): Promise<void> {
   const { dir, json } = options
   const { folder, service, missing, left, recovered, snapshot, download } = await restore(backup, options)
+  removeLeftovers(folder, backup)
   const passphrases = missing.filter(({ setting }) => setting.endsWith('passphraseFile')).map(({ file }) => file)
   const start = service ? wordsFor(service.role, service.configFile) : ['node', 'run', '--dir', dir]
   emit(json === true, { folder, passphrases, missing, left, recovered, snapshot, download }, () =>

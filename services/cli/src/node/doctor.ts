@@ -9,6 +9,7 @@ import { errorFields } from '@nexus/runtime/log'
 import { listOwnChecks } from '@nexus/runtime/node/checks'
 import { checkAlerts, readNodeConfig } from '@nexus/runtime/node/config'
 import { emitFindings } from '../shared/findings.ts'
+import { checkBackupBucket } from './backup-bucket.ts'
 import { checkFilesOf, examineService, findingsOf } from './examine.ts'
 import { roleOf, roles, servicesOf } from './roles.ts'
 
@@ -39,6 +40,7 @@ export async function examineNode(options: {
       ...checkFilesOf({}, path.resolve(dir, NODE_FILE), []),
       ...checkAlerts(settings),
       ...(await Promise.all(listOwnChecks(dir, settings).map(runOnce))).flat(),
+      ...(settings.backup ? [await checkBackupBucket(settings.backup)] : []),
       ...(options.testAlert && settings.alerts ? await sendTestAlert(settings.alerts, 'Nexus node') : []),
     ],
   }
@@ -52,10 +54,16 @@ function onlyServiceIn(dir: string): string | undefined {
   return found.length === 1 ? found[0] : undefined
 }
 
-/** What services share is listed once, with the names of all. */
-function withNames(services: readonly { name: string; findings: Finding[] }[]): Finding[] {
-  const names = new Map<Finding, Set<string>>()
+/** What services share, and a problem that several have, is listed once, with the names of all. */
+export function withNames(services: readonly { name: string; findings: Finding[] }[]): Finding[] {
+  const merged = new Map<Finding | string, { finding: Finding; names: Set<string> }>()
   for (const { name, findings } of services)
-    for (const finding of findings) names.set(finding, (names.get(finding) ?? new Set<string>()).add(name))
-  return [...names].map(([finding, of]) => ({ ...finding, check: `${[...of].join(', ')}: ${finding.check}` }))
+    for (const finding of findings) {
+      const key = finding.state === 'good' ? finding : JSON.stringify(finding)
+      merged.set(key, { finding, names: (merged.get(key)?.names ?? new Set<string>()).add(name) })
+    }
+  return [...merged.values()].map(({ finding, names }) => ({
+    ...finding,
+    check: `${[...names].join(', ')}: ${finding.check}`,
+  }))
 }

@@ -17,7 +17,7 @@ export interface PublisherDeps extends CopierDeps {
 }
 
 const MAX_REFUSALS = 100
-const REFUSALS = 'refusals'
+export const REFUSALS = 'refusals'
 
 /**
  * Copies anchored packs with their receipts, proof files and the list of refusals, to the operator's public store.

@@ -6,6 +6,7 @@ import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import { bad, type Finding, unknown } from '@nexus/runtime/finding'
 import { addressIn } from '@nexus/runtime/keystore'
 import type { RelayerConfig } from '../../config.ts'
+import { checkPublicStore } from '../../publish/check.ts'
 import { checkBuckets } from '../../s3/check.ts'
 import { withDatabaseCopy } from '../snapshot.ts'
 import { checkBalance, checkMembership } from './committee.ts'
@@ -24,6 +25,7 @@ export async function examine(config: RelayerConfig, shared?: SharedChecks): Pro
     ...(await checkFiles(config)),
     ...common.findings,
     ...(own ? await checkOperator(config, own, common) : []),
+    ...(config.publish ? [await checkPublicStore(config.publish)] : []),
     ...(await checkStore(config, own, common)),
   ]
 }
