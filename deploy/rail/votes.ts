@@ -72,7 +72,9 @@ function explainHeld({ asset }: RailWorld, held: Held): Note[] {
   const refuse = (why: string) => [warning(`not proposed: ${held.motion.text}. ${why}`)]
   switch (held.kind) {
     case 'differs':
-      return refuse(`Proposal ${held.proposal.number} has other terms for it, and is ${held.proposal.state}`)
+      return refuse(
+        `Proposal ${held.proposal.number} has other terms for it, and is ${held.proposal.state}. ${isUnderWay(held.proposal) ? 'Unless it is cancelled or defeated, your' : 'Your'} edit holds only from the next year`,
+      )
     case 'too-late':
       return refuse(`It must be executed before ${formatUtcSeconds(held.deadline)}, and no vote is that quick`)
     case 'over-budget':

@@ -1,6 +1,6 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
-import { placeKey, readPlace } from '../premiums/catalogue.ts'
+import { isOtherPeril, placeKey, readPlace } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import type { Offer } from '../premiums/offer.ts'
 import { type Applicant, findRelations } from './relations.ts'
@@ -24,6 +24,6 @@ export async function readTerms(deps: SellerDeps, applicant: Applicant, ...cover
 export const isSameSeason = (a: Offer, b: Offer): boolean =>
   a.pool.poolId === b.pool.poolId || (a.windowStartsAt < b.windowEndsAt && b.windowStartsAt < a.windowEndsAt)
 
-/** Of one season, for different places. */
+/** Of one season and peril, for different places. */
 export const isElsewhere = (a: Offer, b: Offer): boolean =>
-  isSameSeason(a, b) && placeKey(readPlace(a)) !== placeKey(readPlace(b))
+  isSameSeason(a, b) && placeKey(readPlace(a)) !== placeKey(readPlace(b)) && !isOtherPeril(a, b)

@@ -24,6 +24,14 @@ export const readPlace = ({ untrustedDocument, parts }: Offer): string =>
 
 export const placeKey = (place = ''): string => plainWords(place).replaceAll(' ', '')
 
+/** Each peril can divide a town in its own way. One that is unknown may be the same. */
+export function isOtherPeril(a: Offer, b: Offer): boolean {
+  if (a.pool.poolId === b.pool.poolId) return false
+  return a.parts.every(({ untrusted: one }) =>
+    b.parts.every(({ untrusted: other }) => one && other && one.peril !== other.peril),
+  )
+}
+
 /** The place tells a pool's offers apart, so the rest is shortened first. */
 function nameOffer(offer: Offer, given: string | undefined): string {
   const place = readPlace(offer).slice(0, MAX_NAME - 12)
@@ -104,9 +112,10 @@ export async function chooseOffer(
   if (cover || !sellsPools(deps)) {
     const named = chooseCover(sold, cover)
     const isElsewhere = named.place && local.length > 0 && !local.includes(named)
-    return isElsewhere
-      ? `this cover is for ${named.place}, and this person's place has its own: leave out --cover`
-      : named
+    for (const own of isElsewhere ? local : [])
+      if (!isOtherPeril(await deps.offers.read(named.cover), await deps.offers.read(own.cover)))
+        return `this cover is for ${named.place}, and this person's place has its own: leave out --cover`
+    return named
   }
   const places = [...new Set(sold.map(one => one.place))]
   const [only, other] = await keepCurrent(deps, place === '' && places.length === 1 ? sold : local)
