@@ -40,8 +40,8 @@ export const [EAST, WEST] = [toHex(1, { size: 32 }), toHex(2, { size: 32 })]
 const KENYA = { country: 'KE', currency: 'KES' }
 const TOKEN = 'a token of the test'
 
-/** Two places. A cover costs 10 %, of which a sponsor pays half. */
-function modelPools() {
+/** Two places. A cover costs 10 %, of which a sponsor pays half. @param raw any transaction of the seller */
+function modelPools(raw: Hex) {
   const held = new Map<string, bigint>()
   const balanceOf = (holder: string, cover: bigint) => held.get(`${holder.toLowerCase()} ${cover}`) ?? 0n
   const sent = new Map<string, { data: Hex; state: string; success?: boolean }>()
@@ -89,7 +89,7 @@ function modelPools() {
     },
     calls: {
       get: (key: string) => sent.get(key),
-      attemptsOf: (key: string) => (sent.get(key)?.state === 'mined' ? [{ nonce: 0, hash: key }] : []),
+      attemptsOf: (key: string) => (sent.get(key)?.state === 'mined' ? [{ nonce: 0, hash: key, raw }] : []),
     },
   }
   function mine(deps: SellerDeps): void {
@@ -126,11 +126,11 @@ export async function openOffice(databaseUrl?: string, { hasReplica = false } = 
   const vault = { folder: file('vault'), keyFile: file('key') }
   createVaultKey(vault.keyFile)
   const transport = httpTransport()
-  const pools = modelPools()
+  const account = privateKeyToAccount(accounts.providers.phones.privateKey)
+  const pools = modelPools(await account.signTransaction({ chainId: 31_337, maxFeePerGas: 1n }))
   const own = openLedger(null)
   let nowMs = Date.UTC(2027, 1, 1)
   const clock = { ...systemClock, nowMs: () => nowMs++ }
-  const account = privateKeyToAccount(accounts.providers.phones.privateKey)
 
   async function start() {
     const store = openBridgeJournal(
