@@ -54,12 +54,18 @@ export function planReplacement(world: World, name: string, { signer, create }: 
 }
 
 const nameOf = (key: Hex): string => `${names.revoked}/${key.toLowerCase()}`
-const placeOf = (key: Hex): string => `${names.node}/${nameOf(key)}`
+export const placeOf = (key: Hex): string => `${names.node}/${nameOf(key)}`
 
-/** The bridge's revoked keys that are here and still sign. `planFormerProviders` warns of the others' money. */
+/** The revoked accounts of all services. */
+export function listFormerKeys(world: World): Hex[] {
+  const all = [...(listFormerProviders(world) ?? []), ...Object.values(world.folder.lock.formerKeys ?? {}).flat()]
+  return [...new Set(all.map(one => getAddress(one)))]
+}
+
+/** The revoked keys that are here and still sign. */
 export async function listUsableFormerKeys(world: World): Promise<{ name: string; address: Hex }[]> {
   const usable = []
-  for (const address of listFormerProviders(world) ?? []) {
+  for (const address of listFormerKeys(world)) {
     const name = nameOf(address)
     const signer = await openKey(findKeystore(world.folder, name))
       .then(({ account }) => testSignature(account).then(() => account.address))

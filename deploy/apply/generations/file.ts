@@ -60,7 +60,10 @@ export function deriveFile(file: NetworkFile, fileName: string, generation: numb
     for (const later of listOwnOperators({ ...file, operators }))
       for (const field of ['name', 'signer', 'store'] as const)
         if (later[field] && isShared(first[field], later[field]))
-          throw badNetwork(fileName, `${place}.operators: ${later.name} needs another ${field} than ${first.name}`)
+          throw badNetwork(
+            fileName,
+            `${place}.operators: ${later.name} needs another ${field} than ${first.name} of generation 1`,
+          )
 
   const settings: Record<string, Settings> = { ...own.settings }
   for (const [service, inherited] of Object.entries(file.settings)) {

@@ -1,4 +1,4 @@
-/** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left and of a retired or revoked bridge. */
+/** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left, of a retired bridge and of revoked keys. */
 
 import { transferCall } from '@nexus/chain/token'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
@@ -14,7 +14,7 @@ import { NOBODY } from '../deliver.ts'
 import { limitFees, readGasPrice } from '../fee-limit.ts'
 import { names } from '../folder.ts'
 import { findKeystore } from '../members.ts'
-import { listUsableFormerKeys } from '../revoked-keys.ts'
+import { listFormerKeys, listUsableFormerKeys, placeOf } from '../revoked-keys.ts'
 import { type Admin, type Item, type Step, send, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 import { readWantedCommittee } from './committee.ts'
@@ -26,14 +26,13 @@ const KEPT_GAS = 300_000n
 export const planReturns: Step = async world => {
   if (world.contracts) return []
   const bonds = await Promise.all([world.file.admin, ...world.otherAdmins].map(payer => planBonds(world, payer)))
-  if (world.sender === NOBODY) return bonds.flat()
   // A leaver's money could go to a mistyped address, before that has applied once.
   const isProven =
     world.safes.has(world.file.admin) ||
     [undefined, world.file.admin].includes(world.sender) ||
     (await world.client.getTransactionCount({ address: world.file.admin })) > 0
-  if (!isProven) return bonds.flat()
-  const leavers = [...(await listLeavers(world)), ...(await listUsableFormerKeys(world))]
+  const canSend = isProven && world.sender !== NOBODY
+  const leavers = canSend ? [...(await listLeavers(world)), ...(await listUsableFormerKeys(world))] : []
   return [...bonds.flat(), ...(await planTokens(world, leavers)), ...(await planGas(world, leavers))]
 }
 
@@ -124,14 +123,23 @@ async function planTokens(world: World, leavers: readonly Leaver[]): Promise<Ite
 async function planGas(world: World, leavers: readonly Leaver[]): Promise<Item[]> {
   const { client, file } = world
   const items: Item[] = []
-  for (const { name, address } of leavers) {
+  for (const address of new Set([...leavers.map(one => one.address), ...listFormerKeys(world)])) {
     // The share covers the data fee of a rollup, which the price of gas leaves out.
     const keptWei = KEPT_GAS * (await readGasPrice(world)) + parseEther(file.funding.gas) / 100n
     const readSpare = async () => (await client.getBalance({ address })) - keptWei
     const spareWei = await readSpare()
     if (spareWei < 2n * keptWei) continue
+    const name = leavers.find(one => one.address === address)?.name
+    if (name === undefined) {
+      items.push(
+        warning(
+          `about ${etherText(spareWei, file.chain.id)} stays with the revoked ${address}: to take it back, apply with a key on the machine that has ${placeOf(address)}`,
+        ),
+      )
+      continue
+    }
     const text = `take back about ${etherText(spareWei, file.chain.id)} from ${name}, which keeps ${etherText(keptWei, file.chain.id)} for fees`
-    async function run(admin: Admin) {
+    const run = async (admin: Admin) => {
       const call = { label: text, to: file.admin, data: '0x', value: await readSpare() } as const
       await send(await openLeaver(world, admin, name), [call])
     }

@@ -266,6 +266,18 @@ describe('a network whose admin is a Safe', () => {
     expect(await chain.client.getBalance({ address: person(32) })).to.equal(3n)
   })
 
+  it("names a revoked keeper's gas, and takes it back where its key is", async () => {
+    const keeper = getAddress(read('network.lock.json').keys.keeper)
+    await chain.request('hardhat_setBalance', keeper, toHex(parseEther('20')))
+    edit({ revokedKeys: [keeper], keeper: undefined })
+    expect((await applyOn('server')).left.warnings.join()).to.include(`stays with the revoked ${keeper}`)
+    await apply(BEN)
+    expect((await apply(CY)).left.warnings.join()).to.include(`stays with the revoked ${keeper}`)
+    const before = await chain.client.getBalance({ address: safe })
+    expect((await applyOn('server', BEN)).left.warnings.join()).not.to.include(keeper)
+    expect(Number((await chain.client.getBalance({ address: safe })) - before)).to.be.within(19.9e18, 20e18)
+  })
+
   it('moves every role to another admin, which must act before the old one loses any', async () => {
     const roles = await rolesOf(safe)
     edit({ admin: person(DI) })

@@ -73,7 +73,7 @@ export function checkSources(
   )
   for (const { reason, packs } of waiting)
     findings.push(bad('sources', `${packs} packs wait for a source: ${reason}`, 'Check your access to this source.'))
-  return findings.length > 0 ? findings : [good('sources', 'as new as the evidence')]
+  return findings.length > 0 ? findings : [good('sources', 'no copy is outdated, and no pack waits for one')]
 }
 
 const usesInFolder = (storeDir: string, store: Store): Use[] =>
