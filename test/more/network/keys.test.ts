@@ -268,7 +268,7 @@ describe('a network whose admin is a Safe', () => {
 
   it("names a revoked keeper's gas, and takes it back where its key is", async () => {
     const keeper = getAddress(read('network.lock.json').keys.keeper)
-    await chain.request('hardhat_setBalance', keeper, toHex(parseEther('20')))
+    await chain.request('anvil_setBalance', keeper, toHex(parseEther('20')))
     edit({ revokedKeys: [keeper], keeper: undefined })
     expect((await applyOn('server')).left.warnings.join()).to.include(`stays with the revoked ${keeper}`)
     await apply(BEN)
