@@ -39,7 +39,9 @@ async function planRegister(world: RailWorld, { register, settings }: RailRound)
   const secret = shownPath(world, SECRET_FILE)
   if (register) {
     const { counts, treasury } = await readRegister(network, register)
+    const lacksSecret = typeof settings.register !== 'string' && sender === clerk && !folder.has(SECRET_FILE)
     return [
+      ...(lacksSecret ? [warning(`${secret} is not here: the clerk needs it for the residents' letters`)] : []),
       ...(counts.residents > 0
         ? []
         : [wait(`the clerk enrols the residents: nexus residents load ${register} LIST --secret ${secret}`)]),

@@ -292,7 +292,9 @@ describe("a rail's file, applied (long)", () => {
       }
       await write({ ...onlyPlan, year: 2019 })
       const renamed = await clerk.plan()
-      expect(renamed.warnings.join()).to.include('no playbook flood any more')
+      expect(renamed.warnings.join())
+        .to.include('no playbook flood any more')
+        .and.include('residents.secret is not here')
       expect(JSON.stringify([renamed.changes, renamed.votes])).not.to.include('pool early')
       await write({ ...onlyPlan, year: 2020 })
       const next = await clerk.plan()
