@@ -71,9 +71,7 @@ export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
   )
   return [
     ...items,
-    ...replays
-      .filter(({ isIdle }) => isIdle)
-      .map(({ name }) => warning(`nothing in the history would have started ${name}: check its levels and their unit`)),
+    ...replays.flatMap(({ name, warnings }) => warnings.map(text => warning(`${name}: ${text}`))),
     ...contacts.map(contact =>
       warning(`the file is published for ever, and has ${contact}: remove it if it is a person's`),
     ),

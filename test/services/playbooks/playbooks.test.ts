@@ -66,12 +66,15 @@ describe("the playbooks of a rail's file", () => {
     expect(offers[0]?.terms?.readings, 'it pays early').to.equal('any')
   })
 
-  it('notice levels in centimetres, and a subsidy as a fraction', async () => {
+  it('notice levels in centimetres, an old history, and a subsidy as a fraction', async () => {
     const wrong = { 'flood-warning': { levels: '350' }, flood: { ...flood, pays: '40 m: 0 %, 50 m: 100 %' } }
-    const findIdle = async (file: object) =>
-      (await replayPlaybooks(resolve(file), { ...context, folder })).filter(one => one.isIdle).map(one => one.name)
-    expect(await findIdle(withPlaybooks(wrong))).to.have.members(['flood-warning', 'flood'])
-    expect(await findIdle(city)).to.deep.equal([])
+    const listWarned = async (file: object, year: number, words: string) =>
+      (await replayPlaybooks(resolve(file), { ...context, folder, year }))
+        .filter(({ warnings }) => warnings.some(text => text.includes(words)))
+        .map(({ name }) => name)
+    expect(await listWarned(withPlaybooks(wrong), 2026, 'their unit')).to.have.members(['flood-warning', 'flood'])
+    expect(await listWarned(city, 2026, '')).to.deep.equal([])
+    expect(await listWarned(city, 2027, 'ignores the season of 2026')).to.deep.equal(['flood'])
     expect(() => resolve(withPlaybooks({ flood: { ...flood, subsidyPercent: 0.35 } }))).to.throw('no fraction')
   })
 

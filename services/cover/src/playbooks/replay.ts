@@ -30,17 +30,18 @@ export interface ReplayContext extends DesignContext {
 export interface Replay {
   name: string
   text: string
-  /** A siren or cover that the history never starts. Its level may have the wrong unit. */
-  isIdle: boolean
+  /** Likely mistakes in the file or the history. */
+  warnings: string[]
 }
 
 interface Past {
   sentences: string[]
-  isIdle?: boolean
+  warnings?: string[]
 }
 
 /** A longer list is cut to its end. */
 const MAX_LISTED = 10
+const NEVER_STARTS = 'nothing in the history would have started it: check its levels and their unit'
 const PPM = 1_000_000n
 
 const toPpm = (percent: number): bigint => BigInt(Math.round(percent * 10_000))
@@ -58,7 +59,7 @@ export async function replayPlaybooks(book: Playbooks, context: ReplayContext): 
     return report
   }
   async function replay(name: string, playbook: Playbook): Promise<Past> {
-    if (playbook.kind === 'cover') return describeCover(playbook, await reportOf(name))
+    if (playbook.kind === 'cover') return describeCover(playbook, await reportOf(name), context.year)
     if (playbook.kind === 'notice') return { sentences: noticeText(playbook, await reportOf(playbook.cover)) }
     if (playbook.kind === 'warning') return describeWarning(book, name, playbook, context)
     return { sentences: await (hasForecast(book, name) ? planText : stagesText)(book, name, context) }
@@ -66,8 +67,8 @@ export async function replayPlaybooks(book: Playbooks, context: ReplayContext): 
   const replays = []
   for (const [name, playbook] of Object.entries(book.playbooks))
     try {
-      const { sentences, isIdle = false } = await replay(name, playbook)
-      replays.push({ name, text: sentences.join('. '), isIdle })
+      const { sentences, warnings = [] } = await replay(name, playbook)
+      replays.push({ name, text: sentences.join('. '), warnings })
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
       throw inputError(error.code, `playbooks.${name}: ${error.message}`, error.details, error)
@@ -90,7 +91,7 @@ async function backtest(study: Study): Promise<Report> {
 const seasonsOf = (report: Report) =>
   report.years.flatMap(({ year, payout }) => (payout ? { name: yearName(report, year), ...payout } : []))
 
-function describeCover({ subsidyPercent }: PlaybookOf<'cover'>, report: Report): Past {
+function describeCover({ subsidyPercent }: PlaybookOf<'cover'>, report: Report, year: number): Past {
   const { design, premium, years } = report
   const money = (assets: bigint) => moneyText(assets, design.limit)
   const seasons = seasonsOf(report)
@@ -108,7 +109,12 @@ function describeCover({ subsidyPercent }: PlaybookOf<'cover'>, report: Report):
   }
   if (years.length > seasons.length)
     sentences.push(`Without a result: ${count(years.length - seasons.length, 'season')}`)
-  return { sentences: [...sentences, ...implausibleText(report), ...doubtsText(report)], isIdle: paid.length === 0 }
+  const warnings = paid.length === 0 ? [NEVER_STARTS] : []
+  if (!years.some(one => one.payout && one.year >= year - 1))
+    warnings.push(
+      `its price ignores the season of ${yearName(report, year - 1)}: add that to the signal's history before the pool opens`,
+    )
+  return { sentences: [...sentences, ...implausibleText(report), ...doubtsText(report)], warnings }
 }
 
 function noticeText({ minPayoutPercent }: PlaybookOf<'notice'>, report: Report): string[] {
@@ -177,5 +183,5 @@ async function describeWarning(
   ]
   if (unknownDays > 0) sentences.push(`Too few values to tell: ${count(unknownDays, 'day')}`)
   if (isOneSeries) sentences.push('One series stood in for all gauges')
-  return { sentences, isIdle: starts.length === 0 }
+  return { sentences, warnings: starts.length === 0 ? [NEVER_STARTS] : [] }
 }
