@@ -146,7 +146,7 @@ export async function planSignature(
   if (holds === null) return { statement, calls: withdrawals }
   if (plainLevel(holds) !== statement.holds)
     throw refuse(
-      `the file says that it holds ${project.holds}, and you say ${holds}: ask the clerk to correct the file`,
+      `the file says that it holds ${project.holds}, and you say ${holds}: use its unit, or ask the clerk to correct the file`,
     )
   const objection = await findObjection(scene, project)
   if (objection) throw refuse(objection)

@@ -72,9 +72,9 @@ describe("the playbooks of a rail's file", () => {
       (await replayPlaybooks(resolve(file), { ...context, folder, year }))
         .filter(({ warnings }) => warnings.some(text => text.includes(words)))
         .map(({ name }) => name)
-    expect(await listWarned(withPlaybooks(wrong), 2026, 'their unit')).to.have.members(['flood-warning', 'flood'])
-    expect(await listWarned(city, 2026, '')).to.deep.equal([])
-    expect(await listWarned(city, 2027, 'ignores the season of 2026')).to.deep.equal(['flood'])
+    expect(await listWarned(withPlaybooks(wrong), 2027, 'their unit')).to.have.members(['flood-warning', 'flood'])
+    expect(await listWarned(city, 2027, '')).to.deep.equal([])
+    expect(await listWarned(city, 2028, 'ignores the season of 2027')).to.deep.equal(['flood'])
     expect(() => resolve(withPlaybooks({ flood: { ...flood, subsidyPercent: 0.35 } }))).to.throw('no fraction')
   })
 
