@@ -51,6 +51,10 @@ export async function planVotes(
   )
   const left = held.flatMap(one => explainHeld(world, one))
   const items: Items = [...left, ...proposals.flatMap(one => planFailure(world, one, failed.includes(one)))]
+  const deadlines = held.flatMap(({ kind, motion }) => (kind === 'failed' ? (motion.deadline ?? []) : []))
+  const deadline = Math.min(...deadlines.filter(at => at > now))
+  if (Number.isFinite(deadline))
+    items.push(warning(`a proposal in place of the failed one must be executed before ${formatUtcSeconds(deadline)}`))
   if (!rail) return { votes, items }
 
   const due = votes.filter(({ proposeAt }) => proposeAt <= now)

@@ -1,4 +1,5 @@
 /** What a seller sells, and which of it a buyer means. */
+import { poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
@@ -99,6 +100,20 @@ export async function listCurrent(deps: CatalogueDeps): Promise<SoldOffer[]> {
   for (const some of Map.groupBy(await listSold(deps), ({ place }) => placeKey(place)).values())
     current.push(...(await keepCurrent(deps, some)))
   return current
+}
+
+/** A place has chosen this offer. The officer may have meant another peril, which is sold for a wider area. */
+export async function findChoiceWarning(
+  { offers }: CatalogueDeps,
+  sold: readonly SoldOffer[],
+  chosen: SoldOffer,
+): Promise<string | undefined> {
+  for (const { cover, name } of sold.filter(one => poolIdOf(one.cover) !== poolIdOf(chosen.cover))) {
+    const other = await offers.recent(cover)
+    if (other.sale === 'on-sale' && isOtherPeril(other, await offers.recent(chosen.cover)))
+      return `the people of ${chosen.place} get "${chosen.name}". For "${name}", sell with --cover ${cover}`
+  }
+  return undefined
 }
 
 /** @returns the offer for the buyers of a place, or why they get none @throws NexusError `which-cover` */

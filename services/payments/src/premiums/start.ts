@@ -3,7 +3,7 @@ import { keepRefusal } from '../policies/refusals.ts'
 import { refuse, sellOffer } from '../policies/sell-offer.ts'
 import { readNationalId } from '../register/identity.ts'
 import { personKey } from '../same-person.ts'
-import { chooseOffer, listSoldWith, type SoldOffer } from './catalogue.ts'
+import { chooseOffer, findChoiceWarning, listSoldWith, type SoldOffer } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
 import type { Buyer, SalesRequest, Started } from './sales-request.ts'
 
@@ -56,6 +56,11 @@ export async function startSales(seller: SellerDeps, request: SalesRequest): Pro
             const kind = error.exitCode === ExitCode.tryAgain ? 'unknown' : 'refused'
             return buyers.map(() => ({ kind, reason: 'not-bought', problem: error.message }))
           })
+    const first = started.find(one => one.kind === 'started')
+    if (first?.kind === 'started' && !cover && typeof sold !== 'string' && sold.place) {
+      const warning = await findChoiceWarning(deps, catalogue, sold).catch(() => `this place gets "${sold.name}"`)
+      if (warning) first.warning = first.warning ? `${first.warning}; ${warning}` : warning
+    }
     for (const [n, [index]] of group.entries()) outcomes[index] = started[n] as Started // each has one
     keepRefusals(deps, { ...request, buyers, cover: typeof sold === 'string' ? cover : sold.cover }, started)
   }
