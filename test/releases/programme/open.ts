@@ -24,7 +24,12 @@ export async function openProgramme(release: Release) {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-programme-'))
   const read = (name: string) => readFileSync(path.join(folder, name), 'utf8')
   /** The user's shell. */
-  const env: NodeJS.ProcessEnv = { PATH: process.env['PATH'], HOME: folder, ...facts.ids }
+  const env: NodeJS.ProcessEnv = {
+    PATH: process.env['PATH'],
+    HOME: folder,
+    NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
+    ...facts.ids,
+  }
   const children: ChildProcess[] = []
 
   async function start(name: string, args: string[], isReady: () => Promise<boolean> | boolean): Promise<void> {
