@@ -116,10 +116,11 @@ export async function openGroupSeller(world: GroupWorld, more: object = {}) {
   }
 
   async function post(route: string, body: object) {
-    // A kept connection would outlive the bridge that a test restarts.
-    const headers = { 'content-type': 'application/json', connection: 'close' }
-    const request = { method: 'POST', headers, body: JSON.stringify(body) }
-    return (await fetch(`${bridge?.url}/shop/${route}`, request)).json()
+    const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }
+    // On a busy machine the server closes the connection before it answers. The ticket makes a repetition safe.
+    return (
+      await eventually(`an answer of /shop/${route}`, () => fetch(`${bridge?.url}/shop/${route}`, request))
+    ).json()
   }
   const ticketOf = (member: number) => toHex(member, { size: 16 })
 
