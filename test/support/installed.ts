@@ -56,7 +56,7 @@ function stateOfSources(): string {
  * Packs and installs the checkout, unless that was done since its sources last changed. A second process waits for the first. The folder
  * is outside the checkout: inside, Node would find in the checkout's `node_modules` what the package lacks.
  */
-export function installedPackage(): Installed {
+function installCheckout(): string {
   const builds = path.join(tmpdir(), `nexus-installed-${hashOf(root)}`)
   const folder = path.join(builds, stateOfSources())
   const stamp = path.join(folder, 'complete')
@@ -68,6 +68,12 @@ export function installedPackage(): Installed {
     utimesSync(folder, new Date(), new Date())
     removeUnused(builds)
   })
+  return folder
+}
+
+/** `TEST_INSTALLED` names the folder of an earlier install, which saves packing while only tests or documents change. */
+export function installedPackage(): Installed {
+  const folder = process.env['TEST_INSTALLED'] ?? installCheckout()
   const modules = path.join(folder, 'project', 'node_modules')
   const command = path.join(modules, '.bin', 'nexus')
   const env = {
