@@ -18,6 +18,7 @@ const PLANNED_BY_PAGES: Readonly<Record<string, readonly [string, string]>> = {
   'holder.payHouseholds': ['claim/pay.tsx', 'claimCall'],
   'payments.approve': ['payments/approve.tsx', 'planApproval'],
   'rail.admit': ['rail/propose/member-forms.tsx', 'admit'],
+  'rail.propose': ['rail/propose/draft.ts', 'planProposal'],
   'round.adopt': ['legacy/round/posts.tsx', 'adopt'],
 }
 

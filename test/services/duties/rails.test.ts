@@ -222,6 +222,28 @@ describe('the duties of a rail', () => {
     expect(await waiting(cleo)).to.deep.equal([])
   })
 
+  it('tell a clerk that a proposal of her file has failed, until another takes its place', async () => {
+    const ask = () =>
+      act(ana, 'rail.propose', {
+        calls: JSON.stringify([{ contract: 'RailTimelock', function: 'setDaoURI', args: ['https://rail.example'] }]),
+        description: `Draft ${++drafts}\n\n- cede a layer [cede:flood:2027]\n\nRail file: ${zeroHash}`,
+      })
+    const failures = async (who: Account) =>
+      (await duties(who)).flatMap(({ kind, task }) => (kind === 'rail.failed' ? messageText(task) : [])).join()
+    await act(guardian, 'rail.cancel', { proposal: await ask() })
+    expect(await failures(ana)).to.include('was cancelled')
+    expect(await failures(ben)).to.equal('')
+    await ask()
+    expect(await failures(ana)).to.equal('')
+    await world.clock.moveBy(2 * DAY)
+    expect(await failures(ana)).to.include('did not pass')
+    await ask()
+    await act(ana, 'rail.cancel', { proposal: await ask() })
+    expect(await failures(ana), 'a second clerk withdraws her copy').to.equal('')
+    await world.clock.moveBy(62 * DAY)
+    expect(await failures(ana)).to.equal('')
+  })
+
   it('take as many requests for a member of 50 rails as of 2', async () => {
     async function countRequests(): Promise<number> {
       let count = 0

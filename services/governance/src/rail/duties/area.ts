@@ -5,13 +5,14 @@ import type { Rail } from '../../contracts.ts'
 import { type LoggedProposal, mayBeOpen, readLoggedProposals } from '../activity.ts'
 import { numberOf } from '../declared/common.ts'
 import { ask, leave, withdrawRequest } from '../declared/membership.ts'
-import { propose, remove } from '../declared/propose.ts'
+import { remove } from '../declared/propose.ts'
 import { requestRecovery } from '../declared/recovery.ts'
 import { fund } from '../declared/treasury.ts'
 import { say } from '../messages.ts'
 import { findDebtors, planListedFetching } from '../owed.ts'
 import { isVoter, type Part, readParts } from '../parts.ts'
 import { hasVoteToken } from '../roster.ts'
+import { findFailureDuties } from './failures.ts'
 import { kinds } from './kinds.ts'
 import { findDepartureDuties, findRequestDuties } from './members.ts'
 import { findProposalDuties } from './proposals.ts'
@@ -56,6 +57,7 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
   const delegating = railsWhere(({ rail, isMember }) => isMember && !hasVoteToken(rail))
   return joined([
     ...ofProposals,
+    readItem('the failed proposals', () => joined(proposals.map(one => findFailureDuties(context, one, proposals)))),
     readItem('the recoveries of rails', () => findRecoveryDuties(context, parts)),
     readItem('the requests to join', () => findRequestDuties(context, proposing, memberships, proposals)),
     readItem('the delegations', () => findDepartureDuties(context, delegating, memberships)),
@@ -68,6 +70,6 @@ const ofDuties = new Set(Object.values(kinds).map(({ action }) => action))
 export const railArea: DutyArea = {
   title: say('area'),
   kinds: Object.values(kinds),
-  actions: [...ofDuties, propose, remove, ask, withdrawRequest, leave, requestRecovery, fund],
+  actions: [...ofDuties, remove, ask, withdrawRequest, leave, requestRecovery, fund],
   findDuties,
 }

@@ -3,7 +3,7 @@ import type { Network } from '../../contracts.ts'
 import { changeLines } from '../../watch/lines.ts'
 import { delegate, undelegate } from '../declared/membership.ts'
 import { cancel, execute, object, queue, vote } from '../declared/proposal-steps.ts'
-import { admit } from '../declared/propose.ts'
+import { admit, propose } from '../declared/propose.ts'
 import { completeRecovery, confirmPresence } from '../declared/recovery.ts'
 import { collect } from '../declared/treasury.ts'
 import { readProposalDescription } from '../describe.ts'
@@ -34,6 +34,8 @@ export const kinds = {
   execute: ofProposal(kind('execute', execute)),
   guard: ofProposal(onPage('guard', cancel)),
   object: ofProposal(kind('object', object)),
+  /** Only apply knows what the file still needs. */
+  failed: { ...onPage('failed', propose), command: 'rail apply' },
   present: kind('present', confirmPresence),
   complete: kind('complete', completeRecovery),
   admit: onPage('admit', admit),
