@@ -61,6 +61,18 @@ describe('stations in the register on chain, by command', () => {
     expect(shown.sensor).to.equal(keccak256(stringToBytes('ARG100, no. 2')))
   })
 
+  it('stop counting at the place that they have left, and only their owner can say so', async () => {
+    const [sensor, upstream] = ['ARG100, no. 2', '-0.2,35']
+    const readLogger = async (id: string) => (await w.look('station', 'site', id)).json().logger
+    const left = (await w.act(witness, ...about(sensor))).json().effects.site
+    const told = await w.nexus(witness, ...about(sensor, upstream), ...w.on, '--key-env', 'THE_KEY', '--yes')
+    expect(told.stdout + told.stderr).to.include(`still count for covers on site ${left}`)
+    expect(await readLogger(left)).not.to.equal(null)
+    const { effects } = (await w.act(witness, ...about(sensor, upstream), '--moved')).json()
+    expect(await readLogger(left)).to.equal(null)
+    for (const kept of [effects.site, site]) expect(await readLogger(kept)).to.include({ device: effects.device })
+  })
+
   it('get the calibration of a sensor, which has a history of its own', async () => {
     const certificate = w.file('calibration.pdf')
     await writeFile(certificate, '0.2 mm a tip, 2025-10-30')

@@ -2,7 +2,7 @@ import { readDevices } from '@nexus/edge-bridge/setup'
 import type { Place } from '@nexus/evidence/stations/records/site'
 import { prepareAnnouncement } from '@nexus/evidence/stations/register/announce'
 import { inputError } from '@nexus/kit/errors'
-import { optional, required, withDefault } from '../../shared/fields.ts'
+import { flag, optional, required, withDefault } from '../../shared/fields.ts'
 import type { NamedPlan } from '../../shared/named-calls.ts'
 import { reading } from '../../shared/network.ts'
 import { transaction } from '../../shared/transaction.ts'
@@ -17,15 +17,16 @@ export const announce = transaction({
     place: required('lat,lon', 'Latitude and longitude in degrees, such as -0.17,34.92'),
     sensor: required('text', 'Make, type and serial number of the sensor; only its hash goes on chain'),
     ...metricOption,
+    moved: flag('The logger has left your other sites: from now on, its readings do not count there'),
     devices: withDefault(optional('file', 'The file devices.json of the gateway'), 'station/devices.json'),
   },
-  async plan({ name, place, sensor, metric, devices }, { network, account }): Promise<NamedPlan> {
+  async plan({ name, place, sensor, metric, moved, devices }, { network, account }): Promise<NamedPlan> {
     const device = readDevices(devices).find(one => one.name === name)
     if (!device?.key) throw inputError('unknown-device', `${devices} has no device "${name}" with a key`, { name })
     const owner = account.address
     const logger = { id: device.id, key: device.key, signedBy: device.signedBy }
-    const announcement = { owner, name, place: parsePlace(place), logger, metric, sensor }
-    const { site, calls } = await reading(() => prepareAnnouncement(network, announcement))
+    const announcement = { owner, name, place: parsePlace(place), logger, metric, sensor, isMoved: moved }
+    const { site, calls, otherSites } = await reading(() => prepareAnnouncement(network, announcement))
     return {
       title: `Register station ${name}`,
       calls,
@@ -35,6 +36,11 @@ export const announce = transaction({
         ['place', place],
         ['logger', `${device.id}, signed by ${device.signedBy}`],
         ['sensor', sensor],
+        ...otherSites.map((other): [string, string] =>
+          moved
+            ? ['leaves', `${other}: give the new site to whoever has a cover or a warning on that one`]
+            : ['warning', `its readings still count for covers on site ${other}. If it has left that, add --moved`],
+        ),
       ],
     }
   },

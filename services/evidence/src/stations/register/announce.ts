@@ -1,7 +1,8 @@
 /** The calls with which the owner of a station brings the register up to date. */
 import { inputError } from '@nexus/kit/errors'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { type Address, type Hex, keccak256, stringToBytes, zeroAddress } from 'viem'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, type Hex, keccak256, stringToBytes, zeroAddress, zeroHash } from 'viem'
 import { Part } from '../records/register.ts'
 import { type Place, siteIdOf } from '../records/site.ts'
 import { SIGNERS } from '../signed/batch.ts'
@@ -23,6 +24,8 @@ export interface Announcement {
   metric: number
   /** Make, type and serial number. Only its hash goes on chain. */
   sensor: string
+  /** Takes the logger out of service at the owner's other sites. */
+  isMoved?: boolean | undefined
 }
 
 const call = (name: string, args: readonly unknown[]): RegisterCall => ({
@@ -31,11 +34,35 @@ const call = (name: string, args: readonly unknown[]): RegisterCall => ({
   args,
 })
 
+/** The owner's sites at which a logger is in service. */
+async function findSites(chain: SmallChainReader, owner: Address, device: Hex, at: bigint): Promise<Hex[]> {
+  const { client, manifest } = chain
+  const register = registerOf(chain)
+  const announced = await readEvents(client, {
+    ...register,
+    eventName: 'SiteAnnounced',
+    args: { owner },
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  if (announced.length === 0) return []
+  const installed = await readEvents(client, {
+    ...register,
+    eventName: 'LoggerInstalled',
+    args: { device },
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  const sites = announced.map(({ args }) => args.site).filter(site => installed.some(({ args }) => args.site === site))
+  const loggers = await Promise.all(sites.map(site => readPart(chain, site, Part.logger, 0, at)))
+  return sites.filter((_, n) => loggers[n] === device)
+}
+
 /** Announces the site, logger and sensor, as far as the register lacks them. @throws NexusError `no-stations`, `nothing-new` */
 export async function prepareAnnouncement(
   chain: SmallChainReader,
-  { owner, name, place, logger, metric, sensor }: Announcement,
-): Promise<{ site: Hex; calls: RegisterCall[] }> {
+  { owner, name, place, logger, metric, sensor, isMoved }: Announcement,
+): Promise<{ site: Hex; calls: RegisterCall[]; otherSites: Hex[] }> {
   const { client } = chain
   const register = registerOf(chain)
   const details = keccak256(stringToBytes(name))
@@ -49,7 +76,8 @@ export async function prepareAnnouncement(
     readPart(chain, site, Part.sensor, metric, timestamp),
   ])
 
-  const calls: RegisterCall[] = []
+  const otherSites = (await findSites(chain, owner, logger.id, timestamp)).filter(one => one !== site)
+  const calls = isMoved ? otherSites.map(left => call('announcePart', [left, Part.logger, 0, zeroHash])) : []
   if (knownSite.owner === zeroAddress) calls.push(call('announceSite', [place.latitude, place.longitude, details]))
   if (loggerInService !== logger.id) {
     const announced = { signedBy: SIGNERS.indexOf(logger.signedBy), details, key: logger.key }
@@ -63,7 +91,7 @@ export async function prepareAnnouncement(
   if (sensorInService !== sensorHash) calls.push(call('announcePart', [site, Part.sensor, metric, sensorHash]))
   if (calls.length === 0)
     throw inputError('nothing-new', `the register already says all this about site ${site}`, { site })
-  return { site, calls }
+  return { site, calls, otherSites }
 }
 
 /** @throws NexusError `no-stations`, `nothing-new` */
