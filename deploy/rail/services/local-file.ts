@@ -1,6 +1,7 @@
 /** What a rail's warnings need and its public file must not have: phones, logins, and addresses on site. */
 import { outputSchema } from '@nexus/edge-bridge/outputs/config'
 import { warningSchema } from '@nexus/edge-bridge/warnings/config'
+import { alertsSchema } from '@nexus/runtime/alerts/config'
 import { listenSchema } from '@nexus/runtime/config'
 import { z } from 'zod'
 
@@ -41,6 +42,8 @@ export const localSchema = z.strictObject({
   listen: listenSchema.optional(),
   smsGateway,
   sender,
+  /** Who is told when a gauge or a siren fails. */
+  alerts: alertsSchema.optional(),
   /** By playbook, so that a new pack never sounds another's siren. */
   warnings: z.record(z.string(), audienceSchema),
 })

@@ -11,6 +11,7 @@ import { readPeople } from '@nexus/edge-bridge/warnings/people'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { resolveAlerts } from '@nexus/runtime/alerts/config'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { parseConfig, readConfig } from '@nexus/runtime/config'
 import { localUrl } from '@nexus/runtime/listen-address'
@@ -43,12 +44,15 @@ export interface Station {
 
 const findListen = ({ url, listen }: LocalFile) => listen ?? listenForSite(url, DEFAULT_PORT, 0)
 
+function locate(folder: LockedFolder, name: string): string {
+  if (!folder.has(name)) throw inputError('bad-config', `${LOCAL_FILE} names the file ${name}, which does not exist`)
+  return path.isAbsolute(name) ? name : path.posix.join('..', name)
+}
+
+const hasLogger = (devices: Station['devices'], gauge: string): boolean => devices.some(({ name }) => name === gauge)
+
 /** @throws NexusError `bad-config` for whatever would keep the receiver from starting */
 function describeWarnings({ folder, book, devices }: Station, local: LocalFile, ownKey: Hex) {
-  function locate(name: string): string {
-    if (!folder.has(name)) throw inputError('bad-config', `${LOCAL_FILE} names the file ${name}, which does not exist`)
-    return path.isAbsolute(name) ? name : path.posix.join('..', name)
-  }
   const gateway = localUrl({ listen: findListen(local) })
   return listPlaybooks(book, 'warning').flatMap(([name, { signal }]) => {
     const audience = local.warnings[name]
@@ -61,14 +65,19 @@ function describeWarnings({ folder, book, devices }: Station, local: LocalFile, 
       danger,
       approved,
     }))
+    const compiled = compileWarning(book, name)
+    const serving = Object.entries(compiled.gauges).filter(([gauge]) => hasLogger(devices, gauge))
+    if (serving.length === 0 && Object.keys(compiled.gauges).length > 0)
+      throw inputError('bad-config', `no gauge of "${name}" has a logger in service: ask their owners`)
     const written = {
-      ...compileWarning(book, name),
+      ...compiled,
+      gauges: Object.fromEntries(serving),
       ...others,
       receivers: findSignal(book, signal).receivers?.filter(url => url !== local.url),
       url: local.url,
       sender: local.sender,
-      smsGateway: locate(local.smsGateway),
-      people: people && { ...people, file: locate(people.file) },
+      smsGateway: locate(folder, local.smsGateway),
+      people: people && { ...people, file: locate(folder, people.file) },
       sirens: [...sirens, ...ownSirens],
     }
     const config = parseConfig(written, warningSchema, `${LOCAL_FILE}: warnings.${name}`)
@@ -96,6 +105,7 @@ function planFiles(station: Station, local: LocalFile): ChangeBy<unknown>[] {
   const kept = parseConfig(present ?? {}, listsSchema, CONFIG)
   const settings = {
     listen: findListen(local),
+    ...resolveAlerts(local, name => locate(folder, name)),
     devices: [...kept.devices.filter(({ name }) => !devices.some(one => one.name === name)), ...devices],
     outputs: [...kept.outputs.filter(({ name }) => !name.startsWith(PREFIX)), ...distinct],
     warnings: [...kept.warnings.filter(file => !file.startsWith(PREFIX)), ...warnings.map(({ file }) => file)],
@@ -117,6 +127,14 @@ function checkPeople(folder: LockedFolder, { people }: LocalFile['warnings'][str
   }
 }
 
+const checkGauges = ({ book, devices }: Station, name: string): string[] =>
+  Object.keys(compileWarning(book, name).gauges)
+    .filter(gauge => !hasLogger(devices, gauge))
+    .map(
+      gauge =>
+        `the gauge "${gauge}" has no logger in service, and does not count: ask its owner for a new logger or site`,
+    )
+
 /** @throws NexusError `bad-config`, `bad-key` */
 export function planStation(station: Station): (ChangeBy<unknown> | Note)[] {
   const { folder, book } = station
@@ -124,12 +142,14 @@ export function planStation(station: Station): (ChangeBy<unknown> | Note)[] {
   const local = folder.has(LOCAL_FILE) ? readConfig(folder.at(LOCAL_FILE), localSchema) : undefined
   const notes = names.flatMap(name => {
     const audience = local?.warnings[name]
-    if (audience) return checkPeople(folder, audience).map(warning)
+    if (audience) return [...checkPeople(folder, audience), ...checkGauges(station, name)].map(warning)
     return [
       wait(`"${name}" warns nobody from this folder: add it to "warnings" in ${LOCAL_FILE} (docs/how-to/warnings.md)`),
     ]
   })
   const isNew = !folder.has(CONFIG)
+  if (local && names.length > 0 && !local.alerts && (isNew || !readSettings(folder.at(CONFIG))['alerts']))
+    notes.push(warning(`nobody is told when a gauge or a siren fails: add "alerts" to ${LOCAL_FILE}`))
   if (!local || (isNew && names.length === 0) || planFiles(station, local).length === 0) return notes
   const run = async () => {
     if (isNew) await newFolder(folder.at(STATION), to => writeBridge(to, { devices: [], listen: findListen(local) }))

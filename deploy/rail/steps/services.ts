@@ -114,7 +114,7 @@ async function readLoggers({ network, once }: RailWorld, book: Playbooks): Promi
       const { logger, latitude, longitude } = await once(`logger ${site}`, () =>
         readSite(network, site, METRICS[metric].code),
       )
-      if (!logger) throw inputError('bad-config', `the gauge "${name}" has no logger in service: ask its owner`)
+      if (!logger) continue
       const { device: id, key, signedBy } = logger
       if ((devices.get(name)?.id ?? id) !== id)
         throw inputError('bad-config', `two gauges are named "${name}": rename one`)

@@ -223,7 +223,13 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
         { store, spool, devices, transport, readSources, sender: ownKey.slice(2, 12) },
         config.alerts,
       )
-      repeat('alerts', config.alerts.checkMs, async () => void (await watch(Math.floor(clock.nowMs() / 1_000))))
+      repeat('alerts', config.alerts.checkMs, async () => {
+        const now = Math.floor(clock.nowMs() / 1_000)
+        // After our own outage, the gauges of others would all look silent.
+        await warnings?.fetchGauges()
+        await watch(now)
+        return undefined
+      })
     }
     const url = await serve(server, config.listen)
     if (!config.mqtt && !config.lorawan?.broker) return { url }

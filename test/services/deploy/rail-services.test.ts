@@ -1,4 +1,4 @@
-/** What a rail's apply writes for its receiver, and what a network takes of its request. deep/delta.test.ts runs both. */
+/** What a rail's apply writes for its receiver, and what a network takes of its request. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -15,6 +15,7 @@ import { openLockedFolder, ownedSchema } from '../../../deploy/engine/folder.ts'
 import { planStation } from '../../../deploy/rail/services/station.ts'
 
 const hex = (digit: number, bytes: number) => `0x${`${digit}`.repeat(2 * bytes)}`
+const ALERTS = '"alerts": { "webhook": { "url": "https://hooks.delta.example" } },'
 
 describe("a rail's services", () => {
   let root: string
@@ -40,9 +41,13 @@ describe("a rail's services", () => {
     }
     const river = { history: 'river.csv', metric: 'level', gauges: { harbour: hex(7, 32), weir: hex(8, 32) } }
 
-    function plan(playbooks: object = { 'flood-warning': playbook }, devices = loggers) {
+    function plan(playbooks: object = { 'flood-warning': playbook }, devices = loggers, signal = river) {
       const folder = openLockedFolder(root, 'lock.json', z.object({ owned: ownedSchema }))
-      return planStation({ folder, book: playbooksSchema.parse({ packs: [], signals: { river }, playbooks }), devices })
+      return planStation({
+        folder,
+        book: playbooksSchema.parse({ packs: [], signals: { river: signal }, playbooks }),
+        devices,
+      })
     }
     async function apply(items = plan()) {
       for (const item of items) if (item.kind === 'change') await item.run(undefined)
@@ -55,6 +60,7 @@ describe("a rail's services", () => {
       write('world/sms.json', {})
       replace('rail.local.json', '$STATION', 'https://gauges.delta.example')
       replace('rail.local.json', '$SIREN', '127.0.0.1:1502')
+      replace('rail.local.json', '{', `{${ALERTS}`)
     })
 
     it('orders its own siren with its own key, and is written once', async () => {
@@ -85,6 +91,22 @@ describe("a rail's services", () => {
       const [phone, unheard] = plan({ 'flood-warning': playbook, surge: playbook }).map(({ text }) => text)
       expect(phone).to.include('correct the phone in rows 3')
       expect(unheard).to.include('"surge" warns nobody')
+    })
+
+    it('tells the clerk of failures, or says that nobody is told', async () => {
+      expect((await apply()).alerts?.webhook?.url).to.equal('https://hooks.delta.example')
+      replace('rail.local.json', ALERTS, '')
+      expect((await apply()).alerts).to.equal(undefined)
+      expect(plan()[0]?.text).to.include('nobody is told when a gauge or a siren fails')
+    })
+
+    it('goes on without a gauge that is out of service, while enough are left', async () => {
+      const three = { ...river, gauges: { ...river.gauges, oldtown: hex(9, 32) } }
+      const items = plan(undefined, loggers, three)
+      expect(items.at(-1)?.text).to.include('"oldtown" has no logger in service')
+      expect((await apply(items)).warnings.map(readWarning)[0]?.gauges).to.have.keys('harbour', 'weir')
+      expect(() => plan(undefined, loggers.slice(1), three)).to.throw('2 gauges are needed')
+      expect(() => plan(undefined, [], three)).to.throw('no gauge of "flood-warning" has a logger')
     })
 
     it('gets no settings with which it could not start', () => {

@@ -42,6 +42,8 @@ interface Deps {
 interface Warnings {
   /** New readings are here. */
   wake: () => void
+  /** Gets what the receivers of other owners have now. */
+  fetchGauges: () => Promise<void>
   /** Each warning takes orders under its name. */
   ordered: ReadonlyMap<string, Ordered>
   /** For the page of the gauges. */
@@ -95,12 +97,16 @@ export function startWarnings(deps: Deps, files: readonly string[]): Warnings {
     }
     return undefined
   })
-  if (configs.some(({ receivers }) => receivers.length > 0))
-    repeat('gauges of others', FETCH_MS, async () => {
+  let fetching = Promise.resolve()
+  function fetchGauges(): Promise<void> {
+    fetching = fetching.then(async () => {
       await Promise.all(configs.map(config => fetchAll(deps, transport, config)))
       look.wake()
-      return undefined
     })
+    return fetching
+  }
+  if (configs.some(({ receivers }) => receivers.length > 0))
+    repeat('gauges of others', FETCH_MS, async () => void (await fetchGauges()))
   addWarningRoutes(server, { store, now, key, warners, onChange })
 
   const orderedOf = (warner: Warner): Ordered => ({
@@ -116,6 +122,7 @@ export function startWarnings(deps: Deps, files: readonly string[]): Warnings {
   })
   return {
     wake: look.wake,
+    fetchGauges,
     ordered: new Map(warners.map(warner => [warner.config.name, orderedOf(warner)])),
     html: () => warningsHtml(reports(store), now()),
   }

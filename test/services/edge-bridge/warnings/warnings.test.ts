@@ -1,6 +1,9 @@
 import { generateKeyPairSync } from 'node:crypto'
+import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
 import path from 'node:path'
+import { text as readText } from 'node:stream/consumers'
 import { readBridgeConfig } from '@nexus/edge-bridge/config'
 import { examine } from '@nexus/edge-bridge/doctor'
 import { type Reason, signOrder } from '@nexus/edge-bridge/outputs/order'
@@ -9,6 +12,7 @@ import { partnerToken } from '@nexus/edge-bridge/warnings/routes'
 import { signAnswer } from '@nexus/edge-bridge/warnings/warner'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { eventually } from '../../../support/process.ts'
 import { CHIEF, NURSE, openRiver, type River } from './river.ts'
@@ -157,6 +161,32 @@ describe('A warning before a flood', () => {
     await river.measure('ahero', '3.00')
     await river.measure('kibos', '3.50', river.now(), other)
     await waitFor('a warning', async () => (await river.warnings()).length === 1)
+  })
+
+  it('calls only those gauges silent after its own outage that are', async () => {
+    await open()
+    const other = await river.startOther()
+    await river.measure('ahero', '1.00')
+    await river.measure('kibos', '1.00', river.now(), other)
+    await river.stopReceiver()
+    river.change({ receivers: [other] })
+    await river.startReceiver()
+    const readSources = async () => JSON.parse(await (await fetch(`${river.url}/sources`)).text())
+    await waitFor('the reading of kibos', async () => (await readSources()).devices[2].lastReadingAt !== null)
+    await river.stopReceiver()
+    river.pass(86_400)
+    await river.measure('kibos', '1.10', river.now(), other)
+
+    const [port] = await freePorts(1)
+    const inbox = createServer().listen(port, '127.0.0.1')
+    const file = path.join(river.receiver, 'bridge.json')
+    const alerts = { webhook: { url: `http://127.0.0.1:${port}` } }
+    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), alerts }))
+    const [[request, response]] = await Promise.all([once(inbox, 'request'), river.startReceiver()])
+    const message = await readText(request)
+    response.end()
+    inbox.close()
+    expect(message).to.include('ahero: no readings for 24 h').and.not.include('kibos')
   })
 
   it('sends a message a second time if the gateway gave no answer, and not a third time', async () => {
