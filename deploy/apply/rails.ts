@@ -19,7 +19,7 @@ const requestSchema = z.strictObject({
   tables: z
     .record(z.string(), z.strictObject({ url: z.url({ protocol: /^https?$/ }), licence: z.string().min(1) }))
     .default({}),
-  offers: z.array(offer.omit({ rate: true })),
+  offers: z.array(offer.omit({ rate: true, ofRail: true })),
   registers: z.array(address),
 })
 export type RailRequest = z.input<typeof requestSchema>
@@ -61,6 +61,7 @@ export function withRails(written: NetworkFile, fileName: string): NetworkFile {
       file.sources[dataset] ??= { kind: 'http', baseUrl, licence }
     }
     sold?.push(...offers.filter(({ pool }) => !sold.some(one => one.pool === pool)))
+    for (const one of sold ?? []) if (offers.some(({ pool }) => pool === one.pool)) one.ofRail = true
     if (file.gasPayer) file.gasPayer.registers = [...new Set([...file.gasPayer.registers, ...registers])]
   }
   return file

@@ -6,7 +6,7 @@ import { signerSchema } from '@nexus/runtime/signer/schema'
 import { z } from 'zod'
 
 const { offers, initiator, approver, sms, ussd, shop, maxSubsidised } = premiumsSchema.shape
-const { pool, name, rate } = offers.element.shape
+const { pool, name, ofRail, rate } = offers.element.shape
 
 export const gasSchema = z
   .string()
@@ -32,7 +32,7 @@ export const paymentsSchema = z.strictObject({
     .describe('Tokens are totals, such as "5000 USDC": raise one, and apply sends the difference'),
   premiums: z
     .strictObject({
-      offers: z.array(z.strictObject({ pool: pool.unwrap(), name, rate: rate.optional() })).default([]),
+      offers: z.array(z.strictObject({ pool: pool.unwrap(), name, ofRail, rate: rate.optional() })).default([]),
       initiator,
       approver,
       sms: sms.partial({ seller: true }),

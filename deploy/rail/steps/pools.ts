@@ -103,10 +103,9 @@ async function listWaits(world: RailWorld, pool: RailPool, poolId: Hex): Promise
       `investors deposit before ${formatUtcSeconds(startsAt)}, or nothing can be sold: nexus pool deposit ${poolId} --amount AMOUNT`,
     )
   if (pool.subsidyPercent > 0 || pool.settings.seller)
-    for (const [n, place] of pool.places.entries())
-      waits.push(
-        `${seller} sells the covers for ${place} ${during}. A list names them by --cover ${coverIdOf(poolId, n)}`,
-      )
+    waits.push(
+      `${seller} sells the covers for ${pool.places.join(' and ')} ${during}. A list names them by --cover ${poolId}`,
+    )
   for (const [n, { budget }] of plan?.stages.entries() ?? [])
     waits.push(
       `${during}, ${manager} names who is paid ${budget}, from ${plan?.payees} (docs/how-to/early-action.md): nexus pool buy ${poolId} --offer ${n} --amount "AMOUNT ${asset.symbol}" --list LIST`,

@@ -177,7 +177,10 @@ describe("a rail's services", () => {
       }
       const payments = { connection: 'pawapay.json', purpose: 'Flood cover', rate: '129', premiums }
       const file = readWith({ payments, gasPayer: { url: 'https://gas.example' } }, asked)
-      expect(file.payments?.premiums?.offers).to.deep.equal([...offers, { pool: pool(2) }])
+      expect(file.payments?.premiums?.offers).to.deep.equal([
+        { pool: pool(1), rate: '120', ofRail: true },
+        { pool: pool(2), ofRail: true },
+      ])
       expect(file.gasPayer?.registers).to.deep.equal(asked.registers)
       expect(listUnserved(file, at('network.json'))).to.deep.equal([])
       expect(listUnserved(readWith({}, asked), at('network.json'))).to.have.length(2)

@@ -28,7 +28,7 @@ describe('a resident whose quarter has its own flood cover', () => {
     place: n === 0 ? 'Quay' : 'Town',
   }))
   const read = async (cover: Hex) => all.find(one => one.coverId === cover)
-  const deps = { offers: { read, recent: read } } as unknown as SellerDeps
+  const deps = { config: { offers: [] }, offers: { read, recent: read } } as unknown as SellerDeps
 
   it('gets that cover by her place, with a warning if heat is on sale too', async () => {
     const chosen = sold[0] ?? expect.fail()

@@ -1,15 +1,18 @@
 /** What goes wrong while an officer sells on the desk. The guide's test has the whole season, in a browser. */
 import { tryAgainError } from '@nexus/kit/errors'
 import { expect } from 'chai'
+import { zeroHash } from 'viem'
 import { readLog } from '../../../services/payments/src/desk/access-log.ts'
 import { createJobs } from '../../../services/payments/src/desk/jobs.ts'
 import type { Settings } from '../../../services/payments/src/desk/settings.ts'
 import { openVault } from '../../../services/payments/src/fiat-bridge/vault.ts'
+import { saveOffer } from '../../../services/payments/src/offers/records.ts'
 import { policiesOf } from '../../../services/payments/src/policies/policies.ts'
 import { eraseFromRegister } from '../../../services/payments/src/register/erase.ts'
 import { readTemplate } from '../../../services/payments/src/template.ts'
 import { openDesk, type TestBrowser, type TestDesk } from '../payments/desk-world.ts'
-import { type Office, openOffice, WEST } from './office.ts'
+import { offerRecord } from './offer-record.ts'
+import { EAST, type Office, openOffice, WEST } from './office.ts'
 
 const HEADER = 'id,name,phone,district,amount'
 const [AMINA, BEN] = ['0712000150', '0712000250']
@@ -52,6 +55,18 @@ describe('selling on the desk', () => {
   const sell = (preview: { body: string }, more = {}) =>
     post('/sell/1/sell', { seen: readField(preview, 'seen'), ...more })
   const policyPath = (id: number) => `/policies/${policiesOf(office.store, `hill::${id}`).at(-1)?.number}`
+
+  it('offers a whole pool as a choice, once another is on sale too', async () => {
+    const saleEndsAt = 4_000_000_000
+    for (const cover of [EAST, WEST]) saveOffer(office.store, offerRecord({ cover, pool: zeroHash, saleEndsAt }), 0)
+    expect((await olive.get('/sell')).body).not.to.include(zeroHash)
+    saveOffer(office.store, offerRecord({ saleEndsAt }), 0)
+    expect((await olive.get('/sell')).body).to.include(`<option value="${zeroHash}"`)
+    const fields = { cooperative: 'Hill', consent: 'forms', payer: 'members', cover: zeroHash }
+    await sell(await finish(olive.upload('/sell', 'hill.csv', ROWS.join('\n').replace('East', 'West'), fields)))
+    await office.settle()
+    expect([office.pools.covers(), office.pools.covers(WEST)]).to.deep.equal([[4000], [2000]])
+  })
 
   it('sells nothing but what the officer saw, and once after a double click', async () => {
     const first = await upload(ROWS)

@@ -132,7 +132,7 @@ export const sellOptions = {
   phone: optional('number', 'The number that pays, and gets the payout'),
   network: optional('name', 'The phone company, if the number was ported'),
   language: optional('language', 'Of the SMS: en, fr, es, sw, ar or am'),
-  cover: optional('id', 'One of the covers that the bridge sells (default: its only one, or that of each place)'),
+  cover: optional('id', 'A cover or pool that the bridge sells (default: its only cover, or that of each place)'),
   place: optional('name', 'Where the one buyer is insured, if the bridge sells a pool'),
   consent: optional('text', 'How these people agreed that you keep their data. Needed, except with --policy'),
   by: byField,

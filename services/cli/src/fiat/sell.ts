@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
-import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
+import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
@@ -38,6 +39,8 @@ async function withBridge<T>(
     transport.close()
   }
 }
+
+const parseCoverOrPool = (text: string) => (isPoolId(text) ? parsePoolId(text) : parseCoverId(text))
 
 function parseSum(amount: string, currency: string): bigint {
   const sumAmount = parseMoney(amount, currency)
@@ -100,7 +103,7 @@ export function sell(options: SellOptions): Promise<void> {
   const by = nameOf(options.by)
   const consent = options.consent?.trim()
   if (!consent) throw inputError('no-consent', 'say with --consent how these people agreed that you keep their data')
-  const cover = options.cover === undefined ? undefined : parseCoverId(options.cover)
+  const cover = options.cover === undefined ? undefined : parseCoverOrPool(options.cover)
   return withBridge(options, async client => {
     const seller = await client.summary()
     const read = await readBuyers(options, seller)

@@ -20,6 +20,8 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/\. If the row is right, confirm it on the desk or with --confirm ID/, ''],
   [/add --column place=HEADER/, 'choose other columns'],
   [/(choose one with --cover|sell with --id and --cover \w+)/, 'choose the offer when you upload the list'],
+  [/(?<=") \(0x\w{64}\)/g, ''],
+  [/sell with --cover \w+/, 'choose that offer when you upload the list'],
   [/leave out --cover/, 'upload the list without choosing an offer'],
   [/import the new one with nexus fiat import/, 'enter the new one on her page'],
   [/sell to her with --id \(as shown\), --phone and --amount/, 'change her number on her page'],

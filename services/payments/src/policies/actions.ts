@@ -1,7 +1,9 @@
 /** What an officer does with one policy or application. Each is safe to repeat, runs in the bridge, and must not overlap with a sale. */
+import { poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { placeKey, sellsPools } from '../premiums/catalogue.ts'
+import type { Hex } from 'viem'
+import { isOfRail, listSoldWith, namesCover, placeKey, sellsPools } from '../premiums/catalogue.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { policySales, total } from '../premiums/sales.ts'
 import type { Buyer, SalesRequest, Started } from '../premiums/sales-request.ts'
@@ -53,6 +55,14 @@ const NAME_STAYS =
 
 const startOne = async (deps: SellerDeps, request: SalesRequest) => (await startSales(deps, request))[0] as Started // each buyer has one
 
+/** Where rails' pools are sold, a policy that moves stays in its pool, and so keeps its peril. Undefined: the place alone chooses. */
+async function findNewPool(deps: SellerDeps, { cover }: Policy, place: string | undefined): Promise<Hex | undefined> {
+  if (!deps.config.offers.some(({ ofRail }) => ofRail)) return undefined
+  const pool = poolIdOf(cover)
+  const own = (await listSoldWith(deps, pool)).filter(one => namesCover(pool, one.cover))
+  return isOfRail(deps, cover) || own.some(one => placeKey(one.place) === placeKey(place)) ? pool : undefined
+}
+
 /** Corrects a policy, tops it up, or asks for its premium again. @throws NexusError `no-such-policy`, `bad-option` */
 export async function correctPolicy(deps: SellerDeps, correction: Correction): Promise<Started> {
   const { store, buyers } = deps
@@ -79,7 +89,7 @@ export async function correctPolicy(deps: SellerDeps, correction: Correction): P
   }
   return startOne(deps, {
     channel: 'policy',
-    cover: isMoved ? undefined : policy.cover,
+    cover: isMoved ? await findNewPool(deps, policy, place) : policy.cover,
     buyers: [buyer],
     consent: entry.consent,
     by,

@@ -1,6 +1,7 @@
 /** Sells a cooperative's list through a bridge. The command and the desk both use it. */
-import type { Hex } from 'viem'
+import { type Hex, isHex } from 'viem'
 import type { ListChoices, Problem } from '../people.ts'
+import { namesCover } from '../premiums/catalogue.ts'
 import type { PolicyClient } from '../premiums/client.ts'
 import { compareMembers, MAYBE_CORRECTED, membersTemplate, readMembers } from '../premiums/members.ts'
 import type { SalesSummary } from '../premiums/routes.ts'
@@ -167,10 +168,9 @@ async function readEarlier(
   { hasPools, covers = [] }: SalesSummary,
   { cover, cooperative }: ListRequest,
 ) {
-  const current =
-    hasPools && !cover ? (await client.offers()).map(one => one.cover) : [cover?.toLowerCase() ?? covers[0]]
+  const current = hasPools && !cover ? (await client.offers()).map(one => one.cover) : [cover ?? covers[0]]
   const sales = await client.list(readScope(scopedId(cooperative, '')))
-  return sales.filter(sale => current.some(one => one === sale.cover))
+  return sales.filter(sale => current.some(one => isHex(one) && isHex(sale.cover) && namesCover(one, sale.cover)))
 }
 
 /** Does only what differs from the book, so it can be repeated at any time. @throws NexusError of the bridge */

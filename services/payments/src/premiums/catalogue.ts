@@ -1,5 +1,5 @@
 /** What a seller sells, and which of it a buyer means. */
-import { poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { isPoolId, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
@@ -20,6 +20,13 @@ type CatalogueDeps = Pick<SellerDeps, 'config' | 'offers' | 'rates'>
 
 export const sellsPools = ({ config }: CatalogueDeps): boolean => config.offers.some(({ pool }) => pool)
 
+export const isOfRail = ({ config }: CatalogueDeps, cover: Hex): boolean =>
+  config.offers.some(({ pool, ofRail }) => ofRail && pool === poolIdOf(cover))
+
+/** @param id of a cover, or of a pool, which names all its covers */
+export const namesCover = (id: Hex, cover: Hex): boolean =>
+  id.toLowerCase() === (isPoolId(id) ? poolIdOf(cover) : cover)
+
 export const readPlace = ({ untrustedDocument, parts }: Offer): string =>
   printable(untrustedDocument?.place.name ?? parts[0].untrusted?.place ?? '')
 
@@ -33,12 +40,22 @@ export function isOtherPeril(a: Offer, b: Offer): boolean {
   )
 }
 
+/** One that is unknown may be another. */
+function isSamePeril(a: Offer, b: Offer): boolean {
+  const isWithin = (some: Offer, all: Offer) =>
+    some.parts.every(({ untrusted: one }) => one && all.parts.some(({ untrusted }) => untrusted?.peril === one.peril))
+  return isWithin(a, b) && isWithin(b, a)
+}
+
 /** The place tells a pool's offers apart, so the rest is shortened first. */
-function nameOffer(offer: Offer, given: string | undefined): string {
+function nameOffer(offer: Offer, given: string | undefined, ofRail = false): string {
   const place = readPlace(offer).slice(0, MAX_NAME - 12)
   const name = given ?? printable(offer.untrustedDocument?.name ?? offer.parts[0].untrusted?.peril ?? 'Cover')
   if (name.length <= MAX_NAME && placeKey(name).includes(placeKey(place))) return name
-  return `${name.slice(0, MAX_NAME - place.length - 2).trim()}, ${place}`
+  const room = MAX_NAME - place.length - 2
+  // A rail's covers differ only at the end of their names, and a menu must tell them apart.
+  const peril = ofRail && !given && name.length > room && offer.parts[0].untrusted?.peril
+  return `${(peril ? printable(peril) : name).slice(0, room).trim()}, ${place}`
 }
 
 /**
@@ -50,14 +67,14 @@ export async function listSold(
   onUnreadable?: (error: unknown) => void,
 ): Promise<SoldOffer[]> {
   const sold = new Map<Hex, SoldOffer>()
-  for (const { cover, pool, name, rate } of config.offers) {
+  for (const { cover, pool, name, ofRail, rate } of config.offers) {
     if (cover && name) sold.set(cover, { ...sold.get(cover), cover, name, rate })
     if (!pool) continue
     for (const offer of (await offers.listPool(pool).catch(onUnreadable)) ?? []) {
       const { coverId } = offer
       sold.set(coverId, {
         cover: coverId,
-        name: nameOffer(offer, name),
+        name: nameOffer(offer, name, ofRail),
         rate,
         ...sold.get(coverId),
         place: readPlace(offer),
@@ -71,13 +88,13 @@ export async function listSold(
 export async function listSoldWith(deps: CatalogueDeps, cover: Hex | undefined): Promise<SoldOffer[]> {
   const failures: unknown[] = []
   const sold = await listSold(deps, error => void failures.push(error))
-  if (failures.length > 0 && !sold.some(one => one.cover === cover)) throw failures[0]
+  if (failures.length > 0 && !sold.some(one => cover && namesCover(cover, one.cover))) throw failures[0]
   return sold
 }
 
 /** @throws NexusError `which-cover` */
 function chooseCover(sold: readonly SoldOffer[], cover: Hex | undefined): SoldOffer {
-  const [only, other] = sold.filter(offer => cover === undefined || offer.cover === cover.toLowerCase())
+  const [only, other] = sold.filter(offer => cover === undefined || namesCover(cover, offer.cover))
   if (only && !other) return only
   const known = sold.map(offer => `${offer.cover} (${offer.name})`).join(', ') || 'none'
   throw inputError('which-cover', `name one of the covers in premiums.offers of the bridge: ${known}`)
@@ -116,7 +133,37 @@ export async function findChoiceWarning(
   return undefined
 }
 
-/** @returns the offer for the buyers of a place, or why they get none @throws NexusError `which-cover` */
+/**
+ * An offer of each pool that the officer may have meant in place of the chosen one, even if that is paused or sold out.
+ * One of the two is a rail's: other sellers keep the released choice, with its warning.
+ */
+async function listRivals(deps: CatalogueDeps, sold: readonly SoldOffer[], chosen: SoldOffer): Promise<SoldOffer[]> {
+  const rivals = new Map<Hex, SoldOffer>()
+  for (const one of sold) {
+    const pool = poolIdOf(one.cover)
+    if (pool === poolIdOf(chosen.cover) || rivals.has(pool)) continue
+    if (!isOfRail(deps, chosen.cover) && !isOfRail(deps, one.cover)) continue
+    const other = await deps.offers.read(one.cover)
+    const isRunning = other.sale !== 'upcoming' && other.sale !== 'closed'
+    if (isRunning && !isSamePeril(other, await deps.offers.read(chosen.cover))) rivals.set(pool, one)
+  }
+  return [...rivals.values()]
+}
+
+/** A pool's ID serves a list with several places, so it is named where it tells the choices apart. */
+function askForChoice(problem: string, choices: readonly SoldOffer[]): string {
+  const byPool = Map.groupBy(choices, ({ cover }) => poolIdOf(cover))
+  const named = choices.map(
+    ({ cover, name, place }) => `"${name}" (${place && byPool.size === choices.length ? poolIdOf(cover) : cover})`,
+  )
+  return `${problem}: choose one with --cover: ${named.join(' or ')}`
+}
+
+/**
+ * @param cover with a pool's ID, the place chooses among that pool's offers
+ * @returns the offer for the buyers of a place, or why they get none
+ * @throws NexusError `which-cover`
+ */
 export async function chooseOffer(
   deps: CatalogueDeps,
   sold: SoldOffer[],
@@ -124,17 +171,24 @@ export async function chooseOffer(
   place: string,
 ): Promise<SoldOffer | string> {
   const local = sold.filter(one => one.place && placeKey(one.place) === placeKey(place))
-  if (cover || !sellsPools(deps)) {
+  const meant = sold.filter(one => !cover || namesCover(cover, one.cover))
+  if ((cover && meant.length < 2) || !sellsPools(deps)) {
     const named = chooseCover(sold, cover)
     const isElsewhere = named.place && local.length > 0 && !local.includes(named)
     for (const own of isElsewhere ? local : [])
       if (!isOtherPeril(await deps.offers.read(named.cover), await deps.offers.read(own.cover)))
-        return `this cover is for ${named.place}, and this person's place has its own: leave out --cover`
+        return `this cover is for ${named.place}, and this person's place has its own: ${isOfRail(deps, own.cover) ? `sell with --cover ${poolIdOf(own.cover)}` : 'leave out --cover'}`
     return named
   }
-  const places = [...new Set(sold.map(one => one.place))]
-  const [only, other] = await keepCurrent(deps, place === '' && places.length === 1 ? sold : local)
-  if (other) return 'this place has several offers: choose one with --cover'
+  const places = [...new Set(meant.map(one => one.place))]
+  const current = await keepCurrent(
+    deps,
+    place === '' && places.length === 1 ? meant : local.filter(one => meant.includes(one)),
+  )
+  const [only, other] = current
+  if (other) return askForChoice('this place has several offers', current)
+  const rivals = only ? await listRivals(deps, meant, only) : []
+  if (rivals.length > 0) return askForChoice('several perils are on sale', [...current, ...rivals])
   const problem = place === '' ? 'the place is missing' : 'no offer is for this place'
   return (
     only ??

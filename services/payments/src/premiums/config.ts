@@ -12,6 +12,8 @@ const offer = z
     pool: hash.refine(isPoolId, "a pool's ID").optional(),
     /** What is insured and against what, as buyers read it in their SMS. A pool's offers have one in their documents. */
     name: z.string().trim().min(1).max(MAX_NAME).optional(),
+    /** Marks a rail's pool. While it and another peril are on sale, a list must name its cover or pool. */
+    ofRail: z.boolean().optional(),
     /** Units of the currency for one token. */
     rate: z
       .string()

@@ -24,7 +24,7 @@ export interface Buyer {
 }
 
 export interface SalesRequest {
-  /** May be left out if the seller has only one offer, or the buyers have places. */
+  /** A cover's ID, or a pool's. May be left out if the seller has only one offer, or the buyers have places. */
   cover?: Hex | undefined
   buyers: readonly Buyer[]
   consent: string

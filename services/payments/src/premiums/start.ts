@@ -1,3 +1,4 @@
+import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { keepRefusal } from '../policies/refusals.ts'
 import { refuse, sellOffer } from '../policies/sell-offer.ts'
@@ -51,7 +52,7 @@ export async function startSales(seller: SellerDeps, request: SalesRequest): Pro
       typeof sold === 'string'
         ? buyers.map(() => refuse({ reason: sold === TWICE ? 'bad-row' : 'no-offer', problem: sold }))
         : await sellOffer(deps, { ...request, buyers }, sold, catalogue).catch((error): Started[] => {
-            if (cover || !sold.place || !(error instanceof NexusError)) throw error
+            if ((cover && !isPoolId(cover)) || !sold.place || !(error instanceof NexusError)) throw error
             // One place holds up no other.
             const kind = error.exitCode === ExitCode.tryAgain ? 'unknown' : 'refused'
             return buyers.map(() => ({ kind, reason: 'not-bought', problem: error.message }))

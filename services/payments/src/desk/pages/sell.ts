@@ -27,12 +27,19 @@ function listOfferChoices(visit: Visit): Choice[] {
   const { store, at } = visit
   const { offers } = requireProgramme(visit).premiums
   const nowMs = bookNowMs(store, Date.parse(at))
-  return listOffers(store)
-    .filter(({ saleEndsAt }) => nowMs < saleEndsAt * 1_000)
-    .map(({ cover, place, phases, startsAt }) => {
-      const name = offers.find(one => one.cover === cover)?.name ?? `${place}, ${phases[0]?.words.en.name}`
-      return [cover, `${name}, from ${toDay(startsAt * 1_000)}`]
-    })
+  const open = listOffers(store).filter(({ saleEndsAt }) => nowMs < saleEndsAt * 1_000)
+  const pools = offers.flatMap(({ pool, name }): Choice[] => {
+    const own = open.filter(one => one.pool === pool)
+    const [first, second] = own
+    if (!pool || !first || !second || own.length === open.length) return []
+    const title = name ?? first.phases[0]?.words.en.name
+    return [[pool, `${title} by each row's place, such as ${first.place}, from ${toDay(first.startsAt * 1_000)}`]]
+  })
+  const covers = open.map(({ cover, place, phases, startsAt }): Choice => {
+    const name = offers.find(one => one.cover === cover)?.name ?? `${place}, ${phases[0]?.words.en.name}`
+    return [cover, `${name}, from ${toDay(startsAt * 1_000)}`]
+  })
+  return [...pools, ...covers]
 }
 
 function sellPage(visit: Visit): Page {
