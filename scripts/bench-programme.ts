@@ -1,6 +1,6 @@
 /** The figures of the reference programme: one run for each size, in docs/programme.json. */
 import { readFileSync, writeFileSync } from 'node:fs'
-import type { runProgramme } from '../test/reference/run.ts'
+import type { runProgramme } from '../test/reference/engine/run.ts'
 
 type Figures = Awaited<ReturnType<typeof runProgramme>>
 type Run = { seed: number; districts: number; farmers: number }
@@ -18,7 +18,7 @@ const SERVICES = {
 
 function summarise(run: Run, { processes, struck, gas, payments, commands, payoutSeconds }: Figures) {
   const services = Object.entries(SERVICES).map(([name, pattern]) => {
-    const own = processes.filter(one => pattern.test(one.name))
+    const own = processes.filter(one => pattern.test(one.name.replace(/^generation-2\/|-g2/g, '')))
     const findMost = (key: 'requests' | 'peakMegabytes') => Math.max(...own.map(one => one[key]))
     return { name, requests: findMost('requests'), peakMegabytes: findMost('peakMegabytes') }
   })

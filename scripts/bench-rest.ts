@@ -1,13 +1,12 @@
 /**
  * `node scripts/bench-rest.ts [MINUTES] [BLOCK_SECONDS] [WARM_UP_MINUTES]` counts the RPC requests of one organisation's node at rest. The installed package
- * sells the reference programme's first season. Then the node runs with its default settings, in real time.
+ * sells the reference programme's first season. Then the node runs in real time.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { measureRun } from '../test/reference/figures.ts'
-import { createSchedule } from '../test/reference/schedule.ts'
-import { applyNetwork, startNode } from '../test/reference/set-up.ts'
-import { steps } from '../test/reference/steps.ts'
-import { openWorld, type World } from '../test/reference/world.ts'
+import { measureRun } from '../test/reference/engine/figures.ts'
+import { applyNetwork, startNode } from '../test/reference/engine/network.ts'
+import type { World } from '../test/reference/engine/world.ts'
+import { maize } from '../test/reference/maize/programme.ts'
 import { FREE_PLANS, shareOfPlan } from '../test/support/free-plans.ts'
 
 // A bridge takes half an hour to slow down.
@@ -34,24 +33,24 @@ async function countByProcess(world: World): Promise<Map<string, number>> {
   return new Map(processes.map(({ name, requests }) => [name, requests]))
 }
 
-const world = await openWorld(createSchedule(1, { districts: 3, farmers: 20 }, []))
+const world = await maize.open(maize.createSchedule(1, [3, 20], []), {})
 try {
   const { network } = world
-  for (const [name, step] of steps) {
+  for (const [name, step] of maize.steps) {
     await step(world)
     if (name.endsWith(': sell')) break
   }
   await network.stopProcess('node')
-  network.write('network.json', { ...network.read('network.json'), settings: {} })
-  await applyNetwork(world)
+  network.write('network.json', { ...network.read('network.json'), contacts: undefined })
+  await applyNetwork(world, { payments: { desk: true } })
+  network.env['MACHINE_CLOCK'] = 'running'
   await startNode(world)
-  await world.miner.stop()
   await mineFor(world, warmUpMinutes)
 
   const before = await countByProcess(world)
-  network.endpoint.asked.clear()
+  world.chain.endpoints[0].asked.clear()
   await mineFor(world, minutes)
-  const methods = new Map([...network.endpoint.asked].map(([method, count]) => [method, aDay(count)]))
+  const methods = new Map([...world.chain.endpoints[0].asked].map(([method, count]) => [method, aDay(count)]))
   for (const [name, count] of await countByProcess(world))
     if (count > (before.get(name) ?? 0)) console.log(`${name}: ${aDay(count - (before.get(name) ?? 0))}`)
   for (const [method, count] of methods) console.log(`${method}: ${count}`)

@@ -1,5 +1,5 @@
 /**
- * `npm run simulate -- 1-30 [--size 30,5000] [--troubles kill,lie] [--until STEP] [--jobs 2] [--again] [--hold] [--record]` runs the reference programme for each seed.
+ * `npm run simulate -- [maize|delta] 1-30 [--size 30,5000] [--troubles kill,lie] [--until STEP] [--jobs 2] [--again] [--hold] [--record]` runs a reference programme for each seed.
  * It skips the runs that have passed with the same sources. test/reference/README.md has more.
  */
 import { hash } from 'node:crypto'
@@ -7,18 +7,16 @@ import { once } from 'node:events'
 import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { OLD_FAULTS, type OldFault } from '../test/reference/old-faults.ts'
-import { type RunOptions, runProgramme } from '../test/reference/run.ts'
-import { createSchedule, KINDS } from '../test/reference/schedule.ts'
-import { steps } from '../test/reference/steps.ts'
-import type { World } from '../test/reference/world.ts'
+import { type OldFault, type Programme, type RunOptions, runProgramme } from '../test/reference/engine/run.ts'
+import type { World } from '../test/reference/engine/world.ts'
+import { maize } from '../test/reference/maize/programme.ts'
 import { installedPackage } from '../test/support/installed.ts'
 import { writeBenchmarks } from './bench-docs.ts'
 import { recordProgramme } from './bench-programme.ts'
 
 const { values, positionals } = parseArgs({
   options: {
-    size: { type: 'string', default: '3,50' },
+    size: { type: 'string' },
     troubles: { type: 'string' },
     until: { type: 'string' },
     jobs: { type: 'string', default: '1' },
@@ -34,18 +32,28 @@ function refuse(message: string): never {
   process.exit(2)
 }
 
-const runs = positionals.flatMap((range): (() => Promise<void>)[] => {
-  const faults = Object.entries(OLD_FAULTS).filter(([name]) => [name, 'old-faults'].includes(range))
-  if (faults.length > 0) return faults.map(one => () => putBack(...one))
-  const [, first, last = first] =
-    /^(\d+)(?:-(\d+))?$/.exec(range) ?? refuse(`invalid seed "${range}": expected 7, 1-30 or old-faults`)
-  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => () => runSeed(Number(first) + n))
-})
-const [districts = 0, farmers = 0] = values.size.split(',').map(Number)
+// The runner gives each step only the world that its own programme has opened.
+const programmes = [maize] as unknown as [Programme<World>, ...Programme<World>[]]
+const programme = programmes.find(({ name }) => positionals.includes(name)) ?? programmes[0]
+const { steps, oldFaults, kinds: KINDS } = programme
+
+const runs = positionals
+  .filter(word => word !== programme.name)
+  .flatMap((range): (() => Promise<void>)[] => {
+    const faults = Object.entries(oldFaults).filter(([name]) => [name, 'old-faults'].includes(range))
+    if (faults.length > 0) return faults.map(one => () => putBack(...one))
+    const [, first, last = first] =
+      /^(\d+)(?:-(\d+))?$/.exec(range) ?? refuse(`invalid seed "${range}": expected 7, 1-30 or old-faults`)
+    return Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => () => runSeed(Number(first) + n))
+  })
+const size = values.size?.split(',').map(Number) ?? programme.smallSize
 const kinds = values.troubles?.split(',').filter(kind => kind !== 'none')
 if (runs.length === 0) refuse('name the seeds, such as 1-30')
-if (!(districts >= 1 && farmers >= Math.max(districts, 20)))
-  refuse(`invalid size "${values.size}": expected districts and at least 20 farmers, such as 30,5000`)
+try {
+  programme.createSchedule(1, size, [])
+} catch (error) {
+  refuse(`invalid size "${size}": ${error instanceof Error ? error.message : error}`)
+}
 if (!/^[1-9]\d*$/.test(values.jobs)) refuse(`invalid --jobs "${values.jobs}": expected a number of runs at once`)
 for (const kind of kinds ?? [])
   if (!KINDS.some(one => one === kind))
@@ -53,9 +61,10 @@ for (const kind of kinds ?? [])
 if (values.until !== undefined && !steps.some(([name]) => name === values.until))
   refuse(`unknown step "${values.until}": expected one of ${steps.map(([name]) => `"${name}"`).join(', ')}`)
 if (values.until !== undefined && values.record) refuse('--record needs a whole run: leave out --until')
+if (programme.name !== maize.name && values.record) refuse('--record keeps only the figures of maize')
 
 process.env['NODE_COMPILE_CACHE'] ??= path.resolve('.nexus/compile-cache')
-const sources = [installedPackage().tarball, ...globSync('test/reference/*.{ts,mjs}').sort()]
+const sources = [installedPackage().tarball, ...globSync('test/reference/*/*.{ts,mjs}').sort()]
 const folder = `.nexus/simulate/${hash('sha256', Buffer.concat(sources.map(file => readFileSync(file)))).slice(0, 12)}`
 mkdirSync(folder, { recursive: true })
 const total = runs.length
@@ -75,22 +84,23 @@ async function hold({ network, schedule }: World, cause: unknown): Promise<void>
   await once(process, 'SIGHUP')
 }
 
-async function putBack(name: string, { seed, troubles, patches, caughtAt }: OldFault): Promise<void> {
-  const schedule = createSchedule(seed, { districts: 3, farmers: 50 }, troubles)
-  const message = await runProgramme(schedule, { ...options, patches }).then(() => 'the run passed', String)
-  if (!message.includes(`failed at "${caughtAt}"`))
+async function putBack(name: string, { seed, troubles, patches, caughtAt, because }: OldFault): Promise<void> {
+  const run = runProgramme(programme, seed, { ...options, troubles, patches, until: caughtAt })
+  const message = await run.then(() => 'the run passed', String)
+  if (!message.includes(`failed at "${caughtAt}"`) || !because.test(message))
     throw new Error(`${name} was not caught at "${caughtAt}": ${message}`)
   console.log(`✔ ${name} is caught: ${message.split('\n')[0]}`)
 }
 
 async function runSeed(seed: number): Promise<void> {
   const variant = kinds || values.until ? `-${hash('sha256', `${kinds} ${values.until}`).slice(0, 6)}` : ''
-  const file = `${folder}/${districts}x${farmers}-seed-${seed}${variant}.json`
+  const file = `${folder}/${programme.name}-${size.join('x')}-seed-${seed}${variant}.json`
   if (existsSync(file) && !values.again) console.log(`✔ seed ${seed} has passed before`)
   else {
-    const figures = await runProgramme(createSchedule(seed, { districts, farmers }, kinds), options)
+    const figures = await runProgramme(programme, seed, { ...options, size, troubles: kinds })
     writeFileSync(file, JSON.stringify(figures, null, 2))
     console.log(`✔ seed ${seed} (${figures.seconds} s): ${figures.struck.join(', ') || 'no troubles'}`)
+    for (const loss of figures.losses) console.log(`  loss: ${loss}`)
     if (total === 1) printCosts(figures)
   }
   if (values.record) toRecord.push({ seed, file })
@@ -102,7 +112,7 @@ function printCosts({
 }: Awaited<ReturnType<typeof runProgramme>>): void {
   console.table(Object.fromEntries(processes.map(({ name, ...usage }) => [name, usage])))
   console.log(
-    `For each farmer and season, with all fixed costs: ${Math.round(gas)} gas, ${requests.toFixed(2)} requests`,
+    `For each insured person and season, with all fixed costs: ${Math.round(gas)} gas, ${requests.toFixed(2)} requests`,
   )
 }
 
@@ -116,6 +126,7 @@ await Promise.all(
     for (let run = runs.shift(); run; run = runs.shift()) await run().catch(report)
   }),
 )
+const [districts = 0, farmers = 0] = size
 // Only now: the manual is part of the package, which would be packed again.
 for (const { seed, file } of toRecord)
   recordProgramme({ seed, districts, farmers }, JSON.parse(readFileSync(file, 'utf8')))

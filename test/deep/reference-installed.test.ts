@@ -1,10 +1,10 @@
 import { expect } from 'chai'
-import { runProgramme } from '../reference/run.ts'
-import { createSchedule } from '../reference/schedule.ts'
+import { runProgramme } from '../reference/engine/run.ts'
+import { maize } from '../reference/maize/programme.ts'
 
 const TROUBLES = [
   'kill',
-  'restore',
+  'lost-disk',
   'lost-answers',
   'lost-days',
   'list-corrected',
@@ -18,7 +18,7 @@ const TROUBLES = [
 
 describe('the reference programme, with 3 districts and 50 farmers', () => {
   it('leaves everybody what the checker says after two bad years', async () => {
-    const { struck } = await runProgramme(createSchedule(1, { districts: 3, farmers: 50 }, TROUBLES))
+    const { struck } = await runProgramme(maize, 1, { troubles: TROUBLES })
     expect(struck).to.have.members(TROUBLES)
   })
 })

@@ -20,7 +20,7 @@ function scryptOnce(...[passphrase, salt, length, options, done]: Parameters<typ
 Object.assign(crypto, { scrypt: scryptOnce })
 syncBuiltinESMExports()
 
-const { run } = await import('../../services/cli/src/run.ts')
+const { run }: typeof import('../../services/cli/src/run.ts') = await import(`${process.argv[2]}`)
 
 process.on('message', async ({ id, args, cwd, env }: Asked) => {
   const written = { stdout: '', stderr: '' }

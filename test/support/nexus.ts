@@ -15,28 +15,71 @@ export interface Asked {
 }
 
 const worker = fileURLToPath(new URL('./nexus-worker.ts', import.meta.url))
-let started: Promise<ChildProcess> | undefined
-// Waited for, so that its processor time counts as this process's. Benchmarks use this file without mocha.
-globalThis.after?.(async () => {
-  const child = await started
-  if (!child) return
-  const ended = once(child, 'exit')
-  child.disconnect()
-  await ended
-})
-let asked = 0
-let last: Promise<unknown> = Promise.resolve()
 
-async function start(): Promise<ChildProcess> {
-  const child = fork(worker, {
-    execArgv: [...process.execArgv, '--disable-warning=ExperimentalWarning'],
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-  })
-  await once(child, 'message')
-  child.unref()
-  child.channel?.unref()
-  return child
+/** A process that runs one command after another. @param entry the module whose `run` takes a command line */
+export function openCommandProcess(entry: URL, startEnv = process.env) {
+  let started: Promise<ChildProcess> | undefined
+  let pid: number | undefined
+  let asked = 0
+  let last: Promise<unknown> = Promise.resolve()
+
+  async function start(): Promise<ChildProcess> {
+    const child = fork(worker, [entry.href], {
+      env: startEnv,
+      execArgv: [...process.execArgv, '--disable-warning=ExperimentalWarning'],
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    })
+    pid = child.pid
+    await once(child, 'message')
+    child.unref()
+    child.channel?.unref()
+    return child
+  }
+
+  async function ask(child: ChildProcess, request: Asked): Promise<Ran> {
+    child.channel?.ref()
+    try {
+      return await new Promise<Ran>((resolve, reject) => {
+        const gone = () => reject(new Error(`the process that runs commands ended in: nexus ${request.args.join(' ')}`))
+        child.once('exit', gone)
+        child.once('message', ({ id, ...result }: Ran & { id: number }) => {
+          child.off('exit', gone)
+          if (id === request.id) resolve(result)
+          else reject(new Error(`answer ${id} came where ${request.id} was expected`))
+        })
+        child.send(request)
+      })
+    } finally {
+      child.channel?.unref()
+    }
+  }
+
+  return {
+    findPid: () => pid,
+    run(args: readonly string[], cwd: string, env: NodeJS.ProcessEnv): Promise<Ran> {
+      started ??= start()
+      const running = Promise.all([started, last.catch(() => {})]).then(([child]) =>
+        ask(child, { id: ++asked, args: [...args], cwd, env: { ...env } }),
+      )
+      last = running
+      return running
+    },
+    /** The next command starts another. */
+    async close(): Promise<void> {
+      const child = await started
+      ;[started, pid] = [undefined, undefined]
+      if (!child?.connected) return
+      const ended = once(child, 'exit')
+      child.ref()
+      child.disconnect()
+      await ended
+    },
+  }
 }
+
+const shared = openCommandProcess(new URL('../../services/cli/src/run.ts', import.meta.url))
+// Waited for, so that its processor time counts as this process's. Benchmarks use this file without mocha.
+globalThis.after?.(shared.close)
 
 /**
  * Runs `nexus` with these arguments: not in a process of its own, most of whose time would go into loading the same modules again, but
@@ -47,35 +90,5 @@ export function nexus(
   args: readonly string[],
   { cwd = process.cwd(), env = process.env }: { cwd?: string; env?: NodeJS.ProcessEnv } = {},
 ): Promise<Ran> {
-  started ??= start()
-  const before = last
-  const running = (async () => {
-    const child = await started
-    await before.catch(() => {})
-    if (!child) throw new Error('the process that runs commands was not started')
-    const id = ++asked
-    child.channel?.ref()
-    try {
-      return await new Promise<Ran>((resolve, reject) => {
-        const gone = () => reject(new Error(`the process that runs commands ended in: nexus ${args.join(' ')}`))
-        child.once('exit', gone)
-        child.once('message', (ran: Ran & { id: number }) => {
-          child.off('exit', gone)
-          const { id: answered, ...result } = ran
-          if (answered === id) resolve(result)
-          else reject(new Error(`answer ${answered} came where ${id} was expected`))
-        })
-        child.send({
-          id,
-          args: [...args],
-          cwd,
-          env: { NEXUS_JOURNAL: process.env['NEXUS_JOURNAL'], ...env },
-        } satisfies Asked)
-      })
-    } finally {
-      child.channel?.unref()
-    }
-  })()
-  last = running
-  return running
+  return shared.run(args, cwd, { NEXUS_JOURNAL: process.env['NEXUS_JOURNAL'], ...env })
 }

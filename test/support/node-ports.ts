@@ -1,14 +1,16 @@
 import { portOffsets } from '@nexus/deploy/apply/addresses'
 import { freePorts, isFree, reserve } from '@nexus/runtime/ports'
 
-/** Reserves the ports of a node with up to five operators. @returns that of its status page */
-export async function reserveNodePorts(): Promise<number> {
-  const { site, keeper, relayers, observatories, payments, members } = portOffsets
+/** Reserves the ports of a node with so many operators. @returns that of its status page */
+export async function reserveNodePorts(operators = 5): Promise<number> {
+  const { site, keeper, relayers, observatories, payments, desk, gasPayer, members } = portOffsets
   const offsets = [
     site,
     keeper,
     payments,
-    ...[0, 1, 2, 3, 4].flatMap(n => [relayers + n, observatories + n, members + n]),
+    desk,
+    gasPayer,
+    ...[...Array(operators).keys()].flatMap(n => [relayers + n, observatories + n, members + n]),
   ]
   const take = (port: number) =>
     reserve(port).then(

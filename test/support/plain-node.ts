@@ -4,6 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
+import { gunzipSync } from 'node:zlib'
 import { localFetch } from '@nexus/runtime/local-fetch'
 import { createPublicClient, http } from 'viem'
 import { WITHIN_MS } from './process.ts'
@@ -36,6 +37,8 @@ export interface PlainNodeOptions {
   stateBlocks?: number
   /** A block is final at this depth, which is even (default: 64). */
   finalityBlocks?: number
+  /** What `anvil_dumpState` of another node has answered. It is too large for a request. */
+  state?: unknown
 }
 
 /** A node as public ones are: it has no accounts of its own, takes only signed transactions, and makes a block every few seconds. */
@@ -50,8 +53,20 @@ export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNo
     alloc: Object.fromEntries(rich.map(account => [account.slice(2), { balance: `0x${(10n ** 21n).toString(16)}` }])),
   }
   const file = path.join(folder, 'genesis.json')
-  await writeFile(file, JSON.stringify(genesis))
-  const args = ['--accounts', '0', '--init', file, '--port', '0', '--block-time', String(blockTime)]
+  await writeFile(
+    file,
+    options.state ? gunzipSync(Buffer.from(`${options.state}`.slice(2), 'hex')) : JSON.stringify(genesis),
+  )
+  const args = [
+    '--accounts',
+    '0',
+    options.state ? '--load-state' : '--init',
+    file,
+    '--port',
+    '0',
+    '--block-time',
+    String(blockTime),
+  ]
   args.push('--chain-id', String(chainId))
   // Old states go to disk, gigabytes in a long test. By default they stay in the home folder.
   args.push('--cache-path', path.join(folder, 'states'))

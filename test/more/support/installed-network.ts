@@ -41,7 +41,8 @@ export const QUICK = {
 const outsider = privateKeyToAccount(toHex(1_000, { size: 32 }))
 
 /** Words as a shell splits them; quotes keep spaces. */
-const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
+export const words = (line: string) =>
+  [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 export const secondsAt = (time: string): number => Date.parse(time) / 1_000
 
 // biome-ignore lint/suspicious/noExplicitAny: files and answers of the command, which the tests look into

@@ -1,9 +1,13 @@
 /** Each farmer's cover and payments, as a stranger finds them: from the chain's events and the public lists. */
 import { expect } from 'chai'
 import { encodeAbiParameters, keccak256, parseAbiParameters } from 'viem'
-import { findContracts, listCoverIds, readEvents, readPayouts, waitUntil } from './chain.ts'
-import { computeShare, sum, sumInsured, toCents, UNITS_PER_CENT } from './checker.ts'
-import { listLiving } from './schedule.ts'
+import { readEvents } from '../engine/events.ts'
+import { waitUntil } from '../engine/time.ts'
+import { sum } from '../engine/troubles.ts'
+import { findContracts, listCoverIds, readPayouts } from './chain.ts'
+import { computeShare, sumInsured, toCents, UNITS_PER_CENT } from './checker.ts'
+import { listGenerations } from './generations.ts'
+import { isStranded, listLiving } from './schedule.ts'
 import type { Season, World } from './world.ts'
 
 const GROUP = parseAbiParameters('string, address, uint256')
@@ -12,7 +16,8 @@ const GROUP = parseAbiParameters('string, address, uint256')
 export async function readGroups(world: World) {
   const payouts = await readPayouts(world, world.seasons)
   const groups = new Map<string, { coverId: bigint; cover: number; received: number; insured: Map<string, number> }>()
-  for (const { args } of await readEvents(world, findContracts(world).runs, 'Enrolled')) {
+  const enrolled = listGenerations(world).map(one => readEvents(world, findContracts(world, one).runs, 'Enrolled'))
+  for (const { args } of (await Promise.all(enrolled)).flat()) {
     const { seller, coverId, members } = args
     const id = keccak256(encodeAbiParameters(GROUP, ['Nexus group', seller, coverId]))
     const received = sum(payouts.map(one => (one.args.id === coverId ? Number(one.args.assets) : 0)))
@@ -25,10 +30,9 @@ export async function readGroups(world: World) {
   return groups
 }
 
-/** In the chain's order. */
-export async function readRuns(world: World) {
+async function readRunsOf(world: World, generation: number) {
   const { lists } = world
-  const { runs: contract } = findContracts(world)
+  const { runs: contract } = findContracts(world, generation)
   const [opened, returns, verdicts, abandoned, released] = await Promise.all([
     readEvents(world, contract, 'RunOpened'),
     readEvents(world, contract, 'LinesReturned'),
@@ -55,6 +59,10 @@ export async function readRuns(world: World) {
   }
   return runs
 }
+
+/** In the chain's order. */
+export const readRuns = async (world: World) =>
+  (await Promise.all(listGenerations(world).map(one => readRunsOf(world, one)))).flat()
 
 export async function countLines(world: World) {
   const runs = await readRuns(world)
@@ -102,6 +110,7 @@ export async function auditLines(world: World, season: Season): Promise<void> {
         paid.set(line.origin + line.member, { assets: before.assets + line.assets, cents: before.cents + line.cents })
     }
   }
+  if (isStranded(world.schedule, season.year)) return
   for (const [id, { insured, received, cover }] of groups)
     for (const [member, own] of insured) {
       const [share, got] = [computeShare(own, received, cover), paid.get(id + member)]

@@ -1,16 +1,5 @@
 /** Faults of earlier releases. Each is put back as the installed package loads, to show that the checker catches it. */
-import type { Trouble } from './schedule.ts'
-
-/** A file below services/ without its extension, a text in it, and what replaces that. */
-export type Patch = readonly [file: string, text: string, replacement: string]
-
-export interface OldFault {
-  seed: number
-  troubles: Trouble['kind'][]
-  patches: Patch[]
-  /** The step that must fail. */
-  caughtAt: string
-}
+import type { OldFault } from '../engine/run.ts'
 
 export const OLD_FAULTS: Record<string, OldFault> = {
   /** A day without a value counted as dry, and paid. */
@@ -25,6 +14,7 @@ export const OLD_FAULTS: Record<string, OldFault> = {
       ],
     ],
     caughtAt: "2027: compare the farmers' money",
+    because: /the phone/,
   },
   /** Two lists had a member 1. One paid the premium, and the other got her payout. */
   'shared-ids': {
@@ -43,6 +33,7 @@ export const OLD_FAULTS: Record<string, OldFault> = {
       ['payments/src/premiums/subsidy', 'left -= sale.sumAmount', 'continue'],
     ],
     caughtAt: "2027: compare the farmers' money",
+    because: /the phone/,
   },
   /** Operators earned nothing by default. */
   'unpaid-operators': {
@@ -50,5 +41,6 @@ export const OLD_FAULTS: Record<string, OldFault> = {
     troubles: [],
     patches: [['cover/src/onchain/pools/pool-file', 'return isAdded ?', 'return false ?']],
     caughtAt: "2027: compare the operators' fees",
+    because: /the fees of cover/,
   },
 }

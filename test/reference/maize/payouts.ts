@@ -1,14 +1,29 @@
 /** A season after its sale. Services measure and pay, and two officers approve. */
 import { expect } from 'chai'
-import { findSeller, passChallengeWindow, readAnchors, readCovers, readPayouts, waitUntil } from './chain.ts'
-import { computeBooks, computePayout, judgePhase, sum, sumInsured, UNITS_PER_CENT, WAIT_DAYS } from './checker.ts'
+import { allowAlarms, hearAlarm } from '../engine/alarms.ts'
+import { strike } from '../engine/faults.ts'
+import { hear, listDuties, type } from '../engine/people.ts'
+import { passTime, stopAt, waitUntil } from '../engine/time.ts'
+import { has, pick, sum } from '../engine/troubles.ts'
+import { meet } from '../engine/world.ts'
+import { findFinalityMs, readAnchors, readCovers, readPayouts } from './chain.ts'
+import { computeBooks, computePayout, judgePhase, sumInsured, UNITS_PER_CENT, WAIT_DAYS } from './checker.ts'
 import { nameHeirs, readHeld } from './deaths.ts'
-import { strike } from './faults.ts'
-import { decidePayments, followSource, punishLiars, stopOperator, voidRevised } from './incidents.ts'
-import { hearAlarm, meet, readStatus, type } from './people.ts'
+import { beginLie, punishLiars, voidRevised } from './disputes.ts'
+import { findSeller, locate } from './generations.ts'
+import { followSource, interruptSource, stopOperator, UNMEASURED } from './incidents.ts'
+import { approveAlone, holdCommittee } from './keys.ts'
 import { countLines } from './runs.ts'
-import { addDays, DELAY_DAYS, findDayRate, listLiving, listPhaseDays, pick, type Trouble } from './schedule.ts'
-import { MINUTE_MS } from './time.ts'
+import {
+  addDays,
+  DELAY_DAYS,
+  findDayRate,
+  isStranded,
+  LIES,
+  listLiving,
+  listPhaseDays,
+  type Trouble,
+} from './schedule.ts'
 import type { Season, World } from './world.ts'
 
 const OPEN = 0
@@ -28,50 +43,68 @@ function judgeDistricts({ schedule, calendar }: World, year: number, phase: numb
 }
 
 const awaitEvidence = (world: World, end: string, count: number) =>
-  waitUntil(world, `the evidence of the phase that ends on ${end}`, async () => {
-    const anchors = (await readAnchors(world, Date.parse(end) / 1_000)).filter(one => one.state !== 'void')
-    expect(world.miner.quietMs()).to.be.above(1_000)
-    expect(new Set(anchors.map(one => one.feedId)).size).to.be.at.least(count)
-  })
+  waitUntil(
+    world,
+    `the evidence of the phase that ends on ${end}`,
+    async () => {
+      const anchors = (await readAnchors(world, Date.parse(end) / 1_000)).filter(one => one.state !== 'void')
+      expect(new Set(anchors.map(one => one.feedId)).size).to.be.at.least(count)
+    },
+    2,
+  )
 
 /** From the day on which evidence is due until the phones have their money. @returns whether every district has its index */
 async function runRound(world: World, season: Season, phase: number, waitedDays: number): Promise<boolean> {
-  const { schedule, calendar, source } = world
+  const { schedule, source } = world
   const { year } = season
   const days = listPhaseDays(year, phase)
   const end = addDays(`${days.at(-1)}`, 1)
-  const [lie, move, revision, lateRevision] = (['lie', 'source-moves', 'revision', 'late-revision'] as const).map(
-    kind => (waitedDays < WAIT_DAYS ? meet(world, kind, phase) : undefined),
-  )
-  if (lie) world.mirror.liesAbout = `${pick(schedule.districts, lie.target).name} ${days[20]}`
-  if (move) world.mirror.isGone = true
-  await calendar.moveTo(addDays(end, waitedDays))
+  const meetNow = (kind: Trouble['kind']) => (waitedDays < WAIT_DAYS ? meet(world, kind, phase) : undefined)
+  const dueMs = Date.parse(addDays(end, waitedDays))
+  const [lie, revision, move, outage] = [
+    meetNow('lie') ?? meetNow('unruled-lie'),
+    meetNow('revision'),
+    meetNow('source-moves'),
+    meetNow('source-down'),
+  ]
+  if (lie) beginLie(world, `${pick(schedule.districts, lie.target).name} ${days[20]}`)
+  if (move) await followSource(world, dueMs)
+  if (outage) await interruptSource(world, dueMs)
+  await passTime(world, dueMs)
   const beganMs = performance.now()
-  if (move) await followSource(world)
-  await strike(world, year, phase, 'evidence')
+  // A dispute needs the honest operator's machine within the challenge window.
+  if (!lie && !revision) await strike(world, year, phase, 'evidence')
   const districts = judgeDistricts(world, year, phase)
   const count = districts.filter(one => one.needsEvidence).length
   await awaitEvidence(world, end, count)
-  if (revision) {
-    source.isRevised = true
-    await voidRevised(world)
-  }
+  if (revision) await voidRevised(world)
   if (lie) await punishLiars(world)
+  if (meetNow('hostile-operator')) await holdCommittee(world)
   await awaitEvidence(world, end, count)
-  await passChallengeWindow(world)
-  if (lateRevision) source.isRevised = true
+  const endAlarms = allowAlarms(world, ['premium-payouts-due'], 30)
+  await passTime(world, await findFinalityMs(world))
+  if (meetNow('late-revision')) source.isRevised = true
   await strike(world, year, phase, 'settlement')
-  await waitUntil(world, `the payouts of the phase that ends on ${end}`, async () => {
-    await passChallengeWindow(world)
-    expect(await readCollected(world, [season])).to.be.at.least(sum(districts.map(one => one.due)))
-  })
+  await waitUntil(
+    world,
+    `the payouts of the phase that ends on ${end}`,
+    async () => {
+      stopAt(world, await findFinalityMs(world))
+      expect(await readCollected(world, [season])).to.be.at.least(sum(districts.map(one => one.due)))
+    },
+    2,
+  )
   await payPhones(world, year, phase, beganMs)
+  endAlarms()
   return districts.every(one => one.hasIndex)
 }
 
 export async function measurePhase(world: World, season: Season, phase: number): Promise<void> {
   const restart = meet(world, 'operator-down', phase) && stopOperator(world)
-  if (!(await runRound(world, season, phase, DELAY_DAYS + 1))) await runRound(world, season, phase, WAIT_DAYS)
+  for (const waitedDays of [DELAY_DAYS + 1, WAIT_DAYS]) {
+    if (await runRound(world, season, phase, waitedDays)) break
+    if (waitedDays === WAIT_DAYS) allowAlarms(world, UNMEASURED, 200)
+  }
   restart?.()
 }
 
@@ -97,29 +130,42 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
   const parties = `--approver ${network.addressIn('manager')} --provider ${findSeller(world)}`
   for (let round = 1; await isAnybodyOwed(world); round++) {
     expect(round, 'rounds of orders for one payout').to.be.at.most(3)
-    await world.calendar.skip(8 * MINUTE_MS)
-    await hearAlarm(world, 'premium-payouts-due', 'nexus fiat order')
+    // She knows that a refused or held payment is still owed, and finds it on her list.
+    if (round === 1 && beganMs) await hear(world, 'officer', 'payments.order')
+    else
+      await waitUntil(world, "the officer's duty", async () =>
+        expect((await listDuties(world, 'officer')).map(one => one.kind)).to.include('payments.order'),
+      )
+    if (isStranded(schedule, year)) return
     const isShort = meetOnce(world, 'todays-value', year)
     const rate = isShort ? FALLEN_RATE : findDayRate(schedule, calendar.today())
     const [before, file] = [await countLines(world), `orders-${world.typed.length}-${year}-${phase}-${round}.json`]
     const { orders } = await type(
       world,
-      `fiat order ${parties} --template pawapay --rate ${rate}${isShort ? ' --todays-value' : ''} --out ${file}${before.returned > 0 ? ' --retry' : ''}`,
+      `${locate(world).book} fiat order ${parties} --template pawapay --rate ${rate}${isShort ? ' --todays-value' : ''} --out ${file}${before.returned > 0 ? ' --retry' : ''}`,
       'officer',
     )
+    if (meetOnce(world, 'hostile-officer', year)) await approveAlone(world, file)
     const { covers } = pawapay.wallet
     const empty = meetOnce(world, 'empty-wallet', year)
+    if (has(schedule, 'late-answers', 'reversed-answers')) allowAlarms(world, ['payments-unconfirmed'], 3)
     if (empty) {
+      allowAlarms(world, ['payments-refused'], 6)
       const last = pawapay.payouts.size + (empty.target % Math.min(10, orders))
       pawapay.wallet.covers = () => pawapay.payouts.size < last
     }
-    await type(world, `fiat approve ${file} --yes`, 'manager')
+    await type(world, `${locate(world).book} fiat approve ${file} --yes`, 'manager')
     await strike(world, year, phase, 'payment')
-    await waitUntil(world, 'the provider to pay or refuse each line', async () => {
-      const { opened, returned } = await countLines(world)
-      expect(opened).to.be.above(before.opened)
-      expect(pawapay.payouts.size + returned).to.be.at.least(opened)
-    })
+    await waitUntil(
+      world,
+      'the provider to pay or refuse each line',
+      async () => {
+        const { opened, returned } = await countLines(world)
+        expect(opened).to.be.above(before.opened)
+        expect(pawapay.payouts.size + returned).to.be.at.least(opened)
+      },
+      3,
+    )
     if (beganMs) world.payoutSeconds.push(Math.round((performance.now() - beganMs) / 1_000))
     if (empty) await hearAlarm(world, 'payments-refused', 'wallet')
     pawapay.wallet.covers = covers
@@ -130,27 +176,31 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
 }
 
 const confirmPayments = (world: World) =>
-  waitUntil(world, 'the committee to confirm each payment', async () => {
-    if (world.miner.quietMs() > 1_500) await passChallengeWindow(world)
-    const alarm = (await readStatus(world)).alarms.find(({ code }) => code === 'payments-unconfirmed')
-    if (alarm) decidePayments(world, alarm)
-    const { opened, paid, returned } = await countLines(world)
-    expect(paid + returned).to.equal(opened)
-  })
+  waitUntil(
+    world,
+    'the committee to confirm each payment',
+    async () => {
+      stopAt(world, await findFinalityMs(world))
+      const { opened, paid, returned } = await countLines(world)
+      expect(paid + returned).to.equal(opened)
+    },
+    5,
+  )
 
 export async function closeSeason(world: World, season: Season): Promise<void> {
   const { network, schedule, seasons } = world
   const { reportDays } = network.read(`pool-${season.year}.json`).offers[0]
   const { farmersGot } = computeBooks(schedule, seasons)
   // A void pack or a closed committee moves the deadline by some days.
-  const isMoved = [...world.struck].some(one => one.year === season.year && ['lie', 'revision'].includes(one.kind))
+  const isMoved = [...world.struck].some(one => one.year === season.year && [...LIES, 'revision'].includes(one.kind))
   const isOpen = (await readCovers(world, season)).some(one => one.status === OPEN)
-  if (isOpen)
-    await world.calendar.moveTo(addDays(`${listPhaseDays(season.year, 2).at(-1)}`, reportDays + (isMoved ? 30 : 1)))
+  const endAlarms = allowAlarms(world, ['premium-payouts-due'], 365)
+  if (isOpen) await passTime(world, addDays(`${listPhaseDays(season.year, 2).at(-1)}`, reportDays + (isMoved ? 60 : 1)))
   await waitUntil(world, 'every cover to close', async () => {
     expect((await readCovers(world, season)).map(one => one.status)).not.to.include(OPEN)
     expect(await readCollected(world, seasons)).to.be.at.least(farmersGot)
   })
   await nameHeirs(world, season)
   await payPhones(world, season.year, 2)
+  endAlarms()
 }

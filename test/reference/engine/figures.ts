@@ -1,7 +1,7 @@
 /** What a run has cost. */
 import { globSync, readFileSync } from 'node:fs'
-import { listLoggedAlarms } from './audit.ts'
-import { sum } from './checker.ts'
+import { listAlarms } from './alarms.ts'
+import { sum, YEARS } from './troubles.ts'
 import type { World } from './world.ts'
 
 interface Usage {
@@ -22,6 +22,7 @@ async function sumGas({ network: { chain } }: World, fromBlock: bigint): Promise
 const nameProcess = ({ command }: Usage) =>
   /--config (\S+)\//.exec(command)?.[1] ??
   command
+    .replace(/^file:.*/, 'commands')
     .replace(/^\/\S+ /, '')
     .split(' ', 2)
     .join(' ')
@@ -38,7 +39,8 @@ export async function measureRun(world: World, deployedAtBlock: bigint) {
     peakMegabytes: Math.round(Math.max(...runs.map(one => one.peakBytes)) / 1e6),
   }))
   const gas = await sumGas(world, deployedAtBlock)
-  const policies = world.schedule.members.length * world.seasons.length
+  const policies =
+    world.schedule.people * (Math.min(YEARS[1], Number(world.calendar.today().slice(0, 4))) - YEARS[0] + 1)
   return {
     gas,
     perFarmerAndSeason: { gas: gas / policies, requests: sum(processes.map(one => one.requests)) / policies },
@@ -46,7 +48,9 @@ export async function measureRun(world: World, deployedAtBlock: bigint) {
     commands: world.typed.length,
     payoutSeconds: world.payoutSeconds,
     struck: [...world.struck].map(one => one.kind),
-    alarms: [...new Set(listLoggedAlarms(world).map(one => one.alarm))],
+    alarms: [...new Set(listAlarms(world).map(one => one.kind))],
+    losses: world.losses,
+    ticks: world.pace.ticks,
     processes,
   }
 }

@@ -1,17 +1,17 @@
 /** What everybody must have, from the term sheet, the members and the schedule. It imports nothing of the product. Amounts are base units. */
-import type { Member } from '../../examples/maize/invent.ts'
+import type { Member } from '../../../examples/maize/invent.ts'
+import { pick, sum, YEARS } from '../engine/troubles.ts'
 import {
   addDays,
   COUPON_PERCENT,
   findPhone,
   findTopUp,
+  isStranded,
   listLiving,
   listPhaseDays,
-  pick,
   RATE,
   readPublished,
   type Schedule,
-  YEARS,
 } from './schedule.ts'
 
 export const UNITS_PER_CENT = 10_000 / RATE
@@ -19,8 +19,6 @@ const UNITS_PER_SHILLING = 100 * UNITS_PER_CENT
 const LIMIT = 10_000
 export const WAIT_DAYS = 21
 const MAX_RAIN = 20_000
-
-export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** At the promised rate, to the nearest cent. */
 export const toCents = (units: number): number => Math.round(units / UNITS_PER_CENT)
@@ -91,10 +89,10 @@ export const computeCapital = ({ members }: Schedule) => ({
 
 export const BONDS = { operator: 10_000e6, dispute: 500e6, reward: 50e6 }
 
-/** What each has at the start. The admin gives the seller `premiums` and `bonds`, and can bond three committees. */
+/** What each has at the start. The admin gives each of up to three sellers `premiums` and `bonds`, and can bond six committees. */
 export function computeFunds(schedule: Schedule) {
   const total = 2 * sumInsured(schedule.members)
-  const admin = 2 * total + 15 * BONDS.operator
+  const admin = 6 * total + 30 * BONDS.operator
   return { ...computeCapital(schedule), donor: total, premiums: total, bonds: total, admin }
 }
 
@@ -131,7 +129,7 @@ export function computeBooks(schedule: Schedule, seasons: readonly { premiums: R
       for (const bought of [member.sumInsured - topUp, topUp])
         phone(findPhone(schedule, member, year, 'sale')).paidCents +=
           100 * computePrice(bought, premiums.get(member.district) ?? Number.NaN)
-      if (cents > 0) phone(findPhone(schedule, member, year, 'payment')).gotCents += cents
+      if (!isStranded(schedule, year)) phone(findPhone(schedule, member, year, 'payment')).gotCents += cents
       books.donorPaid += (premium - refund) / 2
       books.farmersPaid += premium / 2
       books.farmersGot += payout + refund / 2

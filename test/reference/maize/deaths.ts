@@ -1,8 +1,11 @@
 /** Some farmers die after the sale. Their money stays owed until heirs are named, at the end of the season. */
 import { expect } from 'chai'
+import { type } from '../engine/people.ts'
+import { sum } from '../engine/troubles.ts'
+import { meet } from '../engine/world.ts'
 import { listCoverIds, readPayouts } from './chain.ts'
-import { sum, sumInsured } from './checker.ts'
-import { meet, type } from './people.ts'
+import { sumInsured } from './checker.ts'
+import { locate } from './generations.ts'
 import { findPhone, listDying, listLiving } from './schedule.ts'
 import type { Season, World } from './world.ts'
 
@@ -12,7 +15,7 @@ export async function recordDeaths(world: World, { year }: Season): Promise<void
   for (const { id, cooperative } of world.withoutHeir)
     await type(
       world,
-      `fiat import --id ${id} --cooperative ${cooperative} --died ${world.calendar.today()} --by officer`,
+      `${locate(world).book} fiat import --id ${id} --cooperative ${cooperative} --died ${world.calendar.today()} --by officer`,
     )
 }
 
@@ -23,10 +26,14 @@ export async function nameHeirs(world: World, { year }: Season): Promise<void> {
     const heir = `--heir "Wanjiru Kamau" --phone +${findPhone(schedule, member, year, 'payment')}`
     await type(
       world,
-      `fiat import --id ${member.id} --cooperative ${member.cooperative} ${heir} --template pawapay --consent forms --by officer`,
+      `${locate(world).book} fiat import --id ${member.id} --cooperative ${member.cooperative} ${heir} --template pawapay --consent forms --by officer`,
     )
   }
-  await type(world, `fiat approve --payees --initiator ${network.addressIn('officer')} --yes`, 'manager')
+  await type(
+    world,
+    `${locate(world).book} fiat approve --payees --initiator ${network.addressIn('officer')} --yes`,
+    'manager',
+  )
   world.withoutHeir = []
 }
 

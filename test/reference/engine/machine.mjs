@@ -4,12 +4,15 @@ import { readFileSync, watch, writeFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import { isMainThread } from 'node:worker_threads'
 
-const { MACHINE_FOLDER: folder, MACHINE_CRASH_MS: crashMs, MACHINE_PATCHES: patches, NEXUS_RPC: rpcUrl } = process.env
+const { MACHINE_FOLDER: folder, MACHINE_CRASH_MS: crashMs, MACHINE_PATCHES: patches, NEXUS_RPC: rpcUrls } = process.env
+/** `real`, `running` for the calendar's date at real speed, or `stepped`: then only the calendar ends a sleep. */
+const clock = process.env.MACHINE_CLOCK ?? 'stepped'
 const command = process.argv.slice(2).join(' ')
 /** The source never lies to the fourth operator. */
-const isHonest = command.includes('operator-4/')
-const MIN_LONG_SLEEP_MS = 3_000
-/** Sleeps of a service's loops, which end when the calendar skips them. Timeouts of requests do not. */
+const isHonest = /operator-4(-g2)?\//.test(command)
+const MIN_LONG_SLEEP_MS = 500
+const NEVER_MS = 2 ** 31 - 1
+/** Sleeps of a service's loops. Timeouts of requests keep to real time. */
 const sleeps = new Map()
 
 function followCalendar() {
@@ -23,8 +26,9 @@ function followCalendar() {
   })
   const { setTimeout: set, clearTimeout: clear } = globalThis
   globalThis.setTimeout = (callback, ms, ...args) => {
-    const timer = set(callback, ms, ...args)
-    if (callback.name === 'done' && ms >= MIN_LONG_SLEEP_MS) sleeps.set(timer, { callback, endsAt: trueNow() + ms })
+    const isSleep = callback.name === 'done' && ms >= MIN_LONG_SLEEP_MS
+    const timer = set(callback, isSleep && clock === 'stepped' ? NEVER_MS : ms, ...args)
+    if (isSleep) sleeps.set(timer, { callback, endsAt: trueNow() + ms })
     return timer
   }
   globalThis.clearTimeout = timer => {
@@ -34,21 +38,21 @@ function followCalendar() {
   watch(`${folder}/clock`, () => {
     calendar = readCalendar()
     // Two observatories would otherwise look at the same instant, which real ones seldom do.
-    if (command.includes('2-observatory/')) return
+    if (/2(-g2)?-observatory\//.test(command) && calendar.isFirstLook) return
     for (const { callback, endsAt } of [...sleeps.values()]) if (endsAt <= trueNow()) callback()
   }).unref()
 }
 
 function recordUsage() {
-  const { host } = new URL(rpcUrl)
+  const hosts = rpcUrls.split(',').map(url => new URL(url).host)
   let requests = 0
   subscribe('http.client.request.created', ({ request }) => {
     if (isHonest) request.setHeader('x-honest', '1')
-    if (request.getHeader('host') === host) requests++
+    if (hosts.includes(request.getHeader('host'))) requests++
   })
   subscribe('undici:request:create', ({ request }) => {
     if (isHonest) request.addHeader('x-honest', '1')
-    if (`${request.origin}` === rpcUrl) requests++
+    if (hosts.includes(new URL(request.origin).host)) requests++
   })
   const save = () => {
     const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage()
@@ -67,7 +71,7 @@ function recordUsage() {
 function loadPatched(url, context, load) {
   const loaded = load(url, context)
   for (const [file, text, replacement] of JSON.parse(patches))
-    if (url.endsWith(`/services/${file}.js`)) {
+    if (url.endsWith(`/${file}.js`)) {
       if (!`${loaded.source}`.includes(text)) throw new Error(`${file} no longer has "${text}": update old-faults.ts`)
       loaded.source = `${loaded.source}`.replace(text, replacement)
     }
@@ -77,8 +81,7 @@ if (patches) registerHooks({ load: loadPatched })
 
 // A pack's own code runs without access to files.
 if (!process.permission && isMainThread) {
-  // These make certificates, which TLS checks by the real clock.
-  if (!/^(deploy|node join) /.test(command)) followCalendar()
+  if (clock !== 'real') followCalendar()
   recordUsage()
   if (crashMs) setTimeout(() => process.kill(process.pid, 'SIGKILL'), Number(crashMs)).unref()
 }

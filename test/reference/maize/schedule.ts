@@ -7,42 +7,54 @@ import {
   inventRain,
   listDays,
   type Member,
-} from '../../examples/maize/invent.ts'
-import sheet from '../../examples/maize/term-sheet.json' with { type: 'json' }
+} from '../../../examples/maize/invent.ts'
+import sheet from '../../../examples/maize/term-sheet.json' with { type: 'json' }
+import {
+  type Trouble as AnyTrouble,
+  COMMON_KINDS,
+  drawTroubles,
+  has,
+  isOneOf,
+  pick,
+  YEARS,
+} from '../engine/troubles.ts'
 
-export const YEARS = [2027, 2028] as const
 /** Shillings for one token, as each offer promises them. */
 export const RATE = 125
 export const COUPON_PERCENT = 3
 /** The source has a day's rain so many days later. */
 export const DELAY_DAYS = 6
 
-/** These strike while services work. */
-export const FAULTS = [
-  'kill',
-  'power-cut',
-  'restore',
-  'full-disk',
-  'wrong-clock',
-  'reorganisation',
-  'lost-answers',
-  'lost-transactions',
-  'rate-limit',
-  'endpoint-down',
-  'lagging-replica',
-  'no-blocks',
-  'source-down',
-] as const
 /** Each of these has a phase of a year to itself. */
-const INCIDENTS = ['lie', 'revision', 'late-revision', 'source-moves', 'operator-down'] as const
+const INCIDENTS = [
+  'lie',
+  'unruled-lie',
+  'revision',
+  'late-revision',
+  'source-moves',
+  'source-down',
+  'operator-down',
+  'hostile-operator',
+] as const
 const GAPS = ['source-ends', 'late-days', 'lost-days', 'spike'] as const
+const KEYS = [
+  'lost-operator',
+  'lost-officer',
+  'hostile-officer',
+  'hostile-admin',
+  'hostile-sponsor',
+  'hostile-keeper',
+  'hostile-provider',
+] as const
+export const LIES = ['lie', 'unruled-lie'] as const
 export const KINDS = [
-  ...FAULTS,
+  ...COMMON_KINDS,
+  ...KEYS,
+  'veto',
+  'brake',
   ...INCIDENTS,
   ...GAPS,
   'operator-replaced',
-  'commands-repeated',
-  'commands-killed',
   'list-corrected',
   'number-changed',
   'late-answers',
@@ -53,20 +65,11 @@ export const KINDS = [
   'death',
   'top-up',
 ] as const
-export const MOMENTS = ['sale', 'evidence', 'settlement', 'payment'] as const
-
-export interface Trouble {
-  kind: (typeof KINDS)[number]
-  year: number
-  moment: (typeof MOMENTS)[number]
-  /** Of the term sheet. */
-  phase: number
-  /** Picks the district, the farmer, and the instant within the moment. */
-  target: number
-}
+export type Trouble = AnyTrouble<(typeof KINDS)[number]>
 
 export interface Schedule {
   seed: number
+  people: number
   districts: District[]
   members: Member[]
   troubles: Trouble[]
@@ -78,12 +81,6 @@ export const addDays = (day: string, days: number): string =>
 export function listPhaseDays(year: number, phase: number): string[] {
   const [first, last] = `${sheet.phases[phase]?.season}`.split('..')
   return listDays(`${year}-${first}`, `${year}-${last}`)
-}
-
-export function pick<T>(items: readonly T[], index: number): T {
-  const item = items[index % items.length]
-  if (item === undefined) throw new RangeError('nothing to pick from')
-  return item
 }
 
 /** The sandbox of pawaPay has these faults for numbers that end so. */
@@ -98,51 +95,55 @@ const FIXED: Partial<Record<Trouble['kind'], Partial<Trouble>>> = {
   revision: { phase: FLOWERING },
   'late-revision': { phase: FLOWERING },
   'source-ends': { year: 2028, phase: 2 },
-  'source-down': { moment: 'evidence' },
+  'unruled-lie': { phase: FLOWERING },
+  'hostile-operator': { phase: 0 },
+  veto: { year: 2027 },
+  'lost-officer': { year: 2028 },
+  'hostile-provider': { year: 2028 },
 }
-
-const isOneOf = (kinds: readonly string[], { kind }: Trouble) => kinds.includes(kind)
 
 export const isStanding = (trouble: Trouble): boolean =>
   isOneOf(['moving-rate', ...GAPS, ...Object.keys(FAULTY_ENDINGS)], trouble)
 
-function excludes(earlier: Trouble, later: Trouble): boolean {
-  if (earlier.kind === 'revision' && later.kind === 'late-revision') return true
-  const isSamePhase = earlier.year === later.year && earlier.phase === later.phase
-  return isSamePhase && isOneOf(INCIDENTS, earlier) && isOneOf([...INCIDENTS, ...GAPS], later)
+/** A run has at most one of each row. */
+const EXCLUSIVE: readonly (readonly Trouble['kind'][])[] = [
+  [...KEYS, 'hostile-operator', 'hostile-seat', 'lost-seat'],
+  [...LIES, 'hostile-operator'],
+  ['revision', 'late-revision'],
+  ['lost-officer', 'death'],
+  ['hostile-provider', 'veto'],
+]
+
+function excludes(one: Trouble, other: Trouble): boolean {
+  if (EXCLUSIVE.some(kinds => isOneOf(kinds, one) && isOneOf(kinds, other))) return true
+  const isSamePhase = one.year === other.year && one.phase === other.phase
+  return isSamePhase && isOneOf(INCIDENTS, one) && isOneOf([...INCIDENTS, ...GAPS], other)
 }
 
-function drawTroubles(seed: number, kinds: readonly string[] | undefined): Trouble[] {
-  const troubles: Trouble[] = []
-  for (const kind of KINDS.filter(one => kinds?.includes(one) ?? draw(seed, one) < (one === 'kill' ? 0.8 : 0.3))) {
-    const whole = (name: string) => Math.floor(10_000 * draw(seed, kind, name))
-    const trouble = {
-      kind,
-      year: pick(YEARS, whole('year')),
-      moment: pick(MOMENTS, whole('moment')),
-      phase: whole('phase') % 3,
-      target: whole('target'),
-      ...FIXED[kind],
-    }
-    if (!troubles.some(earlier => excludes(earlier, trouble))) troubles.push(trouble)
-  }
-  return troubles
-}
+/** The seats veto the new contracts, or the second season is sold on them. */
+export const findGeneration = (schedule: Schedule, year: number): number =>
+  year === YEARS[0] || has(schedule, 'veto') ? 1 : 2
+
+/** Without its approver, no payment of that year can leave the chain. */
+export const isStranded = ({ troubles }: Schedule, year: number): boolean =>
+  troubles.some(one => one.kind === 'lost-officer' && one.year === year)
 
 /** @param kinds the troubles to have in place of the seed's own. The seed still places each */
 export function createSchedule(
   seed: number,
-  size: { districts: number; farmers: number },
+  [places = 0, people = 0]: readonly number[],
   kinds?: readonly string[],
 ): Schedule {
-  const troubles = drawTroubles(seed, kinds)
-  const districts = inventDistricts(size.districts)
+  if (!(places >= 1 && people >= Math.max(places, 20)))
+    throw new RangeError('expected districts and at least 20 farmers, such as 30,5000')
+  const troubles = drawTroubles(seed, KINDS, { wanted: kinds, fixed: FIXED, excludes })
+  const districts = inventDistricts(places)
   const endings = troubles.flatMap(({ kind }) => FAULTY_ENDINGS[kind] ?? [])
-  const members = inventMembers(seed, districts, size.farmers).map((one, n) => ({
+  const members = inventMembers(seed, districts, people).map((one, n) => ({
     ...one,
     phone: one.phone.slice(0, -2) + (endings[n % 500] ?? one.phone.slice(-2)),
   }))
-  return { seed, districts, members, troubles }
+  return { seed, people, districts, members, troubles }
 }
 
 /** With `moving-rate`, each day's is up to a fifth from the promised one. */
@@ -202,7 +203,8 @@ export function readPublished(
     if (pick(districts, target).name !== district) continue
     const hit = days.slice(target % 25, (target % 25) + 3)
     // With 82 mm at flowering, each lie or revision changes the payout.
-    if (/lie|revision/.test(kind) && days.includes(day)) return kind !== 'lie' && isRevised && day === hit[0] ? 90 : 20
+    if (/lie|revision/.test(kind) && days.includes(day))
+      return kind.endsWith('revision') && isRevised && day === hit[0] ? 90 : 20
     if (kind === 'spike' && day === hit[0]) return 99_999
     if (kind === 'lost-days' && hit.includes(day)) return null
     if (kind === 'late-days' && hit.includes(day) && today < addDays(`${days.at(-1)}`, 20)) return null

@@ -1,41 +1,50 @@
+/** The programme of examples/maize, through two bad years. */
+import { auditAlarms } from '../engine/alarms.ts'
+import type { Programme, Step } from '../engine/run.ts'
+import { pick, YEARS } from '../engine/troubles.ts'
+import { meet } from '../engine/world.ts'
 import {
-  auditAlarms,
   auditBonds,
   auditCapital,
   auditDonor,
   auditFees,
   auditPhones,
-  auditSeller,
+  auditSellers,
   reconstructPayouts,
 } from './audit.ts'
+import { auditBooks } from './books.ts'
 import { recordDeaths } from './deaths.ts'
+import { handOver, upgrade } from './governance.ts'
 import { replaceOperator } from './incidents.ts'
+import { meetKeyTroubles } from './keys.ts'
+import { OLD_FAULTS } from './old-faults.ts'
 import { closeSeason, measurePhase } from './payouts.ts'
-import { meet } from './people.ts'
 import { auditLines } from './runs.ts'
 import { changeNumbers, openSale, openSeason, priceSeason, raiseCapital, sellCovers, topUpCovers } from './sale.ts'
-import { pick, YEARS } from './schedule.ts'
+import { createSchedule, KINDS } from './schedule.ts'
 import { designCover, startNetwork } from './set-up.ts'
-import type { World } from './world.ts'
+import { openMaizeWorld, type World } from './world.ts'
 
-type Step = readonly [name: string, run: (world: World) => unknown]
-
-function listSeasonSteps(year: number, n: number): Step[] {
+function listSeasonSteps(year: number, n: number): Step<World>[] {
   const season = (world: World) => pick(world.seasons, n)
-  const steps: Step[] = [
+  const steps: Step<World>[] = [
     ['price', world => priceSeason(world, year)],
     ['open the pool', world => openSeason(world, year)],
     ['raise capital', world => raiseCapital(world, season(world))],
     ['open the sale', world => openSale(world, season(world))],
     ['sell', world => sellCovers(world, season(world))],
     ['top up', world => topUpCovers(world, season(world))],
+    ['compare the books after the sale', auditBooks],
     ['change numbers', world => changeNumbers(world, season(world))],
     ['record deaths', world => recordDeaths(world, season(world))],
+    ['hand over', world => n === 0 && handOver(world)],
+    ['lose a key', world => meetKeyTroubles(world, season(world))],
     ['change operators', world => meet(world, 'operator-replaced') && replaceOperator(world)],
     ...['sowing', 'flowering', 'harvest'].map(
-      (name, phase): Step => [name, world => measurePhase(world, season(world), phase)],
+      (name, phase): Step<World> => [name, world => measurePhase(world, season(world), phase)],
     ),
     ['close', world => closeSeason(world, season(world))],
+    ['compare the books', auditBooks],
     ["compare the farmers' money", auditPhones],
     ['recompute every line', world => auditLines(world, season(world))],
     ["compare the donor's money", auditDonor],
@@ -44,13 +53,25 @@ function listSeasonSteps(year: number, n: number): Step[] {
   return steps.map(([name, run]) => [`${year}: ${name}`, run])
 }
 
-export const steps: readonly Step[] = [
+const steps: readonly Step<World>[] = [
   ['start the network', startNetwork],
   ['design the cover', designCover],
-  ...YEARS.flatMap(listSeasonSteps),
+  ...listSeasonSteps(YEARS[0], 0),
+  ['upgrade', upgrade],
+  ...listSeasonSteps(YEARS[1], 1),
   ["compare the investors' money", auditCapital],
   ['reconstruct every payout', reconstructPayouts],
   ['compare the bonds', auditBonds],
   ['check the alarms', auditAlarms],
-  ["compare the seller's money", auditSeller],
+  ["compare the sellers' money", auditSellers],
 ]
+
+export const maize: Programme<World> = {
+  name: 'maize',
+  kinds: KINDS,
+  smallSize: [3, 50],
+  createSchedule,
+  open: openMaizeWorld,
+  steps,
+  oldFaults: OLD_FAULTS,
+}

@@ -2,8 +2,10 @@
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect } from 'chai'
-import type { Member } from '../../examples/maize/invent.ts'
+import type { Member } from '../../../examples/maize/invent.ts'
+import { inRealTime } from '../engine/time.ts'
 import { computePrice } from './checker.ts'
+import { locate } from './generations.ts'
 import type { Season, World } from './world.ts'
 
 const MAX_CALLS = 20
@@ -21,13 +23,9 @@ const describeTerms = (year: number) =>
 const money = (shillings: number) => `${shillings.toLocaleString('en')} KES`
 
 /** She answers each screen as it comes, and hangs up if she reads `enough`. @returns all that she has read, as one line */
-async function dial(
-  { network, bridge }: World,
-  { phone, district }: Member,
-  added: number,
-  enough: RegExp,
-): Promise<string> {
-  const url = `${bridge}/ussd/${readFileSync(network.file('node/payments/ussd.secret'), 'utf8').trim()}`
+async function dial(world: World, { phone, district }: Member, added: number, enough: RegExp): Promise<string> {
+  const { bridge, services } = locate(world)
+  const url = `${bridge}/ussd/${readFileSync(world.network.file(`${services}payments/ussd.secret`), 'utf8').trim()}`
   const session = { sessionId: randomUUID(), phoneNumber: `+${phone}` }
   const wanted = new RegExp(`^(\\d+) (Buy cover|.*${district}.*|Add to my sum|Continue|Pay)$`, 'm')
   const answers: string[] = []
@@ -50,7 +48,7 @@ export async function buyByUssd(world: World, season: Season, member: Member, ad
   const isOrdered = new RegExp(`is insured for up to ${total}|not insured yet`)
   let hasAgreed = false
   for (let calls = 0; calls < MAX_CALLS; calls++) {
-    const read = await dial(world, member, added, isOrdered)
+    const read = await inRealTime(world, dial(world, member, added, isOrdered))
     // A call that broke off after "Pay" may have placed her order.
     if (hasAgreed && isOrdered.test(read)) return
     const [before, after] = read.split(`Price ${price}. Pays up to ${total}. 1 Pay 2 Cancel `)

@@ -1,0 +1,88 @@
+/** Runs a programme with the installed package. */
+import { cpSync, rmSync } from 'node:fs'
+import { measureRun } from './figures.ts'
+import type { Schedule } from './troubles.ts'
+import type { World } from './world.ts'
+
+export type Step<W> = readonly [name: string, run: (world: W) => unknown]
+
+/** The end of a source file's path without its extension, a text in it, and what replaces that. */
+export type Patch = readonly [file: string, text: string, replacement: string]
+
+/** A fault of earlier code. It is put back as the installed package loads, to show that a run catches it. */
+export interface OldFault {
+  seed: number
+  troubles: string[]
+  patches: Patch[]
+  /** The step that must fail. */
+  caughtAt: string
+  /** Its error says this. */
+  because: RegExp
+}
+
+export interface Programme<W extends World> {
+  name: string
+  kinds: readonly string[]
+  smallSize: readonly number[]
+  /** @param kinds the troubles to have in place of the seed's own @throws RangeError for a size that it cannot have */
+  createSchedule(seed: number, size: readonly number[], kinds?: readonly string[]): W['schedule']
+  /** @param env for every command and service */
+  open(schedule: W['schedule'], env: NodeJS.ProcessEnv): Promise<W>
+  steps: readonly Step<W>[]
+  oldFaults: Record<string, OldFault>
+}
+
+export interface RunOptions {
+  size?: readonly number[] | undefined
+  troubles?: readonly string[] | undefined
+  onStep?: (name: string, seconds: number) => void
+  /** Chain and services stay until this resolves. */
+  onFailure?: (world: World, cause: unknown) => Promise<void>
+  /** The name of the last step. */
+  until?: string | undefined
+  patches?: readonly Patch[]
+}
+
+function describeTroubles(name: string, size: readonly number[], { seed, troubles }: Schedule): string {
+  const kinds = troubles.map(one => one.kind).join() || 'none'
+  return [
+    ...troubles.map(({ kind, year, phase, moment }) => `  ${kind}: ${year}, phase ${phase + 1}, ${moment}`),
+    `Run it again, also with fewer: npm run simulate -- ${name} ${seed} --size ${size} --troubles ${kinds}`,
+  ].join('\n')
+}
+
+export async function runStep<W extends World>(world: W, [name, step]: Step<W>): Promise<void> {
+  world.note(`step: ${name}`)
+  await step(world)
+  for (const follow of world.afterStep) if (await follow()) world.afterStep.delete(follow)
+}
+
+/** @throws if anybody ends with another amount than the checker says, nobody is told of what is due, or an alarm is false */
+export async function runProgramme<W extends World>(programme: Programme<W>, seed: number, options: RunOptions = {}) {
+  const { size = programme.smallSize, onStep, onFailure, patches, until } = options
+  const schedule = programme.createSchedule(seed, size, options.troubles)
+  const world = await programme.open(schedule, patches ? { MACHINE_PATCHES: JSON.stringify(patches) } : {})
+  const beganMs = performance.now()
+  const readSeconds = () => Math.round((performance.now() - beganMs) / 1_000)
+  let [current, deployedAtBlock] = ['', 0n]
+  try {
+    for (const step of programme.steps) {
+      current = step[0]
+      await runStep(world, step)
+      deployedAtBlock ||= await world.network.chain.client.getBlockNumber()
+      onStep?.(current, readSeconds())
+      if (current === until) break
+    }
+    return { seconds: readSeconds(), ...(await measureRun(world, deployedAtBlock)) }
+  } catch (cause) {
+    await onFailure?.(world, cause)
+    const folder = `.nexus/simulate/failed-${programme.name}-${seed}`
+    await Promise.all([...world.machines].map(world.network.stopProcess))
+    rmSync(folder, { recursive: true, force: true })
+    cpSync(world.network.file(''), folder, { recursive: true })
+    const where = `Seed ${seed} failed at "${current}". ${folder} has its story.log and its other files. Its troubles:`
+    throw new Error(`${cause}\n${where}\n${describeTroubles(programme.name, size, schedule)}`, { cause })
+  } finally {
+    await world.close()
+  }
+}
