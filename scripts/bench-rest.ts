@@ -3,6 +3,7 @@
  * sells the reference programme's first season. Then the node runs in real time.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { STRANGER } from '../test/reference/engine/chain.ts'
 import { measureRun } from '../test/reference/engine/figures.ts'
 import { applyNetwork, startNode } from '../test/reference/engine/network.ts'
 import type { World } from '../test/reference/engine/world.ts'
@@ -15,16 +16,17 @@ if (!(minutes > 0 && blockSeconds > 0 && warmUpMinutes >= 0))
   throw new Error('expected minutes, the seconds of a block and minutes to warm up, such as: 10 12 30')
 const aDay = (count: number) => Math.round((count * 1_440) / minutes)
 
-async function mineFor({ network }: World, minutes: number): Promise<void> {
+async function mineFor({ network, chain }: World, minutes: number): Promise<void> {
   const endMs = performance.now() + minutes * 60_000
   for (let atMs = performance.now(); atMs < endMs; ) {
     atMs += blockSeconds * 1_000
     await sleep(Math.max(0, Math.min(atMs, endMs) - performance.now()))
-    // Each block of a public chain has events of strangers. Without any, readers search back for the last one.
-    const minted = network.mint(network.addressIn('donor'), 1n)
-    while ((await network.miner.countPending()) === 0) await sleep(20)
-    await network.chain.moveTo(Number((await network.chain.client.getBlock()).timestamp) + blockSeconds)
-    await minted
+    await network.chain.request('eth_sendUnsignedTransaction', STRANGER)
+    await network.chain.request(
+      'evm_setNextBlockTimestamp',
+      Number((await network.chain.client.getBlock()).timestamp) + blockSeconds,
+    )
+    await chain.mine(1)
   }
 }
 

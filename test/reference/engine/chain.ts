@@ -5,10 +5,25 @@ import type { Network } from '../../more/support/installed-network.ts'
 import { FINALITY_BLOCKS } from '../../support/miner.ts'
 
 const MAX_LOG_BLOCKS = 10_000
+/** Most services ask the same, and get the same answer until the next block. */
+const READS = /^eth_(getBlockByNumber|blockNumber|call|getLogs|getCode|chainId)$/
+/** Blocks of a public chain have events of strangers. Without any, readers search back for the last one. */
+export const STRANGER = {
+  from: toHex(0xaaaa, { size: 20 }),
+  to: toHex(0xbbbb, { size: 20 }),
+  gas: toHex(30_000),
+  maxFeePerGas: toHex(10n ** 13n),
+  maxPriorityFeePerGas: '0x1',
+}
+/** PUSH0 three times, and LOG1. */
+const EMITS_EVENT = '0x5f5f5fa1'
 
 export async function openChain({ chain: node, miner }: Network) {
   await miner.stop()
   const passOn = passOnTo(node.url)
+  await node.request('anvil_setCode', STRANGER.to, EMITS_EVENT)
+  await node.request('anvil_setBalance', STRANGER.from, toHex(10n ** 24n))
+  const known = new Map<string, Promise<unknown>>()
   const state = {
     /** No block is made. */
     isHalted: false,
@@ -25,11 +40,15 @@ export async function openChain({ chain: node, miner }: Network) {
     if (state.isHalted) return
     if (state.baseFeeWei > 0n) await node.request('anvil_setNextBlockBaseFeePerGas', toHex(state.baseFeeWei))
     await node.request('anvil_mine', blocks, 0)
+    known.clear()
     if (blocks >= FINALITY_BLOCKS) state.hasUnfinal = false
   }
 
   const answer: Answer = async (method, params) => {
-    const result = await passOn(method, params)
+    const key = JSON.stringify([method, params])
+    const asked = known.get(key) ?? passOn(method, params)
+    if (READS.test(method)) known.set(key, asked)
+    const result = await asked
     if (method === 'eth_sendRawTransaction') {
       state.transactions++
       await mine(1)
@@ -56,9 +75,11 @@ export async function openChain({ chain: node, miner }: Network) {
     /** Makes final blocks at that time, or just after the last one. @returns their time */
     async mineAt(ms: number): Promise<number> {
       if (state.isHalted) return ms
-      const seconds = Math.max(Math.ceil(ms / 1_000), Number((await node.client.getBlock()).timestamp) + 10)
+      const seconds = Math.max(Math.ceil(ms / 1_000), Number((await node.client.getBlock()).timestamp) + 5)
       await node.request('evm_setNextBlockTimestamp', seconds)
-      await mine(FINALITY_BLOCKS + 1)
+      await mine(FINALITY_BLOCKS)
+      await node.request('eth_sendUnsignedTransaction', STRANGER)
+      await mine(1)
       return 1_000 * seconds
     },
     close: () => Promise.all(endpoints.map(one => one.close())),

@@ -96,6 +96,7 @@ const shortFaults: Record<(typeof SHORT_FAULTS)[number], ShortFault> = {
       await skip(world)
       await network.chain.request('anvil_reorg', FINALITY_BLOCKS - 1, [])
       chain.isHalted = false
+      await chain.mine(1)
       return undefined
     },
   },

@@ -1,6 +1,7 @@
 /** What a run has cost. */
 import { globSync, readFileSync } from 'node:fs'
 import { listAlarms } from './alarms.ts'
+import { STRANGER } from './chain.ts'
 import { sum, YEARS } from './troubles.ts'
 import type { World } from './world.ts'
 
@@ -13,8 +14,10 @@ interface Usage {
 
 async function sumGas({ network: { chain } }: World, fromBlock: bigint): Promise<number> {
   let gas = 0
-  for (let blockNumber = await chain.client.getBlockNumber(); blockNumber > fromBlock; blockNumber--)
-    gas += Number((await chain.client.getBlock({ blockNumber })).gasUsed)
+  for (let blockNumber = await chain.client.getBlockNumber(); blockNumber > fromBlock; blockNumber--) {
+    const { gasUsed, transactions } = await chain.client.getBlock({ blockNumber, includeTransactions: true })
+    if (transactions.some(({ from }) => from !== STRANGER.from)) gas += Number(gasUsed)
+  }
   return gas
 }
 

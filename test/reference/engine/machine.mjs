@@ -2,6 +2,7 @@
 import { subscribe } from 'node:diagnostics_channel'
 import { readFileSync, watch, writeFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
+import { setFlagsFromString } from 'node:v8'
 import { isMainThread } from 'node:worker_threads'
 
 const { MACHINE_FOLDER: folder, MACHINE_CRASH_MS: crashMs, MACHINE_PATCHES: patches, NEXUS_RPC: rpcUrls } = process.env
@@ -82,6 +83,8 @@ if (patches) registerHooks({ load: loadPatched })
 // A pack's own code runs without access to files.
 if (!process.permission && isMainThread) {
   if (clock !== 'real') followCalendar()
+  // V8 takes a process between two ticks for idle, and compacts its heap again and again.
+  setFlagsFromString(`--gc-memory-reducer-start-delay-ms=${NEVER_MS}`)
   recordUsage()
   if (crashMs) setTimeout(() => process.kill(process.pid, 'SIGKILL'), Number(crashMs)).unref()
 }

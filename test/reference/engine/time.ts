@@ -2,21 +2,37 @@
  * Time passes in ticks. A tick moves the calendar, waits until no machine has work, and lets people act. So services keep their
  * default settings, and a busy computer changes neither the story nor its cost.
  */
+import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { draw } from '../../../examples/maize/invent.ts'
 import { FINALITY_BLOCKS } from '../../support/miner.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './calendar.ts'
 import { type Letter, ON_CALL, topicOf } from './post.ts'
 import { isAnyMainThreadWorking, isAnyThreadWorking, listFamily } from './processes.ts'
-import { pick } from './troubles.ts'
+import { pick, sum } from './troubles.ts'
 import type { World } from './world.ts'
 
 /** An idle service looks at the chain once a minute. */
 export const TICK_MS = MINUTE_MS + 1_000
+/** It wakes only those that have work under way, and costs little. */
+const BEAT_MS = 11_000
 /** Ticks grow while nothing happens. */
-const QUIET_TICKS_MS = [TICK_MS, TICK_MS, 11 * MINUTE_MS, TICK_MS, HOUR_MS, TICK_MS, 6 * HOUR_MS, TICK_MS]
+const QUIET_TICKS_MS = [
+  BEAT_MS,
+  TICK_MS,
+  BEAT_MS,
+  11 * MINUTE_MS,
+  BEAT_MS,
+  TICK_MS,
+  HOUR_MS,
+  BEAT_MS,
+  TICK_MS,
+  6 * HOUR_MS,
+  BEAT_MS,
+  TICK_MS,
+]
 /** After so many quiet ticks, the calendar skips to the next appointment. */
-const SETTLED_TICKS = 2
+const SETTLED_TICKS = 3
 const LOOK_MS = 40
 const MAX_BUSY_MS = 120_000
 const NUDGE_MS = 1_500
@@ -66,7 +82,7 @@ export async function skip(world: World, ms = TICK_MS): Promise<void> {
 
 /** The calendar will stop just after this time, such as the end of a delay. */
 export function stopAt({ agenda, calendar }: World, ms: number): void {
-  if (ms > calendar.nowMs()) agenda.push({ atMs: ms + TICK_MS })
+  if (ms > calendar.nowMs() && !agenda.some(one => one.atMs === ms + TICK_MS)) agenda.push({ atMs: ms + TICK_MS })
 }
 
 /** People are hours late, but miss no deadline unless `delays` says so. */
@@ -107,9 +123,19 @@ async function letPeopleAct(world: World): Promise<void> {
   }
 }
 
-function noteProgress({ chain, pawapay, post, pace }: World): void {
+/** Relayers publish their scopes every day, and a warning can repeat without end. */
+function countLoggedSteps({ network, machines }: World): number {
+  const read = (name: string) => readFileSync(network.file(`${name}.log`), 'latin1')
+  return sum([...machines].map(name => read(name).match(/^\{"level":"info"(?!.*"scopes\/)/gm)?.length ?? 0))
+}
+
+function noteProgress(world: World): void {
+  const { chain, pawapay, post, pace } = world
   const progress =
-    chain.transactions + pawapay.wallet.transactions().length + post.letters.filter(one => !one.duty).length
+    countLoggedSteps(world) +
+    chain.transactions +
+    pawapay.wallet.transactions().length +
+    post.letters.filter(one => !one.duty).length
   if (progress !== pace.progress) [pace.progress, pace.quietTicks] = [progress, 0]
 }
 
@@ -120,8 +146,8 @@ async function tick(world: World, limitMs: number, isSought: boolean): Promise<v
   noteProgress(world)
   const nextMs = Math.min(limitMs, ...agenda.map(one => one.atMs))
   const canSkip = pace.quietTicks >= SETTLED_TICKS && (isSought || nextMs < limitMs)
-  const usualMs = QUIET_TICKS_MS[pace.quietTicks] ?? pick([DAY_MS, TICK_MS], pace.quietTicks)
-  if (!canSkip && pace.quietTicks > SETTLED_TICKS) await sleep(REAL_PAUSE_MS).then(() => awaitRest(world))
+  const usualMs = QUIET_TICKS_MS[pace.quietTicks] ?? pick([DAY_MS, BEAT_MS, TICK_MS], pace.quietTicks)
+  if (!canSkip && usualMs >= HOUR_MS) await sleep(REAL_PAUSE_MS).then(() => awaitRest(world))
   await skip(world, Math.min(nextMs - calendar.nowMs(), canSkip ? Number.POSITIVE_INFINITY : usualMs))
   pace.quietTicks++
   await letPeopleAct(world)
