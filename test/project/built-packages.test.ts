@@ -1,6 +1,8 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import '@nexus/runtime/built-packages'
 import { expect } from 'chai'
 import { packageOf } from '../../scripts/bundle.ts'
 
@@ -24,5 +26,22 @@ describe('packages as the npm package has them', () => {
       }
     }
     expect(built.filter(isMissing), 'build them: node scripts/package.ts').to.deep.equal([])
+  })
+})
+
+describe('the short way to a module', () => {
+  it("ends where Node's own does, for every export", () => {
+    const { resolve } = createRequire(import.meta.url)
+    const specifiers = globSync('services/*/package.json').flatMap(file => {
+      const { name, exports } = JSON.parse(readFileSync(file, 'utf8'))
+      return Object.keys(exports).flatMap(entry => (entry.includes('*') ? [] : path.posix.join(name, entry)))
+    })
+    expect(specifiers).to.include('@nexus/kit/errors')
+    expect(specifiers.filter(one => fileURLToPath(import.meta.resolve(one)) !== resolve(one))).to.deep.equal([])
+  })
+
+  it('leaves it to Node to say that one is missing', async () => {
+    for (const specifier of ['./missing.ts', '@nexus/kit/missing', '@nexus/missing/errors'])
+      expect(await import(specifier).catch(({ code }) => code), specifier).to.match(/^ERR_(MODULE|PACKAGE)_/)
   })
 })
