@@ -66,6 +66,10 @@ async function bundle(specifiers: ReadonlySet<string>, folder: string): Promise<
         name: 'own-files',
         transform: { filter: { code: 'import.meta.url' }, handler: inlineOwnFiles },
       },
+      {
+        name: 'ignition-abis',
+        transform: { filter: { id: /ignition-core\/.*\/execution\/abi\.js$/ }, handler: parseAbisOnce },
+      },
     ],
     platform: 'node',
   })
@@ -78,6 +82,15 @@ const OWN_FILE = /\bfs\.readFileSync\(fileURLToPath\(new URL\('(\.[^']+)', impor
 /** A file beside a module is not beside its bundle, so its text goes in. ssh2-sftp-client reads its package.json while it loads. */
 const inlineOwnFiles = (code: string, id: string): string =>
   code.replace(OWN_FILE, (_, file: string) => JSON.stringify(readFileSync(join(dirname(id), file), 'utf8')))
+
+/** Ignition parses a contract's whole ABI a dozen times for each call: a third of the processor time of a deployment. */
+const parseAbisOnce = (code: string): string => `const parsedAbis = new Map()
+function parseAbiOnce(abi) {
+  const text = JSON.stringify(abi)
+  if (!parsedAbis.has(text)) parsedAbis.set(text, new ethers.Interface(abi))
+  return parsedAbis.get(text)
+}
+${code.replace(/new ethers\.Interface\(|ethers\.Interface\.from\(/g, 'parseAbiOnce(')}`
 
 /** The folders of the packages that these files belong to. */
 const foldersOf = (files: readonly string[]): string[] =>
