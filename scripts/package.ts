@@ -15,6 +15,7 @@ import { BROWSER_ENTRY, bundleForBrowsers, findNodeImports } from './browser.ts'
 import { bundlePackages, packageOf, readPackage, write } from './bundle.ts'
 import { writeContractTypes } from './contract-types.ts'
 import { writeDeclarations } from './declarations.ts'
+import { readFileState, readSourceState } from './file-state.ts'
 import { replaceFiles } from './replace-files.ts'
 
 const { dirname, join, relative } = path.posix
@@ -51,6 +52,12 @@ const DATA = [
   'standards/vectors/*.json',
   'subgraph/generated/built/**/*.*',
 ]
+
+// `npm ci`, `npm pack` and `nexus node prepare` each ask for a build, which takes minutes.
+const STAMP = 'cache/dist-state'
+const sourceState = readSourceState(root)
+const describeBuild = () => `${process.version} ${sourceState} ${readFileState(root, ['dist/**'])}`
+if (existsSync(STAMP) && readFileSync(STAMP, 'utf8') === describeBuild()) process.exit()
 
 const { version, devDependencies = {} } = readPackage('.')
 
@@ -140,3 +147,4 @@ const parts = new Set([
 write(join(next, 'package.json'), JSON.stringify({ type: 'module', version, fetched, parts: [...parts].sort() }))
 
 replaceFiles('dist', next)
+write(STAMP, describeBuild())

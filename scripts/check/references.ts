@@ -13,6 +13,7 @@ const READS: Record<string, string[]> = {
   'deploy/network/sources.ts': [], // only `deploy verify --sources` reads contracts, and its test names them
   'scripts/build.ts': ['services/chain/generated/**/*'],
   'scripts/check/references.ts': [],
+  'scripts/file-state.ts': [], // hashes all sources for the name of a cache
   'services/evidence/src/packs/catalogue.ts': ['packs/**/!(*.md)', 'oracles/**/*.ts'],
   'services/governance/src/nips/installed.ts': ['standards/*.md'],
   'test/dapp/support/messages.ts': ['{dapp,services/compat/adapters/dapp}/**/*.json'],
@@ -22,6 +23,10 @@ const READS: Record<string, string[]> = {
   'test/project/docs.test.ts': ['**/*'],
   'test/releases/surface/kinds.ts': ['{dapp,deploy,services,subgraph}/**/!(*.md)'],
   'test/support/deployed-chain.ts': [], // hashes all sources for the name of a cache
+  'test/support/installed.ts': [
+    '{contracts,dapp,deploy,docs,examples,oracles,packs,scripts,services,standards,subgraph}/**',
+    'nexus',
+  ],
 }
 
 const COMMENTS = /^\s*\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm

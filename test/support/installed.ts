@@ -4,7 +4,6 @@ import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import {
   existsSync,
-  globSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -17,6 +16,7 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
+import { readSourceState } from '../../scripts/file-state.ts'
 import { alone } from '../../services/runtime/src/install.mjs'
 import type { Ran } from './nexus.ts'
 
@@ -34,23 +34,9 @@ export interface Installed {
 }
 
 const root = path.resolve(import.meta.dirname, '../..')
-const SOURCES = [
-  '{contracts,dapp,deploy,docs,examples,oracles,packs,scripts,services,standards,subgraph}/**',
-  '{nexus,package*.json}',
-]
 const KEEP_MS = 3_600_000
 
 const hashOf = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 16)
-
-/** Changes with every file that the package is built from. */
-function stateOfSources(): string {
-  const files = globSync(SOURCES, { cwd: root, exclude: ['**/node_modules', 'deploy/deployments'] }).sort()
-  const states = files.map(file => {
-    const stat = statSync(path.join(root, file))
-    return stat.isFile() ? `${file} ${stat.size} ${stat.mtimeMs}\n` : ''
-  })
-  return hashOf(states.join(''))
-}
 
 /**
  * Packs and installs the checkout, unless that was done since its sources last changed. A second process waits for the first. The folder
@@ -58,7 +44,7 @@ function stateOfSources(): string {
  */
 function installCheckout(): string {
   const builds = path.join(tmpdir(), `nexus-installed-${hashOf(root)}`)
-  const folder = path.join(builds, stateOfSources())
+  const folder = path.join(builds, readSourceState(root))
   const stamp = path.join(folder, 'complete')
   alone(builds, () => {
     if (!existsSync(stamp)) {
