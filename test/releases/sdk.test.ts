@@ -33,48 +33,59 @@ function writeCaller({ exports, declarations }: Sdk): string[] {
   return [
     ...[...new Set(exports.map(({ entry }) => entry ?? ''))].flatMap(entry => [
       `import type * as Old${entry} from './services/lib/src/${entry || 'index'}.js'`,
-      `import type * as New${entry} from '../../services/lib/src/${entry || 'index'}.ts'`,
+      `import type * as New${entry} from '../../../services/lib/src/${entry || 'index'}.ts'`,
     ]),
-    "import type { Calls, Fits, Lost, None, Readable } from '../../test/releases/sdk-types.ts'",
+    "import type { Calls, Fits, Lost, None, Readable } from '../../../test/releases/sdk-types.ts'",
     ...exports
       .filter(one => one.isInBrowser)
-      .map(({ name }) => `export type { ${name} } from '../../services/lib/src/actions.ts'`),
+      .map(({ name }) => `export type { ${name} } from '../../../services/lib/src/actions.ts'`),
     ...checks.map((check, n) => `export type Check${n} = ${check}`),
     ...BREAKS.flatMap((check, n) => ['// @ts-expect-error', `export type Break${n} = ${check}`]),
   ]
 }
 
-for (const release of releases.filter(one => hasRecord(one, 'sdk')))
-  describe(`the npm package of the ${release.name} release`, () => {
-    it("a caller of its types compiles against today's (long)", async () => {
-      const sdk = readRecord<Sdk>(release, 'sdk')
-      const lines = writeCaller(sdk)
-      const config = {
-        extends: '../../tsconfig.json',
-        include: ['caller.ts', '../../services/*/src/**/*.d.ts'],
-        exclude: [],
-      }
-      const files = { ...sdk.declarations, 'caller.ts': lines.join('\n'), 'tsconfig.json': JSON.stringify(config) }
-      const compile = async (cwd: string) =>
-        spawnSync(process.execPath, ['node_modules/typescript-native/bin/tsc', '-p', cwd, '--checkers', '1'], {
-          encoding: 'utf8',
-        })
-      mkdirSync('.nexus', { recursive: true })
-      const { status, stdout, stderr } = await inFolder(files, compile, '.nexus')
-      expect(
-        status,
-        stdout.replace(/\S*caller\.ts\((\d+),\d+\)/g, (_, line) => `\n${lines[line - 1]}\n`) + stderr,
-      ).to.equal(0)
-    })
+describe('the npm packages of earlier releases', () => {
+  const recorded = releases.filter(release => hasRecord(release, 'sdk'))
 
-    it('has its entries, ABIs and TypeChain factories (long)', async () => {
-      const { entries, contracts } = readRecord<Sdk>(release, 'sdk')
-      expect(listEntries('.')).to.include.members(entries)
-      await inFolder({}, async dist => {
-        writeContractTypes(dist)
-        const now = listContracts(dist)
-        expect(contracts).to.include.members(['coverPoolsAbi', 'CoverPools__factory'])
-        expect(contracts.filter(name => !now.includes(name))).to.deep.equal([])
+  // In one program, because most of the time goes into today's types.
+  it("have types whose callers compile against today's (long)", async () => {
+    const config = {
+      extends: '../../tsconfig.json',
+      include: ['../../services/*/src/**/*.d.ts'],
+      files: recorded.map(({ name }) => `${name}/caller.ts`),
+      exclude: [],
+    }
+    const files: Record<string, string> = { 'tsconfig.json': JSON.stringify(config) }
+    for (const release of recorded) {
+      const sdk = readRecord<Sdk>(release, 'sdk')
+      for (const [file, text] of Object.entries(sdk.declarations)) files[`${release.name}/${file}`] = text
+      files[`${release.name}/caller.ts`] = writeCaller(sdk).join('\n')
+    }
+    const compile = async (cwd: string) =>
+      spawnSync(process.execPath, ['node_modules/typescript-native/bin/tsc', '-p', cwd, '--checkers', '1'], {
+        encoding: 'utf8',
       })
-    })
+    mkdirSync('.nexus', { recursive: true })
+    const { status, stdout, stderr } = await inFolder(files, compile, '.nexus')
+    const quote = (_: string, file: string, line: string) =>
+      `\n${file}: ${files[file]?.split('\n')[Number(line) - 1]}\n`
+    expect(status, stdout.replace(/\S*\/(\w+\/caller\.ts)\((\d+),\d+\)/g, quote) + stderr).to.equal(0)
   })
+
+  it('keep their entries, ABIs and TypeChain factories (long)', async () => {
+    const now = await inFolder({}, async dist => {
+      writeContractTypes(dist)
+      return listContracts(dist)
+    })
+    expect(recorded).not.to.have.length(0)
+    for (const release of recorded) {
+      const { entries, contracts } = readRecord<Sdk>(release, 'sdk')
+      expect(listEntries('.'), release.name).to.include.members(entries)
+      expect(contracts).to.include.members(['coverPoolsAbi', 'CoverPools__factory'])
+      expect(
+        contracts.filter(name => !now.includes(name)),
+        release.name,
+      ).to.deep.equal([])
+    }
+  })
+})
