@@ -143,7 +143,12 @@ export async function openGroupSeller(world: GroupWorld, more: object = {}) {
         phone: `+${phoneOf(n)}`,
         sumAmount: BigInt(shillings * 100),
       }))
-      return client().start({ cover, buyers, consent: 'forms', by: 'Olive', ...request })
+      // A row whose lookup fails starts no sale, and the officer is told to repeat the request.
+      return eventually('an outcome for each row', async () => {
+        const outcomes = await client().start({ cover, buyers, consent: 'forms', by: 'Olive', ...request })
+        for (const one of outcomes) if (one.kind === 'unknown') throw new Error(one.problem)
+        return outcomes
+      })
     },
     /** She insures 1,000 KES on the web. */
     order: (cover: Hex, member: number) =>
@@ -157,10 +162,11 @@ export async function openGroupSeller(world: GroupWorld, more: object = {}) {
       }),
     status: (member: number) => post('status', { ticket: ticketOf(member) }),
     reach: (state: 'covered' | 'refunded' | 'unclear', count: number) =>
-      eventually(
-        `${count} sales to be ${state}`,
-        async () => (await client().summary()).sales[state] === count || undefined,
-      ),
+      eventually(`${count} sales to be ${state}`, async () => {
+        const { sales } = await client().summary()
+        if (sales[state] !== count) throw new Error(`there are ${JSON.stringify(sales)}`)
+        return true
+      }),
     textTo: (member: number, part: string) =>
       eventually(
         `the text "${part}"`,

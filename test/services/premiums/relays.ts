@@ -20,6 +20,7 @@ async function serve(handle: (request: IncomingMessage, body: string) => Promise
     if (reply) response.writeHead(reply.status, { 'content-type': 'application/json' }).end(reply.body)
     else response.destroy()
   })
+  server.keepAliveTimeout = 0 // a busy process would close a connection that it has just used again
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, // it listens on a port
