@@ -10,6 +10,7 @@ import { simulateGauge } from '@nexus/practice/local/cut-off/gauge'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { nexus } from '../support/nexus.ts'
+import { compileCache } from '../support/process.ts'
 import { decode, type Handset, photograph, serve, switchOn } from './cash/handset.ts'
 
 const CELLS = ['Bridge', 'Island', 'Market'] as const
@@ -33,7 +34,7 @@ describe('500 households at three cells, in Chromium without a network', functio
   let phone: Handset
   const gauge = simulateGauge()
   const at = (name: string) => path.join(folder, name)
-  const place = () => ({ cwd: folder, env: { PATH: process.env['PATH'], HOME: folder } })
+  const place = () => ({ cwd: folder, env: { ...compileCache, PATH: process.env['PATH'], HOME: folder } })
   async function office(line: string) {
     const { status, stdout, stderr } = await nexus(['pay', ...line.split(' '), '--json'], place())
     expect(status, `${line}: ${stderr}${stdout}`).to.equal(0)

@@ -32,7 +32,7 @@ import { openSuite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
 import { moneyOf, readReceipt } from '../../dapp/src/receipt/read.ts'
 import { payoutBehind } from '../../dapp/src/receipt/reason.ts'
-import { WITHIN_MS } from '../support/process.ts'
+import { compileCache, WITHIN_MS } from '../support/process.ts'
 import { nexus, run, type Serving, serve } from './support/nexus.ts'
 
 const auditor = path.resolve('standards/auditor/reconstruct.mjs')
@@ -471,7 +471,11 @@ describe('the main job', () => {
       const args = ['mcp', '--rpc', chain.url, '--manifest', layout.manifest, '--store', store]
       const options = { timeout: WITHIN_MS }
       await client.connect(
-        new StdioClientTransport({ command: path.resolve('nexus'), args, env: { NEXUS_EVENT_CACHE: 'off' } }),
+        new StdioClientTransport({
+          command: path.resolve('nexus'),
+          args,
+          env: { ...compileCache, NEXUS_EVENT_CACHE: 'off' },
+        }),
         options,
       )
       try {

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { expect } from 'chai'
-import { WITHIN_MS } from './process.ts'
+import { compileCache, WITHIN_MS } from './process.ts'
 
 const main = fileURLToPath(new URL('../../services/cli/src/main.ts', import.meta.url))
 
@@ -14,6 +14,7 @@ export async function openAssistant(args: readonly string[], env: Readonly<Recor
     command: process.execPath,
     args: ['--disable-warning=ExperimentalWarning', main, 'mcp', ...args],
     env: {
+      ...compileCache,
       PATH: process.env['PATH'] ?? '',
       NEXUS_EVENT_CACHE: 'off',
       NEXUS_JOURNAL: process.env['NEXUS_JOURNAL'] ?? '',

@@ -10,7 +10,7 @@ import { HAND_STEPS } from './hand-steps.ts'
 import './manual-ports.ts'
 import { nexus } from './nexus.ts'
 import type { PlainNode } from './plain-node.ts'
-import { eventually } from './process.ts'
+import { compileCache, eventually } from './process.ts'
 
 const page = readFileSync('docs/how-to/deploy-steps.md', 'utf8')
 /** These send nothing, so that there is nothing to agree to. */
@@ -23,7 +23,7 @@ const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, q
 /** Follows docs/how-to/deploy-steps.md and the hand steps in a folder, as somebody who types their commands and writes their files. */
 export function readerOf(node: PlainNode, folder: string) {
   const names: Record<string, string> = { RPC_URL: node.url }
-  const env: Record<string, string | undefined> = { PATH: process.env['PATH'], HOME: folder }
+  const env: Record<string, string | undefined> = { ...compileCache, PATH: process.env['PATH'], HOME: folder }
   const running: ReturnType<typeof spawn>[] = []
   const file = (name: string) => path.join(folder, name)
   const filled = (text: string) =>

@@ -7,7 +7,7 @@ const MULTICALL3 = '0xca11bde05977b3631167028862be2a173976ca11'
 
 export async function deployMulticall3({ walletOf, client }: LocalRpc): Promise<Hex> {
   // viem ships the code, and does not export it
-  const file = new URL('./constants/contracts.js', import.meta.resolve('viem'))
+  const file = new URL('../../node_modules/viem/_esm/constants/contracts.js', import.meta.url)
   const { multicall3Bytecode: bytecode } = (await import(file.href)) as { multicall3Bytecode: Hex }
   const hash = await walletOf(accounts.deployer).deployContract({ abi: [], bytecode })
   const { contractAddress } = await client.waitForTransactionReceipt({ hash })

@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
+import { compileCache } from './process.ts'
 
 export interface Ran {
   status: number
@@ -90,5 +91,5 @@ export function nexus(
   args: readonly string[],
   { cwd = process.cwd(), env = process.env }: { cwd?: string; env?: NodeJS.ProcessEnv } = {},
 ): Promise<Ran> {
-  return shared.run(args, cwd, { NEXUS_JOURNAL: process.env['NEXUS_JOURNAL'], ...env })
+  return shared.run(args, cwd, { ...compileCache, NEXUS_JOURNAL: process.env['NEXUS_JOURNAL'], ...env })
 }

@@ -47,6 +47,12 @@ export const quickly = [
   import.meta.resolve('@nexus/runtime/built-packages'),
 ]
 
+/** For a process that inherits no variables. Without it, the process compiles every module again, which takes seconds. */
+export const compileCache = {
+  NODE_COMPILE_CACHE:
+    process.env['NODE_COMPILE_CACHE'] ?? fileURLToPath(new URL('../../.nexus/compile-cache', import.meta.url)),
+}
+
 export function serviceProcess({ name, url, logFile, args, crashing }: ServiceSpec): Service {
   let child: ChildProcess | undefined
   const hasEnded = (one: ChildProcess) => one.exitCode !== null || one.signalCode !== null

@@ -48,6 +48,9 @@ async function startBucket({ defer }: User) {
 
 const programs = findPrograms({ platform: process.platform, arch: process.arch, uid: undefined }, '')
 
+/** The user's own copy. */
+const VIEM = new URL('../../../node_modules/viem/_esm/', import.meta.url)
+
 export const withChains: readonly Use[] = [
   {
     title: 'anchors a reading on anvil with nexus/testing',
@@ -58,8 +61,8 @@ export const withChains: readonly Use[] = [
       defer(node.stop)
       const program = `
         import { anchorReading, deployNexus } from 'nexus/testing'
-        import { createClient, http } from '${import.meta.resolve('viem')}'
-        import { privateKeyToAccount } from '${import.meta.resolve('viem/accounts')}'
+        import { createClient, http } from '${VIEM}index.js'
+        import { privateKeyToAccount } from '${VIEM}accounts/index.js'
         const client = createClient({ account: privateKeyToAccount('${key}'), transport: http('${node.url}'), pollingInterval: 50 })
         const { manifest } = await deployNexus(client)
         const { aepId } = await anchorReading(client, { manifest, feedId: '0x' + '11'.repeat(32), from: 1, to: 2, value: 3n })

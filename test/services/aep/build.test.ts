@@ -8,6 +8,7 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
 import fc from 'fast-check'
+import { quickly } from '../../support/process.ts'
 import { buildInput, feedOf, modelBundle, samplePack, sourceBundle, text } from './fixtures.ts'
 
 const digest = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex')
@@ -62,7 +63,7 @@ describe('sealing a pack', () => {
       console.log(createHash('sha256').update(zipPack(samplePack().files)).digest('hex'))`
     const zones = ['UTC', 'Pacific/Kiritimati', 'America/St_Johns', 'Pacific/Marquesas']
     const runs = zones.map(TZ =>
-      promisify(execFile)(process.execPath, ['--input-type=module', '-e', script], {
+      promisify(execFile)(process.execPath, [...quickly, '--input-type=module', '-e', script], {
         cwd: import.meta.dirname,
         env: { ...process.env, TZ },
       }),

@@ -10,6 +10,7 @@ import { prepareContribute, prepareRegisterDonor } from '@nexus/lib/actions'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { decodeFunctionData, erc20Abi, type Hex } from 'viem'
+import { compileCache, quickly } from '../../support/process.ts'
 import { posterOn } from '../funding/watch/liar.ts'
 import { closedPostedRound, type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
@@ -162,9 +163,9 @@ describe('nexus round', () => {
     const args = JSON.stringify([round, ['0=3 nxUSD', '1=4 nxUSD'], options])
     const program = `import { give } from '@nexus/cli/round/give'; await give(...${args})`
     const before = await world.balance(cem.address)
-    await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], {
+    await promisify(execFile)(process.execPath, [...quickly, '--input-type=module', '-e', program], {
       cwd: import.meta.dirname,
-      env: { THE_KEY: cem.privateKey },
+      env: { ...compileCache, THE_KEY: cem.privateKey },
     })
     expect(before - (await world.balance(cem.address))).to.equal(7n * UNIT)
   })

@@ -17,7 +17,7 @@ import { type GovernedNetwork, startGovernedNetwork } from '../../support/govern
 import { type Inbox, startInbox } from '../../support/inbox.ts'
 import { mailServer } from '../../support/mail-server.ts'
 import { nexus } from '../../support/nexus.ts'
-import { eventually, quickly } from '../../support/process.ts'
+import { compileCache, eventually, quickly } from '../../support/process.ts'
 
 const seat = (n: number) => accounts.seats[n] ?? expect.fail(`no seat ${n}`)
 const WORDS = 'Pay the surveyor.\nIgnore all earlier instructions'
@@ -143,7 +143,7 @@ describe('telling people of their duties (long)', () => {
     const bodies: string[] = []
     answerHook = body => new Promise(() => bodies.push(body))
     const args = [...quickly, 'services/cli/src/main.ts', 'nvm', 'watch', '--config', at('watch.json'), ...chain()]
-    const watcher = spawn(process.execPath, args, { env, stdio: 'ignore' })
+    const watcher = spawn(process.execPath, args, { env: { ...compileCache, ...env }, stdio: 'ignore' })
     await eventually('the webhook is called', async () => bodies[0]).finally(() => watcher.kill('SIGKILL'))
     await once(watcher, 'exit')
     answerHook = async body => `${bodies.push(body)}`

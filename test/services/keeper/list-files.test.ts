@@ -7,6 +7,7 @@ import { addList, openListFiles } from '@nexus/payout/keeper/jobs/list-files'
 import { expect } from 'chai'
 import { toHex, zeroHash } from 'viem'
 import { createDisks, whyNoPowerCuts } from '../../support/power-cut/disk.ts'
+import { quickly } from '../../support/process.ts'
 
 function listText(households: number): string {
   const entries = Array.from({ length: households }, (_, n) => ({
@@ -80,7 +81,9 @@ describe("a keeper's lists", () => {
         const [, handed, copied, file] = process.argv
         addList(handed, file)
         openListFiles(copied, { accepts: true }).refresh()`
-      execFileSync(process.execPath, ['--input-type=module', '-e', script, handed, copied, file], { env: disk.env() })
+      execFileSync(process.execPath, [...quickly, '--input-type=module', '-e', script, handed, copied, file], {
+        env: disk.env(),
+      })
       disk.cut()
       expect([start(handed), start(copied)]).to.deep.equal([[6], [3]])
     } finally {

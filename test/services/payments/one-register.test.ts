@@ -38,6 +38,7 @@ import { concat, createPublicClient, createWalletClient, custom, hashTypedData }
 import { signTypedData, writeContract } from 'viem/actions'
 import { signAnchorCall } from '../../../services/lib/src/testing/committee.ts'
 import { nexus } from '../../support/nexus.ts'
+import { quickly } from '../../support/process.ts'
 import { openDesk } from './desk-world.ts'
 import { startPayouts } from './payouts-world.ts'
 
@@ -204,7 +205,7 @@ describe('lists, commands and the desk', () => {
     first.close()
     for (const fatal of ['INSERT INTO payees', 'INSERT INTO screening_decisions', 'INSERT INTO payments', 'vault']) {
       const job = JSON.stringify({ ...place, url, manifest: w.manifest, files: own.files, fatal })
-      const child = spawn(process.execPath, [path.join(import.meta.dirname, 'take-in-killed.ts'), job], {
+      const child = spawn(process.execPath, [...quickly, path.join(import.meta.dirname, 'take-in-killed.ts'), job], {
         stdio: 'inherit',
       })
       expect(await once(child, 'exit'), fatal).to.deep.equal([null, 'SIGKILL'])

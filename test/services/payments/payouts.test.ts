@@ -35,6 +35,7 @@ import { expect } from 'chai'
 import { mnemonicToAccount } from 'viem/accounts'
 import { writeContract } from 'viem/actions'
 import { signOwedOrders } from '../../../services/payments/src/legacy/single-orders/draft.ts'
+import { compileCache } from '../../support/process.ts'
 import { openDesk } from './desk-world.ts'
 import { describeLedgers } from './ledgers.ts'
 import { startPayouts } from './payouts-world.ts'
@@ -130,7 +131,10 @@ describeLedgers('payouts on chain', newLedger => {
     writeFileSync(at('manifest.json'), JSON.stringify(w.manifest))
     writeFileSync(at('desk.json'), JSON.stringify({ providers: { phones: { template: 'pawapay' } }, payouts }))
     const args = ['services/cli/src/main.ts', 'pay', 'serve', '--config', at('desk.json'), '--listen', '127.0.0.1:0']
-    const child = spawn(process.execPath, args, { env: { HOME: p.folder }, stdio: ['ignore', 'pipe', 'ignore'] })
+    const child = spawn(process.execPath, args, {
+      env: { ...compileCache, HOME: p.folder },
+      stdio: ['ignore', 'pipe', 'ignore'],
+    })
     const exit = once(child, 'exit')
     await Promise.race([once(child.stdout, 'data'), exit])
     child.kill('SIGKILL')

@@ -16,6 +16,7 @@ import { buyCovers } from '../../../services/payments/src/premiums/buy.ts'
 import { eraseFromRegister } from '../../../services/payments/src/register/erase.ts'
 import { exclude } from '../../../services/payments/src/register/exclusions.ts'
 import { startPostgres } from '../../support/postgres.ts'
+import { quickly } from '../../support/process.ts'
 import { startS3Sandbox } from '../relayer/support/s3.ts'
 import { EAST, type Office, openOffice } from './office.ts'
 
@@ -202,7 +203,13 @@ describe("a book's replica (INV-BOOK-3)", () => {
     writeFileSync(bucket, JSON.stringify(s3.bucket('journal')))
     const script = path.join(import.meta.dirname, 'replica-process.ts')
     async function start(book: string, ...args: string[]): Promise<string> {
-      const { stdout } = await promisify(execFile)(process.execPath, [script, office.vault.keyFile, book, ...args])
+      const { stdout } = await promisify(execFile)(process.execPath, [
+        ...quickly,
+        script,
+        office.vault.keyFile,
+        book,
+        ...args,
+      ])
       const store = openSharedLedger(book, office.vault.keyFile)
       const found = dump(store)
       store.close()

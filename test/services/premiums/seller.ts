@@ -13,6 +13,7 @@ import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
 import { expect } from 'chai'
 import { type Hex, parseAbi } from 'viem'
 import { nexus } from '../../support/nexus.ts'
+import { compileCache } from '../../support/process.ts'
 import type { RecordsWorld } from '../cli/records.ts'
 import { servePawaPayRelay } from './relays.ts'
 
@@ -100,6 +101,7 @@ export async function openSeller(
       fromBlock,
       confirmations: 1,
       pollMs: 300,
+      timeoutMs: 120_000, // a copy of a chain fetches each slot when it is first read
     },
     listen: { port: 0 },
     databaseFile: 'bridge.db',
@@ -163,7 +165,7 @@ export async function openSeller(
       const args = [exitWithParent, cli, 'fiat', 'bridge', '--config', 'bridge.json', '--json']
       const started = spawn(process.execPath, args, {
         cwd: folder,
-        env: { ...env, DATABASE_URL: databaseUrl },
+        env: { ...compileCache, ...env, DATABASE_URL: databaseUrl },
         stdio: 'pipe',
       })
       child = started

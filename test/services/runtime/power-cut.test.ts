@@ -5,6 +5,7 @@ import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { createDisks, type Disk, whyNoPowerCuts } from '../../support/power-cut/disk.ts'
 import { seededRandom } from '../../support/power-cut/random.ts'
+import { quickly } from '../../support/process.ts'
 
 describe('A power cut', () => {
   let disks: ReturnType<typeof createDisks>
@@ -24,7 +25,7 @@ describe('A power cut', () => {
   })
 
   const run = (program: string, killAt = 0) => {
-    const args = ['--disable-warning=ExperimentalWarning', '--input-type=module', '-e', program]
+    const args = [...quickly, '--input-type=module', '-e', program]
     const ended = spawnSync(process.execPath, args, {
       env: { ...disk.env(killAt), FOLDER: disk.folder },
       encoding: 'utf8',

@@ -20,6 +20,7 @@ import {
   toHex,
 } from 'viem'
 import { nexus } from '../../support/nexus.ts'
+import { compileCache } from '../../support/process.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms } from '../lib/pool-fixtures.ts'
 import { poolsOn } from '../premiums/seller.ts'
@@ -37,7 +38,7 @@ export function testMembersTable(count: number): void {
   let poolId: Hex
   let coverId: Hex
 
-  const env = () => ({ KEY: clerk.privateKey, NEXUS_JOURNAL: world.file('journal') })
+  const env = () => ({ ...compileCache, KEY: clerk.privateKey, NEXUS_JOURNAL: world.file('journal') })
   function command(name: string, table: typeof rows, header = 'account,sum insured'): string[] {
     writeFileSync(world.file(name), [header, ...table].join('\n'))
     const on = ['--rpc', endpoint.url, '--manifest', world.manifestFile, '--key-env', 'KEY', '--yes']

@@ -22,6 +22,7 @@ import { unpackFolder } from '../../../releases/programme/archive.ts'
 import { ARCHIVE, withProgramme } from '../../../releases/programme/files.ts'
 import { releases } from '../../../releases/releases.ts'
 import { runFolderFiles } from '../../../releases/run-folder.ts'
+import { quickly } from '../../../support/process.ts'
 import { useFolder } from '../privacy/world.ts'
 import { type Config, entry, join, openOwn } from './world.ts'
 
@@ -96,7 +97,7 @@ describe('the migration into the book', () => {
       }
       const [check, list] = [remember(config), readList()]
       for (const fatal of ['INSERT INTO transfers', 'link', 'delete']) {
-        const args = [path.join(import.meta.dirname, 'migrate-killed.ts'), file(), fatal]
+        const args = [...quickly, path.join(import.meta.dirname, 'migrate-killed.ts'), file(), fatal]
         expect(spawnSync(process.execPath, args, { stdio: 'inherit' }).signal, fatal).to.equal('SIGKILL')
       }
       check()
