@@ -5,7 +5,6 @@
 import { hash } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { type OldFault, type Programme, type RunOptions, runProgramme } from '../test/reference/engine/run.ts'
 import type { World } from '../test/reference/engine/world.ts'
@@ -63,7 +62,6 @@ if (values.until !== undefined && !steps.some(([name]) => name === values.until)
 if (values.until !== undefined && values.record) refuse('--record needs a whole run: leave out --until')
 if (programme.name !== maize.name && values.record) refuse('--record keeps only the figures of maize')
 
-process.env['NODE_COMPILE_CACHE'] ??= path.resolve('.nexus/compile-cache')
 const sources = [installedPackage().tarball, ...globSync('test/reference/*/*.{ts,mjs}').sort()]
 const folder = `.nexus/simulate/${hash('sha256', Buffer.concat(sources.map(file => readFileSync(file)))).slice(0, 12)}`
 mkdirSync(folder, { recursive: true })

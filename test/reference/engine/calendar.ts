@@ -1,5 +1,6 @@
 /** The calendar of the chain and of all machines. A service's sleep ends only when the calendar is written. */
 import { copyFileSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
 import type { Network } from '../../more/support/installed-network.ts'
 import type { Chain } from './chain.ts'
 
@@ -11,7 +12,7 @@ export function openCalendar({ file, env }: Network, chain: Chain, firstDay: str
   const state: { offsetMs: number; wrong?: { service: string; byMs: number } | undefined } = {
     offsetMs: Date.parse(firstDay) - Date.now(),
   }
-  for (const name of ['clock', 'usage']) mkdirSync(file(`machine/${name}`), { recursive: true })
+  for (const name of ['clock', 'keys', 'usage']) mkdirSync(file(`machine/${name}`), { recursive: true })
   function wake(isFirstLook = false): void {
     writeFileSync(file('machine/next.json'), JSON.stringify({ ...state, isFirstLook }))
     renameSync(file('machine/next.json'), file('machine/clock/calendar.json'))
@@ -20,6 +21,8 @@ export function openCalendar({ file, env }: Network, chain: Chain, firstDay: str
   env['MACHINE_FOLDER'] = file('machine')
   copyFileSync(new URL('machine.mjs', import.meta.url), file('machine/machine.mjs'))
   env['NODE_OPTIONS'] = `--import=${file('machine/machine.mjs')}`
+  // Code that was compiled with other flags of V8 would be replaced at each start.
+  env['NODE_COMPILE_CACHE'] = path.resolve('.nexus/compile-cache/simulation')
 
   const nowMs = () => Date.now() + state.offsetMs
   return {

@@ -1,7 +1,8 @@
 /** Loaded before each command and service. It gives the process the simulation's clock, and records what the process uses. */
+import crypto from 'node:crypto'
 import { subscribe } from 'node:diagnostics_channel'
-import { readFileSync, watch, writeFileSync } from 'node:fs'
-import { registerHooks } from 'node:module'
+import { existsSync, readFileSync, watch, writeFile, writeFileSync } from 'node:fs'
+import { registerHooks, syncBuiltinESMExports } from 'node:module'
 import { setFlagsFromString } from 'node:v8'
 import { isMainThread } from 'node:worker_threads'
 
@@ -68,6 +69,21 @@ function recordUsage() {
   process.on('exit', save)
 }
 
+/** Opening a keystore takes most of a second by design. All processes of a run share the results. */
+function shareDerivedKeys() {
+  const { scrypt } = crypto
+  crypto.scrypt = (passphrase, salt, length, options, done) => {
+    const asked = [Buffer.from(passphrase), Buffer.from(salt), length, options.N, options.r, options.p]
+    const file = `${folder}/keys/${crypto.hash('sha256', JSON.stringify(asked))}`
+    const known = existsSync(file) && readFileSync(file)
+    if (known.length === length) return done(null, known)
+    scrypt(passphrase, salt, length, options, (error, key) =>
+      error ? done(error) : writeFile(file, key, () => done(null, key)),
+    )
+  }
+  syncBuiltinESMExports()
+}
+
 /** See old-faults.ts. */
 function loadPatched(url, context, load) {
   const loaded = load(url, context)
@@ -85,6 +101,9 @@ if (!process.permission && isMainThread) {
   if (clock !== 'real') followCalendar()
   // V8 takes a process between two ticks for idle, and compacts its heap again and again.
   setFlagsFromString(`--gc-memory-reducer-start-delay-ms=${NEVER_MS}`)
+  // Most functions of a short run never repay their optimisation.
+  setFlagsFromString('--invocation-count-for-turbofan=30000')
+  shareDerivedKeys()
   recordUsage()
   if (crashMs) setTimeout(() => process.kill(process.pid, 'SIGKILL'), Number(crashMs)).unref()
 }
