@@ -5,6 +5,7 @@ import { isDecisions, takeDecisions } from './decisions.ts'
 import { paymentIdsIn } from './history.ts'
 import { applyBankFile, type BankResults } from './iso20022/results.ts'
 import type { Payment } from './ledger.ts'
+import { namesRepeatedPayment } from './replies/paid-twice.ts'
 import { applyResults } from './results.ts'
 
 /** A file of a bank or provider, or of decisions. Only one is in memory at a time. */
@@ -89,6 +90,8 @@ function readResults(store: Store, bytes: Uint8Array): BankResults {
     ),
     ...foreign.map(row => `row ${row}: this ledger sent nothing with this reference`),
   ]
+  // The list is cut, and these must stay.
+  problems.sort((a, b) => Number(namesRepeatedPayment(b)) - Number(namesRepeatedPayment(a)))
   const changed = named.filter(before => {
     const now = find(before.id)
     return now?.state !== before.state || now.answer !== before.answer

@@ -20,6 +20,8 @@ import { describeHeld, recordHandover, requireJournal } from './journal/payments
 import { countStates, importOf, type PaymentState } from './ledger.ts'
 import { connectionProvider } from './provider-kind.ts'
 import { FILE_REJECTED, isFileRejected, type Reason, reasonsIn } from './reasons.ts'
+import { namesRepeatedPayment } from './replies/paid-twice.ts'
+import { paidTwiceIn } from './report/tally.ts'
 import { heldTexts, screenBeforeSend } from './screen-import.ts'
 import { type ProviderFile, providerFiles, requireApproved } from './send.ts'
 import { decideUpload, type UploadFate } from './sftp.ts'
@@ -62,6 +64,8 @@ export interface Synced {
   problems: string[]
   /** Whether something got no clear answer: run it again. */
   isUnclear: boolean
+  /** Only if this run's answers show that somebody was paid twice, or may have been. */
+  hasDoublePayment?: true
   balance: Balance | null
 }
 
@@ -148,6 +152,7 @@ async function sync(run: Run): Promise<Synced> {
     requireOwn(store, number, connection)
   }
   requireJournal(store) // a look for answers can repeat requests too
+  const paidTwice = new Set(listPaidTwice(store))
   const due =
     number === undefined ? unboundImports(store, connection).filter(one => belongsTo(store, one, connection)) : [number]
   const starting = options.fetchOnly ? [] : due
@@ -173,8 +178,17 @@ async function sync(run: Run): Promise<Synced> {
   done.problems.push(...[...numbers].flatMap(one => describeHeld(store, one) ?? []))
   done.others = unboundImports(store, connection).filter(one => !numbers.has(one))
   done.problems = [...new Set(done.problems)]
+  if (done.problems.some(namesRepeatedPayment) || listPaidTwice(store).some(pair => !paidTwice.has(pair)))
+    done.hasDoublePayment = true
   return done
 }
+
+/** Of all imports, since a replacement can leave through another connection. */
+const listPaidTwice = (store: Store): string[] =>
+  store
+    .all<{ number: number }>('SELECT number FROM imports')
+    .flatMap(({ number }) => paidTwiceIn(store, number))
+    .map(({ payment, earlier }) => `${earlier} ${payment}`)
 
 /** One step that fails stops no other. @returns whether it worked */
 async function trying({ done }: Run, where: string, step: () => Promise<void>): Promise<boolean> {

@@ -3,6 +3,7 @@ import { openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { type ReplyRequest, readReply } from '@nexus/payments/replies'
 import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import { namesRepeatedPayment } from '../../../services/payments/src/replies/paid-twice.ts'
 import { iban, payByBank } from './iso20022/bank-world.ts'
 import { noon, programme } from './programme-world.ts'
 
@@ -241,6 +242,7 @@ describe("any provider's reply (INV-PAY-41)", () => {
     expect(importFees(store, 1, 'KES').sums.get('KES')).to.equal(8800n)
     const later = apply(1, ['Reference,Status,Amount,Receipt', `${c},Paid,4500,QB13`])
     expect(later.problems.join()).to.contain(`${c}: perhaps paid twice: row 2`)
+    for (const { problems } of [later, apply(1, file)]) expect(problems.some(namesRepeatedPayment)).to.equal(true)
   })
 
   for (const [phones, expected] of [

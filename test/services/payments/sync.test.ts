@@ -16,6 +16,7 @@ import type { PawaPayOptions, PawaPayRoute } from '@nexus/practice/sandbox/pawap
 import type { Store } from '@nexus/runtime/sqlite'
 import { httpTransport, type Outgoing } from '@nexus/runtime/transport'
 import { expect } from 'chai'
+import { nexus } from '../../support/nexus.ts'
 import { at, iban, importForBank } from './iso20022/bank-world.ts'
 import { openPawaPay, type PawaPayWorld } from './pawapay-world.ts'
 
@@ -77,6 +78,26 @@ describe('sending, fetching and reconciling', () => {
       writeFiles(1) // an old copy, in a new folder
       await exchange(ledgerHistory(store))
       expect([states(2), amounts()]).to.deep.equal([['paid', 'paid'], ONCE_EACH])
+    })
+
+    it('exits with 3 from the run that learns of a double payment', async () => {
+      await open()
+      const openOnDisk = () => openLedger(world.at('ledger'), { keyFile: world.at('key') })
+      store.close()
+      store = openOnDisk()
+      world.approved(store, PEOPLE.slice(0, 1))
+      await sync({ keep: () => Promise.reject(new Error('killed')) }).catch(() => {})
+      decide(paymentsOf(store, 1)[0]?.id) // wrongly
+      world.approved(store, PEOPLE.slice(0, 1), { retry: true, provider: 'mobile-money' })
+      const results = `Reference,Amount,Status\n${send(store, 2, at).payments[0]?.id},4500,Completed\n`
+      readAnswerFiles(store, [{ name: 'results.csv', chunks: () => [Buffer.from(results)] }])
+      expect([states(1), states(2)]).to.deep.equal([['refused'], ['paid']])
+      store.close()
+      const command = 'pay sync --connection pawapay.json --ledger ledger'.split(' ')
+      const { status, stdout, stderr } = await nexus(command, { cwd: world.at(), env: { HOME: world.at() } })
+      store = openOnDisk()
+      expect(stdout, stderr).to.include('paid twice')
+      expect([status, (await sync()).hasDoublePayment]).to.deep.equal([3, undefined])
     })
 
     it('sends no rejected payout from an old file, without a ledger, and reads reports in the order of time', async () => {

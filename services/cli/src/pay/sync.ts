@@ -27,7 +27,7 @@ export async function syncImports(text: string | undefined, options: Input<typeo
   const store = openLedgerOf(options)
   warnOfJournal(store)
   const done = await syncPayments(store, request).finally(() => store.close())
-  const { sent, waiting, received, imports, others, problems, isUnclear } = done
+  const { sent, waiting, received, imports, others, problems, isUnclear, hasDoublePayment } = done
   const balance = done.balance && moneyText(done.balance.units, done.balance.currency)
   const isOpen = imports.some(({ states }) => states.sent || states.unknown)
   emit(options.json === true, { ...done, balance }, () =>
@@ -40,10 +40,13 @@ export async function syncImports(text: string | undefined, options: Input<typeo
       balance !== null && `Balance: ${balance}`,
       ...problems.slice(0, MAX_PROBLEMS),
       problems.length > MAX_PROBLEMS && `and ${problems.length - MAX_PROBLEMS} more`,
+      hasDoublePayment === true && 'Somebody may have been paid twice: ask the bank or provider',
       waiting.length > 0 && `${count(waiting.length, 'file')} for a later day: run this again then`,
       ...others.map(number => `Import ${number} is open. If it is for this connection: nexus pay sync ${number}`),
       (isOpen || isUnclear) && 'Run this again later: it pays nobody twice',
     ),
   )
-  if (isUnclear) process.exitCode = ExitCode.tryAgain
+  // A script repeats after 75, and the next run would not find the double payment again.
+  if (hasDoublePayment) process.exitCode = ExitCode.verification
+  else if (isUnclear) process.exitCode = ExitCode.tryAgain
 }

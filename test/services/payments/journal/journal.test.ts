@@ -1,4 +1,5 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { leaveUnpaidToEscrow } from '@nexus/payments/cash/escrow'
 import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
 import { openBridgeJournal } from '@nexus/payments/journal/bridge'
@@ -142,6 +143,28 @@ describe('the journal of payments (INV-PAY-14)', () => {
     restore(empty)
     expect(openOffice(store).issue()).to.deep.equal([])
   })
+
+  for (const way of ['the escrow', 'phone', 'new vouchers'])
+    it(`holds the retry of unpaid vouchers that another copy paid by ${way}`, () => {
+      const office = openOffice(new Proxy(store, { get: (_, name) => Reflect.get(store, name) }))
+      office.issue()
+      const north = office.cashier().release()
+      north.pay(0)
+      north.end(200)
+      office.read(north.report())
+      const backup = backups.take()
+      function retry(cell?: string): number {
+        expect(office.importList(cell ? 'cash' : 'mobile-money', Array(3).fill(cell ?? 'North'))).to.equal(2)
+        return (cell ? office.issue({ number: 2 }).flatMap(({ list }) => list.vouchers) : sentPhones(2)).length
+      }
+      const paid =
+        way === 'the escrow' ? leaveUnpaidToEscrow(store, 1).length : retry(way === 'phone' ? undefined : 'South')
+      expect(paid).to.equal(2)
+      for (const cell of [undefined, 'North']) {
+        restore(backup)
+        expect([retry(cell), office.states(2)]).to.deep.equal([0, 'unknown unknown'])
+      }
+    })
 
   it('makes the doctor warn while it shares the disk of the ledger', () => {
     store.close()
