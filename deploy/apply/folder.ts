@@ -1,4 +1,5 @@
 /** What apply keeps beside the network file. */
+import { REVOKED_FOLDER } from '@nexus/runtime/backup/plan'
 import { address } from '@nexus/runtime/config'
 import { z } from 'zod'
 import { type LockedFolder, openLockedFolder, ownedSchema } from '../engine/folder.ts'
@@ -18,8 +19,7 @@ export const names = {
   desk: 'desk',
   gasPayer: 'gas-payer',
   watcher: 'watcher',
-  /** Below the node: the keys that were replaced. No service can have this name. */
-  revoked: 'revoked.keys',
+  revoked: REVOKED_FOLDER,
   /** In the watcher's folder: what apply read from the contacts file. */
   contacts: 'contacts.json',
   /** Among what is published: whose payments the operators confirm. */

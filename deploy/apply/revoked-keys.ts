@@ -113,7 +113,7 @@ export const planFormerProviders: Step = async world => {
       .flatMap(({ assets, what }) => (assets > 0n ? `${amountText(assets, asset)} ${what}` : []))
     if (parts.length > 0)
       warnings.push(
-        `stays with ${account}: ${parts.join('; ')}. Only its key can move them: the admin's apply takes back what is free, if ${placeOf(account)} has that key. No backup has that folder`,
+        `stays with ${account}: ${parts.join('; ')}. Only its key can move them: the admin's apply takes back what is free, if ${placeOf(account)} has that key`,
       )
   }
   if (!pending) return warnings.map(warning)

@@ -68,6 +68,21 @@ describe('a lost server', () => {
     expect(existsSync(at())).to.equal(false)
   })
 
+  it('gets back its revoked keys, whose passphrases only an encrypted backup has', async () => {
+    const keys = ['node/revoked.keys/0x01', 'node/revoked.keys/0x02', 'node/generation-2/revoked.keys/0x03']
+    const files = keys.flatMap(key => [`${key}/keystore.json`, `${key}/passphrase`])
+    for (const name of files) put(at(name), name)
+    const { secrets } = await createBackup(findBackupScope(at('node')), safe('plain/node'))
+    expect(secrets).to.include.members(keys.map(key => at(key, 'passphrase')))
+    for (const key of keys) expect(readdirSync(safe('plain', key))).to.deep.equal(['keystore.json'])
+    await createBackup({ ...findBackupScope(at('node')), withSecrets: true }, safe('backup'))
+    for (const lost of ['node/revoked.keys/0x02', '']) {
+      lose(lost)
+      await restore(at('node'), true)
+      expect(files.map(name => text(at(name)))).to.deep.equal(files)
+    }
+  })
+
   it('gets back a store that had published nothing yet', async () => {
     change('node/node.json', { roles: { ...json(at('node/node.json')).roles, site: ['node', 'site', '../site'] } })
     lose('site/stores/now')

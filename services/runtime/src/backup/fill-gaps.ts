@@ -6,7 +6,7 @@ import { parseGenerationFolder } from '@nexus/chain/generations'
 import { syncNames } from '@nexus/kit/durable'
 import { databaseHeader } from './copy-store.ts'
 import { allNamedFiles } from './named-files.ts'
-import type { Service } from './plan.ts'
+import { REVOKED_FOLDER, type Service } from './plan.ts'
 import { markerOf } from './restored.ts'
 
 /**
@@ -25,7 +25,10 @@ export function fillGaps(from: string, to: string, imported: ReadonlySet<string>
     if (!existsSync(target)) {
       renameSync(copy, target)
       moved.push(target)
-    } else if (entry.isDirectory()) moved.push(...fillGaps(copy, target, imported, !parseGenerationFolder(entry.name)))
+    } else if (entry.isDirectory())
+      moved.push(
+        ...fillGaps(copy, target, imported, entry.name !== REVOKED_FOLDER && !parseGenerationFolder(entry.name)),
+      )
   }
   syncNames(to)
   return moved

@@ -17,6 +17,9 @@ export interface Service {
   configFile: string
 }
 
+/** Below a node, and below each later generation: a folder for each key that was replaced. No service can have this name. */
+export const REVOKED_FOLDER = 'revoked.keys'
+
 export interface Node {
   folder: string
   /** Those with a role. Any other command is left out, since nobody knows its files. */
@@ -108,10 +111,23 @@ export function planNode({ folder, services, retired = [], published = [], secre
     })
   }
   for (const service of retired) addService(service.role, service.configFile, placeOf(service))
+  for (const file of listRevokedFiles(folder))
+    if (path.basename(file) === 'keystore.json') addFixed(file, REVOKED_FOLDER, [folder, ''])
+    else addSecret(file, [folder, ''])
   for (const file of secrets) addSecret(file, [folder, ''])
   addPublished(sites)
   return plan
 }
+
+/** No setting names a replaced key, and only it can move the money that names it. */
+const listRevokedFiles = (node: string): string[] =>
+  ['', ...readdirSync(node).filter(name => parseGenerationFolder(name))]
+    .map(generation => path.join(node, generation, REVOKED_FOLDER))
+    .flatMap(folder =>
+      listFolder(folder)
+        .files.filter(name => !name.includes('.tmp'))
+        .map(name => path.join(folder, name)),
+    )
 
 /** @param configs the places of the services' configurations */
 function createPlanner(
