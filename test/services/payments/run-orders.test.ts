@@ -1,9 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import { mock } from 'node:test'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { approveOrders, draftOrders, registerPeople, sendOrders, signOrders } from '@nexus/lib/payments'
 import { mintTokens, skipTo } from '@nexus/lib/testing'
 import { expect } from 'chai'
-import { getAddress, parseEther, zeroHash } from 'viem'
+import { getAddress, HttpRequestError, parseEther, zeroHash } from 'viem'
 import { buildRun } from '../../../services/cover/src/runs/build.ts'
 import { LINES, type Line } from '../../../services/cover/src/runs/formats.ts'
 import { accountOf, coverGroupId } from '../../../services/cover/src/runs/groups.ts'
@@ -118,6 +119,18 @@ describe('the officers of a payout run', () => {
     await desk.background.run()
     return body
   }
+
+  it('let the seller withdraw although a group cannot be read, and say so', async () => {
+    const { client } = w.network
+    const readContract: typeof client.readContract = call =>
+      call.functionName === 'groupOf'
+        ? Promise.reject(new HttpRequestError({ url: w.rpcUrl, status: 503 }))
+        : client.readContract(call)
+    const warn = mock.method(console, 'error', () => {})
+    const network = { ...w.network, client: { ...client, readContract } }
+    expect(await planSurplus(network, w.client.account.address).finally(() => warn.mock.restore())).to.deep.equal([])
+    expect(warn.mock.calls[0]?.arguments[0]).to.include(`${w.maize} cannot be read`)
+  })
 
   it('leave the seller what the cover for nobody has paid: a third of 3 tokens', async () => {
     const { address: seller } = w.client.account
@@ -360,5 +373,8 @@ describe('the officers of a payout run', () => {
     ).to.deep.equal([])
     expect(await w.fiat('show --out shown.csv')).to.contain('3 open')
     expect(readFileSync(w.file('shown.csv'), 'utf8')).to.match(/fay,240.00,KES,open,.*U[01]\r?\n/)
+    await w.send(w.runs, 'take', [(await w.lastRun()).run], w.terms.provider)
+    await w.fiat('show --out taken.csv')
+    expect(readFileSync(w.file('taken.csv'), 'utf8')).to.match(/fay,240.00,KES,sent,.*do not know yet/)
   })
 })

@@ -15,7 +15,8 @@ import { openRegister, type VaultOptions, vaultOf, withProgramme } from './share
 const WORDS = {
   none: '',
   open: 'The payment will be sent soon',
-  sent: 'The payment is on the way',
+  // The chain cannot tell one that is on its way from one that is held, or whose result is lost.
+  sent: 'The provider has the order: we do not know yet whether it has paid',
   paid: 'Paid',
   returned: 'The payment did not arrive: check the account',
   late: 'The payment is late: we are waiting for the bank',
