@@ -161,9 +161,34 @@ describe("a rail's services", () => {
         baseUrl: 'https://delta.example/t.csv',
       })
       for (const other of [table('port'), table('port', 'river'), table('port', 'nasa-power')])
-        expect(() => readWith({}, table('delta'), other)).to.throw('as another source')
+        expect(`${listUnserved(readWith({}, table('delta'), other), at('network.json'))}`).to.include(
+          'no new pool of 1.json',
+        )
       const sources = { heat: { kind: 'http', baseUrl: 'https://own.example/t.csv', licence: 'none' } }
       expect(`${listUnserved(readWith({ sources }, table('delta')), at('network.json'))}`).to.include('elsewhere')
+    })
+
+    it('leaves a contested name with the table that operators read, in any order, and serves the other rails', () => {
+      const rail = (host: string, name: string, ...pools: number[]) => ({
+        tables: { [name]: { url: `https://${host}.example`, licence: 'none' } },
+        offers: pools.map(n => ({ pool: pool(n) })),
+      })
+      const premiums = { initiator: hex(2, 20), approver: hex(3, 20), sms: { gateway: 'sms.json', ask: '0800' } }
+      const payments = { connection: 'pawapay.json', purpose: 'Cover', rate: '129', premiums }
+      const rails = [rail('port', 'heat', 1, 2), rail('delta', 'heat', 3), rail('hill', 'frost', 4)]
+      function serve(requests: object[]) {
+        const file = readWith({ payments }, ...requests)
+        return [file.sources['heat'], file.payments?.premiums?.offers.map(one => one.pool).sort()]
+      }
+      expect(serve(rails)).to.deep.equal([undefined, [pool(4)]])
+      const heat = { kind: 'http', baseUrl: 'https://delta.example', licence: 'none' }
+      mkdirSync(at('node'))
+      write('node/node.json', {
+        roles: { a: ['relayer', '--config', 'a.json'], b: ['fiat', 'bridge', '--config', 'b.json'] },
+      })
+      write('node/a.json', { sources: { heat } })
+      write('node/b.json', { premiums: { offers: [{ pool: pool(1) }] } })
+      for (const order of [rails, rails.toReversed()]) expect(serve(order)).to.deep.equal([heat, [1, 3, 4].map(pool)])
     })
 
     it("sells their pools at the admin's rates, pays for their ballots, and says what it cannot serve", () => {
@@ -189,7 +214,9 @@ describe("a rail's services", () => {
     it("refuses a rehearsal's request, a rate, and the name of a public source", () => {
       expect(() => readWith({}, { chainId: 1 })).to.throw('0.json: it is for chain 1')
       expect(() => readWith({}, { offers: [{ pool: pool(1), rate: '1' }] })).to.throw('rate')
-      expect(() => readWith({}, { gauges: { 'open-meteo': gauges('delta') } })).to.throw('as another source')
+      const file = readWith({}, { gauges: { 'open-meteo': gauges('delta') } })
+      expect(file.sources).to.deep.equal({})
+      expect(`${listUnserved(file, at('network.json'))}`).to.include('as another source')
     })
   })
 })

@@ -1,0 +1,33 @@
+/** What the last apply gave the node's services, in any generation. */
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
+import { readSettings } from '@nexus/runtime/backup/named-files'
+import { NODE_FILE } from '@nexus/runtime/config'
+import { z } from 'zod'
+import { names } from './folder.ts'
+import { readPath, type Settings } from './overlay.ts'
+
+const rolesSchema = z.record(z.string(), z.array(z.string()))
+
+/** Of the services that the node runs. A retired one keeps old settings. */
+function readConfigs(networkFile: string): Settings[] {
+  const at = (name: string) => path.resolve(path.dirname(networkFile), names.node, name)
+  if (!existsSync(at(NODE_FILE))) return []
+  return Object.values(rolesSchema.safeParse(readSettings(at(NODE_FILE))['roles']).data ?? {})
+    .flatMap(words => words.filter((_, n) => words[n - 1] === '--config').map(at))
+    .filter(existsSync)
+    .map(readSettings)
+}
+
+/** Undefined if no operator has it, or they differ. */
+export function findAppliedSource(networkFile: string, dataset: string) {
+  const all = readConfigs(networkFile).flatMap(({ sources }) => sourcesSchema.safeParse(sources).data?.[dataset] ?? [])
+  return all.every(one => isDeepStrictEqual(one, all[0])) ? all[0] : undefined
+}
+
+export const isAppliedPool = (networkFile: string, pool: string): boolean =>
+  readConfigs(networkFile)
+    .flatMap(settings => readPath(settings, ['premiums', 'offers']) ?? [])
+    .some(offer => readPath(offer, ['pool']) === pool)
