@@ -33,6 +33,18 @@ async function listPools(network: Network, to: string): Promise<Hex[]> {
   return accepted.filter(({ args }) => isAddressEqual(args.manager, to)).map(({ args }) => tokenIdText(args.poolId))
 }
 
+type Season = Pick<OfferDescription, 'windowStartsAt' | 'windowEndsAt'>
+
+/** The reinsurer's pools that have an offer for any part of that time. */
+export async function listSeasonPools(network: Network, ceding: Ceding, season: Season): Promise<Hex[]> {
+  const pools: Hex[] = []
+  for (const poolId of await listPools(network, ceding.to)) {
+    const offered = (await findOpening(network, poolId))?.terms.offers
+    if (offered?.some(({ from, to }) => from < season.windowEndsAt && to > season.windowStartsAt)) pools.push(poolId)
+  }
+  return pools
+}
+
 /** What could let the rail's cover pay while the layer does not, or breaks the file's limits. */
 function findMismatch(
   own: OfferDescription,
@@ -61,9 +73,8 @@ export async function findLayerOffers(
 ): Promise<{ offers: OfferDescription[]; refusals: string[] }> {
   const offers: OfferDescription[] = []
   const refusals: string[] = []
-  for (const poolId of await listPools(network, ceding.to)) {
-    const offered = poolId === own.pool.poolId ? [] : (await findOpening(network, poolId))?.terms.offers
-    if (!offered?.some(({ from, to }) => from < own.windowEndsAt && to > own.windowStartsAt)) continue
+  for (const poolId of await listSeasonPools(network, ceding, own)) {
+    if (poolId === own.pool.poolId) continue
     for (const offer of await describeOffers(network, await describePool(network, poolId))) {
       const refusal = findMismatch(own, offer, ceding) ?? (await findObstacle(network, rail.treasury, offer))
       if (refusal) refusals.push(`${offer.coverId}: ${refusal}`)

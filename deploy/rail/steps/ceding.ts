@@ -17,7 +17,7 @@ import { DAY } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { wait, warning } from '../../engine/items.ts'
 import { badRail } from '../input.ts'
-import { findLayerOffers } from '../layers.ts'
+import { findLayerOffers, listSeasonPools } from '../layers.ts'
 import type { Motion } from '../motion.ts'
 import type { RailPool } from '../pools.ts'
 import { amountAt } from '../state.ts'
@@ -75,7 +75,14 @@ async function planTreaty(world: RailWorld, pool: RailPool, ceding: Ceding): Pro
   const stake = { juniorAssets: capitalAssets, ownJuniorAssets: capitalAssets, seniorAssets: 0n, ownSeniorAssets: 0n }
   const book = { stake, covers: [{ formula: phase.formula, sumInsuredAssets: capitalAssets }] }
   if (maxGross(book) <= treaty.retentionAssets) return [describeNoExcess(treaty, book)]
-  return [fact(`${name} ${year}, if it sells out: ${describePast(treaty, book, null)}. ${LAYER_LIMITS}`), treaty.motion]
+  // A layer for this season runs on its last day, and last year's does not.
+  const lastDay = { windowStartsAt: pool.seasonEndsAt - DAY, windowEndsAt: pool.seasonEndsAt }
+  const offered = await listSeasonPools(world.network, ceding, lastDay)
+  return [
+    fact(`${name} ${year}, if it sells out: ${describePast(treaty, book, null)}. ${LAYER_LIMITS}`),
+    ...(offered.length === 0 ? [warnOfNoLayer(treaty, book)] : []),
+    treaty.motion,
+  ]
 }
 
 /** By the rail's own history: the reinsurer's back-test is only its claim. */
@@ -122,6 +129,7 @@ async function planLayer(treaty: Treaty, rail: RailView, poolId: Hex): Promise<R
     const reasons = [...useless, ...refusals].slice(0, MAX_REFUSALS).map(text => `. Not ${text}`)
     return [
       fact(`${title}: ${describePast(treaty, book, null)}. ${LAYER_LIMITS}`),
+      warnOfNoLayer(treaty, book),
       wait(
         `${ceding.to} must offer a layer on the signal, index and season of the cover ${own.coverId}${reasons.join('')}`,
       ),
@@ -202,6 +210,11 @@ async function listDoubts(
     doubts.push("the rail has capital in the layer's pool, so it bears a part of what it cedes")
   return doubts
 }
+
+const warnOfNoLayer = ({ world, pool, ceding }: Treaty, book: Book) =>
+  warning(
+    `${ceding.to} offers no layer for ${pool.name} ${pool.year} yet. Without one, the rail can lose ${amountText(maxGross(book), world.asset)}: ask it to open or renew one`,
+  )
 
 const describeNoExcess = ({ world, pool, ceding }: Treaty, book: Book) =>
   fact(

@@ -103,6 +103,17 @@ describe("a rail's file, applied (long)", () => {
     expect(await clerk.sent(ana)).to.equal(before)
   })
 
+  it('doubts a price while the file can still change it, and misses a layer', async () => {
+    const cede = { above: '1000 nxUSD', to: 'rail 2' }
+    await write({
+      playbooks: { flood: { ...flood, pays: '1 m: 0 %, 2 m: 100 %' } },
+      pools: { flood: { ...money, cede } },
+    })
+    const warnings = (await clerk.plan()).warnings.join()
+    expect(warnings).to.include('paid in 13 of 13 years').and.include('a buyer can never gain')
+    expect(warnings).to.include('rail 2 offers no layer for flood 2018')
+  })
+
   it('dates its votes before the rail is open, and leaves the opening to who has the power', async () => {
     await write()
     const { left } = await clerk.apply()

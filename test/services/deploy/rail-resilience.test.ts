@@ -69,7 +69,7 @@ describe('a rail that cedes a layer, and builds a dyke (long)', () => {
     const treasury = getAddress(`${left.treasury}`)
     await mint(treasury)
     await clerk.pass(1)
-    return { clerk, treasury, poolId: `${left.pools['flood']}`, waits: left.waits }
+    return { clerk, treasury, poolId: `${left.pools['flood']}`, waits: left.waits, warnings: left.warnings }
   }
 
   before(async () => {
@@ -83,12 +83,14 @@ describe('a rail that cedes a layer, and builds a dyke (long)', () => {
     const opened = await open('.', town)
     ;({ clerk, treasury, poolId } = opened)
     expect(opened.waits.join()).to.include('rail 2 must offer a layer')
+    expect(opened.warnings.join()).to.include('rail 2 offers no layer for flood 2018')
     const layerPool = (await open('region', region)).poolId
     layerId = coverId(layerPool)
     await world.act(cleo, 'pool', 'deposit', poolId, '--amount', '2000 nxUSD')
     await reach('2018-05-20')
     await sell(0, '4000 nxUSD')
-    const { votes, changes } = await clerk.plan()
+    const { votes, changes, warnings } = await clerk.plan()
+    expect(warnings.join()).not.to.include('no layer')
     expect(changes.join()).not.to.include('cede')
     expect(votes[0]).to.include({
       proposeFrom: '2018-05-27T00:00:00Z',
@@ -105,6 +107,10 @@ describe('a rail that cedes a layer, and builds a dyke (long)', () => {
       await write({ pools: { flood: { ...money, cede: { ...cede, to } } } })
       expect((await clerk.plan()).facts.join().includes(`of the layer ${layerId}`), to).to.equal(hasLayer)
     }
+    await write({ year: 2019 })
+    expect((await clerk.plan()).warnings.join()).to.include(
+      'rail 2 offers no layer for flood 2019 yet. Without one, the rail can lose 6000 nxUSD',
+    )
     await writeFile(world.file('rail.json'), adopted)
 
     await reach('2018-05-27')

@@ -6,6 +6,8 @@ import { expect } from 'chai'
 import { keccak256 } from 'viem'
 import type { Motion } from '../../../deploy/rail/motion.ts'
 import { type Agenda, schedule } from '../../../deploy/rail/schedule.ts'
+import { planVotes } from '../../../deploy/rail/votes.ts'
+import type { RailWorld } from '../../../deploy/rail/world.ts'
 
 const [fileHash, earlierHash] = [keccak256('0x01'), keccak256('0x02')]
 const budget = { assets: 100n, leftAssets: 60n, renewsAt: null, wantedAssets: 100n }
@@ -33,6 +35,22 @@ function run(motions: Motion[], more: Partial<Agenda> = {}): string[] {
 
 describe("the votes of a rail's file", () => {
   const [a, b] = [motion('a'), motion('b')]
+
+  it('keep the next deadline of what a failed vote left undone', async () => {
+    async function listDeadlines(state: ProposalState, now: number) {
+      const proposals = earlier(state, ['a', 'b', 'c']).proposals.map(one => ({ ...one, calls: [], description: '' }))
+      const folder = { has: () => false, read: () => undefined, at: (name: string) => name }
+      const network = { manifest: { contracts: {}, assets: {} } }
+      const seconds = { min: 1, usual: 4, consent: 9 }
+      const world = { proposals, now, fileHash, budget, seconds, folder, network, fileName: 'rail.json' }
+      const motions = [motion('a', { deadline: 7_200 }), motion('b', { deadline: 3_600 }), motion('c')]
+      const { items } = await planVotes(world as unknown as RailWorld, motions) // nothing is due, so it needs no chain
+      return items.flatMap(({ text }) => /failed one must be executed before (.*)/.exec(text)?.[1] ?? [])
+    }
+    expect(await listDeadlines('defeated', 0)).to.deep.equal(['1970-01-01T01:00:00Z'])
+    expect(await listDeadlines('defeated', 3_600)).to.deep.equal(['1970-01-01T02:00:00Z'])
+    expect([await listDeadlines('defeated', 7_200), await listDeadlines('executed', 0)]).to.deep.equal([[], []])
+  })
 
   it('are one, but for what goes alone or needs an execution first', () => {
     const motions = [
