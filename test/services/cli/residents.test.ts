@@ -41,6 +41,11 @@ describe("a city's list", () => {
       ])
   })
 
+  it('may number households, unless it also numbers persons', () => {
+    expect(read('Household ID,Name\nH7,Ana\n')[0]?.person).to.equal('h7')
+    expect(read('Household ID,Resident_ID,Name\nH7,1,Ana\n')[0]?.person).to.equal('1')
+  })
+
   it('is refused with a person twice, or a total', () => {
     expect(() => read('person\n7\n007\n')).to.throw('line 3: the person is also on line 2')
     expect(() => read('person\n13\n00 00 13\n')).to.throw('line 3: the person is also on line 2')

@@ -18,11 +18,23 @@ export interface RegisterListOptions extends ListOptions {
   addressColumn?: string | undefined
 }
 
-/** Reads the register as offices save it. @throws Refusal */
+const PERSON_HEADINGS = ['person', 'register number', 'resident no', 'national id', ...COLUMNS.person]
+const HOUSEHOLD_HEADINGS = ['household id', 'household number', 'household no', 'hh id']
+
+/** Reads the register as offices save it. A household's number counts only where no sheet has one for persons. @throws Refusal */
 export function readRegisterList(bytes: Uint8Array, options: RegisterListOptions = {}) {
+  try {
+    return readByHeadings(bytes, PERSON_HEADINGS, options)
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.code !== 'no-column') throw error
+    return readByHeadings(bytes, [...PERSON_HEADINGS, ...HOUSEHOLD_HEADINGS], options)
+  }
+}
+
+function readByHeadings(bytes: Uint8Array, personHeadings: readonly string[], options: RegisterListOptions) {
   const columns = {
     person: {
-      names: ['person', 'register number', 'resident no', 'national id', ...COLUMNS.person],
+      names: personHeadings,
       chosen: options.personColumn,
       ifMissing: 'no column of persons: call it "person" in the header, or name it with --person-column',
     },
