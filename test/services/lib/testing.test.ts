@@ -1,11 +1,22 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { buyCover, checkPayout, collect, createOffers, deposit, openPool, settleCover } from '@nexus/lib/index'
+import {
+  buyCover,
+  checkPayout,
+  collect,
+  createOffers,
+  deposit,
+  getCover,
+  openPool,
+  settleCover,
+} from '@nexus/lib/index'
 import { anchorReading, deployNexus, getTokenBalance, mintTokens, skipTo, skipToFinality } from '@nexus/lib/testing'
+import { reasonsFor } from '@nexus/payout/reconstruct/text'
 import { expect } from 'chai'
 import { createHardhatRuntimeEnvironment } from 'hardhat/hre'
 import type { NetworkConnection } from 'hardhat/types/network'
 import { type Address, type Hex, toHex } from 'viem'
 import { getAddresses, getBlock, readContract } from 'viem/actions'
+import { partReadingText } from '../../../services/cli/src/pool/text.ts'
 import { failure } from './pool-fixtures.ts'
 
 const USD = 1_000_000n
@@ -75,6 +86,13 @@ describe('nexus/testing', () => {
       paid.push((await collect(client, { manifest, coverId })).assets)
     }
     expect(paid).to.deep.equal([400n * USD, 300n * USD])
+    // 45 mm fell, as a statement or an SMS says.
+    const note = /\(40\.?0* is recorded for any index of 40\.?0* to 89\.?9*\)/
+    const { parts, reading } = await getCover(client, { manifest, coverId })
+    const { covers } = await checkPayout(client, { manifest, coverId, holder: client.account.address })
+    expect(
+      [partReadingText(parts[0], reading), `${covers.flatMap(reasonsFor)}`].filter(text => !note.test(text)),
+    ).to.deep.equal([])
   })
 
   const payouts = [

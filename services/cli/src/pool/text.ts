@@ -11,6 +11,7 @@ import { findTable } from '@nexus/cover/sheet/feed-words'
 import { type OfferDocument, rehearsalText } from '@nexus/cover/terms/offer-document'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { isKnownPeril } from '@nexus/cover/terms/peril'
+import { explainRecorded } from '@nexus/cover/terms/recorded-index'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { unscaleDecimal } from '@nexus/kit/decimal'
@@ -163,7 +164,8 @@ export function partReadingText(part: PartDescription, reading: CoverReading | n
   const value = unscaleDecimal(reading.value, product.formula.xDecimals)
   const index = [value, hasUnit && safeUnit(product), product !== part && 'by the fallback'].filter(Boolean).join(' ')
   if (reading.payoutWad === null) return `${index} so far, until ${at(reading.measuredUntilAt)}; this is no result`
-  return `${index}, which pays ${percentOf(reading.payoutWad)}; ${standingText(reading)}`
+  const note = explainRecorded(product.untrusted?.feed, product.formula, reading.value)
+  return `${index}, which pays ${percentOf(reading.payoutWad)}; ${standingText(reading)}${note ? ` (${note})` : ''}`
 }
 
 function standingText({ isVoid, isFinal, isDisputed }: CoverReading): string {

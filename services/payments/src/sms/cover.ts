@@ -7,6 +7,7 @@ import { LANGUAGES } from '@nexus/cover/sheet/language'
 import { describeWorking } from '@nexus/cover/sheet/statement'
 import type { Formula } from '@nexus/cover/terms/formula'
 import { payoutSteps } from '@nexus/cover/terms/payout-steps'
+import { findStretch } from '@nexus/cover/terms/recorded-index'
 import { triggerOf } from '@nexus/cover/terms/threshold'
 import { nameIndex } from '@nexus/cover/wording/index-name'
 import { namePhase } from '@nexus/cover/wording/phase-name'
@@ -61,11 +62,9 @@ function ruleText(voice: Voice, curve: Curve, toPercent: (payoutWad: bigint) => 
   return percent < 100n ? `${start} (${percent}%)` : start
 }
 
-/** An expression anchors one value for a whole stretch with the same payout, so only that stretch is known. */
 function readingText(voice: Voice, product: ProductDescription, x: bigint): string {
   const text = (value: bigint) => valueText(voice, curveOf(product), value)
-  const steps = product.untrusted?.feed.model === 'expression' ? payoutSteps(product.formula) : []
-  const { from, to } = steps.find(step => (step.from ?? x) <= x && x <= (step.to ?? x)) ?? { from: x, to: x }
+  const { from, to } = findStretch(product.untrusted?.feed, product.formula, x)
   if (from === null) return voice.say('orLess', { value: text(to ?? x) })
   if (to === null) return voice.say('orMore', { value: text(from) })
   return from === to ? text(x) : `${text(from)} - ${text(to)}`

@@ -5,6 +5,7 @@ import { anchorStateOf } from '@nexus/chain/states'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { CoverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { payoutAt } from '@nexus/cover/terms/formula'
+import { explainRecorded } from '@nexus/cover/terms/recorded-index'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Address, Hex } from 'viem'
 import type { ChainFacts } from './chain-facts.ts'
@@ -70,6 +71,8 @@ export interface PaidReading {
   payoutWad: bigint
   /** The formula at this value, in an English sentence. */
   explanation: string
+  /** Only if the measured index can differ from `value`: why, in English. */
+  valueNote?: string
   /** True if the pack is void now, and null if that could not be read. The verdict is about the time of the settlement. */
   isVoid?: true | null
 }
@@ -137,6 +140,7 @@ async function describeReading(
 ): Promise<PaidReading> {
   const [{ value, from, to }, formula, terms] = [await facts.anchor(), await facts.formula(), await facts.terms()]
   const isVoid = await readIsVoid(facts).catch(nullIfFailed)
+  const valueNote = explainRecorded((await facts.feed().catch(nullIfFailed))?.spec, formula, value)
   return {
     aepId: facts.aepId,
     ...(part && { part: part.index }),
@@ -147,6 +151,7 @@ async function describeReading(
     explanation: part
       ? explainPart(formula, value, part)
       : explainPayout(formula, value, terms.coverAssets, asset ?? undefined),
+    ...(valueNote && { valueNote }),
     ...(isVoid !== false && { isVoid }),
   }
 }

@@ -66,7 +66,7 @@ export function settlementText({ outcome, payoutAssets, refundAssets }: CoverSet
 
 /** Why a cover pays what it does, in English. */
 export const reasonsFor = ({ readings, refundExplanation }: PaidCover): string[] => [
-  ...readings.map(({ explanation }) => explanation),
+  ...readings.map(({ explanation, valueNote }) => (valueNote ? `${explanation} (${valueNote})` : explanation)),
   ...(refundExplanation ? [refundExplanation] : []),
 ]
 
