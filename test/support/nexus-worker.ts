@@ -20,6 +20,8 @@ function scryptOnce(...[passphrase, salt, length, options, done]: Parameters<typ
 Object.assign(crypto, { scrypt: scryptOnce })
 syncBuiltinESMExports()
 
+// An installed package has its own.
+await import(`${process.argv[2]}`.replace('/cli/src/run.', '/runtime/src/built-packages.'))
 const { run }: typeof import('../../services/cli/src/run.ts') = await import(`${process.argv[2]}`)
 
 process.on('message', async ({ id, args, cwd, env }: Asked) => {

@@ -2,6 +2,22 @@
 import type { OldFault } from '../engine/run.ts'
 
 export const OLD_FAULTS: Record<string, OldFault> = {
+  /** No seat heard of a dispute, so silence upheld the lie. */
+  'untold-dispute': {
+    seed: 2,
+    troubles: ['lie'],
+    patches: [['governance/src/disputes/duties/seat', 'one.isOpen ? findDisputeDuty(context, one)', 'one.isOpen ? []']],
+    caughtAt: '2027: flowering',
+    because: /to be void/,
+  },
+  /** A spent quota raised no alarm. */
+  'silent-quota': {
+    seed: 2,
+    troubles: ['quota-spent'],
+    patches: [['runtime/src/node/checks', '[...ofChains,', '[']],
+    caughtAt: '2027: sowing',
+    because: /anybody was told of quota-spent/,
+  },
   /** A day without a value counted as dry, and paid. */
   'gaps-are-dry': {
     seed: 11,
