@@ -39,6 +39,7 @@ export function createEventCache(source: EventSource, options: EventCacheOptions
   const opened = sharing<CachedEvents>()
   const headers = sharing<Anchor | undefined>()
   const checks = sharing<boolean>()
+  const firsts = new Map<bigint, bigint>()
   const scan = batchScans(source)
   const inTurn = queues()
   let widest: { addresses: string[]; from: bigint } | undefined
@@ -69,7 +70,9 @@ export function createEventCache(source: EventSource, options: EventCacheOptions
     if (known && (await keepsEventsFrom(source, [known], known).catch(() => false))) return true
     const starts = new Set([Number(gap.from), deployedAtBlock === 0 ? 1 : deployedAtBlock, ranges[0]?.[0]])
     const candidates = [...starts].flatMap(start => (start === undefined || start > gap.from ? [] : BigInt(start)))
-    return checks(`${candidates} ${final.number}`, () => keepsEventsFrom(source, candidates, BigInt(final.number)))
+    return checks(`${candidates} ${final.number}`, () =>
+      keepsEventsFrom(source, candidates, BigInt(final.number), firsts),
+    )
   }
 
   /** Adds the wanted blocks to an entry. @returns undefined if the endpoint's answers cannot be cached */

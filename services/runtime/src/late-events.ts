@@ -60,9 +60,13 @@ async function headerOf({ host, send }: EventsCheck, block: bigint): Promise<Hea
   )
 }
 
-/** One first: on a busy chain it has events, and no other is needed. A header that is never reached may be missing. */
+/** Few first: the search mostly ends there. A header that is never reached may be missing. */
 async function* headersOf(check: EventsCheck, blocks: readonly bigint[]): AsyncGenerator<Header> {
-  for (let first = 0, atOnce = 1; first < blocks.length; first += atOnce, atOnce = HEADERS_AT_ONCE) {
+  for (
+    let first = 0, atOnce = 1;
+    first < blocks.length;
+    first += atOnce, atOnce = Math.min(3 * atOnce, HEADERS_AT_ONCE)
+  ) {
     const some = blocks.slice(first, first + atOnce)
     for (const header of await Promise.allSettled(some.map(block => headerOf(check, block)))) {
       if (header.status === 'rejected') throw header.reason
@@ -107,11 +111,22 @@ const requireFirstEvents = (check: EventsCheck, { from, to }: Blocks): Promise<v
 /**
  * Whether the endpoint is seen to have the events of all blocks from the last of these starts on. Nodes prune the oldest events first,
  * so it is enough that it gives those of the first block with events after any start. False where the blocks there have none.
+ * @param firsts remembers that block for each start, which spares the next call the search
  */
-export async function keepsEventsFrom(check: EventsCheck, starts: readonly bigint[], last: bigint): Promise<boolean> {
+export async function keepsEventsFrom(
+  check: EventsCheck,
+  starts: readonly bigint[],
+  last: bigint,
+  firsts = new Map<bigint, bigint>(),
+): Promise<boolean> {
   for (const start of starts) {
-    const header = await firstWithEvents(check, range(start, min(last, start + FIRST_BLOCKS - 1n))).catch(unlessMissing)
-    if (header) return givesEvents(check, header)
+    const blocks = range(firsts.get(start) ?? start, min(last, start + FIRST_BLOCKS - 1n))
+    const header = await firstWithEvents(check, blocks).catch(unlessMissing)
+    if (header) {
+      firsts.set(start, BigInt(header.number))
+      return givesEvents(check, header)
+    }
+    firsts.delete(start) // the chain may have been replaced
   }
   return false
 }

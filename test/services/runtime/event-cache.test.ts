@@ -128,6 +128,15 @@ describe('events', () => {
     await expectRight(command(), { ...query, to: ALICE })
   })
 
+  it('are looked for among the first blocks once, however many contracts a command reads', async () => {
+    const client = command()
+    const countHeaders = () => endpoint.asked.get('eth_getBlockByNumber') ?? 0
+    await expectRight(client, { address: POOL, fromBlock: 2, toBlock: 900 })
+    const before = countHeaders()
+    await expectRight(client, { address: BOOK, fromBlock: 2, toBlock: 900 })
+    expect(countHeaders() - before, 'block 11, and the final block before and after the scan').to.equal(3)
+  })
+
   it('of one block cost one request', async () => {
     await expectRight(command(), { address: POOL, fromBlock: 501, toBlock: 501 })
     expect([...endpoint.asked]).to.deep.equal([['eth_getLogs', 1]])
