@@ -163,11 +163,13 @@ const acting: Record<string, (visit: PreparedVisit) => Promise<void>> = {
     await reader.press('home.decisions')
     await reader.press(`#/decision/${world.decision.id}`)
     await reader.press('vote.yes')
-    await reader.write('vote.reason', 'Water comes first')
+    await reader.reads('reason.public')
+    await reader.write('', 'Water comes first') // the dialog's only field
+    await reader.press('vote.sign-only')
     await reader.press('vote.sign-with')
     await reader.reads('vote.signed')
     wallet.privateKey = accounts.sponsor.privateKey
-    await reader.press('vote.send-with')
+    await reader.press('send.with')
     await reader.reads('vote.counted')
     expect((await world.nvm.decisionOf(world.decision.id)).yes).to.equal(1 << 2)
   },

@@ -1,6 +1,7 @@
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { fill } from '../../../dapp/src/words/fill.ts'
+import { WITHIN_MS } from '../../support/process.ts'
 import { barriers, isTooWide } from './barriers.ts'
 import { messageFolders, readMessages } from './messages.ts'
 
@@ -28,6 +29,7 @@ export async function readerOf(page: Page, language: string) {
   /** Not by Playwright's own waiting, which the content policy of the pages stops in old browsers. */
   async function until(condition: string, what: string): Promise<void> {
     const problem = await page.evaluate<string | null>(`new Promise(resolve => {
+      setTimeout(() => resolve('the page still says: ' + document.body.innerText), ${WITHIN_MS})
       const look = () => {
         const problem = document.querySelector('.problem, .sending > p[role=alert]')
         if (${condition}) resolve(null)

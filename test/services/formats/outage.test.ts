@@ -20,6 +20,7 @@ import { createClient, encodeFunctionData, type Hex, http, keccak256, toHex } fr
 import { privateKeyToAccount } from 'viem/accounts'
 import { mailServer } from '../../support/mail-server.ts'
 import { eventually } from '../../support/process.ts'
+import { railFile } from '../cli/rail-world.ts'
 import { failure } from '../lib/pool-fixtures.ts'
 import { audit } from '../reconstruct/auditor.ts'
 import { type Network, startNetwork } from './network.ts'
@@ -99,7 +100,14 @@ describe('an outage cover in the formats of others (long)', () => {
     expect(await w.rpc.client.waitForTransactionReceipt({ hash })).to.include({ status: 'success' })
   }
   async function openRail(): Promise<Hex> {
-    const terms = { ...examples('how-to/city')[0], founders: [deployer.address] }
+    const terms = {
+      ...railFile,
+      version: 2,
+      charter: 'charter.md',
+      budget: { amount: '5000 nxUSD' },
+      premiumFeePercent: 5,
+      founders: [deployer.address],
+    }
     const { to, data } = await planRailOpening(chain(), terms, {
       readText: async () => 'A charter',
       findClauses: () => [],
