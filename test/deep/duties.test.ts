@@ -2,7 +2,7 @@ import { expect } from 'chai'
 import { compareCosts } from '../directory/cost.ts'
 import { GROWN, startGovernedMarket } from '../directory/governed-market.ts'
 
-describe('duties with 50 rails, 500 decisions and 2,000 offers', () => {
+describe('duties with 50 rails, 500 decisions and 2,000 offers (full)', () => {
   let world: Awaited<ReturnType<typeof startGovernedMarket>>
   before(async () => {
     world = await startGovernedMarket(GROWN)

@@ -1,3 +1,3 @@
 import { testMembersTable } from '../services/sending/members.ts'
 
-describe('insuring a table of 5,000 members', () => testMembersTable(5_000))
+describe('insuring a table of 5,000 members (full)', () => testMembersTable(5_000))

@@ -1,3 +1,3 @@
 import { describeResidentsRound } from '../dapp/support/residents-round.ts'
 
-describeResidentsRound({ residents: 5_000, projects: 40, voters: 500 })
+describe("a city's round (full)", () => describeResidentsRound({ residents: 5_000, projects: 40, voters: 500 }))

@@ -11,7 +11,7 @@ function* attacks(): Generator<Attack> {
       for (let away = 0; hostile + away <= 5; away++) yield { hostile, away, page }
 }
 
-describe('Every worst history within five years', () => {
+describe('Every worst history within five years (full)', () => {
   if (process.env['NEXUS_DEEP'] !== '1') {
     console.log('      skipped: they take minutes, and run with NEXUS_DEEP=1')
     return

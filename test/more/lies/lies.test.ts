@@ -39,10 +39,11 @@ let chain: Chain
 let w: Season
 let doors: Door[]
 
-/** Runs each seed from the same snapshot. The CI runs the first `usual` seeds. */
+/** Runs each seed from the same snapshot. The CI runs the first `usual` seeds, `test:deep` one more, and `--full` all. */
 function itFor(title: string, { usual = 1, deep = 3 }, play: (seed: number) => Promise<void>): void {
+  const tagOf = (seed: number) => (seed > usual + 1 ? ' (full)' : seed > usual ? ' (deep)' : '')
   for (let seed = 1; seed <= usual + deep; seed++)
-    it(`${title}, seed ${seed}${seed > usual ? ' (deep)' : ''}`, async () => {
+    it(`${title}, seed ${seed}${tagOf(seed)}`, async () => {
       await chain.restore()
       await play(seed).catch((error: Error) => {
         console.log(chain.journal.join('\n'))
