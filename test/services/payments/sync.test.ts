@@ -80,7 +80,7 @@ describe('sending, fetching and reconciling', () => {
       expect([states(2), amounts()]).to.deep.equal([['paid', 'paid'], ONCE_EACH])
     })
 
-    it('exits with 3 from the run that learns of a double payment', async () => {
+    it('tells of a double payment once, and keeps its released exit status', async () => {
       await open()
       const openOnDisk = () => openLedger(world.at('ledger'), { keyFile: world.at('key') })
       store.close()
@@ -96,8 +96,8 @@ describe('sending, fetching and reconciling', () => {
       const command = 'pay sync --connection pawapay.json --ledger ledger'.split(' ')
       const { status, stdout, stderr } = await nexus(command, { cwd: world.at(), env: { HOME: world.at() } })
       store = openOnDisk()
-      expect(stdout, stderr).to.include('paid twice')
-      expect([status, (await sync()).hasDoublePayment]).to.deep.equal([3, undefined])
+      expect(stdout, stderr).to.include('Somebody may have been paid twice')
+      expect([status, (await sync()).hasDoublePayment]).to.deep.equal([0, undefined])
     })
 
     it('sends no rejected payout from an old file, without a ledger, and reads reports in the order of time', async () => {

@@ -46,7 +46,5 @@ export async function syncImports(text: string | undefined, options: Input<typeo
       (isOpen || isUnclear) && 'Run this again later: it pays nobody twice',
     ),
   )
-  // A script repeats after 75, and the next run would not find the double payment again.
-  if (hasDoublePayment) process.exitCode = ExitCode.verification
-  else if (isUnclear) process.exitCode = ExitCode.tryAgain
+  if (isUnclear) process.exitCode = ExitCode.tryAgain
 }
