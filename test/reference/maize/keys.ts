@@ -47,7 +47,7 @@ async function robService(world: World, name: string): Promise<void> {
   await wallet.sendTransaction({ to: THIEF, value: wei - 21_000n * gasPrice, gas: 21_000n, gasPrice, chain: null })
   world.losses.push(`a thief took the gas and ${usdc(Number(units))} of ${name}, as the holder of a key can`)
   allowAlarms(world, ['gas-low', 'no-ether', 'premiums-unfunded'])
-  await hearAlarm(world, 'gas-low', 'nexus deploy apply')
+  await hearAlarm(world, 'gas-low', 'replace its key')
   await applyNetwork(world, { revokedKeys: [address] })
 }
 

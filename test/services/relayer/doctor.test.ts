@@ -171,7 +171,9 @@ describe('nexus operator doctor', () => {
     node.l1Fee = 10n ** 16n - 110_000n * 10n ** 9n // with its gas at 1 gwei, an anchor costs 0.01
     expect((await findingOn(8_453, 'balance'))?.found).to.contain('has 1 ether, enough for about 100 anchors')
     node.balance = 0n
-    expect((await findingOn(137, 'balance'))?.remedy).to.equal(`Send some POL to ${own}.`)
+    expect((await findingOn(137, 'balance'))?.remedy)
+      .to.include(`Send some POL to ${own}.`)
+      .and.include('replace its key')
   })
 
   it('finds an endpoint whose final block is late or missing', async () => {

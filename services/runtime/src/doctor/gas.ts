@@ -48,7 +48,12 @@ export function judgeBalance(
   const found = `${account} has ${formatNative(balance, chainId)}, enough for about ${count} ${what}`
   if (balance > 0n && count >= MIN_TRANSACTIONS) return good('balance', found)
   const cause = { code: 'gas-low', subject: account.toLowerCase() }
-  return fault('balance', cause, found, `Send some ${currencyName(chainId)} to ${account}.`)
+  return fault(
+    'balance',
+    cause,
+    found,
+    `Send some ${currencyName(chainId)} to ${account}. If its service did not spend the rest, replace its key first: docs/how-to/keys.md.`,
+  )
 }
 
 export const balanceEveryMs = (config: Chain['config']): number =>
