@@ -26,6 +26,11 @@ function followCalendar() {
   globalThis.Date = new Proxy(Date, {
     construct: (target, args, made) => Reflect.construct(target, args.length > 0 ? args : [Date.now()], made),
   })
+  // A node times its services' recovery by this.
+  if (command.startsWith('node run')) {
+    const [elapsed, { offsetMs }] = [performance.now.bind(performance), calendar]
+    performance.now = () => elapsed() + calendar.offsetMs - offsetMs
+  }
   const { setTimeout: set, clearTimeout: clear } = globalThis
   globalThis.setTimeout = (callback, ms, ...args) => {
     const isSleep = callback.name === 'done' && ms >= MIN_LONG_SLEEP_MS

@@ -123,10 +123,19 @@ async function letPeopleAct(world: World): Promise<void> {
   }
 }
 
-/** Relayers publish their scopes every day, and a warning can repeat without end. */
+/** A line that repeats is no step. Relayers publish their scopes every day. */
 function countLoggedSteps({ network, machines }: World): number {
   const read = (name: string) => readFileSync(network.file(`${name}.log`), 'latin1')
-  return sum([...machines].map(name => read(name).match(/^\{"level":"info"(?!.*"scopes\/)/gm)?.length ?? 0))
+  return sum(
+    [...machines].map(
+      name =>
+        new Set(
+          read(name)
+            .matchAll(/^\{"level":"info","time":"[^"]*"(?!.*"scopes\/)(.*)/gm)
+            .map(([, rest]) => rest),
+        ).size,
+    ),
+  )
 }
 
 function noteProgress(world: World): void {

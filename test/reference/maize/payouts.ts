@@ -175,7 +175,7 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
   }
 }
 
-const confirmPayments = (world: World) =>
+export const confirmPayments = (world: World) =>
   waitUntil(
     world,
     'the committee to confirm each payment',
