@@ -9,7 +9,7 @@ import { allowAlarms } from './alarms.ts'
 import { HOUR_MS } from './calendar.ts'
 import { breakFirstEndpoint } from './endpoint-faults.ts'
 import { readStatus } from './network.ts'
-import { cutPower, endOutage, LATE_WORK, listNodePids } from './outages.ts'
+import { backUp, cutPower, endOutage, LATE_WORK, listNodePids } from './outages.ts'
 import { kill } from './processes.ts'
 import { awaitRest, skip, TICK_MS } from './time.ts'
 import { ENDPOINT_FAULTS, FAULTS, isOneOf, OUTAGES, pick, SHORT_FAULTS, type Trouble } from './troubles.ts'
@@ -164,7 +164,10 @@ export async function strike(world: World, year: number, phase: number, moment: 
   world.note(`trouble: ${due.map(one => one.kind).join(', ')}`)
   for (const { kind, trouble } of listDue(ENDPOINT_FAULTS)) await breakFirstEndpoint(world, kind, trouble)
 
-  if (first.target % 3 === 0) await skip(world)
+  const losesDisk = due.some(one => one.kind === 'lost-disk')
+  if (losesDisk) await backUp(world)
+  // The disk must have work that the backup lacks.
+  for (let ticks = (first.target % 3) + (losesDisk ? 1 : -1); ticks > 0; ticks--) await skip(world)
   await calendar.skipTo(calendar.nowMs() + TICK_MS)
   await sleep(first.target % 1_000)
   const [short, outages] = [listDue(SHORT_FAULTS), due.filter(one => isOneOf(OUTAGES, one))]

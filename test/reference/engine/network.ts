@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { portOffsets } from '@nexus/deploy/apply/addresses'
 import type { Settings } from '@nexus/deploy/apply/overlay'
 import { configure } from '../../more/support/installed-network.ts'
-import { addPerson, keyOf, readJson, run } from './people.ts'
+import { addPerson, readJson, run } from './people.ts'
 import { ON_CALL } from './post.ts'
 import { awaitRest, inRealTime } from './time.ts'
 import { has } from './troubles.ts'
@@ -52,15 +52,6 @@ export function describeOperator({ schedule, bucket }: World, port: number, n: n
   return { name, url: `https://127.0.0.1:${port + portOffsets.relayers + n - 1}`, store }
 }
 
-/** Hourly backups cost a run much time, so only one that needs them makes them. */
-function planBackups({ network, bucket }: World): Settings {
-  writeFileSync(network.file('backup.key'), keyOf('backup').slice(2), { mode: 0o600 })
-  return {
-    backup: { s3: bucket.at('backups'), keyFile: 'backup.key' },
-    settings: { payments: { journal: network.file('second-disk/journal') } },
-  }
-}
-
 /**
  * Makes admin, officer and manager, and writes a network file with alerts, contacts and a provider. The programme adds `purpose`,
  * `rate` and `funding` to its `payments`, and applies it.
@@ -99,5 +90,6 @@ export async function draftNetwork(world: World, adminUnits: number, initOptions
       premiums: { initiator, approver, sms: { gateway: 'gateway.json', ask: '0800 720 600' } },
     },
   })
-  if (has(schedule, 'lost-disk')) configure(network, 'network.json', planBackups(world))
+  if (has(schedule, 'lost-disk'))
+    configure(network, 'network.json', { settings: { payments: { journal: network.file('second-disk/journal') } } })
 }

@@ -57,7 +57,7 @@ const afterSale: Partial<Record<Trouble['kind'], (world: World, season: Season) 
     const { name } = pick(readOperators(world), 1)
     rmSync(world.network.file(`${services}${name}/passphrase`))
     kill((await readStatus(world)).services.flatMap(one => (one.name === name && one.pid) || []))
-    allowAlarms(world, ['service-down', 'backup-old'], 20)
+    allowAlarms(world, ['service-down'], 20)
     await hearAlarm(world, 'service-down', 'nexus node doctor')
     await changeCommittee(world, readOperators(world).with(1, describeOperator(world, port, 8, suffix)))
   },
