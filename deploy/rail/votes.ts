@@ -8,7 +8,6 @@ import { planProposal } from '@nexus/governance/rail/calls'
 import { ADOPTION, formatProposal, hasFailed, isUnderWay } from '@nexus/governance/rail/file/proposals'
 import { formatTitle } from '@nexus/governance/rail/file/repeats'
 import { createdProposals } from '@nexus/governance/rail/list'
-import { rationaleOf } from '@nexus/governance/rail/proposal'
 import type { RailView } from '@nexus/governance/rail/read'
 import { canonicalBytes } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
@@ -16,6 +15,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { planFile, planRemoval } from '../engine/files.ts'
 import { type Note, wait, warning } from '../engine/items.ts'
 import type { Motion } from './motion.ts'
+import { draftRepeat } from './repeat.ts'
 import { type Held, schedule, type Vote } from './schedule.ts'
 import { type NumberedProposal, sum, sumSpending } from './state.ts'
 import { type Clerk, planCallsFile, type RailChange, type RailItem, refusalText, send, shownPath } from './step.ts'
@@ -46,11 +46,14 @@ export async function planVotes(
     budget: { assets, leftAssets: leftAssets - reservedAssets, renewsAt, wantedAssets },
   })
   const votes = all.filter(({ motions }) => !motions.every(one => one.isRider))
-  const failed = proposals.filter(proposal =>
-    held.some(one => one.kind === 'failed' && one.proposal === proposal && !one.motion.isRider),
-  )
   const left = held.flatMap(one => explainHeld(world, one))
-  const items: Items = [...left, ...proposals.flatMap(one => planFailure(world, one, failed.includes(one)))]
+  const items: Items = [...left]
+  for (const proposal of proposals)
+    items.push(
+      ...(await planFailure(world, proposal, held).catch(error => [
+        warning(`proposal ${proposal.number} cannot be repeated now: ${refusalText(error)}`),
+      ])),
+    )
   const deadlines = held.flatMap(({ kind, motion }) => (kind === 'failed' ? (motion.deadline ?? []) : []))
   const deadline = Math.min(...deadlines.filter(at => at > now))
   if (Number.isFinite(deadline))
@@ -91,14 +94,19 @@ function explainHeld({ asset }: RailWorld, held: Held): Note[] {
 }
 
 /** A vote can fail for want of a quorum. Only a person asks again. */
-function planFailure(world: RailWorld, proposal: NumberedProposal, isWanted: boolean): Items {
-  const { number, state, calls } = proposal
+async function planFailure(world: RailWorld, proposal: NumberedProposal, held: readonly Held[]): Promise<Items> {
+  const { number, state } = proposal
+  const wanted = held.flatMap(one => (one.kind === 'failed' && one.proposal === proposal ? one.motion : []))
+  const isWanted = wanted.some(one => !one.isRider)
+  const repeat = isWanted && (await draftRepeat(proposal, wanted, world.now + world.seconds.min))
   const [callsFile, textFile] = [`proposals/${number}-again.json`, `proposals/${number}-again.md`]
   // Once another proposal has taken its place, these would pay twice.
-  if (!isWanted) return [callsFile, textFile].flatMap(name => planRemoval(world.folder, name))
+  const removals = [callsFile, textFile].flatMap(name => planRemoval(world.folder, name))
+  if (!isWanted) return removals
+  if (!repeat) return [...removals, warning(`proposal ${number} is ${state}, and nothing in it can be done now`)]
   return [
-    ...planCallsFile(world, callsFile, calls),
-    ...planFile(world.folder, textFile, `Again: ${rationaleOf(proposal)}\n`),
+    ...planCallsFile(world, callsFile, repeat.calls),
+    ...planFile(world.folder, textFile, `${repeat.description}\n`),
     warning(
       `proposal ${number} is ${state}, and apply does not repeat it: change what it asks for. A member can ask again: nexus rail propose --rail ${world.rail?.id} --calls ${shownPath(world, callsFile)} --description ${shownPath(world, textFile)}`,
     ),

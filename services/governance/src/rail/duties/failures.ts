@@ -4,7 +4,7 @@ import { type Duty, type DutyContext, toDuty } from '@nexus/cover/onchain/action
 import { isAddressEqual } from 'viem'
 import { expiryOf, type LoggedProposal } from '../activity.ts'
 import { numberOf } from '../declared/common.ts'
-import { findMotion, hasFailed, parseProposalText } from '../file/proposals.ts'
+import { ADOPTION, findMotion, hasFailed, parseProposalText } from '../file/proposals.ts'
 import { say } from '../messages.ts'
 import { proposalStates, rationaleOf } from '../proposal.ts'
 import { kinds } from './kinds.ts'
@@ -32,7 +32,7 @@ export async function findFailureDuties(
     const stated = parseProposalText(other.created.description)
     const isReplaced =
       all.indexOf(other) > all.indexOf(proposal)
-        ? motions.every(({ key }) => findMotion(stated, key))
+        ? motions.some(({ key }) => (key !== ADOPTION || motions.length === 1) && findMotion(stated, key))
         : motions.every(({ key, text }) => findMotion(stated, key)?.text === text) &&
           !(await readHasFailed(context, other))
     if (isReplaced) return []
