@@ -6,6 +6,7 @@ import { hash } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { delta } from '../test/reference/delta/programme.ts'
 import { type OldFault, type Programme, type RunOptions, runProgramme } from '../test/reference/engine/run.ts'
 import type { World } from '../test/reference/engine/world.ts'
 import { maize } from '../test/reference/maize/programme.ts'
@@ -32,7 +33,7 @@ function refuse(message: string): never {
 }
 
 // The runner gives each step only the world that its own programme has opened.
-const programmes = [maize] as unknown as [Programme<World>, ...Programme<World>[]]
+const programmes = [maize, delta] as unknown as [Programme<World>, ...Programme<World>[]]
 const programme = programmes.find(({ name }) => positionals.includes(name)) ?? programmes[0]
 const { steps, oldFaults, kinds: KINDS } = programme
 
