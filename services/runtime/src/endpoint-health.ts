@@ -50,8 +50,10 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
   let toldStillMs = FIRST_TOLD_STILL_MS / 2
   let lagCheck = { atMs: Number.NEGATIVE_INFINITY, pauseMs: STILL_MS }
   /** These answer well, with old facts. Only catching up brings one back. */
-  const lagging = new Set<Endpoint>()
+  const [lagging, standing] = [new Set<Endpoint>(), new Set<Endpoint>()]
+  const comparisons = new Map<Endpoint, Promise<unknown>>()
 
+  const isBehind = (endpoint: Endpoint) => lagging.has(endpoint) || standing.has(endpoint)
   const isResting = ({ restsUntilMs }: Endpoint) => restsUntilMs > clock.nowMs()
   /** The resting ones are still better than none. */
   const inOrder = () => [...endpoints.filter(one => !isResting(one)), ...endpoints.filter(isResting)]
@@ -69,7 +71,7 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
   }
 
   function use(endpoint: Endpoint): void {
-    if (lagging.has(endpoint)) return
+    if (isBehind(endpoint)) return
     if (endpoint.problem !== null) log.info({ endpoint: endpoint.host }, 'endpoint works again')
     inUse = endpoint
     endpoint.problem = null
@@ -98,7 +100,7 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
     }))
 
   async function look(endpoint: Endpoint): Promise<void> {
-    if (chainId === undefined && !lagging.has(endpoint)) return
+    if (chainId === undefined && !isBehind(endpoint)) return
     const served = chainId && Number(await endpoint.send('eth_chainId', []))
     if (served !== chainId)
       throw inputError('wrong-chain', `${endpoint.host} serves chain ${served}, not ${chainId}: check its URL`, {
@@ -110,6 +112,7 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
       if (block + 1n < best) throw behind(endpoint, best)
     }
     lagging.delete(endpoint)
+    standing.delete(endpoint)
   }
 
   const highest = () => endpoints.reduce((most, { block }) => (block !== null && block > most ? block : most), 0n)
@@ -135,7 +138,9 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
       )
     }
     const best = await askOthers(endpoint)
-    if (endpoint.block !== null && best > endpoint.block + 1n) throw behind(endpoint, best)
+    if (endpoint.block === null || best <= endpoint.block + 1n) return
+    standing.add(endpoint)
+    throw behind(endpoint, best)
   }
 
   /** Asks the others when a head moves, but is not recent. @throws NexusError `endpoint-behind` */
@@ -150,6 +155,18 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
     lagging.add(endpoint)
     lagCheck = { atMs: Number.NEGATIVE_INFINITY, pauseMs: STILL_MS } // the next one may lag too
     throw behind(endpoint, best)
+  }
+
+  /** Comparisons are rare, so a head that arrives during one shares its result. @throws NexusError `endpoint-behind` */
+  function checkHead(endpoint: Endpoint, block: bigint, timestamp: number | undefined): Promise<void> {
+    learnHead(endpoint, block)
+    const checked = Promise.allSettled([comparisons.get(endpoint)]).then(async () => {
+      if (isBehind(endpoint)) throw behind(endpoint, highest())
+      await compare(endpoint)
+      if (timestamp !== undefined) await compareAge(endpoint, block, timestamp)
+    })
+    comparisons.set(endpoint, checked)
+    return checked
   }
 
   /** @returns the highest head of the others that work */
@@ -179,5 +196,5 @@ export function watchHealth(endpoints: readonly Endpoint[], { chainId, clock, lo
     return true
   }
 
-  return { isResting, inOrder, use, learnHead, askHead, check, compare, compareAge, failed, distrust }
+  return { isResting, inOrder, use, learnHead, askHead, check, compare, checkHead, failed, distrust }
 }

@@ -151,10 +151,23 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
     return endpoint.complete ? endpoint.complete(filter, blocks, events) : events
   }
 
+  let firstHead: Promise<unknown> | undefined
+  /** Only its head shows that an endpoint lags. So nobody reads the present state before one head is known. */
+  async function read(call: RpcCall): Promise<unknown> {
+    if (endpoints.length === 1 || !readsPresent(call)) return askEach(call)
+    if (!firstHead && asksForHead(call)) {
+      firstHead = askEach(call)
+      return firstHead
+    }
+    firstHead ??= askEach({ method: 'eth_getBlockByNumber', params: ['latest', false] })
+    await Promise.allSettled([firstHead]) // the call reports its own failure
+    return askEach(call)
+  }
+
   async function request(call: RpcCall): Promise<unknown> {
     for (let round = 1; ; round++) {
       try {
-        return await (call.method === 'eth_sendRawTransaction' && endpoints.length > 1 ? broadcast : askEach)(call)
+        return await (call.method === 'eth_sendRawTransaction' && endpoints.length > 1 ? broadcast : read)(call)
       } catch (error) {
         const pauseMs = isIndexing(error) ? INDEXING_PAUSES_MS[round - 1] : undefined
         if (pauseMs !== undefined) {
@@ -177,10 +190,8 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
           method === 'eth_getLogs' ? await requestLogs(endpoint, params) : await endpoint.send(method, params)
         const head = headIn(endpoint.host, { method, params }, result)
         if (head !== undefined) {
-          health.learnHead(endpoint, head)
-          await health.compare(endpoint)
           const { timestamp } = result as { timestamp?: string } // of a block; a bare number has none
-          if (timestamp) await health.compareAge(endpoint, head, Number(timestamp))
+          await health.checkHead(endpoint, head, timestamp ? Number(timestamp) : undefined)
         }
         health.use(endpoint)
         return result
@@ -269,6 +280,9 @@ async function blocksOf(filter: LogFilter, head: () => Promise<bigint>): Promise
   const blocks = { from: BigInt(from), to: toBlock === 'latest' ? await head() : BigInt(toBlock) }
   return blocks.from <= blocks.to ? blocks : undefined
 }
+
+const readsPresent = ({ params }: RpcCall): boolean =>
+  Array.isArray(params) && params.some(one => one === 'latest' || one === 'pending')
 
 const asksForHead = ({ method, params }: RpcCall): boolean =>
   method === 'eth_blockNumber' || (method === 'eth_getBlockByNumber' && (params as unknown[])[0] === 'latest')

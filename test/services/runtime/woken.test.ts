@@ -76,7 +76,7 @@ describe('a node wakes its people', () => {
         eth_getBlockByNumber: { number, hash: toHex(1, { size: 32 }), timestamp: toHex(seconds + skippedSeconds) },
         eth_syncing: isSyncing && { currentBlock: number },
         eth_gasPrice: toHex(2_000_000_000),
-        eth_getBalance: toHex(balance),
+        eth_getBalance: toHex(lagSeconds > 0 ? 0n : balance),
       }
       return [200, { id, result: results[method] }]
     })
@@ -382,5 +382,18 @@ describe('a node wakes its people', () => {
       expect((await headOf(service)).timestamp).to.equal(Math.floor(time.clock.nowMs() / 1_000))
       expect(service.endpoints?.status()[0]?.problem).to.include(words)
     }
+  })
+
+  it('while a service that starts reads no balance from an endpoint that lags', async () => {
+    ;[first.lagSeconds, balance] = [5 * DAY, 7n]
+    expect(await connectChain(chain).client.getBalance({ address })).to.equal(7n)
+  })
+
+  it('while no loop gets an old head because another is comparing the endpoints', async () => {
+    const service = connectChain(chain)
+    await headOf(service)
+    first.lagSeconds = 5 * DAY
+    const blocks = await Promise.all([1, 2, 3].map(() => service.client.getBlock()))
+    for (const { timestamp } of blocks) expect(Number(timestamp)).to.equal(Math.floor(time.clock.nowMs() / 1_000))
   })
 })
