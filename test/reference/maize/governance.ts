@@ -49,6 +49,7 @@ export async function upgrade(world: World): Promise<void> {
   world.ports.push(port)
   const endAlarms = allowAlarms(world, ['not-in-committee'], 20)
   await decide(world, 'generation-2/decisions/committee.json')
+  expect(world.post.letters.findLast(({ duty }) => duty?.kind === 'nvm.vote')?.message).to.include('who measures')
   endAlarms()
 }
 

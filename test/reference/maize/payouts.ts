@@ -77,11 +77,11 @@ async function runRound(world: World, season: Season, phase: number, waitedDays:
   const districts = judgeDistricts(world, year, phase)
   const count = districts.filter(one => one.needsEvidence).length
   await awaitEvidence(world, end, count)
+  const endAlarms = allowAlarms(world, ['premium-payouts-due'], 90)
   if (revision) await voidRevised(world)
   if (lie) await punishLiars(world)
   if (meetNow('hostile-operator')) await holdCommittee(world)
   await awaitEvidence(world, end, count)
-  const endAlarms = allowAlarms(world, ['premium-payouts-due'], 30)
   await passTime(world, await findFinalityMs(world))
   if (meetNow('late-revision')) source.isRevised = true
   await strike(world, year, phase, 'settlement')

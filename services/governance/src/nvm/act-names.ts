@@ -9,6 +9,7 @@ const names = {
   'EvidenceHearings.voidDisputed': 'act.void',
   'EvidenceHearings.rule': 'act.rule',
   'EvidenceRegistry.announceConfiguration': 'act.operators',
+  'OperatorBonds.announce': 'act.operators',
   'CoverProducts.pause': 'act.pause-sales',
   'CoverProducts.extendPause': 'act.extend-pause',
   'CoverProducts.endSales': 'act.end-sales',
