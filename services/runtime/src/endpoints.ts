@@ -152,10 +152,10 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
   }
 
   let firstHead: Promise<unknown> | undefined
-  /** Only its head shows that an endpoint lags. So nobody reads the present state before one head is known. */
+  /** Only the time of its head shows that an endpoint lags. So nothing is read before one head is known. */
   async function read(call: RpcCall): Promise<unknown> {
-    if (endpoints.length === 1 || !readsPresent(call)) return askEach(call)
-    if (!firstHead && asksForHead(call)) {
+    if (endpoints.length === 1 || call.method === 'eth_chainId') return askEach(call)
+    if (!firstHead && call.method === 'eth_getBlockByNumber' && asksForHead(call)) {
       firstHead = askEach(call)
       return firstHead
     }
@@ -280,9 +280,6 @@ async function blocksOf(filter: LogFilter, head: () => Promise<bigint>): Promise
   const blocks = { from: BigInt(from), to: toBlock === 'latest' ? await head() : BigInt(toBlock) }
   return blocks.from <= blocks.to ? blocks : undefined
 }
-
-const readsPresent = ({ params }: RpcCall): boolean =>
-  Array.isArray(params) && params.some(one => one === 'latest' || one === 'pending')
 
 const asksForHead = ({ method, params }: RpcCall): boolean =>
   method === 'eth_blockNumber' || (method === 'eth_getBlockByNumber' && (params as unknown[])[0] === 'latest')

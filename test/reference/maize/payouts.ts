@@ -175,7 +175,7 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
   }
 }
 
-export const confirmPayments = (world: World) =>
+const confirmPayments = (world: World) =>
   waitUntil(
     world,
     'the committee to confirm each payment',

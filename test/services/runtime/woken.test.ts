@@ -384,9 +384,10 @@ describe('a node wakes its people', () => {
     }
   })
 
-  it('while a service that starts reads no balance from an endpoint that lags', async () => {
+  it('while a service that starts reads nothing from an endpoint that lags', async () => {
     ;[first.lagSeconds, balance] = [5 * DAY, 7n]
     expect(await connectChain(chain).client.getBalance({ address })).to.equal(7n)
+    expect(Number(await connectChain(chain).client.getBlockNumber())).to.equal(Math.floor(time.clock.nowMs() / 5_000))
   })
 
   it('while no loop gets an old head because another is comparing the endpoints', async () => {
