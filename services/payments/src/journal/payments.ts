@@ -42,8 +42,14 @@ export function owedName(purpose: string): (person: string) => string {
   return person => `${payout}\n${personKey(person)}`
 }
 
+/** A book's journal goes where its bridge keeps its own, unless it was given a place. One setting then protects both from a lost disk. */
+function findBridgePlace(store: Store, besideKey: string): string | undefined {
+  const readPlace = (table: string) => store.get<{ place: string }>(`SELECT place FROM ${table}`)?.place
+  const [own = besideKey, bridge] = ['journal', 'bridge_journal'].map(readPlace)
+  return own === besideKey && bridge !== besideKey && bridge && existsSync(bridge) ? bridge : undefined
+}
+
 export function openLedgerJournal(store: Store, folder: string, options: KeyOptions): Store {
-  const named = options.journal ?? (process.env['NEXUS_LEDGER_JOURNAL'] || undefined)
   const recorded = readKeyRecord(store)?.keyFile
   const keyFile = options.keyFile ?? chosenKeyFile() ?? (recorded && existsSync(recorded) ? recorded : defaultKeyFile())
   const key = isEncrypted(store) ? readKeyFile(keyFile) : undefined
@@ -51,10 +57,14 @@ export function openLedgerJournal(store: Store, folder: string, options: KeyOpti
   const homes = isPostgresUrl(folder)
     ? [`database ${placeText(folder).split('/').at(-1)}`]
     : [path.resolve(folder), path.relative(path.dirname(keyFile), folder)]
+  const besideKey = `${path.resolve(keyFile)}.journal`
+  const chosen = options.journal ?? (process.env['NEXUS_LEDGER_JOURNAL'] || undefined)
+  // Other computers that share a database may not have the bridge's folder.
+  const named = chosen ?? (isPostgresUrl(folder) ? undefined : findBridgePlace(store, besideKey))
   return withJournal(store, {
     bookmarks: createBookmarks(homes, key && createCipher(key, 'bookmarks')),
     named: named && path.resolve(named),
-    besideKey: `${path.resolve(keyFile)}.journal`,
+    besideKey,
     isShared: isPostgresUrl(folder),
     keyed: () => (isEncrypted(store) ? `${personal(store, '\0the secret of the journal')}` : undefined),
     unkeyed() {

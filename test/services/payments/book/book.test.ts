@@ -13,6 +13,7 @@ import { addOrder } from '../../../../services/payments/src/fiat-bridge/book.ts'
 import { currencyHex } from '../../../../services/payments/src/fiat-bridge/order.ts'
 import { createVaultKey, openVault } from '../../../../services/payments/src/fiat-bridge/vault.ts'
 import { openBridgeJournal, recordOrders, recordTaken } from '../../../../services/payments/src/journal/bridge.ts'
+import { recordDepartures } from '../../../../services/payments/src/journal/journal.ts'
 import { attempt, openLedger } from '../../../../services/payments/src/ledger.ts'
 import { endExclusion, exclude } from '../../../../services/payments/src/register/exclusions.ts'
 import { findPayees, listPayees, listRecipientKeys } from '../../../../services/payments/src/register/payees.ts'
@@ -156,6 +157,26 @@ describe('the book', () => {
     restore()
     rmSync(at('key.journal'), { recursive: true })
     expect([isHeld(2, false), isHeld(3, true)]).to.deep.equal([true, false])
+  })
+
+  it('keeps its own journal with that of its bridge, so a lost disk stops no later payout', () => {
+    const config = { ...configIn(at()), journal: at('second-disk') }
+    createVaultKey(at('key'))
+    function isHeld(owed: string): boolean {
+      const store = openBook(config)
+      const held = recordDepartures(store, [{ owed, attempt: 'first' }])
+      store.close()
+      return held.length > 0
+    }
+    isHeld('before the bridge')
+    const book = join(config)
+    openBridgeJournal(book.store, config, 'secret', silentLog)
+    book.close()
+    cpSync(at('book'), at('copy'), { recursive: true })
+    isHeld('after the backup')
+    for (const name of ['book', 'key.journal']) rmSync(at(name), { recursive: true })
+    cpSync(at('copy'), at('book'), { recursive: true })
+    expect(['after the backup', 'after the restore'].map(isHeld)).to.deep.equal([true, false])
   })
 
   it('is the usual ledger for a stored vault that it registers, and keeps whom only the register has', async () => {
