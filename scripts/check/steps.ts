@@ -41,6 +41,7 @@ const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
 const findNeeds = openReferences(root, 'test/')
 
 const JOURNEYS = '{deep,e2e,more,package,proofs}/**/*'
+const LONG_FILE_MINUTES = 0.25
 const LARGE_NETWORK_MINUTES = 8
 /** Quick files that a minute runs. Few packages differ much from the usual 40. */
 const FILES_A_MINUTE: Record<string, number> = { cli: 15, lib: 10, project: 20, releases: 5 }
@@ -158,7 +159,10 @@ function listGroupSteps(group: string, files: string[], size: Size, needsBuild =
     run: [...MOCHA, ...selectTitles(size, pattern)],
     tests,
     env: isDeep ? { NEXUS_DEEP: '1' } : {},
-    minutes: tests.length / (tier === 'quick' ? (FILES_A_MINUTE[group] ?? 40) : 4),
+    minutes:
+      tier === 'quick'
+        ? tests.length / (FILES_A_MINUTE[group] ?? 40)
+        : tests.reduce((sum, file) => sum + (minutes.get(file) ?? LONG_FILE_MINUTES), 0),
     ...((tier !== 'quick' || needsBuild) && { after: BUILD }),
     locks: listLocks(tests),
   })
@@ -185,10 +189,14 @@ export function listSteps(size: Size): Step[] {
   const packages = Object.keys(PACKAGES)
     .filter(name => name !== 'contracts')
     .flatMap(name => listPackageSteps(name, size))
-  // In the CI, the short journeys share a process too, unless they need a lock.
+  // In the CI, the short journeys of a folder share a process too, unless they need a lock.
   const short = size === 'usual' ? findTests('more/*/**/*').filter(file => listLocks([file]).length === 0) : []
   const long = findTests(JOURNEYS).filter(file => !short.includes(file))
-  const journeys = [...listGroupSteps('networks, desks', short, size), ...long.map(file => createFileStep(file, size))]
+  const groups = [...Map.groupBy(short, file => path.relative('test', path.dirname(file)))]
+  const journeys = [
+    ...groups.flatMap(([folder, files]) => listGroupSteps(folder, files, size)),
+    ...long.map(file => createFileStep(file, size)),
+  ]
   return [
     ...listStaticSteps(),
     ...listContractSteps(size),

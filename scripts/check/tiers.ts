@@ -40,7 +40,7 @@ const TIERS: [Tier, string][] = [
   ['deep', 'package/parts'], // package/install
   ['deep', 'e2e/{build-page,up-killed}'], // e2e/main-job, services/cli/design-pool
   ['deep', 'e2e/{indexer,subgraph,subgraph-directory,subgraph-mappings,subgraph-seats}'],
-  ['deep', 'more/first-run'], // e2e/main-job, package/install
+  ['deep', 'more/first-run'], // e2e/tour, package/install
   ['deep', 'dapp/{rail-proposals,rails}'], // more/dapp/rail, services/cli/rail-actions
   ['deep', 'dapp/{complaints,decisions,evidence}'], // more/dapp/dispute
   ['deep', 'dapp/{build,journeys,packs,people,supervision}'], // dapp/{pools,screens}
@@ -81,12 +81,12 @@ function hasOnlyLongTests(file: string): boolean {
 
 export const getTier = (file: string): Tier => tiers.get(file) ?? (hasOnlyLongTests(file) ? 'more' : 'quick')
 
-/** Rough minutes of the files that are a step of their own. They only decide the order. */
+/** Rough minutes of the longest files. They decide the order, and from 8 on, such files run in turn. */
 export const minutes = byFile([
-  [2, 'deep/*'],
+  [2, '{deep/*,more/{dapp/rail,lies/lies,network/apply,releases/programme}}'],
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder,tutorial-installed},package/{install,release}}'],
-  [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/main-job,more/first-run}'],
+  [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/{main-job,tour},more/first-run}'],
   [15, '{deep/{delta,programme,reference-installed},more/{guide,kill,seven-nodes}}'],
 ])
 
