@@ -1,6 +1,14 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { tryAgainError } from '@nexus/kit/errors'
-import { createTransport, custom, type EIP1193RequestFn, http, type Transport } from 'viem'
+import {
+  createTransport,
+  custom,
+  type EIP1193RequestFn,
+  http,
+  type RpcBlock,
+  type RpcTransactionReceipt,
+  type Transport,
+} from 'viem'
 import { type Clock, systemClock } from './clock.ts'
 import { codeOf, type Endpoint, watchHealth } from './endpoint-health.ts'
 import { createEventCache, type EventCacheOptions, type ReadCached } from './event-cache.ts'
@@ -194,7 +202,9 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
           await health.checkHead(endpoint, head, timestamp ? Number(timestamp) : undefined)
         }
         health.use(endpoint)
-        return result
+        return result === null && method === 'eth_getTransactionReceipt'
+          ? await borrowReceipt(endpoint, params)
+          : result
       } catch (error) {
         if (revertDataOf(error) !== undefined) throw error
         errors.push(error)
@@ -204,6 +214,22 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
       }
     }
     throw mostTelling(errors)
+  }
+
+  /**
+   * A node that has lost its index has no receipt, and reports no error. Another's counts only for a block that this node has too, so
+   * that the next read sees its effects.
+   */
+  async function borrowReceipt(endpoint: Endpoint, params: unknown): Promise<unknown> {
+    for (const other of endpoints.filter(one => one !== endpoint && !health.isResting(one))) {
+      const asked = askOne(other, { method: 'eth_getTransactionReceipt', params })
+      const receipt = (await asked.catch(() => null)) as RpcTransactionReceipt | null // our endpoint's answer then stands
+      if (!receipt?.blockNumber) continue
+      const own = askOne(endpoint, { method: 'eth_getBlockByNumber', params: [receipt.blockNumber, false] })
+      const block = (await own.catch(() => null)) as RpcBlock<'latest', false> | null // some refuse a block that they lack
+      if (block?.hash === receipt.blockHash && block.transactions.includes(receipt.transactionHash)) return receipt
+    }
+    return null
   }
 
   /** Asks one endpoint, without failover. */
