@@ -32,6 +32,9 @@ const DEFAULT_PORT = 7_431
 /** Stands for the receiver's key until apply has made it. */
 const NO_KEY: Hex = `0x${'00'.repeat(64)}`
 
+/** Nothing fetches a gauge that no warning has any more. It stays a device, since it may send here for a cover. */
+const RETIRED = { silentSeconds: Number.MAX_SAFE_INTEGER }
+
 const named = z.array(z.looseObject({ name: z.string() })).default([])
 const listsSchema = z.object({ devices: named, outputs: named, warnings: z.array(z.string()).default([]) })
 
@@ -103,10 +106,16 @@ function planFiles(station: Station, local: LocalFile): ChangeBy<unknown>[] {
   if (new Set(distinct.map(({ name }) => name)).size < distinct.length)
     throw inputError('bad-config', `${LOCAL_FILE} has different relays of one name: rename one`)
   const kept = parseConfig(present ?? {}, listsSchema, CONFIG)
+  const watched = kept.warnings
+    .filter(file => file.startsWith(PREFIX) && folder.has(`${STATION}/${file}`))
+    .flatMap(file => Object.keys(readSettings(folder.at(STATION, file))['gauges'] ?? {}))
+  const others = kept.devices
+    .filter(({ name }) => !hasLogger(devices, name))
+    .map(one => (watched.includes(one.name) ? { ...one, ...RETIRED } : one))
   const settings = {
     listen: findListen(local),
     ...resolveAlerts(local, name => locate(folder, name)),
-    devices: [...kept.devices.filter(({ name }) => !devices.some(one => one.name === name)), ...devices],
+    devices: [...others, ...devices],
     outputs: [...kept.outputs.filter(({ name }) => !name.startsWith(PREFIX)), ...distinct],
     warnings: [...kept.warnings.filter(file => !file.startsWith(PREFIX)), ...warnings.map(({ file }) => file)],
   }

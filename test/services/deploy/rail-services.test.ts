@@ -102,6 +102,14 @@ describe("a rail's services", () => {
 
     it('goes on without a gauge that is out of service, while enough are left', async () => {
       const three = { ...river, gauges: { ...river.gauges, oldtown: hex(9, 32) } }
+      const all = [...loggers, logger('oldtown', 3)]
+      const listUnwatched = async (devices: typeof all) =>
+        (await apply(plan(undefined, devices, three))).devices.flatMap(one => (one.silentSeconds ? one.name : []))
+      expect([await listUnwatched(all), await listUnwatched(loggers), await listUnwatched(all)]).to.deep.equal([
+        [],
+        ['oldtown'],
+        [],
+      ])
       const items = plan(undefined, loggers, three)
       expect(items.at(-1)?.text).to.include('"oldtown" has no logger in service')
       expect((await apply(items)).warnings.map(readWarning)[0]?.gauges).to.have.keys('harbour', 'weir')
