@@ -18,8 +18,17 @@ export const sourcesOf = (root: string): Source[] =>
 /** As our formatter leaves them. Imports of types load nothing. */
 const IMPORT = /^(?:import|export)\b(?! type\b)(?:[^'";]*?\bfrom)?\s*'([^']+)'|\bimport\('([^']+)'\)/gm
 
+/** Node takes seconds to resolve all imports, and each server's walk asks again. */
+const imports = new Map<string, string[]>()
+
 /** The project's own modules that a file loads. */
-export const importsOf = ({ file, text }: Source): string[] =>
+export function importsOf(source: Source): string[] {
+  const files = imports.get(source.file) ?? resolveImports(source)
+  imports.set(source.file, files)
+  return files
+}
+
+const resolveImports = ({ file, text }: Source): string[] =>
   [...text.matchAll(IMPORT)]
     .map(([, fixed, dynamic]) => fixed ?? dynamic ?? '')
     .filter(specifier => /^(\.|@nexus\/)/.test(specifier))
