@@ -3,8 +3,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { guideCommandsModule, legacyReference, reference } from '@nexus/cli/reference'
 
 const root = new URL('../', import.meta.url)
-// The city's page plays every role, and their commands would not fit the help's first screen.
-const guide = globSync('docs/guide/[0-9]*.md', { cwd: root, exclude: ['**/15-*'] })
+const guide = globSync('docs/guide/[0-9]*.md', { cwd: root })
   .sort()
   .map(page => readFileSync(new URL(page, root), 'utf8'))
 const files = {

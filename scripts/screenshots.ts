@@ -10,7 +10,8 @@ const PICTURES = {
   desk: 'follow-desktop',
   sell: 'sell',
   season: 'season',
-  pool: 'pool',
+  rail: 'rail',
+  slashing: 'slashing',
   decision: 'decision',
   payout: 'payout',
 }

@@ -38,19 +38,19 @@ describe("a builder's own project, with the installed package", () => {
 
   before(() => {
     project = createOutsideProject()
-    const [, packages = ''] = /\.tgz (.*)/.exec(readCode('guide/12-build', 'Set up a project', 'sh')) ?? []
+    const [, packages = ''] = /\.tgz (.*)/.exec(readCode('guide/7-build', 'Set up a project', 'sh')) ?? []
     project.install(...packages.split(' '), '@types/node', '@types/mocha')
-    project.write('hardhat.config.ts', readCode('guide/12-build', 'Set up a project', 'ts'))
+    project.write('hardhat.config.ts', readCode('guide/7-build', 'Set up a project', 'ts'))
   })
   after(() => project?.remove())
 
   it('runs the tutorial: it prices, opens, buys, anchors and sees the payout', () => {
-    const program = readCode('guide/12-build', 'Write the test', 'ts')
+    const program = readCode('guide/7-build', 'Write the test', 'ts')
     expect(program.trimEnd().split('\n')).to.have.length.at.most(25)
     project.write('test/cover.ts', program)
-    const output = hardhat(...readCode('guide/12-build', 'Run it', 'sh').trim().split(' ').slice(2))
+    const output = hardhat(...readCode('guide/7-build', 'Run it', 'sh').trim().split(' ').slice(2))
     expect(output)
-      .to.include(readCode('guide/12-build', 'Run it', 'text'))
+      .to.include(readCode('guide/7-build', 'Run it', 'text'))
       .and.include('1 passing')
     expect(typeCheck('test/cover.ts')).to.deep.equal([])
   })

@@ -1,4 +1,4 @@
-/** Whom page 5 insures, read from its lists without the product's code. */
+/** Whom page 3 insures, read from its lists without the product's code. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
@@ -8,7 +8,7 @@ export const splitCsv = (text: string): string[][] =>
     .split(/\r?\n/)
     .map(line => line.split(/,(?=(?:[^"]*"[^"]*")*[^"]*$)/).map(cell => cell.replaceAll('"', '')))
 
-/** Deceased, cancelled, and listed twice. */
+/** Deceased, unpaid, and listed twice. */
 const NOT_INSURED = ['7', '9', '11']
 const CORRECTED: Record<string, object> = {
   2: { phone: '254720000250' },
@@ -40,10 +40,7 @@ const SHORT_FIGURES: Record<string, string> = {
   194: '24',
   192: '22',
   197: '27',
-  249: '79',
-  329: '46',
   '60,840': '9,620',
-  '172,659.60': '26,141.76',
   '233,499.60': '35,761.76',
   132: '19',
   '296,100': '43,700',

@@ -1,5 +1,6 @@
 /** Reads what a page of the guide tells its reader to do. */
 import { readFileSync } from 'node:fs'
+import { readSection } from '../../support/page-section.ts'
 
 export type Action =
   /** Without a URL: the last invitation. */
@@ -19,6 +20,8 @@ export interface Browsing {
 
 export type Step =
   | Browsing
+  /** The address of a page of the site, in the paragraph before its screenshot. */
+  | { kind: 'look'; text: string; picture: string }
   /** `expected` has the lines of the `text` block that follows. */
   | { kind: 'type'; text: string; expected: string[] }
   /** `POOL=…` */
@@ -41,18 +44,28 @@ function parseBrowsing(text: string): Browsing {
   return { kind: 'browse', text, who: text.slice(0, text.indexOf(' ')), actions, expected: [] }
 }
 
-const PART = /^```(.+)\n([\s\S]*?)\n```|^\d+\. ((?:Ada|Olive|Mark|You) .+)|^!\[.*\/(\w+\.png)\)/gm
+const PART =
+  /^```(.+)\n([\s\S]*?)\n```|^\d+\. ((?:Ada|Olive|Mark|You) .+)|(?:(http:\S+#[\w/$]+).*\n\n)?^!\[.*\/(\w+\.png)\)/gm
 
-/** @param rewrite changes the page's text first */
+/** A page's sections, each as `FILE#Heading`. */
+export const listSections = (page: string): string[] =>
+  [...readFileSync(page, 'utf8').matchAll(/^## (.+)/gm)].map(([, heading]) => `${page}#${heading}`)
+
+function readText(page: string): string {
+  const [file = '', heading] = page.split('#')
+  return heading ? readSection(file, heading) : readFileSync(file, 'utf8')
+}
+
+/** @param page a file, or one of its sections. @param rewrite changes its text first */
 export function readSteps(page: string, rewrite = (text: string) => text): Step[] {
   const steps: Step[] = []
-  for (const [, info = '', text = '', browsing, picture] of rewrite(readFileSync(page, 'utf8')).matchAll(PART)) {
+  for (const [, info = '', text = '', browsing, url, picture] of rewrite(readText(page)).matchAll(PART)) {
     const [language, file, place] = info.split(' ')
     const last = steps.at(-1)
     if (browsing) steps.push(parseBrowsing(browsing))
-    if (picture && last?.kind === 'browse') last.picture = picture
-    if (language === 'sh')
-      steps.push(...(text.match(/.*<<END\n[\s\S]*?\nEND|\w+\(\) [{(]\n[\s\S]*?\n[)}]|.+/g) ?? []).map(parseCommand))
+    if (picture && url) steps.push({ kind: 'look', text: url, picture })
+    else if (picture && last?.kind === 'browse') last.picture = picture
+    if (language === 'sh') steps.push(...(text.match(/.+/g) ?? []).map(parseCommand))
     if (language === 'text' && last && 'expected' in last) last.expected.push(...text.split('\n'))
     if (language === 'json' && file) steps.push({ kind: 'edit', text, file, place: place?.split('.') ?? [] })
   }

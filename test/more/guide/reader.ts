@@ -11,33 +11,27 @@ import { reserveNodePorts } from '../../support/node-ports.ts'
 import { WITHIN_MS } from '../../support/process.ts'
 import { type Browsed, createBrowsers, findLink } from './browser.ts'
 import { readSteps, type Step, shows } from './pages.ts'
+import { lookAt } from './pictures.ts'
 
 const POOL = /^pool: (0x\w+)/gm
 const FACILITY = /^Open facility (0x\w+)/gm
 const SITE = /^ *site:? +(0x\w{64})/gm
 const RAIL_ROUND = /^ +round: (0x\w+)/gm
-const RAIL_POOL = /^ +pool flood: (0x\w+)/gm
-const HASH = /^0x\w{40},(0x\w{64})/gm
+const RAIL_POOL = /^ +pool [\w-]+: (0x\w+)/gm
 /** Where she finds each value in the last output, and which match it is. */
 const PRINTED: Record<string, [RegExp, number?]> = {
   SELLER: [/seller.*?(0x\w{40})/gi],
   POOL: [POOL],
   NEXT_POOL: [POOL],
+  RAIN_POOL: [POOL],
   FACILITY: [FACILITY],
   NEXT_FACILITY: [FACILITY],
   DECISION: [/^decision:? +(0x\w{64})/gim],
-  GATE: [/deployed at (0x\w+)/gm],
-  ATTESTED_ANA: [HASH],
-  ATTESTED_BEN: [HASH, 1],
-  ATTESTED_CEM: [HASH, 2],
-  ROUND: [/(0x\w{40})/g],
   CITY_ROUND: [RAIL_ROUND],
-  NEXT_ROUND: [RAIL_ROUND],
+  RENEWED_POOL: [RAIL_POOL],
   CITY_POOL: [RAIL_POOL],
   LAYER_POOL: [RAIL_POOL],
   PAYOUT: [/paid in (0x\w+)/g],
-  TREASURY: [/^ +treasury +(0x\w+)/gm],
-  DROUGHT: [/"aepId":"(0x\w+)/g],
   HARBOUR_SITE: [SITE],
   WEIR_SITE: [SITE],
   OLDTOWN_SITE: [SITE],
@@ -80,13 +74,15 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
     const script = `. ./.shell; exec 2>&1; set -e\n${withPorts(text)}`
     const { status, stdout } = spawnSync('bash', ['-c', script], options)
     appendFileSync(at('transcript.txt'), `$ ${text}\n${stdout}\n`)
-    if (/^(\. |\w+=|\w+\(\) |as \w+$)/.test(text)) appendFileSync(at('.shell'), `${withPorts(text)}\n`)
+    const [lasting] = /^(?:(?:\. |\w+=|\w+\(\) ).*|as \w+)/s.exec(text) ?? []
+    if (lasting) appendFileSync(at('.shell'), `${withPorts(lasting)}\n`)
     return { status, stdout }
   }
 
   progress.browsed ??= { urls: {}, link: '' }
   const state = progress.browsed
-  const browsers = createBrowsers({ folder, state, withinMs, expand: text => type(`echo "${text}"`).stdout.trim() })
+  const expand = (text: string) => type(`echo "${text}"`).stdout.trim()
+  const browsers = createBrowsers({ folder, state, withinMs, expand })
 
   async function expectOutput({ text, expected }: Typed, look: () => ReturnType<typeof type>, waitMs: number) {
     for (const deadline = Date.now() + waitMs; ; await sleep(POLL_MS)) {
@@ -114,19 +110,22 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
     if (step.kind === 'browse') {
       state.link ||= findLink(progress.output) ?? ''
       await browsers.take(step)
+    } else if (step.kind === 'look') {
+      await lookAt(expand(step.text), step.picture)
     } else if (step.kind === 'copy') {
       const [pattern, index = 0] = PRINTED[step.name] ?? expect.fail(`nothing says where ${step.name} is printed`)
       const value = [...progress.output.matchAll(pattern)][index]?.[1]
       type(`${step.name}=${value ?? expect.fail(`no ${step.name} in:\n${progress.output}`)}`)
     } else if (step.kind === 'edit') {
       const document = JSON.parse(read(step.file))
-      const fields = JSON.parse(type(`cat <<END\n{${step.text.replace(/,$/, '')}}\nEND`).stdout)
+      const fields = JSON.parse(withPorts(`{${step.text.replace(/,$/, '')}}`))
       Object.assign(readPath(document, step.place) ?? expect.fail(`${step.file} lacks ${step.place}`), fields)
       writeFileSync(at(step.file), JSON.stringify(document, null, 2))
-    } else if (step.text.startsWith('kill %1')) {
-      // Her only background job is the node, which started last.
-      await stops.pop()?.()
-      progress.servers.pop()
+    } else if (step.text.startsWith('kill %')) {
+      // The world runs in another terminal, so her first job is the second server.
+      const job = Number(/\d/.exec(step.text))
+      await stops.splice(job, 1)[0]?.()
+      progress.servers.splice(job, 1)
     } else if (/(&|# leave it running)$/.test(step.text)) {
       await start(step)
       progress.servers.push(step)
@@ -139,6 +138,7 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
   }
 
   return {
+    folder,
     progress,
     read,
     type,

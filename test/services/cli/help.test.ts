@@ -12,7 +12,7 @@ async function help(command: string): Promise<string> {
 }
 
 describe('the help', () => {
-  const blocks = globSync('docs/guide/[0-9]*.md', { exclude: ['**/15-*'] })
+  const blocks = globSync('docs/guide/[0-9]*.md')
     .sort()
     .flatMap(page => readFileSync(page, 'utf8').split('```'))
     .filter(part => part.startsWith('sh\n'))
@@ -51,7 +51,9 @@ describe('the help', () => {
       ['Staking and slashing', 'operator'],
     ])
       expect(text).to.include(`\n${system}:\n  ${group} `)
-    expect(namesIn(text)).to.include.members([...(await expectGuideFirst('')), 'dispute', 'pay'])
+    // The city's page also plays gauges' owners, residents and an engineer, whose commands do not fit.
+    const groups = (await expectGuideFirst('')).filter(name => !['station', 'residents', 'credential'].includes(name))
+    expect(namesIn(text)).to.include.members([...groups, 'dispute', 'pay'])
     expect(Object.keys(commands)).to.include.members(namesIn(text))
     expect(text).to.include('nexus --help --all')
     expect((await nexus(['help'])).stdout).to.equal(text)

@@ -87,7 +87,7 @@ describe("a rail's services", () => {
 
     it('says who would not be warned', async () => {
       await apply()
-      replace('households.csv', '+254720000250', 'none')
+      replace('households.csv', '+254721000250', 'none')
       const [phone, unheard] = plan({ 'flood-warning': playbook, surge: playbook }).map(({ text }) => text)
       expect(phone).to.include('correct the phone in rows 3')
       expect(unheard).to.include('"surge" warns nobody')

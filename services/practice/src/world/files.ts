@@ -18,6 +18,29 @@ const FILL = String.raw`fill() (
   done; done
 )`
 
+/** Four seats pass the calls in a file. */
+const DECIDE = `decide() (
+  as SEAT0; opened=$(nexus nvm open --seat 0 --calls "$1" --reason "We were asked for it" --yes) || exit
+  echo "$opened"; id=$(echo "$opened" | grep -iE -m1 '^decision:? +0x' | grep -Eo '0x[0-9a-f]{64}')
+  for n in 0 1 2 3; do
+    as SEAT$n; nexus nvm vote --decision "$id" --seat $n --choice yes --reason Checked --yes || exit
+  done
+  nexus clock +3d && nexus nvm execute --decision "$id" --yes
+)`
+
+/** `vote [FILE [MEMBER…]]` passes a rail's proposal, by default apply's newest, with the seats' consent if apply has written one. */
+const VOTE = `vote() (
+  [ $# -gt 0 ] || set -- "proposals/$(ls proposals | sort -n | tail -1)"
+  file=$1; shift; [ $# -gt 0 ] || set -- MAYOR DEPUTY
+  [ -f "$file" ] || { echo "$file is no proposal: give the file that apply has printed" >&2; exit 2; }
+  nexus clock +2h || exit
+  for member; do as "$member"; nexus rail vote "$file" for --yes || exit; done
+  nexus rail queue "$file" --yes && nexus clock +25h || exit
+  consent=$(dirname "$file")/../decisions/consent-$(basename "$file")
+  if [ -f "$consent" ]; then decide "$consent" || exit; fi
+  nexus rail execute "$file" --yes
+)`
+
 const formatScript = (folder: string, { chain, weather, siren = '' }: WorldUrls, examples: string): string =>
   [
     '# The practice world, for a shell. Everybody knows these keys: use them nowhere else.',
@@ -36,6 +59,8 @@ const formatScript = (folder: string, { chain, weather, siren = '' }: WorldUrls,
     `flood() { curl -sS --noproxy '*' -X POST "$WEATHER/flood/$1"; }`,
     `faucet() { curl -sS --noproxy '*' -X POST "$WEATHER/faucet/$1"; }`,
     FILL,
+    DECIDE,
+    VOTE,
   ].join('\n')
 
 export function writeWorldFiles(folder: string, urls: WorldUrls, examples: string): void {

@@ -1,20 +1,17 @@
 /** What must be true once the city's page has been typed. */
 import { expect } from 'chai'
-import { createPublicClient, erc20Abi, getAddress, http } from 'viem'
-import { splitCsv } from '../../more/guide/members.ts'
-import { readSteps } from '../../more/guide/pages.ts'
-import type { Reader } from '../../more/guide/reader.ts'
-import { calculate, MATCH, SHILLINGS, SUBSIDY } from './delta.ts'
+import { calculate, MATCH, SHILLINGS, SUBSIDY } from './city-amounts.ts'
+import { splitCsv } from './members.ts'
+import { readSteps } from './pages.ts'
+import type { Reader } from './reader.ts'
+import { GIFT_ASSETS, readBalance, readPayouts } from './world.ts'
 
-export const PAGE = 'docs/guide/15-city.md'
-/** What each wallet of the practice world starts with. */
-const GIFT = 10_000_000
-const PEAK_MS = Date.parse('2027-05-03T12:00:00Z')
-const HEAT_CAPITAL = 10_000
+export const CITY = 'docs/guide/4-city.md'
+const PEAK_MS = Date.parse('2028-05-03T12:00:00Z')
 
 const units = (dollars: number) => BigInt(Math.round(dollars * 1e6))
 
-export function checkDelta(reader: () => Reader): void {
+export function checkCity(reader: () => Reader): void {
   const { households, projects, accounts } = calculate()
   const ask = (command: string) => reader().type(command).stdout.trim()
   const readLines = (file: string) =>
@@ -30,23 +27,17 @@ export function checkDelta(reader: () => Reader): void {
     return (phone: string) => distinct.filter(one => `+${one.phone}` === phone).map(one => one.shillings)
   }
 
-  const balanceOf = (who: string) =>
-    createPublicClient({ transport: http(ask('echo $NEXUS_RPC')) }).readContract({
-      address: getAddress(ask('echo $TOKEN')),
-      abi: erc20Abi,
-      functionName: 'balanceOf',
-      args: [getAddress(ask(`echo ${who}`))],
-    })
+  const balanceOf = (who: string) => readBalance(reader(), who)
 
   function readAccount(column: string): number {
-    const [header = [], city = []] = splitCsv(reader().read('report/accounts.csv'))
+    const [header = [], city = []] = splitCsv(reader().read('accounts/accounts.csv'))
     return Number(city[header.indexOf(column)] || Number.NaN)
   }
 
   it('takes the clerk at most 25 commands', () => {
-    const typed = readSteps(PAGE).filter(({ text }) => text.includes('as CLERK'))
+    const typed = readSteps(CITY).filter(({ text }) => text.includes('as CLERK'))
     expect(typed).to.have.length.within(1, 25)
-    for (const { text } of typed) expect(text).to.match(/^as CLERK; nexus [^;#]+$/)
+    for (const { text } of typed) expect(text).to.match(/^as CLERK; nexus [^;#]+(# repeat until)?$/)
   })
 
   it('has warned each household once, and then told it to leave', () => {
@@ -61,7 +52,7 @@ export function checkDelta(reader: () => Reader): void {
   })
 
   it('has paid each phone within seven days of the peak, with the usual challenge window', () => {
-    const payouts = readLines('world/payouts.jsonl')
+    const payouts = readPayouts(reader(), 2028)
     for (const { created } of payouts) expect((Date.parse(created) - PEAK_MS) / 86_400_000).to.be.within(5, 7)
     const paid = listAmounts(
       payouts.map(({ payoutId, phone, amount }) => ({ id: payoutId, phone, shillings: Number(amount) })),
@@ -88,16 +79,24 @@ export function checkDelta(reader: () => Reader): void {
       expect(units(readAccount(column)), column).to.equal(units(dollars))
   })
 
-  it('has paid the award and the projects, and put the dividend into the next round', async () => {
-    const gains = await Promise.all(['$ANA', '$DYKE', '$PUMPS'].map(async who => (await balanceOf(who)) - units(GIFT)))
-    expect(gains).to.deep.equal([100, ...projects].map(units))
-    expect(await balanceOf('$NEXT_ROUND')).to.equal(units(MATCH + accounts.dividend))
+  it('has paid the projects, and put the dividend into the next round', async () => {
+    const gains = await Promise.all(['$DYKE', '$PUMPS'].map(async who => (await balanceOf(who)) - GIFT_ASSETS))
+    expect(gains).to.deep.equal(projects.map(units))
+    const { round } = JSON.parse(ask('nexus rail plan --json 2>/dev/null'))
+    expect(await balanceOf(round)).to.equal(units(MATCH + accounts.dividend))
   })
 
-  it("has the layer's payout in the treasury, and a funded pool against heat", async () => {
+  it("has the layer's payout in the treasury", async () => {
     const { treasury, pools } = JSON.parse(ask('nexus rail plan --json 2>/dev/null'))
-    expect(pools).to.have.keys('flood', 'heat')
-    expect(await balanceOf(treasury)).to.equal(units(accounts.treasury - HEAT_CAPITAL))
+    expect(pools).to.have.keys('flood')
+    expect(await balanceOf(treasury)).to.equal(units(accounts.treasury))
+  })
+
+  it('has given the lender a notice that it can verify', () => {
+    const { status, stdout } = reader().type(
+      'nexus report verify-notice notice --agreement notices/flood-notice-2028.json',
+    )
+    expect(status, stdout).to.equal(0)
   })
 
   it('has left the siren at its level', () => {
