@@ -11,7 +11,7 @@ const SUMS = { '254721000150': 129_000, '254721000250': 64_500, '254721000350': 
 
 const forTown = (page: string) =>
   page
-    .replace(/\b300\b/g, '3')
+    .replace(/\b(300|497)\b/g, '3')
     .replace(/(insured \d+ nxUSD\n)+/, 'insured 2500 nxUSD\n')
     .replace('21,768,750', '…')
     .replace('9 May', '11 Jul')
