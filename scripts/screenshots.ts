@@ -1,6 +1,6 @@
-/** Takes the manual's screenshots, with the tests of the guide and of the desk: `npm run screenshots`. Needs Chromium. */
+/** Takes the manual's screenshots, with the tests of the guide and of the desk: `npm run screenshots`. Needs Chromium, and pngquant to keep the package small. */
 import { execFileSync } from 'node:child_process'
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 
@@ -23,7 +23,7 @@ try {
     stdio: 'inherit',
   })
   for (const [name, taken] of Object.entries(PICTURES))
-    copyFileSync(path.join(folder, `${taken}.png`), `docs/images/${name}.png`)
+    execFileSync('pngquant', ['--force', '--output', `docs/images/${name}.png`, path.join(folder, `${taken}.png`)])
 } finally {
   rmSync(folder, { recursive: true })
 }

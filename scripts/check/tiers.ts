@@ -87,7 +87,7 @@ export const minutes = byFile([
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder,tutorial-installed},package/{install,release}}'],
   [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/{main-job,tour},more/first-run}'],
-  [15, '{deep/{delta,programme,reference-installed},more/{guide,kill,seven-nodes}}'],
+  [15, '{deep/{guide-town,programme,reference-installed},more/{guide,kill,seven-nodes}}'],
 ])
 
 /** Quick files that run a whole network. `--changed` runs them only for the packages that they import themselves. */

@@ -14,6 +14,7 @@ const forTown = (page: string) =>
     .replace(/\b(300|497)\b/g, '3')
     .replace(/(insured \d+ nxUSD\n)+/, 'insured 2500 nxUSD\n')
     .replace('21,768,750', '…')
+    .replace(/^\w+_POOL=…$/m, '$&\nvote')
     .replace('9 May', '11 Jul')
     .replace(' --column place=area', '')
 

@@ -52,11 +52,11 @@ describe('the guide, with the installed package', function () {
 
     listSections('docs/guide/5-govern.md').forEach(follow)
     it('has paid Ben for the true rain, and not for the forged', async () => {
-      const days = readWeather(reader(), '-1.4', '38', 'precipitation_sum')('2029-04-20', '2029-04-30')
+      const days = readWeather(reader(), '-1.4', '38.3', 'precipitation_sum')('2029-04-20', '2029-04-30')
       const tenthsOfMm = days.reduce((total, mm) => total + Math.round(10 * mm), 0)
-      expect(tenthsOfMm).to.be.within(1, 999)
+      expect(tenthsOfMm).to.be.within(1, 499)
       const [{ premiumPercent }] = JSON.parse(reader().read('rain-pool.json')).offers
-      const dollars = 1_000 - tenthsOfMm - 10 * Number(premiumPercent)
+      const dollars = 2 * (500 - tenthsOfMm) - 10 * Number(premiumPercent)
       expect((await readBalance(reader(), '$BEN')) - GIFT_ASSETS).to.equal(BigInt(Math.round(dollars * 1e6)))
     })
 
