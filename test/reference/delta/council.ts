@@ -41,6 +41,7 @@ export function addCouncilHabits(world: City): void {
       return duty?.kind === 'nvm.vote' ? MEETING_HOURS : 0
     })
   habits.set('rail.vote', letter => {
+    expect(letter.duty?.task, 'the subject of a vote').not.to.include('unknown contract')
     const isOpposed = council.opposed.has(`${letter.duty?.action.input['proposal']}`)
     return doDuty(world, letter, { support: isOpposed === (letter.to === council.hostile) ? 'for' : 'against' })
   })

@@ -244,6 +244,28 @@ describe('the duties of a rail', () => {
     expect(await failures(ana)).to.equal('')
   })
 
+  it('name all the money of a proposal, so that a small allowance hides no payment', async () => {
+    const token = world.manifest.assets['nxUSD']
+    const proposal = await proposeCall('RailTreasury', 'setBudget', {
+      asset: token,
+      assets: '9000000000',
+      periodSeconds: 0,
+    })
+    await pass(proposal)
+    const id = operationIdOf(await findProposal(chain(), rail, BigInt(proposal)), rail.governor)
+    const book = { address: railsOf(world.manifest).book, abi: railBookAbi } as const
+    await world.rpc.send(admin, { ...book, functionName: 'consent', args: [rail.timelock, id, zeroHash] })
+    await world.clock.moveTo(await timeOf('proposalEta', proposal))
+    await fulfil(ben, 'rail.execute')
+    const calls = JSON.stringify([
+      { contract: 'RailTreasury', function: 'spend', args: [ana.address, '900000000', zeroHash] },
+      { contract: 'Asset:nxUSD', function: 'approve', args: [stranger.address, '1000000'] },
+    ])
+    const hiding = await act(ana, 'rail.propose', { calls, description: 'A small fee' })
+    expect((await duties(ben)).map(({ task }) => messageText(task)).join()).to.include('901 nxUSD in all')
+    await act(ana, 'rail.cancel', { proposal: hiding })
+  })
+
   it('take as many requests for a member of 50 rails as of 2', async () => {
     async function countRequests(): Promise<number> {
       let count = 0

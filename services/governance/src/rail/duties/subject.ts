@@ -3,11 +3,14 @@ import { amountValue, type Message } from '@nexus/cover/onchain/actions/message'
 import type { Address } from 'viem'
 import type { Network } from '../../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../../decode.ts'
+import { withCarried } from '../../effects/from-arguments.ts'
 import { readMoney } from '../../money.ts'
 import { mainCalls } from '../../nvm/act-names.ts'
 import { describeAct } from '../../nvm/acts.ts'
 import { say as sayOfNvm } from '../../nvm/messages.ts'
 import { powersGiven } from '../../powers/given.ts'
+import { findUnlisted } from '../../sentences/explain.ts'
+import { findArgument } from '../../sentences/fill.ts'
 import type { LoggedProposal } from '../activity.ts'
 import { readBudget } from '../budget.ts'
 import { say } from '../messages.ts'
@@ -36,28 +39,51 @@ function describeRailAct(calls: readonly DecodedCall[]): Message {
   return others.length > 0 ? sayOfNvm('act.more', { act, count: others.length }) : act
 }
 
-/** Payments from the budget name no token. Null if the proposal does anything else, which could change that token. */
-async function readSpending(network: Network, rail: LoggedProposal['rail'], calls: readonly DecodedCall[]) {
-  const isSpending = calls.every(call => call.to === rail.treasury && call.function?.startsWith('spend('))
-  const budget = isSpending ? await readBudget(network, rail) : null
-  if (!budget) return null
-  return calls.map(({ args: [to, assets] }) => ({
+const SPENDS_BUDGET = /^(spend|deposit|subsidise|openRound|fundRound)\(/
+
+/** All of it or none, since a small amount must not stand for a large one. Calls on the budget name no token, and a new budget can change it. */
+async function readAllMoney(network: Network, rail: LoggedProposal['rail'], calls: readonly DecodedCall[]) {
+  const ofTreasury = calls.flatMap(withCarried).filter(({ to }) => to === rail.treasury)
+  const spending = ofTreasury.filter(call => SPENDS_BUDGET.test(call.function ?? ''))
+  const named = await readMoney(network, calls)
+  if (spending.length === 0) return named
+  const budget = ofTreasury.some(call => call.function?.startsWith('setBudget('))
+    ? null
+    : await readBudget(network, rail)
+  if (!budget) return []
+  const spent = spending.map(call => ({
     asset: budget.asset.address,
     token: budget.asset,
-    to: to?.value as Address, // as `spend` has them
-    assets: assets?.value as bigint,
+    to: findArgument(call, 'to') as Address | undefined, // only `spend` has it
+    assets: findArgument(call, 'assets') as bigint, // each has it
   }))
+  // What the timelock gets and passes on, such as a layer's premium, counts once.
+  return [
+    ...named,
+    ...spent.filter(({ to, assets }) => to !== rail.timelock || !named.some(one => one.assets === assets)),
+  ]
 }
 
-export async function readSubject(network: Network, { rail, created }: LoggedProposal): Promise<Message> {
-  const calls = await decodeCalls(asRailReads(network.manifest, rail), created.calls)
+/** The manifest lists no round. */
+async function decodeWithRounds(network: Network, { rail, created }: LoggedProposal): Promise<DecodedCall[]> {
+  const reading = asRailReads(network.manifest, rail)
+  const calls = await decodeCalls(reading, created.calls)
+  const { contracts } = await findUnlisted(network, reading.contracts, calls)
+  const rounds = contracts.filter(({ name }) => name === 'QuadraticRound')
+  return rounds.length === 0
+    ? calls
+    : decodeCalls({ ...reading, contracts: [...reading.contracts, ...rounds] }, created.calls)
+}
+
+export async function readSubject(network: Network, proposal: LoggedProposal): Promise<Message> {
+  const calls = await decodeWithRounds(network, proposal)
   const act = describeRailAct(calls)
-  const money = (await readSpending(network, rail, calls)) ?? (await readMoney(network, calls))
+  const money = await readAllMoney(network, proposal.rail, calls)
   const [first] = money
   if (!first || money.some(({ asset }) => asset !== first.asset)) return act
   const total = money.reduce((sum, { assets }) => sum + assets, 0n)
   const amount = amountValue(total, first.token)
-  return money.every(({ to }) => to === first.to)
+  return first.to && money.every(({ to }) => to === first.to)
     ? say('actAmount', { act, amount, account: { account: first.to } })
     : say('actTotal', { act, amount })
 }
