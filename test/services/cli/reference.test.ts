@@ -45,7 +45,7 @@ describe('the help of each command', () => {
     const lines = blocks.flatMap(text => text.split('\n')).filter(line => line.startsWith('nexus '))
     expect(lines).to.have.length.above(25)
     for (const line of lines) {
-      const [, group = '', ...args] = words(line.replace(/ > .*$/, ''))
+      const [, group = '', ...args] = words(line.replace(/ +[>#] .*$/, ''))
       const top = (await commands[group]?.load())?.command()
       const name = top?.commands.length ? args.shift() : undefined
       const command =
