@@ -79,6 +79,19 @@ async function readTreasury(chain: Chain, blocks: Blocks, { treasury }: RailFact
   }
 }
 
+/** A layer without an index returns its premium to all its holders. */
+export function shareOfRefund(
+  { coverId, sumInsuredAssets }: { coverId: Hex; sumInsuredAssets: bigint },
+  covers: readonly Pick<Facts['covers'][number], 'id' | 'sumInsuredAssets'>[],
+  money: readonly Pick<MoneyFact, 'cover' | 'kind' | 'assets'>[],
+): bigint {
+  const refundAssets = sum(money.filter(({ cover, kind }) => cover === coverId && kind === 'premium due back'))
+  if (refundAssets === 0n) return 0n
+  const soldAssets = covers.find(({ id }) => id === coverId)?.sumInsuredAssets
+  if (!soldAssets) throw new Error(`the layer ${coverId} has a refund, but no sum insured`)
+  return (refundAssets * sumInsuredAssets) / soldAssets
+}
+
 /** @param money of one token */
 async function readCoverAccounts(
   chain: Chain,
@@ -143,6 +156,7 @@ async function readCoverAccounts(
     const dueBy = (some: typeof readings) => (layer.sumInsuredAssets * (some.at(-1)?.args.payoutWad ?? 0n)) / WAD
     accounts.ceded += dueBy(readings) - dueBy(readings.filter(({ blockNumber }) => blockNumber < blocks.first))
     if (isInPeriod(layer)) accounts['ceded premium'] += layer.premiumAssets
+    accounts['ceded premium'] -= shareOfRefund(layer, covers, money.filter(isInPeriod))
   }
   return { ...accounts, net: accounts.gross - accounts.ceded }
 }
