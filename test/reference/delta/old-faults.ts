@@ -3,7 +3,7 @@ import type { OldFault } from '../engine/run.ts'
 export const OLD_FAULTS: Record<string, OldFault> = {
   /** Observatories tried only the window of last midnight, which gauges have not delivered. So a flood was paid after its season. */
   'flood-paid-late': {
-    seed: 1,
+    seed: 14,
     troubles: [],
     patches: [['evidence/src/observatory/interim', 'now - delay', 'now']],
     caughtAt: '2027: pay for the flood',

@@ -93,10 +93,9 @@ export async function giveNotice(world: City, year: number): Promise<void> {
 export async function closeSeason(world: City, year: number): Promise<void> {
   const { schedule, losses } = world
   const { hasGaps, shortfall } = computeSeason(schedule, year)
-  const { failures } = findFlood(schedule, year)
-  if (shortfall !== 0 && failures.size > 0)
+  if (shortfall !== 0)
     losses.push(
-      `After ${[...failures.values()].map(one => one.kind).join(' and ')}, the covers of ${year} paid ${usdc(Math.abs(shortfall))} ${shortfall > 0 ? 'less' : 'more'} than by the river`,
+      `Because gauges had failed, moved or lied, the covers of ${year} paid ${usdc(Math.abs(shortfall))} ${shortfall > 0 ? 'less' : 'more'} than by the river`,
     )
   for (const day of hasGaps ? ['07-04', '07-31'] : ['07-04']) {
     await passTime(world, `${year}-${day}T00:01Z`)

@@ -18,7 +18,7 @@ import { auditWarnings, warnOfFlood } from './warning.ts'
 import { type City, openCity } from './world.ts'
 
 const SEASON: Record<string, (world: City, year: number) => unknown> = {
-  begin: (world, year) => passTime(world, `${year}-01-10`),
+  begin: (world, year) => passTime(world, `${year}-01-05`),
   'face a hostile seat': meetHostileSeat,
   'change members': meetMembers,
   'open the pools': openPools,
