@@ -18,6 +18,8 @@ export const GAUGE_ALARMS: Partial<Record<string, string>> = {
   'gateway-offline': 'silent',
   'gauge-stuck': 'frozen',
 }
+/** A forged level can look like one in feet. The tide decides whether it does. */
+export const FORGERY_ALARM = 'scale'
 const MAX_REPAIR_DAYS = 30
 
 export const startStation = (world: City): Promise<void> =>
@@ -47,6 +49,7 @@ export async function breakGauges(world: City, year: number): Promise<void> {
     if (alarm === 'silent') gauge.cutOffMs = peakMs - 9 * HOUR_MS
     if (kind === 'gauge-stuck') gauge.falseCm = () => USUAL_CM
     if (kind === 'hostile-owner') gauge.falseCm = ms => (ms < beginMs + DAY_MS ? FORGED_CM : undefined)
+    if (kind === 'hostile-owner') allowAlarms(world, [FORGERY_ALARM], MAX_REPAIR_DAYS)
     if (kind === 'gauge-moved') {
       river.offsetsCm[name] += UPSTREAM_CM
       await announceGauge(world, name, '--moved')
