@@ -131,7 +131,7 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
   for (let round = 1; await isAnybodyOwed(world); round++) {
     expect(round, 'rounds of orders for one payout').to.be.at.most(3)
     // She knows that a refused or held payment is still owed, and finds it on her list.
-    if (round === 1 && beganMs) await hear(world, 'officer', 'payments.order')
+    if (round === 1 && beganMs && !isStranded(schedule, year)) await hear(world, 'officer', 'payments.order')
     else
       await waitUntil(world, "the officer's duty", async () =>
         expect((await listDuties(world, 'officer')).map(one => one.kind)).to.include('payments.order'),
@@ -149,6 +149,7 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
     const { covers } = pawapay.wallet
     const empty = meetOnce(world, 'empty-wallet', year)
     if (has(schedule, 'late-answers', 'reversed-answers')) allowAlarms(world, ['payments-unconfirmed'], 3)
+    if (has(schedule, 'reversed-answers')) allowAlarms(world, ['payments-refused'], 3)
     if (empty) {
       allowAlarms(world, ['payments-refused'], 6)
       const last = pawapay.payouts.size + (empty.target % Math.min(10, orders))
