@@ -1,5 +1,6 @@
+import solc from 'solc'
 import { init, killThreads } from 'z3-solver'
-import { solc } from '../../scripts/solc.ts'
+import '../../scripts/solc.ts'
 
 /** The prover's answer to one query: that the negation of what is claimed has no model (`unsat`), has one, or it gave up. */
 export type Verdict = 'unsat' | 'sat' | 'unknown'

@@ -1,10 +1,12 @@
 /** A block explorer with Etherscan's API for source verification (https://docs.etherscan.io/api-reference/endpoint/verifysourcecode). */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { type Address, createPublicClient, http } from 'viem'
-import { solc } from '../../../scripts/solc.ts'
+
+const solc: { compile(input: string): string; version(): string } = createRequire(import.meta.url)('solc')
 
 export interface Explorer {
   url: string

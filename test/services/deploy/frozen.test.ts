@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { contracts, isFrozen } from '@nexus/chain/contracts'
 import { compiledAs, standardInput } from '@nexus/deploy/network/sources'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
-import { solc } from '../../../scripts/solc.ts'
 
 /** SHA-256 of the files in services/chain. They never change. */
 const HASHES: Record<string, string> = {
@@ -55,6 +55,7 @@ describe('the frozen contracts', () => {
   // The quickest one in every run; all of them take about a minute.
   for (const name of process.env['NEXUS_DEEP'] ? names : ['CoverLosses'])
     it(`have a source that compiles to the artifact: ${name} (long)`, () => {
+      const solc = createRequire(import.meta.url)('solc') as { compile(input: string): string; version(): string }
       const { contract, compiler } = compiledAs(name)
       expect(`v${solc.version()}`).to.contain(compiler)
       const [source = ''] = contract.split(':')

@@ -1,16 +1,17 @@
 import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { readCompiler } from '@nexus/chain/compiler'
 import { matchCode } from '@nexus/deploy/network/code'
 import { standardInput } from '@nexus/deploy/network/sources'
 import { expect } from 'chai'
 import { bytesToHex, hexToBytes } from 'viem'
-import { solc } from '../../../scripts/solc.ts'
 
 const artifact = (name: string) =>
   JSON.parse(readFileSync(`services/chain/generated/artifacts/${name}.json`, 'utf8')) as { bytecode: `0x${string}` }
 
 describe('the sources of a deployment', () => {
   it('give the code that is deployed, byte for byte', () => {
+    const solc = createRequire(import.meta.url)('solc') as { compile(input: string): string }
     const { contracts } = JSON.parse(solc.compile(JSON.stringify(standardInput('EffectsGuard'))))
     const { evm } = contracts['project/contracts/governance/rail/EffectsGuard.sol'].EffectsGuard
     expect(`0x${evm.bytecode.object}`).to.equal(artifact('EffectsGuard').bytecode)
