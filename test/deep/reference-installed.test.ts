@@ -1,4 +1,5 @@
 import { expect } from 'chai'
+import { delta } from '../reference/delta/programme.ts'
 import { runProgramme } from '../reference/engine/run.ts'
 import { maize } from '../reference/maize/programme.ts'
 
@@ -16,9 +17,14 @@ const TROUBLES = [
   'top-up',
 ]
 
-describe('the reference programme, with 3 districts and 50 farmers', () => {
-  it('leaves everybody what the checker says after two bad years', async () => {
+describe('the reference programmes, at their small size', () => {
+  it('leave everybody in the maize programme what the checker says after two bad years', async () => {
     const { struck } = await runProgramme(maize, 1, { troubles: TROUBLES })
     expect(struck).to.have.members(TROUBLES)
+  })
+
+  it('leave everybody in the delta city what the checker says', async () => {
+    const { struck } = await runProgramme(delta, 3, { troubles: ['gauge-stuck'] })
+    expect(struck).to.deep.equal(['gauge-stuck'])
   })
 })
