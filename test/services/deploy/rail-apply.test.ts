@@ -286,6 +286,7 @@ describe("a rail's file, applied (long)", () => {
         await world.rpc.client.getContractEvents({ ...pools(), eventName: 'PoolOpened', fromBlock: 0n }),
       ).to.have.length(3)
       expect(left.register).to.equal(register)
+      expect(left.warnings.join()).to.include('residents.secret is not here')
       const deposits = await Promise.all(Object.values(left.pools).map(id => held(BigInt(`${id}`))))
       expect(deposits).to.deep.equal([6_000n * UNIT, 900n * UNIT])
       const { endorsements, rounds, proposals } = await clerk.show()
@@ -303,9 +304,7 @@ describe("a rail's file, applied (long)", () => {
       }
       await write({ ...onlyPlan, year: 2019 })
       const renamed = await clerk.plan()
-      expect(renamed.warnings.join())
-        .to.include('no playbook flood any more')
-        .and.include('residents.secret is not here')
+      expect(renamed.warnings.join()).to.include('no playbook flood any more')
       expect(JSON.stringify([renamed.changes, renamed.votes])).not.to.include('pool early')
       await write({ ...onlyPlan, year: 2020 })
       const next = await clerk.plan()
