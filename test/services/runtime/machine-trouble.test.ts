@@ -9,6 +9,7 @@ import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { restartOnClockReset } from '@nexus/runtime/clock-reset'
 import { createLog, silentLog } from '@nexus/runtime/log'
+import { PATIENT, paced } from '@nexus/runtime/rate-limit'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { eventually } from '../../support/process.ts'
@@ -75,6 +76,16 @@ describe('a service whose clock is set', () => {
     }
     await service.stop()
     expect(events.join(' ')).to.equal('start 86400 -60 -61 stop start 0 stop')
+  })
+
+  it('does not hold its requests until the wrong time has come', async () => {
+    let nowMs = Date.parse('2027-03-01T03:00Z')
+    const slept: number[] = []
+    const ask = paced(async () => {}, { nowMs: () => nowMs, sleep: async ms => void slept.push(ms) }, PATIENT)
+    await ask()
+    nowMs = Date.parse('2027-03-01T00:00Z')
+    await ask()
+    expect(slept).to.deep.equal([])
   })
 
   it('dates the transactions of the future to the present, in their order', () => {
