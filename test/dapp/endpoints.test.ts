@@ -96,12 +96,14 @@ describe('the endpoints of a page', () => {
   it('are asked first if they have newer blocks', async () => {
     const [old, current] = await Promise.all([serve(() => '0x10'), serve(() => '0x100')])
     const ask = open(old, current)
-    expect(await ask('eth_blockNumber')).to.equal('0x10')
-    while (current.bodies.length === 0) await ask('eth_call') // until all were compared
-    while ((await ask('eth_blockNumber')) !== '0x100');
-    old.bodies.length = 0
-    await ask('eth_call')
-    expect(old.bodies).to.deep.equal([])
+    expect(await ask('eth_call')).to.equal('0x100')
+    expect(old.bodies.flat().map(({ method }) => method)).to.deep.equal(['eth_blockNumber'])
+  })
+
+  it('do not wait for a spare one that hangs', async () => {
+    const [works, hangs] = await Promise.all([serve(() => '0x1'), serve(() => undefined)])
+    const { request } = endpoints([works.url, hangs.url], undefined, 2 ** 30)({})
+    expect(await request({ method: 'eth_call' })).to.equal('0x1')
   })
 
   it('are asked for what another one does not have yet', async () => {

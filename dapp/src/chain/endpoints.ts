@@ -65,6 +65,8 @@ function retryingTimeouts(ask: Ask): Ask {
 /** An endpoint can answer well and be behind. So often, all of them are asked for their newest block. */
 const COMPARE_EVERY_MS = 60_000
 const FEW_BEHIND = 5
+/** The first reads wait for that comparison, but only so long after its first answer. */
+const COMPARE_GRACE_MS = 500
 
 /**
  * Asks the endpoint that answered last. The next one is asked at once if that fails or does not have something, and soon if it hangs.
@@ -73,15 +75,22 @@ export function endpoints(urls: readonly string[], deployedAtBlock?: number, tim
   const all = urls.map(url => withEvents(slowingDown(askOf(url, timeoutMs)), url, deployedAtBlock))
   let preferred = 0
   let comparedAt = 0
-  async function compare(): Promise<void> {
+  let firstComparison: Promise<unknown> | undefined
+  function compare(): Promise<unknown> {
     comparedAt = Date.now()
-    const numbers = await Promise.all(all.map(ask => ask({ method: 'eth_blockNumber' }).then(Number, () => 0)))
-    const newest = Math.max(...numbers)
-    if (newest - (numbers[preferred] ?? 0) > FEW_BEHIND) preferred = numbers.indexOf(newest)
+    const asked = all.map(ask => ask({ method: 'eth_blockNumber' }).then(Number, () => 0))
+    const chosen = Promise.all(asked).then(numbers => {
+      const newest = Math.max(...numbers)
+      if (newest - (numbers[preferred] ?? 0) > FEW_BEHIND) preferred = numbers.indexOf(newest)
+    })
+    return Promise.race([chosen, Promise.race(asked).then(() => systemClock.sleep(COMPARE_GRACE_MS))])
   }
-  const request = (wanted: RpcRequest) => {
-    const isDue = wanted.method === 'eth_blockNumber' && Date.now() - comparedAt > COMPARE_EVERY_MS
-    if (all.length > 1 && isDue) void compare()
+  const request = async (wanted: RpcRequest) => {
+    if (all.length > 1 && wanted.method !== 'eth_chainId') {
+      firstComparison ??= compare()
+      await firstComparison
+      if (wanted.method === 'eth_blockNumber' && Date.now() - comparedAt > COMPARE_EVERY_MS) void compare()
+    }
     return new Promise<unknown>((resolve, reject) => {
       const start = preferred
       let [begun, done, isOver] = [0, 0, false]
