@@ -29,12 +29,15 @@ export const listAlarms = ({ post }: World): Letter[] =>
     ({ state, remedy, kind }) => state !== 'ended' && (remedy || ['unreadable', 'not-told'].includes(kind)),
   )
 
-export async function auditAlarms(world: World): Promise<void> {
+export function refuseFalseAlarms(world: World): void {
   const isTrue = ({ kind, atMs }: Letter) =>
     world.trueAlarms.some(({ codes, fromMs, toMs }) => codes.includes(kind) && fromMs <= atMs && atMs <= toMs)
   const unfounded = listAlarms(world).filter(one => !isTrue(one))
   const lines = unfounded.map(({ atMs, kind, message }) => `${new Date(atMs).toISOString()} ${kind}: ${message}`)
   if (lines.length > 0) expect.fail(`false alarms:\n${lines.join('\n')}`)
+}
+
+export async function auditAlarms(world: World): Promise<void> {
   await waitUntil(world, 'every alarm to end', async () => {
     const open = (await readStatus(world)).alarms.filter(
       ({ code }) => !world.trueAlarms.some(one => one.toMs === Number.POSITIVE_INFINITY && one.codes.includes(code)),

@@ -14,7 +14,7 @@ const command = process.argv.slice(2).join(' ')
 const isHonest = /operator-4(-g2)?\//.test(command)
 const MIN_LONG_SLEEP_MS = 500
 const NEVER_MS = 2 ** 31 - 1
-/** Sleeps of a service's loops. Timeouts of requests keep to real time. */
+/** Sleeps of a service's loops. Timeouts of requests, and the pauses between them, keep to real time. */
 const sleeps = new Map()
 
 function followCalendar() {
@@ -33,7 +33,7 @@ function followCalendar() {
   }
   const { setTimeout: set, clearTimeout: clear } = globalThis
   globalThis.setTimeout = (callback, ms, ...args) => {
-    const isSleep = callback.name === 'done' && ms >= MIN_LONG_SLEEP_MS
+    const isSleep = callback.name === 'done' && ms >= MIN_LONG_SLEEP_MS && !new Error().stack.includes('/rate-limit.js')
     const timer = set(callback, isSleep && clock === 'stepped' ? NEVER_MS : ms, ...args)
     if (isSleep) sleeps.set(timer, { callback, endsAt: trueNow() + ms })
     return timer
@@ -89,6 +89,14 @@ function shareDerivedKeys() {
   syncBuiltinESMExports()
 }
 
+function tuneV8() {
+  // V8 takes a process between two ticks for idle. It compacts its heap again and again, and drops code that the next tick needs.
+  setFlagsFromString(`--gc-memory-reducer-start-delay-ms=${NEVER_MS} --no-flush-bytecode`)
+  if (!process.env.MACHINE_IS_SMALL) return
+  // Most functions of a short run never repay their optimisation, and nobody measures its memory.
+  setFlagsFromString('--invocation-count-for-turbofan=100000 --heap-growing-percent=200')
+}
+
 /** See old-faults.ts. */
 function loadPatched(url, context, load) {
   const loaded = load(url, context)
@@ -104,10 +112,7 @@ if (patches) registerHooks({ load: loadPatched })
 // A pack's own code runs without access to files.
 if (!process.permission && isMainThread) {
   if (clock !== 'real') followCalendar()
-  // V8 takes a process between two ticks for idle, and compacts its heap again and again.
-  setFlagsFromString(`--gc-memory-reducer-start-delay-ms=${NEVER_MS}`)
-  // Most functions of a short run never repay their optimisation.
-  setFlagsFromString('--invocation-count-for-turbofan=30000')
+  tuneV8()
   shareDerivedKeys()
   recordUsage()
   if (crashMs) setTimeout(() => process.kill(process.pid, 'SIGKILL'), Number(crashMs)).unref()

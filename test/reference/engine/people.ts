@@ -14,8 +14,6 @@ import { meet, type World } from './world.ts'
 
 const TRY_AGAIN = 75
 const MAX_ATTEMPTS = 10
-/** With more people, each command has its own process, so that its memory is measured. */
-const MAX_PEOPLE_FOR_SHARED_PROCESS = 1_000
 /** These make certificates, which TLS checks by the real clock. */
 const NEEDS_REAL_CLOCK = /^(deploy|node join) /
 
@@ -42,7 +40,7 @@ export async function addPerson(world: World, who: string, units = 0): Promise<A
 
 /** Runs a command of the installed package, which may fail. As in a shell, the line can begin with variables. */
 export async function attempt(world: World, line: string, who?: string): Promise<Ran> {
-  const { network, computers, schedule } = world
+  const { network, computers } = world
   const [, variables = '', command = ''] = /^((?:[A-Z_]+=\S* )*)(.*)$/s.exec(line) ?? []
   const clock = NEEDS_REAL_CLOCK.test(command) ? 'real' : 'running'
   const env: NodeJS.ProcessEnv = {
@@ -53,7 +51,7 @@ export async function attempt(world: World, line: string, who?: string): Promise
     ...(who && { NEXUS_KEYSTORE: `${who}/keystore.json`, NEXUS_PASSPHRASE: `${who}/passphrase` }),
   }
   const [args, cwd] = [words(command), network.file('')]
-  const isAlone = env['MACHINE_CRASH_MS'] || schedule.people > MAX_PEOPLE_FOR_SHARED_PROCESS
+  const isAlone = env['MACHINE_CRASH_MS'] || !env['MACHINE_IS_SMALL']
   const ran = await inRealTime(
     world,
     isAlone ? network.installed.run(args, { cwd, env }) : computers[clock].run(args, cwd, env),

@@ -1,5 +1,6 @@
 /** Runs a programme with the installed package. */
 import { cpSync, rmSync } from 'node:fs'
+import { refuseFalseAlarms } from './alarms.ts'
 import { measureRun } from './figures.ts'
 import type { Schedule } from './troubles.ts'
 import type { World } from './world.ts'
@@ -55,6 +56,7 @@ export async function runStep<W extends World>(world: W, [name, step]: Step<W>):
   world.note(`step: ${name}`)
   await step(world)
   for (const follow of world.afterStep) if (await follow()) world.afterStep.delete(follow)
+  refuseFalseAlarms(world)
 }
 
 /** @throws if anybody ends with another amount than the checker says, nobody is told of what is due, or an alarm is false */

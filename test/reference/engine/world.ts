@@ -21,6 +21,8 @@ const DAILY_BLOCKS = 100
 export const MAX_OPERATORS = 12
 /** The endpoint is no archive node. At the full size, anvil needs 18 GB for the states of so many blocks. */
 const STATE_BLOCKS = 256
+/** With more people, each command has its own process, and memory is measured as users would find it. */
+const MAX_PEOPLE_OF_SMALL_RUN = 1_000
 
 /** The calendar stops at it. */
 export interface Appointment {
@@ -41,6 +43,7 @@ export async function openWorld<S extends Schedule>(schedule: S, env: NodeJS.Pro
   await chain.mineAt(Date.parse(FIRST_DAY))
   const endpoints = chain.endpoints.slice(0, has(schedule, ...ENDPOINT_FAULTS) ? 2 : 1)
   Object.assign(network.env, env, { NEXUS_LOCAL_RATE_LIMIT: 'off', NEXUS_RPC: endpoints.map(one => one.url).join() })
+  if (schedule.people <= MAX_PEOPLE_OF_SMALL_RUN) network.env['MACHINE_IS_SMALL'] = '1'
   const calendar = openCalendar(network, chain, FIRST_DAY)
   const note = (line: string) =>
     appendFileSync(network.file('story.log'), `${new Date(calendar.nowMs()).toISOString().slice(0, 16)} ${line}\n`)
