@@ -98,7 +98,7 @@ export const saleText = ({ sale, suspension, saleEndsAt, capacityAssets, pool }:
   ({
     upcoming: `from ${at(pool.startsAt)} until ${at(saleEndsAt)}${suspension ? `, but ${SUSPENSIONS[suspension]}` : ''}`,
     'on-sale': `until ${at(saleEndsAt)}; ${amountText(capacityAssets, pool.asset)} can still be insured`,
-    'sold-out': `sold out; it ends on ${at(saleEndsAt)}`,
+    'sold-out': `${pool.capitalAssets > 0n ? 'sold out' : 'the pool has no capital'}; it ends on ${at(saleEndsAt)}`,
     suspended: `suspended: ${suspension && SUSPENSIONS[suspension]}`,
     closed: 'closed',
   })[sale]
