@@ -189,8 +189,21 @@ describe('the statement of an operator', () => {
     expect(await has()).to.equal(false)
     scope.observatoryCalled()
     expect(await has()).to.equal(true)
-    pass(7_200_000)
+    pass(3_600_000)
+    expect(await has()).to.equal(true)
+    pass(3_600_000)
     expect(await has()).to.equal(false)
+    scope.observatoryCalled()
+    expect(await has()).to.equal(true)
+  })
+
+  it('does not take its own outages for the end of the observatory', async () => {
+    const { scope, pass } = relayer({}, [])
+    for (const days of [3, 2]) {
+      scope.observatoryCalled()
+      pass(days * 86_400_000)
+      expect(await readStatement(await scope.statement(), expected)).to.include({ hasObservatory: true })
+    }
   })
 })
 

@@ -28,7 +28,7 @@ import type { RelayerConfig } from './config.ts'
 import type { State } from './state.ts'
 
 const HOUR_MS = 3_600_000
-/** When an observatory last asked for the scope, in unix milliseconds. */
+/** When an observatory last asked for the scope, in unix milliseconds. It is 0 once that one counts as gone. */
 const OBSERVATORY_CURSOR = 'observatory-seen'
 
 export interface ScopeDeps {
@@ -61,6 +61,18 @@ export function openScope(deps: ScopeDeps): RelayerScope {
   const { clock, operator, privateKey } = identity
   const scope = scopeOf(config, catalogue)
   let signed: { hasObservatory: boolean; atMs: number; bytes: Uint8Array } | undefined
+  let missed: { seenAtMs: number; sinceMs: number } | undefined
+
+  /** Sales stop without an observatory. After an hour of silence it gets another, because this relayer may itself have been down. */
+  function isObserved(nowMs: number): boolean {
+    const seenAtMs = state.cursor(OBSERVATORY_CURSOR)
+    if (!seenAtMs) return false
+    if (nowMs - seenAtMs < HOUR_MS) return true
+    if (missed?.seenAtMs !== seenAtMs) missed = { seenAtMs, sinceMs: nowMs }
+    if (nowMs - missed.sinceMs < HOUR_MS) return true
+    state.setCursor(OBSERVATORY_CURSOR, 0)
+    return false
+  }
 
   /** Policies of the first book are left out: its underwriters were approved, and their packs were always made by hand. */
   async function soldCovers({ to }: FeedWindow): Promise<SoldWindow[]> {
@@ -123,7 +135,7 @@ export function openScope(deps: ScopeDeps): RelayerScope {
     },
     async statement() {
       const nowMs = clock.nowMs()
-      const hasObservatory = nowMs - (state.cursor(OBSERVATORY_CURSOR) ?? -Infinity) < 2 * HOUR_MS
+      const hasObservatory = isObserved(nowMs)
       if (signed?.hasObservatory !== hasObservatory || Math.abs(nowMs - signed.atMs) >= DAY_MS) {
         const { chainId, registry } = config.chain
         const fields = { chainId, registry, operator, statedAt: Math.floor(nowMs / 1_000), hasObservatory, scope }
