@@ -107,7 +107,7 @@ const shortFaults: Record<(typeof SHORT_FAULTS)[number], ShortFault> = {
   },
   'endpoint-down': { alarms: UNREAD_CHAIN, begin: world => breakEndpoints(world, { kind: 'down' }) },
   'lagging-replica': {
-    alarms: UNREAD_CHAIN,
+    alarms: [...UNREAD_CHAIN, 'finality-unknown'],
     begin: (world, { target }) =>
       breakEndpoints(
         world,

@@ -45,7 +45,7 @@ function followCalendar() {
   watch(`${folder}/clock`, () => {
     calendar = readCalendar()
     // Two observatories would otherwise look at the same instant, which real ones seldom do.
-    if (/2(-g2)?-observatory\//.test(command) && calendar.isFirstLook) return
+    if (/-2(-g2)?-observatory\//.test(command) && calendar.isFirstLook) return
     for (const { callback, endsAt } of [...sleeps.values()]) if (endsAt <= trueNow()) callback()
   }).unref()
 }

@@ -123,7 +123,7 @@ async function letPeopleAct(world: World): Promise<void> {
   }
 }
 
-/** A line that repeats is no step. Relayers publish their scopes every day. */
+/** A line that repeats is no step. Nor is publishing, which ends a job. */
 function countLoggedSteps({ network, machines }: World): number {
   const read = (name: string) => readFileSync(network.file(`${name}.log`), 'latin1')
   return sum(
@@ -131,7 +131,7 @@ function countLoggedSteps({ network, machines }: World): number {
       name =>
         new Set(
           read(name)
-            .matchAll(/^\{"level":"info","time":"[^"]*"(?!.*"scopes\/)(.*)/gm)
+            .matchAll(/^\{"level":"info","time":"[^"]*"(?!.*"msg":"published")(.*)/gm)
             .map(([, rest]) => rest),
         ).size,
     ),
@@ -139,12 +139,8 @@ function countLoggedSteps({ network, machines }: World): number {
 }
 
 function noteProgress(world: World): void {
-  const { chain, pawapay, post, pace } = world
-  const progress =
-    countLoggedSteps(world) +
-    chain.transactions +
-    pawapay.wallet.transactions().length +
-    post.letters.filter(one => !one.duty).length
+  const { chain, pawapay, pace } = world
+  const progress = countLoggedSteps(world) + chain.transactions + pawapay.wallet.transactions().length
   if (progress !== pace.progress) [pace.progress, pace.quietTicks] = [progress, 0]
 }
 

@@ -23,7 +23,9 @@ export async function appointArbiters(world: World): Promise<void> {
       to,
     ),
   )
-  habits.set('complaint.revealVote', ({ to, duty }) =>
-    run(world, `dispute reveal ${duty?.action.input['aepId']} --file ${to}/vote.json --yes`, to),
-  )
+  habits.set('complaint.revealVote', async ({ to, duty }) => {
+    // Another letter must follow when she can.
+    if (duty?.task.includes('once all have voted')) return
+    await run(world, `dispute reveal ${duty?.action.input['aepId']} --file ${to}/vote.json --yes`, to)
+  })
 }
