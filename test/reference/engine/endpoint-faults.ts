@@ -1,10 +1,12 @@
 /** The first of two endpoints fails for days. The programme must go on meanwhile. */
+
 import { type Answer, passOnTo } from '@nexus/practice/sandbox/faulty-endpoint'
 import { expect } from 'chai'
 import { FINALITY_BLOCKS } from '../../support/miner.ts'
 import { startPlainNode } from '../../support/plain-node.ts'
 import { allowAlarms } from './alarms.ts'
 import { DAY_MS } from './calendar.ts'
+import { waitUntil } from './time.ts'
 import type { ENDPOINT_FAULTS, Trouble } from './troubles.ts'
 import { GENESIS_DAY, type World } from './world.ts'
 
@@ -47,8 +49,10 @@ export async function breakFirstEndpoint(world: World, kind: keyof typeof detour
   chain.detour = await detours[kind](world, trouble)
   world.afterStep.add(async () => {
     if (calendar.nowMs() < beganMs + MIN_DAYS * DAY_MS) return false
-    const isTold = post.letters.some(one => one.kind === 'endpoint-failing' && one.atMs > beganMs)
-    if (kind !== 'index-lost') expect(isTold, `whether anybody was told of ${kind}`).to.equal(true)
+    const isTold = () => post.letters.some(one => one.kind === 'endpoint-failing' && one.atMs > beganMs)
+    // The node may have been down until now.
+    if (kind !== 'index-lost')
+      await waitUntil(world, `anybody to be told of ${kind}`, () => expect(isTold()).to.equal(true), 0.1)
     chain.detour = undefined
     endAlarms()
     world.note(`over: ${kind}`)

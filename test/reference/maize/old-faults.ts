@@ -16,7 +16,7 @@ export const OLD_FAULTS: Record<string, OldFault> = {
     troubles: ['quota-spent'],
     patches: [['runtime/src/node/checks', '[...ofChains,', '[']],
     caughtAt: '2027: sowing',
-    because: /anybody was told of quota-spent/,
+    because: /anybody to be told of quota-spent/,
   },
   /** A day without a value counted as dry, and paid. */
   'gaps-are-dry': {
