@@ -2,10 +2,10 @@
 import { rmSync } from 'node:fs'
 import { unlockKeystore } from '@nexus/runtime/keystore'
 import { expect } from 'chai'
-import { erc20Abi } from 'viem'
+import { erc20Abi, parseEther } from 'viem'
 import { allowAlarms, hearAlarm } from '../engine/alarms.ts'
 import { applyNetwork, describeOperator, readStatus, usdc } from '../engine/network.ts'
-import { attempt, doDuty, openWallet, run } from '../engine/people.ts'
+import { attempt, doDuty, keyOf, openWallet, run } from '../engine/people.ts'
 import { kill } from '../engine/processes.ts'
 import { meetHostileSeat, NEVER } from '../engine/seats.ts'
 import { waitUntil } from '../engine/time.ts'
@@ -48,7 +48,10 @@ async function robService(world: World, name: string): Promise<void> {
   world.losses.push(`a thief took the gas and ${usdc(Number(units))} of ${name}, as the holder of a key can`)
   allowAlarms(world, ['gas-low', 'no-ether', 'premiums-unfunded'])
   await hearAlarm(world, 'gas-low', 'replace its key')
-  await applyNetwork(world, { revokedKeys: [address] })
+  const printed = JSON.stringify(await applyNetwork(world, { revokedKeys: [address] }))
+  if (!printed.includes(`send ${address} money for gas`)) return
+  await openWallet(world, keyOf('admin')).sendTransaction({ to: address, value: parseEther('0.01'), chain: null })
+  await applyNetwork(world)
 }
 
 const afterSale: Partial<Record<Trouble['kind'], (world: World, season: Season) => unknown>> = {
