@@ -74,13 +74,25 @@ export async function propose(world: World, command: string, seat = 0): Promise<
   return effects.decisionId
 }
 
-/** Until it is executed, or vetoed if the seats oppose it. */
+/** A veto of a seat that had agreed can take the quorum away. The vote then lapses. */
+async function hasFailed(world: World, id: string): Promise<boolean> {
+  if (await hasEnded(world, id, 'DecisionKilled')) return true
+  const deadlines = world.post.letters.flatMap(one => (decisionOf(one) === id && one.duty?.deadline) || [])
+  if (deadlines.length === 0) return false
+  const endMs = 1_000 * Math.max(...deadlines) + DAY_MS
+  stopAt(world, endMs)
+  return world.calendar.nowMs() > endMs && !(await hasEnded(world, id, 'DecisionExecuted'))
+}
+
+/** Until it is executed, or has failed if the seats oppose it. */
 export const awaitDecision = (world: World, id: string, days = 45): Promise<unknown> =>
   waitUntil(
     world,
     `the end of decision ${id}`,
     async () =>
-      expect(await hasEnded(world, id, world.opposed.has(id) ? 'DecisionKilled' : 'DecisionExecuted')).to.equal(true),
+      expect(await (world.opposed.has(id) ? hasFailed(world, id) : hasEnded(world, id, 'DecisionExecuted'))).to.equal(
+        true,
+      ),
     days,
   )
 
