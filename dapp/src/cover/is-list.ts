@@ -6,6 +6,10 @@ const inboxAbi = [
   { type: 'function', name: 'distribution', stateMutability: 'view', inputs: [], outputs: [{ type: 'address' }] },
 ] as const
 
+/** The contract that shares out what a holder gets, if there is one. */
+export const findDistribution = (client: Suite['client'], holder: Address): Promise<Address | null> =>
+  client.readContract({ address: holder, abi: inboxAbi, functionName: 'distribution' }).catch(() => null)
+
 /** Whether a holder of covers is a list of households, each of which gets its part. */
 export const isList = (client: Suite['client'], holder: Address): Promise<boolean> =>
-  client.readContract({ address: holder, abi: inboxAbi, functionName: 'distribution' }).then(Boolean, () => false)
+  findDistribution(client, holder).then(Boolean)

@@ -99,7 +99,7 @@ function CoverPayoutView({
   return (
     <article className="page payout">
       <Answer title={title} lead={lead} eyebrow={<OfferName coverId={coverId} />} actions={actions} />
-      {isShared && <a href="#/claim">{say('payout.shared')}</a>}
+      {isShared && !payout.isFiat && <a href="#/claim">{say('payout.shared')}</a>}
       {payoutRuns && listStores && (
         <Suspense>
           <GroupNote address={payoutRuns} coverId={coverId} />

@@ -5,7 +5,7 @@ import type { PoolSettlement } from '@nexus/payout/reconstruct/pool-settlement'
 import { readStatedPayout, type StatedPayout, type StatedReading } from '@nexus/payout/reconstruct/stated-payout'
 import { type Address, type Hex, isAddressEqual, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { isList } from '../cover/is-list.ts'
+import { findDistribution } from '../cover/is-list.ts'
 import { feedOf } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
 import type { Payout } from './read.ts'
@@ -18,6 +18,8 @@ export interface CoverPayout extends Omit<StatedPayout, 'readings'> {
   collected: { account: Address; assets: bigint }[]
   /** The only payee is a list of households. */
   isShared: boolean
+  /** Officers send its money to phones or banks, so nobody claims it. */
+  isFiat?: boolean
   /** A reading of an unreadable feed is left out. */
   readings: (StatedReading & { feed: FeedSpec })[]
 }
@@ -51,10 +53,13 @@ async function readCoverPayout(suite: Suite, tx: Hex, settlement: PoolSettlement
     const feed = await keepOnce(`feed ${feedId}`, () => feedOf(suite, feedId).catch(unlessUnreadable))
     return feed ? [{ ...reading, feed }] : []
   }
-  const [readings, isShared] = await Promise.all([
+  const [readings, distribution] = await Promise.all([
     Promise.all(stated.readings.map(addFeed)),
-    payment !== undefined && others.length === 0 && isList(suite.client, payment.to),
+    payment && others.length === 0 ? findDistribution(suite.client, payment.to) : null,
   ])
   const collected = settlement.events.flatMap(event => (event.eventName === 'Collected' ? event.args : []))
-  return { ...stated, tx, collected, blockNumber: settlement.blockNumber, isShared, readings: readings.flat() }
+  const { payoutRuns, fiatOrders } = suite.manifest
+  const isShared = distribution !== null
+  const isFiat = isShared && [payoutRuns, fiatOrders].some(one => one && isAddressEqual(one, distribution))
+  return { ...stated, tx, collected, blockNumber: settlement.blockNumber, isShared, isFiat, readings: readings.flat() }
 }

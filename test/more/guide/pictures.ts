@@ -19,6 +19,7 @@ export async function lookAt(url: string, picture: string): Promise<void> {
       .waitFor({ state: 'attached' })
     await page.waitForLoadState('networkidle')
     await page.locator('main:not(:has(.loading))').waitFor()
+    expect(await page.getByText('once somebody claims it').count(), 'advice to claim mobile money').to.equal(0)
     const folder = process.env['NEXUS_SCREENSHOTS']
     if (folder) await page.screenshot({ path: path.join(folder, picture) })
   } finally {
