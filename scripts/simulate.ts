@@ -32,9 +32,11 @@ function refuse(message: string): never {
   process.exit(2)
 }
 
-// The runner gives each step only the world that its own programme has opened.
-const programmes = [maize, delta] as unknown as [Programme<World>, ...Programme<World>[]]
-const programme = programmes.find(({ name }) => positionals.includes(name)) ?? programmes[0]
+const withRunner = <W extends World>(one: Programme<W>) => ({
+  ...one,
+  run: (seed: number, options: RunOptions) => runProgramme(one, seed, options),
+})
+const programme = positionals.includes(delta.name) ? withRunner(delta) : withRunner(maize)
 const { steps, oldFaults, kinds: KINDS } = programme
 
 const runs = positionals
@@ -84,7 +86,7 @@ async function hold({ network, schedule }: World, cause: unknown): Promise<void>
 }
 
 async function putBack(name: string, { seed, troubles, patches, caughtAt, because }: OldFault): Promise<void> {
-  const run = runProgramme(programme, seed, { ...options, troubles, patches, until: caughtAt })
+  const run = programme.run(seed, { ...options, troubles, patches, until: caughtAt })
   const message = await run.then(() => 'the run passed', String)
   if (!message.includes(`failed at "${caughtAt}"`) || !because.test(message))
     throw new Error(`${name} was not caught at "${caughtAt}": ${message}`)
@@ -96,7 +98,7 @@ async function runSeed(seed: number): Promise<void> {
   const file = `${folder}/${programme.name}-${size.join('x')}-seed-${seed}${variant}.json`
   if (existsSync(file) && !values.again) console.log(`✔ seed ${seed} has passed before`)
   else {
-    const figures = await runProgramme(programme, seed, { ...options, size, troubles: kinds })
+    const figures = await programme.run(seed, { ...options, size, troubles: kinds })
     writeFileSync(file, JSON.stringify(figures, null, 2))
     console.log(`✔ seed ${seed} (${figures.seconds} s): ${figures.struck.join(', ') || 'no troubles'}`)
     for (const loss of figures.losses) console.log(`  loss: ${loss}`)
