@@ -7,16 +7,20 @@ export interface AlarmKind {
   level?: 'warn'
 }
 
+/** Otherwise a refill would go to the thief. */
+export const UNLESS_STOLEN = 'If its service did not spend the rest, replace its key first: docs/how-to/keys.md.'
+const REFILL = `Send the chain's currency to the account, or run \`nexus deploy apply\`. ${UNLESS_STOLEN}`
+
 /** By those who raise them, then by code. */
 export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
   'Any service': {
     'no-ether': {
       when: 'The account cannot pay for its next transaction.',
-      remedy: "Send the chain's currency to the account. `nexus deploy apply` refills the services of a network file.",
+      remedy: REFILL,
     },
     'gas-low': {
       when: 'The account can pay for fewer than ten typical transactions.',
-      remedy: "Send the chain's currency to the account, or run `nexus deploy apply`.",
+      remedy: REFILL,
     },
     'signer-failing': {
       when: 'Three test signatures in a row have failed.',
@@ -342,7 +346,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     },
     'premiums-unfunded': {
       when: "The seller's account lacks tokens or gas, so nobody is asked to pay.",
-      remedy: 'Send the account what it lacks. Sales go on by themselves.',
+      remedy: `Send the account what it lacks, and sales go on by themselves. ${UNLESS_STOLEN}`,
     },
     'premiums-late': {
       when: 'A sale or refund has waited longer than `premiums.lateMs`.',

@@ -18,6 +18,8 @@ import type { Trouble } from './schedule.ts'
 import type { Season, World } from './world.ts'
 
 const THIEF = '0x000000000000000000000000000000000000dEaD'
+/** Only the first of these is told. */
+const ROBBED = ['gas-low', 'no-ether', 'premiums-unfunded']
 
 async function expectRefusal(world: World, line: string, who: string): Promise<void> {
   const { status, stderr } = await attempt(world, `${line} --yes`, who)
@@ -27,7 +29,8 @@ async function expectRefusal(world: World, line: string, who: string): Promise<v
 
 /** A thief empties a service's account. The admin hears that it has no gas, and revokes the key. */
 async function robService(world: World, name: string): Promise<void> {
-  const { network, token } = world
+  const { network, token, post } = world
+  const earlier = post.letters.length
   const folder = network.file(locate(world).services + name)
   const { privateKey } = await unlockKeystore({
     keystoreFile: `${folder}/keystore.json`,
@@ -46,8 +49,11 @@ async function robService(world: World, name: string): Promise<void> {
   const [wei, gasPrice] = [await network.chain.client.getBalance({ address }), await network.chain.client.getGasPrice()]
   await wallet.sendTransaction({ to: THIEF, value: wei - 21_000n * gasPrice, gas: 21_000n, gasPrice, chain: null })
   world.losses.push(`a thief took the gas and ${usdc(Number(units))} of ${name}, as the holder of a key can`)
-  allowAlarms(world, ['gas-low', 'no-ether', 'premiums-unfunded'])
-  await hearAlarm(world, 'gas-low', 'replace its key')
+  allowAlarms(world, ROBBED)
+  const findAlarm = () =>
+    post.letters.slice(earlier).find(one => ROBBED.includes(one.kind)) ?? expect.fail('nobody was told')
+  const { kind } = await waitUntil(world, 'an alarm of the empty account', findAlarm)
+  await hearAlarm(world, kind, 'replace its key')
   const printed = JSON.stringify(await applyNetwork(world, { revokedKeys: [address] }))
   if (!printed.includes(`send ${address} money for gas`)) return
   await openWallet(world, keyOf('admin')).sendTransaction({ to: address, value: parseEther('0.01'), chain: null })

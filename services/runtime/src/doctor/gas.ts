@@ -1,6 +1,7 @@
 /** Whether an account has gas money in hand. */
 
 import { type Hex, parseGwei } from 'viem'
+import { UNLESS_STOLEN } from '../alarm-catalogue.ts'
 import { type Chain, readChain } from '../chain.ts'
 import { chainProfile, currencyName, formatNative } from '../chain-profiles.ts'
 import { type Finding, good } from '../finding.ts'
@@ -48,12 +49,7 @@ export function judgeBalance(
   const found = `${account} has ${formatNative(balance, chainId)}, enough for about ${count} ${what}`
   if (balance > 0n && count >= MIN_TRANSACTIONS) return good('balance', found)
   const cause = { code: 'gas-low', subject: account.toLowerCase() }
-  return fault(
-    'balance',
-    cause,
-    found,
-    `Send some ${currencyName(chainId)} to ${account}. If its service did not spend the rest, replace its key first: docs/how-to/keys.md.`,
-  )
+  return fault('balance', cause, found, `Send some ${currencyName(chainId)} to ${account}. ${UNLESS_STOLEN}`)
 }
 
 export const balanceEveryMs = (config: Chain['config']): number =>
