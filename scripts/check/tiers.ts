@@ -38,7 +38,9 @@ const TIERS: [Tier, string][] = [
   ['deep', 'more/sdk-installed'], // releases/sdk, package/sdk
   ['deep', 'services/cli/deploy-page'], // more/network/apply, services/cli/deployed-network
   ['deep', 'package/parts'], // package/install
-  ['deep', 'e2e/{build-page,up-killed}'], // e2e/main-job, services/cli/design-pool
+  ['deep', 'e2e/{build-page,up-killed}'], // e2e/tour, services/cli/design-pool
+  ['deep', 'e2e/main-job'], // both simulations, e2e/tour, services/cli/{distribution,grievance,payouts-page}
+  ['deep', 'services/relayer/lying-quorum'], // the maize simulation, services/relayer/{revised,watch}
   ['deep', 'e2e/{indexer,subgraph,subgraph-directory,subgraph-mappings,subgraph-seats}'],
   ['deep', 'more/first-run'], // e2e/tour, package/install
   ['deep', 'dapp/{rail-proposals,rails}'], // more/dapp/rail, services/cli/rail-actions
@@ -63,7 +65,7 @@ const TIERS: [Tier, string][] = [
   ['deep', 'more/dapp/desk'], // more/guide, services/payments/desk-payments
   ['deep', 'more/dapp/{complaint,mine,staking}'], // more/dapp/dispute, services/cli/{grievance,operator-bonds}
   ['deep', 'more/tutorial-installed'], // package/sdk, services/lib/testing
-  ['deep', '{more/bank-payments,services/sending/sending}'], // e2e/main-job, services/sending/members
+  ['deep', '{more/bank-payments,services/sending/sending}'], // services/cli/payouts-page, services/sending/members
   ['deep', 'services/cli/{aep-send,backtest,feed,insurers-page,many-stations,mcp,named-sources,old-chain,plain-days}'],
   ['deep', 'services/{aep/cli,cli/{registry,seats,station-register},edge-bridge/year}'],
 ]
