@@ -89,7 +89,7 @@ export const minutes = byFile([
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder,tutorial-installed},package/{install,release}}'],
   [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/{main-job,tour},more/first-run}'],
-  [15, '{deep/{guide-town,programme,reference-installed},more/{guide,kill,seven-nodes}}'],
+  [15, '{deep/{guide-town,programme},more/{guide,kill,seven-nodes,simulation}}'],
 ])
 
 /** Quick files that run a whole network. `--changed` runs them only for the packages that they import themselves. */
@@ -106,6 +106,6 @@ export const reductions = byFile<Reduction>([
   [{ env: { NEXUS_FEEDS: '100' } }, 'deep/programme'],
   [{ env: { NEXUS_FEEDS: '300' } }, 'deep/idle-cost'],
   [{ env: { NEXUS_FEEDS: '30' } }, 'more/seven-nodes'],
-  [{ grep: 'power cut' }, 'more/kill'], // deep/reference-installed and e2e/up-killed have plain kills
+  [{ grep: 'power cut' }, 'more/kill'], // more/simulation and e2e/up-killed have plain kills
   [{ env: { NEXUS_DEEP: undefined } }, '{more/{bank-payments,large-list,pawapay-payouts},services/**/*}'],
 ])
