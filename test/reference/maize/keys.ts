@@ -1,14 +1,16 @@
 /** One key of docs/reference/powers.md is lost, or in hostile hands. Everybody else must end with what the checker says. */
+
 import { rmSync } from 'node:fs'
 import { unlockKeystore } from '@nexus/runtime/keystore'
 import { expect } from 'chai'
-import { erc20Abi, parseEther } from 'viem'
+import { erc20Abi, parseAbi, parseEther } from 'viem'
 import { allowAlarms, hearAlarm } from '../engine/alarms.ts'
+import { DAY_MS } from '../engine/calendar.ts'
 import { applyNetwork, describeOperator, readStatus, usdc } from '../engine/network.ts'
-import { attempt, doDuty, keyOf, openWallet, run } from '../engine/people.ts'
+import { addPerson, attempt, doDuty, keyOf, openWallet, run } from '../engine/people.ts'
 import { kill } from '../engine/processes.ts'
 import { meetHostileSeat, NEVER } from '../engine/seats.ts'
-import { waitUntil } from '../engine/time.ts'
+import { passTime, waitUntil } from '../engine/time.ts'
 import { pick } from '../engine/troubles.ts'
 import { meet } from '../engine/world.ts'
 import { listAnchors, readAnchors } from './chain.ts'
@@ -60,6 +62,28 @@ async function robService(world: World, name: string): Promise<void> {
   await applyNetwork(world)
 }
 
+const setDonorBlocked = (world: World, isBlocked: boolean) =>
+  openWallet(world, keyOf('issuer')).writeContract({
+    address: world.token,
+    abi: parseAbi(['function setBlocked(address account, bool blocked)']),
+    functionName: 'setBlocked',
+    args: [world.network.addressIn('donor'), isBlocked],
+    chain: null,
+  })
+
+/** The token's issuer blocks the donor until the harvest. That must hold up no farmer, and the donor's rest must come afterwards. */
+async function blockDonor(world: World, { year }: Season): Promise<void> {
+  await addPerson(world, 'issuer')
+  await setDonorBlocked(world, true)
+  world.afterStep.add(async () => {
+    if (world.calendar.today() < `${year}-08-01`) return false
+    await setDonorBlocked(world, false)
+    // A keeper repeats a refused step once a day.
+    await passTime(world, world.calendar.nowMs() + DAY_MS)
+    return true
+  })
+}
+
 const afterSale: Partial<Record<Trouble['kind'], (world: World, season: Season) => unknown>> = {
   async 'lost-operator'(world) {
     const { port, suffix, services } = locate(world)
@@ -86,6 +110,7 @@ const afterSale: Partial<Record<Trouble['kind'], (world: World, season: Season) 
   'hostile-sponsor': (world, { poolId }) => run(world, `pool sponsor ${poolId} --withdraw --yes`, 'donor'),
   'hostile-keeper': world => robService(world, 'keeper'),
   'hostile-provider': world => robService(world, 'payments'),
+  'hostile-token': blockDonor,
 }
 
 export async function meetKeyTroubles(world: World, season: Season): Promise<void> {

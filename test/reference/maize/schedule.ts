@@ -45,6 +45,7 @@ const KEYS = [
   'hostile-sponsor',
   'hostile-keeper',
   'hostile-provider',
+  'hostile-token',
 ] as const
 export const LIES = ['lie', 'unruled-lie'] as const
 export const KINDS = [
