@@ -190,7 +190,7 @@ describe('the statement of an operator', () => {
     scope.observatoryCalled()
     expect(await has()).to.equal(true)
     pass(3_600_000)
-    expect(await has()).to.equal(true)
+    scope.checkObservatory()
     pass(3_600_000)
     expect(await has()).to.equal(false)
     scope.observatoryCalled()

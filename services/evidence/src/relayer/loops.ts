@@ -113,6 +113,7 @@ export function startLoops(parts: Parts): void {
   const disputes = createDisputeLoop(parts)
   add('dispute', disputes.idleMs, disputes.step)
   add('pull', config.packs.pullMs, async () => {
+    parts.scope.checkObservatory()
     const isMore = await pullPacks({ clock, log, state, peers, receive: zip => tryReceivePack(intake, zip) })
     return isMore ? Math.min(config.packs.pullMs, CATCH_UP_MS) : undefined
   })

@@ -53,6 +53,8 @@ export interface RelayerScope {
   statement(): Promise<Uint8Array>
   /** @returns whether the statement may have changed */
   observatoryCalled(): boolean
+  /** Call it every few minutes, so that a silence is noticed although nobody asks for the statement. */
+  checkObservatory(): void
 }
 
 /** Holds a relayer to the scope of its configuration, and states that scope to others. */
@@ -143,6 +145,7 @@ export function openScope(deps: ScopeDeps): RelayerScope {
       }
       return signed.bytes
     },
+    checkObservatory: () => void isObserved(clock.nowMs()),
     observatoryCalled() {
       const nowMs = Math.round(clock.nowMs())
       const seenAtMs = state.cursor(OBSERVATORY_CURSOR) ?? -Infinity
