@@ -16,6 +16,7 @@ import { expect } from 'chai'
 import { type Hex, zeroAddress, zeroHash } from 'viem'
 import { pawaPayDeposits } from '../../../services/payments/providers/pawapay/deposits.ts'
 import type { Ask } from '../../../services/payments/src/counterpart.ts'
+import { migrations } from '../../../services/payments/src/ledger.ts'
 import { watchSales } from '../../../services/payments/src/premiums/alarms.ts'
 import type { SellerDeps } from '../../../services/payments/src/premiums/deps.ts'
 import { followMoney } from '../../../services/payments/src/premiums/money.ts'
@@ -24,6 +25,7 @@ import type { SaleState } from '../../../services/payments/src/premiums/sale-typ
 import {
   addSale,
   changeSale,
+  correctSaleDates,
   countSales,
   findSales,
   salesMigration,
@@ -133,6 +135,19 @@ describe('premiums at pawaPay', () => {
   }
   const movesOn = (ending: number) =>
     server.wallet.entries.filter(({ phone }) => phone.endsWith(`${ending}`)).map(({ cents }) => cents)
+
+  it('are dated to the present if a wrong clock dated them later, but never before their sale', () => {
+    const store = openStore(':memory:', migrations)
+    askFor([50, 51], store)
+    store.run("UPDATE sales SET createdMs = 100, paidMs = 110, boughtMs = 9000 WHERE id = 'S50'")
+    store.run("UPDATE sales SET createdMs = 100, paidMs = 9000, refundedMs = 9100 WHERE id = 'S51'")
+    for (const nowMs of [0, 200]) correctSaleDates(store, nowMs)
+    const dates = findSales(store, 'attempt = 0 ORDER BY id').map(one => [one.paidMs, one.boughtMs, one.refundedMs])
+    expect(dates).to.deep.equal([
+      [110, 200, null],
+      [200, null, 200],
+    ])
+  })
 
   it('buy one cover or go back, whenever the database or its journal is restored (INV-PAY-14)', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-sales-'))

@@ -97,3 +97,13 @@ export function listSoldCovers(store: Store): Hex[] {
   for (let cover = after(''); cover; cover = after(cover)) covers.push(cover)
   return covers
 }
+
+/** A clock that was ahead would book premiums in a later month. It may be behind now, so no date moves before its sale began. */
+export function correctSaleDates(store: Store, machineMs: number): void {
+  const nowMs = bookNowMs(store, machineMs)
+  store.atomically(() => {
+    for (const date of ['paidMs', 'boughtMs', 'refundedMs'] as const)
+      for (const sale of findSales(store, `createdMs <= ? AND ${date} > ?`, nowMs, nowMs))
+        changeSale(store, sale, { [date]: nowMs }, machineMs)
+  })
+}

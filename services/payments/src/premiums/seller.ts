@@ -35,7 +35,7 @@ import { correctSaleTimes, followMoney } from './money.ts'
 import { createOffers } from './offer.ts'
 import { createPurchaseFollower } from './purchases.ts'
 import { createQueue, serveSales } from './routes.ts'
-import { countSales } from './sales.ts'
+import { correctSaleDates, countSales } from './sales.ts'
 import { serveShop } from './shop-routes.ts'
 import { startTexts } from './texts.ts'
 
@@ -106,6 +106,7 @@ export function startSeller(
     transactions: bridge.transactions,
   }
   correctSaleTimes(deps)
+  correctSaleDates(store, clock.nowMs())
   adoptSales(store, deps.buyers)
 
   // The provider and the chain have a loop each, so that refunds go on while the chain is down, and purchases while the provider is.
