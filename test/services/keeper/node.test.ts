@@ -42,6 +42,25 @@ describe('a service of a node (long)', () => {
       rmSync(folder, { recursive: true })
     }
   })
+
+  it('needs nobody for one missed answer after its machine was paused', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-paused-'))
+    const [entry, configFile] = [path.join(folder, 'idle.mjs'), path.join(folder, 'config.json')]
+    writeFileSync(entry, 'setInterval(() => {}, 1_000)')
+    writeFileSync(configFile, JSON.stringify({ listen: { port: 7_431 } }))
+    let hours = 0
+    const ready = { status: 200, bytes: Buffer.from('{"ready":true}') }
+    const transport = { request: async () => (hours % 2 === 0 ? ready : Promise.reject(new Error('no answer'))) }
+    const spec = { name: 'ahero', args: [entry], cwd: folder, configFile }
+    const service = keepService(spec, transport, () => hours * 3_600_000)
+    service.process.start()
+    try {
+      for (; hours < 4; hours++) expect(await service.look()).to.deep.include({ isReady: hours % 2 === 0, alarms: [] })
+    } finally {
+      await service.process.stop()
+      rmSync(folder, { recursive: true })
+    }
+  })
 })
 
 describe('a node, which runs several services', () => {

@@ -50,6 +50,8 @@ export interface Service {
 const MAX_PAUSE_MS = 300_000
 /** Long enough to start on a busy machine. */
 const MAX_SILENT_MS = 300_000
+/** A machine that was paused has asked nobody, and its first answers are slow. */
+const MIN_MISSED_LOOKS = 2
 /** Half of the time that Prometheus waits for the node. */
 const TIMEOUT_MS = 5_000
 const MAX_ANSWER_BYTES = 8e6
@@ -69,6 +71,7 @@ export function keepService(
   onEnd?: (cause: string) => void,
 ): Service {
   let answeredMs = nowMs()
+  let missedLooks = 0
   let hangs = 0
   /** Of its last answer. Silence ends none of them. */
   let lastAlarms: Alarm[] = []
@@ -113,10 +116,12 @@ export function keepService(
           unpaid,
         } = JSON.parse(await ask(transport, `${url}/ready`, tls)) as Ready
         answeredMs = nowMs()
+        missedLooks = 0
         lastAlarms = alarms
         return { ...state, isReady: ready, alarms, problems, unpaid }
       } catch {
-        if (nowMs() - answeredMs < MAX_SILENT_MS) return { ...state, isReady: false, problems: ['it does not answer'] }
+        if (++missedLooks < MIN_MISSED_LOOKS || nowMs() - answeredMs < MAX_SILENT_MS)
+          return { ...state, isReady: false, problems: ['it does not answer'] }
         const message = 'it runs, and has not answered for five minutes'
         return { ...state, isReady: false, alarms: [...lastAlarms, { code: 'service-silent', subject: name, message }] }
       }
