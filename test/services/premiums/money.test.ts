@@ -139,12 +139,12 @@ describe('premiums at pawaPay', () => {
   it('are dated to the present if a wrong clock dated them later, but never before their sale', () => {
     const store = openStore(':memory:', migrations)
     askFor([50, 51], store)
-    store.run("UPDATE sales SET createdMs = 100, paidMs = 110, boughtMs = 9000 WHERE id = 'S50'")
-    store.run("UPDATE sales SET createdMs = 100, paidMs = 9000, refundedMs = 9100 WHERE id = 'S51'")
+    store.run("UPDATE sales SET createdMs = 100, paidMs = 210, boughtMs = 9000000 WHERE id = 'S50'")
+    store.run("UPDATE sales SET createdMs = 100, paidMs = 9000000, refundedMs = 9100000 WHERE id = 'S51'")
     for (const nowMs of [0, 200]) correctSaleDates(store, nowMs)
     const dates = findSales(store, 'attempt = 0 ORDER BY id').map(one => [one.paidMs, one.boughtMs, one.refundedMs])
     expect(dates).to.deep.equal([
-      [110, 200, null],
+      [210, 200, null],
       [200, null, 200],
     ])
   })

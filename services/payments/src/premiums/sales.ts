@@ -98,12 +98,14 @@ export function listSoldCovers(store: Store): Hex[] {
   return covers
 }
 
+const MAX_CLOCK_SKEW_MS = 3_600_000
+
 /** A clock that was ahead would book premiums in a later month. It may be behind now, so no date moves before its sale began. */
 export function correctSaleDates(store: Store, machineMs: number): void {
   const nowMs = bookNowMs(store, machineMs)
   store.atomically(() => {
     for (const date of ['paidMs', 'boughtMs', 'refundedMs'] as const)
-      for (const sale of findSales(store, `createdMs <= ? AND ${date} > ?`, nowMs, nowMs))
+      for (const sale of findSales(store, `createdMs <= ? AND ${date} > ?`, nowMs, nowMs + MAX_CLOCK_SKEW_MS))
         changeSale(store, sale, { [date]: nowMs }, machineMs)
   })
 }
