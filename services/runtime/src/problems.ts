@@ -76,11 +76,14 @@ export function watchReadiness(
   nowMs: () => number,
 ): (state: { ready: boolean; problems?: readonly string[] | undefined }) => void {
   let readyAtMs = nowMs()
+  let wasReady = false
   let isRaised = false
   return ({ ready, problems = [] }) => {
     if (ready) readyAtMs = nowMs()
     const minutes = Math.floor((nowMs() - readyAtMs) / 60_000)
-    const isLate = nowMs() - readyAtMs >= PATIENCE_MS
+    // It takes two looks: the first after a pause of the machine finds every check outdated.
+    const isLate = !wasReady && nowMs() - readyAtMs >= PATIENCE_MS
+    wasReady = ready
     const message = `not ready for ${minutes} minutes: ${problems.join('; ') || 'its log says why'}`
     if (isLate) raiseAlarm({ code: NOT_READY, subject: 'service', message })
     else if (isRaised) clearAlarm(NOT_READY, 'service')

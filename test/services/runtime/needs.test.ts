@@ -142,6 +142,7 @@ describe('what a service tells of what it lacks', () => {
     expect([later(299_000, false), later(1_000, true), later(299_000, false)]).to.deep.equal(Array(3).fill(undefined))
     expect(later(1_000, false)).to.equal('not ready for 5 minutes: the chain cannot be read')
     expect(later(1_000, true)).to.equal(undefined)
+    expect(later(3_600_000, false), 'the first look after a pause').to.equal(undefined)
   })
 
   it('says when transactions have waited for an hour, and why', () => {
