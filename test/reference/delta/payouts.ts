@@ -97,9 +97,15 @@ export async function closeSeason(world: City, year: number): Promise<void> {
     losses.push(
       `Because gauges had failed, moved or lied, the covers of ${year} paid ${usdc(Math.abs(shortfall))} ${shortfall > 0 ? 'less' : 'more'} than by the river`,
     )
+  const earlier = await readFinalAt(world)
+  const needsEvidence = !hasGaps && (await readCovers(world, 'city', year)).some(one => one.status === OPEN)
   for (const day of hasGaps ? ['07-04', '07-31'] : ['07-04']) {
     await passTime(world, `${year}-${day}T00:01Z`)
     await strike(world, year, LAST_PHASE, 'evidence')
+    if (needsEvidence)
+      await waitUntil(world, 'the evidence of the season', async () =>
+        expect(await readFinalAt(world)).to.be.above(earlier),
+      )
     await passTime(world, world.calendar.nowMs() + 4 * TICK_MS)
     stopOnceAt(world, await readFinalAt(world))
   }
