@@ -38,9 +38,7 @@ const TIERS: [Tier, string][] = [
   ['deep', 'more/sdk-installed'], // releases/sdk, package/sdk
   ['deep', 'services/cli/deploy-page'], // more/network/apply, services/cli/deployed-network
   ['deep', 'package/parts'], // package/install
-  ['deep', 'e2e/{build-page,up-killed}'], // e2e/tour, services/cli/design-pool
-  ['deep', 'e2e/main-job'], // both simulations, e2e/tour, services/cli/{distribution,grievance,payouts-page}
-  ['deep', 'services/relayer/lying-quorum'], // the maize simulation, services/relayer/{revised,watch}
+  ['deep', 'e2e/{build-page,up-killed}'], // e2e/main-job, services/cli/design-pool
   ['deep', 'e2e/{indexer,subgraph,subgraph-directory,subgraph-mappings,subgraph-seats}'],
   ['deep', 'more/first-run'], // e2e/tour, package/install
   ['deep', 'dapp/{rail-proposals,rails}'], // more/dapp/rail, services/cli/rail-actions
@@ -65,7 +63,7 @@ const TIERS: [Tier, string][] = [
   ['deep', 'more/dapp/desk'], // more/guide, services/payments/desk-payments
   ['deep', 'more/dapp/{complaint,mine,staking}'], // more/dapp/dispute, services/cli/{grievance,operator-bonds}
   ['deep', 'more/tutorial-installed'], // package/sdk, services/lib/testing
-  ['deep', '{more/bank-payments,services/sending/sending}'], // services/cli/payouts-page, services/sending/members
+  ['deep', '{more/bank-payments,services/sending/sending}'], // e2e/main-job, services/sending/members
   ['deep', 'services/cli/{aep-send,backtest,feed,insurers-page,many-stations,mcp,named-sources,old-chain,plain-days}'],
   ['deep', 'services/{aep/cli,cli/{registry,seats,station-register},edge-bridge/year}'],
 ]
@@ -89,7 +87,7 @@ export const minutes = byFile([
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder,tutorial-installed},package/{install,release}}'],
   [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/{main-job,tour},more/first-run}'],
-  [15, '{deep/{guide-town,programme},more/{guide,kill,seven-nodes,simulation}}'],
+  [15, '{deep/{guide-town,programme,simulation},more/{guide,kill,seven-nodes}}'],
 ])
 
 /** Quick files that run a whole network. `--changed` runs them only for the packages that they import themselves. */
@@ -106,6 +104,6 @@ export const reductions = byFile<Reduction>([
   [{ env: { NEXUS_FEEDS: '100' } }, 'deep/programme'],
   [{ env: { NEXUS_FEEDS: '300' } }, 'deep/idle-cost'],
   [{ env: { NEXUS_FEEDS: '30' } }, 'more/seven-nodes'],
-  [{ grep: 'power cut' }, 'more/kill'], // more/simulation and e2e/up-killed have plain kills
+  [{ grep: 'power cut' }, 'more/kill'], // deep/simulation and e2e/up-killed have plain kills
   [{ env: { NEXUS_DEEP: undefined } }, '{more/{bank-payments,large-list,pawapay-payouts},services/**/*}'],
 ])
