@@ -41,7 +41,7 @@ function relayer(settings: object, sold: readonly SoldWindow[] | Error) {
   const database = openStore(':memory:', migrations)
   const state = openState(database)
   const { clock, pass } = manualClock()
-  const scope = openScope({
+  const start = () => openScope({
     config: {
       sources,
       chain: { ...chainSchema.parse(chain), registry: REGISTRY, fromBlock: 0, coverPools: REGISTRY, assets: [TOKEN] },
@@ -54,6 +54,7 @@ function relayer(settings: object, sold: readonly SoldWindow[] | Error) {
     unpaid: { sold: async () => (sold instanceof Error ? Promise.reject(sold) : sold) },
     identity: { clock, operator, privateKey: KEY },
   })
+  const scope = start()
   let packs = 0
   /** @returns `taken`, or the code of the refusal */
   async function offer(window: ReturnType<typeof days>, feed = rain): Promise<string> {
@@ -66,7 +67,7 @@ function relayer(settings: object, sold: readonly SoldWindow[] | Error) {
       return (error as NexusError).code ?? (error as Error).message
     }
   }
-  return { scope, offer, pass }
+  return { scope, offer, pass, start }
 }
 
 const REFUSED = 'window-not-allowed'
@@ -195,6 +196,15 @@ describe('the statement of an operator', () => {
     expect(await has()).to.equal(false)
     scope.observatoryCalled()
     expect(await has()).to.equal(true)
+  })
+
+  it('misses the observatory although the relayer restarts every half hour', async () => {
+    const { scope, pass, start } = relayer({}, [])
+    scope.observatoryCalled()
+    for (const hasObservatory of [true, true, true, false]) {
+      pass(1_800_000)
+      expect(await readStatement(await start().statement(), expected)).to.include({ hasObservatory })
+    }
   })
 
   it('does not take its own outages for the end of the observatory', async () => {

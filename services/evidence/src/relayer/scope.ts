@@ -30,6 +30,8 @@ import type { State } from './state.ts'
 const HOUR_MS = 3_600_000
 /** When an observatory last asked for the scope, in unix milliseconds. It is 0 once that one counts as gone. */
 const OBSERVATORY_CURSOR = 'observatory-seen'
+/** When the relayer noticed its silence. It is 0 after a call. */
+const MISSED_CURSOR = 'observatory-missed'
 
 export interface ScopeDeps {
   config: Pick<RelayerConfig, 'sources' | 'chain' | 'feeds' | 'scope'>
@@ -63,15 +65,15 @@ export function openScope(deps: ScopeDeps): RelayerScope {
   const { clock, operator, privateKey } = identity
   const scope = scopeOf(config, catalogue)
   let signed: { hasObservatory: boolean; atMs: number; bytes: Uint8Array } | undefined
-  let missed: { seenAtMs: number; sinceMs: number } | undefined
 
   /** Sales stop without an observatory. After an hour of silence it gets another, because this relayer may itself have been down. */
   function isObserved(nowMs: number): boolean {
     const seenAtMs = state.cursor(OBSERVATORY_CURSOR)
     if (!seenAtMs) return false
     if (nowMs - seenAtMs < HOUR_MS) return true
-    if (missed?.seenAtMs !== seenAtMs) missed = { seenAtMs, sinceMs: nowMs }
-    if (nowMs - missed.sinceMs < HOUR_MS) return true
+    const missedAtMs = state.cursor(MISSED_CURSOR)
+    if (!missedAtMs) state.setCursor(MISSED_CURSOR, Math.round(nowMs))
+    if (!missedAtMs || Math.abs(nowMs - missedAtMs) < HOUR_MS) return true
     state.setCursor(OBSERVATORY_CURSOR, 0)
     return false
   }
@@ -150,6 +152,7 @@ export function openScope(deps: ScopeDeps): RelayerScope {
       const nowMs = Math.round(clock.nowMs())
       const seenAtMs = state.cursor(OBSERVATORY_CURSOR) ?? -Infinity
       if (Math.abs(nowMs - seenAtMs) < HOUR_MS / 2) return false
+      state.setCursor(MISSED_CURSOR, 0)
       state.setCursor(OBSERVATORY_CURSOR, nowMs)
       return true
     },
