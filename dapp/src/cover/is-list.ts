@@ -13,3 +13,7 @@ export const findDistribution = (client: Suite['client'], holder: Address): Prom
 /** Whether a holder of covers is a list of households, each of which gets its part. */
 export const isList = (client: Suite['client'], holder: Address): Promise<boolean> =>
   findDistribution(client, holder).then(Boolean)
+
+/** Officers send the money of such a list to phones or banks, so nobody claims it. */
+export const isFiatList = ({ payoutRuns, fiatOrders }: Suite['manifest'], distribution: Address | null): boolean =>
+  [payoutRuns, fiatOrders].some(one => one && one.toLowerCase() === distribution?.toLowerCase())

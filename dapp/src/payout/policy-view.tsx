@@ -38,7 +38,7 @@ export function PolicyPayoutView({ payout }: { payout: Payout }) {
   return (
     <article className="page payout">
       <Answer title={title} lead={lead} actions={actions} />
-      {isShared && <a href="#/claim">{say('payout.shared')}</a>}
+      {isShared && !payout.isFiat && <a href="#/claim">{say('payout.shared')}</a>}
       <Split aside={checks}>
         {measured.map(one => (
           <Measurement key={one.anchor.tx} reading={{ ...one, aepId: one.facts.aepId }} />

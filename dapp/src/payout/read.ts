@@ -11,7 +11,7 @@ import { signersOf } from '@nexus/payout/reconstruct/committee'
 import { isOfCover, type SettlementTransaction } from '@nexus/payout/reconstruct/settlement'
 import { type Hex, isHash, parseEventLogs } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { isList } from '../cover/is-list.ts'
+import { findDistribution, isFiatList } from '../cover/is-list.ts'
 import { loadPlaces } from '../index/places.ts'
 import { findSettlements } from './settlements.ts'
 
@@ -37,6 +37,7 @@ export interface Payout {
   isOwed: boolean
   /** The holder is a list of households, each of which gets its part. */
   isShared: boolean
+  isFiat?: boolean
   measured: readonly Measured[]
   /** The input of all steps of the check. */
   source: { transaction: SettlementTransaction } & (
@@ -65,13 +66,15 @@ export async function readPayouts(suite: Suite, tx: string): Promise<Payout[]> {
       const measured = await Promise.all(evidence.map(readMeasured))
       const terms = source.kind === 'policy' ? await source.facts.terms() : (await source.facts.part(0)).terms
       const { timestamp } = await client.getBlock({ blockNumber: payment.blockNumber })
+      const distribution = payment.paidAssets > 0n ? await findDistribution(client, payment.paidTo) : null
       return {
         policyId: payment.policyId,
         paidAssets: payment.paidAssets,
         asset: await assetAt(suite, terms.asset),
         sentAt: Number(timestamp),
         isOwed: paid.some(({ args }) => args.policyId === payment.policyId && args.owed),
-        isShared: payment.paidAssets > 0n && (await isList(client, payment.paidTo)),
+        isShared: distribution !== null,
+        isFiat: isFiatList(suite.manifest, distribution),
         measured,
         source,
       }

@@ -5,7 +5,7 @@ import type { PoolSettlement } from '@nexus/payout/reconstruct/pool-settlement'
 import { readStatedPayout, type StatedPayout, type StatedReading } from '@nexus/payout/reconstruct/stated-payout'
 import { type Address, type Hex, isAddressEqual, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { findDistribution } from '../cover/is-list.ts'
+import { findDistribution, isFiatList } from '../cover/is-list.ts'
 import { feedOf } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
 import type { Payout } from './read.ts'
@@ -18,7 +18,6 @@ export interface CoverPayout extends Omit<StatedPayout, 'readings'> {
   collected: { account: Address; assets: bigint }[]
   /** The only payee is a list of households. */
   isShared: boolean
-  /** Officers send its money to phones or banks, so nobody claims it. */
   isFiat?: boolean
   /** A reading of an unreadable feed is left out. */
   readings: (StatedReading & { feed: FeedSpec })[]
@@ -58,8 +57,7 @@ async function readCoverPayout(suite: Suite, tx: Hex, settlement: PoolSettlement
     payment && others.length === 0 ? findDistribution(suite.client, payment.to) : null,
   ])
   const collected = settlement.events.flatMap(event => (event.eventName === 'Collected' ? event.args : []))
-  const { payoutRuns, fiatOrders } = suite.manifest
   const isShared = distribution !== null
-  const isFiat = isShared && [payoutRuns, fiatOrders].some(one => one && isAddressEqual(one, distribution))
+  const isFiat = isFiatList(suite.manifest, distribution)
   return { ...stated, tx, collected, blockNumber: settlement.blockNumber, isShared, isFiat, readings: readings.flat() }
 }
