@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util'
 import { findBase, narrowSteps, readChange } from './affected.ts'
 import { openPassed, type Result } from './check/passed.ts'
 import { runSteps } from './check/schedule.ts'
-import { BUILD, listSteps, type Step } from './check/steps.ts'
+import { BUILD, listSteps, omitCiTests, type Step } from './check/steps.ts'
 import { BUDGET_MINUTES, root } from './check/tiers.ts'
 import './compat.mjs'
 import { readChildSeconds } from './processor-time.ts'
@@ -22,6 +22,7 @@ const OPTIONS = {
   more: { type: 'boolean' },
   deep: { type: 'boolean' },
   full: { type: 'boolean' },
+  'after-ci': { type: 'boolean' },
   only: { type: 'string', multiple: true },
   changed: { type: 'boolean' },
   bail: { type: 'boolean' },
@@ -51,6 +52,8 @@ const { values, positionals } = readArguments()
 if (!/^[1-9]\d*$/.test(values.jobs)) exit(2, `invalid --jobs "${values.jobs}": expected a number from 1`)
 if (positionals.length > (values.changed ? 1 : 0))
   exit(2, `unexpected argument "${positionals.at(-1)}": use --only WORD, or --changed COMMIT`)
+if (values['after-ci'] && (!values.deep || values.full))
+  exit(2, `--after-ci works only with \`${COMMANDS.deep}\`, and without --full`)
 
 const tier = values.deep ? 'deep' : values.more ? 'more' : 'quick'
 
@@ -133,7 +136,8 @@ async function runStep(step: Step): Promise<Result> {
 }
 
 const all = listSteps(values.full ? 'full' : values.deep ? 'deep' : 'usual')
-const selected = values.changed ? selectChanged(selectNamed(all)) : selectNamed(all)
+const named = selectNamed(values['after-ci'] ? omitCiTests(all) : all)
+const selected = values.changed ? selectChanged(named) : named
 const passed = openPassed(root, path.join(logs, 'results'), process.env)
 const results = new Map<string, Result>()
 for (const step of values.resume ? selected : []) {

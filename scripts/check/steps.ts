@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { findPackageTests, PACKAGES } from './packages.ts'
 import { openReferences } from './references.ts'
-import { findTests, getTier, minutes, reductions, root, type Tier } from './tiers.ts'
+import { deepMinutes, findTests, getTier, minutes, reductions, root, type Tier } from './tiers.ts'
 
 export interface Step {
   name: string
@@ -43,6 +43,7 @@ const findNeeds = openReferences(root, 'test/')
 const JOURNEYS = '{deep,e2e,more,package,proofs}/**/*'
 const LONG_FILE_MINUTES = 0.25
 const LARGE_NETWORK_MINUTES = 8
+const LONGEST_MINUTES = 15
 /** Quick files that a minute runs. Few packages differ much from the usual 40. */
 const FILES_A_MINUTE: Record<string, number> = { cli: 15, lib: 10, project: 20, releases: 5 }
 
@@ -125,11 +126,18 @@ const LEFT_OUT: Record<Size, string> = { usual: '(?!.*\\((deep|full)\\))', deep:
 /** Mocha's option for the titles that match a pattern. */
 const selectTitles = (size: Size, pattern = '') => ['--grep', `^${LEFT_OUT[size]}${pattern}`]
 
-function listLocks(tests: readonly string[]): string[] {
+const getMinutes = (file: string, size: Size) => (size === 'usual' ? null : deepMinutes.get(file)) ?? minutes.get(file)
+
+function listLocks(tests: readonly string[], size: Size): string[] {
+  const lasts = (least: number) => tests.some(file => (getMinutes(file, size) ?? 0) >= least)
   // Services poll for as long as they run, so several large networks at once leave no time for their work.
-  const isLarge = tests.some(file => (minutes.get(file) ?? 0) >= LARGE_NETWORK_MINUTES)
+  // The deep tests have two queues of them: one would outlast all other steps.
+  const queue = size !== 'usual' && lasts(LONGEST_MINUTES) ? 'a second large network' : 'a large network'
   const hasFixedPorts = findNeeds(tests).files.has('test/support/manual-ports.ts')
-  return [...(isLarge ? ['a large network'] : []), ...(hasFixedPorts ? ['the ports that the manual names'] : [])]
+  return [
+    ...(lasts(LARGE_NETWORK_MINUTES) ? [queue] : []),
+    ...(hasFixedPorts ? ['the ports that the manual names'] : []),
+  ]
 }
 
 function createFileStep(file: string, size: Size): Step {
@@ -142,9 +150,9 @@ function createFileStep(file: string, size: Size): Step {
     run: [...MOCHA, ...selectTitles(size, grep && `.*(${grep})`), ...(tier === 'deep' ? ['--bail'] : [])],
     tests: [file],
     env: size === 'usual' ? {} : { NEXUS_DEEP: '1', ...env },
-    minutes: minutes.get(file) ?? 1,
+    minutes: getMinutes(file, size) ?? 1,
     ...(tier !== 'quick' && { after: BUILD }),
-    locks: listLocks([file]),
+    locks: listLocks([file], size),
   }
 }
 
@@ -164,7 +172,7 @@ function listGroupSteps(group: string, files: string[], size: Size, needsBuild =
         ? tests.length / (FILES_A_MINUTE[group] ?? 40)
         : tests.reduce((sum, file) => sum + (minutes.get(file) ?? LONG_FILE_MINUTES), 0),
     ...((tier !== 'quick' || needsBuild) && { after: BUILD }),
-    locks: listLocks(tests),
+    locks: listLocks(tests, size),
   })
   const withLongTests = inTier('quick').filter(file => read(file).includes('(long)'))
   return [
@@ -190,7 +198,7 @@ export function listSteps(size: Size): Step[] {
     .filter(name => name !== 'contracts')
     .flatMap(name => listPackageSteps(name, size))
   // In the CI, the short journeys of a folder share a process too, unless they need a lock.
-  const short = size === 'usual' ? findTests('more/*/**/*').filter(file => listLocks([file]).length === 0) : []
+  const short = size === 'usual' ? findTests('more/*/**/*').filter(file => listLocks([file], size).length === 0) : []
   const long = findTests(JOURNEYS).filter(file => !short.includes(file))
   const groups = [...Map.groupBy(short, file => path.relative('test', path.dirname(file)))]
   const journeys = [
@@ -204,4 +212,14 @@ export function listSteps(size: Size): Step[] {
     PAGES_STEP,
     ...journeys.map(step => ({ ...step, isJourney: true })),
   ].filter(({ tests }) => tests?.length !== 0)
+}
+
+/** Leaves out each check and test file that the CI runs in the same way. */
+export function omitCiTests(steps: readonly Step[]): Step[] {
+  return steps.flatMap(step => {
+    if (step.tier === 'deep') return [step]
+    const marks = step.env?.['NEXUS_DEEP'] ? /\(deep\)|NEXUS_DEEP/ : /\(deep\)/
+    const tests = step.tests?.filter(file => marks.test(read(file))) ?? []
+    return tests.length > 0 ? [{ ...step, tests }] : []
+  })
 }

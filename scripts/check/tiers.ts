@@ -87,7 +87,14 @@ export const minutes = byFile([
   [4, 'deep/{city,directory,idle-cost,image,kubernetes,residents}'],
   [4, '{more/{bank-payments,large-list,releases/run-folder,tutorial-installed},package/{install,release}}'],
   [8, '{deep/{marketplace,play,results,studio},more/{main-job,plan,sdk}-installed,e2e/{main-job,tour},more/first-run}'],
-  [15, '{deep/{guide-town,programme,simulation},more/{guide,kill,seven-nodes}}'],
+  [12, 'deep/simulation-*'],
+  [15, '{deep/{guide-town,programme},more/{guide,kill,seven-nodes}}'],
+])
+
+/** Files of the CI that take much longer with their deep tests. */
+export const deepMinutes = byFile([
+  [14, 'more/releases/upgrade'],
+  [30, 'more/guide'],
 ])
 
 /** Quick files that run a whole network. `--changed` runs them only for the packages that they import themselves. */
@@ -104,6 +111,6 @@ export const reductions = byFile<Reduction>([
   [{ env: { NEXUS_FEEDS: '100' } }, 'deep/programme'],
   [{ env: { NEXUS_FEEDS: '300' } }, 'deep/idle-cost'],
   [{ env: { NEXUS_FEEDS: '30' } }, 'more/seven-nodes'],
-  [{ grep: 'power cut' }, 'more/kill'], // deep/simulation and e2e/up-killed have plain kills
+  [{ grep: 'power cut' }, 'more/kill'], // the simulations and e2e/up-killed have plain kills
   [{ env: { NEXUS_DEEP: undefined } }, '{more/{bank-payments,large-list,pawapay-payouts},services/**/*}'],
 ])

@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers/promises'
 import { expect } from 'chai'
 import { openPassed } from '../../scripts/check/passed.ts'
 import { runSteps } from '../../scripts/check/schedule.ts'
-import { BUILD, listSteps, type Size, type Step } from '../../scripts/check/steps.ts'
+import { BUILD, listSteps, omitCiTests, type Size, type Step } from '../../scripts/check/steps.ts'
 import { getTier } from '../../scripts/check/tiers.ts'
 
 describe('the runner of all checks', () => {
@@ -56,6 +56,18 @@ describe('the runner of all checks', () => {
     expect(titles.map(title => tiersOf('usual', title))).to.deep.equal(['quick', 'more', '', ''])
     expect(titles.map(title => tiersOf('deep', title))).to.deep.equal(['quick', 'more', 'quick', 'more'])
     expect([tiersOf('deep', 'a pool (full) pays'), tiersOf('full', 'a pool (full) pays')]).to.deep.equal(['', 'quick'])
+  })
+
+  it('runs after the CI only the files that have more to test', () => {
+    const steps = omitCiTests(listSteps('deep'))
+    const run = steps.flatMap(({ name, tests }) => tests?.map(file => file.slice(5, -8)) ?? name)
+    expect(run).to.include.members([
+      'coverage of contracts',
+      'deep/s3',
+      'services/runtime/pgbouncer',
+      'package/install',
+    ])
+    for (const name of ['types', 'e2e/tour', 'services/keeper/unpaid']) expect(run).not.to.include(name)
   })
 
   it('leaves a file that has only long tests to test:more', () => {

@@ -41,19 +41,20 @@ function relayer(settings: object, sold: readonly SoldWindow[] | Error) {
   const database = openStore(':memory:', migrations)
   const state = openState(database)
   const { clock, pass } = manualClock()
-  const start = () => openScope({
-    config: {
-      sources,
-      chain: { ...chainSchema.parse(chain), registry: REGISTRY, fromBlock: 0, coverPools: REGISTRY, assets: [TOKEN] },
-      scope: scopeConfigSchema.parse(settings),
-    },
-    catalogue,
-    database,
-    state,
-    registry: { head: () => ({ timestamp: 0 }) as never, anchor: () => undefined },
-    unpaid: { sold: async () => (sold instanceof Error ? Promise.reject(sold) : sold) },
-    identity: { clock, operator, privateKey: KEY },
-  })
+  const start = () =>
+    openScope({
+      config: {
+        sources,
+        chain: { ...chainSchema.parse(chain), registry: REGISTRY, fromBlock: 0, coverPools: REGISTRY, assets: [TOKEN] },
+        scope: scopeConfigSchema.parse(settings),
+      },
+      catalogue,
+      database,
+      state,
+      registry: { head: () => ({ timestamp: 0 }) as never, anchor: () => undefined },
+      unpaid: { sold: async () => (sold instanceof Error ? Promise.reject(sold) : sold) },
+      identity: { clock, operator, privateKey: KEY },
+    })
   const scope = start()
   let packs = 0
   /** @returns `taken`, or the code of the refusal */
