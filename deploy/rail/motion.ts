@@ -18,6 +18,8 @@ export interface Motion extends StatedMotion {
   notBefore?: number | undefined
   /** It must be executed earlier. */
   deadline?: number | undefined
+  /** What the clerk can do when no vote can meet that deadline. */
+  ifTooLate?: string | undefined
   /** Keys of earlier motions that must pass too, in the same proposal at the latest. */
   requires?: readonly string[] | undefined
   /** Keys of earlier motions that must be executed before this one can be proposed. */

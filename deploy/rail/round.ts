@@ -32,7 +32,7 @@ function listTimes({ fileName, year }: RailState, settings: RoundSettings) {
       `round.${field} would be ${formatUtcSeconds(at)}, more than half a year after the date before it: check their order`,
     )
   }
-  const applyUntil = dayIn(year, settings.applyUntil)
+  const applyUntil = dayIn(settings.isInNextYear ? year + 1 : year, settings.applyUntil)
   const contributeFrom = next('contributeFrom', applyUntil)
   const contributeUntil = next('contributeUntil', contributeFrom + 1)
   const reviewUntil = next('reviewUntil', contributeUntil + 1)

@@ -82,8 +82,10 @@ function explainHeld({ asset }: RailWorld, held: Held): Note[] {
       return refuse(
         `Proposal ${held.proposal.number} has other terms for it, and is ${held.proposal.state}. ${isUnderWay(held.proposal) ? 'Unless it is cancelled or defeated, your' : 'Your'} edit holds only from the next year`,
       )
-    case 'too-late':
-      return refuse(`It must be executed before ${formatUtcSeconds(held.deadline)}, and no vote is that quick`)
+    case 'too-late': {
+      const remedy = held.motion.ifTooLate ? `: ${held.motion.ifTooLate}` : ''
+      return refuse(`It must be executed before ${formatUtcSeconds(held.deadline)}, and no vote is that quick${remedy}`)
+    }
     case 'over-budget':
       return refuse(
         `The budget has ${amountText(held.leftAssets > 0n ? held.leftAssets : 0n, asset)} left for it: lower the amount, or raise budget.amount`,

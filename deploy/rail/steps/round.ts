@@ -84,7 +84,7 @@ async function planOpening(world: RailWorld, { key, settings, times, register }:
   }
   const terms = { ...parseRoundTerms(`${world.fileName}: round`, written, network.manifest), asset: asset.address }
   const assets = amountAt(world, 'round.match', settings.match)
-  const dates = `applications until ${settings.applyUntil}, ballots from ${settings.contributeFrom} to ${settings.contributeUntil}, payments from ${settings.reviewUntil} to ${settings.payoutUntil}`
+  const dates = `applications until ${settings.applyUntil}${settings.isInNextYear ? ` of ${year + 1}` : ''}, ballots from ${settings.contributeFrom} to ${settings.contributeUntil}, payments from ${settings.reviewUntil} to ${settings.payoutUntil}`
   const rules = `${variant}, at most ${terms.capBps / 100} % for a project, in parts of ${terms.milestoneBps.map(bps => bps / 100).join(' and ')} %, reviewed by ${reviewer ?? 'the members'}`
   return {
     kind: 'motion',
@@ -94,6 +94,7 @@ async function planOpening(world: RailWorld, { key, settings, times, register }:
     assets,
     notBefore: proposeFrom === undefined ? undefined : lastDayBefore(times.applyUntil, proposeFrom),
     deadline: times.applyUntil,
+    ifTooLate: `move the round's days${settings.isInNextYear ? '' : `, or set round.isInNextYear if they are of ${year + 1}`}`,
   }
 }
 

@@ -114,6 +114,14 @@ describe("a rail's file, applied (long)", () => {
     expect(warnings).to.include('rail 2 offers no layer for flood 2018')
   })
 
+  it('holds the round of a late season in the next year', async () => {
+    const days = { applyUntil: '01-01', contributeFrom: '02-01', contributeUntil: '02-10', reviewUntil: '02-20' }
+    await write({ round: { ...town.round, ...days } })
+    expect((await clerk.plan()).warnings.join()).to.include('set round.isInNextYear if they are of 2019')
+    await write({ round: { ...town.round, ...days, isInNextYear: true } })
+    expect((await clerk.plan()).votes.at(-1)?.deadline).to.equal('2019-02-01T00:00:00Z')
+  })
+
   it('dates its votes before the rail is open, and leaves the opening to who has the power', async () => {
     await write()
     const { left } = await clerk.apply()

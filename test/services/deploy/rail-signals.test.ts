@@ -229,16 +229,20 @@ describe('a rail on signed gauges and a published table (deep)', () => {
         '--json',
       )
       expect(fetched.status, fetched.stderr).to.equal(0)
-      const { station: history, coordinates } = fetched.json().design
-      await save('rail.json', {
-        ...townFile,
-        version: 3,
-        year: 2028,
-        packs: ['climate'],
-        signals: { rain: { history, coordinates, feed: { source: 'open-meteo' }, url: mirror.url } },
-        playbooks: { drought: { ...cheap, season: '10-01..10-31', pays: '100 mm: 0 %, 10 mm: 100 %' } },
-        pools: { drought: money },
-      })
+      const { station: history, coordinates: priced } = fetched.json().design
+      const writeAt = (coordinates: object) =>
+        save('rail.json', {
+          ...townFile,
+          version: 3,
+          year: 2028,
+          packs: ['climate'],
+          signals: { rain: { history, coordinates, feed: { source: 'open-meteo' }, url: mirror.url } },
+          playbooks: { drought: { ...cheap, season: '10-01..10-31', pays: '100 mm: 0 %, 10 mm: 100 %' } },
+          pools: { drought: money },
+        })
+      await writeAt({ ...priced, latitude: -2 })
+      expect((await clerk.tryApply()).json().refused.join()).to.include('differs from the history that was priced')
+      await writeAt(priced)
       ;({ pools } = (await clerk.apply()).left)
       expect((await offerOf('drought')).untrustedDocument?.rehearsal?.data).to.equal('service')
     } finally {

@@ -61,6 +61,7 @@ const roundSchema = z.strictObject({
   credits: z.strictObject({ each: z.int().min(1).max(65_535), worth: amount }).describe('For every resident'),
   proposeFrom: day.optional().describe('Apply does not propose the round earlier'),
   applyUntil: day,
+  isInNextYear: z.boolean().optional().describe("applyUntil is in the year after the file's, as after a late season"),
   contributeFrom: day,
   contributeUntil: day,
   reviewUntil: day,

@@ -52,5 +52,13 @@ function poolText({
     .join(' ')
 }
 
-const roundText = ({ applyUntil, contributeFrom, contributeUntil, credits, match, reviewer }: RoundSettings): string =>
-  `Round: Projects apply until ${applyUntil}, and are reviewed by ${reviewer ?? 'the members'}. From ${contributeFrom} to ${contributeUntil}, each resident shares out ${credits.each} credits of ${credits.worth}.${match ? ` The treasury matches them with ${match}.` : ''}`
+const roundText = ({
+  applyUntil,
+  isInNextYear,
+  contributeFrom,
+  contributeUntil,
+  credits,
+  match,
+  reviewer,
+}: RoundSettings): string =>
+  `Round: Projects apply until ${applyUntil}${isInNextYear ? ' of the next year' : ''}, and are reviewed by ${reviewer ?? 'the members'}. From ${contributeFrom} to ${contributeUntil}, each resident shares out ${credits.each} credits of ${credits.worth}.${match ? ` The treasury matches them with ${match}.` : ''}`
