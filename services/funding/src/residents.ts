@@ -41,7 +41,8 @@ export function plainPerson(text: string, line?: number): string {
     .replace(/\s+/g, ' ')
     .trim()
     .toLowerCase()
-  if (plain === '') throw refuse('no-person', 'the person is empty: write their number in the register')
+  if (plain === '')
+    throw refuse('no-person', 'the person is empty: write their number in the register, or remove the row')
   if (isSpreadsheetError(plain) || NO_NUMBER.test(plain))
     throw refuse(
       'no-person',

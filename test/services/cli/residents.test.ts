@@ -46,6 +46,11 @@ describe("a city's list", () => {
     expect(read('Household ID,Resident_ID,Name\nH7,1,Ana\n')[0]?.person).to.equal('1')
   })
 
+  it('goes by identity cards only if it has no other number', () => {
+    expect(read('ID No.,Name\n2100,Ana\n')[0]?.person).to.equal('2100')
+    expect(read('ID No.,Household ID,Name\n2100,H7,Ana\n')[0]?.person).to.equal('h7')
+  })
+
   it('is refused with a person twice, or a total', () => {
     expect(() => read('person\n7\n007\n')).to.throw('line 3: the person is also on line 2')
     expect(() => read('person\n13\n00 00 13\n')).to.throw('line 3: the person is also on line 2')

@@ -20,15 +20,18 @@ export interface RegisterListOptions extends ListOptions {
 
 const PERSON_HEADINGS = ['person', 'register number', 'resident no', 'national id', ...COLUMNS.person]
 const HOUSEHOLD_HEADINGS = ['household id', 'household number', 'household no', 'hh id']
+const CARD_HEADINGS = ['id no', 'id no.', 'id number'].flatMap(name => [name, `national ${name}`])
 
 /** Reads the register as offices save it. A household's number counts only where no sheet has one for persons. @throws Refusal */
 export function readRegisterList(bytes: Uint8Array, options: RegisterListOptions = {}) {
-  try {
-    return readByHeadings(bytes, PERSON_HEADINGS, options)
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.code !== 'no-column') throw error
-    return readByHeadings(bytes, [...PERSON_HEADINGS, ...HOUSEHOLD_HEADINGS], options)
-  }
+  for (const headings of [PERSON_HEADINGS, [...PERSON_HEADINGS, ...HOUSEHOLD_HEADINGS]])
+    try {
+      return readByHeadings(bytes, headings, options)
+    } catch (error) {
+      if (!(error instanceof Refusal) || error.code !== 'no-column') throw error
+    }
+  // These come last: a list that was loaded by another column must keep its residents' codes.
+  return readByHeadings(bytes, [...PERSON_HEADINGS, ...HOUSEHOLD_HEADINGS, ...CARD_HEADINGS], options)
 }
 
 function readByHeadings(bytes: Uint8Array, personHeadings: readonly string[], options: RegisterListOptions) {
