@@ -91,8 +91,9 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Account ${proposer} has ${votes} votes and needs ${threshold} to propose.`,
   GovernorUnableToCancel: (_, account) =>
     `Account ${account} cannot cancel this proposal: only its proposer and the guardian can, or anyone if evidence that it cites is void.`,
-  GovernorUnexpectedProposalState: (_, state) =>
-    `This is not possible while the proposal is ${nameIn(proposalStates, state)}. \`nexus rail show\` lists what it is waiting for.`,
+  GovernorUnexpectedProposalState: (_, state, allowed) =>
+    // Only a new proposal allows no state.
+    `${Number(allowed) === 0 ? 'This was already proposed, and' : 'This is not possible while'} the proposal is ${nameIn(proposalStates, state)}. \`nexus rail show\` lists what it is waiting for.`,
   Membership_LastMember: account =>
     `Account ${account} is the last member of the rail and cannot leave. Admit another member first.`,
   Rails_OwnReplacement: () =>

@@ -29,6 +29,13 @@ describe('what a contract refuses', () => {
     expect(error.details).to.deep.equal({ reason: 'Registry_AnswerPending', args: [ID, SOON] })
   })
 
+  it('tells a repeated proposal from a step that comes too early', async () => {
+    const allowing = (states: string) =>
+      told('GovernorUnexpectedProposalState', ['1', '0', `0x${states.padStart(64, '0')}`])
+    expect((await allowing('0')).message).to.include('already proposed, and the proposal is pending')
+    expect((await allowing('2')).message).to.include('not possible while the proposal is pending')
+  })
+
   it('may pass: then the exit status says to try again', async () => {
     const passed = await told('Nvm_NotReady', [ID, '2', SOON])
     expect(passed.exitCode).to.equal(75)

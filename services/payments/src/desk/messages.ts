@@ -23,7 +23,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/(?<=") \(0x\w{64}\)/g, ''],
   [/sell with --cover \w+/, 'choose that offer when you upload the list'],
   [/leave out --cover/, 'upload the list without choosing an offer'],
-  [/import the new one with nexus fiat import/, 'enter the new one on her page'],
+  [/import the new one with nexus fiat import(?: FILE .* TEXT)?/, 'enter the new one on her page'],
   [/sell to her with --id \(as shown\), --phone and --amount/, 'change her number on her page'],
   [/(: see| or from) nexus fiat sales.*$/, ''],
   [/add --purpose with/g, 'enter a purpose with'],

@@ -138,7 +138,7 @@ function planNumber(found: Case, replaced: readonly Sale[]): Plan | Objection | 
   const isClear = isHers && !entries.some(({ to }) => to === buyer.phone)
   if (sale && (isDirect || isClear)) return { kind: 'number', sale }
   const problem =
-    'the vault has another number for this ID, which cannot be changed by this row. If the person has changed it, import the new one with nexus fiat import'
+    'the vault has another number for this ID, which cannot be changed by this row. If the person has changed it, import the new one with nexus fiat import FILE --template mobile-money --consent TEXT'
   return { reason: 'other-number', problem }
 }
 
