@@ -257,6 +257,28 @@ describe('One rule for false evidence', () => {
     })
   })
 
+  it('INV-ST-28: lets no holder of the hearings’ role keep bonds whose liability has ended', async () => {
+    const { authority } = w.evidence
+    const role = await authority.getTargetFunctionRole(w.bonds, w.bonds.interface.getFunction('declareFalse').selector)
+    await authority.grantRole(role, w.stranger, 0)
+    const liableUntil = await retire()
+    await time.setNextBlockTimestamp(liableUntil)
+    await expect(w.bonds.connect(w.stranger).keepForHearing(2, true))
+      .to.be.revertedWithCustomError(w.bonds, 'Bonds_TooLate')
+      .withArgs(2, liableUntil)
+  })
+
+  it('finds no bonds in an earlier registry, which records no announcers', async () => {
+    const { authority } = w.evidence
+    const evidence = await ethers.deployContract('RegistryWithoutBriefDisputes')
+    const { ledger, desk, register, panels, respondents, orders } = await w.rail.suite()
+    const suite = { ledger, desk, register, panels, respondents, orders, evidence }
+    const rail = await ethers.deployContract('GrievanceRail', [authority, suite])
+    const hearings = await ethers.deployContract('EvidenceHearings', [authority, rail])
+    expect(await hearings.operatorBondsOf(w.aepId)).to.equal(ethers.ZeroAddress)
+    expect(await w.hearings.operatorBondsOf(w.aepId)).to.equal(w.bonds.target)
+  })
+
   describe('INV-ST-28: a hearing that is opened in the last second', () => {
     let liableUntil: number
     let otherPack: string
