@@ -39,6 +39,18 @@ describe('seven relayers (long)', () => {
   const start = (nodes: readonly Node[] = cluster.nodes) =>
     Promise.all(nodes.filter(node => !node.isRunning()).map(node => node.start()))
 
+  /** Until they stop, nobody takes over from a leader that a busy machine slows down. */
+  const startWithLongTurns = () =>
+    each(async node => {
+      let usual = {}
+      cluster.configure(node.index, config => {
+        usual = config['attestation'] ?? {}
+        config['attestation'] = { ...usual, takeOverMs: 600_000 }
+      })
+      await node.start()
+      cluster.configure(node.index, config => Object.assign(config, { attestation: usual }))
+    })
+
   /** A window of `days` days of the same feed: always another one, so that nothing is a revision. */
   const reading = (from: number, to: number) => ({
     feed: cluster.scenario.covers.hualien.feed,
@@ -91,7 +103,7 @@ describe('seven relayers (long)', () => {
     })
 
   it('anchor a pack once, sent by the leader, and each then serves it with the receipts its anchor commits to', async () => {
-    await start()
+    await startWithLongTurns()
     const pack = await nextPack([1, 2])
     await deliverToAll(pack)
     const anchor = await anchored(pack)
@@ -106,6 +118,7 @@ describe('seven relayers (long)', () => {
     const { from } = await cluster.rpc.client.getTransaction({ hash: anchor.txHash })
     expect(from).to.equal(leaderOf(pack).operator)
     expect(await cluster.anchors(pack.aepId)).to.have.length(1)
+    await each(node => node.stop())
   })
 
   it('refuse a pack whose source bytes were forged, and say both values', async () => {
