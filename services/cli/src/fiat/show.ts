@@ -2,6 +2,7 @@ import { csvLines, csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { currencyDecimals } from '@nexus/payments/currency'
+import { countConfirmed, readConfirmedSequence } from '@nexus/payments/desk/escrow'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { type CurrentPayment, eachCurrentPayment } from '@nexus/payments/payouts/current'
 import { followOrders } from '@nexus/payments/payouts/follow'
@@ -44,7 +45,7 @@ function toRow(person: string, { orderId, code, order, state, isLate }: CurrentP
 export async function show(options: LookOptions & VaultOptions & { out?: string; ledger?: string }): Promise<void> {
   const vault = options.ledger === undefined ? vaultOf(options) : await openRegister(options)
   if (options.out) await requireAbsent(options.out)
-  const { states, late, table } = await look(options, async network => {
+  const { states, late, confirmed, table } = await look(options, async network => {
     if (options.ledger !== undefined)
       await withProgramme(options, store => followOrders({ store, vault, network }, now()))
     const states: Record<string, number> = {}
@@ -59,14 +60,21 @@ export async function show(options: LookOptions & VaultOptions & { out?: string;
       if (options.out && rows.push(toRow(known.person, one)) === ROWS_AT_ONCE) table.push(csvLines(rows.splice(0)))
     }
     if (rows.length > 0) table.push(csvLines(rows))
-    return { states, late, table }
+    // Only the bridge's book knows which orders a confirmation names before it is final.
+    const { ledger: _, ...ofVault } = options
+    const confirmed =
+      vault.isOnBook && states['sent']
+        ? await withProgramme(ofVault, async book => countConfirmed(book, await readConfirmedSequence(book, network)))
+        : undefined
+    return { states, late, confirmed, table }
   })
   if (options.out) await writePrivate(options.out, table)
-  emit(options.json === true, { states, late, out: options.out ?? null }, () =>
+  emit(options.json === true, { states, late, ...(confirmed && { confirmed }), out: options.out ?? null }, () =>
     lines(
       Object.entries(states)
         .map(([state, n]) => `${n.toLocaleString('en')} ${state}`)
         .join(', ') || 'no orders',
+      !!confirmed && `${count(confirmed, 'payment')} confirmed by the operators, and not final yet`,
       late > 0 && `${count(late, 'payment')} late: tell these people. Add --out FILE for a list`,
     ),
   )

@@ -14,13 +14,20 @@ export async function readConfirmedSequence(store: Store, network: Network): Pro
   return (await stateOf(network, last.aep_id)) === 'none' ? last.sequence - 1 : last.sequence
 }
 
+const countOrders = (store: Store, where: string, ...values: number[]) =>
+  Number(store.get<{ count: number }>(`SELECT count(*) AS count FROM fiat_orders WHERE ${where}`, ...values)?.count)
+
+const IS_CONFIRMED =
+  "state = 'sent' AND aep_id IS NOT NULL AND (run_id IS NOT NULL OR aep_id IN (SELECT aep_id FROM answer_packs WHERE sequence <= ?))"
+
+/** Orders whose confirmation is on chain, and not applied yet. */
+export const countConfirmed = (store: Store, confirmedSequence: number): number =>
+  countOrders(store, IS_CONFIRMED, confirmedSequence)
+
 /** Empty before the first order. */
 export function escrowText(store: Store, confirmedSequence = 0): string {
-  const count = (where: string, ...values: number[]) =>
-    Number(store.get<{ count: number }>(`SELECT count(*) AS count FROM fiat_orders WHERE ${where}`, ...values)?.count)
-  const isConfirmed =
-    "state = 'sent' AND aep_id IS NOT NULL AND (run_id IS NOT NULL OR aep_id IN (SELECT aep_id FROM answer_packs WHERE sequence <= ?))"
-  const confirmed = count(isConfirmed, confirmedSequence)
+  const count = (where: string) => countOrders(store, where)
+  const confirmed = countConfirmed(store, confirmedSequence)
   const counts = [
     [count("state IN ('open', 'sent')") - confirmed, 'under way'],
     [confirmed, 'confirmed by the operators'],
