@@ -158,6 +158,20 @@ describe('a keeper after the settlement', () => {
       expect((await keeper.alarm('payout-late')).message).to.include('holders that no event names')
     })
 
+    it('pays although the endpoint once showed the payout, and nothing to collect', async () => {
+      // Of fewer holders, it remembers nothing.
+      for (let n = 1; n <= 40; n++) await s.buy(accountOf(n), 100n * UNIT)
+      const { selector } = s.w.pools.interface.getFunction('collectable')
+      keeper.answerStale({ selector, block: await ethers.provider.getBlockNumber() })
+      await measure(s.w, s.cover, 1_000n)
+      await keeper.start(s.chain)
+      await keeper.settled()
+      expect(await s.token.balanceOf(accountOf(1))).to.equal(0n)
+      keeper.answerStale()
+      await time.increase(DAY)
+      await receives(s.token, accountOf(1), 100n * UNIT)
+    })
+
     it('pays again if a reorg removes the payment that somebody else made', async () => {
       await s.buy(accountOf(1), 100n * UNIT)
       await measure(s.w, s.cover, 1_000n)
@@ -267,6 +281,25 @@ describe('a keeper after the settlement', () => {
       const save = (to = keeper) => writeFileSync(to.file('lists', 'village.json'), listText(list))
       return { terms, save, holder: await s.factory.holderOf(terms), address: await s.factory.addressOf(terms) }
     }
+
+    it('pays although the endpoint once showed the collected money, and nothing due', async () => {
+      const list = await listOf(3)
+      await s.buy(list.holder, 600n * UNIT)
+      await measure(s.w, s.cover, 1_000n)
+      await s.factory.open(list.terms)
+      await s.w.pools.collect(s.cover, list.holder, list.holder)
+      const distribution = await ethers.getContractAt('Distribution', list.address)
+      const { selector } = distribution.interface.getFunction('dueOf')
+      keeper.answerStale({ selector, block: await ethers.provider.getBlockNumber() })
+      await distribution.collect()
+      list.save()
+      await keeper.start(s.chain)
+      await keeper.settled()
+      expect(await s.token.balanceOf(accountOf(3))).to.equal(0n)
+      keeper.answerStale()
+      await time.increase(60)
+      await receives(s.token, accountOf(3), 300n * UNIT)
+    })
 
     describe('among replicas', () => {
       const replicas = [keeper, useKeeper(undefined, accounts.sponsor)] as const

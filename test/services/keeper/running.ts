@@ -28,6 +28,7 @@ export function useKeeper(connection = usual, account = accounts.keeper) {
   let endpoint: FaultyEndpoint
   let keeper: RunningKeeper | undefined
   let lostTopic: string | undefined
+  let stale: { selector: string; block: number } | undefined
 
   const stop = async () => {
     await keeper?.stop()
@@ -35,6 +36,8 @@ export function useKeeper(connection = usual, account = accounts.keeper) {
   }
   before(async () => {
     endpoint = await startFaultyEndpoint(async (method, params) => {
+      if (stale && method === 'eth_call' && JSON.stringify(params).includes(stale.selector.slice(2)))
+        return connection.provider.request({ method, params: [params[0], ethers.toQuantity(stale.block)] })
       const answer = await connection.provider.request({ method, params })
       if (method !== 'eth_getLogs') return answer
       return (answer as { topics: string[] }[]).filter(({ topics }) => topics[0] !== lostTopic)
@@ -49,6 +52,7 @@ export function useKeeper(connection = usual, account = accounts.keeper) {
   afterEach(async () => {
     await stop()
     lostTopic = undefined
+    stale = undefined
     endpoint.fault = { kind: 'none' }
   })
   after(async () => {
@@ -71,6 +75,10 @@ export function useKeeper(connection = usual, account = accounts.keeper) {
     /** The endpoint gives no events with this topic. */
     lose(topic: string) {
       lostTopic = topic
+    },
+    /** The endpoint answers calls of this function from an earlier block. Without an argument, it is right again. */
+    answerStale(calls?: typeof stale) {
+      stale = calls
     },
     async start(chain: object, others: object = {}, deps: KeeperDeps = {}): Promise<void> {
       await networkHelpers.setBalance(account.address, 10n ** 20n)

@@ -27,6 +27,8 @@ const KIND = 'list'
 const OPENED = 'opened-list'
 /** Batches whose due is read in one look. */
 const MAX_BATCHES = 20
+/** Money that seems due to nobody is looked at again after this time, and then daily. */
+const RECHECK_SECONDS = 60
 
 /** What is known of a list while its distribution's sums stay the same. It spares reads, and may be lost. */
 interface Memory {
@@ -198,7 +200,7 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
   }
 
   /** A plan without steps holds as long as the balances do. */
-  const seen = new Map<Hex, { state: string; plan: Plan; isTold: boolean }>()
+  const seen = new Map<Hex, { state: string; plan: Plan; isTold: boolean; recheckAt: number }>()
 
   async function plan(id: string, view: View): Promise<Plan> {
     const known = lists.get(id)
@@ -208,13 +210,20 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
     const { waiting, unclaimed } = await balancesOf(view, list.terms.asset, distribution, holder)
     const state = `${waiting} ${unclaimed} ${view.reorgs} ${endsPassed(list.terms.claimsEndAt, now)} ${file}`
     const last = seen.get(distribution)
-    if (last?.state === state && last.plan.lookAt === EVERY_PASS && !last.plan.steps?.length) return last.plan
+    const isSame = last?.state === state
+    let recheckAt = isSame ? last.recheckAt : now + RECHECK_SECONDS
+    if (isSame && last.plan.lookAt === EVERY_PASS && !last.plan.steps?.length) {
+      const isRounding = unclaimed <= BigInt(list.entries.length)
+      if (isRounding || now < recheckAt) return last.plan
+      // An endpoint can answer the reads of one look from different blocks: the money is there, and nothing is due yet.
+      memories.delete(distribution)
+      recheckAt = now + DAY
+    }
     const result = waiting + unclaimed > 0n ? await planMoney(view, known, waiting, unclaimed) : { lookAt: EVERY_PASS }
     // Claims are over when none is left, or when those that are left change nothing.
-    const isSame = last?.state === state
     const isTold = isSame || !result.steps?.length
     if (isTold && !(isSame && last.isTold)) onClaimed()
-    seen.set(distribution, { state, plan: result, isTold })
+    seen.set(distribution, { state, plan: result, isTold, recheckAt })
     return result
   }
 
