@@ -328,7 +328,7 @@ describe('the pages on which a rail is run (long)', () => {
     await rail.pass('review', round, '--reject', builder.address)
     await apply('A dyke\nOf clay')
     await confirm()
-    await says('Something has changed since you saw this.')
+    await says('An application was decided or replaced meanwhile.')
     await open('/mine')
     await page
       .locator('main')
