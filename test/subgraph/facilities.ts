@@ -11,7 +11,10 @@ import type { Story } from './story.ts'
 
 const DAY = 86_400
 
-/** Two seasons whose pools sell nothing. The junior investor rolls on, and the senior one collects. @returns the expected entities */
+/**
+ * Two seasons whose pools sell nothing, so no coupon is earned. The junior investor rolls on, and the senior one collects.
+ * @returns the expected entities
+ */
 export async function playFacilities(
   { client, send, walletOf }: LocalRpc,
   manifest: Manifest,
@@ -81,13 +84,13 @@ export async function playFacilities(
   return {
     facilities: [
       { ...first.row, ...amounts(1_000, 500, 1_500), next: { id: second.row.id }, rollsFrom: `${rollsFrom}` },
-      { ...second.row, ...amounts(980, 0, 0), next: null, rollsFrom: null },
+      { ...second.row, ...amounts(1_000, 0, 0), next: null, rollsFrom: null },
     ],
     facilityAllocations: [first.allocation, second.allocation],
     facilityInvestors: [
-      { ...investor(first, alice), ...amounts(1_000, 0, 980) },
-      { ...investor(first, bob), ...amounts(0, 500, 520) },
-      { ...investor(second, alice), ...amounts(980, 0, 0) },
+      { ...investor(first, alice), ...amounts(1_000, 0, 1_000) },
+      { ...investor(first, bob), ...amounts(0, 500, 500) },
+      { ...investor(second, alice), ...amounts(1_000, 0, 0) },
     ],
   }
 }
