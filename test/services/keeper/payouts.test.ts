@@ -172,6 +172,23 @@ describe('a keeper after the settlement', () => {
       await receives(s.token, accountOf(1), 100n * UNIT)
     })
 
+    it('reads a stale answer again while the token refuses another holder', async () => {
+      await s.buy(accountOf(1), 100n * UNIT)
+      await s.token.setBlacklisted(accountOf(1), true, REVERTS)
+      await s.buy(accountOf(2), 100n * UNIT)
+      await measure(s.w, s.cover, 1_000n)
+      await s.w.pools.collect(s.cover, accountOf(2), accountOf(2))
+      const { selector } = s.w.pools.interface.getFunction('collectable')
+      keeper.answerStale({ selector, block: await ethers.provider.getBlockNumber() })
+      await s.w.pools.connect((await people()).buyer).compensate(s.cover, 60n * UNIT)
+      await keeper.start(s.chain)
+      await keeper.settled()
+      expect(await s.token.balanceOf(accountOf(2))).to.equal(100n * UNIT)
+      keeper.answerStale()
+      await time.increase(DAY)
+      await receives(s.token, accountOf(2), 130n * UNIT)
+    })
+
     it('pays again if a reorg removes the payment that somebody else made', async () => {
       await s.buy(accountOf(1), 100n * UNIT)
       await measure(s.w, s.cover, 1_000n)
@@ -299,6 +316,27 @@ describe('a keeper after the settlement', () => {
       keeper.answerStale()
       await time.increase(60)
       await receives(s.token, accountOf(3), 300n * UNIT)
+    })
+
+    it('reads a stale answer again while the token refuses a household of another batch', async () => {
+      const list = await listOf(51)
+      const weights = (51n * 52n) / 2n
+      list.save()
+      await s.token.setBlacklisted(accountOf(1), true, REVERTS)
+      await s.token.mint(list.holder, weights * UNIT)
+      await keeper.start(s.chain)
+      for (const n of [50, 51]) await receives(s.token, accountOf(n), BigInt(n) * UNIT)
+      await keeper.settled()
+
+      const { selector } = (await ethers.getContractAt('Distribution', list.address)).interface.getFunction('dueOf')
+      keeper.answerStale({ selector, block: await ethers.provider.getBlockNumber() })
+      await s.token.mint(list.holder, weights * UNIT)
+      await receives(s.token, accountOf(50), 100n * UNIT)
+      await keeper.settled()
+      expect(await s.token.balanceOf(accountOf(51))).to.equal(51n * UNIT)
+      keeper.answerStale()
+      await time.increase(DAY)
+      await receives(s.token, accountOf(51), 102n * UNIT)
     })
 
     describe('among replicas', () => {

@@ -195,12 +195,12 @@ export function createHoldersJob(deps: HoldersDeps, poolToken: PoolToken): Job {
       late(
         `${token.text(unexplained)} of ${describe(id)} is owed to holders that no event names. Name another endpoint in chain.rpcUrls, and check with nexus pool audit`,
       )
-    // The endpoint may have answered from an earlier block.
-    if (unexplained >= token.minAssets && !first && unread.length === 0) memory.read.clear()
     const isUntried = ({ account }: Holder) => (memory.refusedUntil.get(account) ?? 0) <= now
     const hasMore =
       owed.some(isUntried) || unread.some(holder => isWorthGas(holder) && !memory.read.has(holder.account))
     if (steps.length === 0 && hasMore) result.lookAt = now
+    // The endpoint may have answered from an earlier block.
+    if (steps.length === 0 && !hasMore && unexplained >= token.minAssets) memory.read.clear()
     if (due.length === 0 && unread.length === 0 && received.size < MAX_BATCH) memories.delete(id)
     return result
   }

@@ -27,7 +27,7 @@ const KIND = 'list'
 const OPENED = 'opened-list'
 /** Batches whose due is read in one look. */
 const MAX_BATCHES = 20
-/** Money that seems due to nobody is looked at again after this time, and then daily. */
+/** While money stays in a distribution, what is due is read again after this time, and then daily. */
 const RECHECK_SECONDS = 60
 
 /** What is known of a list while its distribution's sums stay the same. It spares reads, and may be lost. */
@@ -37,7 +37,7 @@ interface Memory {
   /** The batch that the next look begins with. */
   cursor: number
   /** By batch, as last read. */
-  due: Map<number, { assets: bigint; households: number; balance: bigint }>
+  due: Map<number, { assets: bigint; households: number; balance: bigint; isExpired?: true }>
 }
 
 const householdsText = (count: number) => (count === 1 ? '1 household' : `${count} households`)
@@ -81,7 +81,7 @@ async function readWindow(view: View, distribution: Hex) {
 export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps): Job {
   const memories = new Map<Hex, Memory>()
 
-  /** Reads the next batches that are unknown, or that had something due before money last left the distribution. */
+  /** Reads the next batches that are unknown or expired, or that had something due before money last left the distribution. */
   async function readBatches(view: View, { distribution, list }: KnownList, collected: bigint, balance: bigint) {
     const stamp = `${collected} ${endsPassed(list.terms.claimsEndAt, view.head.timestamp)} ${view.reorgs}`
     const last = memories.get(distribution)
@@ -90,7 +90,7 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
     const count = Math.ceil(list.entries.length / MAX_BATCH)
     const stale = Array.from({ length: count }, (_, n) => (memory.cursor + n) % count).filter(batch => {
       const known = memory.due.get(batch)
-      return !known || (known.assets > 0n && known.balance !== balance)
+      return !known || known.isExpired || (known.assets > 0n && known.balance !== balance)
     })
     const batches = stale.slice(0, MAX_BATCHES)
     await Promise.all(
@@ -212,13 +212,12 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
     const last = seen.get(distribution)
     const isSame = last?.state === state
     let recheckAt = isSame ? last.recheckAt : now + RECHECK_SECONDS
-    if (isSame && last.plan.lookAt === EVERY_PASS && !last.plan.steps?.length) {
-      const isRounding = unclaimed <= BigInt(list.entries.length)
-      if (isRounding || now < recheckAt) return last.plan
+    const isRounding = unclaimed <= BigInt(list.entries.length)
+    if (now >= recheckAt && !isRounding) {
       // An endpoint can answer the reads of one look from different blocks: the money is there, and nothing is due yet.
-      memories.delete(distribution)
+      for (const batch of memories.get(distribution)?.due.values() ?? []) batch.isExpired = true
       recheckAt = now + DAY
-    }
+    } else if (isSame && last.plan.lookAt === EVERY_PASS && !last.plan.steps?.length) return last.plan
     const result = waiting + unclaimed > 0n ? await planMoney(view, known, waiting, unclaimed) : { lookAt: EVERY_PASS }
     // Claims are over when none is left, or when those that are left change nothing.
     const isTold = isSame || !result.steps?.length
