@@ -93,6 +93,31 @@ describe('the endpoints of a page', () => {
     })
   })
 
+  describe('whose connection breaks', () => {
+    const reset = () => void servers[0]?.closeAllConnections()
+
+    it('are asked again', async () => {
+      let resets = 3
+      const ask = open(await serve(() => (resets-- > 0 ? reset() : '0x1')))
+      expect(await ask('eth_call')).to.equal('0x1')
+    })
+
+    it('still get the requests of one moment together', async () => {
+      let asked = 0
+      const one = await serve(() => (++asked === 2 ? reset() : '0x1'))
+      const ask = open(one)
+      for (const method of ['eth_chainId', 'eth_call']) await ask(method)
+      one.bodies.length = 0
+      await Promise.all(['eth_chainId', 'eth_call'].map(ask))
+      expect(one.bodies).to.have.length(1)
+    })
+
+    it('fail if it stays broken', async () => {
+      const ask = open(await serve(reset))
+      expect(await ask('eth_call').catch(error => error.name)).to.equal('HttpRequestError')
+    })
+  })
+
   it('are asked first if they have newer blocks', async () => {
     const [old, current] = await Promise.all([serve(() => '0x10'), serve(() => '0x100')])
     const ask = open(old, current)

@@ -1,5 +1,5 @@
 import { systemClock } from '@nexus/runtime/clock'
-import { isTimeOut, isTooFast, revertDataOf } from '@nexus/runtime/failures'
+import { isDisconnect, isTimeOut, isTooFast, revertDataOf } from '@nexus/runtime/failures'
 import { custom, http, type Transport } from 'viem'
 import { type Ask, type RpcRequest, withEvents } from './events.ts'
 
@@ -7,6 +7,8 @@ import { type Ask, type RpcRequest, withEvents } from './events.ts'
 const PATIENCE_MS = 3_000
 const TIMEOUT_MS = 10_000
 const MAX_ATTEMPTS = 4
+/** Before the second attempt after a broken connection. Later pauses are longer. */
+const PAUSE_MS = 200
 const MOST_TOGETHER = 50
 const FEW_BLOCKS = 1_000
 
@@ -22,15 +24,18 @@ function askOf(url: string, timeoutMs: number): Ask {
   const limits = { timeout: timeoutMs, retryCount: 0 }
   const one = http(url, limits)({}).request as Ask
   const together = http(url, { ...limits, batch: { batchSize: MOST_TOGETHER } })({}).request as Ask
-  let takesMany = true
+  let takesMany: boolean | undefined
   return async request => {
-    if (!takesMany || isLong(request)) return one(request)
+    if (takesMany === false || isLong(request)) return one(request)
     try {
-      return await together(request)
+      const answer = await together(request)
+      takesMany ??= true
+      return answer
     } catch (error) {
       if (revertDataOf(error) !== undefined || isTimeOut(error) || isTooFast(error)) throw error
       const answer = await one(request)
-      takesMany = false
+      // To a browser, a refusal without CORS headers looks like a broken connection.
+      if (!takesMany || !isDisconnect(error)) takesMany = false
       return answer
     }
   }
@@ -49,14 +54,16 @@ function slowingDown(ask: Ask): Ask {
     })
 }
 
-/** A form reads dozens of values, and one stall of the line must not end it. A transaction may have arrived, so it is sent once. */
-function retryingTimeouts(ask: Ask): Ask {
+/** A form reads dozens of values, and one stall or break of the line must not end it. A transaction may have arrived, so it is sent once. */
+function retryingReads(ask: Ask): Ask {
   return async request => {
     for (let attempt = 1; ; attempt++) {
       try {
         return await ask(request)
       } catch (error) {
-        if (attempt === MAX_ATTEMPTS || !isTimeOut(error) || request.method.startsWith('eth_send')) throw error
+        if (attempt === MAX_ATTEMPTS || request.method.startsWith('eth_send')) throw error
+        if (isDisconnect(error)) await systemClock.sleep(PAUSE_MS * attempt)
+        else if (!isTimeOut(error)) throw error
       }
     }
   }
@@ -131,5 +138,5 @@ export function endpoints(urls: readonly string[], deployedAtBlock?: number, tim
       askNext()
     })
   }
-  return custom({ request: retryingTimeouts(request) }, { retryCount: 0 })
+  return custom({ request: retryingReads(request) }, { retryCount: 0 })
 }

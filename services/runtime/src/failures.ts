@@ -55,6 +55,9 @@ export const statusOf = (error: unknown): number | undefined =>
 
 export const isTimeOut = (error: unknown): boolean => timeOutOf(error) !== undefined
 
+/** Whether this very request ended without an HTTP answer: the connection was refused, or broke. */
+export const isDisconnect = (error: unknown): boolean => error instanceof HttpRequestError && error.status === undefined
+
 /** Whether the endpoint answered the request, with an error of its own. */
 export const isAnswer = (error: unknown): boolean => answerOf(error) !== undefined || revertDataOf(error) !== undefined
 
