@@ -364,6 +364,11 @@ describe('a payout run, through a running bridge and committee', () => {
 
     // Last, because the bridge keeps its new key.
     it('confirms under a new key what the old one paid, and pays nothing that only the old one took', async () => {
+      // The alarm names five runs, and the tests before leave more than that unfinished.
+      await w.stop()
+      w = await startRunsBridge()
+      await w.deposit(1_000)
+      await w.startBridge()
       const [flying, stolen] = [await w.draft(3), await w.draft(1)]
       const showPayee = hidePayee(flying.listed[2]?.payee)
       await flying.open()
