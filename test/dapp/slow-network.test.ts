@@ -4,6 +4,7 @@ import path from 'node:path'
 import { expect } from 'chai'
 import type { BrowserContextOptions, Page } from 'playwright-core'
 import { writeSummaries } from '../../dapp/summaries.ts'
+import { eventually } from '../support/process.ts'
 import { barriers } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import { phone } from './support/screens.ts'
@@ -133,6 +134,29 @@ describe('the pages on a slow network, or without any', () => {
     writeFileSync(`${cut}`, '{"summ')
     expect(await writeSummaries(site.folder, site.keyFile)).to.deep.equal({ written: 2, unreadable: [] })
     expect([quake, rain].map(tx => summaryOf(tx).summary.assets)).to.deep.equal(['250000000000', '142000000000'])
+  })
+
+  it('store each file once, however often the page changes while that lasts', async () => {
+    await newPage()
+    const stored: string[] = []
+    const line = Promise.withResolvers<void>()
+    await page.route('**/assets/*', async route => {
+      if (route.request().resourceType() === 'fetch') {
+        stored.push(route.request().url())
+        await line.promise
+      }
+      await route.continue()
+    })
+    const holds = (test: string) => eventually(test, async () => (await page.evaluate(test)) || undefined)
+    await page.goto(`${site.url}/#/payout/${rain}`)
+    await isChecked()
+    for (const change of ['change 1', 'change 2', 'change 3']) {
+      await page.evaluate(`document.querySelector('${PAYOUT}').append('${change}')`)
+      await holds(`caches.match('kept/payout%2F${rain}').then(async one => (await one?.text())?.includes('${change}'))`)
+    }
+    line.resolve()
+    await holds(`caches.match('./').then(Boolean)`)
+    expect(stored.length).to.be.above(10).and.equal(new Set(stored).size)
   })
 
   it('show what was seen once when the site and the chain are gone, say how old it is, and go on when they are back', async () => {

@@ -33,6 +33,9 @@ async function keepFiles(): Promise<void> {
   await files.addAll([...new Set([folder, version, ...loaded])].filter(url => !there.has(url)))
 }
 
+/** The end of the last `keepFiles`. Calls that overlap would each fetch all files, until the browser refuses the page's own requests. */
+let keeping = Promise.resolve()
+
 export async function keepPage(hash: string, page: HTMLElement, readAt: number): Promise<void> {
   const copy = page.cloneNode(true) as HTMLElement
   for (const control of copy.querySelectorAll('form, dialog, button, label, input, fieldset, .sending'))
@@ -42,7 +45,8 @@ export async function keepPage(hash: string, page: HTMLElement, readAt: number):
   const pages = await caches.open(PAGES)
   await pages.put(keyOf(hash), new Response(JSON.stringify(kept)))
   for (const oldest of (await pages.keys()).slice(0, -MAX_PAGES)) await pages.delete(oldest)
-  await keepFiles()
+  keeping = keeping.then(keepFiles, keepFiles)
+  await keeping
 }
 
 export async function keptPage(hash: string): Promise<Kept | null> {
