@@ -362,6 +362,8 @@ describe('a network whose admin is a Safe', () => {
       await applyOn('server')
       const noticedAt = await now()
       for (const who of [BEN, CY]) await apply(who)
+      const { done } = await applyOn('server', BEN) // only the server has the earlier leaver's key
+      expect(done.join()).to.include('take back 500 nxUSD from operator-2')
       const config = readRelayerConfig(at('node/new-2/relayer.json'))
       const alone = { ...config, tls: undefined, network: undefined, listen: { host: '127.0.0.1', port: 0 } }
       const relayer = await startRelayer(alone, { log: silentLog })
