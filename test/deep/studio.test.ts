@@ -187,10 +187,7 @@ describe('the studio, on a network of nexus deploy', function () {
     await chooseFile('data.file', 'kisumu.csv', rain.csv)
     await replace('phase.index', 'max(runs(rain < 2.5))')
     await replace('phase.pays', '12: 0 %, 17: 100 %')
-    await page
-      .locator('.wording')
-      .getByText(/siku 17/i)
-      .waitFor()
+    await page.locator('.wording').getByText('Kuanzia siku 12 hadi siku 17').waitFor()
     await priced()
     await inspect(page, 'expression')
     await page.getByText('Andika kwa hatua').click()
