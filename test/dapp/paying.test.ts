@@ -1,5 +1,7 @@
+import { findDistribution } from '@nexus/cover/onchain/distribution/read'
+import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
 import { accounts } from '@nexus/practice/local/accounts'
-import { USD } from '@nexus/practice/local/scenario'
+import { seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import type { Browser, FrameLocator, Page } from 'playwright-core'
 import { type Address, concat, encodeFunctionData, erc20Abi, getAddress, type Hex, keccak256 } from 'viem'
@@ -90,6 +92,21 @@ describe('paying on the web pages', () => {
     await says(first, '.sending .done')
     await page.goto(cover(`amount=600&for=${first}`))
     await says(PAY)
+  })
+
+  it('buys one cover for a list in the studio, and opens its distribution', async () => {
+    const entries = [{ account: newAccount().toLowerCase() as Hex, weight: 1n, salt: keccak256('0x') }]
+    const list = distributionList(site.token, seconds('2020-01-01'), entries)
+    await open(`${url}/#/studio/members/${site.coverId}`)
+    await page.locator('input[inputmode=decimal]').fill('600')
+    const file = { name: 'list.json', mimeType: 'application/json', buffer: Buffer.from(listText(list)) }
+    await page.locator('input[type=file]').setInputFiles(file)
+    const confirm = await holdWallet()
+    expect(await textOf('.call-summary')).to.include('Open the list’s account')
+    confirm()
+    await says('1 cover is bought')
+    const { holder, isOpen } = await findDistribution({ client: site.rpc.client, manifest: site.manifest }, list.terms)
+    expect([isOpen, await insured(holder)]).to.deep.equal([true, 600])
   })
 
   it('takes the price that a translated page shows, and locks the form while the wallet asks', async () => {

@@ -161,6 +161,7 @@ function publishingStep({ manifest }: Suite, address: Address, functionName: str
     ['pool', pools, 'open'],
     ['pool', pools, 'openWithin'],
     ['pool', pools, 'openPool'],
+    ['list', manifest.distributions, 'open'],
   ] as const
   return steps.find(([, at, name]) => name === functionName && at && isAddressEqual(at, address))?.[0]
 }

@@ -33,6 +33,7 @@ export interface CallSummary {
     | 'pool'
     | 'terms'
     | 'basket'
+    | 'list'
     | 'accept'
     | 'end'
     | 'unsubsidise'
